@@ -17,6 +17,8 @@ const RECORDS = join(DIST, '.built');
 const SOURCES = ['package.json', 'package-lock.json', 'bin', 'engine', 'sim', 'scenarios'];
 const VITE = 'node_modules/vite/bin/vite.js';
 const ROLLDOWN = 'node_modules/rolldown/bin/cli.mjs';
+/** Vite would otherwise parse the whole simulator once more, to check the configurations that import it. */
+const ENVIRONMENT = { ...process.env, VITE_CONFIG_NATIVE_IGNORE_WARNING: 'true' };
 
 /** @typedef {{ from: readonly string[], command: readonly string[] }} Part */
 
@@ -56,7 +58,7 @@ const stateOf = ({ from }) => {
 /** @type {(command: readonly string[]) => Promise<void>} */
 const run = (command) =>
   new Promise((resolve, reject) => {
-    spawn(process.execPath, command, { cwd: ROOT, stdio: ['ignore', 'ignore', 'inherit'] })
+    spawn(process.execPath, command, { cwd: ROOT, env: ENVIRONMENT, stdio: ['ignore', 'ignore', 'inherit'] })
       .on('error', reject)
       .on('exit', (status) => (status === 0 ? resolve() : reject(new Error(`failed: node ${command.join(' ')}`))));
   });

@@ -115,313 +115,315 @@ export const CHANGES: Readonly<Record<ChangeName, Change>> = {
     since: null,
     valkey: 8,
     source: 'multi.json',
-    noticed: 'MULTI or WATCH inside a transaction aborts it. In Redis that command fails, and the transaction goes on.',
+    noticed:
+      'MULTI or WATCH inside a transaction aborts it. In Redis that command fails, and the transaction continues.',
   },
   answersWhileEmptying: {
     since: '8.2',
     source: 'replicationEmptyDbCallback',
     noticed:
-      'A replica that removes its old data for a new snapshot answers LOADING meanwhile. Before it is silent, so that sentinels may find it down.',
+      'A replica replies LOADING while it discards its old data for a new snapshot. Previously it did not respond, so sentinels could mark it down.',
   },
   answersWhileLoading: {
     since: '8.8',
     valkey: 8,
     source: 'cluster-nodes.json',
-    noticed: 'CLUSTER NODES, INFO, MYID and MYSHARDID answer while a node loads its data.',
+    noticed: 'CLUSTER NODES, INFO, MYID and MYSHARDID work while a node loads its data.',
   },
   blocksInScripts: {
     since: '7.2',
     source: 'blpop.json',
-    noticed: 'Scripts may call BLPOP and its like, and WAIT, which answer at once there.',
+    noticed: 'Scripts may call WAIT and blocking commands such as BLPOP, which return immediately.',
   },
   claimsBeforeMoving: {
     since: '8.8',
     source: 'streamReplyWithRange',
     noticed:
-      'The XCLAIM of an XREADGROUP in the stream names the last entry that the group had before. Earlier, the one that it delivers.',
+      "The XCLAIM that replicates an XREADGROUP names the group's previous last entry. Previously it named the delivered entry.",
   },
   claimsWhenReading: {
     since: '8.8',
     source: 'xreadCommand',
-    noticed: 'XREADGROUP with CLAIM also gets entries that other consumers have left pending for so long.',
+    noticed:
+      'XREADGROUP with CLAIM also returns entries that have been pending with other consumers for the given time.',
   },
   closesBesideChild: {
     since: '7.2',
     source: 'unlinkClient',
     noticed:
-      'Clients and replicas that are dropped hear of it at once, even while a child saves. Before, when the child ends.',
+      'Disconnected clients and replicas see the close immediately, even during a background save. Previously they saw it when the child exited.',
   },
   comparesEqual: {
     since: null,
     valkey: 9,
     source: 'setGenericCommand',
-    noticed: 'SET knows IFEQ: it sets a key only if it has this value. DELIFEQ deletes so.',
+    noticed:
+      'SET supports IFEQ, which sets a key only if it has the given value. DELIFEQ deletes under the same condition.',
   },
   comparesValues: {
     since: '8.8',
     source: 'setGenericCommand',
     noticed:
-      'SET knows IFEQ, IFNE, IFDEQ and IFDNE: it sets a key only if it has this value or digest, or has not. DELEX deletes so, and DIGEST tells the digest.',
+      'SET supports IFEQ, IFNE, IFDEQ and IFDNE, which compare the value or its digest. DELEX deletes under the same conditions, and DIGEST returns the digest.',
   },
   coordinatesFailovers: {
     since: null,
     valkey: 9,
     source: 'sentinelFailoverSendFailover',
     noticed:
-      'SENTINEL FAILOVER … COORDINATED has the primary hand its role over, so no write is lost. A plain one promotes a replica beside it.',
+      'SENTINEL FAILOVER … COORDINATED makes the primary hand over its role, so no write is lost. A plain failover promotes a replica while the primary still accepts writes.',
   },
   countsSets: {
     since: '8.8',
     source: 'zunionInterDiffGenericCommand',
-    noticed: 'ZUNION, ZINTER and their like know AGGREGATE COUNT: in how many of the sets a member is.',
+    noticed: 'ZUNION, ZINTER and related commands support AGGREGATE COUNT: the number of sets that contain a member.',
   },
   countsWhatIsLeft: {
     since: '7.2',
     valkey: null,
     source: 'streamReplyWithCGLag',
     noticed:
-      'The lag of a group that XINFO shows leaves out entries that were deleted before the group got them. Before, it may count them.',
+      "A group's lag in XINFO excludes entries that were deleted before the group read them. Previously it could count them.",
   },
   cutsSlowCommands: {
     since: '8.8',
     source: 'slowlogCreateEntry',
     noticed:
-      'slowlog-entry-max-argc and slowlog-entry-max-string-len say how much of a command SLOWLOG keeps. Before, 32 arguments and 128 bytes of each.',
+      'slowlog-entry-max-argc and slowlog-entry-max-string-len set how much of a command SLOWLOG keeps. Previously it kept 32 arguments of 128 bytes each.',
   },
   deletesAcknowledged: {
     since: '8.2',
     source: 'xackdelCommand',
     noticed:
-      'XACKDEL, XDELEX, XADD and XTRIM delete entries of a stream together with what groups know of them, or only once all groups have acknowledged them.',
+      'XACKDEL, XDELEX, XADD and XTRIM can delete stream entries together with their references in groups, or only after all groups have acknowledged them.',
   },
   expiresBeforeRestore: {
     since: '8.2',
     source: 'restoreCommand',
     noticed:
-      'RESTORE with REPLACE removes a key that has expired before all else, which the stream shows. Before, clients that watched that key were not told of its new value.',
+      'RESTORE with REPLACE first deletes an expired key, and replicates that deletion. Previously clients that watched the key were not notified of its new value.',
   },
   expiresFields: {
     since: '7.4',
     valkey: 9,
     source: 'hexpireGenericCommand',
-    noticed: 'Fields of hashes can expire: HEXPIRE, HTTL, HPERSIST and their like.',
+    noticed: 'Hash fields can expire: HEXPIRE, HTTL, HPERSIST and related commands.',
   },
   expiresFieldsWhenFull: {
     since: '8.2',
     valkey: 9,
     source: 'hexpire.json',
-    noticed: 'HEXPIRE and its like work when memory is full. Redis 7.4 refuses them with OOM.',
+    noticed: 'HEXPIRE and related commands work when memory is full. Redis 7.4 rejects them with OOM.',
   },
   freesPastForServer: {
     since: '8.8',
     source: 'setGenericCommand',
     noticed:
-      'The key that a SET with a time that has passed removes goes as UNLINK with lazyfree-lazy-server-del. In Valkey, with lazyfree-lazy-expire.',
+      'A SET with an expiry in the past is replicated as UNLINK under lazyfree-lazy-server-del. Valkey uses lazyfree-lazy-expire for this.',
   },
   incrementsWithinBounds: {
     since: '8.8',
     source: 'increxCommand',
-    noticed: 'INCREX adds to a number within bounds, and sets its time to live.',
+    noticed: 'INCREX increments a number within bounds, and sets its time to live.',
   },
   givesEntriesBack: {
     since: '8.8',
     source: 'xnackCommand',
-    noticed: 'XNACK: a consumer gives entries of a stream back to its group, and anyone may claim them at once.',
+    noticed: "XNACK returns a consumer's stream entries to its group, where any consumer can claim them immediately.",
   },
   keepsCapitals: {
     since: '7.2',
     source: 'blmoveCommand',
     noticed:
-      'The BLMOVE of a client that has waited stands in the stream as LMOVE with LEFT and RIGHT as the client wrote them. Before, in small letters.',
+      'The BLMOVE of a blocked client is replicated as LMOVE with LEFT and RIGHT as the client wrote them. Previously they were in lower case.',
   },
   keepsFieldExpiry: {
     since: '8.2',
     source: 'hincrbyfloatCommand',
-    noticed: 'HINCRBYFLOAT stands in the stream and in append-only files as HSETEX with KEEPTTL. Before, as HSET.',
+    noticed: 'HINCRBYFLOAT is replicated and written to the AOF as HSETEX with KEEPTTL. Previously it was HSET.',
   },
   keepsPxat: {
     since: '7.2',
     source: 'setGenericCommand',
-    noticed:
-      'SET with PXAT stands in the stream and in append-only files as it came. Before, without its other options.',
+    noticed: 'SET with PXAT is replicated and written to the AOF unchanged. Previously its other options were dropped.',
   },
   keepsSetWord: {
     since: '8.8',
     source: 'setGenericCommand',
     noticed:
-      'SET with a time and no other option stands in the stream and in append-only files with the word SET as the client wrote it. Before, in capitals.',
+      'SET with an expiry and no other option is replicated and written to the AOF with the word SET as the client wrote it. Previously it was in upper case.',
   },
   knowsLibraries: {
     since: '7.2',
     source: 'clientSetinfoCommand',
     noticed:
-      'CLIENT SETINFO: libraries say their name and version, which CLIENT LIST shows. CLIENT NO-TOUCH: reads do not count for eviction.',
+      'CLIENT SETINFO lets libraries report their name and version, which CLIENT LIST shows. With CLIENT NO-TOUCH, reads do not count for eviction.',
   },
   knowsProducers: {
     since: '8.8',
     source: 'xaddCommand',
-    noticed:
-      'XADD with IDMP: a producer that does not know whether its entry was added sends it again, and it is added once. Replicas and snapshots know that too.',
+    noticed: 'XADD with IDMP adds an entry only once when a producer retries. Replicas and snapshots keep this state.',
   },
   knowsShards: {
     since: '7.2',
     source: 'updateShardId',
-    noticed: 'A primary and its replicas have the ID of their shard in common: CLUSTER MYSHARDID, and in nodes.conf.',
+    noticed: 'A primary and its replicas share a shard ID, shown by CLUSTER MYSHARDID and stored in nodes.conf.',
   },
   mapsWhileLoading: {
     since: '7.2',
     source: 'cluster-slots.json',
     noticed:
-      'CLUSTER SLOTS and SHARDS answer while a node loads its data. Before, clients that ask it for the map of slots get LOADING.',
+      'CLUSTER SLOTS and SHARDS work while a node loads its data. Previously clients that requested the slot map got LOADING.',
   },
   opensSnapshotChannel: {
     since: '8.2',
     source: 'replication.c',
     noticed:
-      'A replica takes the stream while it loads a snapshot, over a second connection, so its primary reaches the output limit for replicas later.',
+      'A replica receives the replication stream over a second connection while it loads a snapshot, so its primary reaches the replica output buffer limit later.',
   },
   placesFieldsAnywhere: {
     since: '8.8',
     source: 'hexpireGenericCommand',
     noticed:
-      'In HEXPIRE and its like, HSETEX and HGETEX, FIELDS and the options stand in any order. Before, FIELDS is the last of them.',
+      'HEXPIRE and related commands, HSETEX and HGETEX accept FIELDS and the options in any order. Previously FIELDS had to be last.',
   },
   popsTogether: {
     since: '7.2',
     source: 'spopWithCountCommand',
     noticed:
-      'SPOP with a count stands in the stream and in append-only files as one SREM. Before, as a transaction with one for each member.',
+      'SPOP with a count is replicated and written to the AOF as one SREM. Previously it was a transaction with one SREM per member.',
   },
   queuesWhenFull: {
     since: '7.4',
     valkey: 8,
     source: 'processCommand',
     noticed:
-      'Transactions that only read or delete run when memory is full. Before, all that stands between MULTI and EXEC is refused with OOM, also when Sentinel changes a role.',
+      'Transactions that only read or delete run when memory is full. Previously everything between MULTI and EXEC was rejected with OOM, even when Sentinel changed a role.',
   },
-  ranksWithScore: { since: '7.2', source: 'genericZrankCommand', noticed: 'ZRANK and ZREVRANK know WITHSCORE.' },
+  ranksWithScore: { since: '7.2', source: 'genericZrankCommand', noticed: 'ZRANK and ZREVRANK support WITHSCORE.' },
   readsAnywhere: {
     since: null,
     valkey: 8,
     source: 'readonlyCommand',
-    noticed: 'READONLY and READWRITE are taken without a cluster too. Redis answers with an error there.',
+    noticed: 'READONLY and READWRITE are accepted outside cluster mode. Redis returns an error there.',
   },
   saysItsVersion: {
     since: null,
     valkey: 8,
     source: 'syncWithPrimary',
     noticed:
-      'A replica tells its primary which version it is. From 9 on a primary sends the snapshot in its own format, if all that wait for it read that.',
+      'A replica reports its version to its primary. From version 9, a primary sends the snapshot in its own format if all waiting replicas can read it.',
   },
   saysPrimary: {
     since: null,
     valkey: 8,
     source: 'sentinelCommand',
-    noticed:
-      'Sentinels also know SENTINEL PRIMARY, PRIMARIES, GET-PRIMARY-ADDR-BY-NAME and IS-PRIMARY-DOWN-BY-ADDR by these names.',
+    noticed: 'Sentinels also accept SENTINEL PRIMARY, PRIMARIES, GET-PRIMARY-ADDR-BY-NAME and IS-PRIMARY-DOWN-BY-ADDR.',
   },
   seesIdleConsumers: {
     since: '7.2',
     source: 'streamCreateConsumer',
     noticed:
-      'A consumer of a stream is there from its first request on, and XINFO says how long it has been inactive. Before, it was there once it had got an entry.',
+      'A stream consumer exists from its first request, and XINFO reports how long it has been inactive. Previously it existed only once it had received an entry.',
   },
   selectsInTransactions: {
     since: '7.2',
     source: 'propagatePendingCommands',
     noticed:
-      'In the stream and in append-only files, SELECT stands after the MULTI of a transaction. Before, in front of it.',
+      'In the replication stream and the AOF, SELECT follows the MULTI of a transaction. Previously it preceded it.',
   },
   setsExpiringFields: { since: '8.2', valkey: 9, source: 'hsetexCommand', noticed: 'HSETEX, HGETEX and HGETDEL.' },
   setsKeysTogether: {
     since: '8.8',
     valkey: 9,
     source: 'msetexCommand',
-    noticed: 'MSETEX sets several keys with one time to live, all or none of them.',
+    noticed: 'MSETEX atomically sets several keys with one time to live.',
   },
   setsNothingPast: {
     since: '8.8',
     valkey: 8,
     source: 'setGenericCommand',
-    noticed: 'SET with a time that has passed removes the key at once. Before, it sets the key, which then expires.',
+    noticed:
+      'SET with an expiry in the past deletes the key immediately. Previously it set the key, which then expired.',
   },
   sharesConsumers: {
     since: '8.8',
     source: 'xreadCommand',
-    noticed: 'Replicas know a consumer that XREADGROUP has made, though it has got nothing. Before, only with NOACK.',
+    noticed:
+      'A consumer that XREADGROUP creates is replicated even if it received nothing. Previously this required NOACK.',
   },
   sharesEntriesRead: {
     since: '7.4',
     valkey: 8,
     source: 'streamReplyWithRange',
     noticed:
-      'XREADGROUP also stands in the stream as XGROUP SETID, so that replicas know how many entries a group has read. Before, they may show another lag.',
+      'XREADGROUP is also replicated as XGROUP SETID, so replicas know how many entries a group has read. Previously they could report a different lag.',
   },
   showsShortScores: {
     since: '7.2',
     source: 'd2string',
     noticed:
-      'Scores come with as few digits as tell them apart: ZSCORE answers 0.1. Before, with 17: 0.10000000000000001.',
+      'Scores are printed with the fewest digits that identify them: ZSCORE returns 0.1. Previously it used 17 digits: 0.10000000000000001.',
   },
   spreadsForget: {
     since: '7.2',
     source: 'clusterProcessPingExtensions',
     noticed:
-      'CLUSTER FORGET at one node reaches all. Before, it must be said to every node within a minute, or gossip brings the node back.',
+      'CLUSTER FORGET on one node propagates to all. Previously every node had to receive it within a minute, or gossip added the node again.',
   },
   staysInBrokenStream: {
     since: null,
     valkey: 8,
     source: 'prepareClientToWrite',
     noticed:
-      'A replica that cannot understand the stream stands still, with its link up, until its primary drops it after repl-timeout. In Redis it synchronises anew within a second.',
+      'A replica that cannot parse the replication stream stalls, with its link up, until its primary disconnects it after repl-timeout. In Redis it resyncs within a second.',
   },
   syncsByMillisecond: {
     since: '7.4',
     valkey: 8,
     source: 'flushAppendOnlyFile',
     noticed:
-      'appendfsync everysec syncs a second after the last sync. Before, as soon as the clock shows another second.',
+      'appendfsync everysec syncs one second after the last sync. Previously it synced as soon as the clock reached a new second.',
   },
   tellsOfLostSlots: {
     since: '7.2',
     source: 'delKeysInSlot',
     noticed:
-      'When a primary deletes keys because another one has their slot now, its replicas and its append-only file delete them too. Before, they keep them.',
+      'When a primary deletes keys because their slot has a new owner, the deletions reach its replicas and its AOF. Previously those kept the keys.',
   },
   trimsWithReferences: {
     since: '8.8',
     source: 'streamTrim',
-    noticed: 'XADD and XTRIM with ~ also trim with DELREF or ACKED. Before, they remove nothing then.',
+    noticed: 'XADD and XTRIM with ~ also trim with DELREF or ACKED. Previously they removed nothing in that case.',
   },
   unlinksForServer: {
     since: '7.2',
     source: 'restoreCommand',
     noticed:
-      'With lazyfree-lazy-server-del, SPOP and RESTORE that remove a key stand in the stream as UNLINK. Before, GETDEL did with lazyfree-lazy-user-del.',
+      'Under lazyfree-lazy-server-del, a SPOP or RESTORE that deletes a key is replicated as UNLINK. Previously GETDEL was, under lazyfree-lazy-user-del.',
   },
   waitsForFiles: {
     since: '7.2',
     source: 'waitaofCommand',
-    noticed: 'WAITAOF: a client waits until its writes are on the disks of this node and of replicas.',
+    noticed: 'WAITAOF blocks a client until its writes are on disk on this node and on replicas.',
   },
   waitsForOwnWrites: {
     since: '7.2',
     source: 'call',
     noticed:
-      "WAIT waits for what its client has written. Before, for all that was written until the client's last command.",
+      "WAIT waits for the client's own writes. Previously it waited for all writes up to the client's last command.",
   },
   waitsInScripts: {
     since: '7.4',
     valkey: 8,
     source: 'waitaof.json',
-    noticed: 'Scripts may call WAITAOF, which answers at once there.',
+    noticed: 'Scripts may call WAITAOF, which returns immediately.',
   },
   waitsThroughReload: {
     since: '7.2',
     source: 'scanDatabaseForDeletedKeys',
     noticed:
-      'XREAD BLOCK at a replica that gets a new snapshot is answered at the next entry. Before, at once, if the snapshot has one that it waits for.',
+      'XREAD BLOCK on a replica that loads a new snapshot returns at the next entry. Previously it returned immediately if the snapshot had a matching entry.',
   },
 };
 

@@ -159,7 +159,7 @@ export const cellCalled = (topology: Topology, name: string): Cell => {
       if (known === undefined) {
         throw new ScenarioError(
           unknownName(
-            said`failure`,
+            said`fault`,
             part,
             singles.map((cell) => cell.name),
           ),

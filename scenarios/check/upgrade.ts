@@ -170,7 +170,7 @@ export const upgradeGist = (rows: readonly UpgradeRow[], to: VersionName): reado
   const back = rows.find(({ name }) => name === 'back');
   return [
     trap === undefined
-      ? said`No step strands old-version nodes.`
+      ? said`No upgrade step strands old-version nodes.`
       : said`Avoid a failover to an upgraded node while old-version nodes remain: they cannot read ${to} snapshots and end up with no data.`,
     ...(back === undefined
       ? []

@@ -26,6 +26,14 @@ import type { QuorumFlags } from './catalog/quorumCommand.ts';
 import type { ShrinkFlags } from './explore/shrinkCommand.ts';
 import type { ViewFlags } from './view/viewCommand.ts';
 import type { WorkerFlags } from './explore/queue/workerCommand.ts';
+import {
+  CHECK_EXAMPLES,
+  CLAIMS_EXAMPLES,
+  EXAMPLES,
+  EXPLORE_EXAMPLES,
+  RUN_EXAMPLES,
+  SHRINK_EXAMPLES,
+} from './helpExamples.ts';
 
 const BUILT: readonly string[] = [
   'run',
@@ -45,40 +53,6 @@ const BUILT: readonly string[] = [
   'view',
   'help',
 ];
-
-const EXAMPLES = (): string =>
-  examples(
-    [
-      ['npx faultline check compose.yaml', say`Find out which faults your deployment survives`],
-      ["npx faultline check compose.yaml --require 'rpo<=1s,rto<=15s'", say`Use it as a CI gate`],
-      ['npx faultline run replication/primary-power-loss', say`Run the default scenario`],
-      ['npx faultline run replication/primary-power-loss --seed 7', say`Run the same scenario with another seed`],
-      ['npx faultline run my-compose.yaml', say`Run the default scenario on your deployment`],
-      ['npx faultline run replication/link-cut --seeds 200', say`Run many seeds and show distributions`],
-      ['npx faultline run replication/link-cut --verify', say`Rerun twice and compare every event`],
-      ['npx faultline explore sentinel/chaos --budget 60s', say`Search for failures and shrink them`],
-      ['npx faultline replay faultline-failures/FILE.json', say`Replay a saved failure exactly`],
-      ['npx faultline quorum', say`Test which faults each quorum survives`],
-      ['npx faultline claims', say`Test common claims about Redis`],
-      ['npx faultline run sentinel/primary-killed --html run.html', say`Write an HTML report to view or share`],
-      ['npx faultline view faultline-failures/FILE.json', say`Open a saved failure in the web UI`],
-      ['npx faultline server --port 7000', say`Run the engine on real TCP`],
-      ['npx faultline server --port 7001 --replicaof 127.0.0.1 7000', ''],
-      ['npx faultline server sentinel.conf --sentinel', ''],
-    ],
-    say`Exit status: 0 as expected; 1 an expectation or invariant failed; 2 invalid usage or unreadable input.`,
-  );
-
-/** A command longer than this has a line of its own. */
-const COMMAND_WIDTH_MAX = 64;
-
-const examples = (rows: readonly (readonly [command: string, what: string])[], last: string = ''): string => {
-  const width = Math.max(...rows.map(([command]) => command.length).filter((length) => length <= COMMAND_WIDTH_MAX));
-  const lines = rows.map(([command, what]) =>
-    `  ${command.length > width && what !== '' ? `${command}\n  ${' '.repeat(width)}` : command.padEnd(width)}  ${what}`.trimEnd(),
-  );
-  return `\n${say`Examples:`}\n${lines.join('\n')}\n${last === '' ? '' : `\n${last}\n`}`;
-};
 
 /**
  * Every command but `server`. `argv` without the program's name. Throws `CommanderError`, `ConfigError` or
@@ -315,45 +289,6 @@ const addRun = (program: Command, finish: (status: number) => void): void => {
     );
 };
 
-const RUN_EXAMPLES = (): string =>
-  examples(
-    [
-      ['npx faultline run sentinel/primary-killed --seed 7', say`Run one seed and print the report`],
-      ['npx faultline run my-compose.yaml --seeds 200', say`Run 200 seeds on your deployment`],
-      ['npx faultline run sentinel/primary-killed --html run.html', say`Write an HTML report to share`],
-      ['npx faultline run sentinel/primary-killed --app worker.ts', say`Run your application with its client library`],
-      [
-        'npx faultline run sentinel/primary-killed --app worker.ts --vary env.COMMAND_TIMEOUT=0,500',
-        say`Compare two settings`,
-      ],
-      ['npx faultline run my-compose.yaml --seeds 20 --vary as=redis-7.0,valkey-9', say`Compare two versions`],
-    ],
-    say`Exit status: 0 as expected; 1 an expectation or invariant failed; 2 invalid usage or unreadable input.`,
-  );
-
-const EXPLORE_EXAMPLES = (): string =>
-  `\n${say`In each round, half the runs use new seeds and half mutate the plans of interesting runs (--no-mutate uses new seeds only).`}\n${examples(
-    [
-      ['npx faultline explore sentinel/chaos --seeds 1000', say`Run 1,000 times on all cores`],
-      ['npx faultline explore sentinel/chaos --budget 5m --resume s.json', say`Search for five more minutes each time`],
-      ['npx faultline explore replication/link-cut --objective loss', say`Mutate the plan to find the worst data loss`],
-      ['npx faultline explore sentinel/chaos --shard 2/4 --junit r.xml --github', say`Run one of four CI jobs`],
-      [
-        'npx faultline explore sentinel/chaos --inject-bug votesTwice',
-        say`Test whether the search finds an injected bug`,
-      ],
-    ],
-    say`Exit status: 0 no failures; 1 at least one run failed; 2 invalid usage or unreadable input; 130 interrupted.`,
-  )}`;
-
-const SHRINK_EXAMPLES = (): string =>
-  examples([
-    ['npx faultline shrink faultline-failures/FILE.json', say`Shrink a failure saved by explore or run --save`],
-    ['npx faultline shrink my-scenario.json --seed 17', say`Shrink a failing seed`],
-    ['npx faultline shrink my-scenario.json --seed 17 --check convergence', ''],
-    ['npx faultline shrink faultline-failures/FILE.json --keep deployment --keep workload', say`Shrink only the plan`],
-  ]);
-
 const addExplore = (program: Command, finish: (status: number) => void): void => {
   program
     .command('explore')
@@ -462,35 +397,6 @@ const addShrink = (program: Command, finish: (status: number) => void): void => 
     );
 };
 
-const CHECK_EXAMPLES = (): string =>
-  examples(
-    [
-      ['npx faultline check docker-compose.yaml', say`Run every single fault with 12 seeds`],
-      ['npx faultline check values.yaml --pairs', say`Also run every pair of faults`],
-      [
-        'npx faultline check -f compose.yaml -f compose.prod.yaml --env TAG=7.2',
-        say`Merge override files and set variables`,
-      ],
-      ['npx faultline check host-1.yaml host-2.yaml host-3.yaml', say`Use one Compose file per machine`],
-      ['npx faultline check redis.conf replica.conf sentinel.conf', say`Combine plain configuration files`],
-      [
-        "npx faultline check values.yaml --require 'survives=1machine,rpo<=1s,rto<=15s'",
-        say`Exit with status 1 if a requirement is not met (for CI)`,
-      ],
-      [
-        'npx faultline check compose.yaml --app worker=src/worker.ts',
-        say`Show how each fault affects your application`,
-      ],
-      ['npx faultline check compose.yaml --upgrade-to redis-8.2', say`Test the upgrade order and rollback`],
-      ['npx faultline check values.yaml --fix', say`Write fixed copies and compare the results`],
-      [
-        "npx faultline check values.yaml --show 'node-0/power' --seed 7",
-        say`Show one run in full (add --html FILE for a timeline)`,
-      ],
-    ],
-    say`Exit status: 0 requirements met; 1 a requirement is not met; 2 invalid usage or unreadable input.`,
-  );
-
 const addCheck = (program: Command, finish: (status: number) => void): void => {
   program
     .command('check')
@@ -526,7 +432,7 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
     )
     .option('--no-findings', say`Print only the table; do not look for configuration problems`)
     .option('--fix', say`Write fixed copies next to the original files, and compare the results`)
-    .option('--show <failure>', say`Show one run of this fault in full, using --seed; works with --save and --html`)
+    .option('--show <fault>', say`Show one run of this fault in full, using --seed; works with --save and --html`)
     .option(...FILE())
     .option(...PROFILE())
     .option(...AS())
@@ -546,17 +452,6 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
       finish(await (await import('./check/checkCommand.ts')).checkCommand(files, flags)),
     );
 };
-
-const CLAIMS_EXAMPLES = (): string =>
-  examples(
-    [
-      ['npx faultline claims', say`Test all claims and show verdicts and evidence`],
-      ['npx faultline claims --only 3,11', say`Test two claims`],
-      ['npx faultline claims --page claims.md', say`Write all verdicts as Markdown`],
-      ['npx faultline claims --check claims.md', say`Verify that the file is up to date`],
-    ],
-    say`Exit status: 0 all verdicts are as recorded and the file is up to date; 1 a verdict or the file differs; 2 invalid usage or unreadable input.`,
-  );
 
 const addClaims = (program: Command, finish: (status: number) => void): void => {
   program

@@ -104,7 +104,7 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
   'no faults': 'nothing fails',
   '{0} is upgraded, then the primary fails': '{0} is upgraded, and the primary fails',
   'all nodes are upgraded, then a replica is rolled back to {0}': 'all are upgraded, and a replica goes back to {0}',
-  'No step strands old-version nodes.': 'At no step are nodes of the old version left behind.',
+  'No upgrade step strands old-version nodes.': 'At no step are nodes of the old version left behind.',
   'Avoid a failover to an upgraded node while old-version nodes remain: they cannot read {0} snapshots and end up with no data.':
     'From the first upgraded node on, no failover must lead to it while others are left: they cannot read the snapshots of {0}, and end without data.',
   'You cannot roll back to the old version once the primary runs {0}.':

@@ -204,7 +204,7 @@ const failuresOf = (world: World, measured: Measured, results: readonly NamedRes
     ...judge(results, expects.verdicts, measured.ledger),
     ...Object.keys(expects.verdicts)
       .filter((name) => !known.includes(name))
-      .map((name) => unknownName(said`check`, name, [...known, ...CONSISTENCY_CHECKS])),
+      .map((name) => unknownName(said`invariant`, name, [...known, ...CONSISTENCY_CHECKS])),
     ...planFailures(measured.strikes, expects),
     ...((measured.failovers ?? []).length > 0 || !replacesPrimaries(world)
       ? []

@@ -73,8 +73,8 @@ export const FINDINGS = {
   'election.twoLeaders': '{first} and {second} were both elected in epoch {epoch} of {name}',
   'election.twoOwners': '{first} and {second} were both elected in epoch {epoch}',
   'election.votedTwice': '{node} voted twice for {candidate} in epoch {epoch}',
-  'election.votedForTwo': '{node} voted for both {first} and {second} in epoch {epoch}',
-  'election.votedForTwoOf': '{node} voted for both {first} and {second} in epoch {epoch} of {name}',
+  'election.votedForTwo': '{node} voted in epoch {epoch} for {first} and also for {second}',
+  'election.votedForTwoOf': '{node} voted in epoch {epoch} of {name} for {first} and also for {second}',
   'election.epochBack': '{node} went back from epoch {before} to {after}',
   'election.configBack': '{node} went back from config epoch {before} to {after} for {name}',
   'election.leads': '{node} led a failover of {name} in epoch {epoch}',
@@ -207,5 +207,5 @@ export const FINDINGS = {
   'creation.saysId': 'reports its ID',
   'creation.follows': 'replicates from its primary',
   'creation.isUp': 'reports that the cluster is up',
-  'creation.noAnswer': 'no answer',
+  'creation.noAnswer': 'no reply',
 } as const;

@@ -14,7 +14,7 @@ import { resolvedScenario } from '../simulation/resolved.ts';
 
 const PAGE = new URL('../../docs/reports.md', import.meta.url);
 const SHOWN = /(?<=^```\n)replication\/primary-power-loss  seed 1\n.*?(?=^```$)/ms;
-const SPEED = /(?<=virtual time) in .*/;
+const SPEED = /(?<=simulated) in .*/;
 
 test('the page of reports shows what the main job prints', () => {
   const scenario = resolvedScenario('replication/primary-power-loss');

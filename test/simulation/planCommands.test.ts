@@ -258,7 +258,7 @@ describe('a command without a reply', () => {
     [
       'the server is killed before it reads the command',
       [command(2000, 'n1', 'SHUTDOWN'), paused, { when: { atMs: 3000 }, do: 'kill', target: 'n1' }],
-      /^no answer$/,
+      /^no reply$/,
     ],
     [
       'the server is dead',

@@ -9,7 +9,7 @@ export const boardEnglish = {
   'board.acknowledged': 'OK',
   'board.lost': 'OK, lost',
   'board.failed': 'no OK',
-  'board.unknown': 'no answer',
+  'board.unknown': 'no reply',
   'board.silent': '…',
   'board.trouble': 'fault: {what}',
   'board.server': '{name}: {said}',
@@ -68,7 +68,7 @@ export const boardEnglish = {
   'evidence.title': 'Conflicting calls',
   'evidence.times': 'sent at {asked} s, reply at {answered} s',
   'evidence.never': 'never',
-  'evidence.nothing': 'no answer',
+  'evidence.nothing': 'no reply',
   'board.dead': 'dead',
   'board.tape': 'replay only',
   'app.silent':

@@ -149,7 +149,7 @@ const notExercisedText = (style: Style, all: readonly NotExercised[]): string =>
       ? []
       : [
           indent(say`coverage points that this deployment could reach:`),
-          table(style, ['state', 'description'], marks.slice(0, MARKS_SHOWN_MAX)),
+          table(style, ['coverage point', 'description'], marks.slice(0, MARKS_SHOWN_MAX)),
         ]),
     ...(marks.length > MARKS_SHOWN_MAX
       ? [indent(say`and ${marks.length - MARKS_SHOWN_MAX} more (use --json for all)`)]

@@ -61,6 +61,6 @@ const outputOf = (style: Style, { name, output, linesLeftOut }: AppReport): read
     ...output
       .slice(0, LINES_SHOWN)
       .map(({ atMs, text }) => indent(wrap(style, `${seconds(atMs)}  ${name}: ${shown(text)}`, 4))),
-    ...(more > 0 ? [indent(style.colours.dim(say`${plural(more, 'line')} more from ${name}`))] : []),
+    ...(more > 0 ? [indent(style.colours.dim(say`further output from ${name}: ${plural(more, 'line')}`))] : []),
   ];
 };

@@ -19,7 +19,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'no faults': '아무 장애도 없음',
   '{0} is upgraded, then the primary fails': '{0:을} 올린 뒤 프라이머리에 장애 발생',
   'all nodes are upgraded, then a replica is rolled back to {0}': '모두 올린 뒤 복제본 하나를 {0}으로 되돌림',
-  'No step strands old-version nodes.': '어느 단계에서도 옛 버전의 노드가 뒤처지지 않습니다.',
+  'No upgrade step strands old-version nodes.': '어느 단계에서도 옛 버전의 노드가 뒤처지지 않습니다.',
   'Avoid a failover to an upgraded node while old-version nodes remain: they cannot read {0} snapshots and end up with no data.':
     '첫 노드를 올린 뒤에는, 옛 버전의 노드가 남아 있는 동안 그 노드로 페일오버하면 안 됩니다. 나머지는 {0}의 스냅샷을 읽지 못해 데이터 없이 남습니다.',
   'You cannot roll back to the old version once the primary runs {0}.':

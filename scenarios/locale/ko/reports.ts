@@ -56,6 +56,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'write downtime': '쓰기 중단',
   'read downtime': '읽기 중단',
   state: '상태',
+  'coverage point': '도달 지점',
   role: '역할',
   'replica of': '따르는 노드',
   'replication ID': '복제 ID',
@@ -302,7 +303,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   Application: '애플리케이션',
   '{0} received': '{0:이} 받은 오류',
   'server reply to {0}': '서버가 {0}에 보낸 오류',
-  '{0} more from {1}': '{1}의 출력 {0} 더 있음',
+  'further output from {0}: {1}': '{0}의 출력 {1} 더 있음',
 
   // Worlds side by side.
   'the same': '같음',

@@ -43,7 +43,7 @@ describe('faultline', () => {
     [['check', COMPOSE, '--only', 'nobody'], /--only: no fault name contains 'nobody'/],
     [
       ['check', COMPOSE, '--show', 'redis-main/flood'],
-      /no failure named 'redis-main\/flood'; did you mean redis-main\/kill .* Available: redis-main\/kill/,
+      /no fault named 'redis-main\/flood'; did you mean redis-main\/kill .* Available: redis-main\/kill/,
     ],
     [['check', COMPOSE, '--fix', '--no-findings'], /--fix: cannot be used with --no-findings/],
     [

@@ -141,7 +141,7 @@ describe('votes and elections', () => {
   test('one vote for each epoch', () => {
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(2, C)).verdict).toBe('holds');
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(1, C)).detail).toMatch(
-      /^a voted for both b+ and c+ in epoch 1$/,
+      /^a voted in epoch 1 for b+ and also for c+$/,
     );
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(1, B)).verdict).toBe('violated');
   });

@@ -46,7 +46,7 @@ describe('one-vote-per-epoch', () => {
     check.sentinelNote(first, say.vote(3, B), causeId(3));
     expect(check.finish()).toMatchObject({
       verdict: 'violated',
-      detail: 's1 voted for both aaaaaaaa and bbbbbbbb in epoch 3 of mymain',
+      detail: 's1 voted in epoch 3 of mymain for aaaaaaaa and also for bbbbbbbb',
       event: 3,
     });
   });

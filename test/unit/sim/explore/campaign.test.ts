@@ -22,6 +22,7 @@ import type { Scenario } from '../../../../sim/index.ts';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 import { entry, scenarioWith, summaryWith } from './reports.ts';
 import { readCampaignFile } from '../../../../sim/explore/campaignFile.ts';
+import { withReleasedProse } from '../../../../scenarios/cli/explore/releasedProse.ts';
 
 const PLAN = [
   entry('pause', 5000, { target: 'n1', forMs: 4000 }),
@@ -257,6 +258,6 @@ describe('a state file', () => {
       objective: null,
       mutates: true,
     };
-    expect(isOfSetup('8dc102f3bf428f30', setup, [])).toBe(true);
+    expect(isOfSetup('8dc102f3bf428f30', { ...setup, scenario: withReleasedProse(setup.scenario) }, [])).toBe(true);
   });
 });

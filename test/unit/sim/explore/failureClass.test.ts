@@ -104,7 +104,7 @@ describe('codes', () => {
     expect(classOf(voted('n1', 'cart'))).toEqual({
       check: 'some-check',
       cause: '* voted in epoch * of cart for * and for *',
-      label: '* voted for both * in epoch * of cart',
+      label: '* voted in epoch * of cart for * and also for *',
       code: 'election.votedForTwoOf(cart)',
     });
     expect(sameFailure(classOf(voted('n1', 'cart')), classOf(voted('n2', 'cart')))).toBe(true);

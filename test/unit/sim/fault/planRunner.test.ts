@@ -264,7 +264,7 @@ describe('plans that cannot be', () => {
     const scenario = withPlan(SCENARIO, [], DURATION_MS, SETTLING_MS);
     const { failures } = runScenario({ ...scenario, expects: { verdicts: { convergense: 'holds' } } }, 5);
     expect(failures).toEqual([
-      expect.stringContaining("no check named 'convergense'; did you mean convergence? Available: clients-served"),
+      expect.stringContaining("no invariant named 'convergense'; did you mean convergence? Available: clients-served"),
     ]);
   });
 });
