@@ -127,7 +127,7 @@ export class PrimarySide {
         link.listeningPort = Number(value);
       } else if (option === 'ip-address') {
         if (value.length > 255)
-          return error('ERR REPLCONF ip-address provided by replica instance is too long: ' + `${value.length} bytes`);
+          return error(`ERR REPLCONF ip-address provided by replica instance is too long: ${value.length} bytes`);
         link.announcedAddress = value;
       } else if (option === 'capa') {
         if (value === 'eof') link.capaEof = true;
@@ -474,7 +474,7 @@ export class PrimarySide {
     this.noteHistory('newBacklog', parent, parentOffset);
     host.log(
       'notice',
-      `Replication backlog created, my new replication IDs are '${history.id}' and ` + `'${history.secondId}'`,
+      `Replication backlog created, my new replication IDs are '${history.id}' and '${history.secondId}'`,
     );
   }
 

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { useHashPage } from '../support/hashInPage.ts';
 import { hashOnNode } from '../support/hashOnNode.ts';
 import { describeInChromium } from '../support/inChromium.ts';
+import { shareOf } from '../support/shares.ts';
 
 const MAIN_JOB = 'replication/primary-power-loss';
 const SOME: readonly string[] = [
@@ -22,7 +23,7 @@ const SOME: readonly string[] = [
 describeInChromium('in the browser', () => {
   const { page, errors, hashes } = useHashPage();
 
-  test.each([1, 2, 3, 4])('the main job with seed %i has the same trace hash as on Node', async (seed) => {
+  test.each(shareOf([1, 2, 3, 4]))('the main job with seed %i has the same trace hash as on Node', async (seed) => {
     const { inPage, onNode } = await hashes(MAIN_JOB, seed);
     expect(inPage).toBe(onNode);
   });

@@ -10,7 +10,7 @@ import {
   checkDeployment,
 } from '../../scenarios/check/checkDeployment.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
-import { countOf, shareOf } from '../support/shares.ts';
+import { countOf } from '../support/shares.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
 
 /** Makes each run once, so that it can be judged many times. */
@@ -85,7 +85,7 @@ test('on a single server, removing persistence never turns a failed loss require
   expect(failed).toBeGreaterThan(0);
 });
 
-describe.each(shareOf(['standalone', 'replication'] as const))('of a %s deployment', (kind) => {
+describe.each(['standalone', 'replication'] as const)('of a %s deployment', (kind) => {
   test('a smaller budget never turns a failure into a pass', async () => {
     await fc.assert(
       fc.asyncProperty(anySettings(kind), async (settings) => {
@@ -121,7 +121,7 @@ const misleading = (name: string): string =>
     .replace('watch', 'app')
     .replace(/node(\d)/, (_, digit: string) => `n${9 - Number(digit)}`);
 
-describe.each(shareOf(['replication', 'sentinel', 'cluster'] as const))('in a %s deployment', (kind) => {
+describe.each(['replication', 'sentinel', 'cluster'] as const)('in a %s deployment', (kind) => {
   test('renaming and reordering the services changes no verdict on which all seeds agree', async () => {
     const faults = fc.constantFrom('kill', 'pause', 'restart', 'replace', 'power', 'partition-with-clients');
     const order = fc.shuffledSubarray([0, 1, 2, 3, 4, 5, 6], { minLength: 7 });
@@ -161,15 +161,10 @@ describe.each(shareOf(['replication', 'sentinel', 'cluster'] as const))('in a %s
 /** Two seeds can agree by chance on whether one write is lost, but not on these. */
 const ROBUST_REQUIREMENTS = ['survives=1failure', 'rto<=1500ms', 'rto<=19s', 'rpo<=15s', 'lost<=50%'];
 
-describe.each(
-  shareOf(
-    [
-      ['one-host.compose.yaml', 'main/partition-with', 'isolated'],
-      ['unknown-writes.compose.yaml', 'kill', 'dataset'],
-    ],
-    0,
-  ),
-)('%s', (name, only, extent) => {
+describe.each([
+  ['one-host.compose.yaml', 'main/partition-with', 'isolated'],
+  ['unknown-writes.compose.yaml', 'kill', 'dataset'],
+])('%s', (name, only, extent) => {
   test('what is lost does not depend on how long the fault lasts', async () => {
     const file = { file: name, text: readFileSync(`test/gate/cases/${name}`, 'utf8') };
     for (const withinMs of [20_000, 120_000]) {

@@ -15,7 +15,6 @@ import { type DeploymentFile, type RunReport, type Scenario, type Topology, runS
 import type { RunOutcome } from '../../sim/outcome/outcome.ts';
 import { programs } from '../support/appRun.ts';
 import { faultline } from '../support/programs.ts';
-import { isSlow, shareOf } from '../support/shares.ts';
 import {
   LOSS_TOLERANCE_MS,
   checkDisagreements,
@@ -77,7 +76,7 @@ describe.each(KINDS)('a generated %s deployment', (kind) => {
   });
 });
 
-describe.each(shareOf(KINDS))('check of a generated %s deployment', (kind) => {
+describe.each(KINDS)('check of a generated %s deployment', (kind) => {
   test('exits with 0 exactly if the oracle sees the requirement met', async () => {
     await fc.assert(
       fc.asyncProperty(
@@ -164,7 +163,7 @@ describe('npm start', () => {
     expect([plain.status, status]).toEqual([0, 0]);
   });
 
-  test.runIf(isSlow)('has the same in its JSON', async () => {
+  test('has the same in its JSON', async () => {
     const { out, truth } = await witnessedCommand(scratch, [...words, '--json'], scenario, faultMs);
     expect(runDisagreements((JSON.parse(out) as RunReport).outcome as RunOutcome, truth)).toEqual([]);
   });

@@ -10,7 +10,6 @@ import { type Exploration, app, expectHolds, explore } from '../../scenarios/api
 import type { ResolvedScenario } from '../../sim/index.ts';
 import { programs, scenario as oneServer } from '../support/appRun.ts';
 import { faultline } from '../support/programs.ts';
-import { isSlow, turnOf } from '../support/shares.ts';
 import { type Settings, composeFile } from './deployments.ts';
 
 const CASES = 'test/gate/cases';
@@ -281,18 +280,15 @@ const run = (words: readonly string[]): { readonly status: number | null; readon
   return { status, text: `${out}${errors}`.replaceAll(/\s+/g, ' ') };
 };
 
-describe.each(turnOf(TWINS, 2))('$name', ({ bad, reason, repaired, status = 1 }) => {
+describe.each(TWINS)('$name', ({ bad, reason, repaired, status = 1 }) => {
   test('fails the gate', () => expect(run(bad)).toEqual({ status, text: expect.stringMatching(reason) as string }));
   test('passes once it is repaired', () =>
     expect(run(repaired)).toEqual({ status: 0, text: expect.not.stringMatching(reason) as string }));
 });
 
-test.runIf(isSlow)(
-  'a client that never recovers is named beside the verdict of a scenario without expectations',
-  () => {
-    expect(faultline('run', `${CASES}/client-never-recovers.json`).out).toMatch(/^C2 never recovered\./m);
-  },
-);
+test('a client that never recovers is named beside the verdict of a scenario without expectations', () => {
+  expect(faultline('run', `${CASES}/client-never-recovers.json`).out).toMatch(/^C2 never recovered\./m);
+});
 
 test('expectHolds throws for an application that crashes at every start, and not for its twin', async () => {
   const explored = (program: string): Promise<Exploration> =>
@@ -302,7 +298,7 @@ test('expectHolds throws for an application that crashes at every start, and not
   expect(() => expectHolds(repaired)).not.toThrow();
 });
 
-test.runIf(isSlow)('JUnit fails the requirement and the fault that breaks it', () => {
+test('JUnit fails the requirement and the fault that breaks it', () => {
   const file = `${directory}/junit.xml`;
   expect(
     run(check(compose({ ...DURABLE, hasVolumes: false }), 'main/replace', 'rpo<=1s', '--junit', file)).status,

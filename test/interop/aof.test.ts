@@ -270,7 +270,7 @@ describe('the append-only file', () =>
       TEST_MS,
     );
 
-    it.each(shareOf(damages(), 8))(
+    it.each(damages())(
       'damaged, is loaded or refused alike: %s',
       (_name, damage) =>
         withDirectory(async (root) => {

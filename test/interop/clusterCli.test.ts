@@ -12,6 +12,7 @@ import { type ClusterProcess, startNode, untilServing, withNodes } from '../supp
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
+import { shareOf } from '../support/shares.ts';
 
 const TEST_MS = 240_000;
 const COUNTERS = 200;
@@ -210,13 +211,13 @@ const CLUSTERS: readonly {
   readonly kinds: readonly ServerKind[];
   readonly extra: ServerKind;
 }[] = [
-  { name: 'our nodes', kinds: Array.from({ length: NODES }, () => OURS), extra: OURS },
   { name: 'real nodes and ours', kinds: [OURS, 'redis', OURS, 'redis', OURS, 'redis'], extra: 'redis' },
+  { name: 'our nodes', kinds: Array.from({ length: NODES }, () => OURS), extra: OURS },
 ];
 
 describe("redis-cli's cluster manager", () =>
   requireRedis(() => {
-    for (const { name, kinds, extra } of CLUSTERS) {
+    for (const { name, kinds, extra } of shareOf(CLUSTERS)) {
       it(
         `creates, reshards and rebalances a cluster of ${name}`,
         async () => {

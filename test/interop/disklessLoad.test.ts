@@ -16,6 +16,7 @@ import {
 import { RawClient } from '../support/rawClient.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { type ScriptedStep, startScriptedPrimary } from '../support/scriptedPrimary.ts';
+import { shareOf } from '../support/shares.ts';
 
 const TEST_MS = 60_000;
 const KEYS = 20_000;
@@ -56,7 +57,7 @@ const hasFile = (server: ServerProcess): boolean => existsSync(join(server.direc
 describe('repl-diskless-load', () =>
   requireRedis(() => {
     for (const mode of MODES) {
-      for (const [primaryKind, replicaKind] of PAIRS) {
+      for (const [primaryKind, replicaKind] of shareOf(PAIRS, 2)) {
         it(
           `${mode}: ${replicaKind} loads from ${primaryKind} without a file, and follows`,
           () =>
@@ -182,7 +183,7 @@ describe('repl-diskless-load', () =>
       ['is damaged', ['damaged']],
       ['goes in the middle, twice, then comes', ['half', 'half', 'whole']],
     ];
-    for (const mode of ['disabled', ...MODES]) {
+    for (const mode of shareOf(['swapdb', 'disabled', 'on-empty-db'])) {
       for (const [name, script] of scripts) {
         // Without the socket the mark is what ends the file, so another one is waited for for ever.
         if (mode === 'disabled' && script[0] === 'wrongMark') continue;

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { handOverFiles } from '../support/handOverFiles.ts';
 import { type ServerProcess, eventually, startServerProcess, withServers } from '../support/redisServer.ts';
-import { turnOf } from '../support/shares.ts';
+import { shareOf } from '../support/shares.ts';
 import { type VersionedKind, requireVersions, supplied } from '../support/versionPrograms.ts';
 
 const TEST_MS = 60_000;
@@ -21,7 +21,7 @@ const times = (server: ServerProcess, key: string): string => server.cli('HPEXPI
 const EXPECTED = `${FAR}\n${Number(FAR) + 70_000_000_000}\n-1`;
 
 requireVersions(() =>
-  describe.each(turnOf(supplied(['redis-8.2', 'valkey-9', 'redis-7.4', 'redis-8.8'])))(
+  describe.each(shareOf(supplied(['redis-8.2', 'valkey-9', 'redis-7.4', 'redis-8.8'])))(
     'fields that expire in %s',
     (version) => {
       const pairs: readonly (readonly [VersionedKind, VersionedKind])[] = [

@@ -276,7 +276,7 @@ const showsLinks = (network: NetworkKind): void =>
       ]);
       expectHere({ status, complaint }).toEqual({
         status: 0,
-        complaint: `--trace: real processes tell of no events: ${trace} is not written; ${trace}.logs gets the servers' logs\n`,
+        complaint: `--trace: real processes do not emit events, so ${trace} is not written; server logs are written to ${trace}.logs\n`,
       });
       const report = JSON.parse(output) as RealReport;
       expectHere([report.logs, existsSync(trace)]).toEqual([`${trace}.logs`, false]);
@@ -345,7 +345,7 @@ const namespaceTests = (): unknown =>
             (await faultline(['run', asked, '--world', world, '--json'])).output,
           ) as RealReport;
           expectHere(strikes.map(({ outcome }) => outcome)).toEqual([
-            expectHere.stringMatching(/^ended \d+ ms after SIGTERM, with status 0$/),
+            expectHere.stringMatching(/^exited with status 0, \d+ ms after SIGTERM$/),
           ]);
           expectHere([ledger.lost, ledger.acknowledged > 20]).toEqual([0, true]);
         }
@@ -450,7 +450,7 @@ const proxyTests = (): unknown =>
         expectHere(refused).toMatchObject({
           status: 2,
           output: '',
-          complaint: expectHere.stringMatching(/^faultline: --network namespaces: needs root.*--network proxies\n$/),
+          complaint: expectHere.stringMatching(/^faultline: --network namespaces: requires root.*--network proxies\n$/),
         });
       },
       TEST_MS,
@@ -470,7 +470,7 @@ const proxyTests = (): unknown =>
           output: '',
           complaint: expectHere.stringMatching(
             new RegExp(
-              `^faultline: n1(?:: 127[.0-9]+:${port} cannot be listened on .*| exited as soon as it was started .*)\\n$`,
+              `^faultline: n1(?:: cannot listen on 127[.0-9]+:${port} .*| exited immediately after starting .*)\\n$`,
             ),
           ),
         });

@@ -5,6 +5,7 @@ import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { Deployment, type DeploymentPlan, NAME } from '../support/sentinelDeployment.ts';
 import { type VersionedKind, requireVersions, supplied } from '../support/versionPrograms.ts';
+import { shareOf } from '../support/shares.ts';
 
 const TEST_MS = 90_000;
 
@@ -58,7 +59,7 @@ const failOver = ({ what, servers, sentinels }: Mix): void => {
 };
 
 requireVersions(() =>
-  describe.each(supplied(['redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'valkey-9']))(
+  describe.each(shareOf(supplied(['valkey-9', 'redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8'])))(
     'sentinels of both kinds of %s',
     (version) => {
       const mixes = mixesOf(`real ${version}`, `our ${version}`);

@@ -145,7 +145,7 @@ describe('a search on several machines', () =>
       const search = start(...SEARCH, '--seeds', '64', '--property', 'own.mjs', '--queue', address);
       await eventually(
         () => search.errors(),
-        (errors) => errors.includes('no worker yet'),
+        (errors) => errors.includes('waiting for workers'),
       );
       expect(search.errors()).toBe(
         `faultline: waiting for workers: run npx faultline worker ${address} on one or more machines\n`,
@@ -153,16 +153,16 @@ describe('a search on several machines', () =>
       expect(await worker('--property', 'other.mjs').ended).toMatchObject({
         status: 2,
         errors: expect.stringContaining(
-          "refused: the code of its --property other.mjs differs from the search's --property own.mjs\n",
+          "rejected: the code of its --property other.mjs differs from the search's --property own.mjs\n",
         ) as string,
       });
       expect(await worker().ended).toMatchObject({
         status: 2,
-        errors: expect.stringContaining('refused: the search requires --property own.mjs\n') as string,
+        errors: expect.stringContaining('rejected: the search requires --property own.mjs\n') as string,
       });
       await eventually(
         () => search.errors(),
-        (errors) => errors.includes('is refused: the search requires --property own.mjs'),
+        (errors) => errors.includes('was rejected: the search requires --property own.mjs'),
       );
       worker('--property', 'own.mjs');
       expect((await search.ended).status).toBe(1);
@@ -170,7 +170,9 @@ describe('a search on several machines', () =>
       const client = new Redis(redis.port, '127.0.0.1');
       await announce(client, { build: '0.0.9-abc', own: [] });
       client.disconnect();
-      expect((await worker().ended).errors).toMatch(/refused: it is build .*, and the search requires 0\.0\.9-abc\n$/);
+      expect((await worker().ended).errors).toMatch(
+        /rejected: it runs build .*, but the search requires 0\.0\.9-abc\n$/,
+      );
     });
 
     test('what cannot be used is one line, and shows no password', async () => {

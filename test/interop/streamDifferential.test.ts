@@ -9,7 +9,7 @@ import { ErrorReply, type Reply } from '../../engine/protocol/reply.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import type { VersionName } from '../../engine/versions.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { countOf } from '../support/shares.ts';
+import { countOf, shareOf } from '../support/shares.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
 import { CLIENTS, ComparedServer } from './comparedServer.ts';
 import {
@@ -431,4 +431,6 @@ const compareStreams = (version: VersionName): void => {
 };
 
 requireRedis(() => compareStreams('redis-7.0'));
-requireVersions(() => REAL_VERSIONS.filter((version) => version !== 'redis-7.0').forEach(compareStreams));
+requireVersions(() =>
+  shareOf(REAL_VERSIONS.filter((version) => version !== 'redis-7.0').reverse()).forEach(compareStreams),
+);

@@ -1,8 +1,7 @@
 /**
- * `npm run nightly [-- --budget 60 --state DIRECTORY]`: searches all chaos scenarios for what nobody planted, as every
- * version, with every client library, and with settings that are drawn anew for each run, for so many minutes in all.
- * The state of each search is kept, so that the next night goes on from there. Exit status 1 where one finds a
- * violation that no earlier night has found.
+ * `npm run nightly [-- --budget 60 --state DIRECTORY --no-tests]`. It first runs every test with all cases of its sweeps. Then it searches the
+ * chaos scenarios for `--budget` minutes: as every version, with every client library, and with random settings. Each search keeps its state, and the
+ * next night resumes it. The exit status is 1 if a test fails, or if a search finds a violation that no earlier night found.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -37,7 +36,11 @@ const NIGHTS: readonly Night[] = [
 ];
 
 const { values } = flagsOf({
-  options: { budget: { type: 'string', default: '60' }, state: { type: 'string', default: 'faultline-nightly' } },
+  options: {
+    'no-tests': { type: 'boolean', default: false },
+    budget: { type: 'string', default: '60' },
+    state: { type: 'string', default: 'faultline-nightly' },
+  },
 });
 const seconds = (positiveOf('budget', values.budget) * SECONDS_PER_MINUTE) / (NIGHTS.length + CHAOS.length);
 const directory = absolute(values.state);
@@ -46,6 +49,11 @@ const knownFile = join(directory, 'known.json');
 const known = new Set<string>(
   existsSync(knownFile) ? (JSON.parse(readFileSync(knownFile, 'utf8')) as readonly string[]) : [],
 );
+
+const testsPass =
+  values['no-tests'] ||
+  spawnSync('npx', ['vitest', 'run'], { stdio: 'inherit', env: { ...process.env, FAULTLINE_TESTS: 'nightly' } })
+    .status === 0;
 
 const fresh: string[] = [];
 const tell = (name: string, runs: number, found: readonly { readonly id: string; readonly again: string }[]): void => {
@@ -118,5 +126,6 @@ for (const name of CHAOS) {
   writeFileSync(settingsFile, JSON.stringify(reached));
   tell(`${name} settings`, seed - from, found);
 }
-process.stdout.write(fresh.length === 0 ? 'nothing that no earlier night has found\n' : `\n${fresh.join('\n')}\n`);
-process.exitCode = fresh.length === 0 ? 0 : 1;
+process.stdout.write(fresh.length === 0 ? 'no new violations\n' : `\n${fresh.join('\n')}\n`);
+if (!testsPass) process.stdout.write('tests failed: see above\n');
+process.exitCode = testsPass && fresh.length === 0 ? 0 : 1;

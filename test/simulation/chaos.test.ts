@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
-import { isSlow, shareOf } from '../support/shares.ts';
+import { shareOf } from '../support/shares.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 
 const SEEDS = shareOf([1, 2, 3]);
@@ -52,13 +52,13 @@ test.each(
   }
 });
 
-test.each(shareOf(FOUND))('%s seed %i: %s', (name, seed) => {
+test.each(FOUND)('%s seed %i: %s', (name, seed) => {
   const report = runScenario(resolvedScenario(name), seed);
   expect({ replay: report.replay, failures: report.failures }).toEqual({ replay: report.replay, failures: [] });
 });
 
 describe('a sentinel that never begins a failover', () => {
-  test.runIf(isSlow)('is caught by chaos: a stall that nothing excuses', () => {
+  test('is caught by chaos: a stall that nothing excuses', () => {
     const stops = { ...resolvedScenario('sentinel/chaos'), plan: { generate: 'chaos', kinds: ['stop'] } } as const;
     const seeds = Array.from({ length: 12 }, (_, seed) => seed);
     const caught = seeds.filter((seed) =>

@@ -21,7 +21,7 @@ const run = rememberedRuns();
 /** Those about slots that move are in `reshardingScenarios.test.ts`. */
 testEveryScenario(/^cluster\/(?!chaos|hundred-nodes|resharding|adding-|removing-)/, SEEDS, run);
 
-test.each(shareOf(['cluster/hundred-nodes'], 0))('%s replace a dead primary', (name) => {
+test.each(['cluster/hundred-nodes'])('%s replace a dead primary', (name) => {
   const report = run(name, 1);
   expect([...report.failures, ...safetyProblems(report)], report.replay).toEqual([]);
   expect(report.nodes).toHaveLength(100);

@@ -13,7 +13,7 @@ import type { TraceRecord } from '../../sim/trace/traceEvent.ts';
 import { shareOf } from '../support/shares.ts';
 import { safetyProblems } from './resolved.ts';
 
-/** Those of `npm run test:slow` have the first with them: without it no snapshot fails. */
+/** Every share includes the first plan: without it no snapshot fails. */
 const PLANS = shareOf([1, 2, 3, 4]);
 const REPLICAS = ['redis-replica-1', 'redis-replica-2'] as const;
 const OTHERS = ['redis-main', 'C1', 'C2', 'C3', 'P1'];

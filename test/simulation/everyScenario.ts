@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 
 export type RunByName = (name: string, seed: number) => RunReport;
@@ -22,17 +21,9 @@ export const rememberedRuns = (): RunByName => {
 const endsWithoutService = (name: string): boolean =>
   resolvedScenario(name).expects.verdicts['service-restored'] === 'violated';
 
-/** `npm test` runs so many of each room, `npm run test:slow` all. */
-const SCENARIOS_FIRST = 5;
-
 /** A test for each scenario whose name is meant: what it expects comes out, and nothing is violated beside. */
 export const testEveryScenario = (isMeant: RegExp, seeds: readonly number[], run: RunByName): void => {
-  test.each(
-    shareOf(
-      scenarios.map(({ name }) => name).filter((name) => isMeant.test(name)),
-      SCENARIOS_FIRST,
-    ),
-  )('%s is as expected', (name) => {
+  test.each(scenarios.map(({ name }) => name).filter((name) => isMeant.test(name)))('%s is as expected', (name) => {
     for (const seed of seeds) {
       const report = run(name, seed);
       expect({ replay: report.replay, failures: report.failures, problems: safetyProblems(report) }).toEqual({

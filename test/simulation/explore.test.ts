@@ -6,7 +6,6 @@ import { failureClasses, sameFailure } from '../../sim/explore/failureClass.ts';
 import { summaryOf } from '../../sim/explore/runSummary.ts';
 import { shrink } from '../../sim/explore/shrink.ts';
 import { type ResolvedScenario, runScenario, validateScenario } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
 import { resolvedScenario } from './resolved.ts';
 import { sentinelScenario } from './sentinelWorld.ts';
 
@@ -39,22 +38,20 @@ const search = (
   return run === undefined ? null : { ...candidateOf(run), entries: run.entries };
 };
 
-describe.each(
-  shareOf([
-    {
-      bug: 'offsetNotAdvanced',
-      check: 'history-prefix',
-      scenario: chaosOf(resolvedScenario('replication/chaos')),
-      runs: 3,
-    },
-    {
-      bug: 'electsWithoutMajority',
-      check: 'failover-needs-quorum-and-majority',
-      scenario: chaosOf(sentinelScenario([])),
-      runs: 10,
-    },
-  ]),
-)('$bug', ({ bug, check, scenario, runs }) => {
+describe.each([
+  {
+    bug: 'offsetNotAdvanced',
+    check: 'history-prefix',
+    scenario: chaosOf(resolvedScenario('replication/chaos')),
+    runs: 3,
+  },
+  {
+    bug: 'electsWithoutMajority',
+    check: 'failover-needs-quorum-and-majority',
+    scenario: chaosOf(sentinelScenario([])),
+    runs: 10,
+  },
+])('$bug', ({ bug, check, scenario, runs }) => {
   test('is found by chaos, and shrunk to at most three entries that fail in the same way', () => {
     expect(runs).toBeLessThanOrEqual(ROUND_RUNS);
     const found = search(scenario, bug, check, runs);

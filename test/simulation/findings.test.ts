@@ -15,7 +15,6 @@ import {
 } from '../../sim/importers/deployment/importDeployment.ts';
 import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import { shareOf } from '../support/shares.ts';
 
 const seedFile = (file: string): string =>
   readFileSync(new URL(`../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
@@ -129,7 +128,7 @@ describe('findings', () => {
     );
   });
 
-  test.each(shareOf(Object.entries(FIXTURES), 5))('%s', (id, { file, text, place = null, isHopeless }) => {
+  test.each(Object.entries(FIXTURES))('%s', (id, { file, text, place = null, isHopeless }) => {
     const files = [{ file, text }];
     const suspect = suspectsOf(load(files, place)).find((one) => one.id === id);
     if (suspect === undefined) throw new Error(`nothing suspects ${id}`);

@@ -9,7 +9,6 @@ import { runReportText } from '../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../scenarios/cli/output/tables.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
-import { shareOf } from '../support/shares.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 
 const SEED = 1;
@@ -28,16 +27,14 @@ const run = (name: string): RunReport => {
 
 const outcomes = (report: RunReport): readonly string[] => sentinelFailovers(report).map(({ outcome }) => outcome);
 
-test.each(
-  shareOf(
-    incidents.map(({ scenario }) => scenario.name).filter((name) => !LONG.test(name)),
-    10,
-  ),
-)('%s is as its report says', (name) => {
-  const report = run(name.slice('incidents/'.length));
-  expect({ replay: report.replay, problems: problems(report) }).toEqual({ replay: report.replay, problems: [] });
-  expect(report.ledger.bugs).toBe(0);
-});
+test.each(incidents.map(({ scenario }) => scenario.name).filter((name) => !LONG.test(name)))(
+  '%s is as its report says',
+  (name) => {
+    const report = run(name.slice('incidents/'.length));
+    expect({ replay: report.replay, problems: problems(report) }).toEqual({ replay: report.replay, problems: [] });
+    expect(report.ledger.bugs).toBe(0);
+  },
+);
 
 test('the report of a run says where it was reported', () => {
   const text = runReportText(styleFor({}), resolvedScenario('incidents/redis-2087'), run('redis-2087'));

@@ -10,7 +10,6 @@ import { figureOf } from '../../viz/model/figures.ts';
 import { type RunView, Theatre } from '../../viz/model/theatre.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 import { finished } from '../support/finished.ts';
-import { shareOf } from '../support/shares.ts';
 import { claimHolds } from '../support/claimHolds.ts';
 
 test('there are thirteen, with names of their own, and each is listed', () => {
@@ -18,12 +17,7 @@ test('there are thirteen, with names of their own, and each is listed', () => {
   for (const { name, scenario } of lessons) expect(scenario.name).toBe(`lessons/${name}`);
 });
 
-describe.each(
-  shareOf(
-    lessons.map((lesson) => [lesson.name, lesson] as const),
-    4,
-  ),
-)('%s', (_name, lesson) => {
+describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', (_name, lesson) => {
   const theatre = new Theatre();
   let a: RunView;
   let b: RunView;

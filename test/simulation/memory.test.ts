@@ -9,7 +9,6 @@ import { expect, test } from 'vitest';
 import { micros } from '../../engine/index.ts';
 import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
 import { World } from '../../sim/run/world.ts';
-import { isSlow } from '../support/shares.ts';
 import { withPlan } from './resolved.ts';
 
 const PROBES = 16;
@@ -25,7 +24,7 @@ const collector = (): (() => void) => {
   return runInNewContext('gc') as () => void;
 };
 
-test.runIf(isSlow)('memory grows by what is remembered of each write, and by nothing else', () => {
+test('memory grows by what is remembered of each write, and by nothing else', () => {
   const collect = collector();
   const minutes = WARM_MINUTES + MEASURED_MINUTES;
   const base = withPlan('replication/primary-power-loss', [], (minutes + 1) * 60_000, 10_000);

@@ -8,14 +8,13 @@ import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catal
 import { at, follow, kill, point, power, promote, threeClients } from '../../scenarios/authoring/plan.ts';
 import { type LostWrite, type PlanEntry, type ResolvedScenario, type Topology, runScenario } from '../../sim/index.ts';
 import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
-import { shareOf } from '../support/shares.ts';
 import { checksWith, hunt } from '../mutants/search.ts';
 import { MUTANTS } from '../mutants/table.ts';
 
 const SEEDS_MAX = 40;
 
 describe('chaos finds', () => {
-  test.each(shareOf(MUTANTS, 4))('$bug', (mutant) => {
+  test.each(MUTANTS)('$bug', (mutant) => {
     const known = checksWith(mutant, mutant.seed);
     // A hunt also runs without the bug; the known seeds are those of such a hunt.
     const found = known.includes(mutant.caughtBy) ? known : (hunt(mutant, SEEDS_MAX)?.checks ?? []);
@@ -94,7 +93,7 @@ const LOSERS: readonly {
 ];
 
 describe('what only the bug loses is not permitted, in chaos', () => {
-  test.each(shareOf(LOSERS))('$bug', ({ bug, seed: first, counts = (): boolean => true }) => {
+  test.each(LOSERS)('$bug', ({ bug, seed: first, counts = (): boolean => true }) => {
     const mutant = MUTANTS.find((one) => one.bug === bug);
     if (mutant === undefined) throw new Error(`${bug}: no such mutant`);
     for (let seed = first; seed < first + SEEDS_MAX; seed++) {

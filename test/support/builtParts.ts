@@ -4,13 +4,10 @@
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { TestProject } from 'vitest/node';
 
 const BUILD = fileURLToPath(new URL('../../bin/build.js', import.meta.url));
 
-/** Servers need no page. */
-export const setup = ({ name }: TestProject): void => {
-  const parts = name.startsWith('interop') ? ['lib'] : [];
-  const { status } = spawnSync(process.execPath, [BUILD, ...parts], { stdio: 'inherit' });
+export const setup = (): void => {
+  const { status } = spawnSync(process.execPath, [BUILD], { stdio: 'inherit' });
   if (status !== 0) throw new Error('what the tests run could not be built');
 };

@@ -4,10 +4,8 @@
  * failing test prints its seed.
  */
 import fc from 'fast-check';
-import { isSlow } from './shares.ts';
 
-/** `npm run test:slow` draws other things than `npm test`. */
-const USUAL = isSlow ? 20_240_516 : 20_230_115;
+const USUAL = 20_230_115;
 const given = process.env['FAULTLINE_INTEROP_SEED'] ?? USUAL;
 
 export const SEED: number = given === 'new' ? Date.now() & 0x7fffffff : Number(given);

@@ -1,17 +1,9 @@
-/**
- * Of what a test is repeated with (seeds, plans, scenarios) `npm test` takes the first, and `npm run test:slow` all.
- * `vitest.config.ts` runs the files that import this one in both.
- */
+/** Sweeps over seeds, versions and plans: `npm run nightly` runs all their cases, every other run only the first. */
 
-/** For what is left to `npm run test:slow` as a whole. */
-export const isSlow: boolean = process.env['FAULTLINE_TESTS'] === 'slow';
+const isNightly = process.env['FAULTLINE_TESTS'] === 'nightly';
 
 export const shareOf = <Item>(items: readonly Item[], first = 1): readonly Item[] =>
-  isSlow ? items : items.slice(0, first);
+  isNightly ? items : items.slice(0, first);
 
-/** The same as `shareOf` for draws of chance: how many of `all`. */
-export const countOf = (all: number, first: number): number => (isSlow ? all : first);
-
-/** For what takes long and is as good once: `npm test` takes the first, and `npm run test:slow` the others. */
-export const turnOf = <Item>(items: readonly Item[], first = 1): readonly Item[] =>
-  isSlow ? items.slice(first) : items.slice(0, first);
+/** The same for a number of random cases, or a duration. */
+export const countOf = (all: number, first: number): number => (isNightly ? all : first);

@@ -7,9 +7,7 @@ export const setup = ({ vitest }: TestProject): void => {
   const skipped = [
     ...(isWhole
       ? []
-      : [
-          'comparisons in real time, and further seeds, plans and scenarios, which take too long for every commit (npm run test:slow)',
-        ]),
+      : ['most tests of the command, the browser and real Redis, and the longer simulations (npm run test:slow)']),
     ...(missingTools.length === 0 || process.env['CI'] !== undefined
       ? []
       : [`what needs ${missingTools.join(', ')}, not installed here (${toInstall(missingTools)})`]),

@@ -3,7 +3,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'NOT RUN (out of time): {0}, starting with {1}; increase --budget, or select faults with --only':
     '시간이 모자라 실행하지 않음: {0}, 처음 것들: {1}. --budget을 늘리면 더 실행하고, --only로 고를 수 있음',
   component: '구성 요소',
-  failure: '장애',
   seed: '시드',
   'app: lost': '앱 유실',
   'app: duplicates': '앱 중복 실행',

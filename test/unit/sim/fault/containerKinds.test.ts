@@ -63,7 +63,7 @@ describe('terminate', () => {
     const stop = { when: { atMs: STRIKE_MS - 1000 }, do: 'stop', target: 'redis-replica-1' };
     const run = runFault([{ when: { atMs: STRIKE_MS }, ...replica }, stop]);
     expect([run.strike.outcome, run.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state]).toEqual([
-      'does not run',
+      'not running',
       'dead',
     ]);
   });
