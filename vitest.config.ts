@@ -30,6 +30,7 @@ const LONG = [
     mutants plantedBugs quorum reshardingScenarios sentinelFailover sentinelScenarios`,
   ),
   ...named('property', 'linearizability'),
+  ...named('unit/scenarios/node/app/js', 'appRuns tapes'),
 ];
 
 /** What `npm test` runs of the other folders: the command, and the engine next to a real Redis. */
@@ -94,7 +95,7 @@ export default defineConfig({
     projects: [
       project('quick', 0, { ...NATIVE, include: QUICK, exclude: NOT_QUICK }),
       project('reworded', 0, { include: [REWORDED], isolate: true }),
-      project('real-time-slow', 1, { ...NATIVE, include: REAL_TIME, retry: 2, maxWorkers: 6 }),
+      project('real-time-slow', 1, { ...NATIVE, include: REAL_TIME, retry: 2, maxWorkers: 8 }),
       project('interop-slow', 2, {
         ...NATIVE,
         include: ['test/interop/*.test.ts'],

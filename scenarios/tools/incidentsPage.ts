@@ -4,7 +4,7 @@ import type { Incident } from '../catalog/incidents/incident.ts';
 const HEAD = `# Public reports as scenarios
 
 Each of these incidents was reported publicly. Its scenario reproduces it as Redis 7.0.15 behaves, or shows that it has been fixed. CI checks
-the scenario's expectations over several seeds. This page is generated from \`scenarios/catalog/incidents\`.
+the scenario's expectations. This page is generated from \`scenarios/catalog/incidents\`.
 `;
 
 const TODAY: Readonly<Record<Incident['today'], string>> = {

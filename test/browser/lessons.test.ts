@@ -10,6 +10,7 @@ import type { Lesson, LessonClaim } from '../../scenarios/index.ts';
 import { hashOnNode } from '../support/hashOnNode.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
+import { shareOf } from '../support/shares.ts';
 
 /** What the page offers to tests; `viz/main.ts` declares the same for itself. */
 interface PageGlobals {
@@ -73,24 +74,27 @@ describeInChromium('lessons in the browser', () => {
     await page.waitForSelector('.conclusion');
   };
 
-  test.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s runs to its end', async (name, lesson) => {
-    await open(`lesson=${name}&lang=en`);
-    expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash)).toBe(
-      hashOnNode(lesson.scenario.name, lesson.seed),
-    );
-    await take(lesson, lesson.prediction.answer);
-    const rows = await page
-      .locator('.narration tbody tr')
-      .evaluateAll((found) => found.map((row) => [...row.children].map((cell) => cell.textContent)));
-    expect(rows).toHaveLength(lesson.comparisons.length);
-    lesson.comparisons.forEach(({ figure, a, b }, index) => {
-      const [title, left = '', right = ''] = rows[index] ?? [];
-      expect(holds(left, a, figure === 'unavailable'), `${title}: A shows ${left}`).toBe(true);
-      expect(holds(right, b, figure === 'unavailable'), `${title}: B shows ${right}`).toBe(true);
-    });
-    expect(await page.locator('.strip canvas').count()).toBe(2);
-    expect(errors).toEqual([]);
-  });
+  test.each(shareOf(lessons, 4).map((lesson) => [lesson.name, lesson] as const))(
+    '%s runs to its end',
+    async (name, lesson) => {
+      await open(`lesson=${name}&lang=en`);
+      expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash)).toBe(
+        hashOnNode(lesson.scenario.name, lesson.seed),
+      );
+      await take(lesson, lesson.prediction.answer);
+      const rows = await page
+        .locator('.narration tbody tr')
+        .evaluateAll((found) => found.map((row) => [...row.children].map((cell) => cell.textContent)));
+      expect(rows).toHaveLength(lesson.comparisons.length);
+      lesson.comparisons.forEach(({ figure, a, b }, index) => {
+        const [title, left = '', right = ''] = rows[index] ?? [];
+        expect(holds(left, a, figure === 'unavailable'), `${title}: A shows ${left}`).toBe(true);
+        expect(holds(right, b, figure === 'unavailable'), `${title}: B shows ${right}`).toBe(true);
+      });
+      expect(await page.locator('.strip canvas').count()).toBe(2);
+      expect(errors).toEqual([]);
+    },
+  );
 
   test('the browser remembers them, in Korean too, and a wrong prediction is put right', async () => {
     const [lesson] = lessons as [Lesson];

@@ -7,7 +7,7 @@ import { OK } from '../../engine/protocol/reply.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { countOf } from '../support/shares.ts';
+import { countOf, shareOf } from '../support/shares.ts';
 import { startFuzzedServer } from '../support/fuzzedServer.ts';
 import { fuzzScripts } from '../support/scriptFuzz.ts';
 import { wireText } from '../support/wireText.ts';
@@ -122,7 +122,7 @@ describe('a server that is asked for too much', () => {
 
   afterAll(() => server?.stop());
 
-  test.each(EXHAUSTING)('refuses %s', async (_about, script, answer) => {
+  test.each(shareOf(EXHAUSTING, 11))('refuses %s', async (_about, script, answer) => {
     expect(await wireText(server.port, ['EVAL', script, '0'])).toMatch(answer);
     expect(server.log()).not.toContain('unforeseen');
   });

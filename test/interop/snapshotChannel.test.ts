@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { type ServerProcess, eventually, startServerProcess, withServers } from '../support/redisServer.ts';
-import { type VersionedKind, requireVersions, REDIS_8 } from '../support/versionPrograms.ts';
+import { type VersionedKind, requireVersions, REDIS_8, supplied } from '../support/versionPrograms.ts';
 
 const TEST_MS = 60_000;
 const KEYS = 300;
@@ -22,11 +22,14 @@ const VALUE = 'x'.repeat(1000);
 requireVersions(() =>
   describe('a snapshot over a connection of its own', () => {
     test.each<readonly [VersionedKind, VersionedKind]>([
-      [`real ${REDIS_8}`, `our ${REDIS_8}`],
-      [`our ${REDIS_8}`, `real ${REDIS_8}`],
-      [`our ${REDIS_8}`, `our ${REDIS_8}`],
-      ['real redis-8.8', 'our redis-8.8'],
-      ['our redis-8.8', 'real redis-8.8'],
+      ...supplied(['redis-8.2', 'redis-8.8']).flatMap(
+        (version) =>
+          [
+            [`real ${version}`, `our ${version}`],
+            [`our ${version}`, `real ${version}`],
+          ] as const,
+      ),
+      ['our redis-8.2', 'our redis-8.2'],
     ])(
       '%s sends %s both at once',
       async (first, second) => {
@@ -39,7 +42,8 @@ requireVersions(() =>
             (text) => text.includes('state=send_bulk_and_stream'),
           );
           expect(primary.cli('INFO', 'replication')).toContain('connected_slaves:1');
-          for (let index = 0; index < 50; index++) primary.cli('SET', `during:${index}`, VALUE);
+          // One call: starting redis-cli for each write could take longer than the snapshot.
+          primary.cli('EVAL', "for i = 1, 50 do redis.call('SET', 'during:' .. i, ARGV[1]) end", '0', VALUE);
           expect(primary.cli('INFO', 'replication')).toContain('state=send_bulk_and_stream');
           await eventually(
             () => replica.cli('INFO', 'replication'),
@@ -136,7 +140,7 @@ requireVersions(() =>
       'a replica that goes meanwhile leaves nothing behind, and comes again',
       async () => {
         await withServers(
-          [startServerProcess(`our ${REDIS_8}`, SLOW), startServerProcess(`our ${REDIS_8}`)],
+          [startServerProcess('our redis-8.2', SLOW), startServerProcess('our redis-8.2')],
           async (...servers) => {
             const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
             primary.cli('DEBUG', 'POPULATE', String(KEYS));

@@ -103,3 +103,6 @@ const pairsOf = ({ cli }: ServerProcess): readonly (readonly [string, string])[]
     (_, index) => [words[index * 2] ?? '', words[index * 2 + 1] ?? ''] as const,
   );
 };
+
+if (!REAL_VERSIONS.includes('redis-8.2'))
+  test.skip('all comparisons with Redis 8.2, here and in other files, need build/servers/redis-8.2/bin/redis-server', () => {});

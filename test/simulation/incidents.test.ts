@@ -1,6 +1,6 @@
 /**
- * Every incident shows what its report says, or that it is mended: each runs as expected. `.ci/run` does it over more
- * seeds. And where a report speaks of a share or of an order, that is looked for too.
+ * Every incident reproduces its report, or shows that it has been fixed. Where a report gives a proportion or an order
+ * of events, that is checked too.
  */
 import { describe, expect, test } from 'vitest';
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
@@ -12,8 +12,6 @@ import { sentinelFailovers } from '../../sim/report.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 
 const SEED = 1;
-/** The longest, and those that are near to a scenario of `cluster/`: `.ci/run` runs them. */
-const LONG = /^incidents\/redis-(?:4561|9438|13234-any-age|2989|6339)$/;
 
 /** What an incident is about may be violated, where its expectations say so; nothing else may. */
 const problems = (report: RunReport): readonly string[] => [...report.failures, ...safetyProblems(report)];
@@ -27,14 +25,11 @@ const run = (name: string): RunReport => {
 
 const outcomes = (report: RunReport): readonly string[] => sentinelFailovers(report).map(({ outcome }) => outcome);
 
-test.each(incidents.map(({ scenario }) => scenario.name).filter((name) => !LONG.test(name)))(
-  '%s is as its report says',
-  (name) => {
-    const report = run(name.slice('incidents/'.length));
-    expect({ replay: report.replay, problems: problems(report) }).toEqual({ replay: report.replay, problems: [] });
-    expect(report.ledger.bugs).toBe(0);
-  },
-);
+test.each(incidents.map(({ scenario }) => scenario.name))('%s is as its report says', (name) => {
+  const report = run(name.slice('incidents/'.length));
+  expect({ replay: report.replay, problems: problems(report) }).toEqual({ replay: report.replay, problems: [] });
+  expect(report.ledger.bugs).toBe(0);
+});
 
 test('the report of a run says where it was reported', () => {
   const text = runReportText(styleFor({}), resolvedScenario('incidents/redis-2087'), run('redis-2087'));

@@ -22,7 +22,7 @@ const serverOf = (version: VersionName): string =>
 const OPTIONAL: VersionName = 'redis-8.2';
 const hasOptional = existsSync(serverOf(OPTIONAL));
 
-/** `versions` without the optional one if its server is missing. `requireVersions` then reports a skipped test. */
+/** `versions` without the optional one if its server is missing. `versions.test.ts` then reports a skipped test. */
 export const supplied = (versions: readonly VersionName[]): readonly VersionName[] =>
   versions.filter((version) => hasOptional || version !== OPTIONAL);
 
@@ -54,8 +54,6 @@ export const programOf = (kind: VersionedKind, role: 'server' | 'sentinel'): Pro
 export const requireVersions = (tests: () => void): void =>
   requireRedis(() => {
     const missing = REAL_VERSIONS.filter((name) => name !== 'redis-7.0' && !existsSync(serverOf(name)));
-    if (!hasOptional)
-      it.skip(`any comparison with ${OPTIONAL} needs build/servers/${OPTIONAL}/bin/redis-server`, () => {});
     if (missing.length === 0) tests();
     else it.skip(`needs ${missing.join(' and ')}: .ci/run gets them`, () => {});
   });

@@ -50,7 +50,7 @@ describe('check', () => {
     });
     const { status, out } = faultline('.', 'check', 'closed.yaml', '--require', 'survives=1machine', '--quiet');
     expect(out).toMatch(
-      /^NOT CHECKED: no client is served, even without a fault: the cluster was never created: n1 listens/,
+      /^NOT CHECKED: no client is served, even without a fault: the cluster was never created: n1\s+listens/,
     );
     expect(status).toBe(1);
   });
