@@ -113,13 +113,12 @@ export const isSavedRun = (value: unknown): boolean =>
 const NAMES = listOf(TEXT, OWN_MAX);
 
 const SAVED_RUN = record(
-  { faultline: count(SAVED_RUN_VERSION, SAVED_RUN_VERSION), seed: count(), traceHash: TEXT },
+  { faultline: count(SAVED_RUN_VERSION, SAVED_RUN_VERSION), seed: count(), traceHash: TEXT, scenario: ANYTHING },
   {
     killsLast: ANYTHING,
     failure: record({ check: TEXT, cause: TEXT }, { code: TEXT }),
     planted: listOf(TEXT, PLANTED_MAX),
     own: record({}, { checks: listOf(orNull(TEXT), OWN_MAX), workloads: NAMES, apps: NAMES, property: orNull(TEXT) }),
-    scenario: ANYTHING,
   },
 );
 

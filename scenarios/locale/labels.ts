@@ -1,4 +1,4 @@
-/** How the command shows values that reports store. The values are part of the JSON formats, so they cannot be reworded. */
+/** How the command shows values that reports store. The values are part of JSON formats, traces or digests, so they cannot be reworded. */
 export const LABELS: Readonly<Record<string, string>> = {
   'its sentinel ended': 'leader sentinel exited',
   'its node ended': 'node exited',
@@ -9,6 +9,11 @@ export const LABELS: Readonly<Record<string, string>> = {
   'every world': 'any deployment',
   'named alone': 'when listed',
   cells: 'cases',
+  'why.detail.byHand': 'manual',
+  'why.detail.doubted': 'it was never marked FAIL',
+  '{0} apart': '{0} on separate machines',
+  '{0} beside': '{0} on the same machines',
+  'a lone node': 'a single node',
   'no answer': 'no reply',
   'no answer in time': 'timed out',
   'no connection in time': 'connection timed out',

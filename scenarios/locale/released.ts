@@ -55,7 +55,7 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     'two primaries fail in turn, and {0} cannot follow the first new one',
   'failover-timeout is {0}: a failover that is waiting for one replica stays in progress that long; if the new primary fails in that time, the sentinels can end up telling two primaries to replicate from each other':
     'failover-timeout {0}: a failover that waits for one replica stays open that long; if the new primary fails meanwhile, the sentinels can end with two primaries that are told to follow each other',
-  "after scaling from {0} to {1} pods and back, the sentinels still count the removed pods: a failover needs {2} of {3} votes, but without the primary's pod only {4} remain":
+  "after scaling from {0} to {1} pods and back, the sentinels still count the removed pods: a failover needs {2} of {3} votes, but without the primary's pod only {4} {4|remains|remain}":
     "scaled from {0} to {1} pods and back, the sentinels still count those that are gone: {2} of {3} must vote, and without the primary's pod {4} are left",
   'after scaling down, send SENTINEL RESET to each sentinel in turn, 30 s apart':
     'after scaling down, send SENTINEL RESET to each sentinel, one after another with 30 s between them',
@@ -246,7 +246,7 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     'atomic slot migration, several databases in a cluster, and other I/O threads',
   'everything runs as {0}: no file specifies a version; use --as to choose one':
     'everything runs as {0}: no file names a version, but --as can',
-  'runs as {0}, as specified by the images': 'runs as {0}, as the images say',
+  'runs as {0}, based on the images': 'runs as {0}, as the images say',
   '{0} does not identify a version; assuming {1}': '{0} does not say which version that is; taken to be {1}',
   'not modelled in {0}: {1}': 'of {0} is not modelled: {1}',
   'the mount at {0} is not read': 'what is mounted at {0} is not read',

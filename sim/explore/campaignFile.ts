@@ -3,7 +3,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { type Field, type Fields, type ObjectField, orNull } from '../schema/field.ts';
+import { type Field, type Fields, type ObjectField, orNull, hasField } from '../schema/field.ts';
 import { readingFile } from '../schema/problems.ts';
 import { readAs } from '../schema/readField.ts';
 import { ANYTHING, FREE_TEXT, TEXT, count, entries, like, listOf, record } from '../schema/stored.ts';
@@ -86,6 +86,7 @@ const CAMPAIGNS = listOf(
 /** Takes the result of JSON.parse. Throws a `ScenarioError` that names the file. */
 export const readCampaignFile = (value: unknown, origin: string): CampaignFile =>
   readingFile(origin, () => {
+    if (!hasField(value, 'explore')) throw new ScenarioError(said`not a state file written by explore --resume`);
     const { explore, campaigns } = readAs<CampaignFile>(
       record({ explore: count() }, { campaigns: ANYTHING }),
       value,

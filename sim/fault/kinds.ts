@@ -120,7 +120,7 @@ export const KINDS: readonly KindRow[] = [
       };
     }),
     {
-      says: "Cuts the machine's power. Data that is not on disk is lost. With forMs, the machine reboots automatically.",
+      says: "Cuts the machine's power. Data that is not on disk is lost. With forMs, the machine reboots automatically, and starts only the processes whose restart policy is always or unless-stopped.",
       label: 'Cut the power',
     },
   ),

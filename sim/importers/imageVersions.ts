@@ -99,7 +99,7 @@ export class ImageVersions {
     const found = VERSION_NAMES.filter((name) => images.some((image) => this.versionOf(image) === name));
     const silent = images.filter((image) => tagOf(image) === undefined);
     return [
-      said`runs as ${found.map((name) => TITLES[name]).join(', ')}, as specified by the images`,
+      said`runs as ${found.map((name) => TITLES[name]).join(', ')}, based on the images`,
       ...[...new Map(silent.map((image) => [`${image.product}:${image.tag}`, image])).values()].map(
         (image) => said`${nameOf(image)} does not identify a version; assuming ${TITLES[this.versionOf(image)]}`,
       ),

@@ -163,7 +163,11 @@ const causeOf = (
   if (lost !== undefined)
     return phrase(others.length === 0 ? 'why.lost' : 'why.mostlyLost', { cause: lost.phrase ?? lost.cause });
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated');
-  const explained = violated.find(({ name }) => name === 'service-restored') ?? violated[0];
+  const explained =
+    violated.find(({ name }) => name === 'service-restored') ??
+    // A run without clients, such as a shrunk one, fails for another reason.
+    violated.find((verdict) => verdict.phrase?.code !== 'service.nobodyAsked') ??
+    violated[0];
   if (explained !== undefined) {
     return phrase('why.violated', {
       check: explained.name,

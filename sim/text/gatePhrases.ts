@@ -50,7 +50,7 @@ export const GATE = {
   'require.breach': '{faults}: {reason}',
   'require.unserved': 'no fault could be run: first fix the deployment so that it serves its clients',
   'require.noFault':
-    'no selected fault is of the required kind: change --only, or define zones and machines with --place',
+    'no selected fault is of the kind that survives= names: change --only, or define zones and machines with --place',
   'require.notRun':
     '{count} of the required faults {count|was|were} not run with all seeds: raise --budget, lower --seeds, or select faults with --only',
   'require.omitted':

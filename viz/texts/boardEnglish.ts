@@ -22,7 +22,7 @@ export const boardEnglish = {
   'dock.why': 'Why',
   'dock.ledger': 'Lost writes',
   'dock.forks': 'Compare',
-  'dock.node': 'Inspect node',
+  'dock.node': 'Inspect',
   'dock.lanes': 'Timeline',
   'dock.search': 'Search',
   'dock.events': 'Events',

@@ -45,7 +45,7 @@ const forgottenSentinels: FindingRule = {
     // Without the primary's pod one sentinel less is there.
     if (count < 2 || sentinelSetOf(topology) === null || count - 1 >= majority) return null;
     return {
-      says: said`after scaling from ${count} to ${count + ADDED} pods and back, the sentinels still count the removed pods: a failover needs ${majority} of ${count + ADDED} votes, but without the primary's pod only ${count - 1} remain`,
+      says: said`after scaling from ${count} to ${count + ADDED} pods and back, the sentinels still count the removed pods: a failover needs ${majority} of ${count + ADDED} votes, but without the primary's pod only ${count - 1} {4|remains|remain}`,
       where: originsOf(sentinelsOf(topology)),
       proof: scaledAndBack,
       isBad: isDown,

@@ -228,7 +228,7 @@ const legend = (style: Style, { faults }: CheckReport): string =>
     wrap(
       style,
       [
-        say`Each column shows its worst run. recovered: runs in which writes continued or recovered during the fault. downtime: time without a write that survives. in sync: time until all replicas are in sync again. seed: the seed of the worst run.`,
+        say`Each column shows its worst run. recovered: runs in which writes continued or recovered during the fault. downtime: time during which writes failed or were later discarded. in sync: time until all replicas are in sync again. seed: the seed of the worst run.`,
         say`available: no write got an error reply, and writes never failed for more than a second.`,
         ...(faults.every(({ app }) => app === undefined)
           ? []

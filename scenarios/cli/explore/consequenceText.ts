@@ -9,7 +9,7 @@ export const consequenceLines = (consequences: readonly Consequence[]): readonly
     const target = targetText(entry);
     const what = `${entry.do}${target === '' ? '' : ` ${target}`}`;
     if (first === null && instead === null) return say`without '${what}', every node logs the same`;
-    return say`effect of '${what}': ${told(first)}; without it, ${told(instead)}`;
+    return say`first log difference from '${what}': ${told(first)}; without it, ${told(instead)}`;
   });
 
 /** Some lines of a log are paragraphs; --json has them whole. */

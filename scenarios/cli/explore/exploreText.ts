@@ -84,9 +84,9 @@ const failureText = (style: Style, row: FailedRow, apps: readonly string[]): str
   return [
     colours.red(`${check}  ${plural(row.runs, 'run')}`),
     // Elsewhere the line below says it, of one run.
-    ...(isEnglish() || row.detailPhrase === undefined ? [indent(wrap(style, cause))] : []),
+    ...(isEnglish() || row.detailPhrase === undefined ? [indent(wrap(style, say`pattern: ${cause}`))] : []),
     indent(wrap(style, say`smallest case: ${worded(row.detailPhrase, row.detail)}`, 2)),
-    indent(say`seeds ${`${seeds}${row.runs > SEEDS_SHOWN_MAX ? ', …' : ''}`}`),
+    indent(row.runs === 1 ? say`seed ${seeds}` : say`seeds ${`${seeds}${row.runs > SEEDS_SHOWN_MAX ? ', …' : ''}`}`),
     indent(
       row.shrunk === null
         ? say`not shrunk: ${size}`

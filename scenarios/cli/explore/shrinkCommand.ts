@@ -150,10 +150,12 @@ const text = (
   ]);
   return [
     style.colours.bold(`${scenario.name}  ${say`seed ${seed}`}: ${check}`),
-    ...(isEnglish() || detailPhrase === undefined ? [`  ${cause}`] : []),
+    ...(isEnglish() || detailPhrase === undefined ? [`  ${say`pattern: ${cause}`}`] : []),
     `  ${worded(detailPhrase, detail)}`,
     '',
-    say`Shrunk from ${entriesFound} to ${scenario.plan.length} {1|step|steps} in ${runs} {2|run|runs}`,
+    entriesFound === scenario.plan.length
+      ? say`No smaller plan was found in ${runs} {0|run|runs}`
+      : say`Shrunk from ${entriesFound} to ${scenario.plan.length} {1|step|steps} in ${runs} {2|run|runs}`,
     ...(rows.length === 0
       ? [`  ${say`fails with an empty plan`}`]
       : [table(style, ['time', 'action', 'target'], rows)]),

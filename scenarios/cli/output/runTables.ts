@@ -61,7 +61,7 @@ const topology = (style: Style, scenario: ResolvedScenario): string => {
     others.length === 0 ? say`availability probe` : say`availability probe (plus ${others.length} for other slots)`,
   ]);
   return [
-    title(style, say`Deployed from ${inTheirWords(file, phrases)}`),
+    title(style, say`Deployment: ${inTheirWords(file, phrases)}`),
     table(style, ['node', 'zone', 'address', 'initial role'], [...rows, ...clients, ...probes]),
     ...warnings.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
     ...notes.map((note) => indent(style.colours.dim(wrap(style, `- ${inTheirWords(note, phrases)}`, 2)))),
@@ -212,7 +212,9 @@ const lostWrites = (style: Style, report: RunReport): string => {
 const lostGroup = (style: Style, group: readonly LostWrite[]): string => {
   const [first] = group;
   if (first === undefined) return '';
-  const word = first.permitted ? style.colours.green(say`permitted`) : style.colours.red(say`BUG`);
+  const word = first.permitted
+    ? style.colours.green(say`expected under this configuration`)
+    : style.colours.red(say`BUG`);
   const chain = first.chain.map((step) => [
     step.node,
     seconds(step.atMs),

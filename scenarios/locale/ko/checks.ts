@@ -44,7 +44,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
     '클러스터의 프라이머리가 {0}개입니다. 하나가 죽으면 나머지가 과반수가 되지 못해 대신할 노드를 선출할 수 없습니다',
   'run at least three primaries on separate machines, each with a replica':
     '서로 다른 서버에 프라이머리 3개 이상, 저마다 복제본 하나',
-  "after scaling from {0} to {1} pods and back, the sentinels still count the removed pods: a failover needs {2} of {3} votes, but without the primary's pod only {4} remain":
+  "after scaling from {0} to {1} pods and back, the sentinels still count the removed pods: a failover needs {2} of {3} votes, but without the primary's pod only {4} {4|remains|remain}":
     '파드를 {0}개에서 {1}개로 늘렸다가 되돌리면, 센티널은 없어진 센티널도 계속 셉니다. {3}개 중 {2}개가 투표해야 하는데 프라이머리의 파드가 없으면 {4}개만 남습니다',
   'after scaling down, send SENTINEL RESET to each sentinel in turn, 30 s apart':
     '파드를 줄인 뒤 센티널마다 SENTINEL RESET을 하나씩, 30초 간격으로 보내세요',
@@ -170,7 +170,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'data loss': '데이터 유실',
   'in sync': '동기화',
   'app: downtime': '앱 중단',
-  'Each column shows its worst run. recovered: runs in which writes continued or recovered during the fault. downtime: time without a write that survives. in sync: time until all replicas are in sync again. seed: the seed of the worst run.':
+  'Each column shows its worst run. recovered: runs in which writes continued or recovered during the fault. downtime: time during which writes failed or were later discarded. in sync: time until all replicas are in sync again. seed: the seed of the worst run.':
     '각 열은 최악의 실행을 보여 줍니다. 복구: 쓰기가 계속되었거나 장애가 지속되는 동안 복구된 실행. 중단 시간: 끝까지 남는 쓰기를 할 수 없던 시간. 동기화: 모든 복제본이 다시 동기화될 때까지의 시간. 시드: 최악의 실행.',
   'available: no write got an error reply, and writes never failed for more than a second.':
     '가용: 오류 응답이 없고, 1초 넘게 실패한 쓰기도 없음.',

@@ -20,6 +20,7 @@ export const errorsKorean: Readonly<Record<string, string>> = {
     "--env: '{0}'{:은} 이름=값 형식이 아니고, 그런 환경 변수도 설정되어 있지 않습니다",
   '{0} or {1}': '{0}, {1}',
   '{0} and {1}': '{0:과} {1}',
+  'not a state file written by explore --resume': 'explore --resume이 저장한 상태 파일이 아닙니다',
   '{0} and {1} more': '{0} 외 {1}개',
   none: '없음',
 

@@ -94,7 +94,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   // One run.
   'seed {0}': '시드 {0}',
   'Reported: {0}': '보고된 곳: {0}',
-  'Deployed from {0}': '배포: {0}',
+  'Deployment: {0}': '배포: {0}',
   '{0}, {1}, {2}, quorum {3}': '{0}, {1}, {2}, 쿼럼 {3}',
   '1 primary': '프라이머리 1개',
   '{0} primaries': '프라이머리 {0}개',
@@ -139,7 +139,9 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'Replica syncs': '동기화',
   '{0} full, {1} partial, {2} for a partial resync refused': '전체 {0}회, 부분 {1}회, 거절된 부분 동기화 {2}',
   'Lost writes by cause': '유실과 그 이유',
-  permitted: '허용됨',
+  'expected under this configuration': '이 설정에서 예상되는 유실',
+  'pattern: {0}': '패턴: {0}',
+  'No smaller plan was found in {0} {0|run|runs}': '실행 {0}회 동안 더 작은 계획을 찾지 못함',
   BUG: '버그',
   'no rule explains this loss': '이 유실을 설명하는 규칙이 없음',
   '{0} {1}, acknowledged at {2}': '{0} {1}, {2}에 OK로 응답',
@@ -212,7 +214,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'coverage points that this deployment could reach:': '이 배포에서 도달할 수 있는 커버리지 지점:',
   'and {0} more (use --json for all)': '그 밖에 {0}개(전부 보려면 --json)',
   "without '{0}', every node logs the same": "'{0}' 없이도 모든 노드의 로그가 같음",
-  "effect of '{0}': {1}; without it, {2}": "'{0}' 때문에: {1}. 없으면: {2}",
+  "first log difference from '{0}': {1}; without it, {2}": "'{0}' 때문에: {1}. 없으면: {2}",
   'nothing more is logged': '더 나오는 로그 없음',
   'at {0} {1} logs "{2}"': '{0}에 {1} "{2}"',
   'run {0}: {1}: {2} {2|step|steps}, {3} {3|process|processes}, {4} {4|client|clients}':

@@ -32,7 +32,7 @@ test('each server has the version of its image, and what that leaves open is tol
   const { processes, notes } = importDeployment([{ file: 'a.yaml', text: COMPOSE }], noOtherFiles);
   expect(processes.map(({ version }) => version)).toEqual(['redis-7.2', 'redis-8.8', undefined]);
   expect(notes?.slice(0, 3)).toEqual([
-    'runs as Redis 7.0, Redis 7.2, Redis 8.8, as specified by the images',
+    'runs as Redis 7.0, Redis 7.2, Redis 8.8, based on the images',
     'redis without a tag does not identify a version; assuming Redis 8.8',
     'Redis 6.2 is simulated as Redis 7.0; the real version differs: repl-diskless-sync off by default, one AOF file instead of a directory, no hostnames in clusters',
   ]);

@@ -186,3 +186,9 @@ describe('redundancy', () => {
     expect(redundancy).toMatchObject({ value: { state: 'restored', isAfterRepair: true } });
   });
 });
+
+test('the cause of a failure without clients is the broken invariant, not the missing clients', () => {
+  const scenario = { ...resolvedScenario('sentinel/chaos'), workload: { clients: [], probes: [] } };
+  const { outcome } = runScenario(scenario, 7, { bugs: ['votesTwice'] });
+  expect(lineOf(outcome as RunOutcome, 'cause')).toMatch(/^Cause: one-vote-per-epoch is violated/);
+});

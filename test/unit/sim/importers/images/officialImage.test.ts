@@ -50,7 +50,7 @@ describe('the official image', () => {
         origin: 'c.yaml: services.a',
       },
     ]);
-    expect(topology.notes).toEqual(['runs as Redis 7.0, as specified by the images']);
+    expect(topology.notes).toEqual(['runs as Redis 7.0, based on the images']);
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
 
@@ -160,7 +160,7 @@ volumes: { data: }
       configFile: 'kept',
       persistentData: true,
     });
-    expect(topology.notes?.[0]).toBe('runs as Redis 7.2, as specified by the images');
+    expect(topology.notes?.[0]).toBe('runs as Redis 7.2, based on the images');
   });
 
   test('files that options name are read like those of a file', () => {

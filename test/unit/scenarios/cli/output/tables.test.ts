@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { styleFor, wrap } from '../../../../../scenarios/cli/output/tables.ts';
+
+const style = styleFor({ columns: 60 });
+
+test.each(['한국', '中文', 'かな', '🙂🙂'])('%s takes four columns', (word) => {
+  const lines = wrap(style, Array.from({ length: 22 }, () => word).join(' ')).split('\n');
+  expect(lines.map((line) => line.split(' ').length)).toEqual([11, 11]);
+});
+
+test('a unit stays with its number, and later lines are indented', () => {
+  expect(wrap(style, `${'x'.repeat(52)} 5.5 s of downtime`, 2)).toBe(`${'x'.repeat(52)}\n  5.5 s of downtime`);
+});

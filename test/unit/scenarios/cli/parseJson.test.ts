@@ -1,0 +1,6 @@
+import { expect, test } from 'vitest';
+import { parseJson } from '../../../../scenarios/cli/options/inputs.ts';
+
+test('a syntax error names its line and column', () => {
+  expect(() => parseJson('{\n  "a": 1,\n  b\n}', 'x.json')).toThrow(/^x\.json: invalid JSON: .*\(line 3 column 3\)$/);
+});
