@@ -209,27 +209,23 @@ describeInChromium('the timeline in the browser', () => {
   test('a key that is pressed in the list while it is about to follow the time keeps its effect', async () => {
     await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
     await page.locator('h1').click();
-    await page.keyboard.press('e');
-    await page.waitForSelector('.event[aria-selected=true]');
-    const [moved, later] = await page.evaluate(async () => {
-      const chosen = () => document.querySelector('.event[aria-selected=true]')?.getAttribute('data-row');
-      const press = (selector: string, key: string) =>
-        document.querySelector(selector)?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-      await new Promise((resolve) => {
-        new MutationObserver(resolve).observe(document.querySelector('#inspector') as Node, {
-          childList: true,
-          subtree: true,
-        });
-        press('body', ',');
+    // The list follows 120 ms after the time has changed. Stretch that, so that the keys come first.
+    await page.evaluate(() => {
+      const original = window.setTimeout.bind(window);
+      Object.assign(window, {
+        setTimeout: (callback: () => void, ms: number) => original(callback, ms === 120 ? 2000 : ms),
       });
-      for (let step = 0; step < 3; step++) press('.events', 'ArrowDown');
-      const row = chosen();
-      // Longer than the list waits before it follows.
-      await new Promise((resolve) => setTimeout(resolve, 500));
-      return [row, chosen()];
     });
-    expect(moved).toMatch(/^\d+$/);
-    expect(later).toBe(moved);
+    const chosen = (): Promise<string | null> => page.getAttribute('.event[aria-selected=true]', 'data-row');
+    await page.keyboard.press(',');
+    await page.waitForSelector('#inspector h2');
+    await page.keyboard.press('e');
+    const first = await chosen();
+    for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowDown');
+    const moved = await chosen();
+    expect(moved).not.toBe(first);
+    await page.waitForTimeout(2500);
+    expect(await chosen()).toBe(moved);
   });
 
   test('a message, a lane and a time can be acted upon, by key and by the right button; each forks, and the difference is shown', async () => {
