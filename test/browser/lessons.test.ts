@@ -26,6 +26,8 @@ const holds = (shown: string, { min, max, is }: Omit<LessonClaim, 'figure'>, isM
   return value + slack >= (min ?? 0) && (max === undefined || value - slack <= max);
 };
 
+const TAKEN = shareOf(lessons, 4);
+
 describeInChromium('lessons in the browser', () => {
   let server: PageServer;
   let browser: Browser;
@@ -74,33 +76,30 @@ describeInChromium('lessons in the browser', () => {
     await page.waitForSelector('.conclusion');
   };
 
-  test.each(shareOf(lessons, 4).map((lesson) => [lesson.name, lesson] as const))(
-    '%s runs to its end',
-    async (name, lesson) => {
-      await open(`lesson=${name}&lang=en`);
-      expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash)).toBe(
-        hashOnNode(lesson.scenario.name, lesson.seed),
-      );
-      await take(lesson, lesson.prediction.answer);
-      const rows = await page
-        .locator('.narration tbody tr')
-        .evaluateAll((found) => found.map((row) => [...row.children].map((cell) => cell.textContent)));
-      expect(rows).toHaveLength(lesson.comparisons.length);
-      lesson.comparisons.forEach(({ figure, a, b }, index) => {
-        const [title, left = '', right = ''] = rows[index] ?? [];
-        expect(holds(left, a, figure === 'unavailable'), `${title}: A shows ${left}`).toBe(true);
-        expect(holds(right, b, figure === 'unavailable'), `${title}: B shows ${right}`).toBe(true);
-      });
-      expect(await page.locator('.strip canvas').count()).toBe(2);
-      expect(errors).toEqual([]);
-    },
-  );
+  test.each(TAKEN.map((lesson) => [lesson.name, lesson] as const))('%s runs to its end', async (name, lesson) => {
+    await open(`lesson=${name}&lang=en`);
+    expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash)).toBe(
+      hashOnNode(lesson.scenario.name, lesson.seed),
+    );
+    await take(lesson, lesson.prediction.answer);
+    const rows = await page
+      .locator('.narration tbody tr')
+      .evaluateAll((found) => found.map((row) => [...row.children].map((cell) => cell.textContent)));
+    expect(rows).toHaveLength(lesson.comparisons.length);
+    lesson.comparisons.forEach(({ figure, a, b }, index) => {
+      const [title, left = '', right = ''] = rows[index] ?? [];
+      expect(holds(left, a, figure === 'unavailable'), `${title}: A shows ${left}`).toBe(true);
+      expect(holds(right, b, figure === 'unavailable'), `${title}: B shows ${right}`).toBe(true);
+    });
+    expect(await page.locator('.strip canvas').count()).toBe(2);
+    expect(errors).toEqual([]);
+  });
 
   test('the browser remembers them, in Korean too, and a wrong prediction is put right', async () => {
     const [lesson] = lessons as [Lesson];
     await open(`lesson=${lesson.name}&lang=ko`);
     expect(await page.getAttribute('html', 'lang')).toBe('ko');
-    expect(await page.textContent('.lesson-list .done')).toContain(`${lessons.length}개 중 ${lessons.length}개 완료`);
+    expect(await page.textContent('.lesson-list .done')).toContain(`${lessons.length}개 중 ${TAKEN.length}개 완료`);
     const wrong = lesson.prediction.options.find((option) => option !== lesson.prediction.answer) ?? '';
     while ((await place()) !== '?') await goOn();
     await page.check(`.prediction input[value="${wrong}"]`);

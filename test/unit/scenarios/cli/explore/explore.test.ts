@@ -175,7 +175,9 @@ describe('explore', () => {
     await expect(exploreCommand(['replication/link-cut'], { resume: state })).rejects.toThrow(
       /was saved for test\/small, not for replication\/link-cut$/,
     );
-    await expect(exploreCommand([path], { resume: path })).rejects.toThrow(/small\.json: name: no field named 'name'/);
+    await expect(exploreCommand([path], { resume: path })).rejects.toThrow(
+      /small\.json: not a state file written by explore --resume$/,
+    );
     await expect(exploreCommand([path], { resume: join(directory, 'no', 'such') })).rejects.toThrow(
       /no such file or directory$/,
     );
