@@ -52,4 +52,6 @@ const RUN = like(
 
 /** Throws a `ScenarioError` that names the file. */
 export const readRunsPart = (value: unknown, origin: string): RunsPart =>
-  readingFile(origin, () => readShard(value, { wallMs: count(), runs: listOf(RUN, RUNS_MAX) }));
+  readingFile(origin, () =>
+    readShard(value, { seeds: count(1, RUNS_MAX), wallMs: count(), runs: listOf(RUN, RUNS_MAX) }),
+  );
