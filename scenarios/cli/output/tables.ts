@@ -94,7 +94,8 @@ export const indent = (text: string): string =>
     .join('\n');
 
 const SPACE_BEFORE_UNIT = / (?=(?:m?s|%)(?![\w'-]))/g;
-const NO_BREAK_SPACE = '\u00a0';
+/** A private-use character, one column wide, that replaces such a space while the text is wrapped. */
+const GLUE = '\ue000';
 
 /**
  * Breaks a text at spaces to fit the style's width, and indents the later lines by `hanging`. A unit stays with its
@@ -102,8 +103,8 @@ const NO_BREAK_SPACE = '\u00a0';
  */
 export const wrap = (style: Style, text: string, hanging: number = 0): string => {
   if (stringWidth(text) <= style.width - INDENT) return text;
-  return wrapAnsi(text.replace(SPACE_BEFORE_UNIT, NO_BREAK_SPACE), style.width - INDENT - hanging)
-    .replaceAll(NO_BREAK_SPACE, ' ')
+  return wrapAnsi(text.replace(SPACE_BEFORE_UNIT, GLUE), style.width - INDENT - hanging)
+    .replaceAll(GLUE, ' ')
     .replaceAll('\n', `\n${' '.repeat(hanging)}`);
 };
 

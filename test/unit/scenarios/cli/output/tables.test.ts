@@ -11,3 +11,7 @@ test.each(['한국', '中文', 'かな', '🙂🙂'])('%s takes four columns', (
 test('a unit stays with its number, and later lines are indented', () => {
   expect(wrap(style, `${'x'.repeat(52)} 5.5 s of downtime`, 2)).toBe(`${'x'.repeat(52)}\n  5.5 s of downtime`);
 });
+
+test('a no-break space in the text is kept', () => {
+  expect(wrap(style, `${'x'.repeat(57)} a\u00a0b`)).toBe(`${'x'.repeat(57)}\na\u00a0b`);
+});
