@@ -46,7 +46,7 @@ export const anySettings = (kind: Settings['kind']): fc.Arbitrary<Settings> =>
   );
 
 /**
- * The parameters of a property that is tried on `all` cases, and on the `first` of them in `npm test`. Properties with
+ * The parameters of a property that is tried on `all` cases, and on the `first` of them outside the nightly run. Properties with
  * different names get different cases. A run takes too long for shrinking.
  */
 export const sampled = <Case>(name: string, all: number, first: number): fc.Parameters<Case> => ({

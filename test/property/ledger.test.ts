@@ -151,7 +151,7 @@ describe('the ledger under random plans', () => {
       );
       // A search in which nothing was ever lost has not searched.
       expect(acknowledged).toBeGreaterThan(PLANS * 100);
-      // The few plans of `npm test` may well lose nothing.
+      // The few plans outside the nightly run may well lose nothing.
       if (PLANS >= 100) expect(lost).toBeGreaterThan(0);
     },
     60_000 + PLANS * 1000,

@@ -1,7 +1,4 @@
-/**
- * Vitest's global setup of the projects whose tests run what users run: makes those parts of `dist/` that they need,
- * where sources have changed since. It takes a moment when nothing has.
- */
+/** Vitest's global setup: rebuilds the parts of `dist/` whose sources have changed, since many tests run what users run. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 

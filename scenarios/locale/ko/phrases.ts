@@ -1,7 +1,7 @@
 /**
  * What the simulator says in reports, in Korean. In English a replica is told from a slave by name; here 프라이머리 and 복제본
  * stand for what most Korean pages call 마스터 and 레플리카. Particles are chosen by `{node:은}`, thousands have commas by
- * `{count,}`: see `fill.ts`.
+ * `{count,}`: see `engine/core/message.ts`.
  */
 import type { GATE } from '../../../sim/text/gatePhrases.ts';
 import type { PhraseCode } from '../../../sim/text/phrase.ts';
