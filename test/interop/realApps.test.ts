@@ -77,7 +77,7 @@ requireRedis(() =>
     });
 
     it('has no use for stand-ins', () => {
-      expect(faultline('run', file, '--world', 'real', '--app', APP, '--stand-ins', APP)).toMatchObject({
+      expect(faultline('run', file, '--world', 'real', '--app', APP, '--mocks', APP)).toMatchObject({
         status: 2,
         errors: 'faultline: --mocks: supported only in the simulation; a real process uses the real modules\n',
       });

@@ -25,7 +25,6 @@ export interface BoardFacts {
   readonly slots: readonly OwnedSlots[];
   /** Instances of applications that took part. */
   readonly apps: readonly BoardApp[];
-  /** See `outage.ts`. */
   readonly outageMs: number;
 }
 

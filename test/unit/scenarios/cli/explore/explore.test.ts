@@ -100,7 +100,7 @@ describe('explore', () => {
         '--workers',
         String(workers),
         '--json',
-        '--plant',
+        '--inject-bug',
         BUG,
         '--out',
         `out${workers}`,
@@ -191,7 +191,7 @@ describe('explore', () => {
   });
 
   test('--stop-at-first ends with the first failure, whatever the workers; who goes on loses and repeats nothing', () => {
-    const words = ['explore', 'small.json', '--plant', BUG, '--no-shrink', '--json', '--out', 'first'];
+    const words = ['explore', 'small.json', '--inject-bug', BUG, '--no-shrink', '--json', '--out', 'first'];
     const stopped = ['1', '3'].map((workers) =>
       faultline(
         ...words,
