@@ -24,6 +24,11 @@ import { teachesKorean } from './teaches.ts';
 import { wordsKorean } from './words.ts';
 import { forReleasedCodes } from '../released.ts';
 import { fixesKorean } from './fixes.ts';
+import { platformsKorean } from './platforms.ts';
+import { proxiesKorean } from './proxies.ts';
+import { operatorsKorean } from './operators.ts';
+import { chartsKorean } from './charts.ts';
+import { sizesKorean } from './sizes.ts';
 
 /** Sentences that are known by their English. */
 export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
@@ -43,6 +48,11 @@ export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
   scenariosKorean,
   claimsKorean,
   pagesKorean,
+  platformsKorean,
+  proxiesKorean,
+  operatorsKorean,
+  chartsKorean,
+  sizesKorean,
 ];
 
 const sentences: Readonly<Record<string, string>> = Object.assign({}, ...SENTENCES);

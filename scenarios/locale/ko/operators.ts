@@ -1,0 +1,2 @@
+/** Korean: operators. */
+export const operatorsKorean: Readonly<Record<string, string>> = {};

@@ -1,0 +1,2 @@
+/** Korean: container platforms and DNS. */
+export const platformsKorean: Readonly<Record<string, string>> = {};

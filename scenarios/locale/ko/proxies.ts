@@ -1,0 +1,2 @@
+/** Korean: proxies. */
+export const proxiesKorean: Readonly<Record<string, string>> = {};

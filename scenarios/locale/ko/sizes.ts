@@ -1,0 +1,2 @@
+/** Korean: dataset sizes and write rates. */
+export const sizesKorean: Readonly<Record<string, string>> = {};
