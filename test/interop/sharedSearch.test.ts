@@ -29,7 +29,7 @@ const OWN = "export const property = ({ seed }) => (seed % 50 === 7 ? 'one in fi
 interface Running {
   readonly child: ChildProcess;
   readonly ended: Promise<Said>;
-  errors(): string;
+  readonly errors: () => string;
 }
 
 describe('a search on several machines', () =>
@@ -139,6 +139,40 @@ describe('a search on several machines', () =>
       } finally {
         await again.stop();
       }
+    });
+
+    test('a user without administrative commands can search, and one without scripts gets one line', async () => {
+      const words = [...SEARCH, '--seeds', '8'];
+      redis.cli('ACL', 'SETUSER', 'plain', 'on', '>secret', '~*', '&*', '+@all', '-@admin');
+      const target = `redis://plain:secret@127.0.0.1:${redis.port}`;
+      const [alone, helper] = [start(...words), start('worker', target, '--workers', '1')];
+      expect(await start(...words, '--queue', target).ended).toMatchObject({ status: 0, out: (await alone.ended).out });
+      helper.child.kill('SIGKILL');
+      for (const denied of ['-@scripting', '-hset']) {
+        redis.cli('ACL', 'SETUSER', 'plain', '+@all', denied);
+        const { status, errors } = await start(...words, '--queue', target).ended;
+        expect([status, errors]).toEqual([2, expect.stringMatching(/: cannot be accessed \(NOPERM .*\)\n$/)]);
+      }
+    });
+
+    test('a server that is demoted is reported, and the search continues once it is a primary again', async () => {
+      const words = [...SEARCH, '--seeds', '8', '--queue', address];
+      const other = await startServerProcess('redis');
+      const search = start(...words);
+      try {
+        await eventually(search.errors, (errors) => errors.includes('waiting for workers'), 30_000);
+        redis.cli('REPLICAOF', '127.0.0.1', String(other.port));
+        expect(await start(...words).ended).toMatchObject({
+          status: 2,
+          errors: `faultline: ${address}: this is a read-only replica; use the address of its primary\n`,
+        });
+        await eventually(search.errors, (errors) => errors.includes('has become a read-only replica'), 30_000);
+      } finally {
+        redis.cli('REPLICAOF', 'NO', 'ONE');
+        await other.stop();
+      }
+      worker();
+      expect((await search.ended).status).toBe(0);
     });
 
     test('a worker of another build, or with other code, is refused by name, and the search says so', async () => {

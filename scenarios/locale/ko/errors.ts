@@ -266,8 +266,13 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '--budget: time ran out before any worker connected to {0}':
     '--budget: 시간이 다 되도록 {0}에 작업자가 오지 않았습니다',
   '{0}: unreachable for {1} s': '{0}: {1}초 동안 연결되지 않았습니다',
-  '{0}: unreachable for {1} s; with --resume FILE, a search continues from its last round':
-    '{0}: {1}초 동안 연결되지 않았습니다. --resume FILE을 쓰면 마지막 라운드에서 이어 갑니다',
+  '{0}; with --resume FILE, a search continues from its last round':
+    '{0}. --resume FILE을 쓰면 탐색을 마지막 라운드부터 이어 갑니다',
+  '{0}: a read-only replica for {1} s': '{0}: {1}초 동안 읽기 전용 복제본이었습니다',
+  '{0}: the server has become a read-only replica; waiting for a primary':
+    '{0}: 서버가 읽기 전용 복제본이 되었습니다. 프라이머리를 기다립니다',
+  'this is a read-only replica; use the address of its primary':
+    '읽기 전용 복제본입니다. 프라이머리의 주소를 사용하세요',
   'the search has expired after a day of inactivity': '탐색이 없어졌습니다. 하루 동안 아무도 이어 가지 않았습니다',
   '{0}: this application was not passed to this worker': '{0}: 이 작업자에 지정하지 않은 애플리케이션입니다',
   'worker {0} was rejected: {1}': '작업자 {0:을} 받지 않습니다: {1}',

@@ -19,7 +19,7 @@ import { shown, worded } from '../../../node/io/language.ts';
 import type { ExploreProgress } from '../../output/progress.ts';
 import type { JobPool, Stop } from '../../../node/io/workerPool.ts';
 import { GivenOut } from './givenOut.ts';
-import { AWAY_MS_MAX, Absence, type RedisAddress, connectTo, parseRedisAddress } from './redisConnection.ts';
+import { Absence, type RedisAddress, connectTo, explained, parseRedisAddress } from './redisConnection.ts';
 import {
   type Able,
   KEPT_SECONDS,
@@ -27,6 +27,7 @@ import {
   PREFIX,
   ableWith,
   announce,
+  machinesOn,
   publish,
   queueName,
   refusedBy,
@@ -36,7 +37,6 @@ import {
 } from './sharedSearch.ts';
 import { type ExploreJob, type ExploreResult } from '../../../node/runner/exploreJob.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
-import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 
 /** Often enough that nobody takes the search for dead. */
 const BEAT_MS = 5000;
@@ -77,7 +77,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     this.able = ableWith(setup.own);
     this.setup = setupText(setup);
     this.progress = progress;
-    this.absence = new Absence(client);
+    this.absence = new Absence(client, address.shown, (text) => this.say(worded(text)));
     const options = { connection: client, prefix: PREFIX };
     this.queue = new Queue(queueName(this.able), { ...options, streams: { events: { maxLen: EVENTS_KEPT } } });
     this.events = new QueueEvents(queueName(this.able), options);
@@ -112,7 +112,8 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     this.jobs = jobs;
     this.round = round;
     try {
-      if (!round.isOver) this.giveOut(round, jobs).catch((error: unknown) => round.fail(error));
+      if (!round.isOver)
+        this.giveOut(round, jobs).catch((error: unknown) => round.fail(explained(error, this.address)));
       return await round.results;
     } finally {
       clearTimeout(timer);
@@ -125,9 +126,14 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   async close(): Promise<void> {
     clearInterval(this.beat);
     await this.forget([...this.done, ...(this.round?.open.keys() ?? [])]);
-    if (this.client.status === 'ready') await withdraw(this.client, this.able);
+    if (this.isWritable) await withdraw(this.client, this.able).catch(() => undefined);
     await Promise.allSettled([this.queue.close(), this.events.close()]);
     this.client.disconnect();
+  }
+
+  /** Otherwise a command would wait until the server is back. */
+  private get isWritable(): boolean {
+    return !this.absence.isAway;
   }
 
   private idOf(job: ExploreJob): string {
@@ -179,19 +185,15 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
 
   /** Runs that are under way cannot be taken back: their results come, and nobody wants them. */
   private async forget(ids: readonly string[]): Promise<void> {
-    if (this.client.status === 'ready') await Promise.allSettled(ids.map((id) => this.queue.remove(id)));
+    if (this.isWritable) await Promise.allSettled(ids.map((id) => this.queue.remove(id)));
   }
 
   private async onBeat(): Promise<void> {
     const { round, jobs } = this;
-    if (this.absence.ms > AWAY_MS_MAX) {
-      round?.fail(
-        new ConfigError(
-          said`${this.address.shown}: unreachable for ${AWAY_MS_MAX / MS_PER_SECOND} s; with --resume FILE, a search continues from its last round`,
-        ),
-      );
-    }
-    if (this.client.status !== 'ready') return;
+    const { overdue } = this.absence;
+    if (overdue !== null)
+      round?.fail(new ConfigError(said`${overdue}; with --resume FILE, a search continues from its last round`));
+    if (!this.isWritable) return;
     await this.tell();
     // Events may be lost, and so may all that Redis knows: whoever hears nothing looks.
     if (round !== null && this.round === round && this.isQuiet) await this.giveOut(round, jobs);
@@ -202,7 +204,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   private async tell(): Promise<void> {
     await publish(this.client, this.setup);
     await announce(this.client, this.able);
-    this.machines = new Set((await this.queue.getWorkers()).map(({ rawname = '' }) => rawname)).size;
+    this.machines = await machinesOn(this.client, queueName(this.able));
     this.progress.setMachines(this.machines);
     if (this.machines === 0)
       this.say(
@@ -221,6 +223,11 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
 export const openQueue = async (target: string, setup: SeedSetup, progress: ExploreProgress): Promise<QueuePool> => {
   const address = parseRedisAddress(target, '--queue');
   const pool = new QueuePool(address, await connectTo(address), setup, progress);
-  await pool.begin();
+  try {
+    await pool.begin();
+  } catch (error) {
+    await pool.close();
+    throw explained(error, address);
+  }
   return pool;
 };

@@ -8,6 +8,8 @@ import { Redis, type RedisOptions } from 'ioredis';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { codeOf } from '../../../node/io/files.ts';
+import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
+import { PREFIX } from './sharedSearch.ts';
 
 export interface RedisAddress {
   /** Without user and password: `redis://host:6379`. */
@@ -19,7 +21,11 @@ const PORT_DEFAULT = 6379;
 const CONNECT_MS_MAX = 10_000;
 const RETRY_MS = 500;
 /** Longer than a failover or a restart takes. */
-export const AWAY_MS_MAX = 120_000;
+const AWAY_MS_MAX = 120_000;
+/** The event of a client whose server has refused a write as a replica. */
+const DEMOTED = 'demoted';
+/** What ioredis's `reconnectOnError` returns to reconnect and retry the command. */
+const RECONNECT_AND_RETRY = 2;
 
 /** `redis://[user:password@]host[:port][/database]`, or `rediss://` for TLS. Throws `ConfigError`. */
 export const parseRedisAddress = (text: string, flag: string): RedisAddress => {
@@ -63,16 +69,25 @@ const decoded = (text: string): string => {
 export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis> => {
   let isThere = false;
   let problem: unknown = null;
-  const client = new Redis({
+  const client: Redis = new Redis({
     ...options,
     lazyConnect: true,
     maxRetriesPerRequest: null,
     connectTimeout: CONNECT_MS_MAX,
     retryStrategy: () => (isThere ? RETRY_MS : null),
+    // After a failover, the name or proxy may lead a new connection to the new primary.
+    reconnectOnError: ({ message }) => {
+      if (!isThere || !message.includes('READONLY')) return false;
+      client.emit(DEMOTED);
+      return RECONNECT_AND_RETRY;
+    },
   });
   // Later ones are followed by another attempt.
   client.on('error', (error: unknown) => (problem ??= error));
-  await client.connect().catch((error: unknown) => (problem ??= error));
+  await client
+    .connect()
+    .then(() => (problem === null ? tryWrite(client) : null))
+    .catch((error: unknown) => (problem ??= error));
   if (problem !== null) {
     client.disconnect();
     throw new ConfigError(said`${shown}: ${reasonOf(problem)}`);
@@ -81,29 +96,55 @@ export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis
   return client;
 };
 
+const tryWrite = (client: Redis): Promise<number> => client.del(`${PREFIX}:writable`);
+
+/** An error reply becomes a `ConfigError` that names the server. */
+export const explained = (error: unknown, { shown }: RedisAddress): unknown =>
+  error instanceof Error && error.name === 'ReplyError' ? new ConfigError(said`${shown}: ${reasonOf(error)}`) : error;
+
 const reasonOf = (problem: unknown): Sentence => {
   const code = codeOf(problem);
   const message = problem instanceof Error ? problem.message : String(problem);
   if (message.startsWith('NOAUTH')) return said`password required: redis://:PASSWORD@host:6379`;
   if (message.startsWith('WRONGPASS')) return said`invalid username or password`;
+  if (message.startsWith('READONLY')) return said`this is a read-only replica; use the address of its primary`;
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return said`host not found`;
   if (code === 'ECONNREFUSED') return said`connection refused`;
   if (code === 'ETIMEDOUT') return said`connection timed out`;
   return said`cannot be accessed (${message})`;
 };
 
-/** Tells for how long a connection has been away. */
+/** Tracks for how long the server has been unreachable or has refused writes. */
 export class Absence {
+  private readonly shown: string;
   private since: number | null = null;
+  private isDemoted = false;
 
-  constructor(client: Redis) {
+  /** `warn` is called once each time that the server is found to be a replica. */
+  constructor(client: Redis, shown: string, warn: (text: Sentence) => void) {
+    this.shown = shown;
     client.on('close', () => (this.since ??= performance.now()));
-    client.on('ready', () => {
-      this.since = null;
+    client.on(DEMOTED, () => {
+      if (!this.isDemoted) warn(said`${shown}: the server has become a read-only replica; waiting for a primary`);
+      this.isDemoted = true;
     });
+    const onWritten = (): void => {
+      this.since = null;
+      this.isDemoted = false;
+    };
+    client.on('ready', () => void tryWrite(client).then(onWritten, () => undefined));
   }
 
-  get ms(): number {
-    return this.since === null ? 0 : performance.now() - this.since;
+  get isAway(): boolean {
+    return this.since !== null;
+  }
+
+  /** The reason to give up; null until the absence has lasted for `AWAY_MS_MAX`. */
+  get overdue(): Sentence | null {
+    if (this.since === null || performance.now() - this.since <= AWAY_MS_MAX) return null;
+    const seconds = AWAY_MS_MAX / MS_PER_SECOND;
+    return this.isDemoted
+      ? said`${this.shown}: a read-only replica for ${seconds} s`
+      : said`${this.shown}: unreachable for ${seconds} s`;
   }
 }

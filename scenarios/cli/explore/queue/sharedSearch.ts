@@ -72,6 +72,19 @@ export const searchesOn = async (client: Redis): Promise<ReadonlyMap<string, Abl
   return new Map(all.filter(([queue]) => !silent.includes(queue)));
 };
 
+const workersKey = (queue: string): string => `${PREFIX}:workers:${queue}`;
+
+/** A worker's heartbeat. CLIENT LIST would show workers too, but managed servers and ACLs often forbid it. */
+export const attend = async (client: Redis, queue: string, machine: string): Promise<void> => {
+  const now = await nowOf(client);
+  await client.zadd(workersKey(queue), now, machine);
+  await client.expire(workersKey(queue), KEPT_SECONDS);
+};
+
+/** The number of machines with a recent heartbeat. */
+export const machinesOn = async (client: Redis, queue: string): Promise<number> =>
+  client.zcount(workersKey(queue), (await nowOf(client)) - SILENT_MS_MAX, '+inf');
+
 export const refuse = async (client: Redis, queue: string, worker: string): Promise<void> => {
   await client
     .multi()

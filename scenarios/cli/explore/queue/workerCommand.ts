@@ -9,15 +9,14 @@ import { ConfigError } from '../../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { appsOf } from '../../options/appFlags.ts';
 import { type ExploreFlags, parseExploreFlags } from '../../options/exploreOptions.ts';
-import { say } from '../../../node/io/language.ts';
+import { say, worded } from '../../../node/io/language.ts';
 import { ownModules } from '../../../node/runner/ownModules.ts';
 import { plural } from '../../output/tables.ts';
 import type { QueuedJob } from './queuePool.ts';
-import { AWAY_MS_MAX, Absence, connectTo, parseRedisAddress } from './redisConnection.ts';
+import { Absence, type RedisAddress, connectTo, explained, parseRedisAddress } from './redisConnection.ts';
 import { RunThread } from './runThread.ts';
-import { type Able, PREFIX, ableWith, queueName, refuse, searchesOn } from './sharedSearch.ts';
+import { type Able, PREFIX, ableWith, attend, queueName, refuse, searchesOn } from './sharedSearch.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
-import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 
 export type WorkerFlags = Pick<ExploreFlags, 'workers' | 'module' | 'property' | 'app' | 'standIns' | 'quiet'>;
 
@@ -57,7 +56,7 @@ export const workerCommand = async (target: string, flags: WorkerFlags): Promise
   try {
     // Who closes a connection that begins hears of it too late.
     await worker.waitUntilReady();
-    await untilEnded(client, able, () => threads.every(({ isFree }) => isFree), address.shown);
+    await untilEnded(client, able, () => threads.every(({ isFree }) => isFree), address);
     tell(say`finishing current runs before exiting; interrupt again to exit immediately`);
     // Nobody listens for a second signal, so that ends the process.
     await worker.close();
@@ -76,12 +75,13 @@ const signalled = (): Promise<void> =>
   });
 
 /** Rejects with a `ConfigError` where this worker can do nothing for the searches that there are. */
-const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, shown: string): Promise<void> => {
-  const absence = new Absence(client);
+const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, address: RedisAddress): Promise<void> => {
+  const absence = new Absence(client, address.shown, (text) => process.stderr.write(`faultline: ${worded(text)}\n`));
   const look = async (): Promise<void> => {
-    if (absence.ms > AWAY_MS_MAX)
-      throw new ConfigError(said`${shown}: unreachable for ${AWAY_MS_MAX / MS_PER_SECOND} s`);
-    if (client.status !== 'ready' || !isIdle()) return;
+    if (absence.overdue !== null) throw new ConfigError(absence.overdue);
+    if (absence.isAway) return;
+    await attend(client, queueName(able), hostname());
+    if (!isIdle()) return;
     const searches = await searchesOn(client);
     const [other] = searches;
     if (other === undefined || searches.has(queueName(able))) return;
@@ -94,6 +94,7 @@ const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, show
     const onBeat = (): void =>
       void look().catch((error: unknown) => {
         if (error instanceof ConfigError) reject(error);
+        else if (String(error).includes('NOPERM')) reject(explained(error, address));
       });
     beat = setInterval(onBeat, BEAT_MS);
     onBeat();
