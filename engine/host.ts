@@ -7,6 +7,7 @@
  * `onTurnEnd` handler once. Output that is written during a turn is sent at its end. In the simulation, clocks advance
  * by the costs of the turn.
  */
+import type { Ballast } from './core/ballast.ts';
 import type { Bytes } from './core/bytes.ts';
 import type { Note } from './core/notes.ts';
 import type { CauseId, Micros, Ms, UnixMs } from './core/units.ts';
@@ -136,6 +137,8 @@ export interface File {
   sync(done: (error: FileError | null) => void): void;
   truncate(size: number): void;
   size(): number;
+  /** The size of the ballast in the file, which `size` does not include. */
+  ballastBytes?(): number;
   read(from: number, length: number): Bytes;
   close(): void;
 }
@@ -271,6 +274,8 @@ export interface Host {
   ): { cancel(): void };
   /** TLS support, or `null` if this host has none, as in the simulation. */
   readonly tls: HostTls | null;
+  /** Present only in a simulation with a declared dataset size. */
+  readonly ballast?: Ballast | undefined;
   readonly files: Files;
   readonly scripts: Scripts;
   startChild(chunks: Iterator<Bytes, void>, target: ChildTarget, done: (result: ChildResult) => void): Child;

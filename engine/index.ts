@@ -3,6 +3,7 @@
  * host can use the encoder and decoder of the protocol.
  */
 export * from './host.ts';
+export * from './core/ballast.ts';
 export * from './core/bytes.ts';
 export * from './core/chunkList.ts';
 export * from './core/errors.ts';

@@ -2,6 +2,7 @@
  * A scenario is data: topology, workload, plan, duration, settling time, expectations. Scripts build it with helpers, a
  * plain JSON file does too. See `sim/fault` for what `do` can be and `sim/fault/target.ts` for the targets.
  */
+import type { DatasetSize } from './topology/size.ts';
 import type { AppTape } from './app/tape.ts';
 import type { FigureName } from './outcome/figures.ts';
 import type { Topology } from './topology/topology.ts';
@@ -343,7 +344,7 @@ export interface Scenario {
   /** A one-line description of what the scenario demonstrates. */
   readonly teaches: string;
   /** The topology, or the name of a deployment file to import, such as `replication.compose.yaml`. */
-  readonly topology: Topology | { readonly file: string };
+  readonly topology: Topology | { readonly file: string; readonly size?: DatasetSize };
   readonly workload: WorkloadSpec;
   readonly plan: Plan;
   readonly durationMs: number;

@@ -4,6 +4,7 @@
  * Replies are collected in `output` during a turn and sent at its end. If the connection cannot take all of it, the
  * rest waits for `onWritable`. A client that is closing gets no more replies.
  */
+import { sizeOf } from '../core/ballast.ts';
 import type { Connection } from '../host.ts';
 import { type Bytes, EMPTY, join, slice } from '../core/bytes.ts';
 import { RequestDecoder } from '../protocol/requestDecoder.ts';
@@ -172,6 +173,8 @@ export class Client {
   held = false;
   output: Bytes[] = [];
   outputBytes = 0;
+  /** Whether its output may contain ballast. */
+  hasBallast = false;
   /** Memory accounting for the output buffer limits. */
   readonly outputMemory: OutputMemory = new OutputMemory();
   /**
@@ -234,12 +237,13 @@ export class Client {
     // Most turns append once, and a one-element list takes less memory than a grown one.
     if (this.output.length === 0) this.output = [chunk];
     else this.output.push(chunk);
-    this.outputBytes += chunk.length;
+    const size = sizeOf(chunk, this.hasBallast);
+    this.outputBytes += size;
     if (!this.isPending) {
       this.isPending = true;
       this.pending(this);
     }
-    if (this.outputMemory.add(chunk.length, reply)) this.outputGrown?.(this);
+    if (this.outputMemory.add(size, reply)) this.outputGrown?.(this);
   }
 
   /** Sends as much output as the connection accepts. Returns true if nothing is left. */
@@ -268,7 +272,7 @@ export class Client {
       return all;
     }
     let end = sentChunks;
-    for (let size = 0; size < WRITE_BYTES_MAX; end++) size += (output[end] as Bytes).length;
+    for (let size = 0; size < WRITE_BYTES_MAX; end++) size += sizeOf(output[end] as Bytes, this.hasBallast);
     const taken = output.slice(sentChunks, end);
     const last = taken.at(-1) as Bytes;
     if (last.length > CHUNK_BYTES_MAX) {
@@ -282,7 +286,7 @@ export class Client {
       this.sentChunks = 0;
     }
     const part = join(taken);
-    this.outputBytes -= part.length;
+    this.outputBytes -= sizeOf(part, this.hasBallast);
     return part;
   }
 }

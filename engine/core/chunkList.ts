@@ -3,6 +3,7 @@
  * string would keep old parts alive when it grows, and would be copied when its start is dropped. Here appending and
  * dropping are amortised O(1), and finding a position is O(log chunks).
  */
+import { firstGrain, sizeOf } from './ballast.ts';
 import { assert } from './errors.ts';
 import { type Bytes, EMPTY, bytes } from './bytes.ts';
 
@@ -39,6 +40,24 @@ export class ChunkList {
     this.positions.push(this.end);
     this.end += chunk.length;
     if (this.end - (this.positions[this.looseFirst] as number) >= JOINED_BYTES_MIN) this.joinLoose();
+  }
+
+  /**
+   * Appends to a list whose positions count sizes rather than characters. Each grain of ballast is a chunk of its own,
+   * and can be read only as a whole.
+   */
+  appendBallast(chunk: Bytes): void {
+    let rest = chunk;
+    for (let index = firstGrain(rest); index >= 0; index = firstGrain(rest)) {
+      const grain = bytes(rest.charAt(index));
+      this.append(bytes(rest.slice(0, index)));
+      this.joinLoose();
+      this.looseFirst = this.chunks.push(grain);
+      this.positions.push(this.end);
+      this.end += sizeOf(grain, true);
+      rest = bytes(rest.slice(index + 1));
+    }
+    this.append(rest);
   }
 
   /** Drops everything before `position`. Memory is freed only for whole chunks. */
@@ -85,7 +104,7 @@ export class ChunkList {
       const chunk = this.chunks[index] as Bytes;
       const base = this.positions[index] as number;
       out += position === base && base + chunk.length <= to ? chunk : chunk.slice(position - base, to - base);
-      position = base + chunk.length;
+      position = this.chunkEnd(index);
     }
     return bytes(out);
   }
@@ -109,7 +128,7 @@ export class ChunkList {
   }
 
   private chunkEnd(index: number): number {
-    return (this.positions[index] as number) + (this.chunks[index] as Bytes).length;
+    return index + 1 < this.positions.length ? (this.positions[index + 1] as number) : this.end;
   }
 
   private lastPosition(): number {

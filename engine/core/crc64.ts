@@ -68,7 +68,7 @@ export class Crc64 {
       const first = ((lo ^ text.charCodeAt(index)) & 0xff) + 3 * ENTRIES;
       const second = (((lo >>> 8) ^ text.charCodeAt(index + 1)) & 0xff) + 2 * ENTRIES;
       const third = (((lo >>> 16) ^ text.charCodeAt(index + 2)) & 0xff) + ENTRIES;
-      const fourth = (lo >>> 24) ^ text.charCodeAt(index + 3);
+      const fourth = ((lo >>> 24) ^ text.charCodeAt(index + 3)) & 0xff;
       lo =
         hi ^
         (tableLo[first] as number) ^

@@ -2,6 +2,7 @@
  * All databases of a node, and what they share: the time of the running command, how expired keys are treated, the
  * digest, and the open snapshot.
  */
+import type { Ballast } from '../core/ballast.ts';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
 import { OWN_VERSION, type Version } from '../versions.ts';
@@ -9,7 +10,7 @@ import { Database } from './database.ts';
 import type { Entry } from './entry.ts';
 import type { KeyEventListener } from './keyEvents.ts';
 import type { Lfu } from './lfu.ts';
-import type { MemoryLedger } from './memoryLedger.ts';
+import { MemoryLedger } from './memoryLedger.ts';
 import { type LibraryCodes, NO_LIBRARIES } from './libraries.ts';
 import type { ImportedSlots, SlotIndex, SlotKeys, SlotOf } from './slotKeys.ts';
 import { Snapshot, StillSnapshot } from './snapshot.ts';
@@ -58,7 +59,7 @@ export interface KeyspaceHooks {
    * Called after databases holding `keys` keys are flushed. With `isLazy`, memory is freed in the background; otherwise
    * freeing it blocks the process.
    */
-  flushed?(keys: number, isLazy: boolean): void;
+  flushed?(keys: number, isLazy: boolean, ballastBytes: number): void;
 }
 
 export class Keyspace {
@@ -93,8 +94,10 @@ export class Keyspace {
   importedSlots: ImportedSlots | null = null;
   /** Receives keyspace notifications. `null` if they are disabled. */
   keyEvents: KeyEventListener | null = null;
-  /** The estimated memory usage of all keys. Tracked only while there is a memory limit, otherwise `null`. */
+  /** The estimated memory usage of all keys. Tracked only with a memory limit or ballast, otherwise `null`. */
   ledger: MemoryLedger | null = null;
+  /** Set by `holdBallast`. */
+  ballast: Ballast | undefined = undefined;
   /** Encodes accesses under an LFU policy. If `null`, the last access time is stored instead. */
   lfu: Lfu | null = null;
   /**
@@ -161,6 +164,22 @@ export class Keyspace {
     return size;
   }
 
+  /** Prepares an empty keyspace for the ballast of its host, if that has any. */
+  holdBallast(ballast: Ballast | undefined): void {
+    this.ballast = ballast;
+    if (ballast !== undefined) this.ledger = new MemoryLedger();
+  }
+
+  /** The size of the dataset if it is made of ballast; otherwise 0. */
+  get ballastBytes(): number {
+    return this.ballast === undefined ? 0 : (this.ledger?.total ?? 0);
+  }
+
+  /** The number of keys that ballast stands for in a database. All of it is in the first one. */
+  ballastKeys({ id }: Database): number {
+    return id === 0 ? (this.ballast?.keysIn(this.ballastBytes) ?? 0) : 0;
+  }
+
   /** Applies a change in one database's digest. */
   addToDigest(id: number, lo: number, hi: number): void {
     this.digestLo = (this.digestLo + Math.imul(lo, id * 2 + 1)) | 0;
@@ -181,6 +200,7 @@ export class Keyspace {
   flush(id: number, isLazy = false): number {
     this.isChanged = true;
     if (id === -1) this.ownExpiring.clear();
+    const { ballastBytes } = this;
     let removed = 0;
     this.databaseList = this.databaseList.map((database) => {
       if (id !== -1 && database.id !== id) return database;
@@ -193,7 +213,7 @@ export class Keyspace {
     });
     if (isLazy) this.lazilyFreed += removed;
     if (removed > 0) this.recount();
-    this.hooks.flushed?.(removed, isLazy);
+    this.hooks.flushed?.(removed, isLazy, ballastBytes - this.ballastBytes);
     this.sumDigests();
     return removed;
   }
@@ -206,6 +226,7 @@ export class Keyspace {
     const twin = new Keyspace(this.databaseList.length, UNHEARD, this.keepsDigest, this.slotOf);
     Object.assign(twin.limits, this.limits);
     twin.nowMs = this.nowMs;
+    twin.holdBallast(this.ballast);
     twin.hasExactExpiry = this.hasExactExpiry;
     return twin;
   }

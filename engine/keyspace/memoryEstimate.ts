@@ -7,6 +7,7 @@
  * Always holds: equal entries have equal estimates; at most `samples` elements are examined (0: all).
  * Source: objectComputeSize in object.c of Redis 7.0, and jemalloc's size classes.
  */
+import { grainBytes } from '../core/ballast.ts';
 import type { Bytes } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';
 import type { Entry } from './entry.ts';
@@ -49,6 +50,7 @@ const textBytes = (length: number): number =>
   allocated(length + 1 + (length <= SHORT_TEXT_MAX ? 1 : length < 256 ? 3 : length < 65_536 ? 5 : 9));
 
 const stringBytes = (value: Bytes): number => {
+  if (value.length === 1 && grainBytes(value.charCodeAt(0)) > 0) return grainBytes(value.charCodeAt(0));
   if (value.length <= 20 && parseInt64(value) !== null) return OBJECT_BYTES;
   if (value.length <= EMBEDDED_LENGTH_MAX) return allocated(OBJECT_BYTES + 3 + value.length + 1);
   return OBJECT_BYTES + textBytes(Math.max(value.length, SHORT_TEXT_MAX + 1));

@@ -1,5 +1,6 @@
 /**
- * The sum of all keys' estimates of `memoryEstimate.ts`, updated at every change while `maxmemory` is set.
+ * The sum of all keys' estimates of `memoryEstimate.ts`, updated at every change while `maxmemory` is set or there
+ * is ballast.
  *
  * Always holds: `total` is the sum of the estimates that the keys had when they last changed.
  */

@@ -384,7 +384,7 @@ export class Aof {
 
   private measure(baseName: Bytes): void {
     const file = this.parts.host.files.open(this.path(baseName), 'read');
-    this.baseBytes = file.size() + this.writer.incrementBytes;
+    this.baseBytes = file.size() + (file.ballastBytes?.() ?? 0) + this.writer.incrementSize;
     file.close();
     this.currentBytesBefore = this.baseBytes - this.writer.totalBytes;
   }

@@ -117,7 +117,7 @@ class AofLoading {
   size(info: AofFile): number | null {
     try {
       const file = this.open(info, 'read');
-      const size = file.size();
+      const size = file.size() + (file.ballastBytes?.() ?? 0);
       file.close();
       return size;
     } catch (failure) {

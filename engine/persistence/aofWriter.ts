@@ -10,6 +10,7 @@
  * Always holds: after a failed write, the buffer begins with the first byte that the file does not contain.
  * Source: aof.c of Redis 7.0 (flushAppendOnlyFile), bio.c for errors of background syncs.
  */
+import { sizeOf } from '../core/ballast.ts';
 import { type File, type Host, HostFileError } from '../host.ts';
 import { type Bytes, EMPTY, join } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
@@ -136,6 +137,11 @@ export class AofWriter {
     this.file = file;
     this.incrementBytes = file.size();
     this.syncedBytes = this.incrementBytes;
+  }
+
+  /** `incrementBytes` plus the ballast in the increment. */
+  get incrementSize(): number {
+    return this.incrementBytes + (this.file?.ballastBytes?.() ?? 0);
   }
 
   append(text: Bytes): void {
@@ -279,7 +285,7 @@ export class AofWriter {
     }
     this.writes++;
     this.incrementBytes += chunk.length;
-    this.totalBytes += chunk.length;
+    this.totalBytes += sizeOf(chunk, this.host.ballast !== undefined);
     this.buffer = [];
     this.bufferBytes = 0;
     if (this.bufferedPosition !== null) {

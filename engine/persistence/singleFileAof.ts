@@ -108,7 +108,7 @@ export class SingleFileAof extends Aof {
   }
 
   private measureFile(): void {
-    this.baseBytes = this.writer.incrementBytes;
+    this.baseBytes = this.writer.incrementSize;
     this.currentBytesBefore = this.baseBytes - this.writer.totalBytes;
   }
 }

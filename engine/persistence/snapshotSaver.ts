@@ -200,6 +200,11 @@ export class SnapshotSaver {
     this.host.log('notice', 'DB saved on disk');
   }
 
+  /** Blocks the process for this work on the ballast of the dataset. */
+  spend(work: 'save' | 'fork'): void {
+    this.host.ballast?.spend(work, this.keyspace.ballastBytes);
+  }
+
   /** Kills the child; its `done` is called with false when it is gone. Until then no new one can be started. */
   kill(): void {
     const { running } = this;
@@ -227,6 +232,7 @@ export class SnapshotSaver {
   ): void {
     assert(this.running === null, 'there must be only one child at a time');
     const snapshot = this.keyspace.openSnapshot();
+    this.spend('fork');
     const gapMicros = this.keyDelayMicros();
     const holdsConnections = !this.settings.version.behaviour.closesBesideChild;
     const child = this.host.startChild(write(snapshot), { ...target, holdsConnections, gapMicros }, (result) => {
@@ -319,7 +325,7 @@ export class SnapshotSaver {
       compression: this.settings.flag('rdbcompression'),
       ...valueFormats(this.settings.version),
       listMaxListpackSize: this.keyspace.limits.listMaxListpackSize,
-      chunkForEachKey: this.keyDelayMicros() > 0,
+      chunkForEachKey: this.keyDelayMicros() > 0 || this.host.ballast !== undefined,
       notePosition: this.keyspace.keepsDigest ? { id: at.id, position: at.position } : null,
     };
   }

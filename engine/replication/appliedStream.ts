@@ -5,6 +5,7 @@
  * command that waits until a pause is over is counted when it has run.
  * Source: commandProcessed in networking.c of Redis 7.0.
  */
+import { sizeOf } from '../core/ballast.ts';
 import { type Bytes, EMPTY, join } from '../core/bytes.ts';
 import { replOffset } from '../core/units.ts';
 import type { ReplicationServices } from './services.ts';
@@ -60,7 +61,7 @@ export class AppliedStream {
   private count(unit: Bytes): void {
     const { host, history } = this.services;
     if (this.leavesOut)
-      host.note({ kind: 'leftOut', id: history.id, offset: replOffset(history.position + unit.length) });
+      host.note({ kind: 'leftOut', id: history.id, offset: replOffset(history.position + sizeOf(unit, host.ballast !== undefined)) });
     this.leavesOut = false;
     this.pass(unit);
   }

@@ -58,8 +58,9 @@ export class Backlog {
   }
 
   /** Returns true if a new block was begun, so old ones may have to be dropped. */
-  append(chunk: Bytes, bytesMax: number): boolean {
-    this.chunks.append(chunk);
+  append(chunk: Bytes, bytesMax: number, hasBallast: boolean = false): boolean {
+    if (hasBallast) this.chunks.appendBallast(chunk);
+    else this.chunks.append(chunk);
     if (this.end <= this.lastBlockEnd) return false;
     const blockMax = blockBytesMax(bytesMax);
     while (this.lastBlockEnd < this.end) {
@@ -75,11 +76,13 @@ export class Backlog {
   /** Drops old blocks. `neededFrom`: the first position that some connected replica has not been sent yet. */
   trim(bytesMax: number, neededFrom: number): void {
     const { blocks } = this;
-    let second = blocks[1];
-    while (second !== undefined && second <= neededFrom && this.end - second > bytesMax) {
-      blocks.shift();
-      this.chunks.dropBefore(second);
-      second = blocks[1];
-    }
+    const mayBegin = (start: number | undefined): boolean =>
+      start !== undefined && start <= neededFrom && this.end - start > bytesMax;
+    let dropped = 0;
+    while (mayBegin(blocks[dropped + 1])) dropped++;
+    if (dropped === 0) return;
+    if (dropped === 1) blocks.shift();
+    else blocks.splice(0, dropped);
+    this.chunks.dropBefore(blocks[0] as number);
   }
 }

@@ -4,7 +4,8 @@
  * scratch, without the old data where all of the snapshot had arrived; if the file is damaged, the process exits.
  * Source: replication.c of Redis 7.0 (readSyncBulkPayload).
  */
-import { HostFileError } from '../host.ts';
+import { ballastBytes } from '../core/ballast.ts';
+import { HostFileError, type Timer } from '../host.ts';
 import type { Bytes } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
 import { replOffset } from '../core/units.ts';
@@ -14,9 +15,12 @@ import { removeSyncFile } from './syncFile.ts';
 
 export class FileIntake implements SnapshotIntake {
   hasAll = false;
+  readonly ballastBytes = 0;
   private readonly parts: IntakeParts;
   private readonly transfer: SnapshotTransfer;
   private isAnnounced = false;
+  /** Resumes the connection when the disk has taken the last ballast. */
+  private diskTimer: Timer | null = null;
 
   /** Throws `HostFileError`. */
   constructor(parts: IntakeParts) {
@@ -41,6 +45,7 @@ export class FileIntake implements SnapshotIntake {
         host.log('warning', result.reason);
         owner.failed(result.reason);
       } else if (result.state === 'done') this.load(result.rest);
+      else this.waitForDisk(chunk);
     } catch (failure) {
       if (!(failure instanceof HostFileError)) throw failure;
       host.log(
@@ -54,13 +59,31 @@ export class FileIntake implements SnapshotIntake {
 
   abandon(): void {
     assert(!this.hasAll, 'the link must not be cut while a snapshot is loaded');
+    this.stopWaiting();
     this.transfer.abandon();
+  }
+
+  private waitForDisk(chunk: Bytes): void {
+    const {
+      connection,
+      services: { host },
+    } = this.parts;
+    const waitMs = host.ballast?.begin('store', ballastBytes(chunk));
+    if (waitMs === undefined || waitMs === 0) return;
+    this.stopWaiting();
+    connection.pause();
+    this.diskTimer = host.setTimer(waitMs, () => connection.resume());
+  }
+
+  private stopWaiting(): void {
+    if (this.diskTimer !== null) this.parts.services.host.clearTimer(this.diskTimer);
   }
 
   private load(rest: Bytes): void {
     const { services, owner, connection, id, offset } = this.parts;
     const { host, settings } = services;
     const path = settings.text('dbfilename');
+    this.stopWaiting();
     services.stopSaving('a file');
     const problem = this.transfer.finish(path);
     if (problem !== null) {
@@ -72,7 +95,7 @@ export class FileIntake implements SnapshotIntake {
     connection.pause();
     owner.discardHistory();
     host.log('notice', FLUSHING);
-    services.empty(() => this.loadFile(path, rest));
+    services.empty(owner.progress, () => this.loadFile(path, rest));
   }
 
   /** The disk has refused the whole snapshot its place. Redis looks for that only when it has removed its old data. */

@@ -6,6 +6,7 @@
  * Source: replication.c of Redis 7.0 (syncCommand, startBgsaveForReplication, updateSlavesWaitingBgsave,
  * rdbPipeReadHandler).
  */
+import { upToOneGrain } from '../core/ballast.ts';
 import { type Bytes, EMPTY, bytes, toHex } from '../core/bytes.ts';
 import { mark } from '../core/marks.ts';
 import { replOffset } from '../core/units.ts';
@@ -265,7 +266,7 @@ export class FullSync {
     if (file === null) return;
     const size = file.size();
     while (link.fileSent < size) {
-      const chunk = file.read(link.fileSent, FILE_CHUNK_BYTES);
+      const chunk = upToOneGrain(file.read(link.fileSent, FILE_CHUNK_BYTES));
       link.fileSent += chunk.length;
       if (!link.client.connection.write(chunk) && link.fileSent < size) return;
     }

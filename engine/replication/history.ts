@@ -6,6 +6,7 @@
  * of the stream. PSYNC names the next byte wanted, which is one more.
  * Source: replication.c of Redis 7.0 (shiftReplicationId, masterTryPartialResynchronization, feedReplicationBuffer).
  */
+import { sizeOf } from '../core/ballast.ts';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
 import { type ReplOffset, replOffset } from '../core/units.ts';
@@ -91,13 +92,14 @@ export class ReplicationHistory {
   }
 
   /** Returns true if the backlog may have become too long. */
-  append(chunk: Bytes, backlogBytesMax: number): boolean {
+  append(chunk: Bytes, backlogBytesMax: number, hasBallast: boolean = false): boolean {
+    const size = sizeOf(chunk, hasBallast);
     if (this.backlog === null) {
-      this.bytesWithoutBacklog += chunk.length;
+      this.bytesWithoutBacklog += size;
       return false;
     }
-    const isLonger = this.backlog.append(chunk, backlogBytesMax);
-    this.offset = replOffset(this.offset + chunk.length);
+    const isLonger = this.backlog.append(chunk, backlogBytesMax, hasBallast);
+    this.offset = replOffset(this.offset + size);
     assert(this.backlog.end === this.offset, 'the backlog must end at the offset');
     return isLonger;
   }

@@ -4,6 +4,7 @@
  * Always holds: every byte that enters the history goes, in the same order, to the backlog and to every replica from
  * `waitEnd` on. Source: replication.c of Redis 7.0, for behaviour.
  */
+import { sizeOf } from '../core/ballast.ts';
 import { type Bytes, EMPTY, bytes, concat } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
 import { mark } from '../core/marks.ts';
@@ -88,7 +89,7 @@ export class PrimarySide {
   /** Appends bytes to the backlog and sends them to the replicas. They are our own, or our primary's unchanged. */
   feedBytes(chunk: Bytes, role: 'primary' | 'replica'): void {
     const { history, keyspace, host, settings } = this.services;
-    const isLonger = history.append(chunk, settings.number('repl-backlog-size'));
+    const isLonger = history.append(chunk, settings.number('repl-backlog-size'), host.ballast !== undefined);
     if (this.links.size > 0) {
       for (const link of this.links.values()) if (hasStream(link)) link.client.push(chunk);
     }
@@ -472,7 +473,7 @@ export class PrimarySide {
     host.log(
       'notice',
       `Partial resynchronization request from ${this.replicaName(link)} accepted. ` +
-        `Sending ${missing.length} bytes of backlog starting from offset ${wanted}.`,
+        `Sending ${sizeOf(missing, link.client.hasBallast)} bytes of backlog starting from offset ${wanted}.`,
     );
     return true;
   }

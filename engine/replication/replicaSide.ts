@@ -20,6 +20,7 @@ import { type CauseId, NO_CAUSE, replOffset } from '../core/units.ts';
 import { encodeCommand } from '../protocol/encode.ts';
 import type { Client } from '../commands/client.ts';
 import { AppliedStream } from './appliedStream.ts';
+import { catchUp } from './catchUp.ts';
 import { FileIntake } from './fileIntake.ts';
 import { PSYNC_ANYTHING, type PsyncAnswer } from './handshake.ts';
 import { HandshakeTalk } from './handshakeTalk.ts';
@@ -112,6 +113,13 @@ export class ReplicaSide {
     } = this;
     if (client === null) return history.offset;
     return history.offset + client.decoder.buffered + this.counted.waitingLength;
+  }
+
+  /** The ballast that a running full sync holds in memory beside the dataset. */
+  get syncBallastBytes(): number {
+    const { link } = this;
+    if (link.state !== 'transfer' || this.services.host.ballast === undefined) return 0;
+    return link.intake.ballastBytes + (link.channel?.streamBytes ?? 0);
   }
 
   /** Our data are a known point of the primary's history, so a snapshot of them may record it. */
@@ -514,7 +522,7 @@ export class ReplicaSide {
     this.downSinceUnixSeconds = -1;
     this.lastInputUnixSeconds = this.unixSeconds();
     this.to({ state: 'connected', client }, `${this.services.history.id}:${this.services.history.offset}`);
-    if (rest.length > 0) this.services.receive(client, rest);
+    if (rest.length > 0) catchUp(this.services, client, rest);
   }
 
   /**

@@ -49,7 +49,7 @@ export interface ReplicationServices {
   /** Whether there are save points or an append-only file. */
   keepsFiles(): boolean;
   /** Removes all data, before our primary's snapshot is loaded from a file. That may take several turns. */
-  empty(done: () => void): void;
+  empty(progress: () => void, done: () => void): void;
   /** Replaces the data by those of a snapshot file, in slices; calls `progress` after each, and `done` at the end. */
   load(path: Bytes, progress: () => void, done: (result: LoadResult) => void): void;
   /** Begins a blocking read. `timedOut` is called if no data arrive for `repl-timeout`. */
@@ -68,8 +68,8 @@ export interface BlockingRead {
   heard(): void;
   /** Calls `read` in another turn. */
   goOn(read: () => void): void;
-  /** The same, after everybody else was served once. */
-  serveOthers(read: () => void): void;
+  /** The same, after all clients were served once, or for `forMs`. */
+  serveOthers(read: () => void, forMs?: number): void;
   end(): void;
 }
 

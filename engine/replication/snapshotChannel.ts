@@ -13,6 +13,7 @@
  * There the snapshot is read only after CONTINUE, two round trips later than Valkey begins to read it.
  * Source: what a primary and a replica of Redis 8.2.3 said to each other; replication.c of Valkey 8.0.
  */
+import { sizeOf } from '../core/ballast.ts';
 import type { Connection, ConnectionHandlers, Host, NetError } from '../host.ts';
 import { type Bytes, EMPTY, bytes, join } from '../core/bytes.ts';
 import type { Settings } from '../commands/settings.ts';
@@ -51,7 +52,8 @@ export interface ChannelParts {
 export class SnapshotChannel {
   private readonly parts: ChannelParts;
   private stream: Bytes[] = [];
-  private streamBytes = 0;
+  /** The size of `stream`. */
+  streamBytes = 0;
   private connection: Connection | null = null;
   private talk: HandshakeTalk | null = null;
   private rejoining: Rejoining | null = null;
@@ -82,7 +84,7 @@ export class SnapshotChannel {
   keep(chunk: Bytes): void {
     if (this.rejoining !== null) return this.rejoined(this.rejoining, chunk);
     this.stream.push(chunk);
-    this.streamBytes += chunk.length;
+    this.streamBytes += sizeOf(chunk, this.parts.host.ballast !== undefined);
     if (this.streamBytes > this.parts.streamBytesMax) this.parts.main.pause();
   }
 

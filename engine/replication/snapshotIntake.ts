@@ -14,6 +14,8 @@ export const LOADING = 'MASTER <-> REPLICA sync: Loading DB in memory';
 export interface SnapshotIntake {
   /** The whole snapshot has arrived, so it does not matter any more if the connection closes. */
   readonly hasAll: boolean;
+  /** The ballast that it holds in memory beside the dataset. */
+  readonly ballastBytes: number;
   /** A chunk from the connection. */
   receive(chunk: Bytes): void;
   /** Ends the attempt and discards what has arrived. */
@@ -26,7 +28,7 @@ export interface IntakeOwner {
   /** The old data are gone, and for now there are no others: whoever is promoted now has nothing. */
   emptied(): void;
   /** Some of the snapshot was read. */
-  progress(): void;
+  readonly progress: () => void;
   /** The snapshot is our data set now. `rest`: the part of the stream that has arrived after it. */
   loaded(auxiliary: ReadonlyMap<Bytes, Bytes>, rest: Bytes): void;
   /** The attempt failed; the reason is logged already. */

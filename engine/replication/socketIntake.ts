@@ -62,6 +62,10 @@ export class SocketIntake implements SnapshotIntake {
     this.framing = new SnapshotFraming((part) => this.reader.append(part));
   }
 
+  get ballastBytes(): number {
+    return this.swaps ? this.target.ballastBytes : 0;
+  }
+
   receive(chunk: Bytes): void {
     assert(!this.hasAll, 'a connection must be paused once its whole snapshot has arrived');
     const result = this.framing.receive(chunk);
@@ -124,6 +128,7 @@ export class SocketIntake implements SnapshotIntake {
   /** Reads some of what has arrived. */
   private slice(): void {
     const { services, connection } = this.parts;
+    const { ballastBytes } = this.target;
     let slice: StreamSlice;
     try {
       slice =
@@ -140,29 +145,31 @@ export class SocketIntake implements SnapshotIntake {
     }
     services.host.cost('keyLoaded', slice.keys);
     this.reading?.heard();
-    if (slice.state === 'more') {
+    if (slice.state === 'done') this.contents = slice.contents;
+    const waitMs = services.host.ballast?.begin('parse', this.target.ballastBytes - ballastBytes) ?? 0;
+    if (slice.state === 'more' || waitMs > 0) {
       connection.pause();
-      this.readOn();
+      this.readOn(waitMs);
       return;
     }
-    if (slice.state === 'done') this.contents = slice.contents;
     if (this.hasAll) this.finish();
     else if (this.contents !== null && this.reader.size - this.contents.end >= MARK_LENGTH && this.framing.isMarked) {
       this.fail('Replication stream EOF marker is broken');
     } else connection.resume();
   }
 
-  private readOn(): void {
+  /** `waitMs`: the time that the last slice still takes. */
+  private readOn(waitMs: number): void {
     const read = (): void => {
       this.isBusy = false;
       this.slice();
     };
     this.isBusy = true;
-    if (this.reader.position < this.servesAt) this.reading?.goOn(read);
+    if (this.reader.position < this.servesAt && waitMs === 0) this.reading?.goOn(read);
     else {
       this.parts.owner.progress();
       while (this.servesAt <= this.reader.position) this.servesAt += this.interval();
-      this.reading?.serveOthers(read);
+      this.reading?.serveOthers(read, waitMs);
     }
   }
 

@@ -7,6 +7,7 @@
  * acknowledged. In the virtual world every such error ends the run.
  * Source: server.c of Redis 7.0 (processCommand, call, afterCommand).
  */
+import { ballastBytes } from '../core/ballast.ts';
 import type { Host } from '../host.ts';
 import { type Bytes, EMPTY, lower } from '../core/bytes.ts';
 import { InvariantError } from '../core/errors.ts';
@@ -305,6 +306,11 @@ export class Dispatch {
     if (reply instanceof ErrorReply) command.failed++;
     if (client.tracking !== null && command.isTracked) this.parts.tracking.remember(client, keysOf(command, argv));
     state.dirty(context.changes);
+    if (host.ballast !== undefined && context.changes > 0 && !this.isReplaying) {
+      const written = ballastBytes(argv.at(-1) as Bytes, 'written');
+      state.dirty(host.ballast.writesIn(written));
+      host.ballast.spend('write', written);
+    }
     if (!this.isReplaying) {
       observation.ran(
         client,

@@ -37,17 +37,16 @@ export class HeldRead implements BlockingRead {
     this.soon(read);
   }
 
-  serveOthers(read: () => void): void {
+  serveOthers(read: () => void, forMs: number = 0): void {
     this.soon(() => {
       this.host.release();
       // What the clients were sent leaves at the end of this turn.
-      this.soon(() =>
-        this.host.later(() => {
-          if (this.isOver) return;
-          this.host.hold(this.connection);
-          read();
-        }),
-      );
+      const resume = (): void => {
+        if (this.isOver) return;
+        this.host.hold(this.connection);
+        read();
+      };
+      this.soon(() => this.host.later(resume), forMs);
     });
   }
 
@@ -58,8 +57,8 @@ export class HeldRead implements BlockingRead {
     if (this.host.isHeldFor(this.connection)) this.host.inner.setTimer(ms(0), () => this.host.release());
   }
 
-  private soon(run: () => void): void {
-    this.next = this.host.inner.setTimer(ms(0), () => {
+  private soon(run: () => void, delayMs: number = 0): void {
+    this.next = this.host.inner.setTimer(ms(delayMs), () => {
       this.next = null;
       if (!this.isOver) run();
     });

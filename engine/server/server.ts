@@ -160,12 +160,13 @@ class Server implements DataServerHandle {
         fieldsExpired: (database, key, fields) =>
           this.dispatch.propagation.removed(database.id, [HDEL, key, ...fields]),
         swapped: (one, two) => this.swapped(one, two),
-        flushed: (keys, isLazy) => this.flushed(keys, isLazy),
+        flushed: (...removed) => this.flushed(...removed),
       },
       options.keepsDigest ?? false,
       config.flag('cluster-enabled') ? keySlot : null,
     );
     this.keyspace.hasExactExpiry = options.hasExactExpiry ?? true;
+    this.keyspace.holdBallast(host.ballast);
     const runId = random.hex(RUN_ID_LENGTH);
     const history = new ReplicationHistory(random);
     const saver = new SnapshotSaver(host, this.keyspace, config, () => this.snapshotPosition());
@@ -292,7 +293,7 @@ class Server implements DataServerHandle {
       offsetOnDisk: () => (config.version.behaviour.waitsForFiles ? this.persistence.aof.offsetOnDisk : null),
       replicaBufferBytesMax: () => networking.replicaBytesMax,
       keepsFiles: () => this.persistence.keepsFiles,
-      empty: (done) => this.empty(done),
+      empty: (progress, done) => this.empty(progress, done),
       load: (path, progress, done) => this.persistence.loadFromPrimary(path, progress, done),
       blockOn: (connection, timedOut) => new HeldRead(host, connection, config.number('repl-timeout'), timedOut),
       startLoading: (isAsync) => this.persistence.startLoading(isAsync),
@@ -304,7 +305,7 @@ class Server implements DataServerHandle {
     };
   }
 
-  private empty(done: () => void): void {
+  private empty(progress: () => void, done: () => void): void {
     const {
       config: {
         version: { behaviour },
@@ -314,11 +315,8 @@ class Server implements DataServerHandle {
     const flush = (): void => void keyspace.flush(-1, this.config.flag('replica-lazy-flush'));
     if (behaviour.answersWhileEmptying) {
       this.persistence.startLoading(false);
-      this.emptying.inSlices(flush, done);
-    } else {
-      flush();
-      done();
-    }
+      this.emptying.inSlices(flush, progress, done);
+    } else this.emptying.blocking(flush, progress, done);
   }
 
   private makePersistence(bugs: PlantedBugs): Persistence {
@@ -342,8 +340,8 @@ class Server implements DataServerHandle {
   }
 
   private makeMemoryUse(): MemoryUse {
-    const { config, keyspace, state, primarySide, persistence } = this;
-    return new MemoryUse({ config, keyspace, state, primarySide, persistence });
+    const { config, keyspace, state, primarySide, replicaSide, persistence } = this;
+    return new MemoryUse({ config, keyspace, state, primarySide, replicaSide, persistence });
   }
 
   private makeShutdown(): Shutdown {
@@ -452,6 +450,10 @@ class Server implements DataServerHandle {
     return this.memory.held();
   }
 
+  saveIfConfigured(): void {
+    this.persistence.saveIfConfigured();
+  }
+
   importingSlots(): readonly number[] {
     return [...(this.clusterMode?.cluster.state.importingFrom.keys() ?? [])];
   }
@@ -539,8 +541,8 @@ class Server implements DataServerHandle {
     }
   }
 
-  private flushed(keys: number, isLazy: boolean): void {
-    if (!isLazy) this.emptying.removed(keys);
+  private flushed(keys: number, isLazy: boolean, ballastBytes: number): void {
+    if (!isLazy) this.emptying.removed(keys, ballastBytes);
     this.tracking.flushed();
     this.slotMigrations?.flushed(this.dispatch.propagation.unit.depth > 0);
   }

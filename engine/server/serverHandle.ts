@@ -16,6 +16,8 @@ export interface ServerHandle {
 export interface DataServerHandle extends ServerHandle {
   /** Returns the estimated memory usage of the process and its child. */
   heldBytes(): number;
+  /** Saves a snapshot immediately if there are save points, as if the server had been running for a long time. */
+  saveIfConfigured?(): void;
   /** Returns the slots that this cluster node is importing. */
   importingSlots(): readonly number[];
 }

@@ -7,13 +7,13 @@
  *
  * Source: server.c of Redis 7.0 (prepareForShutdown, isReadyToShutdown, finishShutdown, abortShutdown).
  */
-import type { Host } from '../host.ts';
 import type { Client } from '../commands/client.ts';
 import { error } from '../protocol/reply.ts';
 import type { PrimarySide } from '../replication/primarySide.ts';
 import { linkStateWord } from '../replication/replicaLink.ts';
 import type { Config } from './config/config.ts';
 import type { BlockedClients } from './clients/blockedClients.ts';
+import type { HeldHost } from './cluster/heldHost.ts';
 import type { Pause } from './clients/pause.ts';
 import type { Persistence } from './persistence/persistence.ts';
 import type { ShutdownOptions } from './persistence/shutdownOptions.ts';
@@ -21,7 +21,7 @@ import type { ServerState } from './state/serverState.ts';
 import { MS_PER_SECOND } from '../core/units.ts';
 
 export interface ShutdownParts {
-  readonly host: Host;
+  readonly host: HeldHost;
   readonly config: Config;
   readonly state: ServerState;
   readonly pause: Pause;
@@ -107,18 +107,30 @@ export class Shutdown {
   }
 
   private finish(options: ShutdownOptions): void {
-    const { host, persistence, closeListeners } = this.parts;
+    const { host, persistence } = this.parts;
     if (this.parts.config.version.behaviour.waitsAtShutdown) this.reportReplicas();
-    if (this.refusesAsVoter(options) || !persistence.saveBeforeExit(options.save, options.isForced)) {
-      host.log('warning', 'Errors trying to shut down the server. Check the logs for more information.');
-      this.cancel();
-      return;
-    }
+    if (this.refusesAsVoter(options)) return this.fail();
+    host.holdFor(
+      persistence.beginFinalSave(options.save),
+      () => {},
+      () => (persistence.saveBeforeExit(options.save, options.isForced) ? this.exit(options) : this.fail()),
+    );
+  }
+
+  private fail(): void {
+    this.parts.host.log('warning', 'Errors trying to shut down the server. Check the logs for more information.');
+    this.cancel();
+  }
+
+  private exit(options: ShutdownOptions): void {
+    const { host, closeListeners } = this.parts;
     this.waiting = null;
     if (options.failsOver) this.parts.cluster()?.handOver();
     closeListeners();
     host.log('warning', 'Redis is now ready to exit, bye bye...');
     host.exit(0);
+    // Requests that have waited for a long save are never served.
+    if (host.isHeld) host.hold();
   }
 
   private refusesAsVoter({ isSafe, isForced }: ShutdownOptions): boolean {

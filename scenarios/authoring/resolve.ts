@@ -14,6 +14,7 @@ import type { ScenarioFile } from '../../sim/validate/scenarioFile.ts';
 import { hasField } from '../../sim/schema/field.ts';
 import { PATTERNS } from '../../sim/schema/parameters.ts';
 import { type ReadText, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
+import { withSize } from '../../sim/topology/size.ts';
 import { validateWritten } from '../../sim/validate/validateScenario.ts';
 
 /**
@@ -29,7 +30,7 @@ export const resolve = (
 ): ResolvedScenario => {
   const { topology } = scenario;
   if (!('file' in topology)) return { ...scenario, topology };
-  return { ...scenario, topology: importTopology(topology.file, readText, { as }) };
+  return { ...scenario, topology: withSize(importTopology(topology.file, readText, { as }), topology.size) };
 };
 
 const importTopology = (file: string, readText: ReadText, choice: DeploymentChoice = {}): Topology => {

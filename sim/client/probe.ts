@@ -95,11 +95,11 @@ export const newProbeRecord = (spec: ProbeSpec): ProbeRecord => ({
 /** The key that a probe writes and reads. */
 export const probeKey = ({ key, name }: ProbeSpec): Bytes => bytes(key ?? `probe:${name}`);
 
-/** A program for the Host. It probes until `stopAtMicros`. */
+/** A program for the Host. It probes until `stopAt`, which may move. */
 export const probeClient =
-  (record: ProbeRecord, now: () => number, stopAtMicros: number) =>
+  (record: ProbeRecord, now: () => number, stopAt: () => number) =>
   (host: Host): void => {
-    new Probe(record, now, stopAtMicros, host).start();
+    new Probe(record, now, stopAt, host).start();
   };
 
 /** One write and read that were sent. */
@@ -115,7 +115,7 @@ interface Pending {
 class Probe {
   private readonly record: ProbeRecord;
   private readonly now: () => number;
-  private readonly stopAtMicros: number;
+  private readonly stopAt: () => number;
   private readonly host: Host;
   private readonly client: ServerClient;
   private readonly key: Bytes;
@@ -123,10 +123,10 @@ class Probe {
   private ordinal = 0;
   private connections = 0;
 
-  constructor(record: ProbeRecord, now: () => number, stopAtMicros: number, host: Host) {
+  constructor(record: ProbeRecord, now: () => number, stopAt: () => number, host: Host) {
     this.record = record;
     this.now = now;
-    this.stopAtMicros = stopAtMicros;
+    this.stopAt = stopAt;
     this.host = host;
     this.key = probeKey(record.spec);
     this.client = locatedClient(host, record.spec, TIMEOUT_MS, {
@@ -144,7 +144,7 @@ class Probe {
 
   private tick(): void {
     this.giveUpOld();
-    if (this.now() >= this.stopAtMicros) {
+    if (this.now() >= this.stopAt()) {
       if (this.pending.length === 0) this.client.end('probing over');
       else this.host.setTimer(ms(PROBE_PERIOD_MS), () => this.tick());
       return;

@@ -34,14 +34,30 @@ export interface Usage {
   phaseMs(client: ClientSpec): number;
 }
 
+/** The phases of a run with a declared size become longer while it runs, so they are read each time. */
+type Phases = Pick<ExpandedScenario, 'durationMs' | 'settlingMs'>;
+
+/** When probes stop. */
+export const probesEndMicros = ({ durationMs, settlingMs }: Phases): number =>
+  (durationMs + Math.max(0, settlingMs - QUIET_MS)) * MICROS_PER_MS;
+
+/** The recorder of clients that stop when the plan is over. */
+export const recorderOf = (phases: Phases, parts: Omit<Recorder, 'stopAtMicros'>): Recorder => ({
+  ...parts,
+  get stopAtMicros(): number {
+    return phases.durationMs * MICROS_PER_MS;
+  },
+});
+
 /** Clients come first, then probes, which continue during settling. */
 export const usersOf = (
-  { workload: { clients }, durationMs, settlingMs }: ExpandedScenario,
+  scenario: ExpandedScenario,
   { history, probes, now, seed, phaseMs }: Usage,
 ): readonly User[] => {
+  const { clients } = scenario.workload;
   const registers = readableKeys(clients);
-  const recorder = { history, now, stopAtMicros: durationMs * MICROS_PER_MS, ...(seed === undefined ? {} : { seed }) };
-  const probesStopAt = (durationMs + Math.max(0, settlingMs - QUIET_MS)) * MICROS_PER_MS;
+  const recorder = recorderOf(scenario, { history, now, ...(seed === undefined ? {} : { seed }) });
+  const probesStopAt = (): number => probesEndMicros(scenario);
   return [
     ...clients.map((spec): User => ({
       name: spec.name,

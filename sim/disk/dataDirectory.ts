@@ -102,7 +102,7 @@ export class DataDirectory {
     for (const name of other.directories) this.directories.add(name);
     for (const [name, source] of other.files) {
       const inode = this.open(name, true);
-      inode.append(source.read(0, source.size));
+      inode.append(source.read(0, source.size), source.ballastBytes > 0);
       inode.synced(inode.size);
     }
     this.syncNames();
@@ -165,7 +165,7 @@ export class DataDirectory {
   /** Returns the total size of the directory's files, in bytes. */
   size(): number {
     let total = 0;
-    for (const inode of this.files.values()) total += inode.size;
+    for (const inode of this.files.values()) total += inode.size + inode.ballastBytes;
     return total;
   }
 

@@ -4,6 +4,7 @@
  * Always holds: bytes before `durable` survive, except those whose sync failed (the kernel considers such pages clean
  * and never writes them again). All later bytes can be read, but are at risk. A truncation is durable at once.
  */
+import { ballastBytes } from '../../engine/core/ballast.ts';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import { ChunkList } from '../../engine/core/chunkList.ts';
 import type { RandomStream } from '../random/streams.ts';
@@ -18,6 +19,8 @@ interface Range {
 
 export class Inode {
   content: ChunkList = new ChunkList();
+  /** The size of the ballast in `content`. */
+  ballastBytes = 0;
   durable = 0;
   /** Whether the file is waiting for kernel write-back. */
   isDirty = false;
@@ -32,7 +35,8 @@ export class Inode {
     return this.content.length;
   }
 
-  append(chunk: Bytes): void {
+  append(chunk: Bytes, hasBallast: boolean = false): void {
+    if (hasBallast) this.ballastBytes += ballastBytes(chunk);
     this.content.append(chunk);
   }
 
@@ -50,7 +54,10 @@ export class Inode {
   truncate(size: number): void {
     const length = this.content.length;
     if (size > length) this.content.append(bytes('\0'.repeat(size - length)));
-    else this.content.truncate(size);
+    else {
+      if (this.ballastBytes > 0) this.ballastBytes -= ballastBytes(this.content.read(size));
+      this.content.truncate(size);
+    }
     this.durable = Math.min(this.durable, size);
     this.pending = this.pending.flatMap((write) => (write.end <= size ? [write] : []));
     this.unwritten = this.unwritten
@@ -116,6 +123,7 @@ export class Inode {
   private replace(content: Bytes): void {
     this.content = new ChunkList();
     this.content.append(content);
+    if (this.ballastBytes > 0) this.ballastBytes = ballastBytes(content);
     this.durable = content.length;
     this.unwritten = [];
     this.pending = [];

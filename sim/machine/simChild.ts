@@ -10,6 +10,7 @@
  * and ends; if it has finished its file before that, the file has its final name.
  */
 import { type Bytes, join } from '../../engine/core/bytes.ts';
+import { sizeOf } from '../../engine/core/ballast.ts';
 import { micros } from '../../engine/core/units.ts';
 import { type Child, type ChildResult, type ChildTarget, type FileError, HostFileError } from '../../engine/host.ts';
 import type { DataDirectory } from '../disk/dataDirectory.ts';
@@ -25,6 +26,7 @@ import {
   CHILD_START_NANOS,
 } from './costs.ts';
 import { Callback, type Running } from './running.ts';
+import type { SimBallast } from './simBallast.ts';
 import type { SimProcess } from './simProcess.ts';
 
 /** redis-server's child looks at the clock every 1024 keys, and reports once a second. */
@@ -37,6 +39,7 @@ export class SimChild implements Child {
   private readonly running: Running;
   private readonly chunks: Iterator<Bytes, void>;
   private readonly done: (result: ChildResult) => void;
+  private readonly ballast: SimBallast | undefined;
   private readonly slice: Later;
   private readonly directory: DataDirectory;
   /**
@@ -63,7 +66,9 @@ export class SimChild implements Child {
     chunks: Iterator<Bytes, void>,
     target: ChildTarget,
     done: (result: ChildResult) => void,
+    ballast?: SimBallast,
   ) {
+    this.ballast = ballast;
     this.running = running;
     this.pid = running.machine.newPid();
     this.chunks = chunks;
@@ -130,7 +135,8 @@ export class SimChild implements Child {
     const chunk = join(parts);
     nanos +=
       Math.floor(chunk.length * CHILD_BYTE_NANOS * this.running.process.slowness) +
-      parts.length * (this.target.gapMicros ?? 0) * 1000;
+      parts.length * (this.target.gapMicros ?? 0) * 1000 +
+      (this.ballast?.childNanos(chunk, this.target.kind === 'file') ?? 0);
     if (this.target.kind === 'file') {
       if (this.append(chunk)) this.scheduleSlice(nanos);
     } else if (chunk.length > 0) {
@@ -180,7 +186,7 @@ export class SimChild implements Child {
       }
       parts.push(next.value);
       this.written++;
-      size += next.value.length;
+      size += sizeOf(next.value, this.ballast !== undefined);
     }
   }
 
@@ -190,7 +196,7 @@ export class SimChild implements Child {
     const { disk } = this.running.machine;
     const path = this.target.temporaryPath;
     try {
-      disk.checkWrite(path, chunk.length);
+      disk.checkWrite(path, sizeOf(chunk, this.ballast !== undefined));
       if (this.file === null) {
         this.file = this.directory.open(path, true);
         this.file.truncate(0);
@@ -199,7 +205,7 @@ export class SimChild implements Child {
       this.failWith(error);
       return false;
     }
-    this.file.append(chunk);
+    this.file.append(chunk, this.ballast !== undefined);
     disk.touch(this.file);
     return true;
   }

@@ -2,6 +2,7 @@
  * The files of a running process, in its data directory on the machine's disk. Writes go to the kernel at once; only
  * syncs take time.
  */
+import { firstGrain, sizeOf } from '../../engine/core/ballast.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import type { File, FileError, Files } from '../../engine/host.ts';
 import { type DataDirectory, fileError } from '../disk/dataDirectory.ts';
@@ -10,13 +11,16 @@ import type { Inode } from '../disk/inode.ts';
 import { KIND } from '../time/kinds.ts';
 import { FILE_BYTE_NANOS } from './costs.ts';
 import { Callback, type Running } from './running.ts';
+import type { SimBallast } from './simBallast.ts';
 
 export class SimFiles implements Files {
   readonly running: Running;
   readonly disk: Disk;
   readonly directory: DataDirectory;
+  readonly ballast: SimBallast | undefined;
 
-  constructor(running: Running) {
+  constructor(running: Running, ballast?: SimBallast) {
+    this.ballast = ballast;
     this.running = running;
     this.disk = running.machine.disk;
     this.directory = running.process.directory;
@@ -107,17 +111,22 @@ class SimFile implements File {
     if (!this.isWritable) throw fileError('denied', this.path);
     files.holdForWrite(inode);
     // Writes what there is room for, then throws.
-    const room = files.disk.room(chunk.length);
-    const part = room >= chunk.length ? chunk : (chunk.slice(0, room) as Bytes);
+    const hasBallast = files.ballast !== undefined;
+    const size = sizeOf(chunk, hasBallast);
+    const room = files.disk.room(size);
+    const fitting = size === chunk.length ? room : Math.min(room, firstGrain(chunk));
+    const part = room >= size ? chunk : (chunk.slice(0, fitting) as Bytes);
+    files.ballast?.appended(part);
     files.running.cost(part.length * FILE_BYTE_NANOS);
     if (part.length > 0) {
-      inode.append(part);
+      inode.append(part, hasBallast);
       files.disk.touch(inode);
     }
-    if (part.length === 0 || part.length < chunk.length) files.disk.checkWrite(this.path, chunk.length - part.length);
+    if (part.length === 0 || part.length < chunk.length) files.disk.checkWrite(this.path, size - part.length);
   }
 
   syncNow(): void {
+    this.files.ballast?.waitForDisk(0);
     this.files.holdForSync(this.path, this.inode);
   }
 
@@ -136,6 +145,10 @@ class SimFile implements File {
 
   size(): number {
     return this.inode.size;
+  }
+
+  ballastBytes(): number {
+    return this.inode.ballastBytes;
   }
 
   read(from: number, length: number): Bytes {

@@ -29,6 +29,7 @@ import { isAddress } from '../topology/addresses.ts';
 import { COST_NANOS } from './costs.ts';
 import { observeNote } from './observeNote.ts';
 import { Callback, type Running } from './running.ts';
+import { SimBallast } from './simBallast.ts';
 import { SimChild } from './simChild.ts';
 import { SimFiles } from './simFiles.ts';
 import { SimScripts } from './simScripts.ts';
@@ -41,6 +42,7 @@ const LOG_LEVELS: readonly LogLevel[] = ['debug', 'verbose', 'notice', 'warning'
 export class SimHost implements Host {
   readonly pid: number;
   readonly tls: HostTls;
+  readonly ballast: SimBallast | undefined;
   readonly files: Files;
   readonly scripts: Scripts;
   private readonly running: Running;
@@ -49,7 +51,9 @@ export class SimHost implements Host {
   constructor(running: Running) {
     this.running = running;
     this.pid = running.pid;
-    this.files = new SimFiles(running);
+    const { size } = running.machine.network;
+    this.ballast = size === undefined ? undefined : new SimBallast(running, size);
+    this.files = new SimFiles(running, this.ballast);
     this.scripts = new SimScripts(running);
     this.party = {
       isInTime: () => this.wallMicros() < running.kernel.startMicros + running.machine.network.certificatesEndMicros,
@@ -166,7 +170,7 @@ export class SimHost implements Host {
   }
 
   startChild(chunks: Iterator<Bytes, void>, target: ChildTarget, done: (result: ChildResult) => void): Child {
-    return new SimChild(this.running, chunks, target, done);
+    return new SimChild(this.running, chunks, target, done, this.ballast);
   }
 
   onTurnEnd(handler: () => void): void {

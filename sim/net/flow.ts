@@ -11,6 +11,7 @@
  * A dropped segment stalls the stream: everything behind it joins it and arrives with it. Source: RFC 9293, RFC 6298,
  * read for what applications notice.
  */
+import { ballastBytes, upToOneGrain } from '../../engine/core/ballast.ts';
 import { type Bytes, EMPTY } from '../../engine/core/bytes.ts';
 import { ChunkList } from '../../engine/core/chunkList.ts';
 import { assert } from '../../engine/core/errors.ts';
@@ -19,6 +20,7 @@ import { flowDraw, nextDraw } from '../random/drawHash.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import {
+  BANDWIDTH_BYTES_PER_MS,
   ORPHAN_RETRANSMITS_MAX,
   RECEIVE_BUFFER_BYTES,
   RETRANSMITS_MAX,
@@ -58,6 +60,11 @@ export class Flow {
   private fresh: Bytes = EMPTY;
   private readonly pending: ChunkList = new ChunkList();
   private unread = 0;
+  /** When ballast begins to take room and time; never if no size is declared. */
+  private readonly ballastFrom: number;
+  /** The room that ballast takes in `fresh` and `pending`, and beside `unread`. */
+  private queuedBallast = 0;
+  private unreadBallast = 0;
   /** Bytes that were delivered but whose acknowledgement was lost. */
   private unanswered = 0;
   private lastArrival = 0;
@@ -79,12 +86,14 @@ export class Flow {
     this.receiver = receiver;
     this.link = link;
     this.back = back;
+    this.ballastFrom = sender.stack.network.size?.warmMicros ?? Infinity;
     this.draws = flowDraw(kernel.seedLanes, link.hash, connection);
   }
 
   /** Queues bytes to be sent at the end of the turn. Returns `false` if the send buffer is full. */
   write(chunk: Bytes): boolean {
     this.fresh = this.fresh.length === 0 ? chunk : ((this.fresh + chunk) as Bytes);
+    this.queuedBallast += this.roomFor(chunk);
     return this.held() < SEND_BUFFER_BYTES;
   }
 
@@ -99,7 +108,7 @@ export class Flow {
     const fresh = this.fresh;
     if (fresh.length > 0) {
       this.fresh = EMPTY;
-      const fits = fresh.length <= SEGMENT_BYTES_MAX && this.unread + fresh.length <= RECEIVE_BUFFER_BYTES;
+      const fits = fresh.length <= Math.min(SEGMENT_BYTES_MAX, this.window()) && this.queuedBallast === 0;
       if (fits && this.pending.length === 0) {
         this.transmit(fresh, this.isClosing ? FIN : 0, departure);
         return;
@@ -149,7 +158,7 @@ export class Flow {
     if (this.link.cuts > 0) return this.stallAtArrival(segment, 'cut');
     if (!stack.isUp || !stack.has(this.receiver.localAddress)) return this.stallAtArrival(segment, 'down');
     if (stack.boot !== boot) return this.answerReset();
-    if (this.back.cuts > 0) this.missAnswer(segment.chunk.length);
+    if (this.back.cuts > 0) this.missAnswer(segment.chunk.length + this.roomFor(segment.chunk));
     else this.answered();
     this.receiver.receive(segment.chunk, segment.flags);
   }
@@ -169,11 +178,11 @@ export class Flow {
     this.depart(segment, this.kernel.now, nextDraw(this.draws, RETRANSMIT_DRAWS + this.retransmissions++));
   }
 
-  /** Records that the receiving program has read `bytes` bytes. */
-  consumed(bytes: number): void {
-    this.unread -= bytes;
+  /** Records that the receiving program has read `chunk`. */
+  consumed(chunk: Bytes): void {
+    this.release(chunk);
     assert(this.unread >= 0, 'more was read than was sent');
-    if (this.pending.length === 0 || this.windowUpdate !== null || this.unread * 2 > RECEIVE_BUFFER_BYTES) return;
+    if (this.pending.length === 0 || this.windowUpdate !== null || this.window() * 2 < RECEIVE_BUFFER_BYTES) return;
     const draw = nextDraw(this.draws, WINDOW_DRAW + (this.pending.start & 0xffffff));
     this.scheduleWindow(this.kernel.now + this.back.latencyMicros(draw), RETRANSMIT_FIRST_MICROS);
   }
@@ -208,7 +217,7 @@ export class Flow {
     this.lastArrival = last === null ? now : last.time;
     for (; segment !== null; segment = segment.next) {
       this.kernel.cancel(segment);
-      this.unread -= segment.chunk.length;
+      this.release(segment.chunk);
       if ((segment.flags & FIN) !== 0) this.isFinSent = false;
     }
   }
@@ -224,7 +233,7 @@ export class Flow {
     this.lastArrival = kernel.now;
     for (; waiting !== null; waiting = waiting.next) {
       kernel.cancel(waiting);
-      this.lineFreeAt = Math.max(this.lineFreeAt, waiting.departure) + link.lineMicros(waiting.chunk.length);
+      this.lineFreeAt = Math.max(this.lineFreeAt, waiting.departure) + this.lineMicros(waiting.chunk);
       const arrival = this.lineFreeAt + link.latencyMicros(nextDraw(this.draws, HASTEN_DRAWS + this.hastened++));
       this.lastArrival = Math.max(this.lastArrival, Math.min(waiting.time, arrival));
       const segment = new Segment(this, waiting.chunk, waiting.flags);
@@ -269,16 +278,46 @@ export class Flow {
   /** Returns the number of bytes buffered for this stream in the sender's kernel. */
   private held(): number {
     const stalled = this.stalled === null ? 0 : this.stalled.chunk.length;
-    return this.fresh.length + this.pending.length + stalled + this.unanswered;
+    return this.fresh.length + this.pending.length + stalled + this.unanswered + this.queuedBallast;
+  }
+
+  /** The number of bytes that the receiver has room for. */
+  private window(): number {
+    return RECEIVE_BUFFER_BYTES - this.unread - this.unreadBallast;
+  }
+
+  /** Frees the room of bytes that were sent. Ballast that was sent during the warm-up has taken none. */
+  private release(chunk: Bytes): void {
+    this.unread -= chunk.length;
+    if (this.unreadBallast > 0) this.unreadBallast = Math.max(0, this.unreadBallast - this.roomFor(chunk));
+  }
+
+  /**
+   * The room that the ballast of `chunk` takes in buffers. A grain of a snapshot counts as one window at most, so that
+   * the next one is made while it is being sent.
+   */
+  private roomFor(chunk: Bytes): number {
+    if (this.kernel.now < this.ballastFrom) return 0;
+    return ballastBytes(chunk, 'written') + ballastBytes(chunk, 'stored', RECEIVE_BUFFER_BYTES);
+  }
+
+  /** The time that `chunk` takes on the link. The link slows ballast down only while a fault limits its bandwidth. */
+  private lineMicros(chunk: Bytes): number {
+    const isLimited = this.unreadBallast > 0 && this.link.bandwidthBytesPerMs < BANDWIDTH_BYTES_PER_MS;
+    return this.link.lineMicros(chunk.length + (isLimited ? ballastBytes(chunk) : 0));
   }
 
   /** Sends pending bytes as far as the window allows. */
   private pump(departure: Micros): void {
     const pending = this.pending;
-    while (pending.length > 0 && this.unread < RECEIVE_BUFFER_BYTES) {
-      const size = Math.min(pending.length, SEGMENT_BYTES_MAX, RECEIVE_BUFFER_BYTES - this.unread);
-      const chunk = pending.read(pending.start, pending.start + size);
-      pending.dropBefore(pending.start + size);
+    while (pending.length > 0 && this.window() > 0) {
+      const size = Math.min(pending.length, SEGMENT_BYTES_MAX, this.window());
+      const head = pending.read(pending.start, pending.start + size);
+      const chunk = this.queuedBallast > 0 ? upToOneGrain(head) : head;
+      const room = Math.min(this.queuedBallast, this.roomFor(chunk));
+      this.queuedBallast -= room;
+      this.unreadBallast += room;
+      pending.dropBefore(pending.start + chunk.length);
       this.transmit(chunk, this.isClosing && pending.length === 0 ? FIN : 0, departure);
     }
     if (this.isClosing && !this.isFinSent && pending.length === 0) this.transmit(EMPTY, FIN, departure);
@@ -299,7 +338,9 @@ export class Flow {
     const link = this.link;
     segment.departure = departure;
     if (link.drops(draw)) return this.stall(segment, link.cuts > 0 ? 'cut' : 'lost', departure);
-    this.lineFreeAt = Math.max(this.lineFreeAt, departure) + link.lineMicros(segment.chunk.length);
+    this.lineFreeAt = Math.max(this.lineFreeAt, departure) + this.lineMicros(segment.chunk);
+    if (this.unreadBallast > 0)
+      this.lineFreeAt = Math.max(this.lineFreeAt, this.sender.stack.card?.pass(segment.chunk, departure) ?? 0);
     this.lastArrival = Math.max(this.lastArrival, this.lineFreeAt + link.latencyMicros(draw));
     this.putOnWire(segment);
   }

@@ -2,6 +2,7 @@
  * The network side of one machine: its addresses, listening ports, open sockets and links. The machine tells it when
  * power comes and goes.
  */
+import { Bandwidth } from '../time/bandwidth.ts';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import type { Connection, ConnectionHandlers, ConnectOptions, NetError } from '../../engine/host.ts';
 import type { Micros } from '../../engine/core/units.ts';
@@ -34,6 +35,8 @@ export class NetStack {
   readonly node: number;
   /** The machine's index among all machines. */
   readonly place: number;
+  /** The network card that its connections share for ballast. `null` if no size is declared. */
+  readonly card: Bandwidth | null;
   address: Bytes;
   isUp = true;
   /** Number of power losses. Segments of connections opened before the last one get a RST. */
@@ -47,6 +50,7 @@ export class NetStack {
   constructor(network: Network, place: number, node: number, name: string, zone: string, address: Bytes) {
     this.kernel = network.kernel;
     this.network = network;
+    this.card = network.size === undefined ? null : new Bandwidth(network.size.speeds.network, network.size.warmMicros);
     this.place = place;
     this.node = node;
     this.name = name;

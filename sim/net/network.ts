@@ -16,12 +16,18 @@ import {
   type QuantileTable,
   ZONES_LATENCY_MICROS,
 } from '../random/quantiles.ts';
+import type { SizeModel } from '../topology/size.ts';
 import type { Distance } from '../topology/topology.ts';
 import { Link, type LinkChange } from './link.ts';
 import { Names } from './names.ts';
 import { NetStack, isLoopback } from './netStack.ts';
 import { Partition } from './partition.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+
+/** The declared size of a run. Until `warmMicros` its ballast takes no time. */
+export interface RunSize extends SizeModel {
+  readonly warmMicros: number;
+}
 
 /** Network latencies by distance. All have defaults. */
 export interface NetworkOptions {
@@ -45,12 +51,15 @@ export class Network {
    * run.
    */
   readonly certificatesEndMicros: number;
+  /** Undefined if no size is declared. */
+  readonly size: RunSize | undefined;
   private readonly options: NetworkOptions;
   private readonly stacks: NetStack[] = [];
   private readonly addresses: Map<Bytes, NetStack> = new Map();
   private connections = 0;
 
-  constructor(kernel: Kernel, options: NetworkOptions = {}) {
+  constructor(kernel: Kernel, options: NetworkOptions = {}, size?: RunSize) {
+    this.size = size;
     this.kernel = kernel;
     this.options = options;
     this.certificatesEndMicros = (options.tlsExpiresMs ?? Infinity) * MICROS_PER_MS;

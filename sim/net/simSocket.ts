@@ -323,7 +323,7 @@ export class SimSocket implements Connection, Work {
       this.receivedBehind === null && this.receivedBytes <= READ_BYTES_MAX ? this.received : this.takeSegments();
     this.receivedBytes -= chunk.length;
     if (this.receivedBytes === 0) this.forgetReceived();
-    this.in?.consumed(chunk.length);
+    this.in?.consumed(chunk);
     return chunk;
   }
 

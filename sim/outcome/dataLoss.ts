@@ -8,6 +8,7 @@ import { PROBE_PERIOD_MS } from '../client/probe.ts';
 import { groupBy } from '../groupBy.ts';
 import { phrase } from '../text/phrase.ts';
 import type { LedgerReport, LostWrite } from '../report.ts';
+import { sizeModelIn, sizeTimesOf } from '../topology/size.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
 import { type DataLoss, type Measurement, measured, notMeasured } from './outcome.ts';
 import { type Partition, separates } from './partitions.ts';
@@ -74,12 +75,25 @@ export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
   const losses = shards.flatMap((shard) => episodesOf(shard).map((episode) => lossOf(episode, shard, evidence)));
   const worst = worstOf(losses, (loss) => lossSeverity(measured(loss))) ?? NOTHING_LOST;
   const isAll = losses.filter(({ extent }) => extent === 'shard').length === shards.length;
-  return measured({
+  const loss: DataLoss = {
     ...worst,
     extent: isAll ? 'dataset' : worst.extent,
     writes: lost,
     losses: isAll && losses.length === shards.length ? 1 : losses.length,
-  });
+  };
+  return measured({ ...loss, ...atSizeOf(loss, evidence.topology) });
+};
+
+/** Evicted and scattered losses have no period from which to estimate. */
+const atSizeOf = ({ extent, rpoMs, spanMs }: DataLoss, topology: Topology): Pick<DataLoss, 'atSize'> => {
+  const model = sizeModelIn(topology);
+  if (model === null || extent === 'evicted' || extent === 'scattered') return {};
+  if (extent === 'dataset' || extent === 'shard') {
+    const bytes = Math.floor(model.dataBytes * (extent === 'dataset' ? model.shards : 1));
+    return { atSize: { bytes, keys: Math.floor(bytes / model.keyBytes) } };
+  }
+  const bytes = Math.ceil((model.writeBytesPerSecond * (rpoMs ?? spanMs)) / MS_PER_SECOND);
+  return bytes === 0 ? {} : { atSize: { bytes, writes: Math.ceil(bytes / model.writeBytes) } };
 };
 
 /**
@@ -120,9 +134,13 @@ const lossOf = (
     clients: [...new Set(episode.map(({ client }) => client))].sort(),
   };
   const spec = topology.processes.find(({ name }) => name === server?.name);
-  const snapshotMs =
-    spec !== undefined && episode.some(isRolledBack) ? snapshotIntervalMs(spec, episode.length / spanMs) : null;
-  if (snapshotMs !== null) return { ...known, extent: 'snapshot', rpoMs: Math.max(snapshotMs, spanMs) };
+  const model = sizeModelIn(topology);
+  const writesPerMs =
+    episode.length / spanMs + (model === null ? 0 : model.writeBytesPerSecond / model.writeBytes / MS_PER_SECOND);
+  const snapshotMs = spec !== undefined && episode.some(isRolledBack) ? snapshotIntervalMs(spec, writesPerMs) : null;
+  // The interval begins when a save ends, and the last complete snapshot is as old as the start of its save.
+  const savesMs = model === null ? 0 : Math.ceil(2 * sizeTimesOf(model, 1, true).saveMs);
+  if (snapshotMs !== null) return { ...known, extent: 'snapshot', rpoMs: Math.max(snapshotMs + savesMs, spanMs) };
   if (episode.every(({ lost }) => causeOf(lost) === 'cause.evicted'))
     return { ...known, extent: 'evicted', rpoMs: null };
   if (

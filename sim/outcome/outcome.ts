@@ -7,6 +7,7 @@
  * virtual ms.
  */
 import { type Phrase, inWords } from '../text/phrase.ts';
+import type { Speeds } from '../topology/size.ts';
 import type { Omission } from '../topology/topology.ts';
 
 /** A sentence in English, together with its localisable form. */
@@ -51,6 +52,8 @@ export interface DataLoss {
   /** The server that acknowledged the lost writes, or `null` if none were lost. */
   readonly node: string | null;
   readonly clients: readonly string[];
+  /** With a declared size: an estimate of what this loss amounts to, from its extent and the declared figures. */
+  readonly atSize?: { readonly bytes: number } & ({ readonly keys: number } | { readonly writes: number });
 }
 
 /**
@@ -129,6 +132,51 @@ export interface Scope {
    * docs/versions.md. Absent if there are none.
    */
   readonly unmodelled?: readonly string[];
+  /** The declared size with its defaults, in bytes and bytes a second. Absent if the dataset was tiny. */
+  readonly size?: { readonly data: number; readonly writeRate: number; readonly keys: number; readonly speeds: Speeds };
+}
+
+/** What ends long work at a declared size: a limit of Redis, or the platform. */
+export type SizeCause = 'outputBuffer' | 'timeout' | 'memory' | 'probe' | 'grace';
+
+/** A server that lost its link during a full sync, or that the platform terminated. */
+export interface Interruption {
+  readonly node: string;
+  readonly atMs: number;
+  readonly cause: SizeCause;
+  readonly during: 'sync' | 'load' | 'service';
+}
+
+/** A server whose last attempts to load or sync were all interrupted. */
+export interface SyncLoop {
+  readonly node: string;
+  readonly cause: SizeCause;
+  readonly attempts: number;
+}
+
+/** Full syncs and loading after the warm-up. */
+export interface SyncsAtSize {
+  /** The number of full syncs that began. */
+  readonly fullSyncs: number;
+  /** From the start of a full sync until its replica had caught up. `null` if none was completed. */
+  readonly longestSyncMs: number | null;
+  /** The time that a server took to load its own files. `null` if none did. */
+  readonly longestLoadMs: number | null;
+  /** The first 50. */
+  readonly interruptions: readonly Interruption[];
+  readonly loops: readonly SyncLoop[];
+  /** Servers that were still loading or syncing at the end, although they are in no loop. */
+  readonly unfinished: readonly string[];
+  /** How often a step of the plan stopped a server while another one was in a full sync. */
+  readonly stopsDuringSync: number;
+}
+
+/** What happened because of the declared size. */
+export interface SizeOutcome extends SyncsAtSize {
+  /** When the recovery phase began. Time in which a server loads or syncs is added to the scenario's duration. */
+  readonly durationMs: number;
+  /** Set if the dataset could not be stored before the plan began. The run then fails. */
+  readonly unfilled?: Statement;
 }
 
 /** One line of a summary. */
@@ -138,7 +186,7 @@ export interface SummaryLine<Topic extends string> extends Statement {
   readonly tone: 'good' | 'neutral' | 'warning' | 'bad';
 }
 
-export type RunTopic = 'faults' | 'data' | 'downtime' | 'applications' | 'cause' | 'redundancy' | 'scope';
+export type RunTopic = 'faults' | 'data' | 'downtime' | 'applications' | 'cause' | 'redundancy' | 'size' | 'scope';
 
 export interface RunOutcome {
   readonly data: Measurement<DataLoss>;
@@ -150,6 +198,8 @@ export interface RunOutcome {
    * `restartsIfDown`.
    */
   readonly restarted: readonly string[];
+  /** Absent if no size is declared. */
+  readonly size?: SizeOutcome;
   readonly summary: readonly SummaryLine<RunTopic>[];
 }
 

@@ -54,6 +54,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
     redundancy: world.nodeLog.redundancy(ended.firstStepMs, scenario.durationMs, serving.primaries),
     scope: { ...scopeOf(scenario, upgrades), ...(unmodelled.length === 0 ? {} : { unmodelled }) },
     restarted,
+    ...(world.sized === null ? {} : { size: world.sized.outcome() }),
   };
   const known =
     idle === undefined ? facts : { ...facts, availability: { ...facts.availability, downtime: notMeasured(idle) } };

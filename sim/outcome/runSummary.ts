@@ -11,6 +11,7 @@ import {
   type ClientGroup,
   type RunOutcome,
   type RunTopic,
+  type SizeOutcome,
   type SummaryLine,
   statement,
 } from './outcome.ts';
@@ -19,11 +20,14 @@ import { LATE_MS, covers } from './spans.ts';
 import {
   described,
   downtimePhrase,
+  duration,
   extentPhrase,
   instant,
   listed,
+  loopPhrase,
   redundancyPhrase,
   scopePhrase,
+  speedPhrases,
   unmodelledPhrases,
 } from '../text/wording.ts';
 import { describeHarms, harmsOf } from './appFigures.ts';
@@ -56,6 +60,7 @@ export const summarise = (facts: Facts, events: Events): readonly Line[] => {
       redundancy.measured && redundancy.value.state !== 'degraded' ? 'neutral' : 'warning',
       phrase('summary.redundancy', { state: described(redundancy, redundancyPhrase) }),
     ),
+    ...(facts.size === undefined ? [] : [sizeLine(facts.size)]),
     line(
       'scope',
       omitted.length === 0 ? 'neutral' : 'warning',
@@ -64,8 +69,35 @@ export const summarise = (facts: Facts, events: Events): readonly Line[] => {
         names: omitted.join(', '),
       }),
     ),
-    ...unmodelledPhrases(scope).map((message) => line('scope', 'neutral', message)),
+    ...[...speedPhrases(scope), ...unmodelledPhrases(scope)].map((message) => line('scope', 'neutral', message)),
   ];
+};
+
+const sizeLine = (size: SizeOutcome): Line => {
+  const { unfilled, loops, interruptions, unfinished, fullSyncs, longestSyncMs, longestLoadMs } = size;
+  const passing = groupBy(
+    interruptions.filter(({ node }) => loops.every((loop) => loop.node !== node)),
+    ({ cause }) => cause,
+  );
+  const problems = [
+    ...(unfilled === undefined ? [] : [unfilled.phrase]),
+    ...loops.map(loopPhrase),
+    ...passing.map(([{ node, atMs, cause }]) =>
+      phrase('size.interrupted', { node, at: instant(atMs), cause: phrase(`size.${cause}`) }),
+    ),
+    ...(unfinished.length === 0 ? [] : [phrase('size.unfinished', { nodes: listed(unfinished) })]),
+  ];
+  const facts = [
+    ...problems,
+    ...(longestSyncMs === null ? [] : [phrase('size.synced', { time: duration(longestSyncMs) })]),
+    ...(longestSyncMs !== null || fullSyncs === 0 ? [] : [phrase('size.noneSynced', { count: fullSyncs })]),
+    ...(longestLoadMs === null ? [] : [phrase('size.loaded', { time: duration(longestLoadMs) })]),
+  ];
+  return line(
+    'size',
+    loops.length > 0 ? 'bad' : problems.length > 0 ? 'warning' : 'neutral',
+    phrase('size.summary', { facts: facts.length === 0 ? phrase('size.noWork') : allOf(facts) }),
+  );
 };
 
 /** Equal steps that follow each other are named once. */

@@ -1,18 +1,20 @@
 /** What the outcome of a scenario assumes: versions, chart, placement and load, and what the importer left out. */
 import { rateRange } from '../client/rates.ts';
 import type { ResolvedScenario } from '../scenario.ts';
+import { sizeModelOf } from '../topology/size.ts';
 import { VERSION_DEFAULT } from '../topology/topology.ts';
 import type { Scope } from './outcome.ts';
 
 /** `upgrades`: the versions that steps of the plan have introduced. */
 export const scopeOf = (
   {
-    topology: { processes, machines, chart, omissions = [] },
+    topology: { processes, machines, chart, omissions = [], size },
     workload,
   }: Pick<ResolvedScenario, 'topology' | 'workload'>,
   upgrades: readonly string[] = [],
 ): Scope => {
   const used = machines.filter(({ pod }) => pod?.isSpare !== true);
+  const model = size === undefined ? null : sizeModelOf(size, 1);
   return {
     versions: [...new Set([...processes.map(({ version = VERSION_DEFAULT }) => version), ...upgrades])].sort(),
     chart: chart ?? null,
@@ -20,5 +22,15 @@ export const scopeOf = (
     zones: new Set(used.map(({ zone }) => zone)).size,
     operationsPerSecond: workload.clients.reduce((sum, client) => sum + rateRange(client)[1], 0),
     omissions,
+    ...(model === null
+      ? {}
+      : {
+          size: {
+            data: model.dataBytes,
+            writeRate: model.writeBytesPerSecond,
+            keys: size?.keys ?? Math.floor(model.dataBytes / model.keyBytes),
+            speeds: model.speeds,
+          },
+        }),
   };
 };

@@ -117,7 +117,7 @@ export class Observers {
     this.loads = new LoadsOwnPrefix(this.tree, equalData);
     const configured: ConfiguredWorld = { scenario, views, history, ledger: this.ledger, tree: this.tree, now };
     this.checks = [
-      new HistoryPrefix(this.tree),
+      new HistoryPrefix(this.tree, scenario.topology.size !== undefined),
       equalData,
       new Convergence(),
       new FreshReads(history, this.ledger.evictions),

@@ -72,19 +72,20 @@ export function* runInSteps(
 ): Generator<number, RunReport> {
   const scenario = expandScenario(resolved, seed);
   const world = new World(scenario, seed, plantedBugs(options.bugs ?? []), sinkOf(scenario, seed, options), options);
-  const { kernel } = world;
+  const { kernel, scenario: phases } = world;
   world.start();
   const isSteady = options.endsEarly === true ? steadyState(world) : (): boolean => false;
-  let isOver = yield* advance(world, scenario.durationMs, isSteady);
+  let isOver = yield* advance(world, () => phases.durationMs, isSteady);
   const settledFrom = kernel.now;
   world.plan.settle();
-  isOver ||= yield* advance(world, scenario.durationMs + scenario.settlingMs, isSteady);
+  isOver ||= yield* advance(world, () => phases.durationMs + phases.settlingMs, isSteady);
   if (isOver) world.stopClients();
   const outageEnd = kernel.now;
   let read = readBack(world);
   const restarted = scenario.restartsIfDown === true && !isAllServed(world, read) ? world.restartServers() : [];
   if (restarted.length > 0) {
     kernel.runUntil(micros(kernel.now + scenario.settlingMs * MICROS_PER_MS));
+    while (world.sized?.isBusy === true) kernel.runUntil(micros(kernel.now + scenario.settlingMs * MICROS_PER_MS + 1));
     read = readBack(world);
   }
   const answers = askLast(world, read);
@@ -179,15 +180,15 @@ const plantedBugs = (names: readonly string[]): Bugs => {
 };
 
 /** Returns true if it stopped early, because `isSteady` held. */
-function* advance({ kernel, nodeLog }: World, untilMs: number, isSteady: () => boolean): Generator<number, boolean> {
-  const until = untilMs * MICROS_PER_MS;
-  while (kernel.now < until) {
-    const stepEnd = Math.min(until, kernel.now + PROGRESS_STEP_MS * MICROS_PER_MS);
+function* advance({ kernel, nodeLog }: World, untilMs: () => number, isSteady: () => boolean): Generator<number, boolean> {
+  const until = (): number => untilMs() * MICROS_PER_MS;
+  while (kernel.now < until()) {
+    const stepEnd = Math.min(until(), kernel.now + PROGRESS_STEP_MS * MICROS_PER_MS);
     kernel.runSampled(micros(stepEnd), micros(SAMPLE_MS * MICROS_PER_MS), () =>
       nodeLog.sample(kernel.now / MICROS_PER_MS),
     );
     yield Math.floor(kernel.now / MICROS_PER_MS);
-    if (kernel.now < until && isSteady()) return true;
+    if (kernel.now < until() && isSteady()) return true;
   }
   return false;
 }

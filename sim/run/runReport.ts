@@ -113,6 +113,7 @@ export const reportOf = (
   };
   const failures = [
     ...failuresOf(world, measured, results),
+    ...(outcome.size?.unfilled === undefined ? [] : [outcome.size.unfilled.phrase]),
     ...boundFailures(bounds),
     ...downtimeFailures(outcome, scenario.expects),
     ...endingFailures(ending, scenario.expects),

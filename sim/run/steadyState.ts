@@ -43,9 +43,13 @@ export const steadyState = (world: World): (() => boolean) => {
   };
 };
 
-/** Applications have timers of their own; memory fills up and certificates expire without a fault. */
+/**
+ * Applications have timers of their own; memory fills up, large snapshots fork and certificates expire without a
+ * fault.
+ */
 const isPredictable = ({ scenario: { topology }, apps, told }: World): boolean =>
   apps.length + told.length === 0 &&
+  topology.size === undefined &&
   topology.tlsExpiresMs === undefined &&
   topology.processes.every((process) =>
     [maxmemoryOf(process), process.memoryBytesMax ?? 0].every((limit) => limit === 0 || limit >= MEMORY_BYTES_MIN),

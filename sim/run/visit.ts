@@ -21,17 +21,21 @@ const STEP_MS = 1;
 /** A world that runs step by step. It cannot go back; start another one for that. */
 export class Visit {
   readonly world: World;
-  private readonly settledFrom: number;
-  /** The end of settling in virtual microseconds, where it stops. */
-  readonly end: number;
   private hasSettled = false;
 
   /** `sink` gets all records from the first one on. */
   constructor(scenario: ResolvedScenario, seed: number, sink: TraceSink | null = null) {
     this.world = new World(scenario, seed, NO_ENGINE_BUGS, sink);
-    this.settledFrom = scenario.durationMs * MICROS_PER_MS;
-    this.end = this.settledFrom + scenario.settlingMs * MICROS_PER_MS;
     this.world.start();
+  }
+
+  /** The end of settling in virtual microseconds, where it stops. With a declared size it may move. */
+  get end(): number {
+    return this.settledFrom + this.world.scenario.settlingMs * MICROS_PER_MS;
+  }
+
+  private get settledFrom(): number {
+    return this.world.scenario.durationMs * MICROS_PER_MS;
   }
 
   /** Virtual microseconds: everything up to and including this time has happened. */
@@ -42,15 +46,18 @@ export class Visit {
   /** Runs until everything at `atMicros` has happened, or to the end of settling; never back. */
   advance(atMicros: number): void {
     const { kernel, plan } = this.world;
-    const until = Math.min(atMicros, this.end);
-    if (until < this.at) return;
+    const runTo = (limit: () => number): void => {
+      do kernel.runUntil(micros(Math.min(atMicros, limit())));
+      while (this.at < Math.min(atMicros, limit()));
+    };
+    if (Math.min(atMicros, this.end) < this.at) return;
     if (!this.hasSettled) {
-      kernel.runUntil(micros(Math.min(until, this.settledFrom)));
-      if (until < this.settledFrom) return;
+      runTo(() => this.settledFrom);
+      if (atMicros < this.settledFrom) return;
       plan.settle();
       this.hasSettled = true;
     }
-    kernel.runUntil(micros(until));
+    runTo(() => this.end);
   }
 
   /** Sends all subsequent records to `sink`. Pass `null` to detach it. */

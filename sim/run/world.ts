@@ -20,7 +20,7 @@ import { History } from '../client/history.ts';
 import { Operator } from '../client/operator.ts';
 import { every, ownClient } from '../client/ownClient.ts';
 import { type ProbeRecord, newProbeRecord } from '../client/probe.ts';
-import { type User, creatorOf, usersOf } from '../client/users.ts';
+import { type User, creatorOf, recorderOf, usersOf } from '../client/users.ts';
 import type { Recorder } from '../client/work/work.ts';
 import { isMeant } from '../fault/eventPatterns.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
@@ -39,6 +39,7 @@ import { NodeLog } from '../outcome/nodeLog.ts';
 import { ProbeWrites } from '../outcome/probeWrites.ts';
 import type { AppWorkload, OwnKey, OwnParts, OwnWorkload, WorkloadFactory } from './own.ts';
 import type { Phrase } from '../text/phrase.ts';
+import { SizedRun, runSizeOf } from './sizedRun.ts';
 import type { RunOptions } from './run.ts';
 import type { AppReport } from '../report.ts';
 import type { ExpandedScenario, LogExpectation, ResolvedScenario, WriteKind } from '../scenario.ts';
@@ -72,6 +73,8 @@ export class World {
   readonly probes: readonly ProbeRecord[];
   readonly probeWrites: ProbeWrites = new ProbeWrites();
   readonly nodeLog: NodeLog;
+  /** Null if no size is declared. */
+  readonly sized: SizedRun | null;
   /** The server at each `address:port` at which one has started; null if several have. */
   readonly places: Map<string, string | null> = new Map();
   /** Of the user's own checks and workloads. */
@@ -118,7 +121,9 @@ export class World {
     sink: TraceSink | null,
     own: Pick<RunOptions, keyof OwnParts | 'tapes' | 'onAppLine'> = {},
   ) {
-    const scenario = expandScenario(resolved, seed);
+    // A copy, because a sized run extends its phases.
+    const scenario = { ...expandScenario(resolved, seed) };
+    const size = runSizeOf(scenario);
     checkExpected(scenario);
     const kernel = new Kernel(seed);
     const hindrances = new Hindrances();
@@ -129,7 +134,7 @@ export class World {
     this.onAppLine = own.onAppLine;
     this.order = scenario.expects.order === undefined ? null : new EventOrder(scenario.expects.order);
     kernel.attach(sink);
-    this.network = new Network(kernel, scenario.topology);
+    this.network = new Network(kernel, scenario.topology, size);
     this.restarts = new RestartPolicies(kernel);
     for (const spec of scenario.topology.machines) {
       this.addMachine(spec.name, spec.zone, bytes(spec.address), spec.clockOffsetMs);
@@ -166,6 +171,8 @@ export class World {
     this.probes = scenario.workload.probes.map((spec) => newProbeRecord(spec));
     if (scenario.topology.cluster !== undefined) this.addCreator();
     this.addUsers();
+    this.sized = size === undefined ? null : new SizedRun(this, size, scenario);
+    if (this.sized !== null) this.addUser(this.sized.client);
     for (const make of own.workloads ?? []) this.addOwn(make);
     for (const tape of scenario.workload.apps ?? []) this.addApp(tape);
     this.plan = new PlanRunner(this.partsFor(hindrances), scenario.plan);
@@ -358,6 +365,7 @@ export class World {
         if (note.kind === 'write') this.probeWrites.executed(view, note);
         else if (note.kind === 'role') this.addPlace(view);
         this.observers.dataNote(view, note, event);
+        this.sized?.note(view, note);
         this.happened(process, note);
       },
     };
@@ -404,11 +412,7 @@ export class World {
   }
 
   private get recorder(): Recorder {
-    return {
-      history: this.history,
-      now: () => this.kernel.now,
-      stopAtMicros: this.scenario.durationMs * MICROS_PER_MS,
-    };
+    return recorderOf(this.scenario, { history: this.history, now: () => this.kernel.now });
   }
 
   /** Made only for runs with the user's code. */
@@ -508,6 +512,7 @@ export class World {
   private ended(process: SimProcess, end: ProcessEnd): void {
     const view = this.viewOf.get(process);
     if (view instanceof NodeView) this.nodeLog.ended(view, this.kernel.now / MICROS_PER_MS);
+    if (view instanceof NodeView) this.sized?.ended(view, end);
     this.observers.ended(process, end, view);
     this.restarts.ended(process, end);
   }

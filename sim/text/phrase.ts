@@ -11,6 +11,7 @@ import { EXCUSES, FAILURES } from './judgementPhrases.ts';
 import { LOSS_CAUSES, LOSS_RULES, LOSS_STEPS } from './lossPhrases.ts';
 import { MOMENTS } from './momentPhrases.ts';
 import { OUTCOME } from './outcomePhrases.ts';
+import { SIZE } from './sizePhrases.ts';
 import { STRIKE_OUTCOMES } from './strikePhrases.ts';
 
 type Phrases = typeof LOSS_CAUSES &
@@ -24,6 +25,7 @@ type Phrases = typeof LOSS_CAUSES &
   typeof MOMENTS &
   typeof JOINED &
   typeof OUTCOME &
+  typeof SIZE &
   typeof GATE;
 
 const JOINED = { both: '{first}; {second}', list: '{first}, {second}' } as const;
@@ -40,6 +42,7 @@ export const ENGLISH: Phrases = {
   ...MOMENTS,
   ...JOINED,
   ...OUTCOME,
+  ...SIZE,
   ...GATE,
 };
 

@@ -1,6 +1,6 @@
 /** The quantities of an outcome as messages. */
 import { type Phrase, type Wording, allOf, phrase } from './phrase.ts';
-import type { DataLoss, Downtime, Measurement, Redundancy, Scope } from '../outcome/outcome.ts';
+import type { DataLoss, Downtime, Measurement, Redundancy, Scope, SyncLoop } from '../outcome/outcome.ts';
 import { msAsSeconds } from '../../engine/core/units.ts';
 
 /** A shorter time is given in ms, so that it does not read as zero. */
@@ -15,6 +15,19 @@ export const instant = (ms: number): Phrase => phrase('unit.seconds', { value: m
 export const duration = (ms: number): Phrase =>
   ms > 0 && ms < SECONDS_FROM_MS ? phrase('unit.ms', { value: Math.ceil(ms) }) : instant(ms);
 
+/** `20 GB`, `1.6 GB`, `512 KB`. A KB is 1024 bytes, as in Redis. */
+export const amountPhrase = (bytes: number): Phrase => {
+  let [value, unit] = [bytes, 'B'];
+  for (const larger of ['KB', 'MB', 'GB', 'TB']) if (value >= 1000) [value, unit] = [value / 1024, larger];
+  return phrase('unit.bytes', { value: Number(value.toPrecision(value < 10 ? 2 : 3)), unit });
+};
+
+export const ratePhrase = (bytesPerSecond: number): Phrase =>
+  phrase('unit.rate', { amount: amountPhrase(bytesPerSecond) });
+
+export const loopPhrase = ({ node, cause, attempts }: SyncLoop): Phrase =>
+  phrase('size.loop', { node, cause: phrase(`size.${cause}`), attempts });
+
 /** `a, b, c and 2 more`. */
 export const listed = (names: readonly Wording[], max: number = NAMES_MAX): Wording =>
   names.length <= max
@@ -26,9 +39,17 @@ export const described = <Value>(measurement: Measurement<Value>, describe: (val
   measurement.measured ? describe(measurement.value) : phrase('unmeasured', { reason: measurement.reason.phrase });
 
 /** What is gone, as a noun: `the whole dataset`. */
-export const extentPhrase = ({ extent, spanMs, rpoMs, node, clients }: DataLoss): Phrase => {
+export const extentPhrase = ({ extent, spanMs, rpoMs, node, clients, atSize }: DataLoss): Phrase => {
   const values = { time: duration(rpoMs ?? spanMs), node: node ?? '?', clients: listed(clients) };
-  return phrase(extent === 'isolated' && rpoMs === null ? 'extent.isolatedThroughout' : `extent.${extent}`, values);
+  const told = phrase(
+    extent === 'isolated' && rpoMs === null ? 'extent.isolatedThroughout' : `extent.${extent}`,
+    values,
+  );
+  if (atSize === undefined) return told;
+  const amount = amountPhrase(atSize.bytes);
+  return 'keys' in atSize
+    ? phrase('size.lostKeys', { extent: told, keys: atSize.keys, amount })
+    : phrase('size.lost', { extent: told, writes: atSize.writes, amount });
 };
 
 export const downtimePhrase = (downtime: Downtime): Phrase => {
@@ -61,14 +82,21 @@ export const redundancyPhrase = (redundancy: Redundancy): Phrase => {
 
 /** `placement` replaces the count of machines and zones. */
 export const scopePhrase = (
-  { versions, chart, machines, zones, operationsPerSecond }: Scope,
+  { versions, chart, machines, zones, operationsPerSecond, size }: Scope,
   placement: Phrase = phrase('scope.placement', { machines, zones }),
-): Phrase =>
-  phrase('scope', {
-    software: allOf([...versions, ...(chart === null ? [] : [phrase('scope.chart', { chart })])], 'list'),
-    placement,
-    rate: operationsPerSecond,
-  });
+): Phrase => {
+  const software = allOf([...versions, ...(chart === null ? [] : [phrase('scope.chart', { chart })])], 'list');
+  if (size === undefined) return phrase('scope', { software, placement, rate: operationsPerSecond });
+  const { data, keys, writeRate } = size;
+  return phrase('scope.sized', { software, placement, data: amountPhrase(data), keys, rate: ratePhrase(writeRate) });
+};
+
+/** One line, or none without a size. */
+export const speedPhrases = ({ size }: Pick<Scope, 'size'>): readonly Phrase[] => {
+  if (size === undefined) return [];
+  const values = Object.entries(size.speeds).map(([name, speed]) => [name, ratePhrase(speed)] as const);
+  return [phrase('size.speeds', Object.fromEntries(values) as Record<keyof typeof size.speeds, Phrase>)];
+};
 
 /** One line, or none if nothing is named. */
 export const unmodelledPhrases = ({ unmodelled = [] }: Pick<Scope, 'unmodelled'>): readonly Phrase[] =>

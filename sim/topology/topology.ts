@@ -2,6 +2,7 @@
  * What is deployed, and on which machines: the data that a scenario starts from. Importers make it from Compose files
  * and others; it may also come from JSON.
  */
+import type { DatasetSize } from './size.ts';
 import { ScenarioError, type VersionName, configName } from '../../engine/index.ts';
 import type { Phrase } from '../text/phrase.ts';
 import type { HealthProbes, Pod, PreStop, RestartDelays } from './platform.ts';
@@ -262,6 +263,8 @@ export interface Topology {
   readonly machines: readonly MachineSpec[];
   readonly processes: readonly ProcessSpec[];
   readonly cluster?: ClusterSetup;
+  /** The dataset size and write rate. Default: only what the clients write. */
+  readonly size?: DatasetSize;
   /** Latencies between zones. Default: 0.6 ms, as between zones of one region. */
   readonly distances?: readonly Distance[];
   /**

@@ -2,6 +2,7 @@
  * The description of a topology as a scenario has it. Importers write all of it; who writes one by hand needs names,
  * roles and who follows whom: `byHand.ts` adds the rest.
  */
+import { SIZE } from './sizeFields.ts';
 import { SLOTS, VERSION_NAMES } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { address, flag, name, number, place, text, whole, words } from '../schema/parameters.ts';
@@ -309,6 +310,7 @@ const FIELDS: Described<WrittenTopology> = {
   machines: list('the machines (default: one per process)', TOPOLOGY_MACHINES_MAX, MACHINE),
   watch: WATCH,
   cluster: CLUSTER,
+  size: SIZE,
   distances: list('latencies between zones (default: 0.6 ms for pairs that are not listed)', DISTANCES_MAX, DISTANCE),
   warnings: or([], list('assumptions made by an importer', WARNINGS_MAX, text('a line'))),
   notes: list('notes on the model that apply to any file', WARNINGS_MAX, text('a line')),

@@ -19,6 +19,7 @@ import { WAYS, type Written, type WrittenWay, type WrittenWorkload } from './wor
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ClientSpec, PlanEntry, ProbeSpec, ResolvedScenario, Scenario, WorkloadSpec } from '../scenario.ts';
 import { serviceWay } from '../topology/serviceWay.ts';
+import { withSize } from '../topology/size.ts';
 import type { Topology } from '../topology/topology.ts';
 import { World } from '../run/world.ts';
 
@@ -79,7 +80,10 @@ interface Read {
 const read = (value: unknown, reading: Reading, deployed: Topology | null = null): Read => {
   const { problems } = reading;
   const { $schema: _, ...written } = readFields(SCENARIO, value, '', reading) as unknown as WrittenScenario;
-  const topology = written.topology === undefined || 'file' in written.topology ? deployed : written.topology;
+  const topology =
+    written.topology === undefined || 'file' in written.topology
+      ? deployed && withSize(deployed, written.topology?.size)
+      : written.topology;
   // What is there and was not read is wrong, and was told.
   const isUnread = (name: 'topology' | 'workload'): boolean =>
     written[name] === undefined && (name === 'topology' || hasField(value, name));

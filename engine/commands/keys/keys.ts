@@ -180,7 +180,7 @@ const copy: Handler = (call, argv) => {
   return 1;
 };
 
-const dbsize: Handler = (call) => call.db.visibleSize;
+const dbsize: Handler = (call) => call.db.visibleSize + call.keyspace.ballastKeys(call.db);
 
 /** Whether to empty databases lazily; null: syntax error. */
 const flushForm = (argv: readonly Bytes[], byDefault: boolean): boolean | null => {

@@ -6,6 +6,7 @@
  * Source: networking.c of Redis 7.0 (acceptCommonHandler, readQueryFromClient, handleClientsWithPendingWrites),
  * server.c (clientsCron), timeout.c (clientsCronHandleTimeout).
  */
+import { sizeOf } from '../../core/ballast.ts';
 import type { Connection, ConnectionHandlers, Host } from '../../host.ts';
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { ProtocolError, assert } from '../../core/errors.ts';
@@ -110,6 +111,7 @@ export class Networking {
     );
     this.config.acl.begin(client);
     client.decoder.bulkLengthMax = this.config.number('proto-max-bulk-len');
+    client.hasBallast = this.host.ballast !== undefined;
     client.outputGrown = this.checkGrown;
     this.state.clients.set(client.id, client);
     this.state.stats.connections++;
@@ -119,7 +121,7 @@ export class Networking {
   receive(client: Client, chunk: Bytes): void {
     if (client.closed || client.closing) return;
     const { stats } = this.state;
-    stats.bytesIn += chunk.length;
+    stats.bytesIn += sizeOf(chunk, client.hasBallast);
     stats.readsProcessed++;
     this.host.cost('byte', chunk.length);
     client.lastInteractionMs = this.host.wallMs();

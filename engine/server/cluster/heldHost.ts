@@ -9,6 +9,8 @@
  * file syncs, which in Redis run beside the process, go on.
  * Source: migrateCommand in cluster.c, syncio.c and anetResolve in anet.c of Redis 7.0, for behaviour.
  */
+import type { Ballast } from '../../core/ballast.ts';
+import { waitFor } from '../../core/waitFor.ts';
 import type {
   Child,
   ChildResult,
@@ -47,6 +49,7 @@ export class HeldHost implements Host {
   readonly inner: Host;
   readonly pid: number;
   readonly tls: HostTls | null;
+  readonly ballast: Ballast | undefined;
   /** For how many reasons it is held. */
   private holds = 0;
   /** The connection whose data reach the program although it is held; null: none. */
@@ -61,6 +64,7 @@ export class HeldHost implements Host {
   constructor(inner: Host) {
     this.inner = inner;
     this.pid = inner.pid;
+    this.ballast = inner.ballast;
     const { tls } = inner;
     this.tls =
       tls === null
@@ -89,6 +93,16 @@ export class HeldHost implements Host {
     assert(spared === null || !this.isHeld, 'a held program waits for nothing else');
     this.holds++;
     this.spared = spared;
+  }
+
+  /** Holds the program for `totalMs`, during which only `progress` runs, every second. `done` runs before the release. */
+  holdFor(totalMs: number, progress: () => void, done: () => void): void {
+    if (totalMs <= 0) return done();
+    this.hold();
+    waitFor(this.inner, totalMs, progress, () => {
+      done();
+      this.release();
+    });
   }
 
   /** Whether nothing reaches the program but what comes over `connection`. */

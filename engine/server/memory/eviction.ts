@@ -159,7 +159,7 @@ export class Eviction {
       ? new Lfu(random, config.number('lfu-log-factor'), config.number('lfu-decay-time'))
       : null;
     keyspace.ignoresReads = this.policy.endsWith('lrm');
-    if (this.limit === 0) keyspace.ledger = null;
+    if (this.limit === 0 && keyspace.ballast === undefined) keyspace.ledger = null;
     else if (keyspace.ledger === null) {
       keyspace.ledger = new MemoryLedger();
       keyspace.recount();
@@ -168,9 +168,10 @@ export class Eviction {
 
   private evict(database: Database, key: Bytes): void {
     const { parts } = this;
+    const { ballast, ballastBytes } = parts.keyspace;
     parts.latency.remove('eviction-del', database, key, parts.keyspace.deletionNames.eviction === UNLINK);
     database.notify('e', 'evicted', key);
-    parts.state.stats.evictedKeys++;
+    parts.state.stats.evictedKeys += Math.max(1, ballast?.keysIn(ballastBytes - parts.keyspace.ballastBytes) ?? 0);
     parts.host.cost('element', this.samples);
     parts.evicted(database, key);
   }

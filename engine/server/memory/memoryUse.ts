@@ -10,6 +10,7 @@ import type { Keyspace } from '../../keyspace/keyspace.ts';
 import { entryBytes, tablesBytes } from '../../keyspace/memoryEstimate.ts';
 import { countedBytesMax } from '../../replication/backlog.ts';
 import type { PrimarySide } from '../../replication/primarySide.ts';
+import type { ReplicaSide } from '../../replication/replicaSide.ts';
 import type { Config } from '../config/config.ts';
 import type { Persistence } from '../persistence/persistence.ts';
 import type { ServerState } from '../state/serverState.ts';
@@ -49,6 +50,7 @@ export interface MemoryUseParts {
   readonly config: Config;
   readonly keyspace: Keyspace;
   readonly primarySide: Pick<PrimarySide, 'trimBacklog' | 'replicas'>;
+  readonly replicaSide: Pick<ReplicaSide, 'syncBallastBytes'>;
   readonly state: ServerState;
   readonly persistence: Pick<Persistence, 'aof'>;
 }
@@ -78,7 +80,7 @@ export class MemoryUse {
     const replicas = stream - backlog;
     const aofBuffer = persistence.aof.writer.bufferLength;
     const overhead = STARTUP_BYTES + tables + backlog + replicas + clients + aofBuffer;
-    const total = overhead + entries;
+    const total = overhead + entries + this.parts.replicaSide.syncBallastBytes;
     this.peak = Math.max(this.peak, total);
     state.clientsBytes = clients;
     return {
@@ -120,6 +122,7 @@ export class MemoryUse {
       data +
       copiedBytes(data, state.saver.changesBeside) +
       this.streamBytes() +
+      this.parts.replicaSide.syncBallastBytes +
       clients +
       persistence.aof.writer.bufferLength
     );

@@ -376,6 +376,6 @@ const keyspaceLines = ({ keyspace }: InfoParts): InfoLine[] =>
         keyspace.importedSlots === null ? [] : database.expiringEntries().filter(({ key }) => database.isImported(key));
       return [
         `db${database.id}`,
-        `keys=${database.visibleSize},expires=${database.expiringSize - imported.length},avg_ttl=0`,
+        `keys=${database.visibleSize + keyspace.ballastKeys(database)},expires=${database.expiringSize - imported.length},avg_ttl=0`,
       ];
     });

@@ -3,6 +3,7 @@
  * served: most commands get -LOADING, INFO and a few others work.
  * Source: rdb.c and aof.c of Redis 7.0 (rdbLoad, loadAppendOnlyFiles, startLoading, stopLoading).
  */
+import { waitFor } from '../../core/waitFor.ts';
 import { type File, type Host, HostFileError } from '../../host.ts';
 import type { Bytes } from '../../core/bytes.ts';
 import { ms } from '../../core/units.ts';
@@ -146,6 +147,7 @@ export class Loader {
       },
       pace,
       () => replay.isBusy,
+      (result) => (result.ok ? result.totalBytes : 0),
     );
   }
 
@@ -167,6 +169,7 @@ export class Loader {
     done: (outcome: { readonly result: Result } | { readonly failure: unknown }) => void,
     pace: Pace,
     isBusy: () => boolean = () => false,
+    logBytes: (result: Result) => number = () => 0,
   ): void {
     const { host, state } = this;
     state.loading = true;
@@ -182,14 +185,28 @@ export class Loader {
         return;
       }
       if (next.done === true) {
-        state.loading = false;
-        done({ result: next.value });
+        const result = next.value;
+        const waitMs = pace === 'at once' ? 0 : this.beginBallast(logBytes(result));
+        waitFor(host, waitMs, this.progress, () => {
+          state.loading = false;
+          done({ result });
+        });
         return;
       }
       this.progress();
       host.setTimer(ms(0), slice);
     };
     slice();
+  }
+
+  /**
+   * The ballast is read immediately, and its time passes afterwards. What an AOF of `logBytes` has beyond the dataset
+   * is commands.
+   */
+  private beginBallast(logBytes: number): number {
+    const { ballast, ballastBytes } = this.keyspace;
+    if (ballast === undefined) return 0;
+    return ballast.begin('load', ballastBytes) + ballast.begin('write', Math.max(0, logBytes - ballastBytes));
   }
 
   /** Data are being loaded by another part. `isAsync`: the old data are served meanwhile; else requests are refused. */

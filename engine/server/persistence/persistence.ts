@@ -248,11 +248,17 @@ export class Persistence {
    * saved.
    */
   saveEmptied(): boolean {
+    const { saver } = this.parts.state;
+    if (saver.activeKind !== 'rewrite') saver.kill();
+    return this.saveIfConfigured();
+  }
+
+  /** Saves a snapshot if there are save points. Returns whether it did. */
+  saveIfConfigured(): boolean {
     const {
       host,
       state: { saver },
     } = this.parts;
-    if (saver.activeKind !== 'rewrite') saver.kill();
     if (this.savePoints.length === 0) return false;
     try {
       saver.saveNow();
@@ -335,6 +341,21 @@ export class Persistence {
   }
 
   /**
+   * Begins the save of ballast before the exit, and returns how long it takes. `saveBeforeExit` follows after that
+   * time, so that a process that is killed meanwhile leaves no new snapshot.
+   */
+  beginFinalSave(save: boolean | null): number {
+    const { host, keyspace, state } = this.parts;
+    if (host.ballast === undefined || !this.savesAtExit(save)) return 0;
+    state.saver.abandon('disk');
+    return host.ballast.begin('save', keyspace.ballastBytes);
+  }
+
+  private savesAtExit(save: boolean | null): boolean {
+    return !this.parts.state.loading && (save ?? this.savePoints.length > 0);
+  }
+
+  /**
    * Saves before the exit; returns whether the process may exit. `save`: whether to save; null: if there are save
    * points.
    */
@@ -342,7 +363,7 @@ export class Persistence {
     const { host, state } = this.parts;
     const { saver } = state;
     const { aof } = this;
-    const saves = !state.loading && (save ?? this.savePoints.length > 0);
+    const saves = this.savesAtExit(save);
     if (saver.activeKind === 'disk') {
       host.log('warning', 'There is a child saving an .rdb. Killing it!');
       saver.abandon('disk');

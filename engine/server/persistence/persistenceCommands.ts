@@ -30,6 +30,7 @@ const isRdb = (saver: SnapshotSaver): boolean => saver.activeKind === 'disk' || 
 const save = ({ host, saver }: PersistenceCommandParts): Reply => {
   if (isRdb(saver)) return SAVE_RUNS;
   saver.stats.saves++;
+  saver.spend('save');
   try {
     saver.saveNow();
     return OK;

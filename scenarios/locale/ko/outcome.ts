@@ -90,7 +90,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'redundancy.degraded': '회복되지 않음, 마지막에 복제본 {replicas}개 중 {inSync}개만 동기화됨',
   'redundancy.missing': '{counted}(중지되었거나 동기화되지 않음: {nodes})',
 
-  scope: '{software}, {placement}, 작은 데이터에 초당 연산 {rate,}회',
+  scope: '{software}, {placement}, 아주 작은 데이터에 초당 연산 {rate,}회(실제 크기는 --data로 지정)',
   'scope.chart': '{chart} 차트',
   'scope.placement': '존 {zones}개에 서버 {machines}대',
 

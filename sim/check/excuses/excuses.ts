@@ -11,6 +11,7 @@ import { clusterExcuse } from './clusterExcuse.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';
 import { memoryExcuse } from './memoryExcuse.ts';
 import { missingReplicas, replicasLeftAway } from './missingReplicas.ts';
+import { sizeExcuse } from './sizeExcuse.ts';
 import { sentinelExcuse } from './sentinelExcuse.ts';
 import { type StalledWorld, clockWentBack, humanRoles, lineage, refusesAfterFailedSync } from './stalledWorld.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -69,7 +70,7 @@ export const withExcuses = (
 };
 
 const excuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
-  versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state);
+  sizeExcuse(check, world, state) ?? versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state);
 
 const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (state.clusterNodes.length > 0) return clusterExcuse(check, world, state);

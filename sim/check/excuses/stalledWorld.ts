@@ -1,6 +1,7 @@
 /** What excuses are computed from: the final state, the plan as it struck, and the restart policies. */
 import type { Bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
+import type { SyncLoop } from '../../outcome/outcome.ts';
 import type { StrikeReport } from '../../report.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
@@ -20,6 +21,8 @@ export interface StalledWorld {
   entries(): readonly NodeView[];
   readonly find: FindNode;
   readonly nowMs: number;
+  /** Servers that never finish loading or syncing at the declared size. */
+  readonly loops?: readonly SyncLoop[];
 }
 
 /**

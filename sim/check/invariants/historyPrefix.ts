@@ -11,6 +11,7 @@ import {
   type HistoryNote,
   type Note,
   type StreamNote,
+  sizeOf,
 } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
@@ -25,11 +26,13 @@ export class HistoryPrefix implements Check {
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['stream', 'history'];
   private readonly tree: HistoryTree;
+  private readonly hasBallast: boolean;
   private readonly streams: Map<Bytes, ChunkList> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
-  constructor(tree: HistoryTree) {
+  constructor(tree: HistoryTree, hasBallast: boolean = false) {
+    this.hasBallast = hasBallast;
     this.tree = tree;
   }
 
@@ -47,15 +50,17 @@ export class HistoryPrefix implements Check {
   private produced(note: StreamNote): void {
     let stream = this.streams.get(note.id);
     if (stream === undefined) {
-      stream = new ChunkList(note.offset - note.chunk.length);
+      stream = new ChunkList(note.offset - sizeOf(note.chunk, this.hasBallast));
       this.streams.set(note.id, stream);
     }
+    // Ballast takes no memory, so all of it is kept.
+    if (this.hasBallast) return stream.appendBallast(note.chunk);
     stream.append(note.chunk);
     if (stream.length > KEPT_BYTES_MAX) stream.dropBefore(stream.end - KEPT_BYTES_MAX);
   }
 
   private applied(view: NodeView, note: StreamNote, cause: CauseId): void {
-    const from = note.offset - note.chunk.length;
+    const from = note.offset - sizeOf(note.chunk, this.hasBallast);
     const expected = this.read(note.id, from, note.offset);
     if (expected === 'gone') return;
     this.compared++;

@@ -1,0 +1,166 @@
+/**
+ * The client that gives a deployment its declared size. During the warm-up it stores the dataset as grains of ballast.
+ * Afterwards it overwrites one key of each shard ten times a second, with a grain that stands for the writes of that
+ * time. The ledger does not follow its writes.
+ */
+import {
+  type Bytes,
+  ErrorReply,
+  GRAIN_BYTES_MIN,
+  type Host,
+  bytes,
+  grainOf,
+  keySlot,
+  ms,
+  sizeOf,
+} from '../../engine/index.ts';
+import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
+import type { RunSize } from '../net/network.ts';
+import type { Locator } from '../scenario.ts';
+import { partsOf, rangeKeys } from '../topology/clusterSetup.ts';
+import { type Topology, directiveOf } from '../topology/topology.ts';
+import { locatedClient } from './locate.ts';
+import type { ServerClient } from './serverClient.ts';
+
+const TICK_MS = 100;
+const TIMEOUT_MS = 1000;
+/** Grains of all shards together, and of each at least. */
+const GRAINS = 512;
+const SHARD_GRAINS_MIN = 64;
+/** A grain arrives as a whole, so none may take long enough to look like silence. */
+const GRAIN_SECONDS_MAX = 4;
+const GRAIN_SECONDS_FROM_SOCKET = 0.5;
+const FILLS_AT_ONCE = 32;
+const SET = bytes('SET');
+
+/** How far the dataset has been stored. */
+export interface Filling {
+  /** The grains that no server has acknowledged. */
+  missing: number;
+  /** The last error reply to one of them. */
+  refusal: string | null;
+}
+
+export interface BallastParts {
+  readonly topology: Topology;
+  readonly size: RunSize;
+  readonly locator: Locator;
+  readonly filling: Filling;
+  readonly now: () => number;
+  /** When the writes end, in simulated microseconds. It may move. */
+  readonly stopAt: () => number;
+}
+
+const grainsPerShard = ({ processes }: Topology, { shards, dataBytes, speeds }: RunSize): number => {
+  const limits = processes.flatMap((process) => [
+    Number(directiveOf(process, 'repl-timeout')?.[0] ?? Infinity) / 4,
+    (directiveOf(process, 'repl-diskless-load')?.[0] ?? 'disabled') === 'disabled'
+      ? GRAIN_SECONDS_MAX
+      : GRAIN_SECONDS_FROM_SOCKET,
+  ]);
+  const seconds = dataBytes / Math.min(speeds.save, speeds.disk, speeds.network);
+  return Math.ceil(Math.max(GRAINS / shards, SHARD_GRAINS_MIN, seconds / Math.min(...limits)));
+};
+
+/** The same number of keys for each shard, spread over its slots. */
+const storedKeys = (topology: Topology, count: number): Bytes[] => {
+  const shards = partsOf(topology).flatMap((part) =>
+    part.kind === 'primary' && part.slots.length > 0 ? [{ slots: part.slots, count: 0 }] : [],
+  );
+  const keys: Bytes[] = [];
+  for (let index = 0; keys.length < count * Math.max(1, shards.length); index++) {
+    const key = bytes(`ballast:${index}`);
+    const slot = keySlot(key);
+    const shard = shards.find(({ slots }) => slots.some(({ first, last }) => slot >= first && slot <= last));
+    if (shard === undefined ? shards.length === 0 : shard.count++ < count) keys.push(key);
+  }
+  return keys;
+};
+
+/** A program for the Host. */
+export const ballastClient = (parts: BallastParts): ((host: Host) => void) => {
+  const { topology, size, filling } = parts;
+  const count = grainsPerShard(topology, size);
+  const keys = storedKeys(topology, count);
+  const tickBytes = (size.writeBytesPerSecond * TICK_MS) / MS_PER_SECOND;
+  // The overwritten key is a part of the dataset.
+  const grain = grainOf('stored', Math.max(GRAIN_BYTES_MIN, (size.dataBytes - tickBytes) / count));
+  filling.missing = keys.length;
+  return (host) => new BallastClient(host, parts, keys, grain).tick();
+};
+
+class BallastClient {
+  private readonly host: Host;
+  private readonly parts: BallastParts;
+  private readonly client: ServerClient;
+  private readonly unsent: Bytes[];
+  private readonly grain: Bytes;
+  /** For each shard: its overwritten key, and when each unanswered write to it was sent. */
+  private readonly shards: readonly { readonly key: Bytes; readonly sentAt: number[] }[];
+  private fills = 0;
+  /** Bytes that are due to each shard, but too few for a grain. */
+  private dueBytes = 0;
+
+  constructor(host: Host, parts: BallastParts, keys: Bytes[], grain: Bytes) {
+    const tags = rangeKeys(parts.topology);
+    this.host = host;
+    this.parts = parts;
+    this.unsent = keys;
+    this.grain = grain;
+    this.shards = (tags.length === 0 ? [''] : tags).map((tag) => ({ key: bytes(`ballast:written${tag}`), sentAt: [] }));
+    this.client = locatedClient(host, parts.locator, TIMEOUT_MS, { opened: () => this.fill() });
+  }
+
+  tick(): void {
+    const { client, parts } = this;
+    if (parts.now() >= parts.stopAt()) return client.end('workload over');
+    this.host.setTimer(ms(TICK_MS), () => this.tick());
+    if (!client.isOpen) client.open();
+    else if (parts.now() < parts.size.warmMicros) this.fill();
+    else this.write();
+  }
+
+  private fill(): void {
+    const { filling, now, size } = this.parts;
+    while (this.fills < FILLS_AT_ONCE && this.client.isOpen && now() < size.warmMicros) {
+      const key = this.unsent.pop();
+      if (key === undefined) return;
+      this.fills++;
+      this.client.send([SET, key, this.grain], (reply) => {
+        this.fills--;
+        if (reply instanceof ErrorReply) filling.refusal = reply.text;
+        if (reply === undefined || reply instanceof ErrorReply) this.unsent.push(key);
+        else {
+          filling.missing--;
+          this.fill();
+        }
+        this.leaveReplica(reply instanceof ErrorReply ? reply : null, key);
+      });
+    }
+  }
+
+  private write(): void {
+    const { client, parts } = this;
+    this.dueBytes += (parts.size.writeBytesPerSecond * TICK_MS) / MS_PER_SECOND;
+    if (this.dueBytes < GRAIN_BYTES_MIN) return;
+    const grain = grainOf('written', this.dueBytes);
+    this.dueBytes -= sizeOf(grain, true);
+    for (const { key, sentAt } of this.shards) {
+      if (!client.isOpen) return;
+      if (parts.now() - (sentAt[0] ?? Infinity) > TIMEOUT_MS * MICROS_PER_MS) {
+        client.close('no answer in time', key);
+        continue;
+      }
+      sentAt.push(parts.now());
+      client.send([SET, key, grain], (reply) => {
+        sentAt.shift();
+        this.leaveReplica(reply instanceof ErrorReply ? reply : null, key);
+      });
+    }
+  }
+
+  /** The name may lead to another server by now. */
+  private leaveReplica(refusal: ErrorReply | null, key: Bytes): void {
+    if (refusal?.code === 'READONLY' && this.client.isOpen) this.client.close('writes refused', key);
+  }
+}

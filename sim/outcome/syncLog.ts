@@ -1,0 +1,164 @@
+/**
+ * Follows the work that takes long at a declared size: full syncs and loading. It records what interrupted that work,
+ * and which servers are caught in a loop.
+ *
+ * Always holds: it only reads. An interruption by an injected fault is not recorded.
+ */
+import type { Bytes, Note } from '../../engine/index.ts';
+import type { NodeView } from '../check/views/nodeView.ts';
+import type { ProcessEnd } from '../machine/simProcess.ts';
+import type { Interruption, SizeCause, SyncLoop, SyncsAtSize } from './outcome.ts';
+
+/** After so many interruptions in a row, the next attempt is taken to end in the same way. */
+const LOOP_FAILURES = 2;
+const INTERRUPTIONS_MAX = 50;
+
+interface Followed {
+  readonly view: NodeView;
+  /** When its latest full sync began; null if it has been in sync since. */
+  syncSinceMs: number | null;
+  /** When it began to load its files; null if it is not doing so. */
+  loadSinceMs: number | null;
+  /** The causes of the interruptions since it last served or was in sync. */
+  failures: SizeCause[];
+  /** Its offset at the previous sample. */
+  offset: number;
+  /** Why it is about to drop a replica. */
+  dropsFor: SizeCause | null;
+}
+
+const causeOf = ({ why }: ProcessEnd): SizeCause | null => {
+  if (why?.code.startsWith('end.memory') === true) return 'memory';
+  if (why?.code === 'end.probe' || why?.code === 'end.graceAfter') return 'probe';
+  return why?.code === 'end.grace' ? 'grace' : null;
+};
+
+const isLoading = ({ process }: NodeView): boolean => process.server?.phase() === 'loading';
+
+export class SyncLog {
+  private readonly nodes: ReadonlyMap<NodeView, Followed>;
+  private readonly find: (place: Bytes) => NodeView | null;
+  private readonly interruptions: Interruption[] = [];
+  private fullSyncs = 0;
+  private stopsDuringSync = 0;
+  private longestSyncMs: number | null = null;
+  private longestLoadMs: number | null = null;
+
+  constructor(views: readonly NodeView[], find: (place: Bytes) => NodeView | null) {
+    this.find = find;
+    this.nodes = new Map(
+      views.map((view) => [
+        view,
+        { view, syncSinceMs: null, loadSinceMs: null, failures: [], offset: 0, dropsFor: null },
+      ]),
+    );
+  }
+
+  note(view: NodeView, note: Note, nowMs: number): void {
+    const node = this.nodes.get(view) as Followed;
+    if (note.kind === 'mark') {
+      if (note.name === 'replicaDroppedForOutput') node.dropsFor = 'outputBuffer';
+      else if (note.name === 'replicaTimedOut') node.dropsFor = 'timeout';
+    } else if (note.kind === 'replica' && note.event === 'dropped') {
+      if (node.dropsFor !== null) this.linkFailed(this.find(note.replica), node.dropsFor, nowMs);
+      node.dropsFor = null;
+    } else if (note.kind === 'sync' && note.state === 'transfer') {
+      node.syncSinceMs = nowMs;
+      this.fullSyncs++;
+    } else if (note.kind === 'sync' && /^timeout in transfer|timed out$/.test(note.detail)) {
+      this.linkFailed(view, 'timeout', nowMs);
+    }
+  }
+
+  /** Call it before the view forgets its role. */
+  ended(view: NodeView, end: ProcessEnd, nowMs: number): void {
+    const node = this.nodes.get(view) as Followed;
+    const cause = causeOf(end);
+    const syncing = [...this.nodes.values()].filter((other) => other !== node && other.syncSinceMs !== null);
+    if (syncing.length > 0 && (cause === null || cause === 'grace')) this.stopsDuringSync++;
+    if (cause !== null) this.interrupt(node, cause, nowMs);
+    if (cause === 'memory')
+      for (const other of syncing) if (this.primaryOf(other.view) === view) other.failures.push(cause);
+    node.syncSinceMs = null;
+    node.loadSinceMs = null;
+  }
+
+  /** Returns whether some server is loading or syncing, and may still finish. */
+  sample(nowMs: number): boolean {
+    for (const node of this.nodes.values()) this.follow(node, nowMs);
+    for (const node of this.nodes.values()) node.offset = node.view.offset;
+    return this.working().length > 0;
+  }
+
+  /** The servers that are caught in a loop. */
+  loops(): readonly SyncLoop[] {
+    return [...this.nodes.values()].flatMap(({ view, failures }) =>
+      failures.length < LOOP_FAILURES
+        ? []
+        : [{ node: view.name, cause: failures.at(-1) as SizeCause, attempts: failures.length }],
+    );
+  }
+
+  report(): SyncsAtSize {
+    const { fullSyncs, stopsDuringSync, longestSyncMs, longestLoadMs, interruptions } = this;
+    const unfinished = this.working().map(({ view }) => view.name);
+    return { fullSyncs, stopsDuringSync, longestSyncMs, longestLoadMs, interruptions, loops: this.loops(), unfinished };
+  }
+
+  private follow(node: Followed, nowMs: number): void {
+    const { view } = node;
+    if (isLoading(view)) {
+      if (node.syncSinceMs === null) node.loadSinceMs ??= nowMs;
+      return;
+    }
+    if (node.loadSinceMs !== null) this.longestLoadMs = Math.max(this.longestLoadMs ?? 0, nowMs - node.loadSinceMs);
+    node.loadSinceMs = null;
+    const primary = this.primaryOf(view);
+    const isInSync =
+      view.sync === 'connected' &&
+      primary?.id === view.id &&
+      view.offset >= (this.nodes.get(primary)?.offset ?? Infinity);
+    if (!isInSync && view.role !== 'primary') return;
+    if (isInSync && node.syncSinceMs !== null)
+      this.longestSyncMs = Math.max(this.longestSyncMs ?? 0, Math.ceil(nowMs - node.syncSinceMs));
+    node.syncSinceMs = null;
+    node.failures = [];
+  }
+
+  private working(): readonly Followed[] {
+    return [...this.nodes.values()].filter(({ view, syncSinceMs, failures }) => {
+      if (view.process.state !== 'running' || failures.length >= LOOP_FAILURES) return false;
+      if (isLoading(view)) return true;
+      const primary = this.reachedPrimary(view);
+      if (view.sync === 'transfer') return primary !== null;
+      // A replica waits in its handshake while the primary saves for another reason.
+      if (view.sync === 'handshake') return primary !== null && primary.process.childTarget !== null;
+      return view.sync === 'connected' && syncSinceMs !== null && primary !== null;
+    });
+  }
+
+  private linkFailed(view: NodeView | null, cause: SizeCause, nowMs: number): void {
+    const node = view === null ? undefined : this.nodes.get(view);
+    if (node === undefined || node.syncSinceMs === null || node.view.process.state !== 'running') return;
+    if (this.reachedPrimary(node.view) !== null) this.interrupt(node, cause, nowMs);
+  }
+
+  private interrupt(node: Followed, cause: SizeCause, nowMs: number): void {
+    const during = node.syncSinceMs !== null ? 'sync' : node.loadSinceMs !== null ? 'load' : 'service';
+    if (during !== 'service' && cause !== 'grace') node.failures.push(cause);
+    if (this.interruptions.length < INTERRUPTIONS_MAX)
+      this.interruptions.push({ node: node.view.name, atMs: Math.floor(nowMs), cause, during });
+  }
+
+  private primaryOf({ primary }: NodeView): NodeView | null {
+    return primary === null ? null : this.find(primary);
+  }
+
+  /** Its primary, if that is running and not partitioned from it. */
+  private reachedPrimary(view: NodeView): NodeView | null {
+    const primary = this.primaryOf(view);
+    return primary?.process.state === 'running' && !view.process.machine.stack.isCutFrom(primary.process.machine.stack)
+      ? primary
+      : null;
+  }
+}

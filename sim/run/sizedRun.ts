@@ -1,0 +1,128 @@
+/**
+ * The parts of a run that has a declared size.
+ *
+ *     warm-up: the dataset is stored and synced at no cost --> the plan, under load --> recovery, under load
+ *
+ * Always holds: time in which a server loads or syncs does not count towards the plan's duration or the recovery phase,
+ * up to a limit. The run therefore ends with a result, and not in the middle of a sync.
+ */
+import { type Note, ScenarioError, micros } from '../../engine/index.ts';
+import { MICROS_PER_MS, MS_PER_MINUTE } from '../../engine/core/units.ts';
+import type { NodeView } from '../check/views/nodeView.ts';
+import { type Filling, ballastClient } from '../client/ballastClient.ts';
+import { type User, probesEndMicros } from '../client/users.ts';
+import type { ProcessEnd } from '../machine/simProcess.ts';
+import type { RunSize } from '../net/network.ts';
+import { type SizeOutcome, statement } from '../outcome/outcome.ts';
+import { SyncLog } from '../outcome/syncLog.ts';
+import type { ExpandedScenario } from '../scenario.ts';
+import { phrase } from '../text/phrase.ts';
+import { KIND } from '../time/kinds.ts';
+import { Later } from '../time/simEvent.ts';
+import { serviceWay } from '../topology/serviceWay.ts';
+import { sizeModelIn } from '../topology/size.ts';
+import { sizeProblem } from '../topology/sizeProblem.ts';
+import type { World } from './world.ts';
+
+/** By now replicas have synced and a cluster has formed. An earlier step of the plan ends the warm-up. */
+const WARM_UP_MS = 15_000;
+/** The share of the warm-up after which servers save the snapshot that they would have in production. */
+const SAVED_AT = 0.9;
+const SAMPLE_MS = 500;
+const EXTENSION_MS_MAX = 120 * MS_PER_MINUTE;
+
+/** The lengths of the two phases, which only a sized run changes. */
+export interface Phases {
+  durationMs: number;
+  settlingMs: number;
+}
+
+/** Undefined if the scenario declares no size. Throws `ScenarioError` for an impossible one. */
+export const runSizeOf = ({ topology, plan }: ExpandedScenario): RunSize | undefined => {
+  const model = sizeModelIn(topology);
+  if (model === null) return undefined;
+  const problem = sizeProblem(topology);
+  if (problem !== null) throw new ScenarioError(problem);
+  const steps = plan.map(({ when }) =>
+    'atMs' in when ? when.atMs * MICROS_PER_MS : 'atMicros' in when ? when.atMicros : Infinity,
+  );
+  return { ...model, warmMicros: steps.reduce((first, at) => Math.min(first, at), WARM_UP_MS * MICROS_PER_MS) };
+};
+
+export class SizedRun {
+  readonly syncs: SyncLog;
+  /** Whether a server was loading or syncing at the last sample. */
+  isBusy = false;
+  private readonly world: World;
+  private readonly size: RunSize;
+  private readonly phases: Phases;
+  private readonly filling: Filling = { missing: 0, refusal: null };
+  private extendedMs = 0;
+
+  /** `phases`: the world's scenario. */
+  constructor(world: World, size: RunSize, phases: Phases) {
+    this.world = world;
+    this.size = size;
+    this.phases = phases;
+    this.syncs = new SyncLog(world.views, (place) => world.observers.places.node(place));
+    this.at(Math.floor(size.warmMicros * SAVED_AT), () => {
+      for (const { process } of world.views) process.submit(() => process.server?.saveIfConfigured?.());
+    });
+    this.at(size.warmMicros, () => this.sample());
+  }
+
+  /** The client that stores the dataset and keeps up the write rate. Throws `ScenarioError` if it has no server. */
+  get client(): User {
+    const { world, size, phases, filling } = this;
+    const { topology, workload } = world.scenario;
+    const way = serviceWay(topology);
+    const first = workload.probes[0] ?? workload.clients[0];
+    const locator = way instanceof ScenarioError ? (first ?? way) : way;
+    if (locator instanceof ScenarioError) throw locator;
+    const program = ballastClient({
+      topology,
+      size,
+      locator,
+      filling,
+      now: () => world.kernel.now,
+      stopAt: () => probesEndMicros(phases),
+    });
+    return { name: world.freeName('load'), zone: first?.zone ?? 'load', program };
+  }
+
+  note(view: NodeView, note: Note): void {
+    const { now } = this.world.kernel;
+    if (now >= this.size.warmMicros) this.syncs.note(view, note, now / MICROS_PER_MS);
+  }
+
+  ended(view: NodeView, end: ProcessEnd): void {
+    this.syncs.ended(view, end, this.world.kernel.now / MICROS_PER_MS);
+  }
+
+  outcome(): SizeOutcome {
+    const { missing, refusal } = this.filling;
+    const unfilled = phrase('size.unfilled', { why: refusal ?? phrase('size.tooEarly') });
+    return {
+      ...this.syncs.report(),
+      durationMs: this.phases.durationMs,
+      ...(missing === 0 ? {} : { unfilled: statement(unfilled) }),
+    };
+  }
+
+  private sample(): void {
+    const { phases } = this;
+    const { now } = this.world.kernel;
+    const nowMs = now / MICROS_PER_MS;
+    this.isBusy = this.syncs.sample(nowMs) && this.extendedMs < EXTENSION_MS_MAX;
+    if (this.isBusy) {
+      this.extendedMs += SAMPLE_MS;
+      if (nowMs < phases.durationMs) phases.durationMs += SAMPLE_MS;
+      else if (now < probesEndMicros(phases)) phases.settlingMs += SAMPLE_MS;
+    }
+    this.at(now + SAMPLE_MS * MICROS_PER_MS, () => this.sample());
+  }
+
+  private at(atMicros: number, run: () => void): void {
+    this.world.kernel.schedule(new Later(KIND.world, 0, 0, 0, run), micros(atMicros));
+  }
+}

@@ -1,0 +1,124 @@
+/** The declared size of a deployment, the speeds of its machines, and the times that follow from them. */
+import { BYTES_PER_MIB, MS_PER_SECOND } from '../../engine/core/units.ts';
+import { partsOf } from './clusterSetup.ts';
+import type { Topology } from './topology.ts';
+
+export const SPEED_NAMES = ['network', 'disk', 'save', 'load', 'write', 'flush', 'fork'] as const;
+
+export type SpeedName = (typeof SPEED_NAMES)[number];
+
+/**
+ * How many bytes a second each server can handle:
+ *
+ * - `network`: send.
+ * - `disk`: write to its disk, or read from it.
+ * - `save`, `load`: put into a snapshot, or take from one, in bytes of memory.
+ * - `write`: execute as write commands.
+ * - `flush`: free.
+ * - `fork`: share with a child process.
+ */
+export type Speeds = Readonly<Record<SpeedName, number>>;
+
+/** How much a deployment holds, and how much is written to it. In a cluster, both are divided evenly among the shards. */
+export interface DatasetSize {
+  /** The memory that all keys use, in bytes. */
+  readonly data: number;
+  /** The growth of the replication stream, in bytes a second. Writes overwrite keys, so the dataset does not grow. */
+  readonly writeRate: number;
+  /** The number of keys. Default: one for each KiB. */
+  readonly keys?: number;
+  /** The number of write commands a second. Default: each has the size of a key. */
+  readonly writesPerSecond?: number;
+  /** Speeds that differ from the defaults. */
+  readonly speeds?: Partial<Speeds>;
+}
+
+/** A size with all defaults filled in. */
+export interface SizeModel {
+  readonly shards: number;
+  /** Of one shard. */
+  readonly dataBytes: number;
+  readonly writeBytesPerSecond: number;
+  /** Of a typical key, and of a typical write. */
+  readonly keyBytes: number;
+  readonly writeBytes: number;
+  readonly speeds: Speeds;
+}
+
+const KEY_BYTES_DEFAULT = 1024;
+const NANOS_PER_SECOND = 1e9;
+
+/** CPU time in nanoseconds, for each key or command and for each byte. docs/sizing.md has the method. */
+const NANOS = {
+  save: { each: 700, byte: 5 },
+  load: { each: 1500, byte: 3 },
+  write: { each: 3000, byte: 2 },
+  flush: { each: 600, byte: 0.1 },
+} as const;
+
+const speedOf = (work: keyof typeof NANOS, eachBytes: number): number =>
+  Math.floor(NANOS_PER_SECOND / (NANOS[work].each / eachBytes + NANOS[work].byte));
+
+export const sizeModelOf = (size: DatasetSize, shards: number): SizeModel => {
+  const { data, writeRate, keys, writesPerSecond } = size;
+  const keyBytes = keys === undefined ? KEY_BYTES_DEFAULT : data / keys;
+  const writeBytes = writesPerSecond === undefined || writeRate === 0 ? keyBytes : writeRate / writesPerSecond;
+  return {
+    shards,
+    dataBytes: data / shards,
+    writeBytesPerSecond: writeRate / shards,
+    keyBytes,
+    writeBytes,
+    speeds: {
+      network: 1_250_000_000,
+      disk: 250 * BYTES_PER_MIB,
+      save: speedOf('save', keyBytes),
+      load: speedOf('load', keyBytes),
+      write: speedOf('write', writeBytes),
+      flush: speedOf('flush', keyBytes),
+      fork: 80 * 1024 * BYTES_PER_MIB,
+      ...size.speeds,
+    },
+  };
+};
+
+export const shardsOf = (topology: Topology): number =>
+  Math.max(1, partsOf(topology).filter((part) => part.kind === 'primary' && part.slots.length > 0).length);
+
+/** Null if the topology declares no size. */
+export const sizeModelIn = (topology: Topology): SizeModel | null =>
+  topology.size === undefined ? null : sizeModelOf(topology.size, shardsOf(topology));
+
+/** The topology with this size; unchanged if there is none. */
+export const withSize = (topology: Topology, size: DatasetSize | undefined): Topology =>
+  size === undefined ? topology : { ...topology, size };
+
+/** The same size on machines that are `factor` times as fast in every respect. */
+export const atSpeed = (size: DatasetSize, factor: number): DatasetSize => {
+  const { speeds } = sizeModelOf(size, 1);
+  return { ...size, speeds: Object.fromEntries(SPEED_NAMES.map((name) => [name, Math.ceil(speeds[name] * factor)])) };
+};
+
+/** Estimates for one shard, in ms. They size runs and propose fixes; results come from runs. */
+export interface SizeTimes {
+  readonly forkMs: number;
+  readonly saveMs: number;
+  readonly loadMs: number;
+  /** From the fork until the replica has loaded the snapshot. */
+  readonly syncMs: number;
+  /** The same, plus the time to apply what was written meanwhile. */
+  readonly inSyncMs: number;
+}
+
+/** `replicas`: how many sync at the same time. `isDiskless`: the snapshot is sent while it is saved. */
+export const sizeTimesOf = (model: SizeModel, replicas: number, isDiskless: boolean): SizeTimes => {
+  const { dataBytes, writeBytesPerSecond: rate, speeds } = model;
+  const at = (...limits: readonly number[]): number => (dataBytes / Math.min(...limits)) * MS_PER_SECOND;
+  const sent = Math.max(speeds.network / Math.max(1, replicas) - rate, speeds.network / 100);
+  const saveMs = at(speeds.save, speeds.disk);
+  const loadMs = at(speeds.load, speeds.disk);
+  const transferMs = isDiskless ? at(speeds.save, speeds.disk, sent) : saveMs + at(speeds.disk, sent);
+  const syncMs = at(speeds.fork) + transferMs + at(speeds.flush) + loadMs;
+  const drain = Math.min(speeds.write, sent + rate);
+  return { forkMs: at(speeds.fork), saveMs, loadMs, syncMs, inSyncMs: (syncMs * drain) / Math.max(drain - rate, 1) };
+};

@@ -1,0 +1,99 @@
+/** How a size is written in scenarios, in `faultline.yaml` and on the command line: `20GB`, `30MB/s`, `10Gbit/s`. */
+import { type Sentence, said } from '../../engine/core/said.ts';
+import { BYTES_PER_MIB } from '../../engine/core/units.ts';
+import { type Described, type Field, type ObjectField, type Place, either, needed, object } from '../schema/field.ts';
+import { number, text, whole } from '../schema/parameters.ts';
+import { type DatasetSize, SPEED_NAMES, type SpeedName } from './size.ts';
+
+/** A number of bytes, or of bytes a second, or a text such as `20GB` or `30MB/s`. A GB is 1024 MB, as in Redis. */
+export type Amount = number | string;
+
+/** A dataset size and write rate; see `DatasetSize`. */
+export interface WrittenSize {
+  readonly data: Amount;
+  /** Default: 0. */
+  readonly writeRate?: Amount;
+  readonly keys?: number;
+  readonly writesPerSecond?: number;
+  readonly speeds?: Readonly<Partial<Record<SpeedName, Amount>>>;
+}
+
+const AMOUNT = /^(\d{1,15}(?:\.\d{1,9})?) ?([kmgt]?)(bit|bps|i?b?)(\/s)?$/i;
+const AMOUNT_MAX = 1024 * 1024 * 1024 * BYTES_PER_MIB;
+const SPEED_MIN = BYTES_PER_MIB;
+/** A key takes at least this much memory, and a command this much of the stream. */
+const ITEM_BYTES_MIN = 16;
+
+/** In bytes; null if it is no amount, or if it is a rate although `isRate` is false. */
+export const parseAmount = (amount: Amount, isRate: boolean): number | null => {
+  if (typeof amount === 'number') return Math.floor(amount);
+  const [, digits, prefix = '', unit = '', perSecond] = AMOUNT.exec(amount.trim()) ?? [];
+  const isBits = /^b(?:it|ps)$/i.test(unit);
+  if (digits === undefined || (!isRate && (isBits || perSecond !== undefined))) return null;
+  let size = Number(digits) / (isBits ? 8 : 1);
+  for (let step = prefix === '' ? 0 : 'kmgt'.indexOf(prefix.toLowerCase()) + 1; step > 0; step--)
+    size *= isBits ? 1000 : 1024;
+  return size > AMOUNT_MAX ? null : Math.floor(size);
+};
+
+/** `wrong` gets the name of the field. The result is meaningless if it was called. */
+export const readSize = (written: WrittenSize, wrong: (name: string, what: Sentence) => void): DatasetSize => {
+  const read = (name: string, amount: Amount, isRate: boolean, min: number): number => {
+    const size = parseAmount(amount, isRate);
+    if (size !== null && size >= min) return size;
+    if (size !== null) wrong(name, isRate ? said`must be at least 1MB/s` : said`must be at least 1MB`);
+    else if (isRate) wrong(name, said`expected a rate such as 30MB/s or 1Gbit/s, got '${amount}'`);
+    else wrong(name, said`expected a size such as 500MB or 20GB, got '${amount}'`);
+    return Infinity;
+  };
+  const { keys, writesPerSecond, speeds } = written;
+  const data = read('data', written.data, false, BYTES_PER_MIB);
+  const writeRate = read('writeRate', written.writeRate ?? 0, true, 0);
+  if (keys !== undefined && data / keys < ITEM_BYTES_MIN) wrong('keys', said`is too many for this dataset size`);
+  if (writesPerSecond !== undefined && writeRate / writesPerSecond < ITEM_BYTES_MIN)
+    wrong('writesPerSecond', said`is too many for this write rate`);
+  const given = SPEED_NAMES.flatMap((name) => {
+    const speed = speeds?.[name];
+    return speed === undefined ? [] : [[name, read(`speeds.${name}`, speed, true, SPEED_MIN)] as const];
+  });
+  return {
+    data,
+    writeRate,
+    ...(keys === undefined ? {} : { keys }),
+    ...(writesPerSecond === undefined ? {} : { writesPerSecond }),
+    ...(given.length === 0 ? {} : { speeds: Object.fromEntries(given) }),
+  };
+};
+
+const amount = (says: string): Field => {
+  const [inBytes, withUnit] = [number('bytes', says, { max: AMOUNT_MAX }), text(says)];
+  return either(says, [inBytes, withUnit], (value) => (typeof value === 'number' ? inBytes : withUnit));
+};
+
+const SPEEDS: Described<NonNullable<WrittenSize['speeds']>> = {
+  network: amount('what each server can send (default: 10Gbit/s)'),
+  disk: amount('the throughput of its disk (default: 250MB/s)'),
+  save: amount('how fast its CPU makes a snapshot (default: by the key size)'),
+  load: amount('how fast its CPU loads a snapshot (default: by the key size)'),
+  write: amount('how fast its CPU executes writes (default: by the write size)'),
+  flush: amount('how fast its CPU frees a dataset (default: by the key size)'),
+  fork: amount('how much memory it forks in a second (default: 80GB/s)'),
+};
+
+export const SIZE_FIELDS: Described<WrittenSize> = {
+  data: needed(amount('the memory that all keys use, such as 20GB')),
+  writeRate: amount('the growth of the replication stream, such as 30MB/s (default: 0)'),
+  keys: whole('', 'the number of keys (default: one for each KB)', { min: 1, max: 1e12 }),
+  writesPerSecond: whole('', 'the number of writes a second (default: each has the size of a key)', {
+    min: 1,
+    max: 1e9,
+  }),
+  speeds: object('Speeds', 'the speeds of each server, such as 200MB/s', SPEEDS),
+};
+
+export const SIZE: ObjectField = object<WrittenSize>(
+  'Size',
+  'the dataset size and write rate to simulate (default: a tiny dataset)',
+  SIZE_FIELDS,
+  (written, { wrong }: Place) => readSize(written, wrong),
+);
