@@ -17,6 +17,7 @@ export { type Directive, directiveError, formatDirective, parseConfigText } from
 export { Config } from './server/config/config.ts';
 export { parseMemory } from './server/config/configValues.ts';
 export { SLOTS, keySlot } from './cluster/slots.ts';
+export { copiedBytes } from './server/memory/memoryUse.ts';
 export type { MachineFigures } from './server/observe/machineInfo.ts';
 export type { DataServerHandle, ServerHandle } from './server/serverHandle.ts';
 export { type ServerOptions, startServer } from './server/server.ts';

@@ -23,12 +23,16 @@ export type { AppOptions } from '../node/app/js/loadApp.ts';
 export type { CustomCode } from './customCode.ts';
 export type { NodeCheckOptions } from './libraryCheck.ts';
 export type { FailedRun } from './libraryFailure.ts';
+export type { Headroom } from '../check/headroom.ts';
+export type { DatasetSize, Speeds } from '../../sim/topology/size.ts';
+export type { WrittenSize } from '../../sim/topology/sizeFields.ts';
 export type { FilePath } from './paths.ts';
 export type { SingleRunOptions } from './runScenario.ts';
 export type { ScenarioSource } from './scenarioOf.ts';
 
 // Building blocks for topologies, plans and expectations.
 export { clusterTopology, sentinelTopology } from './deployment.ts';
+export { atSize } from './atSize.ts';
 export { topologyOf } from '../authoring/topologies.ts';
 export * from '../authoring/plan.ts';
 export { CHAOS } from '../authoring/chaos.ts';

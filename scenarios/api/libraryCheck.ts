@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { said } from '../../engine/core/said.ts';
 import type { DeploymentFile, Measurement } from '../../sim/index.ts';
 import { type Described, orNull } from '../../sim/schema/field.ts';
+import { listOf } from '../../sim/schema/stored.ts';
 import { fitting, integer } from '../authoring/checkOptions.ts';
 import { DEPLOYMENT_OPTIONS, checkDeploymentArguments, isDeploymentText } from '../authoring/deploymentOptions.ts';
 import {
@@ -19,7 +20,9 @@ import { SAVED_IN, commandFor } from './librarySave.ts';
 import { type FilePath, isPath, pathOf } from './paths.ts';
 
 /** Options for `checkDeployment` on Node.js. */
-export interface NodeCheckOptions extends Omit<CheckDeploymentOptions, 'apps' | 'services' | 'place'> {
+export interface NodeCheckOptions extends Omit<CheckDeploymentOptions, 'apps' | 'services' | 'place' | 'info'> {
+  /** Saved output of `redis-cli INFO`, from which the size is taken: paths, or names and texts. */
+  readonly info?: readonly (FilePath | DeploymentFile)[];
   /** A placement file, which assigns processes to machines and zones: its path, or its name and text. */
   readonly place?: FilePath | NonNullable<CheckDeploymentOptions['place']>;
   /** Number of worker threads. Default: the number of cores. */
@@ -33,6 +36,7 @@ const FILE = fitting(said`a path or ${'{ file, text }'}`, (value) => isPath(valu
 const OPTIONS: Described<NodeCheckOptions> = {
   ...DEPLOYMENT_OPTIONS,
   place: FILE,
+  info: listOf(FILE),
   workers: integer(1),
   budgetMs: orNull(integer(0)),
 };
@@ -50,12 +54,12 @@ export const checkDeployment = async (
 ): Promise<DeploymentCheck> => {
   const all = [files].flat();
   checkDeploymentArguments(all, FILE, options, OPTIONS);
-  const { workers = availableParallelism(), budgetMs = null, place, ...others } = options;
+  const { workers = availableParallelism(), budgetMs = null, place, info = [], ...others } = options;
   const texts = all.map(withText);
   const placed = place === undefined ? {} : { place: withText(place) };
   const runs = new CheckRuns({ workers, budgetMs });
   const { runner, origin } = remembering(others.runner ?? runs.runner);
-  const result = await check(texts, { read: readerBeside('.'), ...others, ...placed, runner }).finally(() =>
+  const result = await check(texts, { read: readerBeside('.'), ...others, ...placed, info: info.map(withText), runner }).finally(() =>
     runs.close(),
   );
   return withOrigin(result, { ...origin, accepted: others.accept ?? [] });

@@ -1,4 +1,5 @@
 /** What the arguments of `checkDeployment` may be, in Node.js and in a browser. */
+import { PARTIAL_SIZE } from '../../sim/topology/sizeFields.ts';
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { type Described, type Field, type Fields } from '../../sim/schema/field.ts';
 import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
@@ -17,6 +18,8 @@ export const DEPLOYMENT_OPTIONS: Described<Omit<CheckDeploymentOptions, 'apps' |
   findings: FLAG,
   firstSeed: integer(0),
   fix: FLAG,
+  headroom: FLAG,
+  info: listOf(DEPLOYMENT_TEXT),
   migrate: FLAG,
   newest: VERSION_FIELD,
   only: FREE_TEXT,
@@ -29,6 +32,8 @@ export const DEPLOYMENT_OPTIONS: Described<Omit<CheckDeploymentOptions, 'apps' |
   require: FREE_TEXT,
   runner: FUNCTION,
   seeds: integer(1),
+  size: PARTIAL_SIZE,
+  sizeNames: FUNCTION,
   spread: FLAG,
   variables: VARIABLES,
   withinMs: integer(1),

@@ -26,7 +26,7 @@ import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
 export type Availability = 'serves on' | 'recovers' | 'when repaired' | 'not even repaired';
 
 /** The part of a run's outcome that is shown in a table row. */
-export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted'> {
+export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted' | 'size'> {
   readonly downtime: Measurement<Downtime>;
   /** The client group that had this downtime, if that group is an application. */
   readonly application: string | null;
@@ -158,7 +158,7 @@ const AVAILABILITY: Readonly<Record<Downtime['recovery'], Availability>> = {
 };
 
 const outcomeOf = (
-  { durationMs }: ResolvedScenario,
+  scenario: ResolvedScenario,
   report: RunReport,
   probes: readonly ProbeRecord[],
   before: CellOutcome['before'],
@@ -169,8 +169,10 @@ const outcomeOf = (
     data,
     redundancy,
     restarted,
+    size,
     availability: { downtime, groups },
   } = outcome;
+  const { durationMs } = size ?? scenario;
   const builtIn = groups.filter(({ kind }) => kind !== 'application');
   const known = downtime.measured ? downtime : worstDowntime(builtIn);
   const worst = worstGroup(groups);
@@ -195,6 +197,7 @@ const outcomeOf = (
       stranded,
       redundancy,
       restarted,
+      ...(size === undefined ? {} : { size }),
     },
     availability: isBrief ? 'serves on' : known.measured ? AVAILABILITY[known.value.recovery] : 'not even repaired',
     acknowledged: ledger.acknowledged,

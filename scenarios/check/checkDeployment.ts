@@ -11,6 +11,7 @@ import {
   importDeployment,
   noOtherFiles,
 } from '../../sim/importers/deployment/importDeployment.ts';
+import { type SizeChoice, applySize } from '../../sim/importers/deployment/applySize.ts';
 import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import { redactTopology } from '../../sim/importers/secrets/placeholders.ts';
 import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
@@ -20,6 +21,7 @@ import type { PlacedApp } from './failures.ts';
 import { type FindingsTools, type Found, findFindings } from './findings/findFindings.ts';
 import { type Finding, type Rollout } from './findings/finding.ts';
 import { type Judgement, judgeRequirements, needsPairs, parseRequirements, type Requirements } from './requirements.ts';
+import { findHeadroom } from './headroom.ts';
 import type { CheckReport } from './table.ts';
 import { type CheckProgress, FaultTable, type TablePlan } from './faultTable.ts';
 import { type CheckRunner, Runs } from './runs.ts';
@@ -27,7 +29,7 @@ import type { Deployment } from './findings/fixes.ts';
 import { chooseFixes } from './findings/chooseFixes.ts';
 
 /** Options for loading deployment files. */
-export interface LoadOptions extends DeploymentChoice {
+export interface LoadOptions extends DeploymentChoice, SizeChoice {
   /** Reads files referenced by the given files. Default: no other files exist. */
   readonly read?: ReadText;
   /** A placement file, which assigns processes to machines and zones. `isExcerpt`: the text is a part of that file. */
@@ -57,6 +59,8 @@ export interface CheckDeploymentOptions extends LoadOptions {
   readonly only?: string;
   /** Look for configuration problems and confirm them with runs. Default: `true`. */
   readonly findings?: boolean;
+  /** Search for the dataset size and write rate at which the deployment first breaks. Default: `false`. */
+  readonly headroom?: boolean;
   /** Also check the deployment with all fixes that can be rolled out safely. Default: `false`. */
   readonly fix?: boolean;
   /** With `fix`: include the fixes that need a migration. Default: `false`. */
@@ -121,7 +125,8 @@ export const checkDeployment = async (
     placeFile: options.place === undefined || options.place.isExcerpt === true ? null : options.place.file,
   };
   const found = wantsFindings ? await findFindings(deployment, tools) : NOTHING_FOUND;
-  const report = table.report(found);
+  const wantsHeadroom = options.headroom === true && table.unserved === null;
+  const report = table.report(found, wantsHeadroom ? await findHeadroom(topology, plan.runs) : undefined);
   const required = requirements === null ? null : judgeRequirements(requirements, report, table.cells, options.accept);
   const chosen =
     options.fix === true ? await chooseFixes({ deployment, topology }, found, options.migrate === true, tools) : null;
@@ -142,8 +147,9 @@ export const checkDeployment = async (
 /** The topology that a check runs, with placeholders for its passwords. Throws `ScenarioError`. */
 export const loadDeployment = ({ files, place, variables }: Deployment, options: LoadOptions): Topology => {
   const choice = { ...options, variables: { ...options.variables, ...variables } };
-  const imported = formedInTime(
-    redactTopology(importDeployment(files, options.read ?? noOtherFiles, options.services, choice)),
+  const imported = applySize(
+    formedInTime(redactTopology(importDeployment(files, options.read ?? noOtherFiles, options.services, choice))),
+    options,
   );
   const placed = place === null ? imported : applyPlacement(imported, place, options.place?.file ?? 'placement');
   const { unplaced: _unplaced, ...spread } = placed;

@@ -32,6 +32,7 @@ import {
   extentPhrase,
   listed,
   scopePhrase,
+  speedPhrases,
   unmodelledPhrases,
 } from '../../sim/text/wording.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../sim/text/phrase.ts';
@@ -40,6 +41,8 @@ import { wholeScenario } from './cellScenario.ts';
 import { sharedHosts } from './components.ts';
 import { LAG_MS } from './failures.ts';
 import type { Finding } from './findings/finding.ts';
+import { sizeMessages } from './sizeSummary.ts';
+import type { Headroom } from './headroom.ts';
 import { type CheckRow, isSurvived } from './table.ts';
 import { HARM_NAMES, worstHarms } from '../../sim/outcome/appFigures.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
@@ -67,6 +70,7 @@ export type CheckTopic =
   | 'applications'
   | 'findings'
   | 'redundancy'
+  | 'size'
   | 'scope';
 
 export interface CheckOutcome {
@@ -85,6 +89,7 @@ export interface CheckFacts {
   readonly findings: readonly Finding[];
   readonly coverage: FaultCoverage;
   readonly withinMs: number;
+  readonly headroom?: Measurement<Headroom> | undefined;
   /** Why no client is served even without a fault; null if they are. */
   readonly unserved: Wording | null;
 }
@@ -128,7 +133,7 @@ export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
           ...(rows.length === 0 ? [] : resultLines(facts)),
           ...twinLines(facts),
           scopeLine(facts, scope, hosts.length > 0),
-          ...unmodelledPhrases(scope).map((message) => line('scope', 'neutral', message)),
+          ...[...speedPhrases(scope), ...unmodelledPhrases(scope)].map((message) => line('scope', 'neutral', message)),
         ]
       : [line('availability', 'bad', phrase('gate.notChecked', { why: unserved })), ...omissionLines(scope)];
   return {
@@ -145,7 +150,7 @@ export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
 export const gistOf = ({ summary }: CheckOutcome): readonly string[] =>
   [
     ['coverage', 'omissions', 'availability', 'host'],
-    ['data', 'applications', 'findings'],
+    ['data', 'applications', 'findings', 'size'],
   ]
     .map((topics) =>
       summary
@@ -185,6 +190,7 @@ const resultLines = (facts: CheckFacts): readonly Line[] => [
   ...appLines(facts),
   ...findingLines(facts),
   ...redundancyLines(facts),
+  ...sizeMessages(facts.rows, facts.headroom).map(([tone, message]) => line('size', tone, message)),
 ];
 
 const availabilityLines = ({ rows, withinMs }: CheckFacts): readonly Line[] => {

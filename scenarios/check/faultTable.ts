@@ -14,6 +14,7 @@ import { COMPONENT_KINDS } from './components.ts';
 import { type Cell, type PlacedApp, pairedFailures, singleFailures } from './failures.ts';
 import type { Found } from './findings/findFindings.ts';
 import { type Twin, twinsOf } from './interchangeable.ts';
+import { findMarginal } from './marginal.ts';
 import { type Requirements, appliesTo } from './requirements.ts';
 import { type CheckPhase, type Runs, type Sample, isComplete } from './runs.ts';
 import { seedsNeeded } from './seedsNeeded.ts';
@@ -67,6 +68,7 @@ export class FaultTable {
   private readonly withinMs: number;
   private readonly twins: Map<Cell, Twin>;
   private readonly samples: Map<Cell, Sample> = new Map();
+  private marginal: readonly Cell[] = [];
 
   constructor(topology: Topology, plan: TablePlan) {
     const all = [...singleFailures(topology), ...(plan.pairs.max === 0 ? [] : pairedFailures(topology))];
@@ -97,6 +99,7 @@ export class FaultTable {
     const unsure = [...twins].filter(([, twin]) => this.isRare(twin.cell)).map(([cell]) => cell);
     for (const cell of unsure) twins.delete(cell);
     await this.runFaults(unsure, (cell) => this.seedsOf(cell).max);
+    if (topology.size !== undefined) await this.findMarginal();
     return this.report();
   }
 
@@ -114,16 +117,20 @@ export class FaultTable {
     });
   }
 
-  report({ findings, unfinished }: Pick<Found, 'findings' | 'unfinished'> = NOTHING_FOUND): CheckReport {
+  report(
+    { findings, unfinished }: Pick<Found, 'findings' | 'unfinished'> = NOTHING_FOUND,
+    headroom?: CheckReport['headroom'],
+  ): CheckReport {
     const { topology, plan, cells, withinMs, unserved } = this;
     const all = cells.map((cell) => {
       const twin = this.twins.get(cell);
       return { cell, twin, sample: this.samples.get(twin?.cell ?? cell) ?? { outcomes: [], planned: 1 } };
     });
     const begun = all.filter(({ sample }) => sample.outcomes.length > 0);
-    const rows = begun.map(({ cell, twin, sample: { outcomes } }) =>
-      twin === undefined ? rowOf(cell, outcomes) : twinRow(cell, twin, outcomes),
-    );
+    const rows = begun.map(({ cell, twin, sample: { outcomes } }) => ({
+      ...(twin === undefined ? rowOf(cell, outcomes) : twinRow(cell, twin, outcomes)),
+      ...(this.marginal.includes(twin?.cell ?? cell) ? { isMarginal: true as const } : {}),
+    }));
     const notRun = all.filter(({ sample }) => sample.outcomes.length === 0).map(({ cell }) => cell.name);
     const coverage = {
       only: plan.only ?? null,
@@ -141,6 +148,7 @@ export class FaultTable {
         findings,
         coverage,
         withinMs,
+        headroom,
         unserved: unserved?.phrase ?? unserved?.text ?? null,
       }),
       warnings: topology.warnings,
@@ -149,6 +157,7 @@ export class FaultTable {
       withinMs,
       seeds: { singles: plan.singles.max, pairs: plan.pairs.max, ...(plan.singles.isExact ? {} : { asNeeded: true }) },
       faults: rows,
+      ...(headroom === undefined ? {} : { headroom }),
       ...(unserved !== null ? { unserved: unserved.text } : notRun.length === 0 ? {} : { leftOut: notRun }),
     };
   }
@@ -173,6 +182,14 @@ export class FaultTable {
       },
     );
     for (const [index, sample] of done.entries()) samples.set(ordered[index] as Cell, sample);
+  }
+
+  private async findMarginal(): Promise<void> {
+    const { topology, plan, withinMs } = this;
+    const done = [...this.samples].flatMap(([cell, { outcomes }]) =>
+      outcomes.slice(0, 1).map((first) => ({ cell, first, scenario: cellScenario(topology, cell, withinMs, plan.apps) })),
+    );
+    this.marginal = (await findMarginal(done, plan.runs)).map(({ cell }) => cell);
   }
 
   private seedsNeeded(cell: Cell, outcomes: readonly CellOutcome[], primaries: readonly string[]): number {

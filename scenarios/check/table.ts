@@ -15,6 +15,7 @@ import {
 import { type Phrase, type Wording, inWords, phrase } from '../../sim/text/phrase.ts';
 import type { Availability, CellOutcome, RowOutcome } from './cellRun.ts';
 import type { CheckOutcome } from './checkOutcome.ts';
+import type { Headroom } from './headroom.ts';
 import type { ComponentKind } from './components.ts';
 import type { Cell } from './failures.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
@@ -69,6 +70,8 @@ export interface CheckRow {
    * fault, with the names of the nodes exchanged.
    */
   readonly sameAs?: string;
+  /** Set if the result of the first seed differs at half or at twice the assumed speeds of a declared size. */
+  readonly isMarginal?: true;
   /** Unmodelled server behaviour that the runs depend on; see `Scope`. Absent if there is none. */
   readonly unmodelled?: readonly string[];
   /** Problems with the check itself. */
@@ -146,7 +149,7 @@ export const rowOf = ({ name, failures }: Cell, outcomes: readonly CellOutcome[]
 /** The row of a fault for which the runs of its twin stand. */
 export const twinRow = (cell: Cell, twin: Twin, outcomes: readonly CellOutcome[]): CheckRow => {
   const row = rowOf(cell, outcomes);
-  const { data, redundancy, restarted } = row.outcome;
+  const { data, redundancy, restarted, size } = row.outcome;
   const renamed = (name: string): string => twin.names.get(name) ?? name;
   return {
     ...row,
@@ -160,6 +163,16 @@ export const twinRow = (cell: Cell, twin: Twin, outcomes: readonly CellOutcome[]
           ? measured({ ...redundancy.value, missing: redundancy.value.missing.map(renamed).sort() })
           : redundancy,
       restarted: restarted.map(renamed),
+      ...(size === undefined
+        ? {}
+        : {
+            size: {
+              ...size,
+              interruptions: size.interruptions.map((one) => ({ ...one, node: renamed(one.node) })),
+              loops: size.loops.map((one) => ({ ...one, node: renamed(one.node) })),
+              unfinished: size.unfinished.map(renamed),
+            },
+          }),
     },
   };
 };
@@ -169,7 +182,9 @@ const worstOutcome = (outcomes: readonly RowOutcome[], shown: RowOutcome): RowOu
   const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome =>
     worstOf([shown, ...outcomes], severityOf) ?? shown;
   const { downtime, application } = worst((outcome) => downtimeSeverity(outcome.downtime));
+  const { size } = worst(({ size: own }) => [own?.loops.length ?? 0, (own?.interruptions.length ?? 0) + (own?.unfinished.length ?? 0)]);
   return {
+    ...(size === undefined ? {} : { size }),
     // Unverified writes must not disappear behind a known loss.
     data: outcomes.find(({ data }) => !data.measured)?.data ?? worst(({ data }) => lossSeverity(data)).data,
     downtime,
@@ -245,6 +260,8 @@ export interface CheckReport {
    * Why the deployment serves no clients even without faults. If set, no faults were injected and there are no rows.
    */
   readonly unserved?: string;
+  /** The sizes and write rates that the deployment can sustain. Present only if it was asked for. */
+  readonly headroom?: Measurement<Headroom>;
   /** Localisable forms of the report's messages, keyed by their English text. */
   readonly phrases?: Readonly<Record<string, Phrase>>;
 }

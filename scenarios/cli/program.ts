@@ -15,6 +15,7 @@ import type { CheckFlags } from './options/checkOptions.ts';
 import type { ClaimsFlags } from './catalog/claimsCommand.ts';
 import type { CompareFlags } from './compare/compareCommand.ts';
 import { compileLightly } from './compiling.ts';
+import { addSizeOptions } from './sizeOptions.ts';
 import { nearest } from '../../sim/text/nearest.ts';
 import { OMISSION_NAMES } from '../../sim/topology/topology.ts';
 import { LANGUAGE_FLAG, say, worded } from '../node/io/language.ts';
@@ -125,6 +126,7 @@ const buildProgram = (finish: (status: number) => void): Command => {
     .description(say`Run the engine on real TCP, with redis-server arguments: [CONF] [--port N …]`);
   program.commandsGroup(say`Help:`).helpCommand('help [command]', say`Show help for a command`);
   program.commands.forEach(acceptOldFlags);
+  program.commands.forEach(addSizeOptions);
   return program;
 };
 

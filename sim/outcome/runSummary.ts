@@ -74,30 +74,31 @@ export const summarise = (facts: Facts, events: Events): readonly Line[] => {
 };
 
 const sizeLine = (size: SizeOutcome): Line => {
+  const { unfilled, loops, interruptions, unfinished } = size;
+  const isTroubled = unfilled !== undefined || interruptions.length + unfinished.length > 0;
+  const tone = loops.length > 0 ? 'bad' : isTroubled ? 'warning' : 'neutral';
+  return line('size', tone, phrase('size.summary', { facts: sizeFacts(size) }));
+};
+
+/** What happened because of the declared size, the problems first. */
+export const sizeFacts = (size: SizeOutcome): Wording => {
   const { unfilled, loops, interruptions, unfinished, fullSyncs, longestSyncMs, longestLoadMs } = size;
   const passing = groupBy(
     interruptions.filter(({ node }) => loops.every((loop) => loop.node !== node)),
     ({ cause }) => cause,
   );
-  const problems = [
+  const facts = [
     ...(unfilled === undefined ? [] : [unfilled.phrase]),
     ...loops.map(loopPhrase),
     ...passing.map(([{ node, atMs, cause }]) =>
       phrase('size.interrupted', { node, at: instant(atMs), cause: phrase(`size.${cause}`) }),
     ),
     ...(unfinished.length === 0 ? [] : [phrase('size.unfinished', { nodes: listed(unfinished) })]),
-  ];
-  const facts = [
-    ...problems,
     ...(longestSyncMs === null ? [] : [phrase('size.synced', { time: duration(longestSyncMs) })]),
-    ...(longestSyncMs !== null || fullSyncs === 0 ? [] : [phrase('size.noneSynced', { count: fullSyncs })]),
+    ...(longestSyncMs !== null || fullSyncs === 0 || loops.length > 0 ? [] : [phrase('size.noneSynced', { count: fullSyncs })]),
     ...(longestLoadMs === null ? [] : [phrase('size.loaded', { time: duration(longestLoadMs) })]),
   ];
-  return line(
-    'size',
-    loops.length > 0 ? 'bad' : problems.length > 0 ? 'warning' : 'neutral',
-    phrase('size.summary', { facts: facts.length === 0 ? phrase('size.noWork') : allOf(facts) }),
-  );
+  return facts.length === 0 ? phrase('size.noWork') : allOf(facts);
 };
 
 /** Equal steps that follow each other are named once. */

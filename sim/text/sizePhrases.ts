@@ -23,7 +23,18 @@ export const SIZE = {
   'size.memory': 'a server exceeds its memory limit',
   'size.probe': 'a Kubernetes probe restarts it',
   'size.grace': 'its grace period ends before it has saved',
+  'size.capacity': 'the data do not fit, or the servers cannot keep up',
 
+  'headroom.sync': 'replicas cannot resync',
+  'headroom.save': 'background saves fail',
+  'headroom.above': 'Headroom at {at}: {what} above {limit} ({cause}).',
+  'headroom.always': 'Headroom at {at}: none; {what} even at {limit} ({cause}).',
+  'headroom.none': 'Headroom at {at}: nothing broke up to {limit}, the most that was tried.',
+  'headroom.unknown': 'Headroom was not measured: {why}.',
+  'headroom.outOfTime': 'the time budget ran out',
+  'headroom.noPrimary': 'the deployment has several independent primaries',
+
+  'gate.killed': 'Servers are killed after {faults}: {cause}.',
   'gate.loops': 'Servers never finish loading or syncing after {faults}: {cause}.',
   'gate.unfinishedSyncs': 'Servers were still loading or syncing at the time limit after {faults}.',
   'gate.marginal': 'Marginal, because the result changes at half or twice the assumed speeds: {faults}.',

@@ -93,6 +93,20 @@ export const sizeModelIn = (topology: Topology): SizeModel | null =>
 export const withSize = (topology: Topology, size: DatasetSize | undefined): Topology =>
   size === undefined ? topology : { ...topology, size };
 
+/** Another size and rate of the same kind of data: keys and writes keep their own sizes. */
+export const resized = (size: DatasetSize, data: number, writeRate: number): DatasetSize => {
+  const { keys, writesPerSecond, ...others } = size;
+  return {
+    ...others,
+    data,
+    writeRate,
+    ...(keys === undefined ? {} : { keys: Math.ceil((keys * data) / size.data) }),
+    ...(writesPerSecond === undefined || writeRate === 0
+      ? {}
+      : { writesPerSecond: Math.ceil((writesPerSecond * writeRate) / size.writeRate) }),
+  };
+};
+
 /** The same size on machines that are `factor` times as fast in every respect. */
 export const atSpeed = (size: DatasetSize, factor: number): DatasetSize => {
   const { speeds } = sizeModelOf(size, 1);

@@ -80,8 +80,10 @@ const SPEEDS: Described<NonNullable<WrittenSize['speeds']>> = {
   fork: amount('how much memory it forks in a second (default: 80GB/s)'),
 };
 
-export const SIZE_FIELDS: Described<WrittenSize> = {
-  data: needed(amount('the memory that all keys use, such as 20GB')),
+const DATA: Field = amount('the memory that all keys use, such as 20GB');
+
+const SIZE_FIELDS: Described<WrittenSize> = {
+  data: needed(DATA),
   writeRate: amount('the growth of the replication stream, such as 30MB/s (default: 0)'),
   keys: whole('', 'the number of keys (default: one for each KB)', { min: 1, max: 1e12 }),
   writesPerSecond: whole('', 'the number of writes a second (default: each has the size of a key)', {
@@ -90,6 +92,12 @@ export const SIZE_FIELDS: Described<WrittenSize> = {
   }),
   speeds: object('Speeds', 'the speeds of each server, such as 200MB/s', SPEEDS),
 };
+
+/** A size whose other fields come from elsewhere, such as INFO. Its amounts are not read yet. */
+export const PARTIAL_SIZE: ObjectField = object<Partial<WrittenSize>>('Size', 'the dataset size and write rate', {
+  ...SIZE_FIELDS,
+  data: DATA,
+});
 
 export const SIZE: ObjectField = object<WrittenSize>(
   'Size',

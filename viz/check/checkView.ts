@@ -22,6 +22,7 @@ import { described, extentPhrase } from '../../sim/text/wording.ts';
 import { type Child, element } from '../ui/dom.ts';
 import type { Speak } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
+import { headroomView } from './headroomView.ts';
 import { summaryView } from '../panels/summary.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { fixWords, severityLabel } from '../../scenarios/check/findings/fixWords.ts';
@@ -112,6 +113,9 @@ export const checkView = (
     ...(pairs.length === 0
       ? []
       : [element('h3', {}, text('check.pairs', { runs: report.seeds.pairs })), pairsMap(pairs, cell)]),
+    ...(report.headroom?.measured === true
+      ? [element('h3', {}, text('headroom.title')), headroomView(report.headroom.value, speak)]
+      : []),
     ...(findings.length === 0
       ? []
       : [element('h3', {}, text('check.findings')), ...findings.map((finding) => findingView(finding, speak))]),

@@ -2,7 +2,7 @@
  * `checkDeployment` in the web UI, on its own workers. Loaded when a deployment is handed over, since it brings the
  * importers along.
  */
-import { checkDeployment, loadDeployment } from '../../scenarios/check/checkDeployment.ts';
+import { type CheckDeploymentOptions, checkDeployment, loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { type CheckDocument, checkDocument } from '../../scenarios/check/checkDocument.ts';
 import type { Cell } from '../../scenarios/check/failures.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
@@ -21,7 +21,11 @@ export interface CheckState {
   readonly assumed: readonly (readonly [string, string])[];
 }
 
+/** The size to check at. */
+export type Sizing = Pick<CheckDeploymentOptions, 'size' | 'sizeNames' | 'headroom'>;
+
 export class Checking {
+  private readonly sizing: Sizing;
   private readonly files: readonly DeploymentFile[];
   private readonly changed: (state: CheckState) => void;
   private readonly pool: RunPool;
@@ -31,10 +35,11 @@ export class Checking {
   private isStopped = false;
 
   /** Throws `ScenarioError` for files that describe no deployment. `changed` is called at every step. */
-  constructor(files: readonly DeploymentFile[], changed: (state: CheckState) => void) {
+  constructor(files: readonly DeploymentFile[], changed: (state: CheckState) => void, sizing: Sizing = {}) {
+    this.sizing = sizing;
     this.read = readerAmong(files, (asked, taken) => this.assumed.set(asked, taken));
     this.files = describing(files);
-    loadDeployment({ files: this.files, place: null }, { read: this.read });
+    loadDeployment({ files: this.files, place: null }, { ...sizing, read: this.read });
     this.pool = new RunPool();
     this.changed = changed;
   }
@@ -49,6 +54,7 @@ export class Checking {
   async run(): Promise<void> {
     const runner: CheckRunner = (jobs, _phase, done) => this.pool.run(jobs, done);
     const { topology, report, findings } = await checkDeployment(this.files, {
+      ...this.sizing,
       read: this.read,
       runner,
       onProgress: (progress) =>

@@ -6,6 +6,7 @@ import { isCheckDocument } from '../../scenarios/check/isCheckDocument.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 import type { OpenRun, checkView } from './checkView.ts';
 import type { CheckState, Checking } from './checking.ts';
+import { SizeForm } from './sizeForm.ts';
 import { button, element, find } from '../ui/dom.ts';
 import { filesOfChoice, filesOfDrop } from './handedFiles.ts';
 import { type Speak, errorText, inEnglish, speaker } from '../texts/spoken.ts';
@@ -28,6 +29,7 @@ export class Testing {
   /** Back to the report, while one of its runs is shown. */
   readonly back: HTMLButtonElement = element('button', { type: 'button', id: 'back', hidden: '' }, text('test.back'));
   private readonly problem = element('p', { class: 'bad', role: 'alert' });
+  private readonly size = new SizeForm();
   private checking: Checking | null = null;
   private state: CheckState | null = null;
   private rest = 0;
@@ -82,7 +84,7 @@ export class Testing {
       const { Checking: Made } = await import('./checking.ts');
       this.view = (await import('./checkView.ts')).checkView;
       this.speak = await speaker(language);
-      this.checking = new Made(files, (state) => this.changed(state));
+      this.checking = new Made(files, (state) => this.changed(state), this.size.sizing);
       sheet('test').close();
       this.reveal(true);
       await this.checking.run();
@@ -175,6 +177,7 @@ export class Testing {
       'div',
       { class: 'test' },
       element('p', {}, text('test.about')),
+      this.size.element,
       element(
         'div',
         { class: 'drop-here' },

@@ -114,6 +114,13 @@ export const boardEnglish = {
   'test.folder': 'Choose a folder',
   'test.private':
     'Compose file, Kubernetes manifests, Helm values, or redis.conf and sentinel.conf, plus any config files they mount. Nothing leaves your browser.',
+  'test.data': 'Dataset size (optional)',
+  'test.writeRate': 'Write rate',
+  'test.headroom': 'Find the headroom',
+  'headroom.title': 'Headroom',
+  'headroom.rate': 'write rate',
+  'headroom.position': 'your deployment',
+  'headroom.caption': 'Below the line the deployment works; above it, it breaks. The largest dataset at each write rate: {limits}.',
   'test.examples': 'Or try an example:',
   'test.running': 'Testing: {runs} of {wanted} runs',
   'test.findings': 'All faults have run. Looking for problems and fixes…',

@@ -12,6 +12,7 @@ import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import { type Runs, type Sample, isComplete } from '../runs.ts';
+import { FASTER, SLOWER } from '../marginal.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
 import { FINDING_SEVERITIES, type Finding, type Rollout, type FoldedFinding } from './finding.ts';
 import { type Suspect, findingOf, suspectsOf, verified } from './findingRules.ts';
@@ -106,17 +107,37 @@ class Search {
     };
   }
 
-  /** One run that shows a problem suffices. All seeds are needed to dismiss it. */
+  /** The problems that runs show. Those that depend on speeds are marked if other speeds give another answer. */
   private async prove(suspects: readonly Suspect[]): Promise<readonly Problem[]> {
+    const problems = await this.reproduce(suspects);
+    const isFound = (suspect: Suspect): boolean => problems.some((problem) => problem.suspect === suspect);
+    const variants = suspects.flatMap((suspect) => suspect.atSpeed?.(isFound(suspect) ? FASTER : SLOWER) ?? []);
+    if (variants.length === 0) return problems;
+    const others = await this.reproduce(variants);
+    const has = (some: readonly Problem[], id: string): boolean => some.some(({ finding }) => finding.id === id);
+    const marked = (problem: Problem, marginal: 'faster' | 'slower'): Problem => ({
+      ...problem,
+      finding: { ...problem.finding, marginal },
+    });
+    const isGone = ({ suspect: { id, atSpeed } }: Problem): boolean =>
+      atSpeed !== undefined && !has(others, id) && !this.unfinished.has(id);
+    return [
+      ...problems.map((problem) => (isGone(problem) ? marked(problem, 'faster') : problem)),
+      ...others.filter(({ finding }) => !has(problems, finding.id)).map((problem) => marked(problem, 'slower')),
+    ];
+  }
+
+  /** One run that shows a problem suffices. All seeds are needed to dismiss it. */
+  private async reproduce(suspects: readonly Suspect[]): Promise<readonly Problem[]> {
     const samples = await this.sample(suspects, ({ suspicion }, outcomes) =>
       outcomes.length === 0 || outcomes.some(suspicion.isBad) ? 1 : PROOF_SEEDS,
     );
     return suspects.flatMap((suspect, index) => {
       const finding = findingOf(suspect, samples[index]?.outcomes ?? []);
-      const { mend } = suspect.suspicion;
+      const { mend, alongWith = [] } = suspect.suspicion;
       return finding === null
         ? []
-        : [{ suspect, finding, mends: mend === null ? [] : [mend], folded: [], fixed: null }];
+        : [{ suspect, finding, mends: mend === null ? [] : [mend, ...alongWith], folded: [], fixed: null }];
     });
   }
 
@@ -184,7 +205,7 @@ class Search {
     const samples = await runs.sample(
       suspects.map((suspect) => ({
         scenario: suspect.proof.scenario,
-        seeds: (outcomes) => (isExact ? PROOF_SEEDS : seeds(suspect, outcomes)),
+        seeds: (outcomes) => (suspect.atSpeed !== undefined ? 1 : isExact ? PROOF_SEEDS : seeds(suspect, outcomes)),
       })),
       'findings',
     );

@@ -30,6 +30,8 @@ export interface Suspicion {
   readonly shows: (outcome: CellOutcome) => Sentence;
   /** The smallest change; null: there is none of this kind. */
   readonly mend: Mend | null;
+  /** Changes without which `mend` cannot work. They become a part of the fix. */
+  readonly alongWith?: readonly Mend[];
   /** What a human would do where these files cannot say the mend. */
   readonly advice?: Sentence;
 }
@@ -52,6 +54,8 @@ export interface FindingRule {
   readonly severity: FindingSeverity;
   /** It speaks of what is missing: where the importer left out one that may be of this kind, nobody knows. */
   readonly lacks?: ProcessKind;
+  /** It is about a declared size. One seed decides it, and it is also tried at half and twice the speeds. */
+  readonly dependsOnSpeeds?: true;
   readonly suspect: (topology: Topology) => Suspicion | null;
 }
 
@@ -107,6 +111,11 @@ export interface Finding {
    * active. Absent in reports from earlier versions.
    */
   readonly harm?: { readonly losesData: boolean; readonly staysDown: boolean };
+  /**
+   * Set if the problem depends on the assumed speeds. `faster`: it disappears at twice the speeds. `slower`: it appears
+   * only at half the speeds, at which its proof was run.
+   */
+  readonly marginal?: 'faster' | 'slower';
   /** What to do manually when `mend` is `null`. */
   readonly advice?: string;
   /** The fix, or `null` if no change to these files is known to fix the problem. */

@@ -12,6 +12,8 @@ import { overtakenFailover } from './overtakenFailover.ts';
 import { POD_RULES } from './podRules.ts';
 import { isDown } from './proofs.ts';
 import { SENTINEL_RULES } from './sentinelRules.ts';
+import { SIZE_RULES } from './sizeRules.ts';
+import { topologyAtSpeed } from '../marginal.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
 
 export const FINDING_RULES: readonly FindingRule[] = [
@@ -21,6 +23,7 @@ export const FINDING_RULES: readonly FindingRule[] = [
   ...CLUSTER_RULES,
   ...POD_RULES,
   ...MEMORY_RULES,
+  ...SIZE_RULES,
 ];
 
 /** A suspicion with the run that would show it. */
@@ -29,16 +32,34 @@ export interface Suspect {
   readonly severity: FindingSeverity;
   readonly suspicion: Suspicion;
   readonly proof: Proof;
+  /** For a rule that depends on speeds: the same suspect on machines that are so many times as fast, if there is one. */
+  readonly atSpeed?: (factor: number) => Suspect | null;
 }
 
 /** What the configuration alone gives reason to look at. */
 export const suspectsOf = (topology: Topology): readonly Suspect[] =>
-  FINDING_RULES.flatMap(({ id, severity, lacks, suspect }) => {
+  FINDING_RULES.flatMap((rule) => {
+    const { id, severity, lacks, suspect, dependsOnSpeeds } = rule;
     const mayBeThere = topology.leftOut?.some(({ kind }) => kind === lacks) ?? false;
     const suspicion = mayBeThere ? null : suspect(topology);
     const proof = suspicion?.proof(topology) ?? null;
-    return suspicion === null || proof === null ? [] : [{ id, severity, suspicion, proof }];
+    if (suspicion === null || proof === null) return [];
+    const atSpeed = (factor: number): Suspect | null => suspectAtSpeed(rule, topology, factor);
+    return [{ id, severity, suspicion, proof, ...(dependsOnSpeeds === true ? { atSpeed } : {}) }];
   });
+
+/** Its proof changes the speeds of the fixed files in the same way. */
+const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): Suspect | null => {
+  const changed = topologyAtSpeed(topology, factor);
+  const own = changed && rule.suspect(changed);
+  if (own === null) return null;
+  const proofOf = (given: Topology): Proof | null => {
+    const other = topologyAtSpeed(given, factor);
+    return other && own.proof(other);
+  };
+  const proof = proofOf(topology);
+  return proof && { id: rule.id, severity: 'low', suspicion: { ...own, proof: proofOf }, proof, atSpeed: () => null };
+};
 
 /** The finding, as far as its runs show one; null: nothing happened, so nothing is claimed. */
 export const findingOf = (

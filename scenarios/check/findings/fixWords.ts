@@ -14,7 +14,16 @@ const wordsIn =
   (english: string): Wording =>
     Object.hasOwn(phrases, english) ? (phrases[english] as Phrase) : english;
 
-export const fixWords = ({ mend, advice, phrases = {} }: Finding): FixWords => {
+export const fixWords = (finding: Finding): FixWords => {
+  const { paragraphs, steps } = remedyWords(finding);
+  const margins = {
+    faster: said`Marginal: this does not occur at twice the assumed speeds.`,
+    slower: said`Marginal: this occurs only at half the assumed speeds, which the figures above are for.`,
+  };
+  return { paragraphs: finding.marginal === undefined ? paragraphs : [margins[finding.marginal], ...paragraphs], steps };
+};
+
+const remedyWords = ({ mend, advice, phrases = {} }: Finding): FixWords => {
   const words = wordsIn(phrases);
   const only = (paragraph: Said): FixWords => ({ paragraphs: [paragraph], steps: [] });
   if (mend === null)

@@ -57,8 +57,9 @@ const filled = (topology: Topology): Proof | null => {
   const limit = primaryOf(topology)?.memoryBytesMax;
   if (limit === undefined) return null;
   const share = Math.min(1, PROOF_BYTES / limit);
+  const { size: _size, ...unsized } = topology;
   const scenario = wholeScenario({
-    ...topology,
+    ...unsized,
     processes: topology.processes.map((process) => scaled(process, share)),
   });
   const { clients } = scenario.workload;

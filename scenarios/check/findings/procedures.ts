@@ -4,13 +4,14 @@
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
-import type { Mend } from '../../../sim/importers/fix/mend.ts';
+import { type Mend, isSetAtRuntime } from '../../../sim/importers/fix/mend.ts';
 import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../sim/scenario.ts';
 import { type ProcessSpec, type Topology, configFileOf } from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
 import { SETTLING_MS, STRIKE_MS, replacedWithinMs, wholeScenario, withinOf } from '../cellScenario.ts';
 import { RESTART_MS } from '../failures.ts';
+import { sizedOf } from '../sizeScenarios.ts';
 import { type Change, isHeldBack, isPod } from './change.ts';
 import { dataNodesOf, primaryOf, sentinelsOf } from './proofs.ts';
 
@@ -27,7 +28,7 @@ export interface Step {
 
 export type Procedure = readonly Step[];
 
-/** For a rewrite, a full sync or a failover of the simulation's small dataset. */
+/** For a rewrite, a full sync or a failover of a tiny dataset. */
 const WAIT_MS = 20_000;
 /** Longer than the failover and the replacement of the old primary. */
 const PAUSE_MS = 60_000;
@@ -58,7 +59,9 @@ export const proceduresOf = (change: Change, platform: Platform, mends: readonly
   const first = preparations(change, mends);
   const direct = directly(change, platform);
   const staged = inStages(change, platform);
+  const later = said`Deploy the changed files at the next planned restart, so that the setting lasts.`;
   return [
+    ...(mends.every(isSetAtRuntime) ? [[...first, { text: later, entries: [], lastsMs: 0 }]] : []),
     ...(first.length === 0 ? [] : [[...first, direct]]),
     ...(staged === null ? [] : [[...first, ...staged]]),
     [
@@ -99,8 +102,17 @@ export const preparations = ({ before, changed }: Change, mends: readonly Mend[]
     const text = said`Check that used_memory in INFO memory is below ${mend.words[1] ?? ''} on every data node. If it is not, raise both limits instead: the server would evict keys or reject writes at once.`;
     return [{ text, entries: [], lastsMs: 0 }];
   });
+  const setServers = mends.filter(isSetAtRuntime).map(({ words: [name = '', ...values] }): Step => {
+    const value = values.join(' ');
+    return {
+      text: said`Run CONFIG SET ${name} ${values.length > 1 ? `"${value}"` : value} on every data node.`,
+      entries: dataNodesOf(before).map((node) => command(node, 'CONFIG', 'SET', name, value)),
+      lastsMs: WAIT_MS,
+    };
+  });
   return [
     ...checkMemory,
+    ...setServers,
     ...setSentinels,
     ...(has('appendOnly') ? [enableAof] : []),
     ...(has('volume') && changed.some((process) => isPod(before, process)) ? [releasePods] : []),
@@ -210,11 +222,20 @@ const command = ({ name }: ProcessSpec, ...argv: readonly string[]): Omit<PlanEn
 /** Commands of one step are typed one after another. */
 const COMMAND_GAP_MS = 200;
 
+/** At a declared size, the next step must wait for the restarts, syncs or rewrites that this one causes. */
+const waitAtSizeMs = (topology: Topology, { entries }: Step): number => {
+  const times = sizedOf(topology)?.timesOfAll;
+  const isSlow = entries.some((entry) => entry.do !== 'command' || /appendonly|FAILOVER/.test(JSON.stringify(entry.with)));
+  return times === undefined || !isSlow ? 0 : Math.ceil(times.loadMs + times.saveMs + times.inSyncMs);
+};
+
 /** The old deployment and its clients, with data, while the procedure is followed. */
 export const rolloutScenario = ({ before, after, both, added }: Change, procedure: Procedure): ResolvedScenario => {
   const scenario = wholeScenario(before);
   const beginOf = (index: number): number =>
-    procedure.slice(0, index).reduce((sum, { lastsMs }) => sum + lastsMs, STRIKE_MS);
+    procedure
+      .slice(0, index)
+      .reduce((sum, step, at) => sum + step.lastsMs + (at + 1 < procedure.length ? waitAtSizeMs(before, step) : 0), STRIKE_MS);
   const stop = procedure.findIndex(({ stopsWriters }) => stopsWriters === true);
   const { clients } = scenario.workload;
   return {

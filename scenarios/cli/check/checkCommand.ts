@@ -19,12 +19,13 @@ import { showRun } from './checkShow.ts';
 import { type Printed, checkJson, checkText } from './checkText.ts';
 import { readBaseline } from '../ci/baselineFile.ts';
 import { checkReportPaths, writeReports } from '../ci/checkReports.ts';
-import { type CheckSettings, checkSettings, configWords, readDeployment, readPlacement } from '../ci/checkSettings.ts';
+import { type CheckSettings, checkSettings, configWords, readDeployment, readPlacement, sizeIn } from '../ci/checkSettings.ts';
 import { type Gate, gateJson, judgeCheck } from '../ci/gate.ts';
 import { gateText } from '../ci/gateText.ts';
 import { Locator } from '../ci/locations.ts';
 import { repositoryRoot } from '../ci/repository.ts';
 import { choiceOf, deploymentWords } from '../options/deploymentFlags.ts';
+import { sizeWords } from '../options/sizeFlags.ts';
 import { readerBeside, shownPath } from '../../node/io/files.ts';
 import { Outputs } from '../../node/io/outputs.ts';
 import { quoteArgument } from '../../node/io/replayLine.ts';
@@ -54,6 +55,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const programs = await appsOf(flags, () => ({ files, read, choice }), true);
   const loading: LoadOptions = {
     ...choice,
+    ...sizeIn(settings),
     read,
     services: servicesIn(programs),
     spread: flags.spread === true,
@@ -144,6 +146,7 @@ const commandLine = (
   [
     'npx faultline check',
     ...deploymentWords(settings.paths.files, { ...given, file: settings.paths.overrides }, apps.length > 0, topology),
+    ...sizeWords(given),
     ...configWords(settings),
     ...(given.place === undefined ? [] : [`--place ${quoteArgument(given.place)}`]),
     ...(given.spread === undefined ? [] : [given.spread ? '--spread' : '--no-spread']),

@@ -63,7 +63,7 @@ const section = (style: Style, title: string, rows: readonly CheckRow[]): string
     .map(([row, ...twins]) => [
       twins.length === 0 ? row.component : `${row.component} (+${twins.length})`,
       faultText(row.fault),
-      verdictText(colours, row),
+      `${verdictText(colours, row)}${row.isMarginal === true ? ' ~' : ''}`,
       `${row.recovered}/${row.runs}`,
       lossText(row),
       downtimeText(row),
@@ -120,6 +120,8 @@ const isHarmless = (row: CheckRow): boolean => {
     shownVerdict(row) === 'serves on' &&
     downtimeLabel(outcome.downtime) === NOTHING &&
     readOutageMs.max + problems.length + harmPhrases(app?.harms ?? {}).length === 0 &&
+    row.isMarginal !== true &&
+    (outcome.size?.interruptions.length ?? 0) === 0 &&
     outcome.redundancy.measured &&
     outcome.redundancy.value.state !== 'degraded'
   );
@@ -139,6 +141,9 @@ const legend = (style: Style, { faults }: CheckReport): string =>
       [
         say`Each column shows its worst run. recovered: runs in which writes continued or recovered during the fault. downtime: time during which writes failed or were later discarded. in sync: time until all replicas are in sync again. seed: the seed of the worst run.`,
         say`available: no write got an error reply, and writes never failed for more than a second.`,
+        ...(faults.some(({ isMarginal }) => isMarginal === true)
+          ? [say`~: marginal; the result changes at half or twice the assumed speeds.`]
+          : []),
         ...(faults.some(({ sameAs }) => sameAs !== undefined)
           ? [say`(+N): the row also stands for N interchangeable faults, which --json lists.`]
           : []),

@@ -12,6 +12,8 @@ import { say, shown } from '../../node/io/language.ts';
 import { quoteArgument } from '../../node/io/replayLine.ts';
 import type { CheckFlags } from '../options/checkOptions.ts';
 import { deploymentFiles } from '../options/deploymentFlags.ts';
+import { sizeChoiceOf } from '../options/sizeFlags.ts';
+import type { SizeChoice } from '../../../sim/importers/deployment/applySize.ts';
 import { type ConfigFile, configHere, pathIn, readConfig } from './configFile.ts';
 import { type DeploymentPaths, findDeployment, pathWords } from './findDeployment.ts';
 import { STDIN_ARGUMENT, STDIN_NAME, readStandardInput } from './standardInput.ts';
@@ -83,7 +85,8 @@ const flagsOf = (config: ConfigFile, given: CheckFlags): CheckFlags => {
     config.values;
   const place =
     typeof placement === 'string' && given.place === undefined ? existing(config, 'placement', placement) : undefined;
-  const ofRuns = { profile: profiles, as, place, spread, within };
+  const info = given.info ?? config.values.info?.map((path, index) => existing(config, `info[${index}]`, path));
+  const ofRuns = { profile: profiles, as, place, spread, within, info };
   const ofGate = {
     require: require === undefined ? undefined : [require].flat().join(','),
     accept: accept?.omissions,
@@ -116,6 +119,14 @@ export const readPlacement = ({
   return config === null || config.placementText === null
     ? null
     : { file: config.file, text: config.placementText, isExcerpt: true };
+};
+
+/** The size from the flags and the configuration file. A flag replaces one field. Throws `ConfigError`. */
+export const sizeIn = ({ config, flags }: CheckSettings): SizeChoice => {
+  const choice = sizeChoiceOf(flags);
+  const { size: own } = config?.values ?? {};
+  const speeds = own?.speeds === undefined ? {} : { speeds: { ...own.speeds, ...choice.size?.speeds } };
+  return { ...choice, size: { ...own, ...choice.size, ...speeds } };
 };
 
 /** The arguments with which another command gets the same configuration file, or none. */

@@ -15,6 +15,7 @@ import {
 import { type Parameter, flag, name, text, whole } from '../../../sim/schema/parameters.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import { OMISSION_NAMES } from '../../../sim/topology/topology.ts';
+import { PARTIAL_SIZE, type WrittenSize, readSize } from '../../../sim/topology/sizeFields.ts';
 import { schemaOf } from '../../../sim/validate/jsonSchema.ts';
 import { FINDING_RULES } from '../../check/findings/findingRules.ts';
 import { parseRequirements } from '../../check/requirements.ts';
@@ -48,6 +49,8 @@ export interface Config {
   readonly as?: string;
   readonly placement?: string | Placement;
   readonly spread?: boolean;
+  readonly size?: Partial<WrittenSize>;
+  readonly info?: readonly string[];
   readonly require?: string | readonly string[];
   readonly failOn?: string;
   readonly accept?: Accepted;
@@ -129,6 +132,8 @@ const checkSyntax = (config: Config, place: Place): Config => {
       typeof require === 'string' ? 'require' : `require[${wrong}]`,
       said`invalid or repeated requirement in '${parts[wrong] ?? ''}'; expected survives=1machine, rpo<=1s, lost<=0.1% or rto<=15s`,
     );
+  if (config.size !== undefined)
+    readSize({ data: '1TB', ...config.size }, (field, what) => place.wrong(`size.${field}`, what));
   if (within !== undefined && isRefused(() => parseTime(within, 'within')))
     place.wrong('within', said`must be a duration from 1s to 60m, such as 90s`);
   if (budget !== undefined && isRefused(() => parseBudget(budget)))
@@ -159,6 +164,8 @@ export const CONFIG: ObjectField = object<Config>(
       typeof value === 'string' ? PLACEMENT_FILE : PLACEMENT,
     ),
     spread: flag('Whether each container of a Compose project has its own host (--spread).'),
+    size: { ...PARTIAL_SIZE, says: 'The dataset size and write rate (--data, --write-rate, --keys, --speeds).' },
+    info: list('Saved output of INFO, from which the size is taken (--info).', ITEMS_MAX, filled('A file.')),
     require: either('What the deployment must meet (--require).', [REQUIREMENT, REQUIREMENTS], (value) =>
       Array.isArray(value) ? REQUIREMENTS : REQUIREMENT,
     ),

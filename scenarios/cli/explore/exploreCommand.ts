@@ -2,6 +2,7 @@
  * `faultline explore`: searches seeds and plans for violations, and for the worst that can happen; shrinks what it
  * finds. Exit status 1 where some run failed, 130 where it was interrupted.
  */
+import { sizeFlagsIn } from '../options/sizeFlags.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
@@ -35,7 +36,7 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
     apps: await appsOf(flags, () => deploymentIn(targets)),
   };
   const progress = new ExploreProgress(options.quiet);
-  const load = (choice: DeploymentFlags): Promise<readonly Input[]> => loadInputs(targets, own, choice);
+  const load = (choice: DeploymentFlags): Promise<readonly Input[]> => loadInputs(targets, own, { ...choice, ...sizeFlagsIn(flags) });
   const loaded = await load(flags.as === undefined ? {} : { as: flags.as });
   const search: Search = {
     ...options,

@@ -30,6 +30,7 @@ export interface CheckFlags extends AppFlags {
   readonly show?: string;
   readonly upgradeTo?: string;
   readonly findings?: boolean;
+  readonly headroom?: boolean;
   readonly fix?: boolean;
   readonly migrate?: boolean;
   readonly workers?: string;
@@ -93,6 +94,7 @@ export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
       firstSeed,
       findings: flags.findings !== false,
       pairs: flags.pairs === true,
+      headroom: flags.headroom === true,
       fix: flags.fix === true,
       migrate: flags.migrate === true,
       accept: (flags.accept ?? []).flatMap((names) => names.split(',').map((name) => name.trim() as OmissionName)),
@@ -118,10 +120,10 @@ export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
 };
 
 /** A gate that is silently ignored would pass. */
-const checkGateFlags = ({ failOn, baseline, sarif, markdown, github, show, upgradeTo }: CheckFlags): void => {
+const checkGateFlags = ({ failOn, baseline, sarif, markdown, github, headroom, show, upgradeTo }: CheckFlags): void => {
   if (failOn !== undefined && !FAIL_ON.includes(failOn))
     throw new ConfigError(said`--fail-on: expected one of ${FAIL_ON.join(', ')}, got '${failOn}'`);
-  const given = { 'fail-on': failOn === 'none' ? undefined : failOn, baseline, sarif, markdown, github };
+  const given = { 'fail-on': failOn === 'none' ? undefined : failOn, baseline, sarif, markdown, github, headroom };
   const [name] = Object.entries(given).find(([, value]) => value !== undefined && value !== false) ?? [];
   if (name !== undefined && (show !== undefined || upgradeTo !== undefined))
     throw new ConfigError(

@@ -7,10 +7,11 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { holdsSecret } from '../../node/app/js/appSecrets.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { envFlag, quoteArgument } from '../../node/io/replayLine.ts';
+import type { SizeFlags } from './sizeFlags.ts';
 import { versionNamed } from './versionFlag.ts';
 
 /** As commander hands them over. */
-export interface DeploymentFlags {
+export interface DeploymentFlags extends SizeFlags {
   readonly file?: readonly string[];
   readonly profile?: readonly string[];
   readonly env?: readonly string[];

@@ -25,6 +25,8 @@ import { readerBeside, readerIn, readTextFile, shownPath } from '../../node/io/f
 import { NOTHING_OWN, type OwnModules, loadOwn } from '../../node/runner/ownModules.ts';
 import { quoteArgument } from '../../node/io/replayLine.ts';
 import { ownFlags, ownFor, unjudged } from '../../node/runner/savedOwn.ts';
+import { type SizeFlags, sizeChoiceOf, sizeWords } from './sizeFlags.ts';
+import { applySize } from '../../../sim/importers/deployment/applySize.ts';
 import { runAs, versionNamed } from './versionFlag.ts';
 
 export interface Input {
@@ -78,9 +80,19 @@ export const loadInputs = async (
   const inputs = [
     ...targets.map((target) => loadInput(target, given, flags)),
     ...(flags.file === undefined ? [] : [loadTogether(flags.file, given, flags)]),
-  ];
+  ].map((input) => sized(input, flags));
   for (const input of inputs) await checkInput(input);
   return inputs;
+};
+
+const sized = (input: Input, flags: SizeFlags): Input => {
+  const words = sizeWords(flags);
+  const { scenario, argument, seed, own = NOTHING_OWN } = input;
+  if (words.length === 0) return input;
+  if (seed !== null) throw new ConfigError(said`${argument} is a saved run, so its size cannot be changed`);
+  const again = input.again ?? ['npx faultline run', quoteArgument(argument), ...ownFlags(own)].join(' ');
+  const topology = applySize(scenario.topology, sizeChoiceOf(flags));
+  return { ...input, scenario: { ...scenario, topology }, again: [again, ...words].join(' ') };
 };
 
 /** Rejects with a `ScenarioError` that names the file, where no run can be set up of it. */

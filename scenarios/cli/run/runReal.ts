@@ -1,6 +1,7 @@
 /**
  * `faultline run … --world real`: every target on real processes, in turn; the same report, and what could not be done.
  */
+import { sizeFlagsIn } from '../options/sizeFlags.ts';
 import { join } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -47,7 +48,7 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
   if (flags.standIns !== undefined)
     throw new ConfigError(said`--mocks: supported only in the simulation; a real process uses the real modules`);
   const apps = await appsOf(flags, () => deploymentIn(targets));
-  const inputs = await loadInputs(targets, { ...NOTHING_OWN, apps });
+  const inputs = await loadInputs(targets, { ...NOTHING_OWN, apps }, sizeFlagsIn(flags));
   const seed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
   const programs = findPrograms(flags.server ?? null, flags.sentinelServer ?? null);
   const network = networkKindOf(flags.network);

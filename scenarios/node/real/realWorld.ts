@@ -362,9 +362,10 @@ export class RealWorld {
 
   private setDistances(): void {
     const {
-      topology: { machines, distances = [] },
+      topology: { machines, distances = [], size },
       workload: { clients, probes },
     } = this.scenario;
+    if (size !== undefined) throw new ConfigError(said`a declared size is supported only in the simulation`);
     const inZone = (zone: string | undefined): readonly string[] =>
       [...machines, ...clients, ...probes].flatMap((one) => (one.zone === zone ? [one.name] : []));
     for (const {

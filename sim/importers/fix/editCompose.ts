@@ -3,7 +3,7 @@
  * Compose itself.
  */
 import { isScalar } from 'yaml';
-import { type Mend, PASSWORD_VARIABLE } from './mend.ts';
+import { type Mend, PASSWORD_VARIABLE, memoryQuantity } from './mend.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
 /** A `tool` is no server; it runs redis-cli once, for example to create a cluster. */
@@ -56,7 +56,9 @@ const optionIn = (name: string): RegExp => new RegExp(`--${name}\\s+("[^"]*"|'[^
 /** The line may have the option already: with another value, or because services share it through an alias. */
 const withOption = (line: string, words: readonly string[]): string => {
   const [known, option] = [optionIn(words[0] ?? ''), `--${words.join(' ')}`];
-  return known.test(line) ? line.replace(known, () => option) : `${line.trimEnd()} ${option}`.trimStart();
+  if (`${line} `.includes(`${option} `)) return line;
+  // Of an option with several values, such as an output limit, a later one overrides only what it names.
+  return words.length === 2 && known.test(line) ? line.replace(known, () => option) : `${line.trimEnd()} ${option}`.trimStart();
 };
 
 class ComposeMender {
@@ -99,6 +101,15 @@ class ComposeMender {
         return this.each('all', (service) => this.setPassword(service, PASSWORD)) && this.setToolPasswords(PASSWORD);
       case 'masterauth':
         return this.each('data', (service) => this.addMasterauth(service));
+      case 'memory':
+        return this.each('data', ({ name }) => {
+          const limit = ['services', name, 'deploy', 'resources', 'limits', 'memory'];
+          const paths = [limit, ['services', name, 'mem_limit']].filter((path) => this.edit.has(path));
+          return paths.every((path) => this.edit.set(path, memoryQuantity(mend.bytes).slice(0, -1)));
+        });
+      case 'grace':
+        return this.each('data', ({ name }) => this.edit.set(['services', name, 'stop_grace_period'], `${mend.seconds}s`));
+      case 'minReady':
       case 'apart':
       case 'budget':
       case 'liveness':
@@ -134,7 +145,8 @@ class ComposeMender {
     if (command === null) return this.edit.set(path, [program, `--${name}`, ...values]);
     if (!this.edit.isList(path)) return this.edit.set(path, withOption(command[0] ?? program, words));
     const at = command.lastIndexOf(`--${name}`);
-    return at < 0
+    if (` ${command.join(' ')} `.includes(` --${words.join(' ')} `)) return true;
+    return at < 0 || values.length > 1
       ? [`--${name}`, ...values].every((word) => this.edit.append(path, word))
       : values.every((value, index) => this.edit.setItem(path, at + 1 + index, value));
   }

@@ -1,5 +1,5 @@
 /** Makes changes in redis.conf and sentinel.conf: changes lines in place, or adds them at the end. */
-import type { Mend } from './mend.ts';
+import { type Mend, replaces } from './mend.ts';
 
 /** The changed text; null: the change is impossible in this kind of file. */
 export const editRedisConf = (text: string, mend: Mend): string | null => {
@@ -54,7 +54,7 @@ const mapMonitors = (text: string, change: (words: readonly string[]) => readonl
 
 /** The last line with that name counts, so that one is changed. */
 const withDirective = (text: string, words: readonly string[]): string =>
-  withLine(text, (line) => line[0]?.toLowerCase() === words[0], words.join(' '));
+  withLine(text, (line) => replaces(words, line.join(' ')), words.join(' '));
 
 const withSentinel = (text: string, what: readonly [string, string], value: string): string =>
   withLine(

@@ -6,7 +6,7 @@ import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { type Chart, type ChartKind, findChart } from '../helm/helmChart.ts';
 import { COMMON_CONFIGURATION } from '../helm/helmValues.ts';
 import { readValues } from '../helm/valuesFiles.ts';
-import { type Mend, PASSWORD_SECRET } from './mend.ts';
+import { type Mend, PASSWORD_SECRET, memoryQuantity, replaces } from './mend.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
 /**
@@ -64,8 +64,7 @@ class ValuesEdit {
    */
   configure(path: string, line: string, byDefault: string): boolean {
     const known = this.scalar(path) ?? byDefault;
-    const name = line.split(' ', 1)[0] ?? '';
-    const lines = known.split('\n').filter((one) => one !== '' && !one.trim().toLowerCase().startsWith(`${name} `));
+    const lines = known.split('\n').filter((one) => one !== '' && !replaces(line.split(' '), one));
     return this.set(path, [...lines, line, ''].join('\n'));
   }
 
@@ -85,6 +84,11 @@ const ofBitnami: Mender = (values, mend) => {
   const line = lineOf(mend);
   const hasSentinels = values.scalar('sentinel.enabled') === 'true';
   if (line !== null) return values.configure('commonConfiguration', line, COMMON_CONFIGURATION);
+  const isStandalone = values.scalar('architecture') === 'standalone';
+  const inDataPods = (path: string, value: unknown): boolean =>
+    (hasSentinels ? ['replica'] : isStandalone ? ['master'] : ['master', 'replica']).every((section) =>
+      values.set(`${section}.${path}`, value),
+    );
   switch (mend.kind) {
     case 'quorum':
       return values.set('sentinel.quorum', mend.quorum);
@@ -118,7 +122,15 @@ const ofBitnami: Mender = (values, mend) => {
         values.set('replica.pdb.maxUnavailable', mend.away)
       );
     case 'liveness':
-      return values.set('replica.livenessProbe.failureThreshold', mend.failures);
+      return inDataPods(`${mend.probe ?? 'liveness'}Probe.failureThreshold`, mend.failures);
+    case 'memory':
+      return inDataPods('resources.limits.memory', memoryQuantity(mend.bytes));
+    case 'grace':
+      return hasSentinels
+        ? values.set('sentinel.terminationGracePeriodSeconds', mend.seconds)
+        : inDataPods('terminationGracePeriodSeconds', mend.seconds);
+    case 'minReady':
+      return inDataPods('minReadySeconds', mend.seconds);
     default:
       return false;
   }
@@ -160,6 +172,8 @@ const ofCluster: Mender = (values, mend) => {
   switch (mend.kind) {
     case 'volume':
       return values.set('persistence.enabled', true);
+    case 'memory':
+      return values.set('redis.resources.limits.memory', memoryQuantity(mend.bytes));
     case 'password':
       return values.set('usePassword', true) && values.set('existingSecret', PASSWORD_SECRET);
     default:
@@ -169,8 +183,12 @@ const ofCluster: Mender = (values, mend) => {
 
 const ofHa: Mender = (values, mend) => {
   switch (mend.kind) {
-    case 'directive':
-      return values.set(`redis.config.${mend.words[0] ?? ''}`, mend.words.slice(1).join(' '));
+    case 'directive': {
+      const [name = '', ...words] = mend.words;
+      const known = values.scalar(`redis.config.${name}`);
+      const kept = known === null || replaces(mend.words, `${name} ${known}`) ? [] : [known];
+      return values.set(`redis.config.${name}`, [...kept, ...words].join(' '));
+    }
     case 'appendOnly':
       return values.set('redis.config.appendonly', 'yes');
     case 'quorum':
@@ -190,7 +208,11 @@ const ofHa: Mender = (values, mend) => {
     case 'budget':
       return values.set('podDisruptionBudget.maxUnavailable', mend.away);
     case 'liveness':
-      return values.set('redis.livenessProbe.failureThreshold', mend.failures);
+      return values.set(`redis.${mend.probe ?? 'liveness'}Probe.failureThreshold`, mend.failures);
+    case 'memory':
+      return values.set('redis.resources.limits.memory', memoryQuantity(mend.bytes));
+    case 'grace':
+      return values.set('redis.terminationGracePeriodSeconds', mend.seconds);
     default:
       return false;
   }
@@ -206,6 +228,8 @@ const ofValkey: Mender = (values, mend) => {
   switch (mend.kind) {
     case 'replicas':
       return values.set('replica.enabled', true) && values.set('replica.replicas', mend.count);
+    case 'memory':
+      return values.set('resources.limits.memory', memoryQuantity(mend.bytes));
     case 'volume':
       return values.set('dataStorage.enabled', true) && values.set('dataStorage.requestedSize', VOLUME_SIZE);
     case 'password':

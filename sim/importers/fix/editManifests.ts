@@ -9,7 +9,7 @@ import { SENTINEL_CONFIG } from '../kubernetes/redisFailover.ts';
 import { valuesBlock } from '../kubernetes/valuesBlock.ts';
 import { editRedisConf } from './editConf.ts';
 import { editPods, setApart } from './editPods.ts';
-import type { Mend } from './mend.ts';
+import { type Mend, memoryQuantity, replaces } from './mend.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
 /** The changed files; null: the change is impossible in them. */
@@ -73,8 +73,7 @@ type Mender = (spec: YamlEdit, mend: Mend, name: string) => boolean;
 
 /** Puts a line into a list of them, in the place of one with the same name. */
 const putLine = (spec: YamlEdit, path: readonly string[], line: string, byDefault: readonly string[] = []): boolean => {
-  const [name = ''] = line.split(' ');
-  return spec.set(path, [...(spec.texts(path) ?? byDefault).filter((one) => !one.startsWith(`${name} `)), line]);
+  return spec.set(path, [...(spec.texts(path) ?? byDefault).filter((one) => !replaces(line.split(' '), one)), line]);
 };
 
 const lineOf = (mend: Mend): string | null =>
@@ -94,6 +93,8 @@ const ofFailover: Mender = (spec, mend) => {
       return spec.set(['sentinel', 'replicas'], mend.count);
     case 'replicas':
       return spec.set(['redis', 'replicas'], mend.count + 1);
+    case 'memory':
+      return spec.set(['redis', 'resources', 'limits', 'memory'], memoryQuantity(mend.bytes));
     default:
       return false;
   }
@@ -102,6 +103,8 @@ const ofFailover: Mender = (spec, mend) => {
 const ofReplication: Mender = (spec, mend) => {
   const line = lineOf(mend);
   if (line !== null) return putLine(spec, ['redisConfig', 'dynamicConfig'], line);
+  if (mend.kind === 'memory') return spec.set(['kubernetesConfig', 'resources', 'limits', 'memory'], memoryQuantity(mend.bytes));
+  if (mend.kind === 'minReady') return spec.set(['kubernetesConfig', 'minReadySeconds'], mend.seconds);
   return mend.kind === 'replicas' && spec.set(['clusterSize'], mend.count + 1);
 };
 

@@ -7,7 +7,7 @@ import type { Manifest } from '../kubernetes/manifests.ts';
 import { isSentinel, serversIn } from '../kubernetes/podServers.ts';
 import { valuesBlock } from '../kubernetes/valuesBlock.ts';
 import { isSelected, labelsIn } from '../kubernetes/workloads.ts';
-import type { Mend } from './mend.ts';
+import { type Mend, memoryQuantity } from './mend.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
 /** A node for each of the pods with these labels. `path`: that of their description. */
@@ -32,6 +32,14 @@ export const editPods = (text: string, manifest: Manifest, mend: Mend, all: read
       : text;
   }
   if (servers.length === 0 || labels.size === 0) return text;
+  const dataNodes = servers.filter((one) => !isSentinel(one));
+  const inDataNodes = (key: string, path: readonly string[], value: unknown): string =>
+    dataNodes.reduceRight(
+      (before, container) => editBelow(before, entryAt(container, key)?.line, (edit) => edit.set(path, value)),
+      text,
+    );
+  const inDataPods = (path: readonly string[], value: unknown): string =>
+    dataNodes.length === 0 ? text : editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) => spec.set(path, value));
   switch (mend.kind) {
     case 'apart':
       return editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) =>
@@ -42,15 +50,13 @@ export const editPods = (text: string, manifest: Manifest, mend: Mend, all: read
         ? `${text.trimEnd()}\n---\n${budgetFor(manifest, mend.away)}`
         : text;
     case 'liveness':
-      return servers
-        .filter((one) => !isSentinel(one))
-        .reduceRight(
-          (before, container) =>
-            editBelow(before, entryAt(container, 'livenessProbe')?.line, (probe) =>
-              probe.set(['failureThreshold'], mend.failures),
-            ),
-          text,
-        );
+      return inDataNodes(`${mend.probe ?? 'liveness'}Probe`, ['failureThreshold'], mend.failures);
+    case 'memory':
+      return inDataNodes('resources', ['limits', 'memory'], memoryQuantity(mend.bytes));
+    case 'grace':
+      return inDataPods(['template', 'spec', 'terminationGracePeriodSeconds'], mend.seconds);
+    case 'minReady':
+      return inDataPods(['minReadySeconds'], mend.seconds);
     default:
       return text;
   }

@@ -1,6 +1,6 @@
 /** A change to a deployment as data, whatever file and key it needs. `editFiles.ts` makes it in each kind of file. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { msAsSeconds } from '../../../engine/core/units.ts';
+import { BYTES_PER_MIB, msAsSeconds } from '../../../engine/core/units.ts';
 
 export type Mend =
   /** A directive for every data node: `['min-replicas-to-write', '1']`. */
@@ -26,8 +26,14 @@ export type Mend =
   | { readonly kind: 'apart' }
   /** How many pods may be away at once while nodes are drained. */
   | { readonly kind: 'budget'; readonly away: number }
-  /** How often in a row the liveness probe of a data node may fail. */
-  | { readonly kind: 'liveness'; readonly failures: number }
+  /** How often in a row the liveness probe of a data node may fail, or its startup probe. */
+  | { readonly kind: 'liveness'; readonly failures: number; readonly probe?: 'startup' }
+  /** The memory limit of every data node, in whole MB. */
+  | { readonly kind: 'memory'; readonly bytes: number }
+  /** The time between SIGTERM and SIGKILL for every data node. */
+  | { readonly kind: 'grace'; readonly seconds: number }
+  /** How long a rolling update waits after each data pod. */
+  | { readonly kind: 'minReady'; readonly seconds: number }
   /** The machine of each process and the zone of each machine: a placement file. */
   | {
       readonly kind: 'place';
@@ -38,6 +44,25 @@ export type Mend =
 /** Where a Compose file gets a new password from, and where a chart does. */
 export const PASSWORD_VARIABLE = 'REDIS_PASSWORD';
 export const PASSWORD_SECRET = 'redis-password';
+
+const OUTPUT_LIMIT = 'client-output-buffer-limit';
+
+/** Whether CONFIG SET makes the whole change, so that no server has to restart. */
+export const isSetAtRuntime = (mend: Mend): mend is Mend & { readonly kind: 'directive' } =>
+  mend.kind === 'directive' && [OUTPUT_LIMIT, 'repl-backlog-size', 'repl-timeout'].includes(mend.words[0] ?? '');
+
+/** Whether the directive `words` takes the place of this line. Output limits have a line for each class of clients. */
+export const replaces = (words: readonly string[], line: string): boolean => {
+  const [name = '', ...values] = line.trim().toLowerCase().replace(/["']/g, '').split(/\s+/);
+  const isSameClass = values.length === words.length - 1 && values[0]?.replace('slave', 'replica') === words[1];
+  return name === words[0] && (name !== OUTPUT_LIMIT || isSameClass);
+};
+
+/** `24Gi` or `512Mi`, as Kubernetes writes it. */
+export const memoryQuantity = (bytes: number): string => {
+  const mebibytes = Math.ceil(bytes / BYTES_PER_MIB);
+  return mebibytes % 1024 === 0 ? `${mebibytes / 1024}Gi` : `${mebibytes}Mi`;
+};
 
 /** As text for tables: `quorum 2`. */
 export const describeMend = (mend: Mend): Sentence => {
@@ -69,7 +94,15 @@ export const describeMend = (mend: Mend): Sentence => {
     case 'budget':
       return said`a disruption budget with maxUnavailable ${mend.away}`;
     case 'liveness':
-      return said`liveness probe failureThreshold ${mend.failures}`;
+      return mend.probe === undefined
+        ? said`liveness probe failureThreshold ${mend.failures}`
+        : said`startup probe failureThreshold ${mend.failures}`;
+    case 'memory':
+      return said`a memory limit of ${memoryQuantity(mend.bytes)}`;
+    case 'grace':
+      return said`a grace period of ${mend.seconds} s`;
+    case 'minReady':
+      return `minReadySeconds ${mend.seconds}`;
     case 'place':
       return said`a different placement`;
   }
@@ -106,12 +139,21 @@ export const costOfMend = (mend: Mend): Sentence => {
       return said`Node drains take longer, and wait while a pod is not ready.`;
     case 'liveness':
       return said`A server that hangs is restarted later.`;
+    case 'memory':
+      return said`The machine of each data node must have that much memory.`;
+    case 'grace':
+      return said`A server serves no client during its final save, so planned stops take longer.`;
+    case 'minReady':
+      return said`An update waits that long after each pod.`;
     case 'place':
       return said`Servers must move to other machines.`;
   }
 };
 
 const costOfDirective = ([name = '', value = '']: readonly string[]): Sentence => {
+  if (name === OUTPUT_LIMIT) return said`A primary may use that much more memory during a full sync, beyond maxmemory.`;
+  if (name === 'repl-backlog-size') return said`Every data node uses ${value} more memory, which counts towards maxmemory.`;
+  if (name === 'repl-timeout') return said`A broken replication link is noticed later.`;
   if (name === 'min-replicas-to-write') return said`The primary rejects writes while no replica is connected.`;
   return name === 'maxmemory'
     ? said`At ${value}, the server evicts keys or rejects writes, as its maxmemory-policy specifies.`

@@ -1,0 +1,209 @@
+/**
+ * What goes wrong only at a declared size. Estimates choose the value of each fix; runs decide whether there is a
+ * problem, and whether the fix removes it.
+ */
+import { type Said, said } from '../../../engine/core/said.ts';
+import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { bytes, copiedBytes, parseMemory } from '../../../engine/index.ts';
+import type { Mend } from '../../../sim/importers/fix/mend.ts';
+import type { Interruption, SizeCause } from '../../../sim/outcome/outcome.ts';
+import { sizeFacts } from '../../../sim/outcome/runSummary.ts';
+import { amountPhrase, duration, ratePhrase } from '../../../sim/text/wording.ts';
+import { patienceMs } from '../../../sim/topology/platform.ts';
+import { replicasPerShard } from '../../../sim/topology/sizeProblem.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
+import type { CellOutcome } from '../cellRun.ts';
+import { RESTART_MS } from '../failures.ts';
+import { type Sized, backgroundSave, disconnected, fullSync, sizedOf } from '../sizeScenarios.ts';
+import type { FindingRule, Suspicion } from './finding.ts';
+import { cellProof, dataNodesOf, originsOf, planProof, showsOutage } from './proofs.ts';
+
+/** Fixes exceed the estimated need by this factor. */
+const MARGIN = 1.5;
+const MEMORY_MARGIN = 1.15;
+const GIB = 1024 * BYTES_PER_MIB;
+const REPLICA_LIMIT_DEFAULT = ['256mb', '64mb', '60'];
+/** The disconnection that a backlog must cover, and the one that a fix covers. */
+const BLIP_MS = 10_000;
+const BACKLOG_SECONDS = 60;
+
+const rule = (
+  id: string,
+  severity: FindingRule['severity'],
+  suspect: (sized: Sized, topology: Topology) => Omit<Suspicion, 'where' | 'shows'> | null,
+): FindingRule => ({
+  id,
+  severity,
+  dependsOnSpeeds: true,
+  suspect: (topology) => {
+    const sized = sizedOf(topology);
+    const suspicion = sized === null ? null : suspect(sized, topology);
+    return suspicion && { where: originsOf(dataNodesOf(topology)), shows: showsSize, ...suspicion };
+  },
+});
+
+const showsSize = (run: CellOutcome): Said =>
+  run.outcome.size === undefined ? showsOutage(run) : said`${sizeFacts(run.outcome.size)}; ${showsOutage(run)}`;
+
+const isInterrupted =
+  (cause: SizeCause, during?: Interruption['during']) =>
+  ({ outcome }: CellOutcome): boolean =>
+    outcome.size?.interruptions.some((one) => one.cause === cause && (during ?? one.during) === one.during) === true;
+
+/** Rounded up to whole MB, or from 2 GB on to whole GB. */
+const roundedUp = (size: number): number =>
+  size > 2 * GIB ? Math.ceil(size / GIB) * GIB : Math.ceil(size / BYTES_PER_MIB) * BYTES_PER_MIB;
+
+const asDirective = (size: number): string =>
+  roundedUp(size) % GIB === 0 ? `${roundedUp(size) / GIB}gb` : `${roundedUp(size) / BYTES_PER_MIB}mb`;
+
+const secondsFor = (ms: number): number => Math.ceil((ms * MARGIN) / MS_PER_SECOND);
+
+/** What is written while all replicas sync at the same time, as they do after a restart of their primary. */
+const bufferedBytes = ({ model, timesOfAll }: Sized): number =>
+  (model.writeBytesPerSecond * timesOfAll.syncMs) / MS_PER_SECOND;
+
+/** The hard limit, soft limit and soft seconds for replicas, as they are written. */
+const replicaLimitOf = ({ directives }: ProcessSpec): readonly string[] => {
+  const words = directives.filter(([name]) => name === 'client-output-buffer-limit').flatMap((line) => line.join(' ').split(/\s+/));
+  const at = words.findLastIndex((word) => /^(?:replica|slave)$/i.test(word));
+  return at < 0 ? REPLICA_LIMIT_DEFAULT : words.slice(at + 1, at + 4);
+};
+
+const hardLimitOf = (primary: ProcessSpec): number => parseMemory(bytes(replicaLimitOf(primary)[0] ?? '')) || Infinity;
+
+const largerBuffer = (sized: Sized): Mend => {
+  const hard = hardLimitOf(sized.primary);
+  const limit = hard === Infinity ? '0' : asDirective(Math.max(hard, bufferedBytes(sized) * MARGIN));
+  return { kind: 'directive', words: ['client-output-buffer-limit', 'replica', limit, '0', '0'] };
+};
+
+const resyncLoop = rule('resync-loop', 'high', (sized) => ({
+  says: said`a replica that needs a full sync never gets one: the sync takes about ${duration(sized.timesOfAll.syncMs)}, and the ${amountPhrase(bufferedBytes(sized))} written meanwhile exceed client-output-buffer-limit replica ${replicaLimitOf(sized.primary).join(' ')}`,
+  proof: fullSync,
+  isBad: isInterrupted('outputBuffer'),
+  mend: largerBuffer(sized),
+}));
+
+const backlogTooSmall = rule('backlog-too-small', 'medium', ({ model, backlogBytes }) => {
+  const rate = model.writeBytesPerSecond;
+  const coveredMs = (backlogBytes / rate) * MS_PER_SECOND;
+  if (coveredMs >= 2 * BLIP_MS) return null;
+  return {
+    says: said`repl-backlog-size (${amountPhrase(backlogBytes)}) holds ${duration(coveredMs)} of writes at ${ratePhrase(rate)}: a replica that is disconnected for longer needs a full sync`,
+    proof: disconnected(BLIP_MS),
+    isBad: ({ outcome }) => (outcome.size?.fullSyncs ?? 0) > 0,
+    mend: { kind: 'directive', words: ['repl-backlog-size', asDirective(rate * BACKLOG_SECONDS)] },
+  };
+});
+
+const REPL_TIMEOUT_DEFAULT = 60;
+
+const replTimeoutTooShort = rule('repl-timeout-too-short', 'high', ({ primary, times }) => {
+  const seconds = Number(directiveOf(primary, 'repl-timeout')?.[0] ?? REPL_TIMEOUT_DEFAULT);
+  const needed = Math.max(REPL_TIMEOUT_DEFAULT, 2 * secondsFor(times.forkMs));
+  return {
+    says: said`repl-timeout (${seconds} s) expires during a full sync, whose fork alone blocks the primary for ${duration(times.forkMs)}`,
+    proof: fullSync,
+    isBad: isInterrupted('timeout'),
+    mend: { kind: 'directive', words: ['repl-timeout', String(needed > seconds ? needed : 2 * seconds)] },
+  };
+});
+
+/** `blockedMs`: how long the server may fail its probes. */
+const probeRule = (
+  id: string,
+  during: 'load' | 'sync',
+  proofOf: (sized: Sized) => Suspicion['proof'],
+): FindingRule =>
+  rule(id, 'high', (sized) => {
+    const { startup, liveness } = sized.primary.probes ?? {};
+    const isStartup = during === 'load' && startup?.asks.some(({ wants }) => !wants.includes('LOADING')) === true;
+    const probe = isStartup ? startup : liveness;
+    if (probe === undefined) return null;
+    const { loadMs, syncMs } = sized.timesOfAll;
+    const neededMs = during === 'load' ? loadMs : syncMs;
+    const [name, patience] = [isStartup ? 'startup' : 'liveness', duration(patienceMs(probe))] as const;
+    return {
+      says:
+        during === 'load'
+          ? said`the ${name} probe restarts a server after ${patience}, but loading takes about ${duration(neededMs)}: it never finishes`
+          : said`the ${name} probe restarts a replica after ${patience}, while it frees or loads data in a full sync of about ${duration(neededMs)}`,
+      proof: proofOf(sized),
+      isBad: isInterrupted('probe', during),
+      mend: {
+        kind: 'liveness',
+        failures: Math.ceil((neededMs * MARGIN) / Math.max(probe.everyMs, probe.timeoutMs)) + 1,
+        ...(isStartup ? { probe: 'startup' } : {}),
+      },
+    };
+  });
+
+const probeKillsLoading = probeRule('probe-kills-loading', 'load', ({ primary: { name } }) =>
+  planProof(said`${name} crashes and restarts`, () => [{ do: 'kill', target: name, forMs: RESTART_MS }]),
+);
+
+const hasSavePoints = ({ directives }: ProcessSpec): boolean =>
+  directives.findLast(([name]) => name === 'save')?.slice(1).join('') !== '';
+
+const hasAof = (process: ProcessSpec): boolean => directiveOf(process, 'appendonly')?.[0] === 'yes';
+
+const graceTooShort = rule('grace-too-short', 'medium', ({ primary, times }) =>
+  !primary.persistentData || !hasSavePoints(primary) || hasAof(primary)
+    ? null
+    : {
+        says: said`the final save takes about ${duration(times.saveMs)}, longer than the grace period: a server that is stopped is killed first, and restarts from an older snapshot`,
+        proof: cellProof(`${primary.name}/replace`),
+        isBad: isInterrupted('grace'),
+        mend: { kind: 'grace', seconds: secondsFor(times.saveMs) + (primary.preStop === undefined ? 0 : 60) },
+      },
+);
+
+const memoryRule = (id: string, proof: Suspicion['proof'], isSync: boolean): FindingRule =>
+  rule(id, 'high', (sized, topology) => {
+    const { model, primary, times, backlogBytes } = sized;
+    const limit = primary.memoryBytesMax;
+    const hasReplicas = replicasPerShard(topology) > 0;
+    if (limit === undefined || !(hasReplicas || hasSavePoints(primary) || hasAof(primary))) return null;
+    const writes = (model.writeBytesPerSecond / model.writeBytes) * (times.saveMs / MS_PER_SECOND);
+    const copied = copiedBytes(model.dataBytes, writes);
+    const stream = hasReplicas ? Math.max(backlogBytes, isSync ? bufferedBytes(sized) : 0) : 0;
+    const swapped = isSync && directiveOf(primary, 'repl-diskless-load')?.[0] === 'swapdb' ? model.dataBytes : 0;
+    const needed = model.dataBytes + Math.max(copied, swapped) + stream;
+    const [allowed, more] = [amountPhrase(limit), amountPhrase(needed - model.dataBytes)];
+    return {
+      says: isSync
+        ? said`the memory limit of ${allowed} is too low for a full sync: copy-on-write and replication buffers need up to ${more} beside the data`
+        : said`the memory limit of ${allowed} is too low for a fork: copy-on-write and the backlog need about ${more} beside the data, so a background save gets the server OOM-killed`,
+      proof,
+      isBad: isInterrupted('memory'),
+      mend: { kind: 'memory', bytes: roundedUp(Math.max(needed, limit) * MEMORY_MARGIN) },
+    };
+  });
+
+const updateOutrunsSync = rule('update-outruns-sync', 'critical', (sized, topology) => {
+  const { primary, timesOfAll } = sized;
+  const [replica = primary] = dataNodesOf(topology).filter((node) => node !== primary);
+  const set = topology.machines.find(({ name }) => name === replica.machine)?.pod?.set;
+  if (set === undefined || replica === primary) return null;
+  const overflows = bufferedBytes(sized) > Math.max(hardLimitOf(primary), sized.backlogBytes) / MARGIN;
+  return {
+    says: said`a rolling update stops the next pod while a replica is still in a full sync, which takes about ${duration(timesOfAll.inSyncMs)}: the update can leave no up-to-date copy of the data`,
+    proof: cellProof(`${set}/rolling-update`),
+    isBad: ({ outcome }) => (outcome.size?.stopsDuringSync ?? 0) > 0,
+    mend: { kind: 'minReady', seconds: secondsFor(timesOfAll.inSyncMs + timesOfAll.loadMs) },
+    alongWith: overflows ? [largerBuffer(sized)] : [],
+  };
+});
+
+export const SIZE_RULES: readonly FindingRule[] = [
+  resyncLoop,
+  replTimeoutTooShort,
+  memoryRule('fork-exceeds-memory', backgroundSave, false),
+  memoryRule('sync-exceeds-memory', fullSync, true),
+  probeKillsLoading,
+  probeRule('probe-kills-syncing', 'sync', () => fullSync),
+  backlogTooSmall,
+  graceTooShort,
+  updateOutrunsSync,
+];

@@ -1,0 +1,44 @@
+/** Whether a result at a declared size depends on the assumed speeds. */
+import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { atSpeed } from '../../sim/topology/size.ts';
+import { sizeProblem } from '../../sim/topology/sizeProblem.ts';
+import type { Topology } from '../../sim/topology/topology.ts';
+import type { CellOutcome } from './cellRun.ts';
+import type { Runs } from './runs.ts';
+
+export const SLOWER = 0.5;
+export const FASTER = 2;
+
+/** The topology on machines that are `factor` times as fast; null if it has no size, or cannot sustain it then. */
+export const topologyAtSpeed = (topology: Topology, factor: number): Topology | null => {
+  const changed = topology.size && { ...topology, size: atSpeed(topology.size, factor) };
+  return changed === undefined || sizeProblem(changed) !== null ? null : changed;
+};
+
+const verdictOf = ({ lost, availability, outcome: { size } }: CellOutcome): string =>
+  JSON.stringify([lost > 0, availability === 'serves on' ? 'recovers' : availability, size?.loops.length === 0]);
+
+/** Speeds matter if a server synced, loaded or was interrupted, or if a fork may reach a memory limit. */
+const dependsOnSpeeds = ({ processes }: Topology, { outcome: { size } }: CellOutcome): boolean =>
+  size !== undefined &&
+  (size.fullSyncs + size.interruptions.length > 0 ||
+    size.longestLoadMs !== null ||
+    processes.some(({ memoryBytesMax }) => memoryBytesMax !== undefined));
+
+/** The scenarios whose verdict differs at half or twice the speeds. `first`: the outcome of the first seed. */
+export const findMarginal = async <One extends { readonly scenario: ResolvedScenario; readonly first: CellOutcome }>(
+  all: readonly One[],
+  runs: Runs,
+): Promise<readonly One[]> => {
+  const variants = all
+    .filter(({ scenario, first }) => dependsOnSpeeds(scenario.topology, first))
+    .flatMap((one) => [SLOWER, FASTER].map((factor) => ({ one, topology: topologyAtSpeed(one.scenario.topology, factor) })));
+  const possible = variants.flatMap(({ one, topology }) =>
+    topology === null ? [] : [{ one, scenario: { ...one.scenario, topology }, seeds: () => 1 }],
+  );
+  const samples = possible.length === 0 ? [] : await runs.sample(possible, 'faults');
+  const differing = possible.filter(({ one }, index) =>
+    samples[index]?.outcomes.some((outcome) => verdictOf(outcome) !== verdictOf(one.first)),
+  );
+  return [...new Set([...variants.filter(({ topology }) => topology === null), ...differing].map(({ one }) => one))];
+};

@@ -1,0 +1,81 @@
+/** Runs that make a deployment do the work that takes long at its declared size: a full sync, or a fork. */
+import { said } from '../../engine/core/said.ts';
+import { MS_PER_MINUTE, MS_PER_SECOND } from '../../engine/core/units.ts';
+import { bytes, parseMemory } from '../../engine/index.ts';
+import { duration } from '../../sim/text/wording.ts';
+import { type SizeModel, type SizeTimes, sizeModelIn, sizeTimesOf } from '../../sim/topology/size.ts';
+import { replicasPerShard } from '../../sim/topology/sizeProblem.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../sim/topology/topology.ts';
+import { STRIKE_MS } from './cellScenario.ts';
+import type { Proof } from './findings/finding.ts';
+import { clusterPrimariesOf, planProof, primaryOf } from './findings/proofs.ts';
+import { replicationsOf } from './replications.ts';
+
+const BACKLOG_BYTES_DEFAULT = 1_048_576;
+/** A disconnection is long enough to outrun the backlog, and never longer than this. */
+const DISCONNECTED_MS_MAX = 60 * MS_PER_MINUTE;
+const DISCONNECTED_MS_MIN = 5000;
+/** For the reconnection, the delay before a diskless sync, and a failover. */
+const AFTERWARDS_MS = 45_000;
+
+/** A deployment with a declared size, seen from its first primary. */
+export interface Sized {
+  readonly model: SizeModel;
+  readonly primary: ProcessSpec;
+  /** For one replica that syncs, and for all of them at the same time. */
+  readonly times: SizeTimes;
+  readonly timesOfAll: SizeTimes;
+  readonly backlogBytes: number;
+}
+
+/** Null if no size is declared, or if it is unclear which server is the primary. */
+export const sizedOf = (topology: Topology): Sized | null => {
+  const model = sizeModelIn(topology);
+  const primary = primaryOf(topology) ?? clusterPrimariesOf(topology)[0];
+  if (model === null || primary === undefined) return null;
+  const isDiskless = (directiveOf(primary, 'repl-diskless-sync')?.[0] ?? (primary.version === 'redis-6.2' ? 'no' : 'yes')) === 'yes';
+  return {
+    model,
+    primary,
+    times: sizeTimesOf(model, 1, isDiskless),
+    timesOfAll: sizeTimesOf(model, replicasPerShard(topology), isDiskless),
+    backlogBytes: parseMemory(bytes(directiveOf(primary, 'repl-backlog-size')?.[0] ?? '')) ?? BACKLOG_BYTES_DEFAULT,
+  };
+};
+
+const lasting = (proof: Proof | null, forMs: number): Proof | null =>
+  proof && { ...proof, scenario: { ...proof.scenario, durationMs: STRIKE_MS + Math.ceil(forMs) + AFTERWARDS_MS } };
+
+/** A replica loses the connection to its primary for so long. Null if there is no replica on another machine. */
+export const disconnected =
+  (forMs: number) =>
+  (topology: Topology): Proof | null => {
+    const link = replicationsOf(topology).find(({ primary, replica }) => primary.machine !== replica.machine);
+    if (link === undefined) return null;
+    const [from, to] = [link.primary.machine, link.replica.machine];
+    const proof = planProof(said`${link.replica.name} is disconnected for ${duration(forMs)}`, () => [
+      { do: 'reset', with: { from, to } },
+      { do: 'partition', with: { groups: [[from], [to]] }, forMs },
+    ]);
+    return lasting(proof(topology), forMs);
+  };
+
+/** A replica falls behind the backlog, and needs a full sync. Null if that would take too long. */
+export const fullSync = (topology: Topology): Proof | null => {
+  const sized = sizedOf(topology);
+  if (sized === null) return null;
+  const seconds = Math.ceil((1.5 * sized.backlogBytes) / sized.model.writeBytesPerSecond);
+  const forMs = Math.max(DISCONNECTED_MS_MIN, seconds * MS_PER_SECOND);
+  return forMs > DISCONNECTED_MS_MAX ? null : disconnected(forMs)(topology);
+};
+
+/** The primary writes a snapshot in the background, as it does for save points, AOF rewrites and replicas. */
+export const backgroundSave = (topology: Topology): Proof | null => {
+  const sized = sizedOf(topology);
+  if (sized === null) return null;
+  const { name } = sized.primary;
+  const proof = planProof(said`${name} runs BGSAVE`, () => [
+    { do: 'command', target: name, with: { argv: ['BGSAVE', 'SCHEDULE'] }, mayMiss: true },
+  ]);
+  return lasting(proof(topology), Math.min(sized.times.saveMs, 2 * DISCONNECTED_MS_MAX));
+};

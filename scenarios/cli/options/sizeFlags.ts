@@ -1,0 +1,69 @@
+/** `--data`, `--write-rate`, `--keys`, `--speeds` and `--info`: the size of a deployment. */
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import type { SizeChoice } from '../../../sim/importers/deployment/applySize.ts';
+import { unknownName } from '../../../sim/text/nearest.ts';
+import { SPEED_NAMES } from '../../../sim/topology/size.ts';
+import { readTextFile } from '../../node/io/files.ts';
+import { quoteArgument } from '../../node/io/replayLine.ts';
+
+/** As commander hands them over. */
+export interface SizeFlags {
+  readonly data?: string;
+  readonly writeRate?: string;
+  readonly keys?: string;
+  readonly speeds?: string;
+  readonly info?: readonly string[];
+}
+
+const FLAGS = { data: '--data', writeRate: '--write-rate', keys: '--keys', speeds: '--speeds' } as const;
+
+/** The flag that sets a field of the size, such as `--speeds disk`. */
+const sizeFlagOf = (field: string): string => {
+  const [name = '', ...rest] = field.split('.');
+  return [Object.entries(FLAGS).find(([known]) => known === name)?.[1] ?? name, ...rest].join(' ');
+};
+
+const parseKeys = (text: string): number => {
+  const [, digits, unit = ''] = /^(\d{1,12}(?:\.\d{1,6})?)([km]?)$/i.exec(text.replace(/[,_]/g, '')) ?? [];
+  const keys = Math.floor(Number(digits) * ({ k: 1e3, m: 1e6 }[unit.toLowerCase()] ?? 1));
+  if (keys >= 1) return keys;
+  throw new ConfigError(said`--keys: expected a count such as 500000 or 20M, got '${text}'`);
+};
+
+const parseSpeeds = (text: string): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    text.split(',').map((part) => {
+      const [name = '', speed] = part.split('=').map((word) => word.trim());
+      if (speed === undefined)
+        throw new ConfigError(said`--speeds: expected NAME=RATE, such as network=1Gbit/s,disk=125MB/s, got '${part}'`);
+      if (SPEED_NAMES.every((known) => known !== name))
+        throw new ConfigError(said`--speeds: ${unknownName(said`speed`, name, SPEED_NAMES)}`);
+      return [name, speed];
+    }),
+  );
+
+/** Reads the files of `--info`. Throws `ConfigError` or `ScenarioError`. */
+export const sizeChoiceOf = ({ data, writeRate, keys, speeds, info }: SizeFlags): SizeChoice => ({
+  size: {
+    ...(data === undefined ? {} : { data }),
+    ...(writeRate === undefined ? {} : { writeRate }),
+    ...(keys === undefined ? {} : { keys: parseKeys(keys) }),
+    ...(speeds === undefined ? {} : { speeds: parseSpeeds(speeds) }),
+  },
+  sizeNames: sizeFlagOf,
+  info: (info ?? []).map((file) => ({ file, text: readTextFile(file) })),
+});
+
+/** Only these flags, of all that a command has. */
+export const sizeFlagsIn = (flags: SizeFlags): SizeFlags =>
+  Object.fromEntries(Object.entries(flags).filter(([name]) => name === 'info' || Object.hasOwn(FLAGS, name)));
+
+/** The same flags, to be typed again. */
+export const sizeWords = (flags: SizeFlags): readonly string[] => [
+  ...Object.entries(FLAGS).flatMap(([name, flag]) => {
+    const value = flags[name as keyof typeof FLAGS];
+    return value === undefined ? [] : [`${flag} ${quoteArgument(value)}`];
+  }),
+  ...(flags.info === undefined ? [] : [`--info ${flags.info.map(quoteArgument).join(' ')}`]),
+];

@@ -1,0 +1,66 @@
+/** Gives a deployment the size that a user has declared, directly or through saved INFO output. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { type DatasetSize, resized, shardsOf } from '../../topology/size.ts';
+import { type WrittenSize, parseAmount, readSize } from '../../topology/sizeFields.ts';
+import { sizeProblem } from '../../topology/sizeProblem.ts';
+import type { Topology } from '../../topology/topology.ts';
+import { told } from '../warnings.ts';
+import type { DeploymentFile } from './deploymentFile.ts';
+import { readInfoSize } from './infoSize.ts';
+
+/** How large a deployment is. Without these options, its dataset is tiny. */
+export interface SizeChoice {
+  /** The dataset size and write rate, such as `{ data: '20GB', writeRate: '30MB/s' }`. It overrides `info`. */
+  readonly size?: Partial<WrittenSize>;
+  /** Saved output of `redis-cli INFO`, from which size, write rate and measured speeds are taken. */
+  readonly info?: readonly DeploymentFile[];
+  /** What error messages call a field of the size. Default: `size.FIELD`. */
+  readonly sizeNames?: (field: string) => string;
+}
+
+/**
+ * What `choice` does not set stays as the topology has it. Throws
+ * `ScenarioError`, also for a size that the deployment cannot hold.
+ */
+export const applySize = (
+  topology: Topology,
+  { size: given = {}, info = [], sizeNames: nameOf = (field) => `size.${field}` }: SizeChoice,
+): Topology => {
+  if (info.length === 0 && Object.keys(given).length === 0) return topology;
+  const read = info.length === 0 ? null : readInfoSize(info, given.writeRate === undefined);
+  const known = read === null ? topology.size : ofShards(read.size, shardsOf(topology));
+  const wrong = (field: string, what: Sentence): never => {
+    throw new ScenarioError(said`${nameOf(field)}: ${what}`);
+  };
+  const data = given.data ?? known?.data ?? wrong('data', said`is required with a write rate, keys or speeds`);
+  const merged = readSize({ ...keepingKeySize(known, given), ...given, data, speeds: { ...known?.speeds, ...given.speeds } }, wrong);
+  const { notes = [], phrases } = told([], read?.notes ?? []);
+  const sized = {
+    ...topology,
+    size: merged,
+    ...(notes.length === 0
+      ? {}
+      : { notes: [...(topology.notes ?? []), ...notes], phrases: { ...topology.phrases, ...phrases } }),
+  };
+  const problem = sizeProblem(sized);
+  if (problem !== null) throw new ScenarioError(problem);
+  return sized;
+};
+
+const ofShards = (shard: DatasetSize, shards: number): DatasetSize => ({
+  ...shard,
+  data: shard.data * shards,
+  writeRate: shard.writeRate * shards,
+  ...(shard.keys === undefined ? {} : { keys: shard.keys * shards }),
+});
+
+/** Another size or rate for the same kind of data has keys and writes of the same size. */
+const keepingKeySize = (known: DatasetSize | undefined, given: Partial<WrittenSize>): Partial<DatasetSize> =>
+  known === undefined
+    ? {}
+    : resized(
+        known,
+        parseAmount(given.data ?? known.data, false) ?? known.data,
+        parseAmount(given.writeRate ?? known.writeRate, true) ?? known.writeRate,
+      );

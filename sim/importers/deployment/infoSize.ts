@@ -1,0 +1,136 @@
+/**
+ * Reads a dataset size, a write rate and speeds from saved output of INFO. A file may hold several outputs.
+ * Source: the documentation of INFO.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { type Said, said } from '../../../engine/core/said.ts';
+import { BYTES_PER_MIB, MICROS_PER_SECOND } from '../../../engine/core/units.ts';
+import { groupBy } from '../../groupBy.ts';
+import { amountPhrase, ratePhrase } from '../../text/wording.ts';
+import { type DatasetSize, type Speeds, sizeModelOf } from '../../topology/size.ts';
+import type { DeploymentFile } from './deploymentFile.ts';
+
+/** One output of INFO. */
+interface Info {
+  readonly file: string;
+  readonly fields: ReadonlyMap<string, string>;
+}
+
+/** The size of one shard, and where its figures come from. */
+export interface InfoSize {
+  readonly size: DatasetSize;
+  readonly notes: readonly Said[];
+}
+
+const KIB = 1024;
+/** Save times are whole seconds, and forks of small processes mostly measure a constant. */
+const SAVE_SECONDS_MIN = 3;
+const FORKED_BYTES_MIN = 100 * BYTES_PER_MIB;
+
+const numberIn = ({ fields }: Info, name: string): number | null => {
+  const text = fields.get(name) ?? '';
+  return /^\d{1,18}(?:\.\d+)?$/.test(text) ? Number(text) : null;
+};
+
+/** A field that occurs again begins the next output. Line breaks may be escaped, as in a quoted reply. */
+const readInfos = ({ file, text }: DeploymentFile): readonly Info[] => {
+  const outputs = [new Map<string, string>()];
+  for (const line of text.split(/\r\n?|\n|\\r\\n/)) {
+    const [, name, value = ''] = /^[\s"\uFEFF]*([a-z]\w*):(.*)$/.exec(line) ?? [];
+    if (name === undefined || name === 'module') continue;
+    if (outputs.at(-1)?.has(name) === true && /^(?:redis_version|used_memory)$/.test(name)) outputs.push(new Map());
+    outputs.at(-1)?.set(name, value.trim());
+  }
+  const infos = outputs.map((fields) => ({ file, fields })).filter((info) => numberIn(info, 'used_memory') !== null);
+  if (infos.length > 0) return infos;
+  throw new ScenarioError(said`${file}: has no used_memory; save the output of 'redis-cli INFO' from a data node`);
+};
+
+/** Memory without the program, its clients and its buffers. */
+const dataBytesOf = (info: Info): number => {
+  const get = (name: string): number => numberIn(info, name) ?? 0;
+  const stream =
+    numberIn(info, 'mem_total_replication_buffers') ?? get('mem_replication_backlog') + get('mem_clients_slaves');
+  const others = get('used_memory_startup') + get('mem_clients_normal') + get('mem_aof_buffer') + stream;
+  return Math.max(BYTES_PER_MIB, get('used_memory') - others);
+};
+
+const keysOf = ({ fields }: Info): number =>
+  [...fields].reduce(
+    (sum, [name, value]) => sum + (/^db\d+$/.test(name) ? Number(/^keys=(\d{1,15})/.exec(value)?.[1] ?? 0) : 0),
+    0,
+  );
+
+/** `others`: all outputs of the same shard. The best source comes first. Null if there is none. */
+const rateOf = (info: Info, others: readonly Info[]): readonly [number, Said] | null => {
+  const between = groupBy(others, ({ fields }) => fields.get('run_id')).flatMap((same) => {
+    const samples = same.map((one) => [numberIn(one, 'uptime_in_seconds'), numberIn(one, 'master_repl_offset')]);
+    const sorted = samples.filter((one): one is [number, number] => !one.includes(null)).sort(([a], [b]) => a - b);
+    return sorted.slice(1).flatMap(([seconds, offset], index) => {
+      const [earlier = 0, before = 0] = sorted[index] ?? [];
+      return seconds > earlier && offset > before ? [(offset - before) / (seconds - earlier)] : [];
+    });
+  });
+  if (between.length > 0)
+    return [between.reduce((a, b) => Math.max(a, b)), said`the fastest growth of master_repl_offset between outputs`];
+  const replicas = numberIn(info, 'connected_slaves') ?? 0;
+  const sources = [
+    ['instantaneous_input_repl_kbps', info.fields.get('role') === 'slave' ? 1 : 0],
+    ['instantaneous_output_repl_kbps', replicas],
+  ] as const;
+  for (const [name, streams] of sources) {
+    const rate = numberIn(info, name);
+    if (rate !== null && streams > 0) return [(rate * KIB) / streams, said`${name}, which covers only two seconds`];
+  }
+  const input = numberIn(info, 'instantaneous_input_kbps');
+  return input === null
+    ? null
+    : [input * KIB, said`instantaneous_input_kbps, which covers only two seconds and includes reads`];
+};
+
+const speedsOf = (info: Info, size: DatasetSize): Partial<Speeds> => {
+  const forkMicros = numberIn(info, 'latest_fork_usec') ?? 0;
+  const saveSeconds = numberIn(info, 'rdb_last_bgsave_time_sec') ?? numberIn(info, 'aof_last_rewrite_time_sec') ?? 0;
+  const isSaved = saveSeconds >= SAVE_SECONDS_MIN && info.fields.get('rdb_last_bgsave_status') !== 'err';
+  const atLeast = (speed: number): number => Math.max(BYTES_PER_MIB, Math.floor(speed));
+  const save = atLeast(size.data / saveSeconds);
+  return {
+    ...(forkMicros > 0 && size.data >= FORKED_BYTES_MIN
+      ? { fork: atLeast((size.data * MICROS_PER_SECOND) / forkMicros) }
+      : {}),
+    ...(isSaved ? { save } : {}),
+    // The disk has kept up with that save.
+    ...(isSaved && save > sizeModelOf(size, 1).speeds.disk ? { disk: save } : {}),
+  };
+};
+
+/**
+ * The largest server of the files stands for every shard. `needsRate`: no write rate is given otherwise. Throws
+ * `ScenarioError`.
+ */
+export const readInfoSize = (files: readonly DeploymentFile[], needsRate: boolean): InfoSize => {
+  const infos = files.flatMap(readInfos);
+  const largest = infos.reduce((most, info) => (dataBytesOf(info) > dataBytesOf(most) ? info : most));
+  const rates = groupBy(infos, ({ fields }) => fields.get('master_replid')).flatMap((shard) =>
+    shard.map((info) => rateOf(info, shard)).filter((rate) => rate !== null),
+  );
+  const [fastest] = rates.sort(([left], [right]) => right - left);
+  if (fastest === undefined && needsRate)
+    throw new ScenarioError(
+      said`${largest.file}: has no write rate; save all sections of INFO, or add --write-rate with your own figure`,
+    );
+  const [data, keys] = [dataBytesOf(largest), keysOf(largest)];
+  const plain = { data, writeRate: Math.floor(fastest?.[0] ?? 0), ...(keys === 0 ? {} : { keys }) };
+  const speeds = speedsOf(largest, plain);
+  const measured = Object.keys(speeds).join(', ');
+  return {
+    size: { ...plain, ...(measured === '' ? {} : { speeds }) },
+    notes: [
+      said`${largest.file}: each shard is assumed to hold ${amountPhrase(data)}, as the largest server in INFO does`,
+      ...(fastest === undefined || !needsRate
+        ? []
+        : [said`the write rate of each shard, ${ratePhrase(plain.writeRate)}, is taken from ${fastest[1]}`]),
+      ...(measured === '' ? [] : [said`${largest.file}: speeds taken from INFO: ${measured}`]),
+    ],
+  };
+};
