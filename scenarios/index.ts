@@ -72,6 +72,7 @@ import { besideEachRedis, quorumAgainstMajority, twoSentinels } from './catalog/
 import { stubbornClient } from './catalog/sentinel/stubbornClient.ts';
 import { flappingPrimary, unpersistedPrimaryReborn } from './catalog/sentinel/unseen.ts';
 import { replicaPriorities, staleReplicaRefused } from './catalog/sentinel/whoIsPromoted.ts';
+import { backlogTooSmall, forkExceedsMemory, probeKillsLoading, resyncLoop } from './catalog/size/productionSize.ts';
 import { mixedSentinels, slotsToOlderNode } from './catalog/upgrade/mixed.ts';
 import { backAgain, failoverTooEarly, replicasFirst } from './catalog/upgrade/rolling.ts';
 
@@ -173,6 +174,10 @@ export const scenarios: readonly Scenario[] = [
   backAgain,
   mixedSentinels,
   slotsToOlderNode,
+  resyncLoop,
+  backlogTooSmall,
+  probeKillsLoading,
+  forkExceedsMemory,
   ...lessons.map(({ scenario }) => scenario),
   ...incidents.map(({ scenario }) => scenario),
   ...claimScenarios,

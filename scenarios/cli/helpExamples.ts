@@ -80,6 +80,7 @@ export const CHECK_EXAMPLES = (): string =>
     [
       ['npx faultline check', say`Use faultline.yaml, or find the deployment in this folder`],
       ['npx faultline check docker-compose.yaml', say`Run every single fault with 12 seeds`],
+      ['npx faultline check values.yaml --data 20GB --write-rate 30MB/s', say`Check at production size`],
       ['npx faultline check values.yaml --pairs', say`Also run every pair of faults`],
       [
         'npx faultline check -f compose.yaml -f compose.prod.yaml --env TAG=7.2',

@@ -21,8 +21,8 @@ export const SIZE = {
   'size.outputBuffer': 'the writes during a full sync overflow client-output-buffer-limit',
   'size.timeout': 'repl-timeout expires during a full sync',
   'size.memory': 'a server exceeds its memory limit',
-  'size.probe': 'a Kubernetes probe restarts it',
-  'size.grace': 'its grace period ends before it has saved',
+  'size.probe': 'a Kubernetes probe restarts the server',
+  'size.grace': 'the grace period ends before the final save does',
   'size.capacity': 'the data do not fit, or the servers cannot keep up',
 
   'headroom.sync': 'replicas cannot resync',

@@ -13,6 +13,7 @@ import { measure as rdbBench } from './rdb.ts';
 import { type ScenarioRow, appsBench, replicationBench, sentinelBench } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 import { serverBench } from './server.ts';
+import { sizeBench } from './size.ts';
 import { workersBench } from './workers.ts';
 import { checkBench } from './check.ts';
 
@@ -53,6 +54,7 @@ const main = async (): Promise<void> => {
     // No target of its own: it shows what numbering, causes and the hash cost.
     againstBareHeap('kernel with causes and hash', 0, kernelRate),
     ...scenarios,
+    ...sizeBench(progress),
     busMessageBench(progress),
     linearizabilityBench(progress),
   ];

@@ -312,6 +312,14 @@ export const teachesKorean: Readonly<Record<string, string>> = {
     '센티널 없는 복제 구성에 어떤 장애가 닥치든 모든 유실에는 이유가 있고, 중단은 사람만이 끝냅니다.',
   'persistence/chaos':
     '어떤 장애가 닥치든 append-only 파일은 디스크에 저장한 내용을 지킵니다. 디스크가 거짓으로 응답하거나 손상된 경우만 예외입니다.',
+  'size/resync-loop':
+    '데이터 20 GB에 쓰기가 30 MB/s이면 전체 동기화마다 8초 만에 기본 출력 버퍼가 넘쳐 새 복제본이 데이터를 받지 못합니다.',
+  'size/backlog-too-small':
+    '30 MB/s에서 기본 백로그는 34 ms 분량의 쓰기만 담습니다. 1초만 끊겨도 전체 동기화가 필요하고, 그동안 쓸 수 있는 복제본이 없습니다.',
+  'size/probe-kills-loading':
+    'PONG을 요구하는 라이브니스 프로브는 20 GB를 로딩 중인 복제본을 재시작하고, 이를 매번 되풀이합니다.',
+  'size/fork-exceeds-memory':
+    '백그라운드 저장 중의 쓰기는 페이지를 복사합니다. 4 GB 데이터가 5 GB 컨테이너를 넘어 프라이머리가 OOM으로 종료되고, 전체 동기화 때마다 되풀이됩니다.',
   'sentinel/chaos':
     '어떤 장애가 닥치든 센티널은 한 에포크에 두 번 투표하지 않고, 과반수가 살아 있으면 프라이머리를 복구합니다.',
   'cluster/chaos':

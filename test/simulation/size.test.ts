@@ -1,0 +1,172 @@
+/** Runs at a declared size, compared with arithmetic on the declared speeds and with what the servers report. */
+import { describe, expect, test } from 'vitest';
+import type { VersionName } from '../../engine/index.ts';
+import { atSize } from '../../scenarios/api/atSize.ts';
+import { at, command, fullDisk, kill, terminate } from '../../scenarios/authoring/plan.ts';
+import { clusterTopology, sentinelTopology } from '../../scenarios/authoring/topologies.ts';
+import { wholeScenario } from '../../scenarios/check/cellScenario.ts';
+import { disconnected } from '../../scenarios/check/sizeScenarios.ts';
+import { runScenario } from '../../sim/index.ts';
+import { Visit, ask } from '../../sim/run/visit.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import type { Speeds } from '../../sim/topology/size.ts';
+import type { Topology } from '../../sim/topology/topology.ts';
+import { shareOf } from '../support/shares.ts';
+import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { safetyProblems } from './resolved.ts';
+
+const MB = 1024 * 1024;
+const SPEEDS = { network: 1000, disk: 1000, save: 100, load: 200, write: 500, flush: 1000, fork: 100_000 };
+const NO_LIMIT = 'client-output-buffer-limit replica 0 0 0';
+
+interface Setup {
+  readonly directives?: readonly string[];
+  readonly speeds?: Partial<Speeds>;
+  readonly version?: VersionName;
+  readonly replicas?: number;
+}
+
+/** 2,000 MB, written at 5 MB/s. */
+const deployment = ({ directives = [], speeds, version = 'redis-7.0', replicas = 1 }: Setup = {}): Topology => {
+  const plain = sentinelTopology({
+    replicas,
+    sentinels: 1,
+    quorum: 1,
+    placement: 'apart',
+    restart: 'always',
+    downAfterMs: 120_000,
+    directives: ['save 3600 1', ...directives].map((line) => line.split(' ')),
+  });
+  const inBytes = Object.entries({ ...SPEEDS, ...speeds }).map(([name, speed]) => [name, speed * MB]);
+  return {
+    ...plain,
+    processes: plain.processes.map((process) => ({ ...process, version })),
+    size: { data: 2000 * MB, writeRate: 5 * MB, speeds: Object.fromEntries(inBytes) },
+  };
+};
+
+const planned = (topology: Topology, ...plan: PlanEntry[]): ResolvedScenario => ({
+  ...wholeScenario(topology),
+  plan,
+  durationMs: 30_000,
+  settlingMs: 10_000,
+});
+
+const sizeOf = (scenario: ResolvedScenario | undefined) => {
+  if (scenario === undefined) throw new Error('no scenario');
+  const report = runScenario(scenario, 1);
+  expect(safetyProblems(report)).toEqual([]);
+  if (report.outcome?.size === undefined) throw new Error('no size in the outcome');
+  return { ...report.outcome.size, report };
+};
+
+const resynced = (topology: Topology) => {
+  const scenario = disconnected(2000)(topology)?.scenario;
+  return sizeOf(scenario && { ...scenario, durationMs: 35_000, settlingMs: 10_000 });
+};
+
+const near = (seconds: number) => expect.toSatisfy((ms: number) => Math.abs(ms / 1000 - seconds) < 1 + seconds * 0.04);
+
+testEveryScenario(/^size\//, shareOf([1, 2, 3]), rememberedRuns());
+
+test('the servers report the declared memory, keys and growth of the stream', () => {
+  const infoAt = (seconds: number) => {
+    const visit = new Visit(planned(deployment()), 1);
+    visit.advance(seconds * 1e6);
+    const text = JSON.stringify(ask(visit.world, 'n2', [['INFO']]));
+    return (name: string) => Number(new RegExp(`\\\\n${name}[:=](\\d+)`).exec(text)?.[1]);
+  };
+  const [early, late] = [infoAt(20), infoAt(30)];
+  expect(late('used_memory') / MB).toBeCloseTo(2000, -1.3);
+  expect(late('db0:keys') / 1024).toBeCloseTo(2000, -1.3);
+  expect((late('master_repl_offset') - early('master_repl_offset')) / MB).toBeCloseTo(50, 0);
+});
+
+describe('a full sync takes the time of its stages', () => {
+  // Transfer, 2 s to free the old data, 10 s to load; then the writes of that time are applied at 500 MB/s.
+  test.each<[string, Setup, number]>([
+    ['limited by the save', {}, 20 + 2 + 10],
+    ['limited by the network', { speeds: { network: 55 } }, (2000 / 50 + 2 + 10) * 1.1],
+    ['limited by the disk', { speeds: { disk: 50 } }, 40 + 2 + 40],
+    ['through a file on the primary', { directives: ['repl-diskless-sync no'] }, 20 + 2 + 2 + 10],
+    ['with a lazy flush', { directives: ['replica-lazy-flush yes'] }, 20 + 10],
+    ['from the socket', { directives: ['repl-diskless-load swapdb'] }, 20],
+    ['as Redis 6.2', { version: 'redis-6.2' }, 20 + 2 + 2 + 10],
+    ['as Redis 8.8', { version: 'redis-8.8' }, 20 + 2 + 10],
+    ['over two channels', { version: 'valkey-9', directives: ['dual-channel-replication-enabled yes'] }, 20 + 10],
+  ])('%s', (_, setup, seconds) => {
+    const size = resynced(deployment({ ...setup, directives: [NO_LIMIT, ...(setup.directives ?? [])] }));
+    expect(size).toMatchObject({ fullSyncs: 1, loops: [], unfinished: [], longestSyncMs: near(seconds) });
+    expect(size.report.outcome?.redundancy).toMatchObject({ value: { state: 'restored' } });
+  });
+});
+
+test('a sync loops below the limit that its writes need, and converges above it', () => {
+  // 32 s at 5 MB/s.
+  const at160 = (limit: number) => resynced(deployment({ directives: [`client-output-buffer-limit replica ${limit}mb 0 0`] }));
+  expect(at160(140).loops).toMatchObject([{ node: 'n2', cause: 'outputBuffer' }]);
+  expect(at160(180)).toMatchObject({ loops: [], interruptions: [] });
+});
+
+test('a replica that frees its data for longer than repl-timeout keeps its link', () => {
+  const size = resynced(deployment({ directives: [NO_LIMIT, 'repl-timeout 15'], speeds: { flush: 100 } }));
+  expect(size).toMatchObject({ interruptions: [], longestSyncMs: near(50) });
+});
+
+test.each([
+  ['a snapshot', []],
+  ['an AOF', ['appendonly yes']],
+])('a restarted primary loads %s, and its clients wait', (_, directives) => {
+  const { longestLoadMs, report } = sizeOf(planned(deployment({ directives, replicas: 0 }), kill(at(20_000), 'n1')));
+  expect(longestLoadMs).toEqual(near(10));
+  expect(report.outcome?.availability.downtime).toMatchObject({ value: { totalMs: near(10.5) } });
+});
+
+test('a final save that outlasts the grace period leaves the older snapshot', () => {
+  const stopped = (graceMs: number) =>
+    sizeOf({
+      ...planned(deployment({ replicas: 0 }), { ...terminate(at(20_000), 'n1', 500), with: { graceMs } }),
+      durationMs: 50_000,
+    });
+  expect(stopped(25_000)).toMatchObject({ interruptions: [], report: { ledger: { lost: 0 } } });
+  const { interruptions, report } = stopped(15_000);
+  expect(interruptions).toMatchObject([{ cause: 'grace', atMs: near(35) }]);
+  // An hour between saves, and twice the 20 s of a save.
+  const bytes = (3601 + 40) * 5 * MB;
+  expect(report.outcome?.data).toMatchObject({ value: { extent: 'snapshot', atSize: { bytes, writes: bytes / 1024 } } });
+});
+
+test('a snapshot needs its size on the disk', () => {
+  const failed = (room: number) =>
+    sizeOf({
+      ...planned(deployment(), fullDisk(at(19_000), 'n1', 40_000, room * MB), command(at(20_000), 'n1', 'BGSAVE')),
+      durationMs: 50_000,
+    }).report.marks['snapshotFailed'] !== undefined;
+  expect([failed(1900), failed(2100)]).toEqual([true, false]);
+});
+
+test('the shards of a cluster share the size', () => {
+  const cluster = clusterTopology({ primaries: 3, replicasEach: 1, directives: [NO_LIMIT.split(' ')] });
+  const size = { ...deployment().size, data: 6000 * MB, writeRate: 15 * MB };
+  expect(resynced({ ...cluster, size })).toMatchObject({ loops: [], longestSyncMs: near(32) });
+});
+
+test('a plan that begins before the dataset is stored fails the run', () => {
+  const { unfilled, report } = sizeOf(planned(deployment(), kill(at(0), 'n2')));
+  expect([report.ok, report.failures]).toEqual([false, expect.arrayContaining([unfilled?.text])]);
+});
+
+test('a visit is the same run, although the run becomes longer', () => {
+  const scenario = planned(deployment({ replicas: 0 }), kill(at(20_000), 'n1'));
+  const visit = new Visit(scenario, 1);
+  visit.advance(Infinity);
+  expect(visit.world.scenario.durationMs).toBe(sizeOf(scenario).durationMs);
+  expect(visit.at / 1000).toEqual(near(50));
+});
+
+test.each(['sentinel/chaos', 'cluster/chaos', 'persistence/chaos'])('%s violates no safety invariant at size', (name) => {
+  for (const seed of shareOf([1, 2, 3, 4, 5, 6, 7, 8], 3)) {
+    const report = runScenario(atSize(name, { data: '1GB', writeRate: '4MB/s' }), seed);
+    expect({ seed, problems: safetyProblems(report) }).toEqual({ seed, problems: [] });
+  }
+});
