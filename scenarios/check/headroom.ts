@@ -7,7 +7,7 @@
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
 import { type Measurement, type SizeCause, measured, notMeasured } from '../../sim/outcome/outcome.ts';
 import { type Phrase, phrase } from '../../sim/text/phrase.ts';
-import { amountPhrase, ratePhrase } from '../../sim/text/wording.ts';
+import { amountText, rateText } from '../../sim/text/wording.ts';
 import { type DatasetSize, resized, shardsOf } from '../../sim/topology/size.ts';
 import { replicasPerShard, sizeProblem } from '../../sim/topology/sizeProblem.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -136,7 +136,7 @@ export const headroomPhrases = (headroom: Measurement<Headroom>): readonly Phras
   if (!headroom.measured) return [phrase('headroom.unknown', { why: headroom.reason.phrase })];
   const { test, position, boundary, writeRate } = headroom.value;
   const what = phrase(`headroom.${test}`);
-  const told = (limit: Limit, unit: (value: number) => Phrase, at: Phrase): Phrase => {
+  const told = (limit: Limit, unit: (value: number) => string, at: string): Phrase => {
     const { worksUpTo, breaks } = limit;
     if (breaks === null) return phrase('headroom.none', { at, limit: unit(worksUpTo ?? 0) });
     const cause = phrase(`size.${breaks.cause}`);
@@ -146,7 +146,7 @@ export const headroomPhrases = (headroom: Measurement<Headroom>): readonly Phras
   };
   const own = boundary[RATE_FACTORS.indexOf(1)];
   return [
-    ...(own === undefined ? [] : [told(own.data, amountPhrase, ratePhrase(own.writeRate))]),
-    ...(position === null || writeRate === null ? [] : [told(writeRate, ratePhrase, amountPhrase(position.data))]),
+    ...(own === undefined ? [] : [told(own.data, amountText, rateText(own.writeRate))]),
+    ...(position === null || writeRate === null ? [] : [told(writeRate, rateText, amountText(position.data))]),
   ];
 };

@@ -66,7 +66,8 @@ export class SizedRun {
     this.phases = phases;
     this.syncs = new SyncLog(world.views, (place) => world.observers.places.node(place));
     this.at(Math.floor(size.warmMicros * SAVED_AT), () => {
-      for (const { process } of world.views) process.submit(() => process.server?.saveIfConfigured?.());
+      const serving = world.views.filter(({ process }) => process.server?.phase() === 'serving');
+      for (const { process } of serving) process.submit(() => process.server?.saveIfConfigured?.());
     });
     this.at(size.warmMicros, () => this.sample());
   }

@@ -1,7 +1,5 @@
 /** Results at a declared size, in English. */
 export const SIZE = {
-  'unit.bytes': '{value} {unit}',
-  'unit.rate': '{amount}/s',
   'scope.sized': '{software}; {placement}; {data} of data in {keys,} keys, written at {rate}',
   'size.speeds':
     'Assumed speeds (--speeds): network {network}, disk {disk}, save {save}, load {load}, write {write}, flush {flush}, fork {fork}. Times above 4 GB a server are extrapolated.',

@@ -16,14 +16,13 @@ export const duration = (ms: number): Phrase =>
   ms > 0 && ms < SECONDS_FROM_MS ? phrase('unit.ms', { value: Math.ceil(ms) }) : instant(ms);
 
 /** `20 GB`, `1.6 GB`, `512 KB`. A KB is 1024 bytes, as in Redis. */
-export const amountPhrase = (bytes: number): Phrase => {
+export const amountText = (bytes: number): string => {
   let [value, unit] = [bytes, 'B'];
   for (const larger of ['KB', 'MB', 'GB', 'TB']) if (value >= 1000) [value, unit] = [value / 1024, larger];
-  return phrase('unit.bytes', { value: Number(value.toPrecision(value < 10 ? 2 : 3)), unit });
+  return `${Number(value.toPrecision(value < 10 ? 2 : 3))} ${unit}`;
 };
 
-export const ratePhrase = (bytesPerSecond: number): Phrase =>
-  phrase('unit.rate', { amount: amountPhrase(bytesPerSecond) });
+export const rateText = (bytesPerSecond: number): string => `${amountText(bytesPerSecond)}/s`;
 
 export const loopPhrase = ({ node, cause, attempts }: SyncLoop): Phrase =>
   phrase('size.loop', { node, cause: phrase(`size.${cause}`), attempts });
@@ -46,7 +45,7 @@ export const extentPhrase = ({ extent, spanMs, rpoMs, node, clients, atSize }: D
     values,
   );
   if (atSize === undefined) return told;
-  const amount = amountPhrase(atSize.bytes);
+  const amount = amountText(atSize.bytes);
   return 'keys' in atSize
     ? phrase('size.lostKeys', { extent: told, keys: atSize.keys, amount })
     : phrase('size.lost', { extent: told, writes: atSize.writes, amount });
@@ -88,14 +87,14 @@ export const scopePhrase = (
   const software = allOf([...versions, ...(chart === null ? [] : [phrase('scope.chart', { chart })])], 'list');
   if (size === undefined) return phrase('scope', { software, placement, rate: operationsPerSecond });
   const { data, keys, writeRate } = size;
-  return phrase('scope.sized', { software, placement, data: amountPhrase(data), keys, rate: ratePhrase(writeRate) });
+  return phrase('scope.sized', { software, placement, data: amountText(data), keys, rate: rateText(writeRate) });
 };
 
 /** One line, or none without a size. */
 export const speedPhrases = ({ size }: Pick<Scope, 'size'>): readonly Phrase[] => {
   if (size === undefined) return [];
-  const values = Object.entries(size.speeds).map(([name, speed]) => [name, ratePhrase(speed)] as const);
-  return [phrase('size.speeds', Object.fromEntries(values) as Record<keyof typeof size.speeds, Phrase>)];
+  const values = Object.entries(size.speeds).map(([name, speed]) => [name, rateText(speed)] as const);
+  return [phrase('size.speeds', Object.fromEntries(values) as Record<keyof typeof size.speeds, string>)];
 };
 
 /** One line, or none if nothing is named. */

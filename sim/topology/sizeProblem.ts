@@ -1,7 +1,7 @@
 /** Whether a deployment can hold its declared size at all, without any fault. */
 import { type Said, said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
-import { amountPhrase, ratePhrase } from '../text/wording.ts';
+import { amountText, rateText } from '../text/wording.ts';
 import { maxmemoryOf } from './memorySizes.ts';
 import { type SizeModel, sizeModelIn, sizeTimesOf } from './size.ts';
 import { type ProcessSpec, type Topology, directiveOf } from './topology.ts';
@@ -35,12 +35,12 @@ export const sizeProblem = (topology: Topology): Said | null => {
 const memoryProblem = (node: ProcessSpec, dataBytes: number): Said | null => {
   const { origin, memoryBytesMax = Infinity } = node;
   const maxmemory = maxmemoryOf(node);
-  const data = amountPhrase(dataBytes);
+  const data = amountText(dataBytes);
   if (maxmemory > 0 && dataBytes > maxmemory)
-    return said`${origin}: ${data} of data do not fit into maxmemory ${amountPhrase(maxmemory)}`;
+    return said`${origin}: ${data} of data do not fit into maxmemory ${amountText(maxmemory)}`;
   return dataBytes < memoryBytesMax
     ? null
-    : said`${origin}: ${data} of data do not fit into the memory limit of ${amountPhrase(memoryBytesMax)}`;
+    : said`${origin}: ${data} of data do not fit into the memory limit of ${amountText(memoryBytesMax)}`;
 };
 
 const rateProblem = (topology: Topology, nodes: readonly ProcessSpec[], model: SizeModel): Said | null => {
@@ -54,8 +54,8 @@ const rateProblem = (topology: Topology, nodes: readonly ProcessSpec[], model: S
   ] as const;
   const [name, limit = 0] = limits.find(([, speed]) => rate > speed * BUSY_SHARE_MAX) ?? [];
   if (name !== undefined)
-    return said`a write rate of ${ratePhrase(rate)} cannot be sustained: the ${name} speed of ${ratePhrase(speeds[name])} allows ${ratePhrase(limit * BUSY_SHARE_MAX)}; set your own with --speeds ${name}=RATE`;
+    return said`a write rate of ${rateText(rate)} cannot be sustained: the ${name} speed of ${rateText(speeds[name])} allows ${rateText(limit * BUSY_SHARE_MAX)}; set your own with --speeds ${name}=RATE`;
   return sizeTimesOf(model, 1, true).syncMs <= SYNC_HOURS_MAX * MS_PER_HOUR
     ? null
-    : said`one full sync of ${amountPhrase(model.dataBytes)} would take more than ${SYNC_HOURS_MAX} hours, which is too long to simulate`;
+    : said`one full sync of ${amountText(model.dataBytes)} would take more than ${SYNC_HOURS_MAX} hours, which is too long to simulate`;
 };

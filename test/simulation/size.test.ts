@@ -86,7 +86,7 @@ describe('a full sync takes the time of its stages', () => {
   // Transfer, 2 s to free the old data, 10 s to load; then the writes of that time are applied at 500 MB/s.
   test.each<[string, Setup, number]>([
     ['limited by the save', {}, 20 + 2 + 10],
-    ['limited by the network', { speeds: { network: 55 } }, (2000 / 50 + 2 + 10) * 1.1],
+    ['limited by the network', { speeds: { network: 55 } }, (2000 / 55 + 2 + 10) * 1.1],
     ['limited by the disk', { speeds: { disk: 50 } }, 40 + 2 + 40],
     ['through a file on the primary', { directives: ['repl-diskless-sync no'] }, 20 + 2 + 2 + 10],
     ['with a lazy flush', { directives: ['replica-lazy-flush yes'] }, 20 + 10],

@@ -114,7 +114,7 @@ export const checkView = (
       ? []
       : [element('h3', {}, text('check.pairs', { runs: report.seeds.pairs })), pairsMap(pairs, cell)]),
     ...(report.headroom?.measured === true
-      ? [element('h3', {}, text('headroom.title')), headroomView(report.headroom.value, speak)]
+      ? [element('h3', {}, text('headroom.title')), headroomView(report.headroom.value)]
       : []),
     ...(findings.length === 0
       ? []

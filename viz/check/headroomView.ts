@@ -1,7 +1,6 @@
 /** The headroom of a deployment as a chart: the sizes that it sustains at each write rate, and where it is itself. */
 import type { Headroom } from '../../scenarios/check/headroom.ts';
-import { amountPhrase, ratePhrase } from '../../sim/text/wording.ts';
-import type { Speak } from '../texts/spoken.ts';
+import { amountText, rateText } from '../../sim/text/wording.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { svg } from '../ui/svg.ts';
@@ -22,7 +21,7 @@ const ticksAround = (values: readonly number[]): readonly number[] => {
   return ticks;
 };
 
-export const headroomView = ({ boundary, position }: Headroom, speak: Speak): HTMLElement => {
+export const headroomView = ({ boundary, position }: Headroom): HTMLElement => {
   const points = boundary.map(({ writeRate, data }) => ({ ...data, writeRate, size: data.worksUpTo ?? data.breaks?.at ?? 1 }));
   const rates = points.map(({ writeRate }) => writeRate);
   const sizes = ticksAround([...points.map(({ size }) => size), ...(position === null ? [] : [position.data])]);
@@ -31,7 +30,7 @@ export const headroomView = ({ boundary, position }: Headroom, speak: Speak): HT
   const label = (at: readonly [number, number], anchor: string, words: string): SVGElement =>
     svg('text', { x: at[0], y: at[1], 'text-anchor': anchor }, words);
   const limitOf = ({ worksUpTo, breaks, size }: (typeof points)[number]): string =>
-    `${breaks === null ? '≥ ' : worksUpTo === null ? '< ' : ''}${speak(amountPhrase(size))}`;
+    `${breaks === null ? '≥ ' : worksUpTo === null ? '< ' : ''}${amountText(size)}`;
   const own = position && ([x(Math.max(position.writeRate, Math.min(...rates))), y(position.data)] as const);
   const chart = svg(
     'svg',
@@ -40,9 +39,9 @@ export const headroomView = ({ boundary, position }: Headroom, speak: Speak): HT
     svg('polygon', { class: 'works', points: `${PLOT.left},${PLOT.bottom} ${line} ${PLOT.right},${PLOT.bottom}` }),
     ...sizes.flatMap((size) => [
       svg('line', { x1: PLOT.left, x2: PLOT.right, y1: y(size), y2: y(size) }),
-      label([PLOT.left - 8, y(size) + 4], 'end', speak(amountPhrase(size))),
+      label([PLOT.left - 8, y(size) + 4], 'end', amountText(size)),
     ]),
-    ...rates.map((rate) => label([x(rate), PLOT.bottom + 18], 'middle', speak(ratePhrase(rate)))),
+    ...rates.map((rate) => label([x(rate), PLOT.bottom + 18], 'middle', rateText(rate))),
     label([(PLOT.left + PLOT.right) / 2, HEIGHT - 6], 'middle', text('headroom.rate')),
     svg('polyline', { points: line }),
     ...points.map(({ writeRate, size }) => svg('circle', { cx: x(writeRate), cy: y(size), r: 3 })),
@@ -53,6 +52,6 @@ export const headroomView = ({ boundary, position }: Headroom, speak: Speak): HT
           label([own[0] + 10, own[1] + 4], 'start', text('headroom.position')),
         ]),
   );
-  const limits = points.map((point) => `${speak(ratePhrase(point.writeRate))}: ${limitOf(point)}`).join('; ');
+  const limits = points.map((point) => `${rateText(point.writeRate)}: ${limitOf(point)}`).join('; ');
   return element('figure', { class: 'headroom' }, chart, element('figcaption', {}, text('headroom.caption', { limits })));
 };

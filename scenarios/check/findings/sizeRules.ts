@@ -8,7 +8,7 @@ import { bytes, copiedBytes, parseMemory } from '../../../engine/index.ts';
 import type { Mend } from '../../../sim/importers/fix/mend.ts';
 import type { Interruption, SizeCause } from '../../../sim/outcome/outcome.ts';
 import { sizeFacts } from '../../../sim/outcome/runSummary.ts';
-import { amountPhrase, duration, ratePhrase } from '../../../sim/text/wording.ts';
+import { amountText, duration, rateText } from '../../../sim/text/wording.ts';
 import { patienceMs } from '../../../sim/topology/platform.ts';
 import { replicasPerShard } from '../../../sim/topology/sizeProblem.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
@@ -79,7 +79,7 @@ const largerBuffer = (sized: Sized): Mend => {
 };
 
 const resyncLoop = rule('resync-loop', 'high', (sized) => ({
-  says: said`a replica that needs a full sync never gets one: the sync takes about ${duration(sized.timesOfAll.syncMs)}, and the ${amountPhrase(bufferedBytes(sized))} written meanwhile exceed client-output-buffer-limit replica ${replicaLimitOf(sized.primary).join(' ')}`,
+  says: said`a replica that needs a full sync never gets one: the sync takes about ${duration(sized.timesOfAll.syncMs)}, and the ${amountText(bufferedBytes(sized))} written meanwhile exceed client-output-buffer-limit replica ${replicaLimitOf(sized.primary).join(' ')}`,
   proof: fullSync,
   isBad: isInterrupted('outputBuffer'),
   mend: largerBuffer(sized),
@@ -90,7 +90,7 @@ const backlogTooSmall = rule('backlog-too-small', 'medium', ({ model, backlogByt
   const coveredMs = (backlogBytes / rate) * MS_PER_SECOND;
   if (coveredMs >= 2 * BLIP_MS) return null;
   return {
-    says: said`repl-backlog-size (${amountPhrase(backlogBytes)}) holds ${duration(coveredMs)} of writes at ${ratePhrase(rate)}: a replica that is disconnected for longer needs a full sync`,
+    says: said`repl-backlog-size (${amountText(backlogBytes)}) holds ${duration(coveredMs)} of writes at ${rateText(rate)}: a replica that is disconnected for longer needs a full sync`,
     proof: disconnected(BLIP_MS),
     isBad: ({ outcome }) => (outcome.size?.fullSyncs ?? 0) > 0,
     mend: { kind: 'directive', words: ['repl-backlog-size', asDirective(rate * BACKLOG_SECONDS)] },
@@ -170,7 +170,7 @@ const memoryRule = (id: string, proof: Suspicion['proof'], isSync: boolean): Fin
     const stream = hasReplicas ? Math.max(backlogBytes, isSync ? bufferedBytes(sized) : 0) : 0;
     const swapped = isSync && directiveOf(primary, 'repl-diskless-load')?.[0] === 'swapdb' ? model.dataBytes : 0;
     const needed = model.dataBytes + Math.max(copied, swapped) + stream;
-    const [allowed, more] = [amountPhrase(limit), amountPhrase(needed - model.dataBytes)];
+    const [allowed, more] = [amountText(limit), amountText(needed - model.dataBytes)];
     return {
       says: isSync
         ? said`the memory limit of ${allowed} is too low for a full sync: copy-on-write and replication buffers need up to ${more} beside the data`

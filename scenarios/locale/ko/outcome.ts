@@ -90,8 +90,6 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'redundancy.degraded': '회복되지 않음, 마지막에 복제본 {replicas}개 중 {inSync}개만 동기화됨',
   'redundancy.missing': '{counted}(중지되었거나 동기화되지 않음: {nodes})',
 
-  'unit.bytes': '{value} {unit}',
-  'unit.rate': '{amount}/s',
   'scope.sized': '{software}, {placement}, 키 {keys,}개에 데이터 {data}, 쓰기 속도 {rate}',
   'size.speeds':
     '가정한 속도(--speeds): network {network}, disk {disk}, save {save}, load {load}, write {write}, flush {flush}, fork {fork}. 서버당 4 GB를 넘는 크기의 시간은 외삽한 값입니다.',

@@ -6,7 +6,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Said, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MICROS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
-import { amountPhrase, ratePhrase } from '../../text/wording.ts';
+import { amountText, rateText } from '../../text/wording.ts';
 import { type DatasetSize, type Speeds, sizeModelOf } from '../../topology/size.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 
@@ -126,10 +126,10 @@ export const readInfoSize = (files: readonly DeploymentFile[], needsRate: boolea
   return {
     size: { ...plain, ...(measured === '' ? {} : { speeds }) },
     notes: [
-      said`${largest.file}: each shard is assumed to hold ${amountPhrase(data)}, as the largest server in INFO does`,
+      said`${largest.file}: each shard is assumed to hold ${amountText(data)}, as the largest server in INFO does`,
       ...(fastest === undefined || !needsRate
         ? []
-        : [said`the write rate of each shard, ${ratePhrase(plain.writeRate)}, is taken from ${fastest[1]}`]),
+        : [said`the write rate of each shard, ${rateText(plain.writeRate)}, is taken from ${fastest[1]}`]),
       ...(measured === '' ? [] : [said`${largest.file}: speeds taken from INFO: ${measured}`]),
     ],
   };
