@@ -450,6 +450,10 @@ class Server implements DataServerHandle {
     return this.memory.held();
   }
 
+  isSavingAtExit(): boolean {
+    return this.ending.isSaving;
+  }
+
   saveIfConfigured(): void {
     this.persistence.saveIfConfigured();
   }

@@ -18,6 +18,8 @@ export interface DataServerHandle extends ServerHandle {
   heldBytes(): number;
   /** Saves a snapshot immediately if there are save points, as if the server had been running for a long time. */
   saveIfConfigured?(): void;
+  /** Returns whether the process is blocked by the final save of a declared dataset. */
+  isSavingAtExit?(): boolean;
   /** Returns the slots that this cluster node is importing. */
   importingSlots(): readonly number[];
 }

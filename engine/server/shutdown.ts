@@ -43,6 +43,8 @@ export class Shutdown {
   private waiting: { readonly options: ShutdownOptions; readonly untilMs: number } | null = null;
   /** A signal that arrived during DEBUG PAUSE-CRON. Redis handles signals in its cron. */
   private scheduled: ShutdownOptions | null = null;
+  /** Whether the process is blocked by the final save of its ballast. */
+  isSaving = false;
   /** Clients that requested the shutdown. They are blocked, and get an answer only if it fails. */
   private readonly clients: Set<Client> = new Set();
 
@@ -110,11 +112,13 @@ export class Shutdown {
     const { host, persistence } = this.parts;
     if (this.parts.config.version.behaviour.waitsAtShutdown) this.reportReplicas();
     if (this.refusesAsVoter(options)) return this.fail();
-    host.holdFor(
-      persistence.beginFinalSave(options.save),
-      () => {},
-      () => (persistence.saveBeforeExit(options.save, options.isForced) ? this.exit(options) : this.fail()),
-    );
+    const saved = (): void => {
+      this.isSaving = false;
+      if (persistence.saveBeforeExit(options.save, options.isForced)) this.exit(options);
+      else this.fail();
+    };
+    this.isSaving = true;
+    host.holdFor(persistence.beginFinalSave(options.save), () => {}, saved);
   }
 
   private fail(): void {

@@ -23,14 +23,16 @@ interface Followed {
   failures: SizeCause[];
   /** Its offset at the previous sample. */
   offset: number;
+  /** Whether it was in its final save at the previous sample. */
+  isSaving: boolean;
   /** Why it is about to drop a replica. */
   dropsFor: SizeCause | null;
 }
 
-const causeOf = ({ why }: ProcessEnd): SizeCause | null => {
+const causeOf = ({ why }: ProcessEnd, isSaving: boolean): SizeCause | null => {
   if (why?.code.startsWith('end.memory') === true) return 'memory';
   if (why?.code === 'end.probe' || why?.code === 'end.graceAfter') return 'probe';
-  return why?.code === 'end.grace' ? 'grace' : null;
+  return why?.code === 'end.grace' && isSaving ? 'grace' : null;
 };
 
 const isLoading = ({ process }: NodeView): boolean => process.server?.phase() === 'loading';
@@ -49,7 +51,7 @@ export class SyncLog {
     this.nodes = new Map(
       views.map((view) => [
         view,
-        { view, syncSinceMs: null, loadSinceMs: null, failures: [], offset: 0, dropsFor: null },
+        { view, syncSinceMs: null, loadSinceMs: null, failures: [], offset: 0, isSaving: false, dropsFor: null },
       ]),
     );
   }
@@ -67,15 +69,20 @@ export class SyncLog {
       this.fullSyncs++;
     } else if (note.kind === 'sync' && /^timeout in transfer|timed out$/.test(note.detail)) {
       this.linkFailed(view, 'timeout', nowMs);
+    } else if (note.kind === 'sync' && note.detail === 'timeout in handshake' && this.waitsForChild(view)) {
+      // The reply that begins the transfer is stuck behind the fork.
+      node.syncSinceMs ??= nowMs;
+      this.linkFailed(view, 'timeout', nowMs);
     }
   }
 
   /** Call it before the view forgets its role. */
   ended(view: NodeView, end: ProcessEnd, nowMs: number): void {
     const node = this.nodes.get(view) as Followed;
-    const cause = causeOf(end);
+    const cause = causeOf(end, node.isSaving);
     const syncing = [...this.nodes.values()].filter((other) => other !== node && other.syncSinceMs !== null);
-    if (syncing.length > 0 && (cause === null || cause === 'grace')) this.stopsDuringSync++;
+    const isAwaited = [...this.nodes.keys()].some((other) => other.sync === 'handshake' && this.primaryOf(other) === view);
+    if ((syncing.length > 0 || isAwaited) && (cause === null || cause === 'grace')) this.stopsDuringSync++;
     if (cause !== null) this.interrupt(node, cause, nowMs);
     if (cause === 'memory')
       for (const other of syncing) if (this.primaryOf(other.view) === view) other.failures.push(cause);
@@ -107,6 +114,7 @@ export class SyncLog {
 
   private follow(node: Followed, nowMs: number): void {
     const { view } = node;
+    node.isSaving = view.process.server?.isSavingAtExit?.() === true;
     if (isLoading(view)) {
       if (node.syncSinceMs === null) node.loadSinceMs ??= nowMs;
       return;
@@ -131,10 +139,14 @@ export class SyncLog {
       if (isLoading(view)) return true;
       const primary = this.reachedPrimary(view);
       if (view.sync === 'transfer') return primary !== null;
-      // A replica waits in its handshake while the primary saves for another reason.
-      if (view.sync === 'handshake') return primary !== null && primary.process.childTarget !== null;
+      if (view.sync === 'handshake') return this.waitsForChild(view);
       return view.sync === 'connected' && syncSinceMs !== null && primary !== null;
     });
+  }
+
+  /** A replica stays in its handshake while its primary forks, or saves for another reason. */
+  private waitsForChild(view: NodeView): boolean {
+    return (this.reachedPrimary(view)?.process.childTarget ?? null) !== null;
   }
 
   private linkFailed(view: NodeView | null, cause: SizeCause, nowMs: number): void {

@@ -14,7 +14,7 @@ export const SIZE = {
   'size.loaded': 'the longest loading took {time}',
   'size.noneSynced': '{count} full {count|sync|syncs} began, and none was completed',
   'size.unfinished': '{nodes} had not finished loading or syncing at the end of the run',
-  'size.loop': '{node} never finishes loading or syncing: {cause} ({attempts} attempts)',
+  'size.loop': '{node} keeps loading or syncing and never recovers: {cause} ({attempts} attempts)',
   'size.interrupted': '{node} was interrupted at {at}: {cause}',
   'size.outputBuffer': 'the writes during a full sync overflow client-output-buffer-limit',
   'size.timeout': 'repl-timeout expires during a full sync',
@@ -33,7 +33,7 @@ export const SIZE = {
   'headroom.noPrimary': 'the deployment has several independent primaries',
 
   'gate.killed': 'Servers are killed after {faults}: {cause}.',
-  'gate.loops': 'Servers never finish loading or syncing after {faults}: {cause}.',
+  'gate.loops': 'Servers keep loading or syncing and never recover after {faults}: {cause}.',
   'gate.unfinishedSyncs': 'Servers were still loading or syncing at the time limit after {faults}.',
   'gate.marginal': 'Marginal, because the result changes at half or twice the assumed speeds: {faults}.',
 } as const;

@@ -111,7 +111,7 @@ test('a result near its limit is marginal, and the fix needs no restart', async 
   expect(loopIn(below)?.mend?.rollout?.steps[0]).toMatch(/^Run CONFIG SET client-output-buffer-limit "replica \d+mb 0 0"/);
   expect(loopIn(above)).toMatchObject({ severity: 'low', marginal: 'slower' });
   expect([below, above].map(({ report }) => report.faults[0]?.isMarginal)).toEqual([true, true]);
-  expect(below.report.outcome.summary.map(({ text }) => text).join('\n')).toContain('Servers never finish loading or syncing after copy/pause');
+  expect(below.report.outcome.summary.map(({ text }) => text).join('\n')).toContain('Servers keep loading or syncing and never recover after copy/pause');
 });
 
 test('the headroom is where the writes of one sync fill the output buffer', async () => {
