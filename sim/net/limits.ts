@@ -24,9 +24,12 @@ export const RETRANSMITS_MAX = 15;
 /** The same for a connection that its process has closed, or that outlived its process. */
 export const ORPHAN_RETRANSMITS_MAX = 8;
 
-/** Waits between attempts to connect: SYNs leave after 0, 1, 3, 7, 15, 31 and 63 s, and all is over at 127 s. */
+/** SYNs leave after 0, 1, 2, 3, 4, 5, 7, 11, 19, 35 and 67 s, and the attempt to connect fails at 131 s. */
 export const SYN_FIRST_WAIT_MICROS = 1_000_000;
-export const SYN_RETRIES_MAX = 6;
+/** Retries after which the wait does not double yet: `tcp_syn_linear_timeouts`, since Linux 6.5. */
+export const SYN_LINEAR_RETRIES = 4;
+/** These and `tcp_syn_retries`. */
+export const SYN_RETRIES_MAX: number = SYN_LINEAR_RETRIES + 6;
 
 /**
  * Keepalive: unanswered probes until the connection is given up. They are a third of the idle time apart, as Redis sets

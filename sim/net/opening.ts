@@ -3,7 +3,7 @@
  *
  *     start -> SYN ---> listener: answer ---> established, the first segment completes it at the listener
  *                  `--> no listener: RST ---> refused
- *                  `--> dropped, dead, unreachable, accept queue full: nothing; again after 1, 2, 4 … s, 127 s in all
+ *                  `--> dropped, dead, unreachable, accept queue full: nothing; retries for 131 s
  */
 import { hashText, mix32 } from '../../engine/core/hash.ts';
 import { type Micros, micros } from '../../engine/core/units.ts';
@@ -12,7 +12,7 @@ import { flowDraw, nextDraw } from '../random/drawHash.ts';
 import { KIND } from '../time/kinds.ts';
 import { Later } from '../time/simEvent.ts';
 import { Flow } from './flow.ts';
-import { SYN_FIRST_WAIT_MICROS, SYN_RETRIES_MAX } from './limits.ts';
+import { SYN_FIRST_WAIT_MICROS, SYN_LINEAR_RETRIES, SYN_RETRIES_MAX } from './limits.ts';
 import type { NetStack } from './netStack.ts';
 import { SimSocket } from './simSocket.ts';
 
@@ -97,7 +97,7 @@ export class Opening {
     const { socket } = this;
     const { stack } = socket;
     const target = stack.network.stackAt(stack, socket.remoteAddress);
-    const wait = SYN_FIRST_WAIT_MICROS * (1 << this.attempts);
+    const wait = SYN_FIRST_WAIT_MICROS * (1 << Math.max(0, this.attempts - SYN_LINEAR_RETRIES));
     this.attempts++;
     this.retry = new Later(KIND.synRetry, socket.node, socket.id, this.attempts, () => this.retryDue());
     stack.kernel.schedule(this.retry, micros(departure + wait));

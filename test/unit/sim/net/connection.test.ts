@@ -110,26 +110,33 @@ describe('connecting', () => {
     expect(opened.map(({ result }) => result)).toEqual(['refused']);
   });
 
-  it('is silent towards a dead machine, for 127 s', () => {
+  it('is silent towards a dead machine, for 131 s', () => {
     const { world, server, opened } = makePair();
     server.machine.power();
-    world.run(126);
+    world.run(130);
     expect(opened).toEqual([]);
     world.run(3);
     expect(opened.map(({ result }) => result)).toEqual(['timeout']);
-    expect(Math.floor(must(opened[0]).at / 1e6)).toBe(127);
+    expect(Math.floor(must(opened[0]).at / 1e6)).toBe(131);
   });
 
-  it('gets through at a retry after 1, 3, 7 s when a partition heals', () => {
+  it.each([
+    [0.5, 1],
+    [1.5, 2],
+    [3.5, 4],
+    [4.5, 5],
+    [5.5, 7],
+    [7.5, 11],
+    [11.5, 19],
+    [35.5, 67],
+  ])('gets through a partition that heals after %s s with the retry at %s s', (healsAt, retry) => {
     const { world, server, client, opened } = makePair();
     const partition = world.network.cut([[server.machine.stack], [client.machine.stack]]);
-    world.run(2);
+    world.run(healsAt);
     partition.heal();
-    world.run(0.9);
-    expect(opened).toEqual([]);
-    world.run(1);
+    world.run(60);
     expect(opened.map(({ result }) => result)).toEqual(['open']);
-    expect(Math.floor(must(opened[0]).at / 1e6)).toBe(3);
+    expect(Math.floor(must(opened[0]).at / 1e6)).toBe(retry);
   });
 });
 
