@@ -17,9 +17,10 @@ import { Later, type SimEvent } from '../time/simEvent.ts';
 import { DataDirectory, fileError } from './dataDirectory.ts';
 import type { Inode } from './inode.ts';
 
-/** The kernel writes dirty pages back after this time at least, and at most. */
-const WRITE_BACK_MICROS_MIN = 5_000_000;
-const WRITE_BACK_MICROS_MAX = 30_000_000;
+/** Linux writes a file back once it has been dirty for this long: `vm.dirty_expire_centisecs`. */
+const DIRTY_EXPIRE_MICROS = 30_000_000;
+/** How often it looks for such files: `vm.dirty_writeback_centisecs`. */
+const WRITE_BACK_PERIOD_MICROS = 5_000_000;
 /** Syncs write at 500 MB/s. */
 const WRITTEN_BYTES_PER_MICRO = 500;
 
@@ -69,9 +70,9 @@ export class Disk {
   private readonly name: string;
   private readonly hash: number;
   private readonly directories: Map<string, DataDirectory> = new Map();
-  private dirty: Inode[] = [];
+  /** The files that wait for write-back, oldest first. */
+  private dirty: { readonly inode: Inode; readonly since: number }[] = [];
   private writeBack: Later | null = null;
-  private writeBacks = 0;
   /** Sequence number of the last write. */
   private writes = 0;
   private freeAt = 0;
@@ -149,13 +150,9 @@ export class Disk {
     inode?.stamp(++this.writes);
     if (inode !== null && !inode.isDirty) {
       inode.isDirty = true;
-      this.dirty.push(inode);
+      this.dirty.push({ inode, since: this.kernel.now });
     }
-    if (this.writeBack !== null) return;
-    const draw = mix32(drawHash(this.kernel.seedLanes, this.hash, 0, ++this.writeBacks)) >>> 0;
-    const wait = WRITE_BACK_MICROS_MIN + (draw % (WRITE_BACK_MICROS_MAX - WRITE_BACK_MICROS_MIN));
-    this.writeBack = new Later(KIND.writeBack, this.node, 0, 0, () => this.finishWriteBack());
-    this.kernel.schedule(this.writeBack, micros(this.kernel.now + wait));
+    if (this.writeBack === null) this.writeBackFrom(this.kernel.now + DIRTY_EXPIRE_MICROS);
   }
 
   /**
@@ -247,18 +244,26 @@ export class Disk {
     return true;
   }
 
+  /** Schedules the first periodic write-back at or after `from`. Each boot has a random phase. */
+  private writeBackFrom(from: number): void {
+    const phase = mix32(drawHash(this.kernel.seedLanes, this.hash, 0, this.boot)) >>> 0;
+    const wait = (WRITE_BACK_PERIOD_MICROS - ((from + phase) % WRITE_BACK_PERIOD_MICROS)) % WRITE_BACK_PERIOD_MICROS;
+    this.writeBack = new Later(KIND.writeBack, this.node, 0, 0, () => this.finishWriteBack());
+    this.kernel.schedule(this.writeBack, micros(from + wait));
+  }
+
   private finishWriteBack(): void {
-    this.writeBack = null;
-    if (this.isStuck || this.failsWrites) {
-      this.touch(null);
-      return;
-    }
-    for (const inode of this.dirty) {
+    const { now } = this.kernel;
+    if (this.isStuck || this.failsWrites) return this.writeBackFrom(now + 1);
+    const expired = this.dirty.filter(({ since }) => since + DIRTY_EXPIRE_MICROS <= now);
+    for (const { inode } of this.dirty.splice(0, expired.length)) {
       inode.synced(inode.size);
       inode.isDirty = false;
     }
-    this.dirty = [];
     for (const directory of this.directories.values()) directory.syncNames();
+    this.writeBack = null;
+    const [next] = this.dirty;
+    if (next !== undefined) this.writeBackFrom(next.since + DIRTY_EXPIRE_MICROS);
   }
 
   private usedBytes(): number {

@@ -75,7 +75,7 @@ export const LOSS_RULES = {
     'appendfsync everysec: while an fsync is in progress, the write itself is held in memory for two to three seconds',
   'rule.writeFailed':
     'a disk write failed: this write was acknowledged and stayed in memory, and later ones were rejected (MISCONF)',
-  'rule.noSync': 'appendfsync no: the kernel flushes on its own schedule, within 30 seconds',
+  'rule.noSync': 'appendfsync no: the kernel flushes on its own schedule, after 30 to 35 seconds',
   'rule.syncSuspended': 'no-appendfsync-on-rewrite: there is no fsync while a child process is writing',
   'rule.aofStopped': 'after a full sync the AOF is rewritten; until that finishes, the disk still has the old file',
   'rule.diskLied': 'the disk reported an fsync that it did not perform',

@@ -77,7 +77,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'rule.everysecKill': 'appendfsync everysec: 동기화하는 동안에는 쓰기 자체가 2~3초까지 메모리에서 기다림',
   'rule.writeFailed':
     '디스크가 쓰기를 거부함: 이 쓰기는 OK로 응답한 뒤 메모리에 남았고, 다음 쓰기부터 MISCONF로 거절됨',
-  'rule.noSync': 'appendfsync no: 커널이 30초 안에 알아서 디스크에 씀',
+  'rule.noSync': 'appendfsync no: 커널이 30~35초 뒤에 알아서 디스크에 씀',
   'rule.syncSuspended': 'no-appendfsync-on-rewrite: 자식 프로세스가 쓰는 동안에는 동기화하지 않음',
   'rule.aofStopped': '전체 동기화 뒤에는 AOF를 새로 만들고, 다 만들 때까지 디스크에는 이전 파일이 있음',
   'rule.diskLied': '디스크가 하지 않은 동기화를 했다고 알렸음',

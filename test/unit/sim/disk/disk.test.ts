@@ -135,12 +135,28 @@ describe('a power loss', () => {
     expect([...found].sort()).toEqual(['n'.repeat(5000), 'old']);
   });
 
-  it('takes nothing that the kernel wrote back, within 30 s', () => {
+  it('takes nothing that the kernel wrote back, within 35 s', () => {
     const { world, process, host } = open();
     make(host, A, 'u'.repeat(5000));
-    world.run(30);
+    world.run(35);
     restart(process);
     expect(contents(process, A)).toHaveLength(5000);
+  });
+
+  it('can take each file until 30 s after it became dirty', () => {
+    for (let seed = 1; seed <= 20; seed++) {
+      const { world, process, host } = open(seed);
+      const durable = (): readonly (number | undefined)[] => [A, B].map((one) => process.directory.find(one)?.durable);
+      make(host, A, 'aa');
+      world.run(20);
+      make(host, B, 'b');
+      world.run(9.9);
+      expect(durable()).toEqual([0, 0]);
+      world.run(20);
+      expect(durable()).toEqual([2, 0]);
+      world.run(5.1);
+      expect(durable()).toEqual([2, 1]);
+    }
   });
 
   it('ends a sync that was under way without a word', () => {
