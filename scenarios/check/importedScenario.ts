@@ -99,9 +99,7 @@ const withoutHeirs = (topology: Topology, dark: readonly string[]): Job => {
         : cluster === undefined || nodes.every(({ machine }) => dark.includes(machine))
           ? 'All servers run on one machine'
           : 'No replica takes over the slots of this primary';
-  const left = processes.filter(
-    ({ machine, restart }) => dark.includes(machine) && (restart === 'no' || restart === 'on-failure'),
-  );
+  const left = processes.filter(({ machine, restart }) => dark.includes(machine) && restart === 'no');
   return {
     teaches: `${why}: the service is down until it restarts with the data on its disk.`,
     plan: [

@@ -40,8 +40,13 @@ export class RestartBackoff {
     return delayMs;
   }
 
-  /** The same after its machine has booted without an operator. */
-  atBoot(): number | null {
-    return this.policy === 'always' || this.policy === 'unless-stopped' ? BOOT_MS : null;
+  /**
+   * The same after its machine has booted without an operator. A container that was running at the power loss has
+   * `failed`: Docker records the exit status 255 for it.
+   */
+  atBoot(failed: boolean): number | null {
+    const { policy } = this;
+    const isRetried = policy === 'on-failure' && failed && this.restarts < (this.restartsMax ?? Infinity);
+    return policy === 'always' || policy === 'unless-stopped' || isRetried ? BOOT_MS : null;
   }
 }

@@ -37,14 +37,14 @@ export class RestartPolicies {
   ended(process: SimProcess, end: ProcessEnd): void {
     const watched = this.watched.get(process);
     if (watched === undefined || end.kind === 'power' || process.isStoppedByHand) return;
-    const failed = end.kind === 'kill' || (end.kind === 'exit' && end.status !== 0);
-    this.startAfter(process, watched.ended(failed, this.kernel.now));
+    this.startAfter(process, watched.ended(isFailure(end), this.kernel.now));
   }
 
   /** A machine booted by itself: starts the processes that its policies start. */
   booted(machine: Machine): void {
     for (const process of machine.processes)
-      if (!process.isStoppedByHand) this.startAfter(process, this.watched.get(process)?.atBoot() ?? null);
+      if (!process.isStoppedByHand)
+        this.startAfter(process, this.watched.get(process)?.atBoot(isFailure(process.lastEnd)) ?? null);
   }
 
   stateOf(process: SimProcess): RestartState {
@@ -55,6 +55,8 @@ export class RestartPolicies {
     if (delayMs !== null) this.kernel.schedule(restart(process), micros(this.kernel.now + delayMs * MICROS_PER_MS));
   }
 }
+
+const isFailure = (end: ProcessEnd | null): boolean => end !== null && (end.kind !== 'exit' || end.status !== 0);
 
 const restart = (process: SimProcess): Later =>
   new Later(KIND.boot, process.node, 0, 0, () => {

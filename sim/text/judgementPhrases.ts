@@ -55,6 +55,7 @@ export const EXCUSES = {
   'stall.nobodyThere': 'there is no node at {place}, which the sentinels report as the primary of {name}',
   'dead.byHand': '{node} was stopped manually and never restarted',
   'dead.noRestart': "{node} is down, and its restart policy is 'no'",
+  // Only in reports from earlier versions.
   'dead.withMachine': "{node} went down with its machine, and its restart policy is 'on-failure'",
   'dead.endedWell': "{node} exited with status 0, and its restart policy is 'on-failure'",
   'dead.usedUp': '{node} exited again after {count,} {count|restart|restarts}, the limit of its restart policy',

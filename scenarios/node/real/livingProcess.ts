@@ -70,6 +70,7 @@ export abstract class LivingProcess {
   private readonly restarts: RestartBackoff;
   private child: ChildProcess | null = null;
   private isPaused = false;
+  private hasEndedWell = false;
   /** Counts starts and ends: what was begun before is out of date. */
   private generation = 0;
   private isStarting = false;
@@ -101,6 +102,7 @@ export abstract class LivingProcess {
     const generation = ++this.generation;
     const isCurrent = (): boolean => generation === this.generation;
     this.starts++;
+    this.hasEndedWell = false;
     this.isNewPod = this.isReplaced;
     this.isReplaced = false;
     this.makeReady({
@@ -169,7 +171,7 @@ export abstract class LivingProcess {
 
   /** The machine came up by itself: what its policy starts, starts. */
   booted(): void {
-    const delayMs = this.isStoppedByHand ? null : this.restarts.atBoot();
+    const delayMs = this.isStoppedByHand ? null : this.restarts.atBoot(!this.hasEndedWell);
     if (delayMs !== null) this.startAfter(delayMs);
   }
 
@@ -232,6 +234,7 @@ export abstract class LivingProcess {
   }
 
   private restartLater(failed: boolean): void {
+    this.hasEndedWell = !failed;
     const delayMs = this.isStoppedByHand ? null : this.restarts.ended(failed, performance.now() * MICROS_PER_MS);
     if (delayMs !== null) this.startAfter(delayMs);
   }

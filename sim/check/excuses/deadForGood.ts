@@ -17,7 +17,6 @@ export const deadForGood = (
   if (process.isStoppedByHand) return phrase('dead.byHand', { node });
   if (lastEnd === null) return null;
   if (policy === 'no') return phrase('dead.noRestart', { node });
-  if (policy === 'on-failure' && lastEnd.kind === 'power') return phrase('dead.withMachine', { node });
   if (restartsMax !== null && restarts >= restartsMax) return phrase('dead.usedUp', { node, count: restarts });
   if (lastEnd.kind !== 'exit') return null;
   if (policy === 'on-failure' && lastEnd.status === 0) return phrase('dead.endedWell', { node });

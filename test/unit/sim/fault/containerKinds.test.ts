@@ -125,6 +125,27 @@ test('a restart policy with a limit starts a process so often, and no more', () 
   expect(run.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe('dead');
 });
 
+test.each([
+  ['was running', [], 'running'],
+  ['had exited with status 0', [{ do: 'command', with: { argv: ['SHUTDOWN'] } }], 'dead'],
+  ['had used up its restarts', [{ do: 'kill' }, { do: 'kill' }], 'dead'],
+  ['had been stopped', [{ do: 'stop' }], 'dead'],
+] as const)('after a power loss, an on-failure container that %s', (_what, before, state) => {
+  const topology = primaryWithReplicas(appendOnly('always'));
+  const run = runFault(
+    [...before, { do: 'power', forMs: 1000 }].map((entry, index) => ({
+      when: { atMs: STRIKE_MS + index * 1000 },
+      target: 'redis-replica-1',
+      ...entry,
+    })),
+    {
+      ...topology,
+      processes: topology.processes.map((process) => ({ ...process, restart: 'on-failure', restartsMax: 1 })),
+    },
+  );
+  expect(run.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe(state);
+});
+
 test('a pod starts again at once, then after 10 s', () => {
   const topology = primaryWithReplicas(appendOnly('always'));
   const pods: Topology = {

@@ -407,8 +407,10 @@ describe('restart policies by the wall clock', () => {
       pod.ended(true, 1_400_000_000),
     ]).toEqual([0, 10_000, 20_000, 0]);
     expect(
-      (['always', 'unless-stopped', 'on-failure', 'no'] as const).map((policy) => new RestartBackoff(policy).atBoot()),
-    ).toEqual([100, 100, null, null]);
+      (['always', 'unless-stopped', 'on-failure', 'no'] as const).map((policy) =>
+        new RestartBackoff(policy).atBoot(true),
+      ),
+    ).toEqual([100, 100, 100, null]);
   });
 });
 
