@@ -28,11 +28,17 @@ export const composeApplication = (project: ComposeProject, service: string, rea
   const known = services?.kind === 'map' ? services.entries : new Map<string, never>();
   const entry = known.get(service);
   if (entry === undefined) throw noService(service, file, [...known.keys()]);
-  return readApplication(reader, service, withExtended(reader, tree, file, service, entry, read), read);
+  return readApplication(reader, tree, service, withExtended(reader, tree, file, service, entry, read), read);
 };
 
 /** `map` is the service with everything that it extends. */
-const readApplication = (reader: ComposeReader, name: string, map: YamlMap, read: ReadText): DeployedApplication => {
+const readApplication = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  name: string,
+  map: YamlMap,
+  read: ReadText,
+): DeployedApplication => {
   const path = `services.${name}`;
   const image = plainText(map, 'image');
   if (!map.entries.has('build') && knownImage(interpolate(image, reader.valueOf).text) !== null) {
@@ -50,7 +56,7 @@ const readApplication = (reader: ComposeReader, name: string, map: YamlMap, read
       ...Object.fromEntries(environment.map(([variable, placed]) => [variable, placed.text])),
     },
     replicas,
-    restart: readRestart(reader, map, path),
+    restart: readRestart(reader, tree, map, path),
     zone,
     host: machine ?? (isOnHost ? 'host' : (beside?.text ?? null)),
   };

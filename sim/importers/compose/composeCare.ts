@@ -12,14 +12,12 @@ import { pingIn } from '../ownProbes.ts';
 import type { HealthProbe, RestartDelays } from '../../topology/platform.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
 import type { YamlMap } from '../yamlTree.ts';
-import { deployOf } from './composeDeploy.ts';
+import { deployOf, swarmKeyOf } from './composeDeploy.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { omitted } from '../omitted.ts';
 
 export type Care = Pick<ProcessSpec, 'memoryBytesMax' | 'probes' | 'restartDelays' | 'graceMs'>;
 
-/** Keys of `deploy` that only a swarm reads. */
-const OF_SWARM: readonly string[] = ['mode', 'endpoint_mode', 'placement', 'update_config', 'rollback_config'];
 const SWARM_DELAY = '5s';
 const INTERVAL = '30s';
 const STOP_GRACE = '10s';
@@ -52,9 +50,6 @@ const durationAt = (reader: ComposeReader, map: YamlMap, name: string, path: str
   return found ?? 0;
 };
 
-const isOfSwarm = (deploy: YamlMap | null): boolean =>
-  deploy !== null && OF_SWARM.some((key) => deploy.entries.has(key));
-
 /** `autoheal` restarts containers with its label, or all. */
 const isHealed = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): boolean => {
   const services = tree.entries.get('services')?.value;
@@ -75,8 +70,7 @@ const isHealed = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: stri
 /** Null: nobody acts on it. */
 const readLiveness = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): HealthProbe | null => {
   const entry = map.entries.get('healthcheck');
-  if (entry === undefined || !(isOfSwarm(deployOf(reader, map, path)) || isHealed(reader, tree, map, path)))
-    return null;
+  if (entry === undefined || (swarmKeyOf(tree, map) === null && !isHealed(reader, tree, map, path))) return null;
   const at = `${path}.healthcheck`;
   const check = reader.map(entry, at);
   const test = check.entries.get('test')?.value;
@@ -110,10 +104,9 @@ const readLiveness = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: 
 };
 
 /** A swarm waits the same time before each start; null: Docker starts it again by its own rule. */
-const readRestartDelays = (reader: ComposeReader, map: YamlMap, path: string): RestartDelays | null => {
-  const deploy = deployOf(reader, map, path);
-  if (deploy === null || !isOfSwarm(deploy)) return null;
-  const policy = deploy.entries.get('restart_policy')?.value;
+const readRestartDelays = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): RestartDelays | null => {
+  if (swarmKeyOf(tree, map) === null) return null;
+  const policy = deployOf(reader, map, path)?.entries.get('restart_policy')?.value;
   const waitMs =
     policy?.kind === 'map'
       ? durationAt(reader, policy, 'delay', `${path}.deploy.restart_policy`, SWARM_DELAY)
@@ -139,7 +132,7 @@ const readMemoryMax = (reader: ComposeReader, map: YamlMap, path: string): numbe
 
 export const readCare = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): Care => {
   const memoryBytesMax = readMemoryMax(reader, map, path);
-  const restartDelays = readRestartDelays(reader, map, path);
+  const restartDelays = readRestartDelays(reader, tree, map, path);
   const liveness = readLiveness(reader, tree, map, path);
   const hasGrace = liveness !== null || reader.optionalText(map, 'stop_grace_period', path) !== null;
   return {

@@ -47,32 +47,63 @@ export const readReplicas = (reader: ComposeReader, map: YamlMap, path: string):
   return placed === null ? 1 : reader.integer(placed, 0, REPLICAS_MAX);
 };
 
-export const readRestart = (reader: ComposeReader, map: YamlMap, path: string): RestartPolicy => {
-  const placed = reader.optionalText(map, 'restart', path);
-  if (placed !== null) {
-    const word = RESTART.exec(placed.text)?.[1];
-    if (word === undefined)
-      throw reader.error(placed.line, placed.key, said`'${placed.text}' is not a valid restart policy`);
-    return word === 'false' ? 'no' : (word.replace(/:\d+$/, '') as RestartPolicy);
+/** Keys of `deploy` that only a swarm reads. */
+const OF_SWARM: readonly string[] = ['mode', 'endpoint_mode', 'placement', 'update_config', 'rollback_config'];
+
+/**
+ * The first such key of the service, or else of any service: a file is deployed as a whole. `mode` is common outside a
+ * swarm too, so it says nothing about the other services. Null if there is none.
+ */
+export const swarmKeyOf = (tree: YamlMap, map: YamlMap): string | null => {
+  const services = tree.entries.get('services')?.value;
+  const all = services?.kind === 'map' ? [...services.entries.values()].map(({ value }) => value) : [];
+  for (const service of [map, ...all]) {
+    const deploy = service.kind === 'map' ? service.entries.get('deploy')?.value : undefined;
+    const key = OF_SWARM.find(
+      (one) => deploy?.kind === 'map' && deploy.entries.has(one) && (one !== 'mode' || service === map),
+    );
+    if (key !== undefined) return `deploy.${key}`;
   }
-  const policy = deployOf(reader, map, path)?.entries.get('restart_policy');
-  if (policy === undefined) return 'no';
-  const at = `${path}.deploy.restart_policy`;
-  const condition = reader.optionalText(reader.map(policy, at), 'condition', at);
-  if (condition === null) return 'always';
-  const known = DEPLOY_RESTART[condition.text];
-  if (known === undefined)
-    throw reader.error(condition.line, condition.key, said`'${condition.text}' is not a valid condition`);
-  return known;
+  return null;
+};
+
+const restartPolicyOf = (reader: ComposeReader, map: YamlMap, path: string): YamlMap | null => {
+  const entry = deployOf(reader, map, path)?.entries.get('restart_policy');
+  return entry === undefined ? null : reader.map(entry, `${path}.deploy.restart_policy`);
+};
+
+/** `deploy.restart_policy` takes precedence over `restart`. Without either, only a swarm restarts a container. */
+export const readRestart = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): RestartPolicy => {
+  const placed = reader.optionalText(map, 'restart', path);
+  if (placed !== null && !RESTART.test(placed.text))
+    throw reader.errorAt(placed, said`'${placed.text}' is not a valid restart policy`);
+  const policy = restartPolicyOf(reader, map, path);
+  if (policy !== null) {
+    const condition = reader.optionalText(policy, 'condition', `${path}.deploy.restart_policy`);
+    if (condition === null) return 'always';
+    if (!Object.hasOwn(DEPLOY_RESTART, condition.text))
+      throw reader.errorAt(condition, said`'${condition.text}' is not a valid condition`);
+    return DEPLOY_RESTART[condition.text] as RestartPolicy;
+  }
+  if (placed !== null) return placed.text === 'false' ? 'no' : (placed.text.replace(/:\d+$/, '') as RestartPolicy);
+  const key = swarmKeyOf(tree, map);
+  if (key === null) return 'no';
+  reader.warn(
+    tree.line,
+    'services',
+    said`assuming a swarm, because of ${key}: it restarts services without a restart policy after 5 s; for docker compose, set restart: "no"`,
+  );
+  return 'always';
 };
 
 /** `on-failure:3`, or `max_attempts` beside that condition; null: there is no limit. */
-export const readRestartsMax = (reader: ComposeReader, map: YamlMap, path: string): number | null => {
-  if (readRestart(reader, map, path) !== 'on-failure') return null;
-  const own = reader.optionalText(map, 'restart', path);
-  const policy = own === null ? deployOf(reader, map, path)?.entries.get('restart_policy') : undefined;
-  const at = `${path}.deploy.restart_policy`;
-  const placed = own ?? (policy === undefined ? null : reader.optionalText(reader.map(policy, at), 'max_attempts', at));
+export const readRestartsMax = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): number | null => {
+  if (readRestart(reader, tree, map, path) !== 'on-failure') return null;
+  const policy = restartPolicyOf(reader, map, path);
+  const placed =
+    policy === null
+      ? reader.optionalText(map, 'restart', path)
+      : reader.optionalText(policy, 'max_attempts', `${path}.deploy.restart_policy`);
   const count = Number(/^(?:on-failure:)?(\d{1,6})$/.exec(placed?.text ?? '')?.[1] ?? 0);
   return count === 0 ? null : count;
 };

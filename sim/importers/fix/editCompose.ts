@@ -92,7 +92,11 @@ class ComposeMender {
       case 'replicas':
         return this.setReplicas(mend.count);
       case 'restart':
-        return this.each('all', ({ name }) => this.edit.set(['services', name, 'restart'], 'unless-stopped'));
+        return this.each('all', ({ name }) =>
+          this.edit.has(['services', name, 'deploy', 'restart_policy'])
+            ? this.edit.set(['services', name, 'deploy', 'restart_policy', 'condition'], 'any')
+            : this.edit.set(['services', name, 'restart'], 'unless-stopped'),
+        );
       case 'volume':
         return this.addVolumes();
       case 'password':
