@@ -134,6 +134,8 @@ export interface SentinelReport {
   readonly name: string;
   readonly state: 'running' | 'paused' | 'dead';
   readonly isTilted: boolean;
+  /** Set if it was in TILT mode at any time. */
+  readonly hasTilted?: true;
   readonly watched: readonly {
     readonly name: string;
     readonly primary: string | null;

@@ -4,6 +4,7 @@
  */
 import type { AppTape } from './app/tape.ts';
 import type { FigureName } from './outcome/figures.ts';
+import type { Dns } from './topology/dns.ts';
 import type { Topology } from './topology/topology.ts';
 
 /** Matches instrumentation events. Every given field must be equal. `node` is a process name. */
@@ -343,7 +344,7 @@ export interface Scenario {
   /** A one-line description of what the scenario demonstrates. */
   readonly teaches: string;
   /** The topology, or the name of a deployment file to import, such as `replication.compose.yaml`. */
-  readonly topology: Topology | { readonly file: string };
+  readonly topology: Topology | { readonly file: string; readonly dns?: Dns };
   readonly workload: WorkloadSpec;
   readonly plan: Plan;
   readonly durationMs: number;

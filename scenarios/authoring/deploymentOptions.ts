@@ -2,6 +2,7 @@
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { type Described, type Field, type Fields } from '../../sim/schema/field.ts';
 import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
+import { DNS } from '../../sim/topology/dns.ts';
 import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
 import type { CheckDeploymentOptions } from '../check/checkDeployment.ts';
 import { FLAG, FUNCTION, VARIABLES, checkArgument, checkOptions, fitting, integer, isObject } from './checkOptions.ts';
@@ -14,6 +15,7 @@ export const DEPLOYMENT_TEXT: Field = fitting('{ file, text }', isDeploymentText
 export const DEPLOYMENT_OPTIONS: Described<Omit<CheckDeploymentOptions, 'apps' | 'services'>> = {
   accept: listOf(FREE_TEXT),
   as: VERSION_FIELD,
+  dns: DNS,
   findings: FLAG,
   firstSeed: integer(0),
   fix: FLAG,

@@ -13,6 +13,7 @@ import {
 import type { ScenarioFile } from '../../sim/validate/scenarioFile.ts';
 import { hasField } from '../../sim/schema/field.ts';
 import { PATTERNS } from '../../sim/schema/parameters.ts';
+import { withDns } from '../../sim/topology/dns.ts';
 import { type ReadText, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
 import { validateWritten } from '../../sim/validate/validateScenario.ts';
 
@@ -29,7 +30,7 @@ export const resolve = (
 ): ResolvedScenario => {
   const { topology } = scenario;
   if (!('file' in topology)) return { ...scenario, topology };
-  return { ...scenario, topology: importTopology(topology.file, readText, { as }) };
+  return { ...scenario, topology: withDns(importTopology(topology.file, readText, { as }), topology.dns) };
 };
 
 const importTopology = (file: string, readText: ReadText, choice: DeploymentChoice = {}): Topology => {

@@ -53,6 +53,8 @@ export interface CellOutcome {
   readonly readOutageMs: number;
   /** Number of failovers that reached the point of announcing a new primary to clients. */
   readonly switches: number;
+  /** Set if a sentinel entered TILT mode. */
+  readonly hasTilted?: true;
   /** The outcome of each plan step, in plan order. */
   readonly strikes: readonly string[];
   /** Set if a step of the plan was refused, or had not finished by the end of the run. */
@@ -211,6 +213,7 @@ const outcomeOf = (
     leftBehind: leftBehindIn(report),
     ...unmodelledOf([outcome.scope]),
     switches: failovers.filter(({ switchedMs }) => switchedMs !== null).length,
+    ...(report.sentinels?.some(({ hasTilted }) => hasTilted) === true ? { hasTilted: true } : {}),
     strikes: report.strikes.map(({ outcome }) => outcome),
     ...(report.strikes.some(isOpen) ? { isPlanOpen: true } : {}),
   };

@@ -15,6 +15,7 @@ import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import { redactTopology } from '../../sim/importers/secrets/placeholders.ts';
 import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
 import { formedInTime } from './largeClusters.ts';
+import { type Dns, withDns } from '../../sim/topology/dns.ts';
 import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
 import type { PlacedApp } from './failures.ts';
 import { type FindingsTools, type Found, findFindings } from './findings/findFindings.ts';
@@ -34,6 +35,8 @@ export interface LoadOptions extends DeploymentChoice {
   readonly place?: DeploymentFile & { readonly isExcerpt?: true };
   /** Place each container of a Compose project on a separate host. Default: all containers share one host. */
   readonly spread?: boolean;
+  /** How DNS behaves: its time to live, and how long it takes to deny a name. Default: no cache and no delay. */
+  readonly dns?: Dns;
   /** Services that are run as applications in the simulation. */
   readonly services?: readonly string[];
 }
@@ -147,7 +150,7 @@ export const loadDeployment = ({ files, place, variables }: Deployment, options:
   );
   const placed = place === null ? imported : applyPlacement(imported, place, options.place?.file ?? 'placement');
   const { unplaced: _unplaced, ...spread } = placed;
-  return options.spread === true ? spread : placed;
+  return withDns(options.spread === true ? spread : placed, options.dns);
 };
 
 const NOTHING_FOUND: Found = { findings: [], fixes: [], unfinished: [] };

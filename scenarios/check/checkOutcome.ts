@@ -38,6 +38,7 @@ import { type Phrase, type Wording, allOf, phrase } from '../../sim/text/phrase.
 import type { Topology } from '../../sim/topology/topology.ts';
 import { wholeScenario } from './cellScenario.ts';
 import { sharedHosts } from './components.ts';
+import { dnsScopePhrases, slowDnsPhrases } from './dnsSummary.ts';
 import { LAG_MS } from './failures.ts';
 import type { Finding } from './findings/finding.ts';
 import { type CheckRow, isSurvived } from './table.ts';
@@ -128,6 +129,7 @@ export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
           ...(rows.length === 0 ? [] : resultLines(facts)),
           ...twinLines(facts),
           scopeLine(facts, scope, hosts.length > 0),
+          ...dnsScopePhrases(topology).map((message) => line('scope', 'neutral', message)),
           ...unmodelledPhrases(scope).map((message) => line('scope', 'neutral', message)),
         ]
       : [line('availability', 'bad', phrase('gate.notChecked', { why: unserved })), ...omissionLines(scope)];
@@ -184,6 +186,7 @@ const resultLines = (facts: CheckFacts): readonly Line[] => [
   ...dataLines(facts),
   ...appLines(facts),
   ...findingLines(facts),
+  ...slowDnsPhrases(facts.findings).map((message) => line('findings', 'warning', message)),
   ...redundancyLines(facts),
 ];
 
@@ -329,6 +332,7 @@ const findingLines = ({ rows, findings }: CheckFacts): readonly Line[] => {
       .filter(
         (finding) =>
           finding.harm?.[harm] === true &&
+          finding.isAdvisory !== true &&
           !rows.some((row) => row.cell === finding.proof.failure && isShown(row, harm)),
       )
       .map(({ id }) => id);

@@ -9,11 +9,6 @@ import { type KindRow, action, fault, numberOf, textOf } from './strikes.ts';
 import { resolveMachine } from './target.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/**
- * How long resolvers keep a record that the operator changed. It is short, since containers look names up each time.
- */
-const CHANGED_NAME_TTL_MICROS = 0;
-
 const silentNames: KindRow['strike'] = ({ network: { names } }) => {
   names.silences++;
   return {
@@ -54,7 +49,8 @@ const wrongName: KindRow['strike'] = (parts, entry) => {
 const point: KindRow['strike'] = (parts, entry) => {
   const machine = resolveMachine(parts, textOf(entry, 'to'));
   if (machine === null) return null;
-  parts.network.names.set(bytes(textOf(entry, 'name')), [machine.address], CHANGED_NAME_TTL_MICROS);
+  const { names } = parts.network;
+  names.set(bytes(textOf(entry, 'name')), [machine.address], names.ttlMicros ?? 0);
   const outcome = phrase('strike.points', {
     name: textOf(entry, 'name'),
     machine: machine.name,

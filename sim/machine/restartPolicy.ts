@@ -47,6 +47,14 @@ export class RestartPolicies {
         this.startAfter(process, this.watched.get(process)?.atBoot(isFailure(process.lastEnd)) ?? null);
   }
 
+  /** Whether the process has ended, and only the lack of a restart policy keeps it down. */
+  isLeftDown(process: SimProcess): boolean {
+    const { state, lastEnd, machine, isStoppedByHand } = process;
+    return (
+      state === 'dead' && lastEnd !== null && machine.isUp && !isStoppedByHand && this.stateOf(process).policy === 'no'
+    );
+  }
+
   stateOf(process: SimProcess): RestartState {
     return this.watched.get(process) ?? { policy: 'no', restarts: 0, restartsMax: null };
   }

@@ -21,6 +21,7 @@ import {
   startSentinel,
   startServer,
 } from '../../engine/index.ts';
+import { said } from '../../engine/core/said.ts';
 import { runEntrypoint } from './entrypoint.ts';
 import type { Container } from '../topology/nodeAddresses.ts';
 import { type ProcessSpec, VERSION_DEFAULT, configFileOf } from '../topology/topology.ts';
@@ -113,11 +114,21 @@ const run = (host: Host, spec: ProcessSpec, process: SimProcess, given: Directiv
   } catch (failure) {
     // Wrong directives in the topology end the run at the first start. A file that was damaged later ends only the
     // process.
-    if (!(failure instanceof ConfigError) || (isGiven && process.starts === 1)) throw failure;
+    if (!(failure instanceof ConfigError)) throw failure;
+    if (isGiven && process.starts === 1) throw refusal(spec, failure);
     host.log('warning', failure.message);
     host.exit(1);
   }
 };
+
+/** The number of the line would be that in a file which the user has never seen. */
+const refusal = ({ origin, version = VERSION_DEFAULT }: ProcessSpec, error: ConfigError): ConfigError =>
+  error.line === null
+    ? error
+    : new ConfigError(
+        said`${origin}: directives: ${version} rejects '${error.line.text}': ${error.line.reason}`,
+        error.line,
+      );
 
 const start = (
   host: Host,

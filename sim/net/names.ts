@@ -3,12 +3,14 @@
  * that a name does not exist. So machines notice a changed record at different times.
  */
 import { type Bytes, EMPTY } from '../../engine/core/bytes.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
+import { type Dns, type DockerDns, isForwarded } from '../topology/dns.ts';
 import { isAddress, isLoopback } from './netStack.ts';
 
 const NAME_TTL_MICROS_DEFAULT = 30_000_000;
-/** How long a resolver caches that a name does not exist. */
+/** How long a resolver caches that a name does not exist, unless the topology sets a TTL. */
 const NO_NAME_TTL_MICROS = 5_000_000;
 const LOOKUP_MICROS = 500;
 const CACHED_LOOKUP_MICROS = 20;
@@ -27,15 +29,27 @@ export class Names {
   extraDelayMicros = 0;
   /** While this is non-zero, the DNS server does not respond, and lookups that miss the cache find nothing. */
   silences = 0;
+  /** The TTL that the topology sets, or `null`. */
+  readonly ttlMicros: number | null;
+  /** Extra delay for the answer that a name does not exist. */
+  readonly unknownNameMicros: number;
   private readonly kernel: Kernel;
   private readonly records: Map<Bytes, NameRecord> = new Map();
   /** Service names and their current endpoints. */
   private readonly listed: Map<Bytes, readonly Bytes[]> = new Map();
   /** Wrong answers that override the real records. If a name has several, the last one applies. */
   private lies: { readonly name: Bytes; readonly addresses: readonly Bytes[] }[] = [];
+  private readonly withdrawals: Map<Bytes, readonly (() => Bytes | null)[]> = new Map();
 
-  constructor(kernel: Kernel) {
+  constructor(kernel: Kernel, { ttlMs, unknownNameMs = 0 }: Dns = {}) {
     this.kernel = kernel;
+    this.ttlMicros = ttlMs === undefined ? null : ttlMs * MICROS_PER_MS;
+    this.unknownNameMicros = unknownNameMs * MICROS_PER_MS;
+  }
+
+  /** Leaves the address that `withdrawn` returns out of the answers for a name. `find` still returns it. */
+  withdrawWhile(name: Bytes, withdrawn: () => Bytes | null): void {
+    this.withdrawals.set(name, [...(this.withdrawals.get(name) ?? []), withdrawn]);
   }
 
   /**
@@ -94,8 +108,19 @@ export class Names {
 
   private listedAt(name: Bytes): NameRecord | null {
     const record = this.find(name);
-    const addresses = this.listed.get(name);
-    return record === null || addresses === undefined ? record : { ...record, addresses };
+    if (record === null) return null;
+    const addresses = [...(this.listed.get(name) ?? record.addresses)];
+    // Containers that share an address have an entry each.
+    for (const withdrawn of this.withdrawals.get(name) ?? []) {
+      const index = addresses.indexOf(withdrawn() ?? EMPTY);
+      if (index >= 0) addresses.splice(index, 1);
+    }
+    return { ...record, addresses };
+  }
+
+  /** Whether the name is a service, which exists even without endpoints. */
+  isService(name: Bytes): boolean {
+    return this.listed.has(name);
   }
 
   /** Returns the correct record, ignoring faults. */
@@ -112,6 +137,8 @@ export interface Lookup {
 
 /** The DNS resolver of one machine. */
 export class Resolver {
+  /** The settings of the machine's containers. */
+  docker: DockerDns = {};
   private readonly names: Names;
   private readonly kernel: Kernel;
   private readonly cache: Map<Bytes, { readonly addresses: readonly Bytes[]; readonly until: number }> = new Map();
@@ -125,17 +152,23 @@ export class Resolver {
     if (name === EMPTY) return { addresses: NO_ADDRESSES, delayMicros: CACHED_LOOKUP_MICROS };
     if (isAddress(name) || isLoopback(name)) return { addresses: [name], delayMicros: CACHED_LOOKUP_MICROS };
     if (name === 'localhost') return { addresses: ['127.0.0.1' as Bytes], delayMicros: CACHED_LOOKUP_MICROS };
+    const { names, docker } = this;
+    if (docker.hosts?.includes(name) === true)
+      return { addresses: names.find(name)?.addresses ?? NO_ADDRESSES, delayMicros: CACHED_LOOKUP_MICROS };
     const cached = this.cache.get(name);
     if (cached !== undefined && this.kernel.now < cached.until) {
       return { addresses: cached.addresses, delayMicros: CACHED_LOOKUP_MICROS };
     }
-    const { names } = this;
     if (names.silences > 0) return { addresses: NO_ADDRESSES, delayMicros: SILENCE_MICROS };
     const record = names.answer(name);
     const addresses = record === null ? NO_ADDRESSES : record.addresses;
-    const ttlMicros = record === null ? NO_NAME_TTL_MICROS : record.ttlMicros;
+    const ttlMicros = record === null ? (names.ttlMicros ?? NO_NAME_TTL_MICROS) : record.ttlMicros;
     this.cache.set(name, { addresses, until: this.kernel.now + ttlMicros });
-    return { addresses, delayMicros: LOOKUP_MICROS + names.extraDelayMicros };
+    const isDenied = addresses.length === 0 && !names.isService(name) && isForwarded(docker, name);
+    return {
+      addresses,
+      delayMicros: LOOKUP_MICROS + names.extraDelayMicros + (isDenied ? names.unknownNameMicros : 0),
+    };
   }
 
   /** Clears the cache, as on a reboot. */

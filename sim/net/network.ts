@@ -17,6 +17,7 @@ import {
   ZONES_LATENCY_MICROS,
 } from '../random/quantiles.ts';
 import type { Distance } from '../topology/topology.ts';
+import type { Dns } from '../topology/dns.ts';
 import { Link, type LinkChange } from './link.ts';
 import { Names } from './names.ts';
 import { NetStack, isLoopback } from './netStack.ts';
@@ -33,6 +34,7 @@ export interface NetworkOptions {
   /** Latencies for pairs of zones that are further apart. */
   readonly distances?: readonly Distance[];
   readonly tlsExpiresMs?: number;
+  readonly dns?: Dns;
 }
 
 const ZONES_MEDIAN_MICROS = ZONES_LATENCY_MICROS.at(0x8000);
@@ -54,7 +56,7 @@ export class Network {
     this.kernel = kernel;
     this.options = options;
     this.certificatesEndMicros = (options.tlsExpiresMs ?? Infinity) * MICROS_PER_MS;
-    this.names = new Names(kernel);
+    this.names = new Names(kernel, options.dns);
   }
 
   /** Adds a machine. `node` is its index in the kernel. */

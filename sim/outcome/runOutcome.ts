@@ -57,5 +57,8 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   };
   const known =
     idle === undefined ? facts : { ...facts, availability: { ...facts.availability, downtime: notMeasured(idle) } };
-  return { ...known, summary: summarise(known, events) };
+  const unrestarted = [...world.views, ...world.sentinels]
+    .filter(({ process }) => world.restarts.isLeftDown(process))
+    .map(({ name }) => name);
+  return { ...known, summary: summarise(known, events, unrestarted) };
 };

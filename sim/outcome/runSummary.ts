@@ -41,7 +41,8 @@ const GROUPS_MAX = 3;
 
 const line = (topic: RunTopic, tone: Line['tone'], message: Phrase): Line => ({ topic, tone, ...statement(message) });
 
-export const summarise = (facts: Facts, events: Events): readonly Line[] => {
+/** `unrestarted`: the servers that are down at the end only because they have no restart policy. */
+export const summarise = (facts: Facts, events: Events, unrestarted: readonly string[] = []): readonly Line[] => {
   const { redundancy, scope } = facts;
   const cause = causeOf(facts, events);
   const omitted = [...new Set(scope.omissions.map(({ name }) => name))];
@@ -56,6 +57,9 @@ export const summarise = (facts: Facts, events: Events): readonly Line[] => {
       redundancy.measured && redundancy.value.state !== 'degraded' ? 'neutral' : 'warning',
       phrase('summary.redundancy', { state: described(redundancy, redundancyPhrase) }),
     ),
+    ...(unrestarted.length === 0
+      ? []
+      : [line('redundancy', 'warning', phrase('summary.unrestarted', { nodes: listed(unrestarted) }))]),
     line(
       'scope',
       omitted.length === 0 ? 'neutral' : 'warning',

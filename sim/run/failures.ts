@@ -62,6 +62,7 @@ const ofPhrase = (message: Phrase, text: string): Subject => {
       return ofFigure(value('what'), Number(values['value']) < Number(values['min']));
     case 'failure.notExercised':
     case 'failure.refused':
+    case 'failure.interrupted':
     case 'failure.notDone':
       return { kind: 'entry', about: value('entry') };
     case 'failure.noFailover':

@@ -174,6 +174,10 @@ export const endingFailures = (
   ];
 };
 
+/** Whether an action that failed may have been kept from its end by another step: it got no error reply of a server. */
+const isInterrupted = (action: StrikeReport, strikes: readonly StrikeReport[]): boolean =>
+  action.phrase !== undefined && strikes.some((other) => other !== action && other.resolved !== null);
+
 /** Entries without a target, and actions without an effect, a phrase each. */
 export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expectations): readonly Phrase[] => {
   const judged = strikes.filter(({ entry }) => entry.mayMiss !== true);
@@ -182,13 +186,19 @@ export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expe
     ...judged
       .filter(({ resolved }) => resolved === null)
       .map((strike) =>
-        phrase('failure.notExercised', { entry: strike.entry.do, outcome: strike.phrase ?? strike.outcome }),
+        phrase('failure.notExercised', {
+          entry: strike.entry.do,
+          outcome:
+            strike.outcome === inWords(phrase('strike.noTarget'))
+              ? phrase('failure.noTarget')
+              : (strike.phrase ?? strike.outcome),
+        }),
       ),
     // If the scenario sets bounds for refused actions, the figure is judged instead.
     ...(refused !== undefined
       ? []
       : refusals.map((strike) =>
-          phrase('failure.refused', {
+          phrase(isInterrupted(strike, strikes) ? 'failure.interrupted' : 'failure.refused', {
             entry: strike.entry.do,
             node: strike.resolved ?? '',
             outcome: strike.phrase ?? strike.outcome,

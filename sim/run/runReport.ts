@@ -274,6 +274,7 @@ const sentinelReport = (view: SentinelView): SentinelReport => ({
   name: view.name,
   state: view.process.state,
   isTilted: view.isTilted,
+  ...(view.hasTilted ? { hasTilted: true } : {}),
   watched: [...view.watched.values()].map(({ name, primary, currentEpoch, configEpoch }) => ({
     name,
     primary,

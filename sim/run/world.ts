@@ -40,6 +40,7 @@ import { ProbeWrites } from '../outcome/probeWrites.ts';
 import type { AppWorkload, OwnKey, OwnParts, OwnWorkload, WorkloadFactory } from './own.ts';
 import type { Phrase } from '../text/phrase.ts';
 import type { RunOptions } from './run.ts';
+import { nameServer } from './serverNames.ts';
 import type { AppReport } from '../report.ts';
 import type { ExpandedScenario, LogExpectation, ResolvedScenario, WriteKind } from '../scenario.ts';
 import { Kernel } from '../time/kernel.ts';
@@ -51,8 +52,6 @@ import { traceAnswers } from '../trace/answers.ts';
 import type { TraceSink } from '../trace/traceEvent.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** Containers look names up each time, without a cache. */
-const NAME_TTL_MICROS = 0;
 /** The network of clients, probes and the operator. */
 const CLIENT_NETWORK = '10.1.0.';
 /** The name of programs that actions start. */
@@ -294,12 +293,6 @@ export class World {
     const machine = this.machines.get(spec.machine);
     if (machine === undefined) throw new ScenarioError(said`${spec.origin}: unknown machine '${spec.machine}'`);
     const isSpare = !machine.isUp;
-    for (const alias of [spec.name, ...spec.aliases]) {
-      const known = this.network.names.find(bytes(alias));
-      if (isSpare && known !== null) continue;
-      const addresses = known === null ? [machine.address] : [...known.addresses, machine.address];
-      this.network.names.set(bytes(alias), addresses, NAME_TTL_MICROS);
-    }
     const process: SimProcess = new SimProcess(machine, {
       name: spec.name,
       program: serverProgram(spec, bugs, () => process, {
@@ -311,6 +304,7 @@ export class World {
       }),
       onExit: (ended, end) => this.ended(ended, end),
     });
+    nameServer(this.network.names, this.scenario.topology, spec, process);
     process.keepsData = spec.persistentData;
     process.next = spec.next ?? null;
     process.isContainer = spec.isContainer ?? false;

@@ -26,6 +26,11 @@ export const GATE = {
   'gate.intact': 'No acknowledged write was lost in the {count} {count|fault that was|faults that were} run.',
   'gate.othersIntact': 'No acknowledged write was lost in the other {count} {count|fault|faults}.',
   'gate.restarted': 'After {faults}, the stopped servers had to be restarted to read the data back.',
+  'gate.slowDns':
+    'If DNS takes {seconds} s to deny the name of a stopped container, sentinels do not fail over ({id}). The other results assume fast DNS; --slow-dns {seconds}s makes this count.',
+  'gate.dnsDelay': 'DNS takes {time} to deny an unknown name.',
+  'gate.dnsTtl': 'DNS answers are cached for {time}.',
+  'gate.dnsUncached': 'Pod names are assumed to change immediately; if CoreDNS caches them, pass --dns-ttl 30s.',
   'gate.findingLoses': 'In further runs, {count} {count|finding shows|findings show} data loss: {names}.',
   'gate.findingDown':
     'In further runs, {count} {count|finding shows|findings show} downtime without automatic recovery: {names}.',

@@ -56,6 +56,7 @@ export const OUTCOME = {
   'harm.none': 'no failed calls or duplicates',
   'summary.apps': 'Applications: {harms}',
   'summary.cause': 'Cause: {cause}',
+  'summary.unrestarted': 'Still down: {nodes}, for lack of a restart policy (set "restart", or add a "start" step)',
   'summary.redundancy': 'Redundancy: {state}',
   'summary.scope': 'Scope: {scope}',
   'summary.unmodelled': 'Server behaviour not modelled (docs/versions.md): {names}',

@@ -4,6 +4,7 @@
  */
 import { ScenarioError, type VersionName, configName } from '../../engine/index.ts';
 import type { Phrase } from '../text/phrase.ts';
+import type { Dns, DockerDns } from './dns.ts';
 import type { HealthProbes, Pod, PreStop, RestartDelays } from './platform.ts';
 
 /** The version of a process that does not set `version`. */
@@ -151,6 +152,8 @@ export interface ProcessSpec {
    * process that is saving a snapshot keeps running for a while after `kill -9`.
    */
   readonly isContainer?: boolean;
+  /** Present for a container in a Docker network, whose names resolve only while it runs. */
+  readonly dockerDns?: DockerDns;
   /** Where the process is defined, for use in messages, such as `replication.compose.yaml: services.redis-main`. */
   readonly origin: string;
   /** The Redis or Valkey version. A plan action can change it. Default: Redis 7.0. */
@@ -268,6 +271,8 @@ export interface Topology {
    * When the TLS certificates expire, measured from the start of the run. Default: they do not expire during the run.
    */
   readonly tlsExpiresMs?: number;
+  /** Default: nothing is cached, and every answer is immediate. */
+  readonly dns?: Dns;
   /** What the importer assumed or ignored, one line each, with the file and key. */
   readonly warnings: readonly string[];
   readonly leftOut?: readonly LeftOut[];

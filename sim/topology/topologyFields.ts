@@ -18,6 +18,7 @@ import {
   orNull,
 } from '../schema/field.ts';
 import { type WrittenProcess, type WrittenTopology, topologyByHand } from './byHand.ts';
+import { DNS, DOCKER_DNS } from './dns.ts';
 import { LIMIT_BYTES_MAX } from './memorySizes.ts';
 import { MS_MAX, POD, PRE_STOP, PROBES, RESTART_DELAYS } from './platformFields.ts';
 import { readPhrases } from './readPhrases.ts';
@@ -161,6 +162,7 @@ const PROCESS: ObjectField = object<WrittenProcess>(
     restartsMax: whole('times', 'the maximum number of restarts (default: unlimited)', { min: 1, max: RESTARTS_MAX }),
     persistentData: or(true, flag('its data is on a volume, which outlives the container')),
     isContainer: flag('it is the main process of a container, which exits with it'),
+    dockerDns: DOCKER_DNS,
     origin: text('where it was defined, for use in messages'),
     version: VERSION_FIELD,
     memoryBytesMax: whole(
@@ -310,6 +312,7 @@ const FIELDS: Described<WrittenTopology> = {
   watch: WATCH,
   cluster: CLUSTER,
   distances: list('latencies between zones (default: 0.6 ms for pairs that are not listed)', DISTANCES_MAX, DISTANCE),
+  dns: DNS,
   warnings: or([], list('assumptions made by an importer', WARNINGS_MAX, text('a line'))),
   notes: list('notes on the model that apply to any file', WARNINGS_MAX, text('a line')),
   leftOut: list('services that an importer ignored', TOPOLOGY_PROCESSES_MAX, LEFT_OUT),

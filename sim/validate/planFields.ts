@@ -97,7 +97,7 @@ export const ENTRY: ObjectField = object<PlanEntry>(
       PARAMETERS_MAX,
       made('a value', (value, path) => readValue(value, path)),
     ),
-    mayMiss: flag('do not fail the run if the step matches no target or is rejected'),
+    mayMiss: flag('do not fail the run if the step matches no target, is rejected, or is interrupted by another step'),
   },
   (entry, { path, problems, isSaved }) => {
     if (!isSaved) checkForm(entry, path, problems);

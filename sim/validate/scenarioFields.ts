@@ -1,15 +1,19 @@
 /** The description of a whole scenario. */
 import { flag, name, text, whole } from '../schema/parameters.ts';
 import type { Expectations, Plan, Scenario } from '../scenario.ts';
+import { DNS } from '../topology/dns.ts';
+import type { Topology } from '../topology/topology.ts';
 import { TOPOLOGY } from '../topology/topologyFields.ts';
 import { EXPECTS } from './expectFields.ts';
 import { type EitherField, type ObjectField, either, hasField, needed, object, or } from '../schema/field.ts';
 import { DURATION_MS_MAX, PLAN } from './planFields.ts';
 import { WORKLOAD, type WrittenWorkload } from './workFields.ts';
 
-const FILE: ObjectField = object<{ readonly file: string }>('File', 'a deployment file next to the scenario', {
-  file: needed(name('a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf')),
-});
+const FILE: ObjectField = object<Exclude<Scenario['topology'], Topology>>(
+  'File',
+  'a deployment file next to the scenario',
+  { file: needed(name('a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf')), dns: DNS },
+);
 
 const DEPLOYMENT: EitherField = either('the deployment to simulate', [TOPOLOGY, FILE], (value) =>
   hasField(value, 'file') ? FILE : TOPOLOGY,

@@ -7,6 +7,7 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { allOf, said } from '../../engine/core/said.ts';
 import { findClientPlaces } from './checkClientPlaces.ts';
+import { type WrittenLines, checkDirectives } from './checkDirectives.ts';
 import { checkExpected } from '../run/checkExpected.ts';
 import { operationsIn } from '../client/rates.ts';
 import { CLIENT_DEFAULTS, clientsFor, zonesOf } from '../client/usualClients.ts';
@@ -18,6 +19,7 @@ import { SCENARIO, type WrittenScenario } from './scenarioFields.ts';
 import { WAYS, type Written, type WrittenWay, type WrittenWorkload } from './workFields.ts';
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ClientSpec, PlanEntry, ProbeSpec, ResolvedScenario, Scenario, WorkloadSpec } from '../scenario.ts';
+import { withDns } from '../topology/dns.ts';
 import { serviceWay } from '../topology/serviceWay.ts';
 import type { Topology } from '../topology/topology.ts';
 import { World } from '../run/world.ts';
@@ -51,6 +53,8 @@ export const validateWritten = (
   inOrigin(origin, (problems) => {
     const { scenario, topology } = read(value, { problems, isSaved: false }, deployed);
     const { workload } = scenario;
+    if (topology !== null && deployed === null)
+      checkDirectives((value as { topology: { processes: WrittenLines[] } }).topology.processes, problems);
     if (topology !== null && workload !== undefined) {
       findClientPlaces({ topology, workload, plan: scenario.plan ?? [] }, problems);
       const { expects } = scenario;
@@ -79,7 +83,8 @@ interface Read {
 const read = (value: unknown, reading: Reading, deployed: Topology | null = null): Read => {
   const { problems } = reading;
   const { $schema: _, ...written } = readFields(SCENARIO, value, '', reading) as unknown as WrittenScenario;
-  const topology = written.topology === undefined || 'file' in written.topology ? deployed : written.topology;
+  const given = written.topology;
+  const topology = given === undefined || 'file' in given ? deployed && withDns(deployed, given?.dns) : given;
   // What is there and was not read is wrong, and was told.
   const isUnread = (name: 'topology' | 'workload'): boolean =>
     written[name] === undefined && (name === 'topology' || hasField(value, name));

@@ -52,6 +52,8 @@ export interface FindingRule {
   readonly severity: FindingSeverity;
   /** It speaks of what is missing: where the importer left out one that may be of this kind, nobody knows. */
   readonly lacks?: ProcessKind;
+  /** Whether it rests on an assumption about the environment that the user has not confirmed. */
+  readonly isAdvisory?: (topology: Topology) => boolean;
   readonly suspect: (topology: Topology) => Suspicion | null;
 }
 
@@ -87,6 +89,8 @@ export interface Finding {
   readonly id: string;
   /** Absent in reports from earlier versions. */
   readonly severity?: FindingSeverity;
+  /** Set if it rests on an assumption about the environment, and so fails no check. `--slow-dns` confirms that one. */
+  readonly isAdvisory?: true;
   readonly says: string;
   readonly where: readonly string[];
   /**

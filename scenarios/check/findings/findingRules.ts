@@ -12,11 +12,13 @@ import { overtakenFailover } from './overtakenFailover.ts';
 import { POD_RULES } from './podRules.ts';
 import { isDown } from './proofs.ts';
 import { SENTINEL_RULES } from './sentinelRules.ts';
+import { slowDns } from './slowDns.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
 
 export const FINDING_RULES: readonly FindingRule[] = [
   ...SENTINEL_RULES,
   overtakenFailover,
+  slowDns,
   ...DATA_RULES,
   ...CLUSTER_RULES,
   ...POD_RULES,
@@ -27,9 +29,14 @@ export const FINDING_RULES: readonly FindingRule[] = [
 export interface Suspect {
   readonly id: string;
   readonly severity: FindingSeverity;
+  readonly isAdvisory: boolean;
   readonly suspicion: Suspicion;
   readonly proof: Proof;
 }
+
+/** Whether a finding with this ID would fail no check of the deployment. */
+export const isAdvisory = (id: string, topology: Topology): boolean =>
+  FINDING_RULES.find((rule) => rule.id === id)?.isAdvisory?.(topology) === true;
 
 /** What the configuration alone gives reason to look at. */
 export const suspectsOf = (topology: Topology): readonly Suspect[] =>
@@ -37,12 +44,14 @@ export const suspectsOf = (topology: Topology): readonly Suspect[] =>
     const mayBeThere = topology.leftOut?.some(({ kind }) => kind === lacks) ?? false;
     const suspicion = mayBeThere ? null : suspect(topology);
     const proof = suspicion?.proof(topology) ?? null;
-    return suspicion === null || proof === null ? [] : [{ id, severity, suspicion, proof }];
+    return suspicion === null || proof === null
+      ? []
+      : [{ id, severity, isAdvisory: isAdvisory(id, topology), suspicion, proof }];
   });
 
 /** The finding, as far as its runs show one; null: nothing happened, so nothing is claimed. */
 export const findingOf = (
-  { id, severity, suspicion, proof }: Suspect,
+  { id, severity, isAdvisory, suspicion, proof }: Suspect,
   outcomes: readonly CellOutcome[],
 ): Omit<Finding, 'mend'> | null => {
   const bad = outcomes.filter((outcome) => suspicion.isBad(outcome));
@@ -53,6 +62,7 @@ export const findingOf = (
   return {
     id,
     severity,
+    ...(isAdvisory ? { isAdvisory } : {}),
     says: inWords(suspicion.says),
     where: suspicion.where,
     ...(advice === null ? {} : { advice: inWords(advice) }),

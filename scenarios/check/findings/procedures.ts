@@ -242,4 +242,4 @@ export const rolloutScenario = ({ before, after, both, added }: Change, procedur
 
 export const namesOf = (processes: readonly ProcessSpec[]): string => processes.map(({ name }) => name).join(', ');
 
-const serviceOf = ({ origin, name }: ProcessSpec): string => /\bservices\.(\S+)$/.exec(origin)?.[1] ?? name;
+export const serviceOf = ({ origin, name }: ProcessSpec): string => /\bservices\.(\S+)$/.exec(origin)?.[1] ?? name;

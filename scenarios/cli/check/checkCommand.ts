@@ -14,6 +14,7 @@ import type { Deployment } from '../../check/findings/fixes.ts';
 import { appsOf, placedIn, servicesIn } from '../options/appFlags.ts';
 import { type AppSpec, instanceNames } from '../../node/app/appSpec.ts';
 import { type CheckFlags, type CheckOptions, parseCheckFlags } from '../options/checkOptions.ts';
+import { dnsOf, dnsWords } from '../options/dnsFlags.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
 import { type Printed, checkJson, checkText } from './checkText.ts';
@@ -57,6 +58,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
     read,
     services: servicesIn(programs),
     spread: flags.spread === true,
+    dns: dnsOf(flags),
     ...(place === null ? {} : { place }),
   };
   const topology = loadDeployment(deployment, loading);
@@ -148,6 +150,7 @@ const commandLine = (
     ...(given.place === undefined ? [] : [`--place ${quoteArgument(given.place)}`]),
     ...(given.spread === undefined ? [] : [given.spread ? '--spread' : '--no-spread']),
     ...(given.within === undefined ? [] : [`--within ${given.within}`]),
+    ...dnsWords(given),
     ...appFlags(apps),
   ].join(' ');
 

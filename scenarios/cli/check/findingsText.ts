@@ -13,7 +13,7 @@ const findingText = (style: Style, finding: Finding): string => {
   const words = (line: string): string => inTheirWords(line, phrases);
   const diff = mend?.verified === true ? (mend.diff ?? '').replace(/\n$/, '').split('\n') : [];
   return [
-    `  ${colours.bold(id)}${severity === undefined ? '' : `  ${severityText(colours, severity)}`}`,
+    `  ${colours.bold(id)}${severity === undefined ? '' : `  ${severityText(colours, severity)}`}${finding.isAdvisory === true ? `  ${say`(advisory: fails no check)`}` : ''}`,
     ...[
       words(says),
       say`Location: ${where.join('; ')}`,

@@ -83,7 +83,8 @@ const flagsOf = (config: ConfigFile, given: CheckFlags): CheckFlags => {
     config.values;
   const place =
     typeof placement === 'string' && given.place === undefined ? existing(config, 'placement', placement) : undefined;
-  const ofRuns = { profile: profiles, as, place, spread, within };
+  const { slowDns, dnsTtl } = config.values;
+  const ofRuns = { profile: profiles, as, place, spread, within, slowDns, dnsTtl };
   const ofGate = {
     require: require === undefined ? undefined : [require].flat().join(','),
     accept: accept?.omissions,

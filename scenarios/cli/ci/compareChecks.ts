@@ -199,7 +199,8 @@ const byHarm = (left: CheckRow, right: CheckRow): number =>
 
 const compareFindings = (baseline: Baseline, { findings, accepted, inputs }: Present): Part => {
   const ids = findings.map(({ id }) => id);
-  const fresh = ids.filter((id) => !baseline.findings.includes(id) && !accepted.includes(id));
+  const counted = findings.filter(({ isAdvisory }) => isAdvisory !== true).map(({ id }) => id);
+  const fresh = counted.filter((id) => !baseline.findings.includes(id) && !accepted.includes(id));
   const gone = baseline.findings.filter((id) => !ids.includes(id));
   const wasSought = (id: string): boolean => baseline.inputs.rules.includes(id);
   const isSought = (id: string): boolean => inputs.rules.includes(id);

@@ -19,6 +19,7 @@ import { schemaOf } from '../../../sim/validate/jsonSchema.ts';
 import { FINDING_RULES } from '../../check/findings/findingRules.ts';
 import { parseRequirements } from '../../check/requirements.ts';
 import { FAIL_ON, SEEDS_MAX, parseTime } from '../options/checkOptions.ts';
+import { parseDnsTime } from '../options/dnsFlags.ts';
 import { parseBudget } from '../options/exploreOptions.ts';
 
 /** A finding that a team has decided to live with. */
@@ -48,6 +49,8 @@ export interface Config {
   readonly as?: string;
   readonly placement?: string | Placement;
   readonly spread?: boolean;
+  readonly slowDns?: string;
+  readonly dnsTtl?: string;
   readonly require?: string | readonly string[];
   readonly failOn?: string;
   readonly accept?: Accepted;
@@ -133,6 +136,10 @@ const checkSyntax = (config: Config, place: Place): Config => {
     place.wrong('within', said`must be a duration from 1s to 60m, such as 90s`);
   if (budget !== undefined && isRefused(() => parseBudget(budget)))
     place.wrong('budget', said`must be a duration such as 60s, 5m or 1h`);
+  for (const key of ['slowDns', 'dnsTtl'] as const) {
+    if (isRefused(() => parseDnsTime(config[key] ?? '0s', key)))
+      place.wrong(key, said`must be a duration from 0s to 600s, such as 3s or 500ms`);
+  }
   return config;
 };
 
@@ -159,6 +166,8 @@ export const CONFIG: ObjectField = object<Config>(
       typeof value === 'string' ? PLACEMENT_FILE : PLACEMENT,
     ),
     spread: flag('Whether each container of a Compose project has its own host (--spread).'),
+    slowDns: text('How long DNS takes to deny the name of a stopped container, such as 3s (--slow-dns).'),
+    dnsTtl: text('How long the names of pods and containers are cached, such as 30s (--dns-ttl).'),
     require: either('What the deployment must meet (--require).', [REQUIREMENT, REQUIREMENTS], (value) =>
       Array.isArray(value) ? REQUIREMENTS : REQUIREMENT,
     ),

@@ -10,7 +10,7 @@ import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
 import { listed } from '../../../sim/text/wording.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
 import { FINDING_SEVERITIES, type Finding, type FindingSeverity } from '../../check/findings/finding.ts';
-import { FINDING_RULES } from '../../check/findings/findingRules.ts';
+import { FINDING_RULES, isAdvisory } from '../../check/findings/findingRules.ts';
 import { type Baseline, type CheckInputs, inputsOf } from './baselineFile.ts';
 import { type Comparison, compareChecks } from './compareChecks.ts';
 import type { Acceptance } from './configFields.ts';
@@ -86,7 +86,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
       // A baseline that did not look for a finding cannot excuse it.
       const isCovered = baseline !== null && (baseline.findings.includes(id) || baseline.inputs.rules.includes(id));
       const fails = isCovered ? regressed('finding').includes(id) : reason === null && reaches(severity, failOn);
-      return { finding, severity, accepted: reason, fails };
+      return { finding, severity, accepted: reason, fails: fails && finding.isAdvisory !== true };
     })
     .sort((left, right) => rankOf(left.severity) - rankOf(right.severity));
   const isUnmet = required?.ok === false;
@@ -133,7 +133,7 @@ const isExcused = (cell: string, comparison: Comparison | null): boolean =>
   !comparison.gaps.some(({ kind, names }) => kind !== 'added' && names.includes(cell));
 
 const missingEvidence = (
-  { report, findings, required }: DeploymentCheck,
+  { topology, report, findings, required }: DeploymentCheck,
   asked: CheckDeploymentOptions,
   { failOn, acceptances, baseline }: GateRules,
   comparison: Comparison | null,
@@ -141,7 +141,10 @@ const missingEvidence = (
   const { notRun, unfinishedFindings } = report.outcome.coverage;
   const settled = [...[...acceptances, ...findings].map(({ id }) => id), ...(baseline?.findings ?? [])];
   const open = unfinishedFindings.filter(
-    (id) => !settled.includes(id) && (reaches(severityOf(id), failOn) || baseline?.inputs.rules.includes(id) === true),
+    (id) =>
+      !settled.includes(id) &&
+      !isAdvisory(id, topology) &&
+      (reaches(severityOf(id), failOn) || baseline?.inputs.rules.includes(id) === true),
   );
   const lacks = (code: string): boolean => required?.reasons.some(({ phrase }) => phrase.code === code) === true;
   return [

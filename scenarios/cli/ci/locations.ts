@@ -18,6 +18,7 @@ const SETTINGS: readonly (readonly [rule: RegExp, setting: RegExp])[] = [
   [/^quorum-/, /quorum|sentinel\s+monitor/i],
   [/^down-after-/, /down.?after/i],
   [/^failover-timeout-/, /failover.?timeout/i],
+  [/^slow-dns-/, /MASTER_HOST|PRIMARY_HOST|sentinel\s+monitor/i],
   [/^min-replicas-/, /min.?(?:replicas|slaves).?to.?write/i],
   [/^only-replicas-of-priority-/, /(?:replica|slave).?priority/i],
   [/^empty-password$/, /ALLOW_EMPTY_PASSWORD|protected-mode|^\s*(?:auth|usePassword)\s*:/],

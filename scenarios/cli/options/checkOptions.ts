@@ -7,10 +7,11 @@ import type { CheckDeploymentOptions } from '../../check/checkDeployment.ts';
 import { FINDING_SEVERITIES, type FindingSeverity } from '../../check/findings/finding.ts';
 import { parseRequirements } from '../../check/requirements.ts';
 import type { AppFlags } from './appFlags.ts';
+import type { DnsFlags } from './dnsFlags.ts';
 import { parseBudget } from './exploreOptions.ts';
 import { WORKERS_MAX, parseCount, parseSeed } from './options.ts';
 
-export interface CheckFlags extends AppFlags {
+export interface CheckFlags extends AppFlags, DnsFlags {
   /** `false`: `--no-config`. */
   readonly config?: string | false;
   readonly seeds?: string;

@@ -26,6 +26,11 @@ export const gateKorean: Readonly<Record<keyof typeof GATE, string>> = {
   'gate.intact': '실행한 장애 {count}가지에서는 OK로 응답한 쓰기가 유실되지 않음.',
   'gate.othersIntact': '나머지 장애 {count}가지에서는 OK로 응답한 쓰기가 유실되지 않음.',
   'gate.restarted': '{faults} 뒤에는 멈춘 서버를 다시 시작한 다음 데이터를 읽어 확인함.',
+  'gate.slowDns':
+    '멈춘 컨테이너의 이름이 없다는 DNS 응답에 {seconds}초가 걸리면 센티널이 페일오버하지 않음({id}). 다른 결과는 DNS가 빠르다고 가정함. 판정에 넣으려면 --slow-dns {seconds}s.',
+  'gate.dnsDelay': '없는 이름에 대한 DNS 응답 시간: {time}.',
+  'gate.dnsTtl': 'DNS 응답의 캐시 시간: {time}.',
+  'gate.dnsUncached': '파드 이름은 즉시 바뀐다고 가정함. CoreDNS가 캐시한다면 --dns-ttl 30s를 지정할 것.',
   'gate.findingLoses': '추가 실행에서 문제점 {count}개가 데이터 유실을 보여 줌: {names}.',
   'gate.findingDown': '추가 실행에서 문제점 {count}개가 자동으로 복구되지 않는 중단을 보여 줌: {names}.',
   'gate.noReplicas': '복제본이 없음.',

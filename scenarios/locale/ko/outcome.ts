@@ -56,6 +56,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'app.restarts': '재시작',
   'summary.apps': '애플리케이션: {harms}',
   'summary.cause': '원인: {cause}',
+  'summary.unrestarted': '재시작 정책이 없어 계속 멈춰 있음: {nodes}("restart"를 지정하거나 "start" 단계를 추가할 것)',
   'summary.redundancy': '이중화: {state}',
   'summary.scope': '전제: {scope}',
   'summary.unmodelled': '모델링하지 않은 서버 동작(docs/versions.md): {names}',

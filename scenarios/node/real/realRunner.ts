@@ -77,6 +77,8 @@ export class RealRunner {
   async run(job: RealJob): Promise<RealReport> {
     // Once one is to end, no other begins.
     await Promise.race([this.interrupted, null]);
+    if (job.scenario.topology.dns !== undefined)
+      throw new ScenarioError(said`topology.dns: is supported only in the simulation`);
     const why = job.network === 'proxies' ? null : whyNotReal(expandScenario(job.scenario, job.seed));
     if (why !== null) throw new ScenarioError(why);
     const names = runNames(process.pid, ++this.ordinal);

@@ -50,6 +50,7 @@ const IGNORED: readonly string[] = [
   'unplaced',
   'published',
   'isContainer',
+  'dockerDns',
 ];
 
 export const digestOf = (scenario: ResolvedScenario): string =>

@@ -43,6 +43,8 @@ export class SentinelView {
   /** The sentinel's run ID, known from its first vote. Kept when the process exits, as in the configuration file. */
   id: Bytes | null = null;
   isTilted = false;
+  /** Whether it has ever been in TILT mode. */
+  hasTilted = false;
   /** Number of configuration files that the sentinel has had. With each new file it loses its epochs and votes. */
   files = 0;
   /** The number of the process start that emitted the last instrumentation event. */
@@ -110,7 +112,7 @@ export class SentinelView {
   }
 
   private event(event: string, name: Bytes | null, instance: Bytes | null): void {
-    if (event === SENTINEL_EVENT.tilt) this.isTilted = true;
+    if (event === SENTINEL_EVENT.tilt) this.isTilted = this.hasTilted = true;
     else if (event === SENTINEL_EVENT.noTilt) this.isTilted = false;
     else if (name !== null && event === SENTINEL_EVENT.unmonitor) this.watched.delete(name);
     if (name === null) return;

@@ -13,10 +13,11 @@ import type { HealthProbe, RestartDelays } from '../../topology/platform.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
 import type { YamlMap } from '../yamlTree.ts';
 import { deployOf, swarmKeyOf } from './composeDeploy.ts';
+import { readDockerDns } from './composeDns.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { omitted } from '../omitted.ts';
 
-export type Care = Pick<ProcessSpec, 'memoryBytesMax' | 'probes' | 'restartDelays' | 'graceMs'>;
+export type Care = Pick<ProcessSpec, 'memoryBytesMax' | 'probes' | 'restartDelays' | 'graceMs' | 'dockerDns'>;
 
 const SWARM_DELAY = '5s';
 const INTERVAL = '30s';
@@ -134,11 +135,13 @@ export const readCare = (reader: ComposeReader, tree: YamlMap, map: YamlMap, pat
   const memoryBytesMax = readMemoryMax(reader, map, path);
   const restartDelays = readRestartDelays(reader, tree, map, path);
   const liveness = readLiveness(reader, tree, map, path);
+  const dockerDns = readDockerDns(reader, tree, map, path);
   const hasGrace = liveness !== null || reader.optionalText(map, 'stop_grace_period', path) !== null;
   return {
     ...(hasGrace ? { graceMs: durationAt(reader, map, 'stop_grace_period', path, STOP_GRACE) } : {}),
     ...(memoryBytesMax === null ? {} : { memoryBytesMax }),
     ...(restartDelays === null ? {} : { restartDelays }),
     ...(liveness === null ? {} : { probes: { liveness } }),
+    ...(dockerDns === null ? {} : { dockerDns }),
   };
 };

@@ -90,13 +90,9 @@ const serverOnHost = (
   const at = reader.placed<Placed>({ line, key: path, text: '' });
   // Others come by the port that is published on the host.
   const port = Number(place.isOnHost ? portOf(node) : (/:(\d+)\//.exec(published?.text ?? '')?.[1] ?? portOf(node)));
-  const container: HostedContainer = {
-    machine,
-    restart,
-    ...keepingOf(node),
-    ...node.service.care,
-    ...versions.of(node.image),
-  };
+  // Between machines, the names are those of hosts.
+  const { dockerDns: _dockerDns, ...care } = node.service.care;
+  const container: HostedContainer = { machine, restart, ...keepingOf(node), ...care, ...versions.of(node.image) };
   const isBeside = (host: string): boolean =>
     nodes.some((other) => other !== node && namesOf(other.service, other.service.name).includes(host));
   const lines = [...linesOf(node).filter(([word]) => word !== 'port'), ['port', String(port)]].map(

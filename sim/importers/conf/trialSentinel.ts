@@ -2,11 +2,11 @@
  * Tests a sentinel's configuration by starting a sentinel with it, on a Host that does nothing. So the engine itself
  * decides what is refused, and with which message.
  */
-import { type Directive, type Host, NO_CAUSE, bytes, startSentinel } from '../../../engine/index.ts';
+import { type Directive, type Host, type VersionName, NO_CAUSE, bytes, startSentinel } from '../../../engine/index.ts';
 
 /** Throws `ConfigError` for the first line that is refused. */
-export const trySentinel = (directives: readonly Directive[]): void => {
-  startSentinel(DEAF_HOST, directives, { configFile: bytes('sentinel.conf') });
+export const trySentinel = (directives: readonly Directive[], version: VersionName = 'redis-7.0'): void => {
+  startSentinel(DEAF_HOST, directives, { configFile: bytes('sentinel.conf'), version });
 };
 
 const nothing = (): void => {};

@@ -3,6 +3,7 @@
  * Compose itself.
  */
 import { isScalar } from 'yaml';
+import { editResolver } from './editResolver.ts';
 import { type Mend, PASSWORD_VARIABLE } from './mend.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
@@ -22,6 +23,7 @@ const PASSWORD = `\${${PASSWORD_VARIABLE}:?}`;
 /** Null: the change is impossible in this file. */
 export const editCompose = (text: string, mend: Mend): string | null => {
   const edit = new YamlEdit(text);
+  if (mend.kind === 'resolver') return editResolver(edit, mend.services) ? edit.toString() : null;
   const services = servicesOf(edit);
   return services.length > 0 && new ComposeMender(edit, services).apply(mend) ? edit.toString() : null;
 };
@@ -69,7 +71,7 @@ class ComposeMender {
   }
 
   /** False: nothing in the file could be changed. */
-  apply(mend: Mend): boolean {
+  apply(mend: Exclude<Mend, { kind: 'resolver' }>): boolean {
     switch (mend.kind) {
       case 'directive':
         return this.each('data', (service) => this.addDirective(service, mend.words));

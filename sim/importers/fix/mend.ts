@@ -22,6 +22,8 @@ export type Mend =
   | { readonly kind: 'password'; readonly password: string }
   /** Gives each data node its own `requirepass` as `masterauth`. */
   | { readonly kind: 'masterauth' }
+  /** Makes Docker's DNS server deny unknown short names itself, for these Compose services. */
+  | { readonly kind: 'resolver'; readonly services: readonly string[] }
   /** A node for each pod. */
   | { readonly kind: 'apart' }
   /** How many pods may be away at once while nodes are drained. */
@@ -64,6 +66,8 @@ export const describeMend = (mend: Mend): Sentence => {
       return said`a password`;
     case 'masterauth':
       return said`masterauth on every data node`;
+    case 'resolver':
+      return said`dns_opt ndots:1 and no search domain for ${mend.services.join(', ')}, so that Docker denies the name itself`;
     case 'apart':
       return said`a separate node for each pod`;
     case 'budget':
@@ -100,6 +104,8 @@ export const costOfMend = (mend: Mend): Sentence => {
       return said`Every client and health check needs the password.`;
     case 'masterauth':
       return said`The password is in one more place.`;
+    case 'resolver':
+      return said`These containers need fully qualified names for hosts outside Docker.`;
     case 'apart':
       return said`A pod stays pending while no node is free of its peers.`;
     case 'budget':

@@ -1,0 +1,29 @@
+/** What the summary of a check says about DNS, which no deployment file describes. */
+import { type Phrase, phrase } from '../../sim/text/phrase.ts';
+import { duration } from '../../sim/text/wording.ts';
+import { ownNamesOf } from '../../sim/topology/dns.ts';
+import type { Topology } from '../../sim/topology/topology.ts';
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
+import { isPod } from './findings/change.ts';
+import type { Finding } from './findings/finding.ts';
+import { SLOW_DNS_MS, hostsOf, slowDns } from './findings/slowDns.ts';
+
+/** The finding that the table does not show, because its runs assume fast DNS. */
+export const slowDnsPhrases = (findings: readonly Finding[]): readonly Phrase[] =>
+  findings
+    .filter(({ id, isAdvisory }) => id === slowDns.id && isAdvisory === true)
+    .map(({ id }) => phrase('gate.slowDns', { id, seconds: SLOW_DNS_MS / MS_PER_SECOND }));
+
+/** The settings that the runs had, and the assumption about caches if servers know each other by pod names. */
+export const dnsScopePhrases = (topology: Topology): readonly Phrase[] => {
+  const { ttlMs, unknownNameMs } = topology.dns ?? {};
+  const hosts = hostsOf(topology);
+  const usesPodNames = topology.processes.some(
+    (process) => isPod(topology, process) && ownNamesOf(topology, process).some((name) => hosts.includes(name)),
+  );
+  return [
+    ...(unknownNameMs === undefined ? [] : [phrase('gate.dnsDelay', { time: duration(unknownNameMs) })]),
+    ...(ttlMs === undefined ? [] : [phrase('gate.dnsTtl', { time: duration(ttlMs) })]),
+    ...(ttlMs === undefined && usesPodNames ? [phrase('gate.dnsUncached')] : []),
+  ];
+};

@@ -1,0 +1,93 @@
+/**
+ * Sentinels that look up the names of Docker containers. A stopped container loses its name, and Sentinel resolves it at
+ * every reconnect, blocking. If the answer takes more than two seconds, each lookup renews TILT mode, in which a sentinel
+ * starts no failover. Whether it does depends on the host's resolver, which no deployment file shows.
+ *
+ * Source: `sentinelReconnectInstance` and `sentinelCheckTiltCondition` in Redis; `test/interop/silentNames.test.ts`.
+ */
+import { said } from '../../../engine/core/said.ts';
+import { duration } from '../../../sim/text/wording.ts';
+import { isForwarded, resolverOf, withDns } from '../../../sim/topology/dns.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
+import type { CellOutcome } from '../cellRun.ts';
+import type { FindingRule } from './finding.ts';
+import { serviceOf } from './procedures.ts';
+import { dataNodesOf, isDown, originsOf, planProof, sentinelsOf, showsOutage } from './proofs.ts';
+import { dataNodeAt } from '../../../sim/importers/services.ts';
+
+/** How long the proof assumes that DNS takes to deny a name, unless the user says. */
+export const SLOW_DNS_MS = 3000;
+
+const settingsOf = ({ directives }: ProcessSpec, option: string): readonly (readonly string[])[] =>
+  directives
+    .filter(([name, word]) => name?.toLowerCase() === 'sentinel' && word?.toLowerCase() === option)
+    .map((words) => words.slice(2));
+
+const isOn = (sentinel: ProcessSpec, option: string): boolean =>
+  settingsOf(sentinel, option).at(-1)?.[0]?.toLowerCase() === 'yes';
+
+const firstOf = (process: ProcessSpec, name: string): readonly string[] =>
+  directiveOf(process, name)?.slice(0, 1) ?? [];
+
+/** The hosts that sentinels are configured with or learn, those of primaries first. */
+export const hostsOf = (topology: Topology): readonly string[] => [
+  ...sentinelsOf(topology).flatMap((one) => settingsOf(one, 'monitor').flatMap((words) => words.slice(1, 2))),
+  ...dataNodesOf(topology).flatMap((node) => firstOf(node, 'replicaof')),
+  ...sentinelsOf(topology).flatMap((one) => settingsOf(one, 'announce-ip').flat()),
+  ...dataNodesOf(topology).flatMap((node) => firstOf(node, 'replica-announce-ip')),
+];
+
+/** The container that takes this name with it when it stops. */
+const ownerOf = ({ processes }: Topology, host: string): ProcessSpec | null => {
+  const [owner, other] = processes.filter(({ name, aliases }) => name === host || aliases.includes(host));
+  return owner?.dockerDns === undefined || other !== undefined ? null : owner;
+};
+
+/** Those of the hosts for which a process would wait. */
+const slowFor = (topology: Topology, process: ProcessSpec, hosts: readonly string[]): readonly string[] =>
+  hosts.filter((host) => ownerOf(topology, host) !== null && isForwarded(resolverOf(topology, process), host));
+
+const isBad = (outcome: CellOutcome): boolean => isDown(outcome) && outcome.hasTilted === true;
+
+export const slowDns: FindingRule = {
+  id: 'slow-dns-blocks-failover',
+  severity: 'high',
+  isAdvisory: ({ dns }) => dns?.unknownNameMs === undefined,
+  suspect: (topology) => {
+    const hosts = hostsOf(topology);
+    const sentinels = sentinelsOf(topology).filter(
+      (sentinel) => isOn(sentinel, 'resolve-hostnames') && slowFor(topology, sentinel, hosts).length > 0,
+    );
+    const [first] = sentinels;
+    if (first === undefined) return null;
+    const [name = ''] = slowFor(topology, first, hosts);
+    const [, host, port] = settingsOf(first, 'monitor')[0] ?? [];
+    const [owner, primary] = [ownerOf(topology, name), dataNodeAt(topology, host, port)];
+    const stopped = [...new Set([owner, primary].flatMap((process) => process?.name ?? []))];
+    const unknownNameMs = topology.dns?.unknownNameMs ?? SLOW_DNS_MS;
+    const time = duration(unknownNameMs);
+    const proof = planProof(said`stop ${stopped.join(', ')}, with DNS taking ${time} to deny a name`, () =>
+      stopped.map((target) => ({ do: 'stop', target })),
+    );
+    // A replica blocks on the name of its primary too, and sentinels do not promote one that seems down.
+    const learned = sentinels.some((sentinel) => isOn(sentinel, 'announce-hostnames')) ? hosts : [];
+    const nodes = dataNodesOf(topology).filter((node) =>
+      slowFor(topology, node, [...firstOf(node, 'replicaof'), ...learned]).some((one) => {
+        const other = ownerOf(topology, one);
+        return other !== node && other?.kind === 'redis';
+      }),
+    );
+    // `docker stack deploy` has no `dns_opt`.
+    const isSwarm = first.restartDelays !== undefined;
+    return {
+      says: said`sentinels look up ${name}, a name that Docker drops while its container is stopped: if the host's DNS takes ${time} to deny it, they stay in TILT mode and do not fail over`,
+      where: originsOf(sentinels),
+      proof: (one) => proof(withDns(one, { unknownNameMs })),
+      isBad,
+      shows: (outcome) =>
+        isBad(outcome) ? said`sentinels enter TILT mode, and writes do not recover` : showsOutage(outcome),
+      mend: isSwarm ? null : { kind: 'resolver', services: [...new Set([...sentinels, ...nodes].map(serviceOf))] },
+      advice: said`give the servers fixed IP addresses, and use these in place of the names or list them in extra_hosts`,
+    };
+  },
+};

@@ -1,0 +1,34 @@
+/** The flags of `check` that describe the user's DNS. */
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import type { Dns } from '../../../sim/topology/dns.ts';
+
+export interface DnsFlags {
+  readonly slowDns?: string;
+  readonly dnsTtl?: string;
+}
+
+const SECONDS_MAX = 600;
+
+/** In ms. Throws `ConfigError` that names `flag`. */
+export const parseDnsTime = (text: string, flag: string): number => {
+  const [, amount, unit] = /^(\d{1,6})(ms|s)$/.exec(text) ?? [];
+  const ms = Number(amount) * (unit === 's' ? MS_PER_SECOND : 1);
+  if (ms <= SECONDS_MAX * MS_PER_SECOND) return ms;
+  throw new ConfigError(
+    said`${flag}: expected a duration from 0s to ${SECONDS_MAX}s, such as 3s or 500ms, got '${text}'`,
+  );
+};
+
+/** Throws `ConfigError`. */
+export const dnsOf = ({ slowDns, dnsTtl }: DnsFlags): Dns => ({
+  ...(dnsTtl === undefined ? {} : { ttlMs: parseDnsTime(dnsTtl, '--dns-ttl') }),
+  ...(slowDns === undefined ? {} : { unknownNameMs: parseDnsTime(slowDns, '--slow-dns') }),
+});
+
+/** The same flags for another command line. */
+export const dnsWords = ({ slowDns, dnsTtl }: DnsFlags): readonly string[] => [
+  ...(slowDns === undefined ? [] : [`--slow-dns ${slowDns}`]),
+  ...(dnsTtl === undefined ? [] : [`--dns-ttl ${dnsTtl}`]),
+];

@@ -1,0 +1,23 @@
+/** Gives a server of the topology its DNS records and its resolver's settings. */
+import { bytes } from '../../engine/index.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import type { Names } from '../net/names.ts';
+import { ownNamesOf, resolverOf } from '../topology/dns.ts';
+import type { ProcessSpec, Topology } from '../topology/topology.ts';
+
+export const nameServer = (names: Names, topology: Topology, spec: ProcessSpec, process: SimProcess): void => {
+  const { machine } = process;
+  const own = ownNamesOf(topology, spec);
+  machine.resolver.docker = resolverOf(topology, spec);
+  for (const alias of [spec.name, ...spec.aliases]) {
+    const name = bytes(alias);
+    const known = names.find(name);
+    // The machine is a spare pod.
+    if (!machine.isUp && known !== null) continue;
+    const ttlMicros = own.includes(alias) ? (names.ttlMicros ?? 0) : 0;
+    names.set(name, [...(known?.addresses ?? []), machine.address], ttlMicros);
+    // A machine without power cannot withdraw a record.
+    if (spec.dockerDns !== undefined)
+      names.withdrawWhile(name, () => (process.state === 'dead' && machine.isUp ? machine.address : null));
+  }
+};

@@ -1,0 +1,78 @@
+/**
+ * Topology data about DNS: caching, and the names of Docker containers.
+ *
+ * Docker's embedded DNS server knows a container's names only while it runs. It forwards a name that it does not know to
+ * the host's resolver, which may take seconds to deny it. It does not forward from an internal network, nor a name
+ * without a dot if the container sets `ndots`. Source: Docker, "Networking overview"; libnetwork's resolver, read for
+ * its behaviour.
+ */
+import { type ObjectField, list, object } from '../schema/field.ts';
+import { text, whole } from '../schema/parameters.ts';
+import { MS_MAX } from './platformFields.ts';
+import type { ProcessSpec, Topology } from './topology.ts';
+
+/** How DNS behaves without a fault. */
+export interface Dns {
+  /**
+   * How long each machine caches an answer about a server's name, also that it does not exist. Kubernetes Services
+   * are not affected, since their addresses never change. Default: 0.
+   */
+  readonly ttlMs?: number;
+  /** How long the answer takes that a name does not exist. Default: 0. */
+  readonly unknownNameMs?: number;
+}
+
+const FORWARDED = ['all', 'dotted', 'none'] as const;
+
+/** The DNS of a container in a Docker network. Its own names resolve only while it runs. */
+export interface DockerDns {
+  /** The names in its `/etc/hosts` (`extra_hosts`), which it never asks DNS for. */
+  readonly hosts?: readonly string[];
+  /** The unknown names that Docker forwards to the host's resolver; it denies others immediately. Default: `all`. */
+  readonly forwards?: (typeof FORWARDED)[number];
+}
+
+/** The most names in `hosts`. */
+export const HOSTS_MAX = 512;
+
+export const DNS: ObjectField = object<Dns>('Dns', 'how DNS behaves without a fault', {
+  ttlMs: whole(
+    'ms',
+    "the time to live: how long each machine caches an answer about a server's name, other than a Kubernetes Service (default: 0)",
+    { max: MS_MAX },
+  ),
+  unknownNameMs: whole('ms', 'how long the answer takes that a name does not exist (default: 0)', { max: MS_MAX }),
+});
+
+export const DOCKER_DNS: ObjectField = object<DockerDns>(
+  'DockerDns',
+  'it is a container in a Docker network, so its names resolve only while it runs',
+  {
+    hosts: list('the names in its /etc/hosts, which always resolve for it', HOSTS_MAX, text('a name')),
+    forwards: text('the unknown names whose lookups take `dns.unknownNameMs` (default: `all`)', FORWARDED),
+  },
+);
+
+/** Whether a lookup of this name waits for the host's resolver while no container has the name. */
+export const isForwarded = ({ hosts = [], forwards = 'all' }: DockerDns, name: string): boolean =>
+  !hosts.includes(name) && (forwards === 'all' || (forwards === 'dotted' && name.includes('.')));
+
+/** The settings that a process looks names up with. Containers that share a network share them. */
+export const resolverOf = ({ processes }: Topology, { machine }: ProcessSpec): DockerDns =>
+  Object.assign({}, ...processes.filter((one) => one.machine === machine).map(({ dockerDns }) => dockerDns));
+
+/** The names of a process that lead to its own address. Other names of a pod are Services. */
+export const ownNamesOf = (
+  { machines }: Topology,
+  { name, aliases, machine, services = [] }: ProcessSpec,
+): readonly string[] => {
+  const pod = machines.find((one) => one.name === machine)?.pod;
+  const all = [name, ...aliases];
+  if (pod === undefined) return all;
+  const isOfPod = (one: string): boolean => one === name || one.split('.')[0] === machine;
+  return pod.keepsAddress === true ? [] : all.filter((one) => isOfPod(one) && !services.includes(one));
+};
+
+/** The topology with these settings in place of its own. */
+export const withDns = (topology: Topology, dns: Dns | undefined): Topology =>
+  dns === undefined || Object.keys(dns).length === 0 ? topology : { ...topology, dns: { ...topology.dns, ...dns } };

@@ -1,0 +1,81 @@
+/**
+ * Finds the directives of an inline topology that no version accepts, and names them by their place in the scenario.
+ * One that only some versions accept is refused when its server starts, since `--as` may choose the version.
+ */
+import {
+  Config,
+  ConfigError,
+  VERSION_NAMES,
+  type VersionName,
+  bytes,
+  directiveProblem,
+  versionOf,
+} from '../../engine/index.ts';
+import { trySentinel } from '../importers/conf/trialSentinel.ts';
+import { mapDirective } from '../importers/secrets/passwordPlaces.ts';
+import { REDACTED } from '../importers/secrets/secretNames.ts';
+import type { Problems } from '../schema/problems.ts';
+import { type ProcessKind, VERSION_DEFAULT } from '../topology/topology.ts';
+
+type Lines = readonly (readonly string[])[];
+
+/** A process as it was written, once its form has been validated. */
+export interface WrittenLines {
+  readonly kind?: ProcessKind;
+  readonly version?: VersionName;
+  readonly directives?: Lines;
+  readonly next?: { readonly directives: Lines };
+}
+
+export const checkDirectives = (processes: readonly WrittenLines[], problems: Problems): void => {
+  for (const [ordinal, { kind, version = VERSION_DEFAULT, directives = [], next }] of processes.entries()) {
+    const refusalsOf = kind === 'sentinel' ? sentinelRefusals : serverRefusals;
+    for (const [field, written] of [
+      ['directives', directives],
+      ['next.directives', next?.directives ?? []],
+    ] as const) {
+      if (written.length === 0) continue;
+      const lines = written.map((words) => words.map(String));
+      for (const [index, reason] of refusalsOf(lines, version)) {
+        if (!VERSION_NAMES.every((other) => refusalsOf(lines, other).has(index))) continue;
+        const line = mapDirective(lines[index] ?? [], () => REDACTED).join(' ');
+        problems.add(`topology.processes[${ordinal}].${field}[${index}]`, `'${line}': ${reason}`);
+      }
+    }
+  }
+};
+
+/** The reasons by the index of the line. */
+type Refusals = (lines: Lines, version: VersionName) => ReadonlyMap<number, string>;
+
+/** A list with more wrong lines than this is reported in parts. */
+const REFUSALS_MAX = 8;
+
+const serverRefusals: Refusals = (lines, version) => {
+  const config = new Config(undefined, versionOf(version));
+  const found = new Map<number, string>();
+  for (const [index, [name = '', ...values]] of lines.entries()) {
+    const reason = directiveProblem(config, [name.toLowerCase(), ...values]);
+    if (reason !== null && found.set(index, reason).size === REFUSALS_MAX) break;
+  }
+  return found;
+};
+
+/** The lines of a sentinel depend on each other, so only the first wrong one is known. */
+const sentinelRefusals: Refusals = (lines, version) => {
+  try {
+    trySentinel(
+      lines.map(([name = '', ...values], number) => ({
+        name: bytes(name.toLowerCase()),
+        values: values.map((value) => bytes(value)),
+        place: '',
+        written: { number, text: bytes(name) },
+      })),
+      version,
+    );
+    return new Map();
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return new Map(error.line === null ? [] : [[error.line.number, error.line.reason]]);
+  }
+};
