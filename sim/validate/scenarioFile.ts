@@ -62,6 +62,8 @@ interface Topology {
   readonly cluster?: Cluster;
   /** Latencies between zones (default: 0.6 ms for pairs that are not listed). */
   readonly distances?: readonly Distance[];
+  /** How DNS behaves without a fault. */
+  readonly dns?: Dns;
   /** Assumptions made by an importer. */
   readonly warnings?: readonly string[];
   /** Notes on the model that apply to any file. */
@@ -110,6 +112,8 @@ interface Process {
   readonly persistentData?: boolean;
   /** It is the main process of a container, which exits with it. */
   readonly isContainer?: boolean;
+  /** It is a container in a Docker network, so its names resolve only while it runs. */
+  readonly dockerDns?: DockerDns;
   /** Where it was defined, for use in messages. */
   readonly origin?: string;
   /** The Redis or Valkey version (default: `redis-7.0`). */
@@ -180,6 +184,14 @@ interface NodeNames {
   readonly pauseMs: number;
   /** Only running containers resolve. */
   readonly whileRunning: boolean;
+}
+
+/** It is a container in a Docker network, so its names resolve only while it runs. */
+interface DockerDns {
+  /** The names in its /etc/hosts, which always resolve for it. */
+  readonly hosts?: readonly string[];
+  /** The unknown names whose lookups take `dns.unknownNameMs` (default: `all`). */
+  readonly forwards?: 'all' | 'dotted' | 'none';
 }
 
 /** How long a container that has exited waits before it restarts. */
@@ -372,6 +384,14 @@ interface Distance {
   readonly jitterMs?: number;
 }
 
+/** How DNS behaves without a fault. */
+interface Dns {
+  /** The time to live: how long each machine caches an answer about a server's name, other than a Kubernetes Service (default: 0). */
+  readonly ttlMs?: number;
+  /** How long the answer takes that a name does not exist (default: 0). */
+  readonly unknownNameMs?: number;
+}
+
 /** A service that was ignored, although it may run Redis. */
 interface LeftOut {
   /** Its name. */
@@ -400,6 +420,8 @@ interface PublishedPort {
 interface File {
   /** A Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf. */
   readonly file: string;
+  /** How DNS behaves without a fault. */
+  readonly dns?: Dns;
 }
 
 /** The clients and probes (default: three clients, and one probe per zone). */
