@@ -1,17 +1,18 @@
 /**
- * Servers and sentinels whose name server is silent: they stand still while they look a name up. Each is started with a
+ * Servers and sentinels whose name server is silent: they stand still while they look a name up, and a
+ * sentinel does not fail over while the name of its primary is denied slowly. Each is started with a
  * `resolv.conf` of its own, in a mount namespace, which takes root on Linux.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { type Socket, createSocket } from 'node:dgram';
+import { type RemoteInfo, type Socket, createSocket } from 'node:dgram';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { SENTINEL, SERVER } from '../support/programs.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, freePort, hasRedis } from '../support/redisServer.ts';
-import { until } from './serverState.ts';
+import { field, until } from './serverState.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 const DNS_PORT = 53;
@@ -19,6 +20,26 @@ const NAME = 'primary.test';
 /** glibc asks twice, and waits a second each time. */
 const RESOLVER = 'nameserver 127.0.0.1\noptions timeout:1 attempts:2\n';
 const STILL_MS = 1500;
+/** The name of a container, which the name server knows until it stops. */
+const CONTAINER = 'container.test';
+/** Many times what the failover takes with a quick denial. */
+const FAILOVER_MS = 15_000;
+const TYPE_A = 1;
+const NO_SUCH_NAME = 3;
+
+/** The response to a query with one question: 127.0.0.1, or that the name does not exist. */
+const responseTo = (query: Buffer, exists: boolean): Buffer => {
+  const end = query.indexOf(0, 12) + 5;
+  const hasRecord = exists && query.readUInt16BE(end - 4) === TYPE_A;
+  const flagsAndCounts = [0x81, 0x80 | (exists ? 0 : NO_SUCH_NAME), 0, 1, 0, hasRecord ? 1 : 0, 0, 0, 0, 0];
+  const record = hasRecord ? [0xc0, 12, 0, TYPE_A, 0, 1, 0, 0, 0, 0, 0, 4, 127, 0, 0, 1] : [];
+  return Buffer.concat([
+    query.subarray(0, 2),
+    Buffer.from(flagsAndCounts),
+    query.subarray(12, end),
+    Buffer.from(record),
+  ]);
+};
 
 const canMount =
   process.platform === 'linux' &&
@@ -29,15 +50,19 @@ const directory = mkdtempSync(join(tmpdir(), 'faultline-names-'));
 const programs: ChildProcess[] = [];
 let names: Socket;
 
-const launch = (...words: readonly string[]): void => {
-  const resolver = join(directory, 'resolv.conf');
-  writeFileSync(resolver, RESOLVER);
-  programs.push(
-    spawn('unshare', ['--mount', 'sh', '-c', 'mount --bind "$0" /etc/resolv.conf && exec "$@"', resolver, ...words], {
-      stdio: 'ignore',
-    }),
+const launchWith = (settings: string, ...words: readonly string[]): ChildProcess => {
+  const resolver = join(directory, `resolv-${programs.length}.conf`);
+  writeFileSync(resolver, settings);
+  const program = spawn(
+    'unshare',
+    ['--mount', 'sh', '-c', 'mount --bind "$0" /etc/resolv.conf && exec "$@"', resolver, ...words],
+    { stdio: 'ignore' },
   );
+  programs.push(program);
+  return program;
 };
+
+const launch = (...words: readonly string[]): ChildProcess => launchWith(RESOLVER, ...words);
 
 const connected = (port: number): Promise<RawClient> =>
   until(
@@ -89,4 +114,62 @@ describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-serve
     launch(...(kind === 'redis' ? ['redis-server', file, '--sentinel'] : [process.execPath, SENTINEL, file]));
     expect(await standstill(port, 'SENTINEL', 'MONITOR', 'mymain', NAME, '7001', '1')).toBeGreaterThan(STILL_MS);
   });
+
+  it.each(KINDS.flatMap((kind) => [[kind, 0, 'master', '0'] as const, [kind, 3000, 'slave', '1'] as const]))(
+    'a sentinel (%s) whose primary is denied after %i ms leaves its replica a %s',
+    async (kind, denialMs, role, tilt) => {
+      let exists = true;
+      let isServing = true;
+      const respond = (query: Buffer, { port, address }: RemoteInfo): void => {
+        if (!query.includes('container')) return;
+        const response = responseTo(query, exists);
+        setTimeout(() => isServing && names.send(response, port, address), exists ? 0 : denialMs);
+      };
+      names.on('message', respond);
+      const before = programs.length;
+      onTestFinished(() => {
+        isServing = false;
+        names.off('message', respond);
+        for (const program of programs.slice(before)) program.kill('SIGKILL');
+      });
+      const [primary, replica, port] = [await freePort(), await freePort(), await freePort()];
+      const server = [
+        'redis-server',
+        '--bind',
+        '127.0.0.1',
+        '--dir',
+        directory,
+        '--save',
+        '',
+        '--repl-diskless-sync-delay',
+        '0',
+      ];
+      const container = launch(...server, '--port', String(primary));
+      launch(...server, '--port', String(replica), '--replicaof', '127.0.0.1', String(primary));
+      (await connected(replica)).close();
+      await until(
+        () => field({ port: replica }, 'master_link_status'),
+        (status) => status === 'up',
+      );
+      const file = join(directory, `${port}.conf`);
+      writeFileSync(
+        file,
+        `port ${port}\nbind 127.0.0.1\nsentinel resolve-hostnames yes\nsentinel monitor m ${CONTAINER} ${primary} 1\nsentinel down-after-milliseconds m 3000\n`,
+      );
+      launchWith(
+        'nameserver 127.0.0.1\n',
+        ...(kind === 'redis' ? ['redis-server', file, '--sentinel'] : [process.execPath, SENTINEL, file]),
+      );
+      const sentinel = await connected(port);
+      await until(
+        async () => String(await sentinel.run('SENTINEL', 'REPLICAS', 'm')),
+        (text) => text.includes('master-link-status,ok'),
+      );
+      sentinel.close();
+      exists = false;
+      container.kill('SIGKILL');
+      await new Promise((resolve) => setTimeout(resolve, FAILOVER_MS));
+      expect([await field({ port: replica }, 'role'), await field({ port }, 'sentinel_tilt')]).toEqual([role, tilt]);
+    },
+  );
 });

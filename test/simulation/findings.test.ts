@@ -77,6 +77,7 @@ const FIXTURES: Readonly<Record<string, Fixture>> = {
   },
   'forgotten-sentinels': { file: 'values.yaml', text: HELM, isHopeless: true },
   'failover-timeout-too-long': compose(variable(SENTINELS, 'REDIS_SENTINEL_FAILOVER_TIMEOUT', '180000')),
+  'slow-dns-blocks-failover': compose(SENTINELS),
   'memory-limit-kills': compose(SENTINELS.replaceAll('image:', 'mem_limit: 256m\n    image:')),
   'single-node': { ...compose(seedFile('standalone.compose.yaml')), isHopeless: true },
   'restarts-empty': compose(

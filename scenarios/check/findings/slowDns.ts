@@ -60,7 +60,8 @@ export const slowDns: FindingRule = {
     );
     const [first] = sentinels;
     if (first === undefined) return null;
-    const [name = ''] = slowFor(topology, first, hosts);
+    const names = slowFor(topology, first, hosts);
+    const [name = ''] = names;
     const [, host, port] = settingsOf(first, 'monitor')[0] ?? [];
     const [owner, primary] = [ownerOf(topology, name), dataNodeAt(topology, host, port)];
     const stopped = [...new Set([owner, primary].flatMap((process) => process?.name ?? []))];
@@ -77,8 +78,8 @@ export const slowDns: FindingRule = {
         return other !== node && other?.kind === 'redis';
       }),
     );
-    // `docker stack deploy` has no `dns_opt`.
-    const isSwarm = first.restartDelays !== undefined;
+    // `docker stack deploy` has no `dns_opt`, and Docker forwards a name with a dot in any case.
+    const isFixable = first.restartDelays === undefined && !names.some((one) => one.includes('.'));
     return {
       says: said`sentinels look up ${name}, a name that Docker drops while its container is stopped: if the host's DNS takes ${time} to deny it, they stay in TILT mode and do not fail over`,
       where: originsOf(sentinels),
@@ -86,7 +87,7 @@ export const slowDns: FindingRule = {
       isBad,
       shows: (outcome) =>
         isBad(outcome) ? said`sentinels enter TILT mode, and writes do not recover` : showsOutage(outcome),
-      mend: isSwarm ? null : { kind: 'resolver', services: [...new Set([...sentinels, ...nodes].map(serviceOf))] },
+      mend: !isFixable ? null : { kind: 'resolver', services: [...new Set([...sentinels, ...nodes].map(serviceOf))] },
       advice: said`give the servers fixed IP addresses, and use these in place of the names or list them in extra_hosts`,
     };
   },

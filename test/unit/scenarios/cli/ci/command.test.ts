@@ -129,3 +129,28 @@ test.each([
   const { status, errors } = typed(`npx faultline check ${words}`);
   expect([status, errors.trimEnd().split('\n')]).toEqual([2, [expect.stringMatching(message)]]);
 });
+
+test('the finding about slow DNS fails a check only on request', () => {
+  write(
+    'compose.yaml',
+    readFileSync(new URL('../../../../../scenarios/seeds/sentinel.compose.yaml', import.meta.url), 'utf8'),
+  );
+  const accepted = ['no-volume', 'min-replicas-unset'].map((id) => `{id: ${id}, reason: known}`).join(', ');
+  const settings = `failOn: high\nrequire: rto<=15s\naccept: {findings: [${accepted}]}\n`;
+  const check = 'npx faultline check --only main/kill --workers 1 --json';
+  write('faultline.yaml', settings);
+  const advised = typed(check);
+  expect(advised.status).toBe(0);
+  expect(advised.out).toContain('sentinels do not fail over (slow-dns-blocks-failover)');
+
+  write('faultline.yaml', `${settings}slowDns: 3s\n`);
+  expect(JSON.parse(typed(check).out)).toMatchObject({
+    required: { ok: false, broken: ['redis-main/kill'] },
+    gate: { failingFindings: ['slow-dns-blocks-failover'] },
+  });
+  expect(typed(`${check} --no-findings --fail-on none --slow-dns 50ms`).status).toBe(0);
+  expect(typed('npx faultline check --slow-dns soon')).toMatchObject({
+    status: 2,
+    errors: expect.stringContaining('--slow-dns: expected a duration'),
+  });
+});
