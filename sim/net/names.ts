@@ -6,7 +6,7 @@ import { type Bytes, EMPTY } from '../../engine/core/bytes.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
-import { type Dns, type DockerDns, isForwarded } from '../topology/dns.ts';
+import type { Dns, DockerDns } from '../topology/dns.ts';
 import { isAddress, isLoopback } from './netStack.ts';
 
 const NAME_TTL_MICROS_DEFAULT = 30_000_000;
@@ -128,6 +128,10 @@ export class Names {
     return this.records.get(name) ?? null;
   }
 }
+
+/** Whether a lookup of this name waits for the host's resolver while no container has the name. */
+export const isForwarded = ({ hosts = [], forwards = 'all' }: DockerDns, name: string): boolean =>
+  !hosts.includes(name) && (forwards === 'all' || (forwards === 'dotted' && name.includes('.')));
 
 /** The result of a lookup and the time that it takes. */
 export interface Lookup {

@@ -53,10 +53,6 @@ export const DOCKER_DNS: ObjectField = object<DockerDns>(
   },
 );
 
-/** Whether a lookup of this name waits for the host's resolver while no container has the name. */
-export const isForwarded = ({ hosts = [], forwards = 'all' }: DockerDns, name: string): boolean =>
-  !hosts.includes(name) && (forwards === 'all' || (forwards === 'dotted' && name.includes('.')));
-
 /** The settings that a process looks names up with. Containers that share a network share them. */
 export const resolverOf = ({ processes }: Topology, { machine }: ProcessSpec): DockerDns =>
   Object.assign({}, ...processes.filter((one) => one.machine === machine).map(({ dockerDns }) => dockerDns));

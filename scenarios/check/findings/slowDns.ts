@@ -7,7 +7,8 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { duration } from '../../../sim/text/wording.ts';
-import { isForwarded, resolverOf, withDns } from '../../../sim/topology/dns.ts';
+import { isForwarded } from '../../../sim/net/names.ts';
+import { resolverOf, withDns } from '../../../sim/topology/dns.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import type { FindingRule } from './finding.ts';

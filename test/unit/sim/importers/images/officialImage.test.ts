@@ -47,6 +47,7 @@ describe('the official image', () => {
         restart: 'unless-stopped',
         persistentData: true,
         isContainer: true,
+        dockerDns: {},
         origin: 'c.yaml: services.a',
       },
     ]);
