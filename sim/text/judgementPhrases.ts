@@ -55,6 +55,7 @@ export const EXCUSES = {
   'stall.nobodyThere': 'there is no node at {place}, which the sentinels report as the primary of {name}',
   'dead.byHand': '{node} was stopped manually and never restarted',
   'dead.noRestart': "{node} is down, and its restart policy is 'no'",
+  // Only in reports from earlier versions.
   'dead.withMachine': "{node} went down with its machine, and its restart policy is 'on-failure'",
   'dead.endedWell': "{node} exited with status 0, and its restart policy is 'on-failure'",
   'dead.usedUp': '{node} exited again after {count,} {count|restart|restarts}, the limit of its restart policy',
@@ -89,6 +90,8 @@ export const FAILURES = {
   'failure.ofSeed': 'seed {seed}: {failure}',
   'failure.property': '{check}: {wrong}',
   'failure.notExercised': "plan step '{entry}' was not exercised: {outcome}",
+  'failure.noTarget': 'its target matched nothing. If this is intended, set "mayMiss": true on the step',
+  'failure.interrupted': `plan step '{entry}' on {node} did not finish: {outcome}. If another step is meant to interrupt it, set "mayMiss": true on it`,
   'failure.notDone': "plan step '{entry}' was not completed: {why}",
   'failure.refused': "plan step '{entry}' failed: {node} replied: {outcome}",
   'failure.noFailover':

@@ -56,6 +56,8 @@ export interface FindingRule {
   readonly lacks?: ProcessKind;
   /** It is about a declared size. One seed decides it, and it is also tried at half and twice the speeds. */
   readonly dependsOnSpeeds?: true;
+  /** Whether it rests on an assumption about the environment that the user has not confirmed. */
+  readonly isAdvisory?: (topology: Topology) => boolean;
   readonly suspect: (topology: Topology) => Suspicion | null;
 }
 
@@ -91,6 +93,8 @@ export interface Finding {
   readonly id: string;
   /** Absent in reports from earlier versions. */
   readonly severity?: FindingSeverity;
+  /** Set if it rests on an assumption about the environment, and so fails no check. `--slow-dns` confirms that one. */
+  readonly isAdvisory?: true;
   readonly says: string;
   readonly where: readonly string[];
   /**

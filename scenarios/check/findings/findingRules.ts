@@ -14,11 +14,13 @@ import { isDown } from './proofs.ts';
 import { SENTINEL_RULES } from './sentinelRules.ts';
 import { SIZE_RULES } from './sizeRules.ts';
 import { topologyAtSpeed } from '../marginal.ts';
+import { slowDns } from './slowDns.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
 
 export const FINDING_RULES: readonly FindingRule[] = [
   ...SENTINEL_RULES,
   overtakenFailover,
+  slowDns,
   ...DATA_RULES,
   ...CLUSTER_RULES,
   ...POD_RULES,
@@ -30,11 +32,16 @@ export const FINDING_RULES: readonly FindingRule[] = [
 export interface Suspect {
   readonly id: string;
   readonly severity: FindingSeverity;
+  readonly isAdvisory: boolean;
   readonly suspicion: Suspicion;
   readonly proof: Proof;
   /** For a rule that depends on speeds: the same suspect on machines that are so many times as fast, if there is one. */
   readonly atSpeed?: (factor: number) => Suspect | null;
 }
+
+/** Whether a finding with this ID would fail no check of the deployment. */
+export const isAdvisory = (id: string, topology: Topology): boolean =>
+  FINDING_RULES.find((rule) => rule.id === id)?.isAdvisory?.(topology) === true;
 
 /** What the configuration alone gives reason to look at. */
 export const suspectsOf = (topology: Topology): readonly Suspect[] =>
@@ -45,7 +52,7 @@ export const suspectsOf = (topology: Topology): readonly Suspect[] =>
     const proof = suspicion?.proof(topology) ?? null;
     if (suspicion === null || proof === null) return [];
     const atSpeed = (factor: number): Suspect | null => suspectAtSpeed(rule, topology, factor);
-    return [{ id, severity, suspicion, proof, ...(dependsOnSpeeds === true ? { atSpeed } : {}) }];
+    return [{ id, severity, isAdvisory: isAdvisory(id, topology), suspicion, proof, ...(dependsOnSpeeds === true ? { atSpeed } : {}) }];
   });
 
 /** Its proof changes the speeds of the fixed files in the same way. */
@@ -58,12 +65,12 @@ const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): 
     return other && own.proof(other);
   };
   const proof = proofOf(topology);
-  return proof && { id: rule.id, severity: 'low', suspicion: { ...own, proof: proofOf }, proof, atSpeed: () => null };
+  return proof && { id: rule.id, severity: 'low', isAdvisory: false, suspicion: { ...own, proof: proofOf }, proof, atSpeed: () => null };
 };
 
 /** The finding, as far as its runs show one; null: nothing happened, so nothing is claimed. */
 export const findingOf = (
-  { id, severity, suspicion, proof }: Suspect,
+  { id, severity, isAdvisory, suspicion, proof }: Suspect,
   outcomes: readonly CellOutcome[],
 ): Omit<Finding, 'mend'> | null => {
   const bad = outcomes.filter((outcome) => suspicion.isBad(outcome));
@@ -74,6 +81,7 @@ export const findingOf = (
   return {
     id,
     severity,
+    ...(isAdvisory ? { isAdvisory } : {}),
     says: inWords(suspicion.says),
     where: suspicion.where,
     ...(advice === null ? {} : { advice: inWords(advice) }),

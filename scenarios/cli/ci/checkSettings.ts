@@ -86,7 +86,8 @@ const flagsOf = (config: ConfigFile, given: CheckFlags): CheckFlags => {
   const place =
     typeof placement === 'string' && given.place === undefined ? existing(config, 'placement', placement) : undefined;
   const info = given.info ?? config.values.info?.map((path, index) => existing(config, `info[${index}]`, path));
-  const ofRuns = { profile: profiles, as, place, spread, within, info };
+  const { slowDns, dnsTtl } = config.values;
+  const ofRuns = { profile: profiles, as, place, spread, within, info, slowDns, dnsTtl };
   const ofGate = {
     require: require === undefined ? undefined : [require].flat().join(','),
     accept: accept?.omissions,
