@@ -61,7 +61,11 @@ export class AppliedStream {
   private count(unit: Bytes): void {
     const { host, history } = this.services;
     if (this.leavesOut)
-      host.note({ kind: 'leftOut', id: history.id, offset: replOffset(history.position + sizeOf(unit, host.ballast !== undefined)) });
+      host.note({
+        kind: 'leftOut',
+        id: history.id,
+        offset: replOffset(history.position + sizeOf(unit, host.ballast !== undefined)),
+      });
     this.leavesOut = false;
     this.pass(unit);
   }

@@ -59,9 +59,13 @@ export const checkDeployment = async (
   const placed = place === undefined ? {} : { place: withText(place) };
   const runs = new CheckRuns({ workers, budgetMs });
   const { runner, origin } = remembering(others.runner ?? runs.runner);
-  const result = await check(texts, { read: readerBeside('.'), ...others, ...placed, info: info.map(withText), runner }).finally(() =>
-    runs.close(),
-  );
+  const result = await check(texts, {
+    read: readerBeside('.'),
+    ...others,
+    ...placed,
+    info: info.map(withText),
+    runner,
+  }).finally(() => runs.close());
   return withOrigin(result, { ...origin, accepted: others.accept ?? [] });
 };
 

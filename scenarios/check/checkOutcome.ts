@@ -134,7 +134,9 @@ export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
           ...(rows.length === 0 ? [] : resultLines(facts)),
           ...twinLines(facts),
           scopeLine(facts, scope, hosts.length > 0),
-          ...[...dnsScopePhrases(topology), ...speedPhrases(scope), ...unmodelledPhrases(scope)].map((message) => line('scope', 'neutral', message)),
+          ...[...dnsScopePhrases(topology), ...speedPhrases(scope), ...unmodelledPhrases(scope)].map((message) =>
+            line('scope', 'neutral', message),
+          ),
         ]
       : [line('availability', 'bad', phrase('gate.notChecked', { why: unserved })), ...omissionLines(scope)];
   return {

@@ -187,7 +187,9 @@ export class FaultTable {
   private async findMarginal(): Promise<void> {
     const { topology, plan, withinMs } = this;
     const done = [...this.samples].flatMap(([cell, { outcomes }]) =>
-      outcomes.slice(0, 1).map((first) => ({ cell, first, scenario: cellScenario(topology, cell, withinMs, plan.apps) })),
+      outcomes
+        .slice(0, 1)
+        .map((first) => ({ cell, first, scenario: cellScenario(topology, cell, withinMs, plan.apps) })),
     );
     this.marginal = (await findMarginal(done, plan.runs)).map(({ cell }) => cell);
   }

@@ -32,7 +32,9 @@ export const findMarginal = async <One extends { readonly scenario: ResolvedScen
 ): Promise<readonly One[]> => {
   const variants = all
     .filter(({ scenario, first }) => dependsOnSpeeds(scenario.topology, first))
-    .flatMap((one) => [SLOWER, FASTER].map((factor) => ({ one, topology: topologyAtSpeed(one.scenario.topology, factor) })));
+    .flatMap((one) =>
+      [SLOWER, FASTER].map((factor) => ({ one, topology: topologyAtSpeed(one.scenario.topology, factor) })),
+    );
   const possible = variants.flatMap(({ one, topology }) =>
     topology === null ? [] : [{ one, scenario: { ...one.scenario, topology }, seeds: () => 1 }],
   );

@@ -33,7 +33,8 @@ export const sizedOf = (topology: Topology): Sized | null => {
   const model = sizeModelIn(topology);
   const primary = primaryOf(topology) ?? clusterPrimariesOf(topology)[0];
   if (model === null || primary === undefined) return null;
-  const isDiskless = (directiveOf(primary, 'repl-diskless-sync')?.[0] ?? (primary.version === 'redis-6.2' ? 'no' : 'yes')) === 'yes';
+  const isDiskless =
+    (directiveOf(primary, 'repl-diskless-sync')?.[0] ?? (primary.version === 'redis-6.2' ? 'no' : 'yes')) === 'yes';
   return {
     model,
     primary,

@@ -12,7 +12,10 @@ const namesOf = (rows: readonly CheckRow[]): Wording => listed(rows.map(({ cell 
 
 /** Empty if there is nothing to say, as without a size. */
 export const sizeMessages = (rows: readonly CheckRow[], headroom?: Measurement<Headroom>): readonly Message[] => {
-  const byCause = (code: 'gate.loops' | 'gate.killed', causeOf: (size: SizeOutcome) => SizeCause | undefined): readonly Message[] =>
+  const byCause = (
+    code: 'gate.loops' | 'gate.killed',
+    causeOf: (size: SizeOutcome) => SizeCause | undefined,
+  ): readonly Message[] =>
     groupBy(
       rows.flatMap((row) => {
         const cause = row.outcome.size && causeOf(row.outcome.size);
@@ -32,8 +35,14 @@ export const sizeMessages = (rows: readonly CheckRow[], headroom?: Measurement<H
         .map(({ cause }) => cause)
         .find((cause) => cause !== 'outputBuffer' && cause !== 'timeout' && cause !== loops[0]?.cause),
     ),
-    ...warning('gate.unfinishedSyncs', rows.filter(({ outcome }) => (outcome.size?.unfinished.length ?? 0) > 0)),
-    ...warning('gate.marginal', rows.filter(({ isMarginal }) => isMarginal === true)),
+    ...warning(
+      'gate.unfinishedSyncs',
+      rows.filter(({ outcome }) => (outcome.size?.unfinished.length ?? 0) > 0),
+    ),
+    ...warning(
+      'gate.marginal',
+      rows.filter(({ isMarginal }) => isMarginal === true),
+    ),
     ...(headroom === undefined ? [] : headroomPhrases(headroom).map((message): Message => ['neutral', message])),
   ];
 };

@@ -182,7 +182,10 @@ const worstOutcome = (outcomes: readonly RowOutcome[], shown: RowOutcome): RowOu
   const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome =>
     worstOf([shown, ...outcomes], severityOf) ?? shown;
   const { downtime, application } = worst((outcome) => downtimeSeverity(outcome.downtime));
-  const { size } = worst(({ size: own }) => [own?.loops.length ?? 0, (own?.interruptions.length ?? 0) + (own?.unfinished.length ?? 0)]);
+  const { size } = worst(({ size: own }) => [
+    own?.loops.length ?? 0,
+    (own?.interruptions.length ?? 0) + (own?.unfinished.length ?? 0),
+  ]);
   return {
     ...(size === undefined ? {} : { size }),
     // Unverified writes must not disappear behind a known loss.

@@ -99,7 +99,9 @@ export const sizeFacts = (size: SizeOutcome): Wording => {
     ),
     ...(unfinished.length === 0 ? [] : [phrase('size.unfinished', { nodes: listed(unfinished) })]),
     ...(longestSyncMs === null ? [] : [phrase('size.synced', { time: duration(longestSyncMs) })]),
-    ...(longestSyncMs !== null || fullSyncs === 0 || loops.length > 0 ? [] : [phrase('size.noneSynced', { count: fullSyncs })]),
+    ...(longestSyncMs !== null || fullSyncs === 0 || loops.length > 0
+      ? []
+      : [phrase('size.noneSynced', { count: fullSyncs })]),
     ...(longestLoadMs === null ? [] : [phrase('size.loaded', { time: duration(longestLoadMs) })]),
   ];
   return facts.length === 0 ? phrase('size.noWork') : allOf(facts);

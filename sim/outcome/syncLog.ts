@@ -81,7 +81,9 @@ export class SyncLog {
     const node = this.nodes.get(view) as Followed;
     const cause = causeOf(end, node.isSaving);
     const syncing = [...this.nodes.values()].filter((other) => other !== node && other.syncSinceMs !== null);
-    const isAwaited = [...this.nodes.keys()].some((other) => other.sync === 'handshake' && this.primaryOf(other) === view);
+    const isAwaited = [...this.nodes.keys()].some(
+      (other) => other.sync === 'handshake' && this.primaryOf(other) === view,
+    );
     if ((syncing.length > 0 || isAwaited) && (cause === null || cause === 'grace')) this.stopsDuringSync++;
     if (cause !== null) this.interrupt(node, cause, nowMs);
     if (cause === 'memory')

@@ -92,7 +92,8 @@ export const OUTCOME = {
   'redundancy.degraded': 'never restored, {inSync} of {replicas} {replicas|replica|replicas} in sync at the end',
   'redundancy.missing': '{counted} (down or out of sync: {nodes})',
 
-  scope: '{software}; {placement}; {rate,} {rate|operation|operations} per second on a tiny dataset (set yours with --data)',
+  scope:
+    '{software}; {placement}; {rate,} {rate|operation|operations} per second on a tiny dataset (set yours with --data)',
   'scope.chart': 'chart {chart}',
   'scope.placement': '{machines} {machines|machine|machines} in {zones} {zones|zone|zones}',
 

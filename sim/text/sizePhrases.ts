@@ -3,7 +3,8 @@ export const SIZE = {
   'scope.sized': '{software}; {placement}; {data} of data in {keys,} keys, written at {rate}',
   'size.speeds':
     'Assumed speeds (--speeds): network {network}, disk {disk}, save {save}, load {load}, write {write}, flush {flush}, fork {fork}. Times above 4 GB a server are extrapolated.',
-  'size.unfilled': 'the declared dataset was not stored before the plan began ({why}), so the results are not for that size',
+  'size.unfilled':
+    'the declared dataset was not stored before the plan began ({why}), so the results are not for that size',
   'size.tooEarly': 'no primary accepted it in time; let the first step wait for 15 s',
   'size.lost': '{extent}, which at this size is about {writes,} {writes|write|writes} ({amount})',
   'size.lostKeys': '{extent}, about {keys,} keys ({amount})',

@@ -13,7 +13,11 @@ import { WORKLOAD, type WrittenWorkload } from './workFields.ts';
 const FILE: ObjectField = object<Exclude<Scenario['topology'], Topology>>(
   'File',
   'a deployment file next to the scenario',
-  { file: needed(name('a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf')), dns: DNS, size: SIZE },
+  {
+    file: needed(name('a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf')),
+    dns: DNS,
+    size: SIZE,
+  },
 );
 
 const DEPLOYMENT: EitherField = either('the deployment to simulate', [TOPOLOGY, FILE], (value) =>

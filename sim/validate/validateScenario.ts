@@ -85,7 +85,8 @@ const read = (value: unknown, reading: Reading, deployed: Topology | null = null
   const { problems } = reading;
   const { $schema: _, ...written } = readFields(SCENARIO, value, '', reading) as unknown as WrittenScenario;
   const given = written.topology;
-  const topology = given === undefined || 'file' in given ? deployed && withSize(withDns(deployed, given?.dns), given?.size) : given;
+  const topology =
+    given === undefined || 'file' in given ? deployed && withSize(withDns(deployed, given?.dns), given?.size) : given;
   // What is there and was not read is wrong, and was told.
   const isUnread = (name: 'topology' | 'workload'): boolean =>
     written[name] === undefined && (name === 'topology' || hasField(value, name));

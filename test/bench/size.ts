@@ -59,5 +59,11 @@ if (process.argv[1] === SELF && process.argv[2] === 'memory') {
   run(20);
   process.stdout.write(String(process.resourceUsage().maxRSS / 1024));
 } else if (process.argv[1] === SELF) {
-  process.stdout.write(`${JSON.stringify(sizeBench((line) => process.stderr.write(`${line}\n`)), null, 2)}\n`);
+  process.stdout.write(
+    `${JSON.stringify(
+      sizeBench((line) => process.stderr.write(`${line}\n`)),
+      null,
+      2,
+    )}\n`,
+  );
 }

@@ -138,7 +138,11 @@ describeInChromium('the report of a check', () => {
     const browser = await launchChromium();
     try {
       const page = await (await browser.newContext({ locale: 'en-GB' })).newPage();
-      const file = { name: 'compose.yaml', mimeType: 'text/yaml', buffer: Buffer.from(COMPOSE.replace(/^.*redis\.conf.*\n/gm, '')) };
+      const file = {
+        name: 'compose.yaml',
+        mimeType: 'text/yaml',
+        buffer: Buffer.from(COMPOSE.replace(/^.*redis\.conf.*\n/gm, '')),
+      };
       await page.goto(server.address);
       await page.click('.way[data-way=test]');
       await page.fill('#size-data', 'much');

@@ -40,8 +40,10 @@ const write = async (
   isWanted: (count: number, bytes: number) => Promise<boolean> | boolean,
 ): Promise<void> => {
   const socket = connect(server.port, '127.0.0.1').resume();
-  for (let [count, bytes] = [0, 0]; await isWanted(count, bytes); ) {
-    const batch = Array.from({ length: Math.ceil(BATCH_BYTES / valueBytes) }, () => setOf(count++ % keys, valueBytes)).join('');
+  for (let [count, bytes] = [0, 0]; await isWanted(count, bytes);) {
+    const batch = Array.from({ length: Math.ceil(BATCH_BYTES / valueBytes) }, () =>
+      setOf(count++ % keys, valueBytes),
+    ).join('');
     bytes += batch.length;
     if (!socket.write(batch, 'latin1')) await once(socket, 'drain');
   }
@@ -69,7 +71,9 @@ export interface RealTimes {
 /** Seconds between the last lines of a log that contain these texts. */
 const between = (log: string, from: string, to: string): number => {
   const timeOf = (text: string): number =>
-    Date.parse(/^\S+ (\d+ \w+ \d+ [\d:.]+)/.exec(log.split('\n').findLast((line) => line.includes(text)) ?? '')?.[1] ?? '');
+    Date.parse(
+      /^\S+ (\d+ \w+ \d+ [\d:.]+)/.exec(log.split('\n').findLast((line) => line.includes(text)) ?? '')?.[1] ?? '',
+    );
   const seconds = (timeOf(to) - timeOf(from)) / 1000;
   if (!(seconds >= 0)) throw new Error(`the log has no '${from}' before '${to}'`);
   return seconds;

@@ -86,15 +86,25 @@ const compareTimes = (label: string, real: RealTimes, speeds: Speeds): void => {
   ] as const) {
     const error = (ms ?? NaN) / 1000 / seconds - 1;
     const simulated = `${((ms ?? NaN) / 1000).toFixed(1)} s`;
-    compare(`${label}: ${what}`, `${seconds.toFixed(1)} s`, simulated, Math.abs(error) <= ERROR_MAX, `${Math.round(error * 100)} %`);
+    compare(
+      `${label}: ${what}`,
+      `${seconds.toFixed(1)} s`,
+      simulated,
+      Math.abs(error) <= ERROR_MAX,
+      `${Math.round(error * 100)} %`,
+    );
   }
 };
 
 const speedsFlag = (speeds: Speeds): string =>
-  (['save', 'load', 'write', 'flush', 'fork'] as const).map((name) => `${name}=${Math.round(speeds[name] / MIB)}MB/s`).join(',');
+  (['save', 'load', 'write', 'flush', 'fork'] as const)
+    .map((name) => `${name}=${Math.round(speeds[name] / MIB)}MB/s`)
+    .join(',');
 
 const small = await withRealPair({ keys: 2 * MIB, valueBytes: 30 }, (real) => real);
-process.stdout.write(`keys of ${Math.round(small.dataBytes / 2 / MIB)} bytes: --speeds ${speedsFlag(speedsOf(small))}\n`);
+process.stdout.write(
+  `keys of ${Math.round(small.dataBytes / 2 / MIB)} bytes: --speeds ${speedsFlag(speedsOf(small))}\n`,
+);
 const speeds = await withRealPair(shapeOf(0.2), speedsOf);
 process.stdout.write(`keys of 1 KB: --speeds ${speedsFlag(speeds)}\n`);
 await withRealPair(shapeOf(1), async (real, primary, replica) => {

@@ -103,7 +103,8 @@ describe('a full sync takes the time of its stages', () => {
 
 test('a sync loops below the limit that its writes need, and converges above it', () => {
   // 32 s at 5 MB/s.
-  const at160 = (limit: number) => resynced(deployment({ directives: [`client-output-buffer-limit replica ${limit}mb 0 0`] }));
+  const at160 = (limit: number) =>
+    resynced(deployment({ directives: [`client-output-buffer-limit replica ${limit}mb 0 0`] }));
   expect(at160(140).loops).toMatchObject([{ node: 'n2', cause: 'outputBuffer' }]);
   expect(at160(180)).toMatchObject({ loops: [], interruptions: [] });
 });
@@ -133,7 +134,9 @@ test('a final save that outlasts the grace period leaves the older snapshot', ()
   expect(interruptions).toMatchObject([{ cause: 'grace', atMs: near(35) }]);
   // An hour between saves, and twice the 20 s of a save.
   const bytes = (3601 + 40) * 5 * MB;
-  expect(report.outcome?.data).toMatchObject({ value: { extent: 'snapshot', atSize: { bytes, writes: bytes / 1024 } } });
+  expect(report.outcome?.data).toMatchObject({
+    value: { extent: 'snapshot', atSize: { bytes, writes: bytes / 1024 } },
+  });
 });
 
 test('a snapshot needs its size on the disk', () => {
@@ -164,9 +167,12 @@ test('a visit is the same run, although the run becomes longer', () => {
   expect(visit.at / 1000).toEqual(near(50));
 });
 
-test.each(['sentinel/chaos', 'cluster/chaos', 'persistence/chaos'])('%s violates no safety invariant at size', (name) => {
-  for (const seed of shareOf([1, 2, 3, 4, 5, 6, 7, 8], 3)) {
-    const report = runScenario(atSize(name, { data: '1GB', writeRate: '4MB/s' }), seed);
-    expect({ seed, problems: safetyProblems(report) }).toEqual({ seed, problems: [] });
-  }
-});
+test.each(['sentinel/chaos', 'cluster/chaos', 'persistence/chaos'])(
+  '%s violates no safety invariant at size',
+  (name) => {
+    for (const seed of shareOf([1, 2, 3, 4, 5, 6, 7, 8], 3)) {
+      const report = runScenario(atSize(name, { data: '1GB', writeRate: '4MB/s' }), seed);
+      expect({ seed, problems: safetyProblems(report) }).toEqual({ seed, problems: [] });
+    }
+  },
+);

@@ -71,7 +71,12 @@ const LIMITED = '\n    mem_limit: 2300m';
 test.each<[string, string, Partial<WrittenSize>, RegExp]>([
   ['resync-loop', compose(''), {}, /--client-output-buffer-limit replica 6\d\dmb 0 0/],
   ['backlog-too-small', compose(ROOMY), {}, /--repl-backlog-size 600mb/],
-  ['repl-timeout-too-short', compose(`${ROOMY} --repl-timeout 3`), { speeds: { ...SPEEDS, fork: '300MB/s' } }, /--repl-timeout 60/],
+  [
+    'repl-timeout-too-short',
+    compose(`${ROOMY} --repl-timeout 3`),
+    { speeds: { ...SPEEDS, fork: '300MB/s' } },
+    /--repl-timeout 60/,
+  ],
   ['fork-exceeds-memory', compose('', LIMITED), {}, /mem_limit: 4G/],
   ['fork-exceeds-memory', HA, {}, /memory: 4Gi/],
   ['sync-exceeds-memory', compose(ROOMY, LIMITED), {}, /mem_limit: 5G/],
@@ -84,7 +89,12 @@ test.each<[string, string, Partial<WrittenSize>, RegExp]>([
     { speeds: { ...SPEEDS, flush: '30MB/s' } },
     /failureThreshold: \d\d/,
   ],
-  ['update-outruns-sync', values(''), { data: '4GB' }, /minReadySeconds: \d+[^]*output-buffer-limit|output-buffer-limit[^]*minReadySeconds/],
+  [
+    'update-outruns-sync',
+    values(''),
+    { data: '4GB' },
+    /minReadySeconds: \d+[^]*output-buffer-limit|output-buffer-limit[^]*minReadySeconds/,
+  ],
 ])('%s (%#)', (id, text, size, fixed) => {
   const load = (given: Parameters<typeof loadDeployment>[0]) => loadDeployment(given, { size: { ...SIZE, ...size } });
   const deployment = { files: [{ file: 'deployment.yaml', text }], place: null };
@@ -108,10 +118,14 @@ test('a result near its limit is marginal, and the fix needs no restart', async 
   const [below, above] = [await check(80), await check(150)];
   const loopIn = ({ findings }: typeof below) => findings.find(({ id }) => id === 'resync-loop');
   expect(loopIn(below)).toMatchObject({ severity: 'high', marginal: 'faster', mend: { verified: true } });
-  expect(loopIn(below)?.mend?.rollout?.steps[0]).toMatch(/^Run CONFIG SET client-output-buffer-limit "replica \d+mb 0 0"/);
+  expect(loopIn(below)?.mend?.rollout?.steps[0]).toMatch(
+    /^Run CONFIG SET client-output-buffer-limit "replica \d+mb 0 0"/,
+  );
   expect(loopIn(above)).toMatchObject({ severity: 'low', marginal: 'slower' });
   expect([below, above].map(({ report }) => report.faults[0]?.isMarginal)).toEqual([true, true]);
-  expect(below.report.outcome.summary.map(({ text }) => text).join('\n')).toContain('Servers keep loading or syncing and never recover after copy/pause');
+  expect(below.report.outcome.summary.map(({ text }) => text).join('\n')).toContain(
+    'Servers keep loading or syncing and never recover after copy/pause',
+  );
 });
 
 test('the headroom is where the writes of one sync fill the output buffer', async () => {
@@ -120,7 +134,8 @@ test('the headroom is where the writes of one sync fill the output buffer', asyn
   const topology = loadDeployment({ files: [{ file: 'compose.yaml', text }], place: null }, { size });
   const runs = new Runs({
     firstSeed: 1,
-    runner: (jobs, _, done) => Promise.resolve(jobs.forEach(({ scenario, seed }, index) => done(index, runCheckCell(scenario, seed)))),
+    runner: (jobs, _, done) =>
+      Promise.resolve(jobs.forEach(({ scenario, seed }, index) => done(index, runCheckCell(scenario, seed)))),
   });
   const headroom = await findHeadroom(topology, runs);
   if (!headroom.measured) throw new Error(headroom.reason.text);

@@ -22,7 +22,11 @@ const ticksAround = (values: readonly number[]): readonly number[] => {
 };
 
 export const headroomView = ({ boundary, position }: Headroom): HTMLElement => {
-  const points = boundary.map(({ writeRate, data }) => ({ ...data, writeRate, size: data.worksUpTo ?? data.breaks?.at ?? 1 }));
+  const points = boundary.map(({ writeRate, data }) => ({
+    ...data,
+    writeRate,
+    size: data.worksUpTo ?? data.breaks?.at ?? 1,
+  }));
   const rates = points.map(({ writeRate }) => writeRate);
   const sizes = ticksAround([...points.map(({ size }) => size), ...(position === null ? [] : [position.data])]);
   const [x, y] = [scaleOf(rates, PLOT.left, PLOT.right), scaleOf(sizes, PLOT.bottom, PLOT.top)];
@@ -35,7 +39,13 @@ export const headroomView = ({ boundary, position }: Headroom): HTMLElement => {
   const chart = svg(
     'svg',
     { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: 'img', 'aria-label': text('headroom.title') },
-    svg('rect', { class: 'breaks', x: PLOT.left, y: PLOT.top, width: PLOT.right - PLOT.left, height: PLOT.bottom - PLOT.top }),
+    svg('rect', {
+      class: 'breaks',
+      x: PLOT.left,
+      y: PLOT.top,
+      width: PLOT.right - PLOT.left,
+      height: PLOT.bottom - PLOT.top,
+    }),
     svg('polygon', { class: 'works', points: `${PLOT.left},${PLOT.bottom} ${line} ${PLOT.right},${PLOT.bottom}` }),
     ...sizes.flatMap((size) => [
       svg('line', { x1: PLOT.left, x2: PLOT.right, y1: y(size), y2: y(size) }),
@@ -53,5 +63,10 @@ export const headroomView = ({ boundary, position }: Headroom): HTMLElement => {
         ]),
   );
   const limits = points.map((point) => `${rateText(point.writeRate)}: ${limitOf(point)}`).join('; ');
-  return element('figure', { class: 'headroom' }, chart, element('figcaption', {}, text('headroom.caption', { limits })));
+  return element(
+    'figure',
+    { class: 'headroom' },
+    chart,
+    element('figcaption', {}, text('headroom.caption', { limits })),
+  );
 };

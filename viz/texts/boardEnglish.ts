@@ -120,7 +120,8 @@ export const boardEnglish = {
   'headroom.title': 'Headroom',
   'headroom.rate': 'write rate',
   'headroom.position': 'your deployment',
-  'headroom.caption': 'Below the line the deployment works; above it, it breaks. The largest dataset at each write rate: {limits}.',
+  'headroom.caption':
+    'Below the line the deployment works; above it, it breaks. The largest dataset at each write rate: {limits}.',
   'test.examples': 'Or try an example:',
   'test.running': 'Testing: {runs} of {wanted} runs',
   'test.findings': 'All faults have run. Looking for problems and fixes…',

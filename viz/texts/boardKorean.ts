@@ -122,7 +122,8 @@ export const boardKorean: Readonly<Record<keyof typeof boardEnglish, string>> = 
   'headroom.title': '여유 용량',
   'headroom.rate': '쓰기 속도',
   'headroom.position': '현재 배포',
-  'headroom.caption': '선 아래에서는 배포가 정상 동작하고 선 위에서는 실패합니다. 쓰기 속도별 최대 데이터 크기: {limits}.',
+  'headroom.caption':
+    '선 아래에서는 배포가 정상 동작하고 선 위에서는 실패합니다. 쓰기 속도별 최대 데이터 크기: {limits}.',
   'test.examples': '예제로 해 보기:',
   'test.running': '시험 중: 실행 {wanted}개 중 {runs}개',
   'test.findings': '표가 완성됐습니다. 무엇이 잘못됐고 어떻게 고치는지 찾는 중…',

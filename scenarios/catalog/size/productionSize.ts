@@ -48,7 +48,10 @@ export const backlogTooSmall: Scenario = {
   teaches:
     'At 30 MB/s the default backlog holds 34 ms of writes: a disconnection of one second costs a full sync, and leaves no usable replica meanwhile.',
   ...sized(4, [['client-output-buffer-limit', 'replica', '4gb', '0', '0']]),
-  plan: [{ when: at(20_000), do: 'reset', with: { from: 'n1', to: 'n2' } }, partition(at(20_000), [['n1'], ['n2']], 1000)],
+  plan: [
+    { when: at(20_000), do: 'reset', with: { from: 'n1', to: 'n2' } },
+    partition(at(20_000), [['n1'], ['n2']], 1000),
+  ],
   durationMs: 30_000,
   settlingMs: 10_000,
   expects: { verdicts: { convergence: 'holds' }, lost: { max: 0 }, logs: [{ text: 'lack of backlog' }] },
@@ -84,7 +87,14 @@ export const forkExceedsMemory: Scenario = {
   name: 'size/fork-exceeds-memory',
   teaches:
     'Writes during a background save copy pages: 4 GB of data outgrow a 5 GB container, so the primary is OOM-killed, and again at each full sync.',
-  ...sized(4, [['client-output-buffer-limit', 'replica', '0', '0', '0'], ['save', '3600', '1']], { memoryBytesMax: 5 * GIB }),
+  ...sized(
+    4,
+    [
+      ['client-output-buffer-limit', 'replica', '0', '0', '0'],
+      ['save', '3600', '1'],
+    ],
+    { memoryBytesMax: 5 * GIB },
+  ),
   plan: [command(at(20_000), 'n1', 'BGSAVE')],
   durationMs: 30_000,
   settlingMs: 20_000,

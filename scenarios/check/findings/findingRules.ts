@@ -52,7 +52,16 @@ export const suspectsOf = (topology: Topology): readonly Suspect[] =>
     const proof = suspicion?.proof(topology) ?? null;
     if (suspicion === null || proof === null) return [];
     const atSpeed = (factor: number): Suspect | null => suspectAtSpeed(rule, topology, factor);
-    return [{ id, severity, isAdvisory: isAdvisory(id, topology), suspicion, proof, ...(dependsOnSpeeds === true ? { atSpeed } : {}) }];
+    return [
+      {
+        id,
+        severity,
+        isAdvisory: isAdvisory(id, topology),
+        suspicion,
+        proof,
+        ...(dependsOnSpeeds === true ? { atSpeed } : {}),
+      },
+    ];
   });
 
 /** Its proof changes the speeds of the fixed files in the same way. */
@@ -65,7 +74,16 @@ const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): 
     return other && own.proof(other);
   };
   const proof = proofOf(topology);
-  return proof && { id: rule.id, severity: 'low', isAdvisory: false, suspicion: { ...own, proof: proofOf }, proof, atSpeed: () => null };
+  return (
+    proof && {
+      id: rule.id,
+      severity: 'low',
+      isAdvisory: false,
+      suspicion: { ...own, proof: proofOf },
+      proof,
+      atSpeed: () => null,
+    }
+  );
 };
 
 /** The finding, as far as its runs show one; null: nothing happened, so nothing is claimed. */

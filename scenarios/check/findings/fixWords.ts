@@ -20,7 +20,10 @@ export const fixWords = (finding: Finding): FixWords => {
     faster: said`Marginal: this does not occur at twice the assumed speeds.`,
     slower: said`Marginal: this occurs only at half the assumed speeds, which the figures above are for.`,
   };
-  return { paragraphs: finding.marginal === undefined ? paragraphs : [margins[finding.marginal], ...paragraphs], steps };
+  return {
+    paragraphs: finding.marginal === undefined ? paragraphs : [margins[finding.marginal], ...paragraphs],
+    steps,
+  };
 };
 
 const remedyWords = ({ mend, advice, phrases = {} }: Finding): FixWords => {

@@ -225,7 +225,9 @@ const COMMAND_GAP_MS = 200;
 /** At a declared size, the next step must wait for the restarts, syncs or rewrites that this one causes. */
 const waitAtSizeMs = (topology: Topology, { entries }: Step): number => {
   const times = sizedOf(topology)?.timesOfAll;
-  const isSlow = entries.some((entry) => entry.do !== 'command' || /appendonly|FAILOVER/.test(JSON.stringify(entry.with)));
+  const isSlow = entries.some(
+    (entry) => entry.do !== 'command' || /appendonly|FAILOVER/.test(JSON.stringify(entry.with)),
+  );
   return times === undefined || !isSlow ? 0 : Math.ceil(times.loadMs + times.saveMs + times.inSyncMs);
 };
 
@@ -235,7 +237,10 @@ export const rolloutScenario = ({ before, after, both, added }: Change, procedur
   const beginOf = (index: number): number =>
     procedure
       .slice(0, index)
-      .reduce((sum, step, at) => sum + step.lastsMs + (at + 1 < procedure.length ? waitAtSizeMs(before, step) : 0), STRIKE_MS);
+      .reduce(
+        (sum, step, at) => sum + step.lastsMs + (at + 1 < procedure.length ? waitAtSizeMs(before, step) : 0),
+        STRIKE_MS,
+      );
   const stop = procedure.findIndex(({ stopsWriters }) => stopsWriters === true);
   const { clients } = scenario.workload;
   return {

@@ -65,7 +65,9 @@ const bufferedBytes = ({ model, timesOfAll }: Sized): number =>
 
 /** The hard limit, soft limit and soft seconds for replicas, as they are written. */
 const replicaLimitOf = ({ directives }: ProcessSpec): readonly string[] => {
-  const words = directives.filter(([name]) => name === 'client-output-buffer-limit').flatMap((line) => line.join(' ').split(/\s+/));
+  const words = directives
+    .filter(([name]) => name === 'client-output-buffer-limit')
+    .flatMap((line) => line.join(' ').split(/\s+/));
   const at = words.findLastIndex((word) => /^(?:replica|slave)$/i.test(word));
   return at < 0 ? REPLICA_LIMIT_DEFAULT : words.slice(at + 1, at + 4);
 };
@@ -111,11 +113,7 @@ const replTimeoutTooShort = rule('repl-timeout-too-short', 'high', ({ primary, t
 });
 
 /** `blockedMs`: how long the server may fail its probes. */
-const probeRule = (
-  id: string,
-  during: 'load' | 'sync',
-  proofOf: (sized: Sized) => Suspicion['proof'],
-): FindingRule =>
+const probeRule = (id: string, during: 'load' | 'sync', proofOf: (sized: Sized) => Suspicion['proof']): FindingRule =>
   rule(id, 'high', (sized) => {
     const { startup, liveness } = sized.primary.probes ?? {};
     const isStartup = during === 'load' && startup?.asks.some(({ wants }) => !wants.includes('LOADING')) === true;
@@ -144,7 +142,10 @@ const probeKillsLoading = probeRule('probe-kills-loading', 'load', ({ primary: {
 );
 
 const hasSavePoints = ({ directives }: ProcessSpec): boolean =>
-  directives.findLast(([name]) => name === 'save')?.slice(1).join('') !== '';
+  directives
+    .findLast(([name]) => name === 'save')
+    ?.slice(1)
+    .join('') !== '';
 
 const hasAof = (process: ProcessSpec): boolean => directiveOf(process, 'appendonly')?.[0] === 'yes';
 

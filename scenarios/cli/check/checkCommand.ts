@@ -20,7 +20,14 @@ import { showRun } from './checkShow.ts';
 import { type Printed, checkJson, checkText } from './checkText.ts';
 import { readBaseline } from '../ci/baselineFile.ts';
 import { checkReportPaths, writeReports } from '../ci/checkReports.ts';
-import { type CheckSettings, checkSettings, configWords, readDeployment, readPlacement, sizeIn } from '../ci/checkSettings.ts';
+import {
+  type CheckSettings,
+  checkSettings,
+  configWords,
+  readDeployment,
+  readPlacement,
+  sizeIn,
+} from '../ci/checkSettings.ts';
 import { type Gate, gateJson, judgeCheck } from '../ci/gate.ts';
 import { gateText } from '../ci/gateText.ts';
 import { Locator } from '../ci/locations.ts';

@@ -36,7 +36,8 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
     apps: await appsOf(flags, () => deploymentIn(targets)),
   };
   const progress = new ExploreProgress(options.quiet);
-  const load = (choice: DeploymentFlags): Promise<readonly Input[]> => loadInputs(targets, own, { ...choice, ...sizeFlagsIn(flags) });
+  const load = (choice: DeploymentFlags): Promise<readonly Input[]> =>
+    loadInputs(targets, own, { ...choice, ...sizeFlagsIn(flags) });
   const loaded = await load(flags.as === undefined ? {} : { as: flags.as });
   const search: Search = {
     ...options,

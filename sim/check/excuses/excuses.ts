@@ -70,7 +70,10 @@ export const withExcuses = (
 };
 
 const excuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
-  sizeExcuse(check, world, state) ?? versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state);
+  sizeExcuse(check, world, state) ??
+  versionExcuse(check, world, state) ??
+  memoryExcuse(check, world, state) ??
+  excuseByRoles(check, world, state);
 
 const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (state.clusterNodes.length > 0) return clusterExcuse(check, world, state);

@@ -34,7 +34,10 @@ export const applySize = (
     throw new ScenarioError(said`${nameOf(field)}: ${what}`);
   };
   const data = given.data ?? known?.data ?? wrong('data', said`is required with a write rate, keys or speeds`);
-  const merged = readSize({ ...keepingKeySize(known, given), ...given, data, speeds: { ...known?.speeds, ...given.speeds } }, wrong);
+  const merged = readSize(
+    { ...keepingKeySize(known, given), ...given, data, speeds: { ...known?.speeds, ...given.speeds } },
+    wrong,
+  );
   const { notes = [], phrases } = told([], read?.notes ?? []);
   const sized = {
     ...topology,

@@ -60,7 +60,9 @@ const withOption = (line: string, words: readonly string[]): string => {
   const [known, option] = [optionIn(words[0] ?? ''), `--${words.join(' ')}`];
   if (`${line} `.includes(`${option} `)) return line;
   // Of an option with several values, such as an output limit, a later one overrides only what it names.
-  return words.length === 2 && known.test(line) ? line.replace(known, () => option) : `${line.trimEnd()} ${option}`.trimStart();
+  return words.length === 2 && known.test(line)
+    ? line.replace(known, () => option)
+    : `${line.trimEnd()} ${option}`.trimStart();
 };
 
 class ComposeMender {
@@ -114,7 +116,9 @@ class ComposeMender {
           return paths.every((path) => this.edit.set(path, memoryQuantity(mend.bytes).slice(0, -1)));
         });
       case 'grace':
-        return this.each('data', ({ name }) => this.edit.set(['services', name, 'stop_grace_period'], `${mend.seconds}s`));
+        return this.each('data', ({ name }) =>
+          this.edit.set(['services', name, 'stop_grace_period'], `${mend.seconds}s`),
+        );
       case 'minReady':
       case 'apart':
       case 'budget':

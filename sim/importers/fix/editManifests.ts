@@ -103,7 +103,8 @@ const ofFailover: Mender = (spec, mend) => {
 const ofReplication: Mender = (spec, mend) => {
   const line = lineOf(mend);
   if (line !== null) return putLine(spec, ['redisConfig', 'dynamicConfig'], line);
-  if (mend.kind === 'memory') return spec.set(['kubernetesConfig', 'resources', 'limits', 'memory'], memoryQuantity(mend.bytes));
+  if (mend.kind === 'memory')
+    return spec.set(['kubernetesConfig', 'resources', 'limits', 'memory'], memoryQuantity(mend.bytes));
   if (mend.kind === 'minReady') return spec.set(['kubernetesConfig', 'minReadySeconds'], mend.seconds);
   return mend.kind === 'replicas' && spec.set(['clusterSize'], mend.count + 1);
 };

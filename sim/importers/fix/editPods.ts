@@ -39,7 +39,9 @@ export const editPods = (text: string, manifest: Manifest, mend: Mend, all: read
       text,
     );
   const inDataPods = (path: readonly string[], value: unknown): string =>
-    dataNodes.length === 0 ? text : editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) => spec.set(path, value));
+    dataNodes.length === 0
+      ? text
+      : editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) => spec.set(path, value));
   switch (mend.kind) {
     case 'apart':
       return editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) =>

@@ -158,7 +158,8 @@ export const costOfMend = (mend: Mend): Sentence => {
 
 const costOfDirective = ([name = '', value = '']: readonly string[]): Sentence => {
   if (name === OUTPUT_LIMIT) return said`A primary may use that much more memory during a full sync, beyond maxmemory.`;
-  if (name === 'repl-backlog-size') return said`Every data node uses ${value} more memory, which counts towards maxmemory.`;
+  if (name === 'repl-backlog-size')
+    return said`Every data node uses ${value} more memory, which counts towards maxmemory.`;
   if (name === 'repl-timeout') return said`A broken replication link is noticed later.`;
   if (name === 'min-replicas-to-write') return said`The primary rejects writes while no replica is connected.`;
   return name === 'maxmemory'

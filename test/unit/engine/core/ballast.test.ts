@@ -7,7 +7,12 @@ import { ChunkList } from '../../../../engine/core/chunkList.ts';
 
 const sizes = fc.integer({ min: 512, max: 2 ** 40 });
 const kinds = fc.constantFrom('stored' as const, 'written' as const);
-const parts = fc.array(fc.oneof(fc.string(), fc.tuple(kinds, sizes).map((grain) => grainOf(...grain))));
+const parts = fc.array(
+  fc.oneof(
+    fc.string(),
+    fc.tuple(kinds, sizes).map((grain) => grainOf(...grain)),
+  ),
+);
 
 test('a grain has its kind, and its size within 0.2 %', () => {
   fc.assert(
@@ -33,5 +38,9 @@ test('a list of sizes returns each part at its position', () => {
 
 test('a text is cut before its second grain', () => {
   const grain = grainOf('stored', 1024);
-  expect([`a${grain}b${grain}c`, `a${grain}`, 'a'].map((text) => upToOneGrain(bytes(text)))).toEqual([`a${grain}b`, `a${grain}`, 'a']);
+  expect([`a${grain}b${grain}c`, `a${grain}`, 'a'].map((text) => upToOneGrain(bytes(text)))).toEqual([
+    `a${grain}b`,
+    `a${grain}`,
+    'a',
+  ]);
 });

@@ -10,7 +10,9 @@ const plain = (...directives: string[][]) =>
 
 const info = (fields: Record<string, string | number>, file = 'info.txt') => ({
   file,
-  text: `# Server\r\n${Object.entries({ redis_version: '7.2.4', ...fields }).map(([name, value]) => `${name}:${value}\r\n`).join('')}`,
+  text: `# Server\r\n${Object.entries({ redis_version: '7.2.4', ...fields })
+    .map(([name, value]) => `${name}:${value}\r\n`)
+    .join('')}`,
 });
 
 const PRIMARY = {
@@ -48,7 +50,10 @@ test.each<[SizeChoice, string]>([
   [{ size: { data: '1GB', speeds: { disk: '0' } } }, 'size.speeds.disk: must be at least 1MB/s'],
   [{ size: { data: '5GB' } }, '5 GB of data do not fit into maxmemory 4 GB'],
   [{ size: { data: '1GB', writeRate: '5GB/s' } }, 'cannot be sustained: the write speed'],
-  [{ size: { data: '1GB', writeRate: '60MB/s', speeds: { network: '1Gbit/s' } } }, 'the network speed of 119 MB/s allows 53.6 MB/s'],
+  [
+    { size: { data: '1GB', writeRate: '60MB/s', speeds: { network: '1Gbit/s' } } },
+    'the network speed of 119 MB/s allows 53.6 MB/s',
+  ],
   [{ info: [{ file: 'info.txt', text: 'NOAUTH Authentication required.' }] }, 'info.txt: has no used_memory'],
   [{ info: [info({ used_memory: GB })] }, 'info.txt: has no write rate'],
 ])('%j is refused', (choice, message) => {
@@ -78,11 +83,8 @@ describe('INFO', () => {
   test('of one shard stands for all, and declared values take precedence', () => {
     const cluster = clusterTopology({ primaries: 3, replicasEach: 1 });
     expect(applySize(cluster, { info: [info(PRIMARY)] }).size).toMatchObject({ data: 30 * GB, writeRate: 3 * MB });
-    expect(applySize(plain(), { info: [info(PRIMARY)], size: { data: '20GB', speeds: { save: '1GB/s' } } }).size).toEqual({
-      data: 20 * GB,
-      writeRate: MB,
-      keys: 10_000_000,
-      speeds: { save: GB, fork: 40 * GB },
-    });
+    expect(
+      applySize(plain(), { info: [info(PRIMARY)], size: { data: '20GB', speeds: { save: '1GB/s' } } }).size,
+    ).toEqual({ data: 20 * GB, writeRate: MB, keys: 10_000_000, speeds: { save: GB, fork: 40 * GB } });
   });
 });
