@@ -1,7 +1,7 @@
 /** Runs that make a deployment do the work that takes long at its declared size: a full sync, or a fork. */
 import { said } from '../../engine/core/said.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../../engine/core/units.ts';
-import { bytes, parseMemory } from '../../engine/index.ts';
+import { directiveBytes } from '../../sim/topology/memorySizes.ts';
 import { duration } from '../../sim/text/wording.ts';
 import { type SizeModel, type SizeTimes, sizeModelIn, sizeTimesOf } from '../../sim/topology/size.ts';
 import { replicasPerShard } from '../../sim/topology/sizeProblem.ts';
@@ -40,7 +40,7 @@ export const sizedOf = (topology: Topology): Sized | null => {
     primary,
     times: sizeTimesOf(model, 1, isDiskless),
     timesOfAll: sizeTimesOf(model, replicasPerShard(topology), isDiskless),
-    backlogBytes: parseMemory(bytes(directiveOf(primary, 'repl-backlog-size')?.[0] ?? '')) ?? BACKLOG_BYTES_DEFAULT,
+    backlogBytes: directiveBytes(directiveOf(primary, 'repl-backlog-size')?.[0]) ?? BACKLOG_BYTES_DEFAULT,
   };
 };
 

@@ -100,8 +100,14 @@ export const boundFailures = (bounds: readonly BoundReport[]): readonly Phrase[]
       phrase('failure.bound', { what, value, min: min ?? 0, max: max ?? phrase('failure.any') }),
     );
 
+/** A run whose declared dataset was incomplete has not tested that size. */
+export const outcomeFailures = (outcome: RunOutcome, expects: Expectations): readonly Phrase[] => [
+  ...(outcome.size?.unfilled === undefined ? [] : [outcome.size.unfilled.phrase]),
+  ...downtimeFailures(outcome, expects),
+];
+
 /** A downtime that was not measured, or that never ended, is below no bound. */
-export const downtimeFailures = (
+const downtimeFailures = (
   { availability: { downtime } }: RunOutcome,
   { downtimeMs }: Expectations,
 ): readonly Phrase[] =>

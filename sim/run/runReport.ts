@@ -20,7 +20,7 @@ import type { Measured } from '../outcome/figures.ts';
 import {
   boundFailures,
   boundsOf,
-  downtimeFailures,
+  outcomeFailures,
   endingFailures,
   expectedOf,
   firedKinds,
@@ -113,9 +113,8 @@ export const reportOf = (
   };
   const failures = [
     ...failuresOf(world, measured, results),
-    ...(outcome.size?.unfilled === undefined ? [] : [outcome.size.unfilled.phrase]),
     ...boundFailures(bounds),
-    ...downtimeFailures(outcome, scenario.expects),
+    ...outcomeFailures(outcome, scenario.expects),
     ...endingFailures(ending, scenario.expects),
   ];
   kernel.observe(KIND.verdict, 0, ledger.acknowledged, ledger.lost, null);

@@ -61,6 +61,9 @@ export const checkMemory = (text: string, size: number | null, wrong: (message: 
   return Math.min(size, LIMIT_BYTES_MAX);
 };
 
+/** A size as redis.conf writes it; null if it is none. */
+export const directiveBytes = (text: string = ''): number | null => parseMemory(bytes(text));
+
 /** The line `maxmemory` of a server; 0: there is none, or it says so. */
 export const maxmemoryOf = (process: Pick<ProcessSpec, 'directives'>): number =>
-  parseMemory(bytes(directiveOf(process, 'maxmemory')?.[0] ?? '0')) ?? 0;
+  directiveBytes(directiveOf(process, 'maxmemory')?.[0]) ?? 0;

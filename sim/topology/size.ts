@@ -1,5 +1,6 @@
 /** The declared size of a deployment, the speeds of its machines, and the times that follow from them. */
 import { BYTES_PER_MIB, MS_PER_SECOND } from '../../engine/core/units.ts';
+import { copiedBytes } from '../../engine/index.ts';
 import { partsOf } from './clusterSetup.ts';
 import type { Topology } from './topology.ts';
 
@@ -123,6 +124,10 @@ export interface SizeTimes {
   /** The same, plus the time to apply what was written meanwhile. */
   readonly inSyncMs: number;
 }
+
+/** What copy-on-write adds to the memory of a server during one save. */
+export const copiedInSave = ({ dataBytes, writeBytesPerSecond, writeBytes }: SizeModel, { saveMs }: SizeTimes): number =>
+  copiedBytes(dataBytes, (writeBytesPerSecond / writeBytes) * (saveMs / MS_PER_SECOND));
 
 /** `replicas`: how many sync at the same time. `isDiskless`: the snapshot is sent while it is saved. */
 export const sizeTimesOf = (model: SizeModel, replicas: number, isDiskless: boolean): SizeTimes => {

@@ -126,7 +126,7 @@ test.each([
 test('a final save that outlasts the grace period leaves the older snapshot', () => {
   const stopped = (graceMs: number) =>
     sizeOf({
-      ...planned(deployment({ replicas: 0 }), { ...terminate(at(20_000), 'n1', 500), with: { graceMs } }),
+      ...planned(deployment({ replicas: 0 }), terminate(at(20_000), 'n1', { forMs: 500, graceMs })),
       durationMs: 50_000,
     });
   expect(stopped(25_000)).toMatchObject({ interruptions: [], report: { ledger: { lost: 0 } } });

@@ -99,7 +99,7 @@ test.each<[string, string, Partial<WrittenSize>, RegExp]>([
   const load = (given: Parameters<typeof loadDeployment>[0]) => loadDeployment(given, { size: { ...SIZE, ...size } });
   const deployment = { files: [{ file: 'deployment.yaml', text }], place: null };
   const suspect = suspectsOf(load(deployment)).find((one) => one.id === id);
-  if (suspect?.suspicion.mend == null) throw new Error('not suspected');
+  if (suspect === undefined || suspect.suspicion.mend === null) throw new Error('not suspected');
   const { isBad, proof, mend, alongWith = [] } = suspect.suspicion;
   expect(isBad(runCheckCell(suspect.proof.scenario, 1))).toBe(true);
   const after = withMends({ deployment, topology: load(deployment) }, [mend, ...alongWith], load);

@@ -4,11 +4,12 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { bytes, copiedBytes, parseMemory } from '../../../engine/index.ts';
 import type { Mend } from '../../../sim/importers/fix/mend.ts';
 import type { Interruption, SizeCause } from '../../../sim/outcome/outcome.ts';
 import { sizeFacts } from '../../../sim/outcome/runSummary.ts';
 import { amountText, duration, rateText } from '../../../sim/text/wording.ts';
+import { directiveBytes } from '../../../sim/topology/memorySizes.ts';
+import { copiedInSave } from '../../../sim/topology/size.ts';
 import { patienceMs } from '../../../sim/topology/platform.ts';
 import { replicasPerShard } from '../../../sim/topology/sizeProblem.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
@@ -22,7 +23,7 @@ import { cellProof, dataNodesOf, originsOf, planProof, showsOutage } from './pro
 const MARGIN = 1.5;
 const MEMORY_MARGIN = 1.15;
 const GIB = 1024 * BYTES_PER_MIB;
-const REPLICA_LIMIT_DEFAULT = ['256mb', '64mb', '60'];
+const REPLICA_LIMIT_DEFAULT: readonly string[] = ['256mb', '64mb', '60'];
 /** The disconnection that a backlog must cover, and the one that a fix covers. */
 const BLIP_MS = 10_000;
 const BACKLOG_SECONDS = 60;
@@ -72,7 +73,7 @@ const replicaLimitOf = ({ directives }: ProcessSpec): readonly string[] => {
   return at < 0 ? REPLICA_LIMIT_DEFAULT : words.slice(at + 1, at + 4);
 };
 
-const hardLimitOf = (primary: ProcessSpec): number => parseMemory(bytes(replicaLimitOf(primary)[0] ?? '')) || Infinity;
+const hardLimitOf = (primary: ProcessSpec): number => directiveBytes(replicaLimitOf(primary)[0]) || Infinity;
 
 const largerBuffer = (sized: Sized): Mend => {
   const hard = hardLimitOf(sized.primary);
@@ -166,8 +167,7 @@ const memoryRule = (id: string, proof: Suspicion['proof'], isSync: boolean): Fin
     const limit = primary.memoryBytesMax;
     const hasReplicas = replicasPerShard(topology) > 0;
     if (limit === undefined || !(hasReplicas || hasSavePoints(primary) || hasAof(primary))) return null;
-    const writes = (model.writeBytesPerSecond / model.writeBytes) * (times.saveMs / MS_PER_SECOND);
-    const copied = copiedBytes(model.dataBytes, writes);
+    const copied = copiedInSave(model, times);
     const stream = hasReplicas ? Math.max(backlogBytes, isSync ? bufferedBytes(sized) : 0) : 0;
     const swapped = isSync && directiveOf(primary, 'repl-diskless-load')?.[0] === 'swapdb' ? model.dataBytes : 0;
     const needed = model.dataBytes + Math.max(copied, swapped) + stream;

@@ -1,4 +1,5 @@
 /** A change to a deployment as data, whatever file and key it needs. `editFiles.ts` makes it in each kind of file. */
+import { roleOfWord } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, msAsSeconds } from '../../../engine/core/units.ts';
 
@@ -56,7 +57,7 @@ export const isSetAtRuntime = (mend: Mend): mend is Mend & { readonly kind: 'dir
 /** Whether the directive `words` takes the place of this line. Output limits have a line for each class of clients. */
 export const replaces = (words: readonly string[], line: string): boolean => {
   const [name = '', ...values] = line.trim().toLowerCase().replace(/["']/g, '').split(/\s+/);
-  const isSameClass = values.length === words.length - 1 && values[0]?.replace('slave', 'replica') === words[1];
+  const isSameClass = values.length === words.length - 1 && roleOfWord(values[0] ?? '') === words[1];
   return name === words[0] && (name !== OUTPUT_LIMIT || isSameClass);
 };
 
