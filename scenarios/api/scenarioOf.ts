@@ -29,7 +29,7 @@ const COMPLETE: readonly (keyof Scenario)[] = ['workload', 'plan', 'durationMs',
 /** `isAlone`: the test adds no workloads. Throws `ScenarioError` that names `caller` or the file. */
 export const scenarioOf = (caller: string, source: ScenarioSource, isAlone: boolean = true): ResolvedScenario => {
   checkArgument(caller, 'scenario', source, SCENARIO);
-  if (source instanceof URL || (typeof source === 'string' && source.endsWith('.json'))) {
+  if (source instanceof URL || (typeof source === 'string' && /\.json$/i.test(source))) {
     const path = pathOf(source);
     return readScenario(parseJson(readTextFile(path), path), path, readerIn(dirname(path)), isAlone);
   }

@@ -33,7 +33,7 @@ export const resolve = (
 };
 
 const importTopology = (file: string, readText: ReadText, choice: DeploymentChoice = {}): Topology => {
-  if (/\.(?:ya?ml|conf)$/.test(file)) return importDeployment([{ file, text: readText(file) }], readText, [], choice);
+  if (/\.(?:ya?ml|conf)$/i.test(file)) return importDeployment([{ file, text: readText(file) }], readText, [], choice);
   throw new ScenarioError(
     said`${file}: unsupported deployment file; expected Docker Compose, Helm values or Kubernetes manifests (.yaml, .yml), or redis.conf or nodes.conf (.conf)`,
   );

@@ -5,13 +5,16 @@
 import { type Bytes, ErrorReply, type Reply, type Role, bytes, roleOfWord, utf8 } from '../../engine/index.ts';
 import type { Greeting } from './redisClient.ts';
 
+/** A password from a directive is already encoded, with one character for each byte. */
+const UTF8_BYTES = /^(?:[\0-\x7f]|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3})*$/;
+
 /** AUTH; nothing if there is no password. */
 export const authGreetings = (password: string | undefined): readonly Greeting[] =>
   password === undefined
     ? []
     : [
         {
-          argv: [bytes('AUTH'), utf8(password)],
+          argv: [bytes('AUTH'), UTF8_BYTES.test(password) ? bytes(password) : utf8(password)],
           refusal: (reply: Reply): string | null => (reply instanceof ErrorReply ? 'the password was refused' : null),
         },
       ];

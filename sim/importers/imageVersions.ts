@@ -86,6 +86,23 @@ export class ImageVersions {
     return fieldOf(this.as ?? VERSION_DEFAULT);
   }
 
+  /** Whether the import reproduces that of an earlier release, which knew neither these notes nor versions of charts. */
+  get isEarlier(): boolean {
+    return this.without.length > 0;
+  }
+
+  /** One for each release in a tag that is not among the supported versions. */
+  private get nearestNotes(): readonly Said[] {
+    const notes = this.images.flatMap((image) => {
+      const release = releaseOf(image);
+      const title = TITLES[this.versionOf(image)];
+      return release === null || (SIMULATED_AS[title] ?? [title]).includes(release)
+        ? []
+        : [said`${release} is simulated as ${title}, the nearest supported version`];
+    });
+    return [...new Map(notes.map((note) => [String(note), note])).values()];
+  }
+
   get notes(): readonly Said[] {
     const { as, images } = this;
     if (as === VERSION_DEFAULT) return versionNotes(images);
@@ -99,10 +116,23 @@ export class ImageVersions {
       ...[...new Map(silent.map((image) => [`${image.product}:${image.tag}`, image])).values()].map(
         (image) => said`${nameOf(image)} does not identify a version; assuming ${TITLES[this.versionOf(image)]}`,
       ),
+      ...(this.isEarlier ? [] : this.nearestNotes),
       ...olderNotes(images, found.includes('redis-6.2')),
     ];
   }
 }
+
+/** The releases behind titles without a minor version. */
+const SIMULATED_AS: Readonly<Record<string, readonly string[]>> = {
+  'Valkey 8': ['Valkey 8.0'],
+  'Valkey 9': ['Valkey 9.0', 'Valkey 9.1'],
+};
+
+/** Null: the tag has no minor version, or `olderNotes` covers it. */
+const releaseOf = ({ product, tag }: TaggedImage): string | null => {
+  const [release] = /^(?:[7-9]|\d\d)\.\d+/.exec(tag) ?? [];
+  return release === undefined ? null : `${product === 'redis' ? 'Redis' : 'Valkey'} ${release}`;
+};
 
 const fieldOf = (version: VersionName): Pick<ProcessSpec, 'version'> =>
   version === VERSION_DEFAULT ? {} : { version };

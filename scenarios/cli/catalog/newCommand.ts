@@ -58,7 +58,7 @@ const schemaFrom = (directory: string): string => {
 
 /** A scenario names files that lie beside it. */
 const pathOf = (name: string, deployment: string | undefined): string => {
-  const file = name.endsWith('.json') ? name : `${name}.json`;
+  const file = /\.json$/i.test(name) ? name : `${name}.json`;
   if (deployment === undefined) return file;
   const directory = dirname(deployment);
   if (basename(file) === file) return join(directory, file);

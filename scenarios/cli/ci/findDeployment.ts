@@ -36,10 +36,10 @@ const OVERRIDE_NAMES = [
   'docker-compose.override.yaml',
 ] as const;
 
-const CONSIDERED = /^[^.].*\.(?:ya?ml|conf)$|^Kustomization$/;
+const CONSIDERED = /^[^.].*\.(?:ya?ml|conf)$|^Kustomization$/i;
 const FIXED_COPY = /\.mended\./;
-const NAMED_COMPOSE = /\.compose\.ya?ml$/;
-const NAMED_VALUES = /(?:^|[._-])values(?:[._-].+)?\.ya?ml$/;
+const NAMED_COMPOSE = /\.compose\.ya?ml$/i;
+const NAMED_VALUES = /(?:^|[._-])values(?:[._-].+)?\.ya?ml$/i;
 const REDIS = /redis|valkey/i;
 const CONF_NAME = /redis|valkey|sentinel|^nodes\b/i;
 const CONF_LINE = /^\s*(?:replicaof|slaveof|sentinel monitor|appendonly|cluster-enabled|requirepass|maxmemory)\s/im;
@@ -95,12 +95,12 @@ const orElse = <Value>(otherwise: Value, read: () => Value): Value => {
 };
 
 const candidatesIn = (all: readonly DeploymentFile[]): readonly Candidate[] => {
-  const yaml = all.filter(({ file }) => !file.endsWith('.conf'));
+  const yaml = all.filter(({ file }) => !/\.conf$/i.test(file));
   const manifests = yaml.filter((file) => orElse(false, () => isManifest(file)));
   const others = yaml.filter((file) => !manifests.includes(file));
   const described = [...composeIn(others), ...valuesIn(others), ...kubernetesIn(yaml, manifests)];
   const confs = all.filter(
-    ({ file, text }) => file.endsWith('.conf') && (CONF_NAME.test(basename(file)) || CONF_LINE.test(text)),
+    ({ file, text }) => /\.conf$/i.test(file) && (CONF_NAME.test(basename(file)) || CONF_LINE.test(text)),
   );
   // Configuration files that a deployment mounts, or builds into an image, are a part of it.
   const areUsed = described

@@ -85,7 +85,7 @@ export const deploymentIn = (
   const choice = choiceOf(flags);
   if (path === '' && flags.file !== undefined)
     return { files: deploymentFiles([], flags), read: readerBeside('.'), choice };
-  if (others.length > 0 || !/\.(?:ya?ml|conf)$/.test(path))
+  if (others.length > 0 || !/\.(?:ya?ml|conf)$/i.test(path))
     throw new ConfigError(
       said`--app SERVICE=FILE: replaces a service, so it requires exactly one deployment file; --app FILE works with any scenario`,
     );

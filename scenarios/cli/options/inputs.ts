@@ -109,7 +109,7 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
       { scenario: resolve(scenario, readerIn(null), versionChoice(flags).as), argument, ...FRESH, own: given },
       flags,
     );
-  if (/\.(?:ya?ml|json)$/.test(argument) || existsSync(argument)) return loadFile(argument, given, flags);
+  if (/\.(?:ya?ml|json)$/i.test(argument) || existsSync(argument)) return loadFile(argument, given, flags);
   const names = nearest(
     argument,
     scenarios.map(({ name }) => name),
@@ -123,7 +123,7 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
 
 const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Input => {
   const text = readTextFile(path);
-  if (!path.endsWith('.json')) {
+  if (!/\.json$/i.test(path)) {
     const input = deployed(
       importDeployment(
         [{ file: basename(path), text }],

@@ -36,6 +36,7 @@ import { reachableByVersion, servedLines, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { checkSentinels, watchDirectives } from './composeSentinels.ts';
 import { type ComposeService, readService } from './composeService.ts';
+import { withExtraHosts } from './extraHosts.ts';
 import { told } from '../warnings.ts';
 import { hasTls } from '../images/bitnamiVariables.ts';
 import { withTls } from '../tlsLines.ts';
@@ -113,7 +114,7 @@ export const deployNodes = (
         ...(node.service.restartsMax === null ? {} : { restartsMax: node.service.restartsMax }),
         isContainer: true,
         ...node.service.care,
-        origin: `${reader.file}: ${node.service.path}`,
+        origin: `${reader.projectAt(node.service.line)}: ${node.service.path}`,
         ...version,
       }),
     );
@@ -156,8 +157,9 @@ export const readNodes = (
       reader.warnAt(profile, said`${service.name} belongs to the profile '${profile.text}' and is not started`);
       continue;
     }
-    const node = readNode(reader, service, read);
-    if (node === null) continue;
+    const found = readNode(reader, service, read);
+    if (found === null) continue;
+    const node = withExtraHosts(found);
     if (service.replicas === 0) reader.warn(service.line, service.path, said`has no replicas and is not started`);
     if (node.kind === 'tool') tools.push(node);
     else nodes.push(node);

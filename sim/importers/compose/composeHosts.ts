@@ -60,7 +60,7 @@ export const importComposeHosts = (
 /** The file's name; or its directory's, if that tells the machines apart. */
 const machineName = (file: string, others: readonly string[]): string => {
   const [name = '', directory = ''] = file.split('/').reverse();
-  const isCommon = /^(?:docker-)?compose\.ya?ml$/.test(name) && directory !== '';
+  const isCommon = /^(?:docker-)?compose\.ya?ml$/i.test(name) && directory !== '';
   const base = (
     isCommon
       ? directory

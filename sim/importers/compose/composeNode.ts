@@ -7,6 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { readBitnamiCluster } from '../images/bitnamiCluster.ts';
 import { readBitnamiRedis } from '../images/bitnamiRedis.ts';
 import { readBitnamiSentinel } from '../images/bitnamiSentinel.ts';
+import { bitnamiStart } from '../images/bitnamiStart.ts';
 import type { ClusterContainer, ClusterOrder, DataContainer, SentinelContainer } from '../images/containers.ts';
 import { type KnownImage, knownImage } from '../images/images.ts';
 import { readOfficialImage } from '../images/officialImage.ts';
@@ -64,16 +65,20 @@ export const readNode = (
       said`unknown image '${placed.text}'; supported images are redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their Valkey equivalents`,
     );
   }
-  switch (image.kind) {
+  const start = image.kind === 'official' ? null : bitnamiStart(reader, service, image, read);
+  const started = start?.service ?? service;
+  switch (start?.isSetUp === true ? image.kind : 'official') {
     case 'bitnami':
-      return { kind: 'redis', service, image, redis: readBitnamiRedis(reader, service, read) };
+      return { kind: 'redis', service: started, image, redis: readBitnamiRedis(reader, started, read) };
     case 'bitnamiSentinel':
-      return { kind: 'sentinel', service, image, sentinel: readBitnamiSentinel(reader, service, read) };
+      return { kind: 'sentinel', service: started, image, sentinel: readBitnamiSentinel(reader, started, read) };
     case 'bitnamiCluster':
-      return { kind: 'cluster', service, image, cluster: readBitnamiCluster(reader, service, read) };
+      return { kind: 'cluster', service: started, image, cluster: readBitnamiCluster(reader, started, read) };
     case 'official': {
-      const container = readOfficialImage(reader, service, image, read);
-      if (container.kind !== 'tool') return { service, image, ...container };
+      const container = readOfficialImage(reader, started, image, read);
+      // Without its setup, a Bitnami image reads no variables.
+      if (container.kind !== 'tool')
+        return { service: start === null ? service : { ...service, environment: new Map() }, image, ...container };
       if (container.order !== null) return { kind: 'tool', service, order: container.order };
       reader.warn(service.line, service.path, said`runs redis-cli and is ignored`);
       return null;

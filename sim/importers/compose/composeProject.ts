@@ -13,6 +13,7 @@ import { type YamlMap, type YamlValue, readYaml } from '../yamlTree.ts';
 import { withIncluded } from './composeInclude.ts';
 import { mergeMaps } from './composeMerge.ts';
 import { ComposeReader, FILE_LINES } from './composeReader.ts';
+import { joinProjects, shareHost } from './sharedNetworks.ts';
 
 export interface ComposeProject {
   /** One at least; later ones change what earlier ones say. */
@@ -21,6 +22,8 @@ export interface ComposeProject {
   readonly variables: Readonly<Record<string, string>>;
   /** Services of these profiles are started too. */
   readonly profiles: readonly string[];
+  /** The files of further projects that share a network with this one, and so its Docker host. */
+  readonly neighbours?: readonly (readonly DeploymentFile[])[];
 }
 
 export interface ReadProject {
@@ -29,18 +32,35 @@ export interface ReadProject {
 }
 
 /** Throws `ScenarioError` if the input is invalid. */
-export const readProject = ({ files, variables }: ComposeProject, read: ReadText): ReadProject => {
+export const readProject = ({ files, variables, neighbours = [] }: ComposeProject, read: ReadText): ReadProject => {
+  const projects = [files, ...neighbours];
+  const all = projects.flat();
   const reader = new ComposeReader(
-    files.map(({ file }) => file),
+    all.map(({ file }) => file),
     read,
     variables,
+    projects.flatMap((own) => own.map(() => own[0]?.file ?? '')),
   );
-  const trees = files.map(({ file, text }, index): YamlMap => {
-    const tree = movedBy(readYaml(text, file), index * FILE_LINES);
+  const treeOf = (one: DeploymentFile): YamlMap => {
+    const tree = movedBy(readYaml(one.text, one.file), all.indexOf(one) * FILE_LINES);
     if (tree.kind !== 'map') throw reader.error(tree.line, 'file', said`must be a map that contains services`);
-    return withIncluded(reader, tree, file, read);
-  });
-  return { reader, tree: trees.reduce((before, tree) => ({ ...mergeMaps(before, tree), line: before.line })) };
+    return withIncluded(reader, tree, one.file, read);
+  };
+  const merged = (own: readonly DeploymentFile[]): YamlMap =>
+    own.map(treeOf).reduce((before, tree) => ({ ...mergeMaps(before, tree), line: before.line }));
+  if (neighbours.length === 0) return { reader, tree: merged(files) };
+  const trees = projects.map((own) => ({ file: own[0]?.file ?? '', tree: merged(own) }));
+  return { reader, tree: joinProjects(reader, trees, read) };
+};
+
+/** The projects as one if they share a Docker host through their networks; otherwise unchanged. */
+export const joinedByNetwork = (projects: readonly ComposeProject[], read: ReadText): readonly ComposeProject[] => {
+  const [first, ...others] = projects;
+  if (first === undefined || others.length === 0) return projects;
+  const trees = projects.map((project) => readProject(project, read));
+  return shareHost(trees.map(({ reader, tree }) => ({ reader, file: reader.file, tree })))
+    ? [{ ...first, neighbours: others.map(({ files }) => files) }]
+    : projects;
 };
 
 /** With its lines so much further down. */

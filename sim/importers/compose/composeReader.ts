@@ -25,21 +25,38 @@ export class ComposeReader {
   private readonly read: ReadText;
   /** Those that the user gives. */
   private readonly given: Variables;
-  /** The variables of `.env` beside the file; null: not read yet. */
-  private variables: Variables | null = null;
+  /** For each file, the first file of its project. */
+  private readonly roots: readonly string[];
+  /** The variables of the `.env` files that were read, by the file beside them. */
+  private readonly variables: Map<string, Variables> = new Map();
   private readonly gathered: Warnings = new Warnings();
   /** Variables whose default was used, and those that the user gives; there is one warning for each. */
   private readonly defaulted: Set<string> = new Set();
   private readonly usedFromOutside: Set<string> = new Set();
 
-  constructor(files: readonly string[], read: ReadText, given: Readonly<Record<string, string>>) {
+  constructor(files: readonly string[], read: ReadText, given: Readonly<Record<string, string>>, roots: readonly string[] = []) {
+    this.roots = roots;
     this.file = files[0] ?? '';
     this.files = files;
     this.read = read;
     this.given = new Map(Object.entries(given));
   }
 
-  readonly valueOf: ValueOf = (name) => this.given.get(name) ?? (this.variables ??= this.readVariables()).get(name);
+  readonly valueOf: ValueOf = (name) => this.valueAt(name, 1);
+
+  /** The first file of the project that has this line. */
+  projectAt(line: number): string {
+    return this.roots[Math.floor(line / FILE_LINES)] ?? this.file;
+  }
+
+  /** The value of a variable in the project that has this line. */
+  private valueAt(name: string, line: number): string | undefined {
+    if (this.given.has(name)) return this.given.get(name);
+    const root = this.projectAt(line);
+    const variables = this.variables.get(root) ?? this.readVariables(root);
+    this.variables.set(root, variables);
+    return variables.get(name);
+  }
 
   /** With the file that says it, and the line there. */
   placed<Where extends Place>(place: Where): Where {
@@ -87,7 +104,7 @@ export class ComposeReader {
       const isNew = isRead && this.given.has(name) && !this.usedFromOutside.has(name);
       if (isNew) this.warn(line, key, said`variable ${name} takes its value from the shell or --env`);
       if (isNew) this.usedFromOutside.add(name);
-      return this.valueOf(name);
+      return this.valueAt(name, line);
     });
     if (missing !== null && !isRead) this.warn(line, key, said`variable ${missing} is not set; using an empty string`);
     if (missing !== null && isRead) {
@@ -153,7 +170,7 @@ export class ComposeReader {
         const empty = item.value.kind === 'scalar' && item.value.value === null;
         const place = `${key}.${variable}`;
         const text = empty
-          ? (this.valueOf(variable) ?? '')
+          ? (this.valueAt(variable, item.line) ?? '')
           : this.text(item.value, item.line, place, READ.test(variable));
         pairs.set(variable, this.placed({ line: item.line, key: place, text }));
       }
@@ -170,7 +187,7 @@ export class ComposeReader {
         this.placed({
           line: item.line,
           key: place,
-          text: equals < 0 ? (this.valueOf(variable) ?? '') : line.slice(equals + 1),
+          text: equals < 0 ? (this.valueAt(variable, item.line) ?? '') : line.slice(equals + 1),
         }),
       );
     }
@@ -178,8 +195,8 @@ export class ComposeReader {
   }
 
   /** There need not be such a file. */
-  private readVariables(): Variables {
-    const file = besideFile(this.file, '.env');
+  private readVariables(root: string): Variables {
+    const file = besideFile(root, '.env');
     try {
       const found = readEnvFile(
         this.read(file),

@@ -17,6 +17,7 @@ import type { YamlEntry, YamlMap } from '../yamlTree.ts';
 import { type Care, readCare } from './composeCare.ts';
 import { type ComposePlace, readPlace, readReplicas, readRestart, readRestartsMax } from './composeDeploy.ts';
 import { readEnvironment } from './composeEnvironment.ts';
+import { readExtraHosts } from './extraHosts.ts';
 import { readMounts } from './composeMounts.ts';
 import { type HostPort, readHostPorts } from './composePorts.ts';
 import type { ComposeReader } from './composeReader.ts';
@@ -55,6 +56,8 @@ export interface ComposeService {
   readonly networkAliases: readonly string[];
   /** Its fixed addresses in networks. */
   readonly addresses: readonly Placed[];
+  /** Addresses by the names that `extra_hosts` gives them. */
+  readonly extraHosts?: ReadonlyMap<string, string>;
   readonly mounts: readonly Mount[];
   readonly hostPorts: readonly HostPort[];
 }
@@ -127,13 +130,14 @@ const UNDERSTOOD: readonly string[] = [
   'ports',
   'restart',
   'links',
+  'extra_hosts',
   'mem_limit',
   'healthcheck',
   'stop_grace_period',
 ];
 
 /** Keys that would change what runs, or who can reach whom. */
-const NOT_BUILT: readonly string[] = ['external_links', 'extra_hosts', 'volumes_from'];
+const NOT_BUILT: readonly string[] = ['external_links', 'volumes_from'];
 
 /** `tree` is the whole file, `map` the service with everything that it extends. */
 export const readService = (
@@ -187,6 +191,7 @@ export const readService = (
     networks: reader.names(map, 'networks', path),
     networkAliases: readNetworkAliases(reader, map, path),
     addresses: readAddresses(reader, map, path),
+    extraHosts: readExtraHosts(reader, map, path),
     mounts: readMounts(reader, tree, map, path),
   };
 };

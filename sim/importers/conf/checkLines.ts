@@ -3,7 +3,7 @@
  * with file and line.
  *
  * Always holds: some version accepts every line that is left. Directives of Redis that this engine does not model are
- * left out with a warning if they have no effect on a run, and are errors otherwise.
+ * left out with a warning.
  * Source: config.c, loadServerConfigFromString.
  */
 import {
@@ -16,7 +16,7 @@ import {
   directiveProblem,
   versionOf,
 } from '../../../engine/index.ts';
-import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
+import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Placed, placeOf, placedError } from '../placed.ts';
 import { mapDirective } from '../secrets/passwordPlaces.ts';
 import { REDACTED } from '../secrets/secretNames.ts';
@@ -30,14 +30,8 @@ import { omitted } from '../omitted.ts';
 const WORD_MAX = 400;
 const WORDS_MAX = 64;
 
-/** What this engine does not have. */
-const NOT_MODELLED: readonly {
-  readonly name: RegExp;
-  readonly isHarmless: (value: string) => boolean;
-  readonly what: Said;
-}[] = [{ name: /^loadmodule$/, isHarmless: () => false, what: said`modules are not modelled` }];
-/** Settings of the modules that come with Redis 8. */
-const OF_MODULES = /^(?:bf|cf|search|ts)-/;
+/** Settings of the modules that come with Redis 8, and `module.setting` of any other. */
+const OF_MODULES = /^(?:(?:bf|cf|search|ts)-|\w+\.\w)/;
 /** Directives that name the user's scripts, which are not available here. */
 const SCRIPTS: readonly string[] = ['notification-script', 'client-reconfig-script'];
 
@@ -97,11 +91,10 @@ const isKept = (
       );
     return script === undefined;
   }
-  const row = NOT_MODELLED.find((one) => one.name.test(name));
-  if (row !== undefined) {
-    if (!row.isHarmless(values[0] ?? ''))
-      throw placedError(at, mainFile, said`${row.what}: '${[name, ...values].join(' ')}'`);
-    warn(said`${placeOf(at, mainFile)}: ${name} is ignored: ${row.what}`);
+  if (name === 'loadmodule') {
+    warn(
+      said`${placeOf(at, mainFile)}: the module ${values[0] ?? ''} is not loaded: the results are those of the server without it, and its commands and data types are unavailable`,
+    );
     return false;
   }
   const problem = directiveProblem(config, [name, ...values]);

@@ -11,6 +11,8 @@ import { addressAt, isAddress, isLoopback } from '../../topology/addresses.ts';
 import { placeOf, placedError } from '../placed.ts';
 import type { MachineSpec } from '../../topology/topology.ts';
 import type { ConfServer, Reference } from './confServer.ts';
+import { isLocal } from './oneMachine.ts';
+import { lastValue } from './redisConf.ts';
 
 const ZONE = 'zone-a';
 
@@ -32,6 +34,9 @@ interface Group {
 export const placeServers = (servers: readonly ConfServer[], warn: (warning: Sentence) => void): ConfMachines => {
   const groups = groupByAddress(servers);
   joinByLoopback(servers, groups);
+  // Cluster nodes name no other server, but on the loopback they can meet only on one machine.
+  if (servers.every((server) => isLocal(server) && lastValue(server.lines, 'cluster-enabled')?.text === 'yes'))
+    for (const group of groups.slice(1)) join(groups, groups[0] ?? group, group);
   const inferred = new Map<string, ConfServer>();
   const meantBy = new Map<Reference, ConfServer | null>();
   for (const server of servers) {

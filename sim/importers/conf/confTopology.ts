@@ -10,7 +10,6 @@
  * Source: redis.conf and sentinel.conf of Redis 7.0; networking.c (acceptCommonHandler) for protected mode.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { isLoopback } from '../../topology/addresses.ts';
 import { CLUSTER_PRIMARIES_MIN, withParts } from '../../topology/clusterSetup.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { placeOf, placedError } from '../placed.ts';
@@ -20,6 +19,7 @@ import type { ImageVersions } from '../imageVersions.ts';
 import { checkCircles, checkPlaces, checkReference, checkSentinels, warnOfSharedFiles } from './confChecks.ts';
 import { type ConfMachines, placeServers } from './confMachines.ts';
 import { type ConfServer, type HostedContainer, readConfServer } from './confServer.ts';
+import { ON_ONE_MACHINE, atAddress, isLocal, openedAt } from './oneMachine.ts';
 import { lastValue } from './redisConf.ts';
 import { Warnings, told } from '../warnings.ts';
 
@@ -62,9 +62,7 @@ const notesOf = (servers: readonly ConfServer[], { machines }: ConfMachines): re
   ...(servers.every(({ container }) => container === null)
     ? [said`servers that exit are not restarted: the files do not specify a service manager`]
     : []),
-  ...(servers.length > 1 && machines.length === 1
-    ? [said`their addresses put all servers on one machine; 127.0.0.1 refers to that machine`]
-    : []),
+  ...(servers.length > 1 && machines.length === 1 ? [ON_ONE_MACHINE] : []),
 ];
 
 const processOf = (server: ConfServer, placed: ConfMachines): ProcessSpec => {
@@ -73,12 +71,9 @@ const processOf = (server: ConfServer, placed: ConfMachines): ProcessSpec => {
   const left = new Set(
     server.references.filter((reference) => placed.meantBy.get(reference) === null).map(({ at }) => at),
   );
-  const directives = server.lines
-    .filter(({ at }) => !left.has(at))
-    .filter(({ words: [name] }) => !isAlone || name !== 'bind')
-    .map(({ words }) =>
-      isAlone ? words.map((word, index) => (index > 0 && isLoopback(word) ? (machine?.address ?? word) : word)) : words,
-    );
+  const lines = server.lines.filter(({ at }) => !left.has(at)).map(({ words }) => words);
+  const moved = isLocal(server) ? openedAt : atAddress;
+  const directives = isAlone && machine !== undefined ? moved(machine.address, lines) : lines;
   return {
     name: server.name,
     kind: server.kind,

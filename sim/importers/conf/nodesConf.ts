@@ -12,6 +12,7 @@ import { placedError } from '../placed.ts';
 import type { ClusterPart, MachineSpec, ProcessSpec, ReadText, Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { type ConfServer, readConfServer } from './confServer.ts';
+import { ON_ONE_MACHINE, isLocal, openedAt } from './oneMachine.ts';
 import { type Node, readCluster } from './nodesFile.ts';
 import { lastValue } from './redisConf.ts';
 import { Warnings, told } from '../warnings.ts';
@@ -54,10 +55,11 @@ export const importNodesConf = (
     return server;
   });
   const machines = machinesOf(nodes);
-  const processes = nodes.map((node): ProcessSpec => ({
-    ...processOf(node, machines, servers, file),
-    ...versions.withoutImage(),
-  }));
+  const [only] = machines.size === 1 && servers.some(isLocal) ? machines.values() : [];
+  const processes = nodes.map((node): ProcessSpec => {
+    const process = { ...processOf(node, machines, servers, file), ...versions.withoutImage() };
+    return only === undefined ? process : { ...process, directives: openedAt(only.address, process.directives) };
+  });
   const parts = nodes.map((node): ClusterPart =>
     node.follows === null
       ? { kind: 'primary', slots: node.slots }
@@ -72,6 +74,7 @@ export const importNodesConf = (
     ...told(warnings.all, [
       ...versions.notes,
       said`node IDs and epochs are regenerated: only slot assignments and replication roles are taken from the file`,
+      ...(only === undefined ? [] : [ON_ONE_MACHINE]),
       ...(confs.length === 0 ? [said`no redis.conf was given: using the Redis defaults`] : []),
     ]),
   };

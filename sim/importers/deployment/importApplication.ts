@@ -6,6 +6,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { DeployedApplication } from '../application.ts';
 import { composeApplication } from '../compose/composeApplication.ts';
+import { joinedByNetwork } from '../compose/composeProject.ts';
 import { helmApplication } from '../helm/helmApplication.ts';
 import { isHelmValues } from '../helm/helm.ts';
 import { kubernetesApplication } from '../kubernetes/kubernetesApplication.ts';
@@ -46,7 +47,7 @@ const applicationIn = (
   }
   if (documents.some(isManifest)) return kubernetesApplication(documents, service, read);
   if (isHelmValues(documents)) return helmApplication(documents, service);
-  const [project, other] = projectsOf(documents, choice);
+  const [project, other] = joinedByNetwork(projectsOf(documents, choice), read);
   if (project === undefined || other !== undefined) {
     throw new ScenarioError(
       said`${service}: with several Compose files, each is one machine and none contains the application; specify only the application, and it runs alongside them`,

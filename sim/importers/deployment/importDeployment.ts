@@ -6,7 +6,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { importCompose } from '../compose/compose.ts';
 import { importComposeHosts } from '../compose/composeHosts.ts';
-import type { ComposeProject } from '../compose/composeProject.ts';
+import { type ComposeProject, joinedByNetwork } from '../compose/composeProject.ts';
 import { importConf } from '../conf/confTopology.ts';
 import { withKnownDirectives, withUnmodelledSettings } from '../conf/knownDirectives.ts';
 import { importNodesConf } from '../conf/nodesConf.ts';
@@ -18,6 +18,7 @@ import { isManifest } from '../kubernetes/manifests.ts';
 import { SourceTexts } from '../secrets/sourceTexts.ts';
 import { type ReadText, type Topology, VERSION_DEFAULT } from '../../topology/topology.ts';
 import { readYaml } from '../yamlTree.ts';
+import { isAnsible, refusalOfAnsible } from './ansibleFiles.ts';
 import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './deploymentFile.ts';
 import { isTerraform, refusalOfTerraform } from './managedServices.ts';
 
@@ -64,6 +65,8 @@ const importFiles = (
   if (twice !== undefined) throw new ScenarioError(said`${twice.file}: is specified twice`);
   const terraform = files.find(isTerraform);
   if (terraform !== undefined) throw refusalOfTerraform(terraform);
+  const ansible = files.find(isAnsible);
+  if (ansible !== undefined) throw refusalOfAnsible(ansible);
   const yaml = files.filter((file) => deploymentKind(file) === 'yaml');
   const nodes = files.filter((file) => deploymentKind(file) === 'nodes');
   const confs = files.filter((file) => deploymentKind(file) === 'conf');
@@ -80,7 +83,7 @@ const importFiles = (
     return importKubernetes(yaml, read, applications, versions);
   }
   if (isHelmValues(yaml)) return importHelmValues(yaml, versions);
-  const projects = projectsOf(yaml, choice);
+  const projects = joinedByNetwork(projectsOf(yaml, choice), read);
   const [project] = projects;
   if (project === undefined || projects.length > 1) return importComposeHosts(projects, read, versions);
   return importCompose(project, read, applications, versions);

@@ -4,6 +4,7 @@
  * Source: Kubernetes, "Pod topology spread constraints" and "Assigning pods to nodes"; bitnami/charts, `common`
  * templates.
  */
+import { utf8 } from '../../../engine/core/bytes.ts';
 import { said } from '../../../engine/core/said.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { lineOfWords, readConf } from '../conf/redisConf.ts';
@@ -111,8 +112,8 @@ export const readPassword = (reader: HelmReader, at: string, secretAt: string): 
   }
   const secret = reader.text(secretAt, '');
   const password = secret !== '' ? '' : common === '' ? own : common;
-  if (/[^!-~]/.test(password)) throw reader.error(at, said`must contain only printable ASCII characters and no spaces`);
-  if (password !== '') return password;
+  if (/[\p{Cc} ]/u.test(password)) throw reader.error(at, said`must not contain spaces or control characters`);
+  if (password !== '') return utf8(password);
   reader.warn(
     secret === '' ? at : secretAt,
     secret === ''

@@ -101,7 +101,7 @@ export const readBitnamiCluster = (
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
   const flags = [
     ...flagLines(reader, given(variables, 'EXTRA_FLAGS')),
-    ...flagLines(reader, commandFlags(reader, service)),
+    ...flagLines(reader, commandFlags(service)),
   ];
   const { nodes, password, announceIp, isDynamic } = requiredOf(reader, service, variables);
   const port = integerOf(reader, given(variables, 'PORT_NUMBER'), PORT_DEFAULT, 1, PORT_MAX);

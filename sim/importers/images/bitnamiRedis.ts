@@ -80,7 +80,7 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
   const flags = [
     ...flagLines(reader, given(variables, 'EXTRA_FLAGS')),
-    ...flagLines(reader, commandFlags(reader, service)),
+    ...flagLines(reader, commandFlags(service)),
   ];
   const persistentData = keepsData(
     reader,

@@ -12,11 +12,13 @@
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
+import { omitted } from '../omitted.ts';
 import type { Placed } from '../placed.ts';
 import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import {
   PORT_MAX,
+  commandFlags,
   given,
   integerOf,
   isYes,
@@ -70,7 +72,9 @@ export const readBitnamiSentinel = (
   read: ReadText,
 ): SentinelContainer => {
   const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
-  refuseCommand(reader, service);
+  const flags = commandFlags(service);
+  if (flags !== null && flags.text !== '')
+    reader.warnAt(flags, omitted('setting', said`the arguments after run.sh are not applied to the sentinel`));
   const integer = (name: string, otherwise: number, min: number, max: number): number =>
     integerOf(reader, given(variables, name), otherwise, min, max);
   const byDefault = (name: string, text: string): Placed =>
@@ -129,12 +133,6 @@ export const readBitnamiSentinel = (
     configure: (primaryHost, primaryPort) =>
       sentinelDirectives({ ...settings, primaryName: primaryName.text, primaryHost, primaryPort }),
   };
-};
-
-/** The image's own scripts write the configuration, so another command would start without it. */
-const refuseCommand = (reader: ComposeReader, { command, entrypoint }: ComposeService): void => {
-  const other = entrypoint ?? (command !== null && !command.at.text.endsWith('/run.sh') ? command : null);
-  if (other !== null) throw reader.errorAt(other.at, said`'${other.at.text}' bypasses the image's setup`);
 };
 
 /** Characters that Sentinel allows in a name. */

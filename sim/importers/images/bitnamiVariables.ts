@@ -5,6 +5,7 @@
  * Always holds: variables that are not used are listed in one warning for the service.
  * Source: bitnami/containers, READMEs of bitnami/redis and bitnami/redis-sentinel, "Environment variables".
  */
+import { utf8 } from '../../../engine/core/bytes.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
@@ -35,7 +36,7 @@ export const readVariables = (
   for (const [name, placed] of service.environment) {
     const bare = /^(?:REDIS|VALKEY)_(.+)$/.exec(name)?.[1]?.replace(/(^|^SENTINEL_)PRIMARY_/, '$1MASTER_');
     if (bare === undefined) continue;
-    if (/[^ -~]/.test(placed.text)) throw reader.errorAt(placed, said`must contain only printable ASCII characters`);
+    if (/\p{Cc}/u.test(placed.text)) throw reader.errorAt(placed, said`must not contain control characters`);
     const other = found.get(bare);
     if (other !== undefined && other.text !== placed.text) {
       throw reader.errorAt(
@@ -51,7 +52,13 @@ export const readVariables = (
   if (ignored.length > 0) {
     reader.warn(service.line, `${service.path}.environment`, said`not used in this version: ${ignored.join(', ')}`);
   }
-  return withFiles(reader, service, found, read);
+  // Passwords go into directives, whose words are bytes.
+  return new Map(
+    [...withFiles(reader, service, found, read)].map(([name, placed]) => [
+      name,
+      name.endsWith('PASSWORD') ? { ...placed, text: utf8(placed.text) } : placed,
+    ]),
+  );
 };
 
 /** The variable, if it is given and not empty. */
@@ -115,21 +122,9 @@ export const primaryKeys = (service: ComposeService): KeysOfPrimary => ({
   password: { line: service.line, key: variableKey(service, 'REDIS_MASTER_PASSWORD') },
 });
 
-/** Arguments after `run.sh` are passed to the server; any other command would bypass the image's scripts. */
-export const commandFlags = (reader: ComposeReader, service: ComposeService): Placed | null => {
-  const { command, entrypoint } = service;
-  if (entrypoint !== null)
-    throw reader.errorAt(entrypoint.at, said`overrides the image's entrypoint, which performs all of the setup`);
-  if (command === null) return null;
-  const [program = '', ...flags] = command.words;
-  if (!program.endsWith('/run.sh')) {
-    throw reader.errorAt(
-      command.at,
-      said`'${command.at.text}' bypasses the image's setup; put flags after its run.sh or in REDIS_EXTRA_FLAGS`,
-    );
-  }
-  return { ...command.at, text: flags.join(' ') };
-};
+/** The arguments after `run.sh`, which go to the server. `bitnamiStart` has reduced the command to this form. */
+export const commandFlags = ({ command }: ComposeService): Placed | null =>
+  command === null ? null : { ...command.at, text: command.words.slice(1).join(' ') };
 
 /** `--name value …` as directives for the engine. */
 export const flagLines = (reader: ComposeReader, placed: Placed | null | undefined): readonly ConfLine[] => {

@@ -1,6 +1,7 @@
 /**
  * What a container of the official images `redis` and `valkey/valkey` runs: the server, with a mounted configuration
- * file and the options of its command. These images do not use the environment.
+ * file and the options of its command. These images do not use the environment. Neither does a Bitnami image whose
+ * command bypasses its setup, so that is read here too.
  *
  * Always holds: the image turns protected mode off, has its data in the anonymous volume /data, and does not wait for
  * other containers. Changes that the node makes to its configuration last only if the file is in a mounted directory.
@@ -14,6 +15,7 @@ import { wantedPassword } from '../conf/confPasswords.ts';
 import { containerOfLines, portOf } from '../conf/containerOfLines.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { type ConfLine, lastLine, lastValue, lineOfWords, readConf, withIncluded } from '../conf/redisConf.ts';
+import { omitted } from '../omitted.ts';
 import { type Placed, besideFile, movedToLine } from '../placed.ts';
 import type { ConfigFileKeeping, ReadText } from '../../topology/topology.ts';
 import type {
@@ -65,14 +67,26 @@ const DIRECTORIES: readonly string[] = [
 ];
 const REPLICAS_MAX = 100;
 
-export const readOfficialImage = (
+/** What differs between images that only start the server. */
+interface Layout {
+  /** The defaults of its build. */
+  readonly first: Directives;
+  readonly workingDirectory: string;
+  /** Whether the image declares a volume at /data. */
+  readonly hasVolume: boolean;
+}
+
+const OFFICIAL: Layout = { first: FIRST, workingDirectory: DATA_DIRECTORY, hasVolume: true };
+const BITNAMI: Layout = { first: [['protected-mode', 'yes']], workingDirectory: '', hasVolume: false };
+
+/** Follows the container's command and scripts up to the server. Throws `ScenarioError`. */
+export const startedBy = (
   reader: ComposeReader,
-  given: ComposeService,
-  { product, tag, isStack }: KnownImage,
+  service: ComposeService,
+  product: KnownImage['product'],
   read: ReadText,
-): OfficialContainer => {
-  const service = isStack === true ? withStackCommand(given) : given;
-  const command = readServerCommand(reader, service, {
+): ServerCommand =>
+  readServerCommand(reader, service, {
     program: `${product}-server`,
     find: (path) => {
       const found = findMounted(
@@ -92,8 +106,18 @@ export const readOfficialImage = (
       DIRECTORIES.includes(path) ||
       service.mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
   });
+
+export const readOfficialImage = (
+  reader: ComposeReader,
+  given: ComposeService,
+  { kind, product, tag, isStack }: KnownImage,
+  read: ReadText,
+): OfficialContainer => {
+  const service = isStack === true ? withStackCommand(given) : given;
+  const layout = kind === 'official' ? OFFICIAL : BITNAMI;
+  const command = startedBy(reader, service, product, read);
   if (command.kind === 'tool') return { kind: 'tool', order: clusterOrder(reader, command.at, command.words) };
-  warnOfVariables(reader, service, command);
+  warnOfVariables(reader, service, command, layout);
   const { lines: own, keeping } = configurationOf(reader, service, command, read);
   const lines =
     command.isSentinel && (command.looksUp || OLD_SENTINELS.test(`${product}:${tag}`))
@@ -108,9 +132,17 @@ export const readOfficialImage = (
       said`is yes: the container exits as soon as the server moves to the background`,
     );
   }
-  if (command.isSentinel) return { kind: 'sentinel', sentinel: sentinelOf(reader, service, command, checked, keeping) };
+  if (command.isSentinel) return { kind: 'sentinel', sentinel: sentinelOf(reader, service, command, checked, keeping, layout) };
   const isCluster = lastValue(checked, 'cluster-enabled')?.text === 'yes';
-  const persistentData = keepsData(reader, service, ...dataMount(service, checked));
+  if (layout === BITNAMI && lastValue(checked, 'dir') === null)
+    reader.warnAt(
+      command.at,
+      omitted(
+        'setting',
+        said`sets no dir, so the server saves to /, which the image's default user cannot write to; in the simulation, it is writable. Add --dir /bitnami/${product}/data`,
+      ),
+    );
+  const persistentData = keepsData(reader, service, ...dataMount(service, checked, layout));
   if (isCluster) {
     return {
       kind: 'cluster',
@@ -119,7 +151,7 @@ export const readOfficialImage = (
         password: wantedPassword(checked),
         persistentData,
         configFile: keeping,
-        directives: [...FIRST, ...directivesOf(checked)],
+        directives: [...layout.first, ...directivesOf(checked)],
         entrypoint: null,
         creates: null,
       },
@@ -131,7 +163,7 @@ export const readOfficialImage = (
     keys: keysOf(command),
     configFile: keeping === 'kept' && hasPrimaryInCommand ? 'rewritten' : keeping,
     persistentData,
-    first: FIRST,
+    first: layout.first,
   });
   return { kind: 'redis', redis };
 };
@@ -210,6 +242,7 @@ const sentinelOf = (
   command: Server,
   lines: readonly ConfLine[],
   keeping: ConfigFileKeeping,
+  layout: Layout,
 ): SentinelContainer => {
   if (keeping === 'none')
     throw reader.errorAt(command.at, said`a sentinel does not start without a configuration file`);
@@ -254,7 +287,7 @@ const sentinelOf = (
     resolvesNamesAt: command.at,
     keys: keysOf(command),
     configFile: keeping,
-    persistentData: keeping === 'kept' || isPersistent(...dataMount(service, lines)),
+    persistentData: keeping === 'kept' || isPersistent(...dataMount(service, lines, layout)),
     configure: () => directives,
   };
 };
@@ -265,18 +298,18 @@ const isPersistent = (mount: Mount | undefined, hasOwnVolume: boolean): boolean 
   mount === undefined ? hasOwnVolume : !mount.isTemporary;
 
 /** The mount that has the data directory, and whether that is in /data, which the image declares as a volume. */
-const dataMount = (service: ComposeService, lines: readonly ConfLine[]): readonly [Mount | undefined, boolean] => {
+const dataMount = (service: ComposeService, lines: readonly ConfLine[], { workingDirectory, hasVolume }: Layout): readonly [Mount | undefined, boolean] => {
   const directory = lastValue(lines, 'dir')?.text ?? '.';
-  const path = directory.startsWith('/') ? directory : `${DATA_DIRECTORY}/${directory.replace(/^\.\/?/, '')}`;
+  const path = directory.startsWith('/') ? directory : `${workingDirectory}/${directory.replace(/^\.\/?/, '')}`;
   const within = (target: string): boolean => path === target || path.startsWith(`${target.replace(/\/$/, '')}/`);
   const [deepest] = service.mounts
     .filter(({ target }) => within(target))
     .sort((one, other) => other.target.length - one.target.length);
-  return [deepest, within(DATA_DIRECTORY)];
+  return [deepest, hasVolume && within(DATA_DIRECTORY)];
 };
 
-/** Warns about variables that only Bitnami's image reads. */
-const warnOfVariables = (reader: ComposeReader, service: ComposeService, command: Server): void => {
+/** Warns about variables that only the setup of Bitnami's image reads. */
+const warnOfVariables = (reader: ComposeReader, service: ComposeService, command: Server, layout: Layout): void => {
   const ignored = [...service.environment.keys()].filter(
     (name) =>
       /^(?:REDIS|VALKEY|ALLOW_EMPTY)_/.test(name) &&
@@ -285,7 +318,7 @@ const warnOfVariables = (reader: ComposeReader, service: ComposeService, command
       !command.at.text.includes(name),
   );
   if (ignored.length === 0) return;
-  reader.warn(service.line, `${service.path}.environment`, said`not read by this image: ${ignored.join(', ')}`);
+  reader.warn(service.line, `${service.path}.environment`, layout === OFFICIAL ? said`not read by this image: ${ignored.join(', ')}` : said`not read, because the command bypasses the image's setup: ${ignored.join(', ')}`);
 };
 
 /** `redis-cli --cluster create host:port … --cluster-replicas N`; null: it is something else. */

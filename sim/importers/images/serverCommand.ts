@@ -10,7 +10,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
 import { type ConfLine, lineOfWords } from '../conf/redisConf.ts';
 import type { Placed } from '../placed.ts';
-import type { Container } from '../shell/shellRun.ts';
+import type { Container, Followed } from '../shell/shellRun.ts';
 import { ShellProblem } from '../shell/shellSyntax.ts';
 import { splitShellWords } from '../shell/shellWords.ts';
 import { type StartFile, followStart } from '../shell/startScript.ts';
@@ -28,6 +28,9 @@ export type ServerCommand =
       readonly written: ReadonlyMap<string, StartFile>;
       /** Names stand in it for addresses that a start script looks up. */
       readonly looksUp: boolean;
+      /** The server's command, and the variables that a start script has set. */
+      readonly words: readonly string[];
+      readonly variables: Followed['variables'];
     }
   /** `redis-cli`, which does something once and ends. */
   | { readonly kind: 'tool'; readonly at: Placed; readonly words: readonly string[] };
@@ -49,19 +52,18 @@ export const readServerCommand = (
   const given = command?.words ?? [];
   // If a service has its own entrypoint, the image's default command is not used.
   const words = entrypoint === null ? prefixed(given, container.program) : [...entrypoint.words, ...given];
-  const variables = new Map([...environment].map(([name, placed]) => [name, placed.text]));
   try {
     const ownName = (service.hostname ?? service.containerName)?.text ?? service.name;
-    const { server, order, files, looksUp } = followStart(words, {
+    const { server, order, files, looksUp, variables } = followStart(words, {
       ...container,
-      variables,
+      variables: new Map([...environment].map(([name, placed]) => [name, placed.text])),
       ownName,
       ...(service.fullName === undefined ? {} : { fullName: service.fullName }),
       ...(service.answer === undefined ? {} : { answer: service.answer }),
       file: reader.placed(at).file ?? reader.file,
       key: at.key,
     });
-    if (server !== null) return ofWords(reader, { at, words: server, written: files, looksUp }, environment);
+    if (server !== null) return ofWords(reader, { at, words: server, written: files, looksUp, variables }, environment);
     if (order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word)))
       return { kind: 'tool', at, words: order ?? [] };
     throw reader.errorAt(at, said`'${words.join(' ')}' does not start a server that the importer recognises`);
@@ -76,11 +78,12 @@ export const readServerCommand = (
 interface StartedServer extends PlacedWords {
   readonly written: ReadonlyMap<string, StartFile>;
   readonly looksUp: boolean;
+  readonly variables: Followed['variables'];
 }
 
 const ofWords = (
   reader: ComposeReader,
-  { at, words, written, looksUp }: StartedServer,
+  { at, words, written, looksUp, variables }: StartedServer,
   environment: ReadonlyMap<string, Placed>,
 ): ServerCommand => {
   const [program = '', ...rest] = words;
@@ -102,6 +105,8 @@ const ofWords = (
     options: options.filter(({ words: line }) => line[0] !== 'sentinel' || line.length > 1),
     written,
     looksUp,
+    words,
+    variables,
   };
 };
 

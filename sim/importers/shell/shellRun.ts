@@ -39,6 +39,8 @@ export interface Followed {
   readonly files: ReadonlyMap<string, StartFile>;
   /** Names stand in the result for addresses that it looked up. */
   readonly looksUp: boolean;
+  /** The variables that it has set; null: the value is known only at run time. Its own address is left out. */
+  readonly variables: ReadonlyMap<string, string | null>;
 }
 
 const DEPTH_MAX = 16;
@@ -139,7 +141,12 @@ export class ShellRun {
     ]);
     const source = [...read].map((text) => this.unknown.sourceIn(text)).find((found) => found !== null);
     if (source !== undefined) throw this.depends(source);
-    return { server, order: this.order, files, looksUp: this.looksUp };
+    const variables = new Map(
+      [...this.values.all]
+        .filter(([name, value]) => value !== this.container.variables.get(name) && !this.unknown.isOwnAddress(value))
+        .map(([name, value]) => [name, this.unknown.sourceIn(value) === null ? value : null]),
+    );
+    return { server, order: this.order, files, looksUp: this.looksUp, variables };
   }
 
   /** A server announces its own address anyway. */

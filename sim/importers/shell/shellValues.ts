@@ -37,6 +37,10 @@ export class ShellValues {
     return /^\W$/.test(name) ? '1' : this.variables.get(name);
   }
 
+  get all(): ReadonlyMap<string, string> {
+    return this.variables;
+  }
+
   /** Undefined: it has no value from now on. */
   set(name: string, value: string | undefined): void {
     if (this.variables.get(name) !== value) this.changes++;
