@@ -14,6 +14,7 @@ export const DEPLOYMENT_TEXT: Field = fitting('{ file, text }', isDeploymentText
 export const DEPLOYMENT_OPTIONS: Described<Omit<CheckDeploymentOptions, 'apps' | 'services'>> = {
   accept: listOf(FREE_TEXT),
   as: VERSION_FIELD,
+  chart: FREE_TEXT,
   findings: FLAG,
   firstSeed: integer(0),
   fix: FLAG,

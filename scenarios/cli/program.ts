@@ -231,6 +231,11 @@ const FILE = () =>
     collect,
   ] as const;
 const PROFILE = () => ['--profile <name>', say`Also start the services in this Compose profile`, collect] as const;
+const CHART = () =>
+  [
+    '--chart <name>',
+    say`Read Helm values as those of this chart, optionally with @VERSION: bitnami/redis, bitnami/valkey, bitnami/redis-cluster, bitnami/valkey-cluster, dandydev/redis-ha, valkey/valkey, cloudpirates/redis or cloudpirates/valkey (default: from the files)`,
+  ] as const;
 const AS = () =>
   [
     '--as <version>',
@@ -291,6 +296,7 @@ const addRun = (program: Command, finish: (status: number) => void): void => {
     )
     .option(...FILE())
     .option(...PROFILE())
+    .option(...CHART())
     .option(...APP())
     .option(...INSTANCES())
     .option(...ENV())
@@ -346,6 +352,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
       '--property <file>',
       say`Load a module that exports \`property\`, a function that takes a report and fails the run by throwing, or by returning false or a message`,
     )
+    .option(...CHART())
     .option(...AS())
     .option(...APP())
     .option(...INSTANCES())
@@ -486,6 +493,7 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
     .option('--show <fault>', say`Show one run of this fault in full, using --seed; works with --save and --html`)
     .option(...FILE())
     .option(...PROFILE())
+    .option(...CHART())
     .option(...AS())
     .option(...APP())
     .option(...INSTANCES())

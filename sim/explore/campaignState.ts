@@ -105,7 +105,7 @@ const textWithout = (setup: unknown, fields: readonly string[]): string =>
   JSON.stringify(setup, (name, value: unknown) => (fields.includes(name) ? undefined : value));
 
 /** Fields of a topology that describe the scope of a result or an application's `localhost`, and change no other run. */
-const OF_SCOPE: readonly string[] = ['omissions', 'chart', 'unplaced', 'published'];
+const OF_SCOPE: readonly string[] = ['omissions', 'chart', 'chartVersion', 'chartAssumed', 'unplaced', 'published'];
 
 /** What importers of deployment files did not tell at first. */
 const TOLD_LATER: readonly string[] = ['isContainer', 'phrases'];

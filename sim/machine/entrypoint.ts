@@ -14,6 +14,7 @@ import { Sentinels } from '../client/sentinels.ts';
 import { type Container, prepareNodes, rememberNodes } from '../topology/nodeAddresses.ts';
 import { monitoredServer, withMonitored } from '../topology/sentinelDirectives.ts';
 import type { AskSentinels, ProcessSpec } from '../topology/topology.ts';
+import { searchPrimary } from './primarySearch.ts';
 
 type Directives = ProcessSpec['directives'];
 
@@ -57,7 +58,7 @@ export const runEntrypoint = (
   const { ask } = entrypoint;
   if (ask === null) proceed(withPrimary(spec.directives, entrypoint.follows));
   else
-    askPrimary(host, ask, container, ask.service?.questions ?? 1, (answer) => {
+    findPrimary(host, spec, ask, container, (answer) => {
       if (answer === 'dead') fail(host, 'the primary that the sentinels name does not answer');
       else if (answer !== null) proceed(toldOf(spec, address, answer));
       else if (ask.otherwise === 'primary')
@@ -84,6 +85,25 @@ const fail = (host: Host, reason: string): void => {
 
 /** Null: no sentinel has answered; `dead`: the primary that they name has not. */
 type Answer = ServerName | 'dead' | null;
+
+const findPrimary = (
+  host: Host,
+  spec: ProcessSpec,
+  ask: AskSentinels,
+  container: Container,
+  done: (answer: Answer) => void,
+): void => {
+  const starting = {
+    host,
+    spec,
+    ask,
+    container,
+    isOwn: (server: ServerName) => isOwn(spec, container.address, server),
+  };
+  askPrimary(host, ask, container, ask.service?.questions ?? 1, (answer) =>
+    answer === 'dead' ? done(answer) : searchPrimary(starting, answer, done),
+  );
+};
 
 /** Each of so many questions is asked until it has an answer, or all tries are over; the last answer counts. */
 const askPrimary = (

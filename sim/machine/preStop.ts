@@ -36,7 +36,11 @@ export const runPreStop = (
 ): void => {
   const goOn = (): void => {
     if (handOver === undefined) done();
-    else new Handing(place, spec, handOver, done).begin();
+    else if (handOver.sentinelHost === undefined) new Handing(place, spec, handOver, done).begin();
+    else
+      place.host.resolve(bytes(handOver.sentinelHost), ([address]) =>
+        address === undefined ? done() : new Handing(place, spec, handOver, done, address).begin(),
+      );
   };
   if (sleepMs === undefined) goOn();
   else place.host.setTimer(ms(sleepMs), goOn);
@@ -45,18 +49,18 @@ export const runPreStop = (
 class Handing {
   private readonly place: HookPlace;
   private readonly hook: HandOver;
-  private readonly done: () => void;
+  private done: () => void;
   private readonly isSentinel: boolean;
   private readonly server: OperatedServer;
   private readonly sentinel: OperatedServer;
 
-  constructor(place: HookPlace, spec: ProcessSpec, hook: HandOver, done: () => void) {
+  constructor(place: HookPlace, spec: ProcessSpec, hook: HandOver, done: () => void, sentinel: Bytes = LOOPBACK) {
     this.place = place;
     this.hook = hook;
     this.done = done;
     this.isSentinel = spec.kind === 'sentinel';
     this.server = { address: LOOPBACK, port: spec.port, password: passwordOf(spec) };
-    this.sentinel = { address: LOOPBACK, port: hook.sentinelPort, password: hook.password };
+    this.sentinel = { address: sentinel, port: hook.sentinelPort, password: hook.password };
   }
 
   begin(): void {
@@ -76,7 +80,13 @@ class Handing {
   }
 
   private order(): void {
-    this.ask(this.sentinel, ['SENTINEL', 'FAILOVER', this.hook.primaryName], (_answer, isRefused) => {
+    const {
+      done,
+      hook: { primaryName, isCoordinated, lingerMs },
+    } = this;
+    if (lingerMs !== undefined) this.done = () => this.place.host.setTimer(ms(lingerMs), done);
+    const words = ['SENTINEL', 'FAILOVER', primaryName, ...(isCoordinated === true ? ['COORDINATED'] : [])];
+    this.ask(this.sentinel, words, (_answer, isRefused) => {
       if (isRefused && this.hook.endsIfRefused === true) this.done();
       else this.waitFor(this.hook.waitMs);
     });

@@ -119,6 +119,10 @@ export interface Scope {
   readonly versions: readonly string[];
   /** The Helm chart whose behaviour is modelled, or `null` if there is none. */
   readonly chart: string | null;
+  /** The chart's version. */
+  readonly chartVersion?: string;
+  /** What the files do not identify: the chart, or only its version. */
+  readonly chartAssumed?: 'chart' | 'version';
   readonly machines: number;
   readonly zones: number;
   /** The request rate of the built-in clients. Applications add their own load. */

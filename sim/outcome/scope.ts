@@ -7,7 +7,7 @@ import type { Scope } from './outcome.ts';
 /** `upgrades`: the versions that steps of the plan have introduced. */
 export const scopeOf = (
   {
-    topology: { processes, machines, chart, omissions = [] },
+    topology: { processes, machines, chart, chartVersion, chartAssumed, omissions = [] },
     workload,
   }: Pick<ResolvedScenario, 'topology' | 'workload'>,
   upgrades: readonly string[] = [],
@@ -16,6 +16,8 @@ export const scopeOf = (
   return {
     versions: [...new Set([...processes.map(({ version = VERSION_DEFAULT }) => version), ...upgrades])].sort(),
     chart: chart ?? null,
+    ...(chartVersion === undefined ? {} : { chartVersion }),
+    ...(chartAssumed === undefined ? {} : { chartAssumed }),
     machines: new Set(used.map(({ name, host = name }) => host)).size,
     zones: new Set(used.map(({ zone }) => zone)).size,
     operationsPerSecond: workload.clients.reduce((sum, client) => sum + rateRange(client)[1], 0),

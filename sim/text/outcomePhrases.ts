@@ -93,6 +93,8 @@ export const OUTCOME = {
 
   scope: '{software}; {placement}; {rate,} {rate|operation|operations} per second on a small dataset',
   'scope.chart': 'chart {chart}',
+  'scope.chartAssumed': 'chart {chart} {version} (assumed; --chart selects another)',
+  'scope.chartVersionAssumed': 'chart {chart} (version {version} assumed)',
   'scope.placement': '{machines} {machines|machine|machines} in {zones} {zones|zone|zones}',
 
   'why.lost': 'each lost write was {cause}',

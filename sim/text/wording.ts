@@ -59,13 +59,29 @@ export const redundancyPhrase = (redundancy: Redundancy): Phrase => {
   }
 };
 
+const chartPhrases = ({
+  chart,
+  chartVersion: version,
+  chartAssumed,
+}: Pick<Scope, 'chart' | 'chartVersion' | 'chartAssumed'>): readonly Phrase[] => {
+  if (chart === null) return [];
+  if (version === undefined) return [phrase('scope.chart', { chart })];
+  // The name of Bitnami's older chart ends with a version of its own.
+  const [name = chart] = chart.split(' ');
+  return [
+    chartAssumed === undefined
+      ? phrase('scope.chart', { chart: `${name} ${version}` })
+      : phrase(chartAssumed === 'chart' ? 'scope.chartAssumed' : 'scope.chartVersionAssumed', { chart: name, version }),
+  ];
+};
+
 /** `placement` replaces the count of machines and zones. */
 export const scopePhrase = (
-  { versions, chart, machines, zones, operationsPerSecond }: Scope,
+  { versions, machines, zones, operationsPerSecond, ...chart }: Scope,
   placement: Phrase = phrase('scope.placement', { machines, zones }),
 ): Phrase =>
   phrase('scope', {
-    software: allOf([...versions, ...(chart === null ? [] : [phrase('scope.chart', { chart })])], 'list'),
+    software: allOf([...versions, ...chartPhrases(chart)], 'list'),
     placement,
     rate: operationsPerSecond,
   });

@@ -72,6 +72,12 @@ export interface HandOver {
   readonly waitMs: number;
   /** Exit the hook without waiting if the sentinel refuses the request or is down. */
   readonly endsIfRefused?: boolean;
+  /** The name of the sentinels' service, if they have pods of their own. */
+  readonly sentinelHost?: string;
+  /** Whether the hook requests a coordinated failover, which Valkey 9 has. */
+  readonly isCoordinated?: boolean;
+  /** How long the hook sleeps after it has requested the failover and waited for it. */
+  readonly lingerMs?: number;
 }
 
 /** The hook that runs before a container receives SIGTERM. */

@@ -71,6 +71,9 @@ const HAND_OVER: ObjectField = object<HandOver>(
     orders: needed(flag('trigger the failover; otherwise only wait for it')),
     waitMs: needed(whole('ms', 'how long to wait for the sentinel to report a new primary', { max: MS_MAX })),
     endsIfRefused: flag('do not wait if the sentinel rejects the failover or is down'),
+    sentinelHost: text("the name of the sentinels' service (default: the sentinel is in the same pod)"),
+    isCoordinated: flag('request a coordinated failover'),
+    lingerMs: whole('ms', 'how long the hook sleeps after the failover that it requested', { max: MS_MAX }),
   },
 );
 

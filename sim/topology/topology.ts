@@ -77,6 +77,19 @@ export interface AskSentinels {
   readonly mustAnswer?: boolean;
   /** The service through which the sentinels are reached. Default: each sentinel is asked directly. */
   readonly service?: AskedService;
+  /** The data nodes that are asked for their role if no sentinel replies. The first primary among them is used. */
+  readonly servers?: AskedServers;
+  /** Whether a data node keeps the role of its last start if it learns of no primary. */
+  readonly keepsRole?: boolean;
+  /** How long a data node that the sentinels report as the primary waits for them to promote a healthy replica. */
+  readonly failoverWaitMs?: number;
+}
+
+export interface AskedServers {
+  /** The `host:port` of each. */
+  readonly places: readonly string[];
+  /** How long they are asked again, once a second, until one is a primary. */
+  readonly waitMs: number;
 }
 
 /**
@@ -274,6 +287,10 @@ export interface Topology {
   readonly omissions?: readonly Omission[];
   /** The Helm chart whose behaviour is modelled. */
   readonly chart?: string;
+  /** The chart's version. */
+  readonly chartVersion?: string;
+  /** What the files do not identify: the chart, or only its version. */
+  readonly chartAssumed?: 'chart' | 'version';
   /**
    * Machines that are containers of one Compose project and have no specified host. Runs treat each as a separate host.
    * `check` also takes down all those in a zone together, as a single Docker host.

@@ -23,6 +23,7 @@ import { MS_MAX, POD, PRE_STOP, PROBES, RESTART_DELAYS } from './platformFields.
 import { readPhrases } from './readPhrases.ts';
 import {
   type AskSentinels,
+  type AskedServers,
   type AskedService,
   type ClusterPart,
   type ClusterSetup,
@@ -99,6 +100,12 @@ const ASK: ObjectField = object<AskSentinels>(
     otherwise: needed(text('what it does if no sentinel replies', ['exit', 'primary', 'directives'])),
     mustAnswer: flag('the primary that they report must accept connections'),
     service: ASKED_SERVICE,
+    servers: object<AskedServers>('AskedServers', 'the data nodes that are asked if no sentinel replies', {
+      places: needed(list('the data nodes, queried in this order', TOPOLOGY_PROCESSES_MAX, place('a data node'))),
+      waitMs: needed(whole('ms', 'how long they are queried until one is a primary', { max: ENTRYPOINT_MS_MAX })),
+    }),
+    keepsRole: flag('a data node that learns of no primary keeps its last role'),
+    failoverWaitMs: whole('ms', 'how long a restarted primary waits for a failover', { max: ENTRYPOINT_MS_MAX }),
   },
 );
 
@@ -315,6 +322,8 @@ const FIELDS: Described<WrittenTopology> = {
   leftOut: list('services that an importer ignored', TOPOLOGY_PROCESSES_MAX, LEFT_OUT),
   omissions: list('what an importer could not model', WARNINGS_MAX, OMISSION),
   chart: text('the Helm chart whose behaviour is modelled'),
+  chartVersion: text('the version of that chart'),
+  chartAssumed: text('what the files do not identify: the chart, or only its version', ['chart', 'version']),
   unplaced: list(
     'containers in one Compose project that have no host specified',
     TOPOLOGY_MACHINES_MAX,

@@ -2,6 +2,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import { editFiles, placementText } from '../../../sim/importers/fix/editFiles.ts';
+import { chartChoiceOf } from '../../../sim/importers/helm/chartNaming.ts';
 import { type Mend, PASSWORD_VARIABLE } from '../../../sim/importers/fix/mend.ts';
 import type { ChangedFile } from '../../../sim/importers/fix/unifiedDiff.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -23,8 +24,8 @@ export interface Loaded {
 }
 
 /** Null if these files cannot express the fix, or no longer load with it. */
-export const withMend = ({ deployment }: Loaded, mend: Mend, load: Load): Loaded | null => {
-  const files = mend.kind === 'place' ? deployment.files : editFiles(deployment.files, mend);
+export const withMend = ({ deployment, topology }: Loaded, mend: Mend, load: Load): Loaded | null => {
+  const files = mend.kind === 'place' ? deployment.files : editFiles(deployment.files, mend, chartChoiceOf(topology));
   if (files === null) return null;
   const edited = {
     ...deployment,

@@ -79,11 +79,11 @@ const pathsOf = (config: ConfigFile | null): DeploymentPaths => {
 };
 
 const flagsOf = (config: ConfigFile, given: CheckFlags): CheckFlags => {
-  const { profiles, as, placement, spread, require, failOn, accept, baseline, seeds, pairs, within, budget } =
+  const { profiles, chart, as, placement, spread, require, failOn, accept, baseline, seeds, pairs, within, budget } =
     config.values;
   const place =
     typeof placement === 'string' && given.place === undefined ? existing(config, 'placement', placement) : undefined;
-  const ofRuns = { profile: profiles, as, place, spread, within };
+  const ofRuns = { profile: profiles, chart, as, place, spread, within };
   const ofGate = {
     require: require === undefined ? undefined : [require].flat().join(','),
     accept: accept?.omissions,

@@ -45,6 +45,7 @@ export interface Config {
   readonly overrides?: readonly string[];
   readonly profiles?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
+  readonly chart?: string;
   readonly as?: string;
   readonly placement?: string | Placement;
   readonly spread?: boolean;
@@ -153,6 +154,9 @@ export const CONFIG: ObjectField = object<Config>(
       'Variables for the deployment files (--env). Keep passwords in the environment.',
       ITEMS_MAX,
       text('A value.'),
+    ),
+    chart: filled(
+      'The Helm chart that the values are for, as NAME or NAME@VERSION (--chart). Default: from the files.',
     ),
     as: text('The version that all servers run as (--as). Default: from the images.', VERSION_NAMES),
     placement: either('Where the processes run (--place).', [PLACEMENT_FILE, PLACEMENT], (value) =>

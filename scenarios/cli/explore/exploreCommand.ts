@@ -30,12 +30,14 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
   checkOutput('--junit', junit);
   checkOutput('--resume', options.resume);
   checkOutputDirectory('--out', options.out);
+  const chart = flags.chart === undefined ? {} : { chart: flags.chart };
   const own = {
     ...(await ownModules(options.modules, options.property)),
-    apps: await appsOf(flags, () => deploymentIn(targets)),
+    apps: await appsOf(flags, () => deploymentIn(targets, chart)),
   };
   const progress = new ExploreProgress(options.quiet);
-  const load = (choice: DeploymentFlags): Promise<readonly Input[]> => loadInputs(targets, own, choice);
+  const load = (choice: DeploymentFlags): Promise<readonly Input[]> =>
+    loadInputs(targets, own, { ...chart, ...choice });
   const loaded = await load(flags.as === undefined ? {} : { as: flags.as });
   const search: Search = {
     ...options,

@@ -1,4 +1,4 @@
-/** `-f`, `--profile`, `--env` and `--as`: a deployment as `docker compose` and `helm` are given it. */
+/** `-f`, `--profile`, `--env`, `--chart` and `--as`: a deployment as `docker compose` and `helm` are given it. */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { VersionName } from '../../../engine/index.ts';
@@ -15,6 +15,7 @@ export interface DeploymentFlags {
   readonly profile?: readonly string[];
   readonly env?: readonly string[];
   readonly as?: string;
+  readonly chart?: string;
   /** No flags: see `asBegun.ts`. */
   readonly newest?: VersionName;
   readonly without?: readonly VersionName[];
@@ -36,8 +37,16 @@ export const versionChoice = ({ as }: { readonly as?: string | undefined }): Pic
   as === undefined ? {} : { as: versionNamed('--as', as) };
 
 /** Variables come from the shell, as they do for `docker compose`. Throws `ConfigError`. */
-export const choiceOf = ({ env = [], profile = [], as, newest, without }: DeploymentFlags): DeploymentChoice => ({
+export const choiceOf = ({
+  env = [],
+  profile = [],
+  as,
+  chart,
+  newest,
+  without,
+}: DeploymentFlags): DeploymentChoice => ({
   ...versionChoice({ as }),
+  ...(chart === undefined ? {} : { chart }),
   ...(newest === undefined ? {} : { newest }),
   ...(without === undefined ? {} : { without }),
   profiles: profile,
@@ -52,7 +61,7 @@ export const choiceOf = ({ env = [], profile = [], as, newest, without }: Deploy
  */
 export const deploymentWords = (
   files: readonly string[],
-  { file = [], profile = [], env = [], as }: DeploymentFlags,
+  { file = [], profile = [], env = [], as, chart }: DeploymentFlags,
   hasApps: boolean,
   topology: Topology,
 ): readonly string[] => [
@@ -62,6 +71,7 @@ export const deploymentWords = (
   ...(hasApps
     ? []
     : env.map(variableOf).map(([name, value]) => envFlag(name, holdsSecret(name, value, [topology]) ? null : value))),
+  ...(chart === undefined ? [] : [`--chart ${quoteArgument(chart)}`]),
   ...(as === undefined ? [] : [`--as ${as}`]),
 ];
 

@@ -104,6 +104,8 @@ export const isDeploymentFile = (path: string): boolean => /\.(?:ya?ml|conf)$/i.
 /** `given`: the modules that the command was given. Throws `ScenarioError` or `ConfigError`. */
 export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, flags: DeploymentFlags = {}): Input => {
   const scenario = findScenario(argument);
+  if (flags.chart !== undefined && (scenario !== null || /\.json$/i.test(argument)))
+    throw new ConfigError(said`--chart: ${argument} has no Helm values`);
   if (scenario !== null)
     return asWanted(
       { scenario: resolve(scenario, readerIn(null), versionChoice(flags).as), argument, ...FRESH, own: given },
@@ -134,7 +136,7 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
       path,
       given,
     );
-    return flags.env === undefined && flags.profile === undefined && flags.as === undefined
+    return [flags.env, flags.profile, flags.as, flags.chart].every((flag) => flag === undefined)
       ? input
       : withAgain(input, [path], { ...flags, file: [] });
   }

@@ -92,6 +92,8 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
 
   scope: '{software}, {placement}, 작은 데이터에 초당 연산 {rate,}회',
   'scope.chart': '{chart} 차트',
+  'scope.chartAssumed': '{chart} {version} 차트(가정, --chart로 변경 가능)',
+  'scope.chartVersionAssumed': '{chart} 차트(버전 {version} 가정)',
   'scope.placement': '존 {zones}개에 서버 {machines}대',
 
   'why.lost': '{cause}',

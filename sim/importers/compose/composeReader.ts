@@ -34,7 +34,12 @@ export class ComposeReader {
   private readonly defaulted: Set<string> = new Set();
   private readonly usedFromOutside: Set<string> = new Set();
 
-  constructor(files: readonly string[], read: ReadText, given: Readonly<Record<string, string>>, roots: readonly string[] = []) {
+  constructor(
+    files: readonly string[],
+    read: ReadText,
+    given: Readonly<Record<string, string>>,
+    roots: readonly string[] = [],
+  ) {
     this.roots = roots;
     this.file = files[0] ?? '';
     this.files = files;

@@ -21,6 +21,8 @@ export interface DeploymentChoice {
   readonly variables?: Readonly<Record<string, string>>;
   /** Compose profiles whose services are also started. */
   readonly profiles?: readonly string[];
+  /** The Helm chart that the values are for, as `NAME` or `NAME@VERSION`. Default: the chart that the files identify. */
+  readonly chart?: string;
   /** Run all servers as this version. Default: the version of each server's image. */
   readonly as?: VersionName;
   /** The newest Redis version that an image may run as. Default: the newest supported version. */
@@ -44,3 +46,7 @@ export const deploymentKind = ({ file, text }: DeploymentFile): DeploymentKind =
   if (/^\s*(?:---|%YAML|[{[]|-\s|[^\s:"']+\s*:(?:\s|$)|"[^"]*"\s*:|'[^']*'\s*:)/.test(first)) return 'yaml';
   return /\.(?:ya?ml|json)$/i.test(file) ? 'yaml' : 'conf';
 };
+
+/** The error for a file that is not a part of the deployment in `whole`. */
+export const doesNotGo = ({ file }: DeploymentFile, whole: DeploymentFile): ScenarioError =>
+  new ScenarioError(said`${file}:1: file: cannot be combined with ${whole.file}, which describes a whole deployment`);

@@ -46,7 +46,7 @@ const applicationIn = (
     );
   }
   if (documents.some(isManifest)) return kubernetesApplication(documents, service, read);
-  if (isHelmValues(documents)) return helmApplication(documents, service);
+  if (choice.chart !== undefined || isHelmValues(documents)) return helmApplication(documents, service, choice.chart);
   const [project, other] = joinedByNetwork(projectsOf(documents, choice), read);
   if (project === undefined || other !== undefined) {
     throw new ScenarioError(

@@ -17,9 +17,9 @@ import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
 import { SourceTexts } from '../secrets/sourceTexts.ts';
 import { type ReadText, type Topology, VERSION_DEFAULT } from '../../topology/topology.ts';
-import { readYaml } from '../yamlTree.ts';
+import { entryAt, readYaml, textAt } from '../yamlTree.ts';
 import { isAnsible, refusalOfAnsible } from './ansibleFiles.ts';
-import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './deploymentFile.ts';
+import { type DeploymentChoice, type DeploymentFile, deploymentKind, doesNotGo } from './deploymentFile.ts';
 import { isTerraform, refusalOfTerraform } from './managedServices.ts';
 
 export { type DeploymentChoice, type DeploymentFile, noOtherFiles } from './deploymentFile.ts';
@@ -41,9 +41,10 @@ export const importDeployment = (
   choice: DeploymentChoice = {},
 ): Topology => {
   const texts = new SourceTexts(files, read, choice.variables);
-  return texts.withCleanWarnings(
-    texts.guarded(() => withSettings(importFiles(files, texts.read, applications, choice), choice)),
-  );
+  const topology = texts.guarded(() => withSettings(importFiles(files, texts.read, applications, choice), choice));
+  if (choice.chart !== undefined && topology.chart === undefined)
+    throw new ScenarioError(said`--chart: ${topology.name} has no Helm values`);
+  return texts.withCleanWarnings(topology);
 };
 
 /** Earlier releases, which `without` stands for, knew only the settings of Redis 7.0. */
@@ -76,21 +77,21 @@ const importFiles = (
     return nodes.length > 0 ? importNodesConf(nodes, confs, read, versions) : importConf(confs, read, versions);
   const other = files.find((file) => !yaml.includes(file));
   if (other !== undefined) throw doesNotGo(other, document);
-  const ofKubernetes = yaml.filter((file) => isManifest(file) || isKustomization(file));
-  if (ofKubernetes.length > 0) {
-    const stranger = yaml.find((file) => !ofKubernetes.includes(file));
-    if (stranger !== undefined) throw doesNotGo(stranger, ofKubernetes[0] ?? document);
-    return importKubernetes(yaml, read, applications, versions);
-  }
-  if (isHelmValues(yaml)) return importHelmValues(yaml, versions);
+  if (yaml.some((file) => isManifest(file) || isKustomization(file)))
+    return importKubernetes(yaml, read, applications, versions, choice.chart);
+  if (choice.chart === undefined ? isHelmValues(yaml) : !isCompose(document))
+    return importHelmValues(yaml, versions, choice.chart);
   const projects = joinedByNetwork(projectsOf(yaml, choice), read);
   const [project] = projects;
   if (project === undefined || projects.length > 1) return importComposeHosts(projects, read, versions);
   return importCompose(project, read, applications, versions);
 };
 
-const doesNotGo = ({ file }: DeploymentFile, whole: DeploymentFile): ScenarioError =>
-  new ScenarioError(said`${file}:1: file: cannot be combined with ${whole.file}, which describes a whole deployment`);
+/** Values may have a key `services` too, but no containers below it. */
+const isCompose = ({ file, text }: DeploymentFile): boolean => {
+  const services = /\bservices\b/.test(text) ? entryAt(readYaml(text, file), 'services')?.value : undefined;
+  return services?.kind === 'map' && [...services.entries.values()].some(({ value }) => textAt(value, 'image') !== '');
+};
 
 /** A service without an image cannot stand alone: it says what is new in that of another file. */
 const isChange = ({ file, text }: DeploymentFile): boolean => {

@@ -7,6 +7,9 @@
  */
 import { type DeploymentFile, deploymentKind } from '../deployment/deploymentFile.ts';
 import { isHelmValues } from '../helm/helm.ts';
+import { findChart } from '../helm/helmChart.ts';
+import { readValues } from '../helm/valuesFiles.ts';
+import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
 import { editCompose } from './editCompose.ts';
 import { editRedisConf, editSentinelConf } from './editConf.ts';
@@ -18,11 +21,16 @@ import { pairLines } from './pairLines.ts';
 
 /**
  * The files with the change; null: it is impossible in them. Placements have a file of their own: see `placementText`.
+ * `chart`: the chart that they were read as, in the form of `--chart`.
  */
-export const editFiles = (files: readonly DeploymentFile[], mend: Mend): readonly DeploymentFile[] | null => {
+export const editFiles = (
+  files: readonly DeploymentFile[],
+  mend: Mend,
+  chart?: string,
+): readonly DeploymentFile[] | null => {
   const plain = files.map((one) => ({ ...one, text: one.text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n') }));
   return (
-    editPlain(plain, mend)?.map((one, index) => {
+    editPlain(plain, mend, chart)?.map((one, index) => {
       const { text = '' } = files[index] ?? {};
       return { ...one, text: one.text === plain[index]?.text ? text : spelledLike(text, one.text) };
     }) ?? null
@@ -33,8 +41,10 @@ export const editFiles = (files: readonly DeploymentFile[], mend: Mend): readonl
 const spelledLike = (original: string, text: string): string =>
   `${original.startsWith('\uFEFF') ? '\uFEFF' : ''}${original.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text}`;
 
-const editPlain = (files: readonly DeploymentFile[], mend: Mend): readonly DeploymentFile[] | null => {
-  if (files.some(isManifest)) return editRelease(files, mend) ?? editManifests(files, mend);
+const editPlain = (files: readonly DeploymentFile[], mend: Mend, chart?: string): readonly DeploymentFile[] | null => {
+  if (files.some(isManifest)) return editRelease(files, mend, chart) ?? editManifests(files, mend);
+  if (chart !== undefined && !files.some(isKustomization))
+    return editHelm(files, mend, findChart(readValues(files), chart));
   if (files.every((file) => deploymentKind(file) === 'yaml') && isHelmValues(files)) return editHelm(files, mend);
   const edited = files.map((one) => ({ ...one, text: editFile(one.file, one.text, mend) ?? one.text }));
   return edited.some(({ text }, index) => text !== files[index]?.text) ? edited : null;

@@ -3,8 +3,10 @@
  * that has the last word.
  */
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { type Chart, type ChartKind, findChart } from '../helm/helmChart.ts';
+import { type Chart, findChart } from '../helm/helmChart.ts';
+import { HelmReader } from '../helm/helmReader.ts';
 import { COMMON_CONFIGURATION } from '../helm/helmValues.ts';
+import type { ChartKind } from '../helm/knownCharts.ts';
 import { readValues } from '../helm/valuesFiles.ts';
 import { type Mend, PASSWORD_SECRET } from './mend.ts';
 import { YamlEdit } from './yamlEdit.ts';
@@ -29,7 +31,7 @@ class ValuesEdit {
   private readonly edits: readonly YamlEdit[];
   private readonly texts: readonly string[];
   private readonly changed: Set<YamlEdit> = new Set();
-  private readonly chart: Chart;
+  readonly chart: Chart;
 
   constructor(files: readonly DeploymentFile[], chart: Chart) {
     this.texts = files.map(({ text }) => text);
@@ -67,6 +69,13 @@ class ValuesEdit {
     const name = line.split(' ', 1)[0] ?? '';
     const lines = known.split('\n').filter((one) => one !== '' && !one.trim().toLowerCase().startsWith(`${name} `));
     return this.set(path, [...lines, line, ''].join('\n'));
+  }
+
+  /** The same for a list of directives. */
+  append(path: string, line: string): boolean {
+    const name = line.split(' ', 1)[0] ?? '';
+    const known = new HelmReader(this.chart.place).texts(path);
+    return this.set(path, [...known.filter((one) => !one.trim().toLowerCase().startsWith(`${name} `)), line]);
   }
 
   private at(path: string): readonly string[] {
@@ -219,10 +228,69 @@ const ofValkey: Mender = (values, mend) => {
   }
 };
 
+const ofValkey1: Mender = (values, mend) => {
+  switch (mend.kind) {
+    case 'quorum':
+    case 'downAfter':
+    case 'failoverTimeout':
+      return ofBitnami(values, mend);
+    case 'sentinels':
+      return (
+        values.scalar('sentinel.enabled') === 'true' &&
+        values.set('sentinel.replicas', mend.count) &&
+        values.set('sentinel.quorum', mend.quorum)
+      );
+    // This version counts the primary too.
+    case 'replicas':
+      return ofValkey(values, { ...mend, count: mend.count + 1 });
+    default:
+      return ofValkey(values, mend);
+  }
+};
+
+const ofCloudPirates: Mender = (values, mend) => {
+  const line = lineOf(mend);
+  if (line !== null)
+    return values.chart.product === 'redis'
+      ? values.configure('extraConfig', line, '')
+      : values.append('config.extraConfig', line);
+  const replicated = (pods: number): boolean =>
+    values.scalar('architecture') !== 'cluster' &&
+    values.set('architecture', 'replication') &&
+    values.set('replicaCount', pods);
+  switch (mend.kind) {
+    case 'quorum':
+    case 'downAfter':
+    case 'failoverTimeout':
+    case 'password':
+      return ofBitnami(values, mend);
+    case 'sentinels':
+      return (
+        replicated(mend.count) && values.set('sentinel.enabled', true) && values.set('sentinel.quorum', mend.quorum)
+      );
+    case 'replicas':
+      return replicated(mend.count + 1);
+    case 'volume':
+      return values.set('persistence.enabled', true);
+    case 'budget':
+      return (
+        values.set('pdb.enabled', true) &&
+        values.set('pdb.minAvailable', '') &&
+        values.set('pdb.maxUnavailable', mend.away)
+      );
+    case 'liveness':
+      return values.set('livenessProbe.failureThreshold', mend.failures);
+    default:
+      return false;
+  }
+};
+
 const MENDERS: Readonly<Record<ChartKind, Mender>> = {
   redis: ofBitnami,
   older: ofOlder,
   cluster: ofCluster,
   ha: ofHa,
   valkey: ofValkey,
+  valkey1: ofValkey1,
+  cloudPirates: ofCloudPirates,
 };

@@ -6,9 +6,18 @@ import { editHelm } from './editHelm.ts';
 import type { Mend } from './mend.ts';
 
 /** The changed files; null: the change is impossible in them. */
-export const editRelease = (files: readonly DeploymentFile[], mend: Mend): readonly DeploymentFile[] | null => {
-  const found = findRelease(files);
+export const editRelease = (
+  files: readonly DeploymentFile[],
+  mend: Mend,
+  chart?: string,
+): readonly DeploymentFile[] | null => {
+  const found = findRelease(files, chart);
   const own = found?.release.own ?? null;
+  const valueFiles = files.filter(({ file }) => found?.release.valueFiles?.includes(file));
+  if (found !== null && own === null && valueFiles.length > 0) {
+    const edited = editHelm(valueFiles, mend, found.chart);
+    return edited && files.map((one) => edited.find(({ file }) => file === one.file) ?? one);
+  }
   const text = files.find(({ file }) => file === own?.file)?.text;
   const block = own === null || text === undefined ? null : valuesBlock(text, own.line);
   if (found === null || own === null || block === null) return null;

@@ -8,12 +8,15 @@ import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { told } from '../warnings.ts';
+import { chartNotes, namingOf } from './chartNaming.ts';
+import { cloudPiratesPods } from './cloudPiratesPods.ts';
 import { haPods } from './haPods.ts';
 import { type Chart, chartOf, findChart } from './helmChart.ts';
 import { clusterPods } from './helmCluster.ts';
 import { HelmReader } from './helmReader.ts';
 import { replicatedPods } from './helmReplication.ts';
 import { sentinelPods } from './helmSentinels.ts';
+import { defaultsOf, knownChart } from './knownCharts.ts';
 import { olderPods } from './olderPods.ts';
 import { valkeyPods } from './valkeyPods.ts';
 import { readValues } from './valuesFiles.ts';
@@ -29,13 +32,18 @@ const UNSPLIT = omitted(
   said`redis-ha checks every minute that each Redis server and the sentinels report the same primary, and restarts the server if not: this is not modelled`,
 );
 
-/** Several files are merged as Helm does it: later ones win. Throws `ScenarioError`. */
-export const importHelmValues = (files: readonly DeploymentFile[], versions: ImageVersions): Topology =>
-  importChart(chartOf(readValues(files)), [], versions);
+/** Several files are merged as Helm does it: later ones win. `wanted`: see `findChart`. Throws `ScenarioError`. */
+export const importHelmValues = (
+  files: readonly DeploymentFile[],
+  versions: ImageVersions,
+  wanted?: string,
+): Topology => importChart(chartOf(readValues(files), wanted), [], versions);
 
 /** `warnings`: what is to be said of the values already. */
 export const importChart = (chart: Chart, warnings: readonly Sentence[], versions: ImageVersions): Topology => {
-  const reader = new HelmReader(chart.place);
+  const known = knownChart(chart.kind, chart.product);
+  const defaults = versions.isEarlier ? {} : defaultsOf(known, chart.version);
+  const reader = new HelmReader(chart.place, defaults);
   if (chart.isGuessed) {
     reader.warn('', said`does not identify its chart; assuming Bitnami's ${GUESSED[chart.kind] ?? chart.product}`);
   }
@@ -49,11 +57,14 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
     )
       reader.warn(`${path}.medium`, IN_MEMORY);
   }
-  const version = versions.of({ product: chart.product, tag: reader.text('image.tag', '') });
+  const version = versions.of({
+    product: chart.product,
+    tag: reader.text('image.tag', '') || (defaults['image.tag'] ?? ''),
+  });
   const secured = reader.boolean('tls.enabled', false) ? processes.map(withTls) : processes;
   return {
     name: reader.file,
-    chart: chartName(chart),
+    ...namingOf(chart),
     ...pods,
     processes: secured.map((process) => ({
       ...process,
@@ -61,19 +72,16 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
       restartDelays: KUBERNETES_DELAYS,
       ...version,
     })),
-    ...told([...warnings, ...reader.warnings], [...versions.notes, ...(chart.kind === 'ha' ? [UNSPLIT] : [])]),
+    ...told(
+      [...warnings, ...reader.warnings],
+      [
+        ...versions.notes,
+        ...(versions.isEarlier ? [] : chartNotes(reader, chart)),
+        ...(chart.kind === 'ha' ? [UNSPLIT] : []),
+      ],
+    ),
   };
 };
-
-/** As its repository and name. */
-const chartName = ({ kind, product }: Chart): string =>
-  ({
-    redis: `bitnami/${product}`,
-    older: 'bitnami/redis 13',
-    cluster: `bitnami/${product}-cluster`,
-    ha: 'dandydev/redis-ha',
-    valkey: 'valkey/valkey',
-  })[kind];
 
 const podsOf = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
   switch (chart.kind) {
@@ -84,7 +92,10 @@ const podsOf = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | '
     case 'ha':
       return haPods(reader, chart);
     case 'valkey':
+    case 'valkey1':
       return valkeyPods(reader, chart);
+    case 'cloudPirates':
+      return cloudPiratesPods(reader, chart);
     case 'redis':
       return reader.boolean('sentinel.enabled', false) ? sentinelPods(reader, chart) : replicatedPods(reader, chart);
   }

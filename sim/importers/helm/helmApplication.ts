@@ -17,10 +17,14 @@ const REPLICAS_MAX = 100;
 const ZONE_LABEL = /(?:^|\/)zone$/;
 
 /** Throws `ScenarioError`, also if there are no such values. */
-export const helmApplication = (files: readonly DeploymentFile[], service: string): DeployedApplication => {
+export const helmApplication = (
+  files: readonly DeploymentFile[],
+  service: string,
+  chart?: string,
+): DeployedApplication => {
   const values = readValues(files);
   const { file, tree } = values;
-  const redis = findChart(values)?.place.rootPath ?? '';
+  const redis = findChart(values, chart)?.place.rootPath ?? '';
   const applications = new Map(
     [...(redis !== '' ? tree.entries : [])].flatMap(([name, { value }]) =>
       name !== redis && value.kind === 'map' && isApplication(value) ? [[name, value]] : [],

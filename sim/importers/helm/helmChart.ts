@@ -1,24 +1,17 @@
 /**
- * Finds the values of a Redis chart in those of a release: alone, or as a subchart under any name. Which chart it is,
- * only its keys tell.
+ * Finds the values of a Redis chart in those of a release: alone, or as a subchart under any name. The user's choice,
+ * the release or else the keys tell which chart it is.
  *
- * Source: Helm's documentation of values files and subcharts; the `values.yaml` of each chart in `CHARTS` and `OTHERS`.
+ * Source: Helm's documentation of values files and subcharts.
  */
+import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
+import { unknownName } from '../../text/nearest.ts';
 import { type YamlEntry, type YamlMap, yamlError } from '../yamlTree.ts';
+import { OF_CLOUDPIRATES_VALKEY, chartByKeys, hasAt, refuseOtherChart, refuseUnknownKeys } from './chartKeys.ts';
 import type { ChartPlace } from './helmReader.ts';
+import { CHART_NAMES, type ChartKind, type KnownChart, RENDER_IT, chartsNamed } from './knownCharts.ts';
 import type { Values } from './valuesFiles.ts';
-
-export type ChartKind =
-  /** Bitnami's `redis` and `valkey`; `older`: `redis` before version 14, with other keys. */
-  | 'redis'
-  | 'older'
-  /** Bitnami's `redis-cluster` and `valkey-cluster`. */
-  | 'cluster'
-  /** DandyDeveloper's `redis-ha`, which was `stable/redis-ha`. */
-  | 'ha'
-  /** `valkey` of the Valkey project. */
-  | 'valkey';
 
 export interface Chart {
   readonly place: ChartPlace;
@@ -26,95 +19,25 @@ export interface Chart {
   readonly product: 'redis' | 'valkey';
   /** The name of pods if the values have none. */
   readonly name: string;
-  /** No key of the values is this chart's alone. */
+  /** No key of the values points to any chart. */
   readonly isGuessed: boolean;
+  /** Neither its name nor a key that only this chart has identifies it. */
+  readonly isAssumed: boolean;
+  /** The version or range that is installed; '' if it is unknown. */
+  readonly version: string;
 }
 
-interface Marks {
-  /** Paths that only this chart has. */
-  readonly own: readonly string[];
-  /** Paths that other charts have too: two of them are enough. */
-  readonly shared?: readonly string[];
-  /** With one of these paths it is another chart. */
-  readonly not?: readonly string[];
-}
-
-/** In this order: what the first ones have, the last ones may have too. */
-const CHARTS: readonly (readonly [ChartKind, Marks])[] = [
-  [
-    'ha',
-    {
-      own: ['redis.masterGroupName', 'redisPassword', 'ro_replicas', 'splitBrainDetection', 'sentinel.config'],
-      shared: ['replicas', 'haproxy', 'persistentVolume', 'hardAntiAffinity', 'redis.config', 'sentinel.quorum'],
-      not: ['replica', 'master'],
-    },
-  ],
-  [
-    'valkey',
-    {
-      own: [
-        'valkeyConfig',
-        'dataStorage',
-        'valkeyLogLevel',
-        'replica.enabled',
-        'replica.replicas',
-        'replica.minReplicasToWrite',
-        'replica.disklessSync',
-        'replica.replicationUser',
-        'auth.aclUsers',
-        'auth.aclConfig',
-        'auth.usersExistingSecret',
-      ],
-      not: ['architecture', 'master', 'primary', 'sentinel', 'commonConfiguration'],
-    },
-  ],
-  [
-    'cluster',
-    {
-      own: [
-        'cluster.nodes',
-        'cluster.replicas',
-        'cluster.init',
-        'cluster.externalAccess',
-        'cluster.update',
-        'redis.useAOFPersistence',
-        'redis.defaultConfigOverride',
-        'valkey.useAOFPersistence',
-        'valkey.defaultConfigOverride',
-      ],
-      not: ['architecture'],
-    },
-  ],
-  [
-    'older',
-    {
-      own: ['slave', 'cluster.slaveCount', 'cluster.enabled', 'redisPort'],
-      shared: ['configmap', 'usePassword', 'master', 'sentinel'],
-      not: ['replica', 'auth', 'architecture'],
-    },
-  ],
-  [
-    'redis',
-    {
-      own: ['commonConfiguration', 'replica.replicaCount', 'sentinel.masterSet', 'sentinel.primarySet'],
-      shared: ['sentinel', 'replica', 'architecture', 'master', 'primary', 'auth'],
-    },
-  ],
-];
-
-/** Charts that are refused, with paths that only they have. */
-const OTHERS: readonly (readonly [string, readonly string[]])[] = [
-  ["groundhog2k's redis or valkey chart", ['haMode', 'redisConfig', 'sentinelConfig', 'useDeploymentWhenNonHA']],
-  [
-    "CloudPirates' redis or valkey chart",
-    ['replicaCount', 'clusterReplicaCount', 'externalReplica', 'config.content', 'config.mountPath'],
-  ],
-  ["Enapter's keydb chart", ['activeReplicas', 'multiMaster']],
-  [
-    'an OT-CONTAINER-KIT redis-operator chart',
-    ['redisStandalone', 'redisReplication', 'redisCluster', 'redisSentinel'],
-  ],
-];
+/** The paths of version 1.0 of the Valkey project's chart, by those of earlier versions. */
+const VALKEY_1_PATHS: Readonly<Record<string, string>> = {
+  valkeyConfig: 'extraConfig',
+  env: 'extraEnv',
+  dataStorage: 'persistence',
+  'dataStorage.enabled': 'persistence.enabled',
+  'dataStorage.requestedSize': 'persistence.size',
+  'dataStorage.persistentVolumeClaimName': 'persistence.existingClaim',
+  'dataStorage.hostPath': 'persistence.hostPath',
+  'replica.persistence.size': 'persistence.size',
+};
 
 /** Names in Bitnami's charts for Valkey, whole or in part, and the same for Redis. */
 const VALKEY_NAMES: Readonly<Record<string, string>> = {
@@ -154,21 +77,81 @@ const CONNECTION: readonly string[] = [
 const CHART_NAME = /^(?:redis|valkey)(?:-(?:cluster|ha))?$/i;
 
 /**
- * Null: there are no values of such a chart. Throws `ScenarioError` if there are those of several, or of one that is
- * not read here.
+ * Null: there are no values of such a chart. `wanted`: the chart as `NAME` or `NAME@VERSION`, if the user has chosen it.
+ * Throws `ScenarioError` if there are values of several charts, or of one that is not read here.
  */
-export const findChart = (values: Values): Chart | null => {
+export const findChart = (values: Values, wanted?: string): Chart | null => {
   const { tree } = values;
-  if (tree.entries.has('services')) return null;
+  if (tree.entries.has('services') && wanted === undefined) return null;
   const below = chartsBelow(values);
-  const sure = below.filter(({ isGuessed }) => !isGuessed);
-  if (sure.length > 0) return onlyOne(values, below);
-  const own = isOtherProduct(tree) ? null : (toldBy(tree) ?? (isHaAlone(tree) ? 'ha' : null));
-  if (own === null && below.length > 0) return onlyOne(values, below);
-  const told = own === null ? weakKind(tree) : { kind: own, isGuessed: false };
-  refuseOthers(values, tree, '');
-  return told === null ? null : chartIn(values, '', told);
+  const own = isOtherProduct(tree) ? null : (toldBy(tree) ?? (isHaAlone(tree) ? assumed('ha') : null));
+  const isBelow = below.some(({ isGuessed }) => !isGuessed) || (own === null && below.length > 0);
+  if (wanted !== undefined) return chosenIn(values, isBelow ? onlyOne(below).place.rootPath : '', wanted);
+  if (isBelow) return checked(onlyOne(below));
+  const told = own ?? weakKind(tree);
+  if (told !== null) return checked(chartIn(values, '', told));
+  refuseOtherChart(values, tree, '');
+  if (!COMPOSE_KEYS.some((key) => tree.entries.has(key)) && VALUES_KEYS.some((key) => tree.entries.has(key)))
+    throw unknownValues(values);
+  return null;
 };
+
+/** Keys at the top of Compose files, and of the values that `helm create` writes. */
+const COMPOSE_KEYS: readonly string[] = ['version', 'include', 'networks'];
+const VALUES_KEYS: readonly string[] = [
+  'image',
+  'replicaCount',
+  'replicas',
+  'persistence',
+  'resources',
+  'service',
+  'nameOverride',
+  'fullnameOverride',
+];
+
+const unknownValues = ({ file, tree }: Values): ScenarioError =>
+  yamlError(
+    file,
+    tree.line,
+    'file',
+    said`contains no values for a supported chart; name the chart with --chart, or ${RENDER_IT}`,
+  );
+
+/** The chart, unless its values are those of one that is not supported. */
+const checked = (chart: Chart): Chart => {
+  const { values, root, rootPath } = chart.place;
+  refuseOtherChart(values, root, rootPath);
+  if (chart.isAssumed && chart.kind === 'redis') refuseUnknownKeys(values, root, rootPath);
+  return chart;
+};
+
+const chosenIn = (values: Values, rootPath: string, wanted: string): Chart => {
+  const [name = '', version = ''] = wanted.split('@');
+  const root = rootPath === '' ? values.tree : mapOf(values.tree.entries.get(rootPath));
+  const row = rowFor(root, name, version);
+  if (row === undefined) throw new ScenarioError(said`--chart: ${unknownName(said`chart`, name, CHART_NAMES)}`);
+  return chartIn(values, rootPath, {
+    kind: row.kind,
+    product: row.product,
+    version,
+    isGuessed: false,
+    isAssumed: false,
+  });
+};
+
+/** Some charts have renamed their keys. Without a version, the keys tell which of them applies. */
+const rowFor = (root: YamlMap, name: string, version: string): KnownChart | undefined => {
+  const rows = chartsNamed(name, version);
+  const kind = name === 'valkey/valkey' ? projectKind(root) : toldBy(root)?.kind;
+  return rows.find((row) => row.kind === kind) ?? rows.at(-1);
+};
+
+const projectKind = (root: YamlMap): ChartKind =>
+  root.entries.has('sentinel') ||
+  (['persistence', 'extraConfig'].some((key) => root.entries.has(key)) &&
+    !['dataStorage', 'valkeyConfig', 'replica.persistence'].some((path) => hasAt(root, path)))
+    ? 'valkey1'
+    : 'valkey';
 
 const chartsBelow = (values: Values): readonly Chart[] =>
   [...values.tree.entries].flatMap(([name, entry]): readonly Chart[] => {
@@ -184,52 +167,51 @@ export interface ReleasedChart {
   readonly version: string;
 }
 
-/** Null: the release installs another chart, and none of these as a part of it. Throws `ScenarioError`. */
-export const chartOfRelease = (values: Values, { name, repository, version }: ReleasedChart): Chart | null => {
+/** The first part of the names of known charts, by a part of their repositories' addresses. */
+const MAKERS: readonly (readonly [RegExp, string])[] = [
+  [/bitnami/i, 'bitnami'],
+  [/cloudpirates/i, 'cloudpirates'],
+  [/valkey[.-]io\b/i, 'valkey'],
+];
+
+/**
+ * Null: the release installs another chart, and none of these as a part of it. `wanted`: see `findChart`. Throws
+ * `ScenarioError`.
+ */
+export const chartOfRelease = (values: Values, released: ReleasedChart, wanted?: string): Chart | null => {
+  const { repository, version } = released;
+  const name = released.name.toLowerCase();
   if (!CHART_NAME.test(name)) {
     const installed = chartsBelow(values).filter((chart) => !isOff(chart));
-    return installed.length === 0 ? null : onlyOne(values, installed);
+    if (installed.length === 0) return null;
+    const chart = onlyOne(installed);
+    return wanted === undefined ? checked(chart) : chosenIn(values, chart.place.rootPath, wanted);
   }
-  const isBitnami = /bitnami/i.test(repository);
-  if (!isBitnami) refuseOthers(values, values.tree, '');
-  const isOfProject = /valkey[.-]io\b/i.test(repository) || (!isBitnami && toldBy(values.tree) === 'valkey');
-  const major = Number(/^[~^=v\s]*(\d+)/.exec(version)?.[1] ?? 0);
-  const isOlder = major > 0 ? major < SINCE_ARCHITECTURE : toldBy(values.tree) === 'older';
-  const kind = /-cluster$/i.test(name)
-    ? 'cluster'
-    : /-ha$/i.test(name)
-      ? 'ha'
-      : /^valkey$/i.test(name)
-        ? isOfProject
-          ? 'valkey'
-          : 'redis'
-        : isOlder
-          ? 'older'
-          : 'redis';
-  return chartIn(values, '', { kind, isGuessed: false, product: /^valkey/i.test(name) ? 'valkey' : 'redis' });
+  if (wanted !== undefined) return chosenIn(values, '', wanted.includes('@') ? wanted : `${wanted}@${version}`);
+  if (name.endsWith('-ha')) {
+    const product = name === 'redis-ha' ? 'redis' : 'valkey';
+    return chartIn(values, '', { kind: 'ha', product, version, isGuessed: false, isAssumed: product === 'valkey' });
+  }
+  const maker = MAKERS.find(([pattern]) => pattern.test(repository))?.[1];
+  if (CHART_NAMES.includes(`${maker}/${name}`)) return chosenIn(values, '', `${maker}/${name}@${version}`);
+  // The repository may be a mirror of any of them.
+  const told = toldBy(values.tree);
+  const byKeys = `${told?.kind === 'cloudPirates' ? 'cloudpirates' : told?.kind.startsWith('valkey') === true ? 'valkey' : 'bitnami'}/${name}`;
+  const chart = chosenIn(values, '', `${CHART_NAMES.includes(byKeys) ? byKeys : `bitnami/${name}`}@${version}`);
+  return checked({ ...chart, isAssumed: told?.isAssumed ?? true });
 };
 
-/** The version of Bitnami's chart `redis` that renamed its keys. */
-const SINCE_ARCHITECTURE = 14;
-
-/** The chart's values; throws if there are none. */
-export const chartOf = (values: Values): Chart => {
-  const chart = findChart(values);
-  if (chart !== null) return chart;
-  throw yamlError(
-    values.file,
-    values.tree.line,
-    'file',
-    said`contains no values for a supported chart: Bitnami's redis and redis-cluster, redis-ha, or the Valkey charts`,
-  );
+/** The chart's values; throws if there are none. `wanted`: see `findChart`. */
+export const chartOf = (values: Values, wanted?: string): Chart => {
+  const chart = findChart(values, wanted);
+  if (chart === null) throw unknownValues(values);
+  return chart;
 };
 
-interface Told {
-  readonly kind: ChartKind;
-  readonly isGuessed: boolean;
-  /** If missing: told by the keys. */
-  readonly product?: Chart['product'];
-}
+/** Without `product`, the keys tell it. */
+type Told = Pick<Chart, 'kind' | 'isGuessed' | 'isAssumed'> & Partial<Pick<Chart, 'product' | 'version'>>;
+
+const assumed = (kind: ChartKind, isGuessed: boolean = false): Told => ({ kind, isGuessed, isAssumed: true });
 
 /** The chart whose values stand under `name`; null: they are a part of one, or another chart's. */
 const kindBelow = (name: string, entry: YamlEntry): Told | null => {
@@ -240,13 +222,13 @@ const kindBelow = (name: string, entry: YamlEntry): Told | null => {
   const map = mapOf(entry);
   const isNamed = /redis|valkey/i.test(`${name} ${repositoryOf(map)}`);
   const told = isNamed
-    ? (toldBy(map) ?? (WEAK.some((mark) => map.entries.has(mark)) ? 'redis' : null))
+    ? (toldBy(map) ?? (WEAK.some((mark) => map.entries.has(mark)) ? assumed('redis') : null))
     : // Under any other name it must have what other charts have not.
       ['replica', 'commonConfiguration'].some((mark) => map.entries.has(mark)) &&
         map.entries.get('sentinel')?.value.kind === 'map'
-      ? 'redis'
+      ? assumed('redis')
       : null;
-  if (told !== null) return { kind: told, isGuessed: false };
+  if (told !== null) return told;
   if (!CHART_NAME.test(name) || CONNECTION.some((key) => map.entries.has(key))) return null;
   const isOlder = ['usePassword', 'password'].some((key) => map.entries.has(key));
   return {
@@ -258,6 +240,7 @@ const kindBelow = (name: string, entry: YamlEntry): Told | null => {
           ? 'older'
           : 'redis',
     isGuessed: !name.includes('-'),
+    isAssumed: !name.includes('-'),
   };
 };
 
@@ -279,30 +262,21 @@ const isHaAlone = (map: YamlMap): boolean =>
     ].includes(key),
   );
 
-const toldBy = (map: YamlMap): ChartKind | null => {
-  const count = (paths: readonly string[] = []): number => paths.filter((path) => hasAt(map, path)).length;
-  return (
-    CHARTS.find(([, { own, shared, not }]) => count(not) === 0 && (count(own) > 0 || count(shared) > 1))?.[0] ?? null
-  );
+const toldBy = (map: YamlMap): Told | null => {
+  const found = chartByKeys(map);
+  return found && { ...found, kind: found.kind === 'valkey' ? projectKind(map) : found.kind, isGuessed: false };
 };
 
 /** Of the top of a file. An empty one is that of a release with the chart's defaults. */
 const weakKind = (map: YamlMap): Told | null => {
   if (isOtherProduct(map)) return null;
   const keys = [...map.entries.keys()].filter((key) => key !== 'global');
-  if (keys.length === 0 || keys.some((key) => WEAK.includes(key)))
-    return { kind: 'redis', isGuessed: keys.length === 0 };
+  if (keys.length === 0 || keys.some((key) => WEAK.includes(key))) return assumed('redis', keys.length === 0);
   // Of Bitnami's charts only the one for clusters has this at the top.
   return keys.includes('persistence') &&
     keys.every((key) => ['persistence', 'image', 'fullnameOverride', 'nameOverride', 'password'].includes(key))
-    ? { kind: 'cluster', isGuessed: true }
+    ? assumed('cluster', true)
     : null;
-};
-
-const hasAt = (map: YamlMap, path: string): boolean => {
-  const [name = '', ...rest] = path.split('.');
-  const value = map.entries.get(name)?.value;
-  return value !== undefined && (rest.length === 0 || (value.kind === 'map' && hasAt(value, rest.join('.'))));
 };
 
 const repositoryOf = (map: YamlMap): string => {
@@ -320,7 +294,7 @@ const isOff = ({ place: { root } }: Chart): boolean =>
   });
 
 /** One that is switched off is not installed beside another. */
-const onlyOne = (values: Values, charts: readonly Chart[]): Chart => {
+const onlyOne = (charts: readonly Chart[]): Chart => {
   const [first = charts[0], second] = charts.filter((chart) => !isOff(chart));
   if (first === undefined) throw new RangeError('no chart');
   if (first.isGuessed && isOff(first)) {
@@ -331,7 +305,6 @@ const onlyOne = (values: Values, charts: readonly Chart[]): Chart => {
       said`is disabled: this release does not install Redis, and these values do not describe the one it uses`,
     );
   }
-  refuseOthers(values, first.place.root, first.place.rootPath);
   if (second === undefined) return first;
   const { root, rootFile, rootPath } = second.place;
   throw yamlError(
@@ -342,38 +315,31 @@ const onlyOne = (values: Values, charts: readonly Chart[]): Chart => {
   );
 };
 
-const refuseOthers = (values: Values, map: YamlMap, path: string): void => {
-  for (const [chart, marks] of OTHERS) {
-    const mark = marks.find((one) => hasAt(map, one));
-    const entry = map.entries.get(mark?.split('.')[0] ?? '');
-    if (mark === undefined || entry === undefined) continue;
-    throw yamlError(
-      values.fileOf(entry) ?? values.file,
-      entry.line,
-      path === '' ? mark : `${path}.${mark}`,
-      said`belongs to ${chart}, which is not supported yet; the charts from Bitnami, redis-ha and the Valkey project are supported`,
-    );
-  }
-};
-
-const chartIn = (values: Values, rootPath: string, { kind, isGuessed, product: named }: Told): Chart => {
+const chartIn = (
+  values: Values,
+  rootPath: string,
+  { kind, isGuessed, isAssumed, product: named, version = '' }: Told,
+): Chart => {
   const entry = values.tree.entries.get(rootPath);
   const root = rootPath === '' ? values.tree : mapOf(entry);
   const isValkey =
     named === undefined
-      ? kind === 'valkey' ||
+      ? kind.startsWith('valkey') ||
+        (kind === 'cloudPirates' && OF_CLOUDPIRATES_VALKEY.some((path) => hasAt(root, path))) ||
         /valkey/i.test(`${rootPath} ${repositoryOf(root)}`) ||
         root.entries.has('primary') ||
         root.entries.has('valkey')
       : named === 'valkey';
   const product = isValkey ? 'valkey' : 'redis';
   const spelled = (path: string): string =>
-    isValkey && kind !== 'valkey'
-      ? path
-          .split('.')
-          .map((part) => VALKEY_NAMES[part] ?? part)
-          .join('.')
-      : path;
+    kind === 'valkey1'
+      ? (VALKEY_1_PATHS[path] ?? path)
+      : isValkey && kind !== 'valkey' && kind !== 'cloudPirates'
+        ? path
+            .split('.')
+            .map((part) => VALKEY_NAMES[part] ?? part)
+            .join('.')
+        : path;
   const isName = /^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/.test(rootPath);
   return {
     place: {
@@ -387,6 +353,8 @@ const chartIn = (values: Values, rootPath: string, { kind, isGuessed, product: n
     product,
     name: isName ? rootPath : kind === 'cluster' || kind === 'ha' ? `${product}-${kind}` : product,
     isGuessed,
+    isAssumed,
+    version,
   };
 };
 

@@ -18,6 +18,7 @@ const ZONE_LABEL = /(?:^|\/)zone$/;
 /** Values do not tell how many zones there are; most regions have three. */
 const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 const NAME_MAX = 40;
+const QUORUM_MAX = 999_999_999;
 /** Replaces a password that the chart generates or takes from a secret. All clients here use it. */
 const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofChart;
 
@@ -44,8 +45,34 @@ export const podZones = (
   return () => 'zone-a';
 };
 
+/** The same for a chart that has no anti-affinity of its own. */
+export const placeZones = (
+  reader: HelmReader,
+  section: string,
+): { readonly zones: (index: number) => string; readonly mayShare: boolean } => ({
+  zones: podZones(reader, section),
+  mayShare: mayShareNodes(reader, section, 'none'),
+});
+
+/** The quorum of `count` sentinels. It also checks the primary's name at `nameAt`. */
+export const readQuorum = (reader: HelmReader, nameAt: string, count: number): number => {
+  const quorum = reader.integer('sentinel.quorum', 2, 1, QUORUM_MAX);
+  if (quorum > count) {
+    reader.warn(
+      'sentinel.quorum',
+      count === 1
+        ? said`is ${quorum}, but there is only 1 sentinel: the quorum can never be reached`
+        : said`is ${quorum}, but there are only ${count} sentinels: the quorum can never be reached`,
+    );
+  }
+  const primaryName = reader.text(nameAt, 'mymaster');
+  if (!/^[A-Za-z0-9.\-_]{1,63}$/.test(primaryName))
+    throw reader.error(nameAt, said`'${primaryName}' is not a valid primary name for Sentinel`);
+  return quorum;
+};
+
 /** Whether nothing keeps the pods of that section apart. */
-export const mayShareNodes = (reader: HelmReader, section: string): boolean => {
+export const mayShareNodes = (reader: HelmReader, section: string, preset: string = 'soft'): boolean => {
   const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
   const isSaid = ['topologySpreadConstraints', 'affinity'].some((key) => {
     const value = reader.find(at(key))?.value;
@@ -58,7 +85,7 @@ export const mayShareNodes = (reader: HelmReader, section: string): boolean => {
           : value.value !== '')
     );
   });
-  return !isSaid && ['', 'none'].includes(reader.text(at('podAntiAffinityPreset'), 'soft'));
+  return !isSaid && ['', 'none'].includes(reader.text(at('podAntiAffinityPreset'), preset));
 };
 
 /** The zone in a `nodeSelector`. */
@@ -129,8 +156,15 @@ export const confLines = (
   path: string,
   otherwise: string,
   kind: 'redis' | 'sentinel' = 'redis',
+): readonly (readonly string[])[] => linesOfText(reader, path, reader.text(path, otherwise), kind);
+
+/** The same for a text that a chart makes of the value at `path`. */
+export const linesOfText = (
+  reader: HelmReader,
+  path: string,
+  text: string,
+  kind: 'redis' | 'sentinel' = 'redis',
 ): readonly (readonly string[])[] => {
-  const text = reader.text(path, otherwise);
   if (text.includes('{{')) throw reader.error(path, said`contains a template, which the importer does not render`);
   const { file, line, key } = reader.placed(path);
   const lines = readConf(movedToLine(text, line), file, () => null, key);
@@ -152,7 +186,7 @@ export const sectionOptions = (reader: HelmReader, section: string): readonly (r
 ];
 
 /** `--name value` in one item or in several. */
-const extraFlags = (reader: HelmReader, path: string): readonly (readonly string[])[] => {
+export const extraFlags = (reader: HelmReader, path: string): readonly (readonly string[])[] => {
   const at = reader.placed(path);
   const lines: string[][] = [];
   for (const word of reader.texts(path).flatMap((item) => item.trim().split(/\s+/))) {

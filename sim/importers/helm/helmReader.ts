@@ -25,9 +25,12 @@ export interface ChartPlace {
 export class HelmReader {
   readonly file: string;
   private readonly place: ChartPlace;
+  private readonly defaults: ReadonlyMap<string, string>;
   private readonly gathered: Warnings = new Warnings();
 
-  constructor(place: ChartPlace) {
+  /** `defaults`: values by path that take the place of the defaults which callers of `text` pass. */
+  constructor(place: ChartPlace, defaults: Readonly<Record<string, string>> = {}) {
+    this.defaults = new Map(Object.entries(defaults));
     this.file = place.values.file;
     this.place = place;
   }
@@ -83,7 +86,7 @@ export class HelmReader {
   /** `otherwise` is the chart's default. A `null` takes it away, and the chart's templates find nothing. */
   text(path: string, otherwise: string): string {
     const value = this.scalar(path);
-    return value === undefined ? otherwise : String(value ?? '');
+    return value === undefined ? (this.defaults.get(path) ?? otherwise) : String(value ?? '');
   }
 
   boolean(path: string, otherwise: boolean): boolean {

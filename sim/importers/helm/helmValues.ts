@@ -7,8 +7,7 @@
  * Source: bitnami/charts, bitnami/redis README, "Parameters", and `values.yaml`.
  */
 import { said } from '../../../engine/core/said.ts';
-import type { Chart } from './helmChart.ts';
-import { confLines, sectionOptions, readName, readPassword } from './helmPods.ts';
+import { confLines, sectionOptions, readName, readPassword, readQuorum } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import type { YamlValue } from '../yamlTree.ts';
 import { omitted } from '../omitted.ts';
@@ -94,6 +93,9 @@ const UNDERSTOOD: readonly string[] = [
   'sentinel',
   'tls',
 ];
+
+/** All keys at the top of the values. */
+export const BITNAMI_KEYS: readonly string[] = [...UNDERSTOOD, ...HARMLESS];
 
 const AUTH: readonly string[] = [
   'enabled',
@@ -193,24 +195,13 @@ const SENTINEL: readonly string[] = [
   'replicaSyncCheck',
 ];
 
-export const readHelmValues = (reader: HelmReader, chart: Chart): HelmValues => {
+export const readHelmValues = (reader: HelmReader, chart: { readonly name: string }): HelmValues => {
   checkSupported(reader);
   warnOfUnknown(reader);
   warnOfUnmodelled(reader);
   const pods = reader.integer('replica.replicaCount', 3, 1, PODS_MAX);
-  const quorum = reader.integer('sentinel.quorum', 2, 1, MS_MAX);
-  if (quorum > pods) {
-    reader.warn(
-      'sentinel.quorum',
-      pods === 1
-        ? said`is ${quorum}, but there is only 1 sentinel: the quorum can never be reached`
-        : said`is ${quorum}, but there are only ${pods} sentinels: the quorum can never be reached`,
-    );
-  }
+  const quorum = readQuorum(reader, 'sentinel.masterSet', pods);
   const primaryName = reader.text('sentinel.masterSet', 'mymaster');
-  if (!/^[A-Za-z0-9.\-_]{1,63}$/.test(primaryName)) {
-    throw reader.error('sentinel.masterSet', said`'${primaryName}' is not a valid primary name for Sentinel`);
-  }
   const password = reader.boolean('auth.enabled', true)
     ? readPassword(reader, 'auth.password', 'auth.existingSecret')
     : null;
@@ -278,7 +269,7 @@ export const isOwnStart = (value: YamlValue): boolean => {
 
 export const warnOfUnknown = (reader: HelmReader): void => {
   const unknown = [
-    ...reader.unknown('', [...UNDERSTOOD, ...HARMLESS]),
+    ...reader.unknown('', BITNAMI_KEYS),
     ...reader.unknown('auth', AUTH).map((name) => `auth.${name}`),
     ...['master', 'replica'].flatMap((part) => reader.unknown(part, REPLICA).map((name) => `${part}.${name}`)),
     ...reader.unknown('sentinel', SENTINEL).map((name) => `sentinel.${name}`),

@@ -1,6 +1,6 @@
 /**
  * The Valkey project's own chart: one pod, or with `replica.enabled` a primary, which is always the first pod, and its
- * replicas. Nobody ever promotes one.
+ * replicas. Only sentinels promote one: see `valkeySentinels.ts`. The reader maps the keys to those of version 1.0.
  *
  * Always holds: an init container writes the configuration when a pod is made. There is no append-only file unless
  * `valkeyConfig` has it.
@@ -12,12 +12,14 @@ import { said } from '../../../engine/core/said.ts';
 import { addressAt } from '../../topology/addresses.ts';
 import type { MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { Chart } from './helmChart.ts';
-import { LIVES, type ProbeDefaults, budgetOf, podOf as podIn, probesOf } from './helmHealth.ts';
+import { LIVES, type ProbeDefaults, budgetOf, graceMsOf, podOf as podIn, probesOf } from './helmHealth.ts';
+import { omitted } from '../omitted.ts';
 import { readUpdate } from '../podUpdate.ts';
 import { memoryOf } from './helmMemory.ts';
 import { NAMESPACE, confLines, podZones, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { PODS_MAX, PORT_MAX } from './helmValues.ts';
+import { withSentinels } from './valkeySentinels.ts';
 
 const KNOWN: readonly string[] = [
   'global',
@@ -63,20 +65,21 @@ const KNOWN: readonly string[] = [
   'env',
   'metrics',
   'enabled',
+  'terminationGracePeriodSeconds',
   'extraSecretValkeyConfigs',
 ];
-/** The servers always listen here. */
+/** Before version 1.0, the servers always listen here. */
 const PORT = 6379;
 const REPLICAS = 2;
-const GRACE_MS = 30_000;
 const PROBED: ProbeDefaults = { delay: 0, every: 10, timeout: 1, failures: 3 };
 
 export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes'> => {
-  checkSupported(reader);
+  checkSupported(reader, chart);
   const name = readName(reader, chart.name);
   const isReplicated = reader.boolean('replica.enabled', false);
-  const count = isReplicated ? reader.integer('replica.replicas', REPLICAS, 0, PODS_MAX - 1) + 1 : 1;
+  const count = isReplicated ? podCount(reader, chart) : 1;
   const zones = podZones(reader, '');
+  const port = chart.kind === 'valkey' ? PORT : reader.integer('service.port', PORT, 1, PORT_MAX);
   const users = readUsers(reader);
   const own = confLines(reader, 'valkeyConfig', '');
   const pods = Array.from({ length: count }, (_, index) => (isReplicated ? `${name}-${index}` : name));
@@ -85,7 +88,7 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
   const persistentData = isReplicated || isStored(reader);
   const pod = podIn(
     name,
-    GRACE_MS,
+    graceMsOf(reader, 'terminationGracePeriodSeconds'),
     isReplicated && reader.boolean('podDisruptionBudget.enabled', false)
       ? budgetOf(reader, 'podDisruptionBudget', count, 1)
       : null,
@@ -106,20 +109,20 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
     readiness: { asks: [LIVES], defaults: { ...PROBED, isOff: true } },
   });
   const memory = memoryOf(reader, '');
-  return {
+  const servers = {
     machines: pods.map((name, index): MachineSpec => ({ name, zone: zones(index), address: addressAt(index), ...pod })),
     processes: pods.map((pod, index): ProcessSpec => ({
       name: pod,
       kind: 'redis',
       machine: pod,
-      port: PORT,
+      port,
       // The service has the first pod alone; that for reading has all.
       aliases: [
         ...(isReplicated ? [hostOf(pod), `${name}-headless`, `${name}-read`] : []),
         ...(index === 0 ? [name, `${name}.${cluster}`] : []),
       ].filter((alias) => alias !== pod),
       directives: [
-        ['port', String(PORT)],
+        ['port', String(port)],
         ['protected-mode', 'no'],
         ...(index === 0 ? [] : following(reader, hostOf(pods[0] ?? ''), hostOf(pod), users)),
         ...(isReplicated ? minReplicas(reader) : []),
@@ -135,6 +138,21 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
       ...(index === 0 && isReplicated ? { services: [name, `${name}.${cluster}`] } : {}),
     })),
   };
+  return isReplicated && reader.boolean('sentinel.enabled', false)
+    ? withSentinels(reader, { ...servers, name, domain: cluster, hosts: pods.map(hostOf), passwords: users.passwords })
+    : servers;
+};
+
+/** Version 1.0 counts the primary too. */
+const podCount = (reader: HelmReader, { kind }: Chart): number => {
+  if (kind === 'valkey') return reader.integer('replica.replicas', REPLICAS, 0, PODS_MAX - 1) + 1;
+  const count = reader.integer('replica.replicas', REPLICAS + 1, 1, PODS_MAX);
+  if (count > 1 || !reader.boolean('sentinel.enabled', false)) return count;
+  reader.warn(
+    'replica.replicas',
+    said`is 1, but the chart counts the primary too and rejects fewer than 2 with Sentinel; assuming 2`,
+  );
+  return 2;
 };
 
 /** What only replicas have. */
@@ -217,19 +235,28 @@ const isStored = (reader: HelmReader): boolean => {
   );
 };
 
-const checkSupported = (reader: HelmReader): void => {
+const checkSupported = (reader: HelmReader, { kind }: Chart): void => {
   const isReplicated = reader.boolean('replica.enabled', false);
+  if (reader.boolean('replica.sentinel.enabled', false))
+    throw reader.error(
+      'replica.sentinel',
+      said`is not supported; version 1.0 of the chart has these values under sentinel`,
+    );
+  if (reader.boolean('sentinel.enabled', false) && (kind === 'valkey' || !isReplicated))
+    throw reader.error('sentinel.enabled', said`requires replica.enabled and version 1.0 of the chart`);
+  if (reader.boolean('haproxy.enabled', false))
+    reader.warn('haproxy.enabled', omitted('proxy', said`is not modelled: simulated clients query the sentinels`));
   if (isReplicated && reader.text('replica.persistence.size', '') === '') {
     reader.warn('replica.persistence.size', said`is missing, and the chart does not install replicas without it`);
   }
   const port = reader.integer('service.port', PORT, 1, PORT_MAX);
-  if (isReplicated && port !== PORT)
+  if (isReplicated && port !== PORT && kind === 'valkey')
     reader.warn(
       'service.port',
       said`is ${port}, so replicas connect to that port, but the primary listens on ${PORT}: they never reach it`,
     );
   const unknown = [
-    ...reader.unknown('', KNOWN),
+    ...reader.unknown('', [...KNOWN, ...(kind === 'valkey1' ? ['sentinel', 'haproxy'] : [])]),
     ...(reader.text('extraSecretValkeyConfigs', 'false') === 'false' ? [] : ['extraSecretValkeyConfigs']),
   ];
   const [first] = unknown;

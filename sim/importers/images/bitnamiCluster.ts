@@ -99,10 +99,7 @@ export const readBitnamiCluster = (
 ): ClusterContainer => {
   const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
-  const flags = [
-    ...flagLines(reader, given(variables, 'EXTRA_FLAGS')),
-    ...flagLines(reader, commandFlags(service)),
-  ];
+  const flags = [...flagLines(reader, given(variables, 'EXTRA_FLAGS')), ...flagLines(reader, commandFlags(service))];
   const { nodes, password, announceIp, isDynamic } = requiredOf(reader, service, variables);
   const port = integerOf(reader, given(variables, 'PORT_NUMBER'), PORT_DEFAULT, 1, PORT_MAX);
   const announced: readonly (readonly [string, Placed | null])[] = [

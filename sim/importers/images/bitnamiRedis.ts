@@ -78,10 +78,7 @@ const READ: readonly string[] = [
 export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService, read: ReadText): DataContainer => {
   const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
-  const flags = [
-    ...flagLines(reader, given(variables, 'EXTRA_FLAGS')),
-    ...flagLines(reader, commandFlags(service)),
-  ];
+  const flags = [...flagLines(reader, given(variables, 'EXTRA_FLAGS')), ...flagLines(reader, commandFlags(service))];
   const persistentData = keepsData(
     reader,
     service,

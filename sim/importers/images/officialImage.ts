@@ -132,7 +132,8 @@ export const readOfficialImage = (
       said`is yes: the container exits as soon as the server moves to the background`,
     );
   }
-  if (command.isSentinel) return { kind: 'sentinel', sentinel: sentinelOf(reader, service, command, checked, keeping, layout) };
+  if (command.isSentinel)
+    return { kind: 'sentinel', sentinel: sentinelOf(reader, service, command, checked, keeping, layout) };
   const isCluster = lastValue(checked, 'cluster-enabled')?.text === 'yes';
   if (layout === BITNAMI && lastValue(checked, 'dir') === null)
     reader.warnAt(
@@ -298,7 +299,11 @@ const isPersistent = (mount: Mount | undefined, hasOwnVolume: boolean): boolean 
   mount === undefined ? hasOwnVolume : !mount.isTemporary;
 
 /** The mount that has the data directory, and whether that is in /data, which the image declares as a volume. */
-const dataMount = (service: ComposeService, lines: readonly ConfLine[], { workingDirectory, hasVolume }: Layout): readonly [Mount | undefined, boolean] => {
+const dataMount = (
+  service: ComposeService,
+  lines: readonly ConfLine[],
+  { workingDirectory, hasVolume }: Layout,
+): readonly [Mount | undefined, boolean] => {
   const directory = lastValue(lines, 'dir')?.text ?? '.';
   const path = directory.startsWith('/') ? directory : `${workingDirectory}/${directory.replace(/^\.\/?/, '')}`;
   const within = (target: string): boolean => path === target || path.startsWith(`${target.replace(/\/$/, '')}/`);
@@ -318,7 +323,13 @@ const warnOfVariables = (reader: ComposeReader, service: ComposeService, command
       !command.at.text.includes(name),
   );
   if (ignored.length === 0) return;
-  reader.warn(service.line, `${service.path}.environment`, layout === OFFICIAL ? said`not read by this image: ${ignored.join(', ')}` : said`not read, because the command bypasses the image's setup: ${ignored.join(', ')}`);
+  reader.warn(
+    service.line,
+    `${service.path}.environment`,
+    layout === OFFICIAL
+      ? said`not read by this image: ${ignored.join(', ')}`
+      : said`not read, because the command bypasses the image's setup: ${ignored.join(', ')}`,
+  );
 };
 
 /** `redis-cli --cluster create host:port … --cluster-replicas N`; null: it is something else. */

@@ -1,6 +1,6 @@
 /** Imports manifests of Kubernetes: texts in, topology out. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import type { DeploymentFile } from '../deployment/deploymentFile.ts';
+import { type DeploymentFile, doesNotGo } from '../deployment/deploymentFile.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { ReadText, Topology } from '../../topology/topology.ts';
 import { Warnings } from '../warnings.ts';
@@ -8,24 +8,29 @@ import { importRelease } from './importRelease.ts';
 import { importOperated } from './importOperated.ts';
 import { importPods } from './importPods.ts';
 import { isKustomization, kustomized } from './kustomize.ts';
-import { readManifests, refuse } from './manifests.ts';
+import { isManifest, refuse } from './manifests.ts';
 import { objectsOf } from './objects.ts';
 import { releasesIn } from './release.ts';
 import { importRendered } from './renderedChart.ts';
+import { importRenderedOfficial } from './renderedOfficial.ts';
 
-/** All files together are one deployment. `applications`: see `importDeployment`. Throws `ScenarioError`. */
+/** All files together are one deployment. `applications`: see `importDeployment`. `chart`: see `findChart`. Throws `ScenarioError`. */
 export const importKubernetes = (
   given: readonly DeploymentFile[],
   read: ReadText,
   applications: readonly string[],
   versions: ImageVersions,
+  chart?: string,
 ): Topology => {
   const warnings = new Warnings();
   const warn = (warning: Sentence): void => warnings.add(warning);
-  const { files, made } = kustomized(given, read, warn);
-  const manifests = [...readManifests(files.filter((file) => !isKustomization(file))), ...made];
-  const releases = releasesIn(manifests, warn);
-  if (releases.length > 0) return importRelease(releases, warnings.all, versions);
+  const own = given.filter((file) => isManifest(file) || isKustomization(file));
+  const others = given.filter((file) => !own.includes(file));
+  const { files, manifests } = kustomized(own, read, warn);
+  const releases = releasesIn(manifests, { given: others, read }, warn);
+  const stranger = others.find(({ file }) => !releases.some(({ valueFiles }) => valueFiles?.includes(file)));
+  if (stranger !== undefined) throw doesNotGo(stranger, own[0] ?? stranger);
+  if (releases.length > 0) return importRelease(releases, warnings.all, versions, chart);
   const [first] = manifests;
   if (first === undefined) throw refuse({ file: files[0]?.file ?? '', line: 1, key: 'file' }, said`is empty`);
   const objects = objectsOf(files, read, manifests);
@@ -33,6 +38,7 @@ export const importKubernetes = (
   return (
     importOperated(objects, versions) ??
     importRendered(objects, versions) ??
+    importRenderedOfficial(objects, versions) ??
     importPods(objects, read, applications, versions)
   );
 };

@@ -3,17 +3,19 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { importChart } from '../helm/helm.ts';
 import { type Chart, chartOfRelease } from '../helm/helmChart.ts';
+import { RENDER_IT } from '../helm/knownCharts.ts';
 import { type Values, mergeValues } from '../helm/valuesFiles.ts';
 import type { ImageVersions } from '../imageVersions.ts';
+import { omitted } from '../omitted.ts';
+import { itemsAt } from '../yamlTree.ts';
 import { placeOf } from '../placed.ts';
 import type { Topology } from '../../topology/topology.ts';
-import { readManifests, refuse } from './manifests.ts';
+import { isManifest, placeIn, readManifests, refuse } from './manifests.ts';
 import { type Release, releasesIn } from './release.ts';
 
 /** Makers of charts for Redis that are not read, by a part of their repositories' addresses. */
 const OTHERS: readonly (readonly [RegExp, string])[] = [
   [/groundhog2k/i, 'groundhog2k'],
-  [/cloudpirates/i, 'CloudPirates'],
   [/ot-container-kit|opstree/i, 'OT-CONTAINER-KIT'],
   [/enapter/i, 'Enapter'],
 ];
@@ -26,14 +28,18 @@ export interface FoundRelease {
 }
 
 /** The first one with a Redis; null: there is none. Throws `ScenarioError`. */
-export const findRelease = (files: readonly DeploymentFile[]): FoundRelease | null => {
-  const [first = null] = withRedis(releasesIn(readManifests(files), () => {}));
+export const findRelease = (files: readonly DeploymentFile[], wanted?: string): FoundRelease | null => {
+  const beside = { given: files.filter((file) => !isManifest(file)), read: null };
+  const [first = null] = withRedis(
+    releasesIn(readManifests(files), beside, () => {}),
+    wanted,
+  );
   return first;
 };
 
-const withRedis = (releases: readonly Release[]): readonly FoundRelease[] =>
+const withRedis = (releases: readonly Release[], wanted?: string): readonly FoundRelease[] =>
   releases.flatMap((release) => {
-    const chart = chartIn(release);
+    const chart = chartIn(release, wanted);
     return chart === null ? [] : [{ release, chart }];
   });
 
@@ -42,15 +48,16 @@ export const importRelease = (
   releases: readonly Release[],
   warnings: readonly Sentence[],
   versions: ImageVersions,
+  wanted?: string,
 ): Topology => {
-  const found = withRedis(releases);
+  const found = withRedis(releases, wanted);
   const others = releases.filter((release) => !found.some((one) => one.release === release));
   const [first, second] = found;
   if (first === undefined) {
     const [{ at }] = others as [Release];
     throw refuse(
       at,
-      said`installs ${others.map(({ chart }) => chart.name).join(', ')}, but no supported Redis chart; the charts from Bitnami, redis-ha and the Valkey project are supported`,
+      said`installs ${others.map(({ chart }) => chart.name).join(', ')}, but no supported Redis chart; ${RENDER_IT}`,
     );
   }
   if (second !== undefined)
@@ -59,10 +66,20 @@ export const importRelease = (
       said`is one of several deployments (${first.release.name} is another); pass one at a time`,
     );
   const left = others.map(({ at, chart }) => said`${placeOf(at, at.file)}: installs ${chart.name} and is ignored`);
-  return importChart(first.chart, [...warnings, ...left], versions);
+  const { manifest } = first.release;
+  const patched =
+    itemsAt(manifest.tree, 'spec', 'postRenderers').length === 0 || versions.isEarlier
+      ? []
+      : [
+          omitted(
+            'patch',
+            said`${placeOf(placeIn(manifest, 'spec', 'postRenderers'), manifest.file)}: is not applied; to include it, pass the output of 'helm get manifest'`,
+          ),
+        ];
+  return importChart(first.chart, [...warnings, ...left, ...patched], versions);
 };
 
-const chartIn = (release: Release): Chart | null => {
+const chartIn = (release: Release, wanted?: string): Chart | null => {
   const {
     chart: { name, repository },
     at,
@@ -70,13 +87,10 @@ const chartIn = (release: Release): Chart | null => {
   const maker = /redis|valkey|keydb/i.test(name)
     ? OTHERS.find(([pattern]) => pattern.test(repository))?.[1]
     : undefined;
-  if (maker !== undefined)
-    throw refuse(
-      at,
-      said`is the ${name} chart from ${maker}, which is not supported yet; the charts from Bitnami, redis-ha and the Valkey project are supported`,
-    );
+  if (maker !== undefined && wanted === undefined)
+    throw refuse(at, said`is the ${name} chart from ${maker}, whose values are not supported; ${RENDER_IT}`);
   if (OTHER_SERVERS.test(name)) throw refuse(at, said`${name} is not Redis and would behave differently`);
-  return chartOfRelease(valuesOf(release), release.chart);
+  return chartOfRelease(valuesOf(release), release.chart, wanted);
 };
 
 const valuesOf = ({ manifest: { file, tree }, name, values }: Release): Values => ({

@@ -1,8 +1,7 @@
 /**
- * What a `kustomization.yaml` puts together: its resources, and the ConfigMaps and Secrets that it makes of files and
- * literals.
+ * What a `kustomization.yaml` puts together: its resources and components, and the ConfigMaps and Secrets that it makes
+ * of files and literals. `kustomizeChanges.ts` has what it changes in them.
  *
- * Always holds: patches are not applied; a warning says so.
  * Source: Kubernetes, "Declarative Management of Kubernetes Objects Using Kustomize".
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -10,81 +9,81 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { type Placed, besideFile, placeOf, placedError } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
-import { type YamlMap, type YamlValue, entryAt, itemsAt, readYaml, textAt } from '../yamlTree.ts';
-import type { Manifest } from './manifests.ts';
+import { type YamlMap, type YamlValue, itemsAt, readYaml, textAt } from '../yamlTree.ts';
+import { checkPatches, withChanges } from './kustomizeChanges.ts';
+import { type Manifest, readManifests } from './manifests.ts';
 import { omitted } from '../omitted.ts';
 
 const NAMES: readonly string[] = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 const FILES_MAX = 300;
-const PATCHES: readonly string[] = [
-  'patches',
-  'patchesStrategicMerge',
-  'patchesJson6902',
-  'components',
-  'helmCharts',
-  'transformers',
-  'replacements',
-  'namePrefix',
-  'nameSuffix',
-];
 
 export const isKustomization = ({ file, text }: DeploymentFile): boolean =>
   NAMES.some((name) => file === name || file.endsWith(`/${name}`)) &&
-  /^(?:resources|bases|configMapGenerator|secretGenerator|helmCharts|components)\s*:/m.test(text);
+  /^\uFEFF?(?:(?:resources|bases|configMapGenerator|secretGenerator|helmCharts|components)\s*:|kind:\s*["']?Component\b)/m.test(
+    text,
+  );
 
 export interface Kustomized {
-  /** Manifests, and files whose texts are in `made`. */
+  /** All files that the manifests come from. */
   readonly files: readonly DeploymentFile[];
-  readonly made: readonly Manifest[];
+  readonly manifests: readonly Manifest[];
 }
 
-/** Files that are no kustomization stay as they are. Throws `ScenarioError`. */
+/** The manifests of files, of which some may be kustomizations. Each file is read once. Throws `ScenarioError`. */
 export const kustomized = (
   given: readonly DeploymentFile[],
   read: ReadText,
   warn: (warning: Sentence) => void,
 ): Kustomized => {
-  const files = new Map<string, DeploymentFile>();
-  const made: Manifest[] = [];
-  const open = [...given];
-  for (let next = open.shift(); next !== undefined; next = open.shift()) {
-    const one = next;
-    if (files.has(one.file)) continue;
-    if (files.size + open.length > FILES_MAX)
-      throw placedError({ line: 1, key: 'resources' }, one.file, said`more than ${FILES_MAX} deployment files`);
+  const files = new Map(given.map((one) => [one.file, one]));
+  const built = new Set<string>();
+  const checks: ((all: readonly Manifest[]) => void)[] = [];
+  /** `inherited`: the manifests that a component changes. */
+  const build = (one: DeploymentFile, inherited: readonly Manifest[] = []): readonly Manifest[] => {
+    if (built.has(one.file)) return inherited;
+    built.add(one.file);
     files.set(one.file, one);
-    if (!isKustomization(one)) continue;
+    if (!isKustomization(one)) return [...inherited, ...readManifests([one])];
     const tree = readYaml(one.text, one.file);
-    const patch = PATCHES.find((name) => entryAt(tree, name) !== null);
-    if (patch !== undefined)
-      warn(
-        omitted(
-          'patch',
-          said`${placeOf({ line: entryAt(tree, patch)?.line ?? 1, key: patch }, one.file)}: is not applied; to include it, pass the output of 'kubectl kustomize'`,
-        ),
-      );
-    for (const item of [...itemsAt(tree, 'resources'), ...itemsAt(tree, 'bases')]) {
-      const at = {
-        file: one.file,
-        line: item.line,
-        key: 'resources',
-        text: item.kind === 'scalar' ? String(item.value) : '',
-      };
-      if (/^(?:https?:|git@|github\.com)/.test(at.text))
-        warn(omitted('file', said`${placeOf(at, one.file)}: '${at.text}' is not fetched, so its contents are missing`));
-      else open.push(resource(at, read));
-    }
+    let manifests = inherited;
+    for (const key of ['resources', 'bases'])
+      for (const file of named(one.file, tree, key)) manifests = [...manifests, ...build(file)];
     for (const kind of ['ConfigMap', 'Secret'] as const) {
       for (const item of itemsAt(tree, kind === 'Secret' ? 'secretGenerator' : 'configMapGenerator')) {
+        const name = textAt(item, 'name');
         const texts = generated(one.file, item, read);
-        for (const { file, text } of texts) if (file !== one.file) files.set(file, { file, text });
-        made.push(
-          ...texts.map(({ file, key, text, line }) => holder(kind, textAt(item, 'name'), file, key, text, line)),
-        );
+        for (const { file, text } of texts) if (!files.has(file)) files.set(file, { file, text });
+        const isReplaced = (other: Manifest): boolean =>
+          textAt(item, 'behavior') === 'replace' && other.kind === kind && other.name === name;
+        manifests = [
+          ...manifests.filter((other) => !isReplaced(other)),
+          ...texts.map(({ file, key, text, line }) => holder(kind, name, file, key, text, line)),
+        ];
       }
     }
-  }
-  return { files: [...files.values()], made };
+    for (const file of named(one.file, tree, 'components')) manifests = build(file, manifests);
+    const own = { file: one.file, tree, manifests };
+    checks.push((all) => checkPatches(own, all, given[0]?.file ?? one.file, read, warn));
+    return withChanges(own);
+  };
+  const named = (file: string, tree: YamlValue, key: string): readonly DeploymentFile[] =>
+    itemsAt(tree, key).flatMap((item) => {
+      const at = {
+        file,
+        line: item.line,
+        key: key === 'bases' ? 'resources' : key,
+        text: item.kind === 'scalar' ? String(item.value) : '',
+      };
+      if (++reads > FILES_MAX) throw placedError(at, file, said`more than ${FILES_MAX} deployment files`);
+      if (!/^(?:https?:|git@|github\.com)/.test(at.text)) return [resource(at, read)];
+      warn(omitted('file', said`${placeOf(at, file)}: '${at.text}' is not fetched, so its contents are missing`));
+      return [];
+    });
+  let reads = 0;
+  // A resource that is also passed directly is read through its kustomization.
+  const manifests = [...given.filter(isKustomization), ...given].flatMap((one) => build(one));
+  for (const check of checks) check(manifests);
+  return { files: [...files.values()], manifests };
 };
 
 /** A file, or a directory with a kustomization of its own. */
@@ -120,6 +119,15 @@ const generated = (file: string, item: YamlValue, read: ReadText): readonly Gene
         ? (word.split('=', 2) as [string, string])
         : [word.split('/').at(-1) ?? '', word];
       return { ...resourceText({ file, line, key: 'files', text: path }, read), key, line: 0 };
+    }),
+    ...words('envs').flatMap(([path, line]) => {
+      const found = resourceText({ file, line, key: 'envs', text: path }, read);
+      return [...found.text.matchAll(/^\uFEFF?[ \t]*([\w.-]+)=(.*)$/gm)].map(([, key = '', text = '']) => ({
+        file,
+        key,
+        text,
+        line,
+      }));
     }),
     ...words('literals').map(([word, line]) => ({
       file,

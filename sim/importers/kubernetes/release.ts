@@ -6,7 +6,8 @@
  * "Helm" (HelmChart).
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import type { Part } from '../helm/valuesFiles.ts';
+import { type FilesBeside, findValueFile } from '../helm/namedValueFiles.ts';
+import { type Part, readValues } from '../helm/valuesFiles.ts';
 import type { ReleasedChart } from '../helm/helmChart.ts';
 import { type Place, movedToLine, placeOf } from '../placed.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, entryAt, itemsAt, readYaml, textAt } from '../yamlTree.ts';
@@ -22,6 +23,8 @@ export interface Release {
   readonly at: Place & { readonly file: string };
   /** Later ones win. */
   readonly values: readonly Part[];
+  /** The files among the sources of these values. */
+  readonly valueFiles?: readonly string[];
   /** The key of the manifest's own values; null: it has none. */
   readonly own: (Place & { readonly file: string }) | null;
 }
@@ -30,14 +33,15 @@ export interface Release {
 export type Warn = (warning: Sentence) => void;
 
 /** Throws `ScenarioError` if the input is invalid. */
-export const releasesIn = (manifests: readonly Manifest[], warn: Warn): readonly Release[] =>
-  manifests.map((manifest) => releaseOf(manifest, manifests, warn)).filter((release) => release !== null);
+export const releasesIn = (manifests: readonly Manifest[], beside: FilesBeside, warn: Warn): readonly Release[] =>
+  manifests.map((manifest) => releaseOf(manifest, manifests, beside, warn)).filter((release) => release !== null);
 
 /** Null: the manifest is none. `all`: the manifests beside it, which it may refer to. */
-const releaseOf = (manifest: Manifest, all: readonly Manifest[], warn: Warn): Release | null => {
+const releaseOf = (manifest: Manifest, all: readonly Manifest[], beside: FilesBeside, warn: Warn): Release | null => {
   const { group, kind } = manifest;
   if (kind === 'HelmRelease') return ofFlux(manifest, all, warn);
-  if (group === 'argoproj.io' && (kind === 'Application' || kind === 'ApplicationSet')) return ofArgo(manifest, warn);
+  if (group === 'argoproj.io' && (kind === 'Application' || kind === 'ApplicationSet'))
+    return ofArgo(manifest, beside, warn);
   return kind === 'HelmChart' && group === 'helm.cattle.io' ? ofK3s(manifest, warn) : null;
 };
 
@@ -99,7 +103,12 @@ const referredValues = (
     textAt(reference, 'valuesKey') || 'values.yaml',
   ];
   const at = { ...placeIn(manifest, 'spec', 'valuesFrom'), line: reference.line };
-  const owner = all.find((one) => one.kind === kind && one.name === name);
+  const owner = all.findLast(
+    (one) =>
+      one.kind === kind &&
+      one.name === name &&
+      ['data', 'stringData'].some((part) => entryAt(one.tree, part, key) !== null),
+  );
   const entry = entryAt(owner?.tree, 'data', key) ?? entryAt(owner?.tree, 'stringData', key);
   if (owner === undefined || entry === null || (kind === 'Secret' && entryAt(owner.tree, 'stringData', key) === null)) {
     warn(
@@ -121,7 +130,7 @@ const referredValues = (
   );
 };
 
-const ofArgo = (manifest: Manifest, warn: Warn): Release | null => {
+const ofArgo = (manifest: Manifest, beside: FilesBeside, warn: Warn): Release | null => {
   const { tree, kind, name } = manifest;
   const base = kind === 'ApplicationSet' ? ['spec', 'template', 'spec'] : ['spec'];
   const sources = [entryAt(tree, ...base, 'source')?.value, ...itemsAt(tree, ...base, 'sources')].filter(
@@ -146,20 +155,25 @@ const ofArgo = (manifest: Manifest, warn: Warn): Release | null => {
       ),
     ),
   ];
-  if (files !== null) {
+  const named = itemsAt(helm, 'valueFiles').map((item) => (item.kind === 'scalar' ? String(item.value) : ''));
+  const found = named.map((path) => findValueFile(manifest.file, textAt(source, 'path'), path, beside));
+  const valueFiles = found.filter((file) => file !== null);
+  const missing = named.filter((_, index) => found[index] === null).join(', ');
+  if (files !== null && missing !== '' && beside.read !== null) {
     const at = { file: manifest.file, line: files.line, key: 'valueFiles' };
-    const names = itemsAt(helm, 'valueFiles')
-      .map((item) => (item.kind === 'scalar' ? String(item.value) : ''))
-      .join(', ');
-    if (own.length === 0)
-      throw refuse(at, said`the values are in ${names}, which is not loaded automatically; pass that file directly`);
+    if (own.length + valueFiles.length === 0)
+      throw refuse(at, said`the values are in ${missing}, which was not found; pass that file too`);
     warn(
       omitted(
         'file',
-        said`${placeOf(at, at.file)}: the values in ${names} are missing: only the values in this file are read`,
+        valueFiles.length === 0
+          ? said`${placeOf(at, at.file)}: the values in ${missing} are missing: only the values in this file are read`
+          : said`${placeOf(at, at.file)}: the values in ${missing} are missing; pass that file too`,
       ),
     );
   }
+  for (const { file } of valueFiles.filter((one) => !beside.given.includes(one)))
+    warn(said`${manifest.file}:${files?.line ?? 1}: valueFiles: read from ${file}`);
   const place = {
     file: manifest.file,
     line: (entryAt(source, isNamed ? 'chart' : 'path') ?? source).line,
@@ -169,7 +183,8 @@ const ofArgo = (manifest: Manifest, warn: Warn): Release | null => {
     manifest,
     at: place,
     name: textAt(helm, 'releaseName') || name.replace(/\{\{.*?\}\}/g, '').replace(/^-+|-+$/g, ''),
-    values: own,
+    values: [...valueFiles.map((file) => ({ file: file.file, tree: readValues([file]).tree })), ...own],
+    valueFiles: valueFiles.map(({ file }) => file),
     own: ownAt(manifest.file, entryAt(helm, 'valuesObject') ?? entryAt(helm, 'values')),
     chart: chartNamed(
       textAt(source, 'chart') || textAt(source, 'path'),

@@ -32,7 +32,7 @@ export const importRendered = (objects: Objects, versions: ImageVersions): Topol
 };
 
 /** `redis-20.1.0` in a label. */
-const chartNamedBy = ({ tree }: Manifest): ReleasedChart | null => {
+export const chartNamedBy = ({ tree }: Manifest): ReleasedChart | null => {
   const label = textAt(tree, 'metadata', 'labels', 'helm.sh/chart') || textAt(tree, 'metadata', 'labels', 'chart');
   const [, name, version = ''] = /^([a-z-]+?)-(\d[\w.+-]*)$/.exec(label) ?? [];
   return name === undefined ? null : { name, version, repository: 'bitnami' };
@@ -47,7 +47,7 @@ const readerOf = (name: string, set: Manifest): Reader | null => {
   return /^(?:redis|valkey)$/.test(name) ? ofBitnami : /^(?:redis|valkey)-cluster$/.test(name) ? ofCluster : null;
 };
 
-const containersOf = ({ tree }: Manifest): readonly YamlValue[] =>
+export const containersOf = ({ tree }: Manifest): readonly YamlValue[] =>
   itemsAt(tree, 'spec', 'template', 'spec', 'containers');
 
 const variableOf = (container: YamlValue | undefined, name: RegExp): string =>
@@ -57,7 +57,7 @@ const variableOf = (container: YamlValue | undefined, name: RegExp): string =>
   );
 
 /** Whether its data are on a claim. */
-const isStored = ({ tree }: Manifest): boolean =>
+export const isStored = ({ tree }: Manifest): boolean =>
   itemsAt(tree, 'spec', 'volumeClaimTemplates').length > 0 ||
   itemsAt(tree, 'spec', 'template', 'spec', 'volumes').some(
     (volume) => entryAt(volume, 'persistentVolumeClaim') !== null,
@@ -74,7 +74,7 @@ const putPlace = (values: RenderedValues, { tree }: Manifest, section: string): 
 };
 
 /** The chart writes keys without a value, too. */
-const hasContent = (value: YamlValue | undefined): boolean => {
+export const hasContent = (value: YamlValue | undefined): boolean => {
   if (value?.kind === 'map') return [...value.entries.values()].some((entry) => hasContent(entry.value));
   return value?.kind === 'list'
     ? value.items.length > 0
@@ -82,7 +82,7 @@ const hasContent = (value: YamlValue | undefined): boolean => {
 };
 
 /** How many pods may be away. `path`: the key of the budget's values. */
-const putBudget = ({ manifests }: Objects, values: RenderedValues, { tree }: Manifest, path: string): void => {
+export const putBudget = ({ manifests }: Objects, values: RenderedValues, { tree }: Manifest, path: string): void => {
   const labels = labelsIn(entryAt(tree, 'spec', 'template', 'metadata', 'labels')?.value);
   const budget = manifests.find(
     (one) => one.kind === 'PodDisruptionBudget' && isSelected(entryAt(one.tree, 'spec', 'selector')?.value, labels),
@@ -101,8 +101,8 @@ const PROBE_KEYS = Object.entries({
 });
 
 /** Probes and memory. */
-const putCare = (values: RenderedValues, container: YamlValue | undefined, section: string): void => {
-  values.put(`${section}.resourcesPreset`, 'none');
+export const putCare = (values: RenderedValues, container: YamlValue | undefined, section: string): void => {
+  if (section !== '') values.put(`${section}.resourcesPreset`, 'none');
   values.putValue(`${section}.resources`, entryAt(container, 'resources')?.value);
   for (const kind of ['startupProbe', 'livenessProbe', 'readinessProbe']) {
     const probe = entryAt(container, kind);
@@ -122,7 +122,7 @@ const putCare = (values: RenderedValues, container: YamlValue | undefined, secti
   }
 };
 
-const putGrace = (values: RenderedValues, { tree }: Manifest, section: string): void =>
+export const putGrace = (values: RenderedValues, { tree }: Manifest, section: string): void =>
   values.putValue(
     `${section}.terminationGracePeriodSeconds`,
     entryAt(tree, 'spec', 'template', 'spec', 'terminationGracePeriodSeconds')?.value,
@@ -138,7 +138,7 @@ const putUpdate = (values: RenderedValues, { kind, tree }: Manifest, section: st
   values.putValue(`${section}.minReadySeconds`, entryAt(tree, 'spec', 'minReadySeconds')?.value);
 };
 
-const textsOf = (items: readonly YamlValue[]): string =>
+export const textsOf = (items: readonly YamlValue[]): string =>
   items.map((item) => (item.kind === 'scalar' ? String(item.value) : '')).join('\n');
 
 /** The password, or the name of the secret that has it. */
@@ -156,7 +156,7 @@ const putPassword = (
 };
 
 /** Lines that the chart writes itself are left empty, so that the others keep their numbers. */
-const without = ({ text, line }: HeldText, own: RegExp): HeldText => ({
+export const without = ({ text, line }: HeldText, own: RegExp): HeldText => ({
   line,
   text: text
     .split('\n')

@@ -24,8 +24,13 @@ export class RenderedValues {
     this.putValue(path, { kind: 'scalar', line, value });
   }
 
+  putTexts(path: string, texts: readonly string[], line: number = this.set.tree.line): void {
+    this.putValue(path, { kind: 'list', line, items: texts.map((value) => ({ kind: 'scalar', line, value })) });
+  }
+
+  /** A path may begin with the empty section, which is the top. */
   putValue(path: string, value: YamlValue | undefined): void {
-    const tree = value === undefined ? null : valuesWith(path, value);
+    const tree = value === undefined ? null : valuesWith(path.replace(/^\./, ''), value);
     if (tree !== null) this.parts.push(this.partOf(tree));
   }
 

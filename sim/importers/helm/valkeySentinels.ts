@@ -1,0 +1,190 @@
+/**
+ * Sentinel in the Valkey project's chart: a StatefulSet of its own, and what that changes in the servers' pods.
+ *
+ * Always holds: a starting server asks the sentinels for the primary, then the other servers, and then keeps its last
+ * role. A primary that restarts waits until a healthy replica is promoted. A primary that is terminated hands over by a
+ * coordinated failover.
+ *
+ * Source: valkey-io/valkey-helm, `valkey` 1.0: README, `UPGRADE.md`, `docs/internals.md` and the checks in
+ * `_helpers.tpl`, read for their behaviour.
+ */
+import { said } from '../../../engine/core/said.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { addressAt } from '../../topology/addresses.ts';
+import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
+import type { AskSentinels, MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
+import { checkLines } from '../conf/checkLines.ts';
+import { SECONDS_MAX } from '../ownProbes.ts';
+import { LIVES, budgetOf, podOf, probesOf } from './helmHealth.ts';
+import { memoryOf } from './helmMemory.ts';
+import { confLines, placeZones, podZones, readPassword, readQuorum } from './helmPods.ts';
+import type { HelmReader } from './helmReader.ts';
+import { MS_MAX, PODS_MAX, PORT_MAX } from './helmValues.ts';
+
+type Pods = Pick<Topology, 'machines' | 'processes'>;
+
+/** The servers as they are without Sentinel. */
+export interface ValkeyServers extends Pods {
+  readonly name: string;
+  /** The end of the names of services. */
+  readonly domain: string;
+  /** The name that each server announces. */
+  readonly hosts: readonly string[];
+  /** By ACL user. */
+  readonly passwords: ReadonlyMap<string, string>;
+}
+
+const GRACE_MS = 30_000;
+const PROBED = { asks: [LIVES], defaults: { delay: 0, every: 10, timeout: 1, failures: 3 } } as const;
+
+const msOf = (reader: HelmReader, key: string, seconds: number): number =>
+  reader.integer(`sentinel.${key}`, seconds, 0, SECONDS_MAX) * MS_PER_SECOND;
+
+export const withSentinels = (reader: HelmReader, servers: ValkeyServers): Pods => {
+  const { name, domain, machines, processes } = servers;
+  const count = reader.integer('sentinel.replicas', 3, 1, PODS_MAX);
+  const pods = Array.from({ length: count }, (_, index) => `${name}-sentinel-${index}`);
+  const hosts = pods.map((pod) => `${pod}.${name}-sentinel-headless.${domain}`);
+  const port = reader.integer('sentinel.port', 26_379, 1, PORT_MAX);
+  const ask: AskSentinels = {
+    primaryName: reader.text('sentinel.masterSet', 'mymaster'),
+    sentinels: hosts.map((host) => `${host}:${port}`),
+    password: readPassword(reader, 'sentinel.password', 'sentinel.existingSecret'),
+    tries: 1,
+    pauseMs: 0,
+    otherwise: 'directives',
+  };
+  const minReadyMs = msOf(reader, 'minReadySeconds', 15);
+  const update = minReadyMs === 0 ? {} : { update: { strategy: 'rolling', minReadyMs } as const };
+  const { zones, mayShare } = placeZones(reader, 'sentinel');
+  // Without a nodeSelector of their own, the sentinels use that of the servers.
+  const isInherited = mayShare && reader.find('sentinel.nodeSelector') === null;
+  const zoneOf = isInherited ? podZones(reader, '', () => false) : zones;
+  const budget = reader.boolean('sentinel.podDisruptionBudget.enabled', false)
+    ? budgetOf(reader, 'sentinel.podDisruptionBudget', count, 1)
+    : null;
+  return {
+    machines: [
+      ...machines.map((machine) =>
+        machine.pod === undefined ? machine : { ...machine, pod: { ...machine.pod, ...update } },
+      ),
+      ...pods.map((pod, index): MachineSpec => ({
+        name: pod,
+        zone: zoneOf(index),
+        address: addressAt(machines.length + index),
+        ...podOf(`${name}-sentinel`, GRACE_MS, budget, {}, mayShare),
+      })),
+    ],
+    processes: [
+      ...processes.map((process, index) => monitored(reader, servers, process, index, ask, port)),
+      ...pods.map((pod, index) => sentinel(reader, servers, { pod, host: hosts[index] ?? pod, port }, ask)),
+    ],
+  };
+};
+
+const placesOf = ({ hosts, processes }: ValkeyServers): readonly string[] =>
+  processes.map(({ port }, index) => `${hosts[index]}:${port}`);
+
+const monitored = (
+  reader: HelmReader,
+  servers: ValkeyServers,
+  { services: _services, ...process }: ProcessSpec,
+  index: number,
+  ask: AskSentinels,
+  sentinelPort: number,
+): ProcessSpec => {
+  const { name, hosts, processes } = servers;
+  const failoverWaitMs = msOf(reader, 'restartFailoverWaitSeconds', 120);
+  const places = placesOf(servers).filter((_, other) => other !== index);
+  // The first pod may become a replica too.
+  const login = (processes[1]?.directives ?? []).filter(([word]) => word === 'masterauth' || word === 'masteruser');
+  const startup = process.probes?.startup;
+  const handOver = {
+    sentinelHost: `${name}-sentinel`,
+    sentinelPort,
+    primaryName: ask.primaryName,
+    password: ask.password,
+    orders: true,
+    isCoordinated: true,
+    waitMs: msOf(reader, 'preStopFailoverTimeoutSeconds', 20),
+  };
+  return {
+    ...process,
+    directives: [...(index === 0 ? [['replica-announce-ip', hosts[0] ?? ''], ...login] : []), ...process.directives],
+    configFile: 'rewritten',
+    entrypoint: {
+      ask: { ...ask, servers: { places, waitMs: 0 }, keepsRole: true, failoverWaitMs },
+      waitForPrimaryMs: 0,
+    },
+    // The real wait carries over when the startup probe restarts the container, so here the probe outlasts it.
+    ...(startup === undefined
+      ? {}
+      : {
+          probes: {
+            ...process.probes,
+            startup: { ...startup, failures: startup.failures + Math.ceil(failoverWaitMs / startup.everyMs) },
+          },
+        }),
+    ...(reader.boolean('sentinel.preStopFailover', true) ? { preStop: { handOver } } : {}),
+  };
+};
+
+const sentinel = (
+  reader: HelmReader,
+  servers: ValkeyServers,
+  { pod, host, port }: { readonly pod: string; readonly host: string; readonly port: number },
+  ask: AskSentinels,
+): ProcessSpec => {
+  const { name, hosts, processes, passwords } = servers;
+  const user = reader.text('sentinel.monitorUser', '') || reader.text('replica.replicationUser', 'default');
+  if (passwords.size > 0 && !passwords.has(user))
+    throw reader.error(
+      'sentinel.monitorUser',
+      said`the user '${user}' is not in auth.aclUsers, which the chart rejects`,
+    );
+  const directives = sentinelDirectives({
+    primaryName: ask.primaryName,
+    primaryHost: hosts[0] ?? '',
+    primaryPort: processes[0]?.port ?? 0,
+    quorum: readQuorum(reader, 'sentinel.masterSet', ask.sentinels.length),
+    downAfterMs: reader.integer('sentinel.downAfterMilliseconds', 5000, 1, MS_MAX),
+    failoverTimeoutMs: reader.integer('sentinel.failoverTimeout', 60_000, 1, MS_MAX),
+    parallelSyncs: reader.integer('sentinel.parallelSyncs', 1, 1, MS_MAX),
+    port,
+    password: ask.password ?? undefined,
+    primaryUser: passwords.has(user) && user !== 'default' ? user : undefined,
+    primaryPassword: passwords.get(user),
+    resolvesNames: true,
+    announcesNames: true,
+    announceIp: host,
+    more: confLines(reader, 'sentinel.extraConfig', '', 'sentinel'),
+  });
+  const at = reader.placed('sentinel.extraConfig');
+  const lines = checkLines(
+    directives.map((words) => ({ words, at })),
+    'sentinel',
+    reader.file,
+    (warning) => reader.note(warning),
+  );
+  const others = ask.sentinels.filter((place) => !place.startsWith(`${host}:`));
+  const found = { places: placesOf(servers), waitMs: msOf(reader, 'startupTimeoutSeconds', 60) };
+  const isStored = reader.boolean('sentinel.persistence.enabled', false);
+  return {
+    name: pod,
+    kind: 'sentinel',
+    machine: pod,
+    port,
+    aliases: [host, `${name}-sentinel`],
+    directives: lines.map(({ words }) => words),
+    configFile: isStored ? 'kept' : 'ofPod',
+    ...(isStored || others.length === 0
+      ? {}
+      : { entrypoint: { ask: { ...ask, sentinels: others, servers: found }, waitForPrimaryMs: 0 } }),
+    restart: 'always',
+    persistentData: isStored,
+    origin: `${reader.file}: pod ${pod}`,
+    services: [`${name}-sentinel`],
+    ...memoryOf(reader, 'sentinel'),
+    ...probesOf(reader, 'sentinel', { startup: PROBED, liveness: PROBED }),
+  };
+};

@@ -1,0 +1,304 @@
+/**
+ * Manifests that `helm template` made of the charts that run the official images: CloudPirates' and the Valkey
+ * project's. As in `renderedChart.ts`, the values are read back. These charts have most settings in their scripts.
+ *
+ * Source: CloudPirates-io/helm-charts, `redis` and `valkey`; valkey-io/valkey-helm, `valkey`: their templates, read for
+ * their behaviour.
+ */
+import { said } from '../../../engine/core/said.ts';
+import type { Topology } from '../../topology/topology.ts';
+import { importChart } from '../helm/helm.ts';
+import { chartOfRelease } from '../helm/helmChart.ts';
+import { chartsNamed } from '../helm/knownCharts.ts';
+import type { ImageVersions } from '../imageVersions.ts';
+import { type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
+import { type Manifest, placeIn } from './manifests.ts';
+import type { HeldText, Objects } from './objects.ts';
+import {
+  chartNamedBy,
+  containersOf,
+  hasContent,
+  isStored,
+  putBudget,
+  putCare,
+  putGrace,
+  textsOf,
+  without,
+} from './renderedChart.ts';
+import { RenderedValues } from './renderedValues.ts';
+
+interface Rendered {
+  readonly objects: Objects;
+  readonly set: Manifest;
+  readonly values: RenderedValues;
+  readonly product: string;
+  readonly version: string;
+}
+
+/** Null: no pods are of such a chart. Throws `ScenarioError`. */
+export const importRenderedOfficial = (objects: Objects, versions: ImageVersions): Topology | null => {
+  for (const set of objects.manifests) {
+    const chart = ['StatefulSet', 'Deployment'].includes(set.kind) ? chartNamedBy(set) : null;
+    const maker = chart !== null && /^(?:redis|valkey)$/.test(chart.name) ? makerOf(objects, set, chart.name) : null;
+    if (chart === null || maker === null) continue;
+    const values = new RenderedValues(objects, set);
+    const rendered = { objects, set, values, product: chart.name, version: chart.version };
+    putCommon(rendered);
+    (maker === 'valkey' ? ofProject : ofCloudPirates)(rendered);
+    const found = chartOfRelease(values.merged(), { ...chart, repository: '' }, `${maker}/${chart.name}`);
+    if (found !== null) return importChart(found, objects.reader.warnings, versions);
+  }
+  return null;
+};
+
+/** Many charts have these names. Their start commands tell them apart. */
+const makerOf = (objects: Objects, set: Manifest, name: string): 'cloudpirates' | 'valkey' | null => {
+  if (/CONFIG_FILE="[^]*-server "\$CONFIG_FILE"/.test(commandOf(containersOf(set)[0]))) return 'cloudpirates';
+  return name === 'valkey' && objects.textsOf('ConfigMap', `${set.name}-init-scripts`) !== null ? 'valkey' : null;
+};
+
+const commandOf = (container: YamlValue | undefined): string => textsOf(itemsAt(container, 'command'));
+
+const podOf = ({ tree }: Manifest): YamlValue | undefined => entryAt(tree, 'spec', 'template', 'spec')?.value;
+
+const putCommon = ({ set, values }: Rendered): void => {
+  const [server] = containersOf(set);
+  values.put('fullnameOverride', set.name);
+  values.put('image.tag', /:([^:/@]+)(?:@.*)?$/.exec(textAt(server, 'image'))?.[1] ?? '');
+  putPod(values, set, '');
+  putGrace(values, set, '');
+};
+
+/** Placement, probes and memory. `section`: the key of their values, or '' for the top. */
+const putPod = (values: RenderedValues, set: Manifest, section: string): void => {
+  putCare(values, containersOf(set)[0], section);
+  for (const key of ['affinity', 'topologySpreadConstraints', 'nodeSelector']) {
+    const value = entryAt(podOf(set), key)?.value;
+    if (hasContent(value)) values.putValue(`${section}.${key}`, value);
+  }
+};
+
+/** These charts create a budget only if `enabled` is set. */
+const putOwnBudget = ({ objects, values }: Rendered, set: Manifest, path: string): void => {
+  const budget = objects.manifests.find(({ kind, name }) => kind === 'PodDisruptionBudget' && name === set.name);
+  if (budget === undefined) return;
+  values.put(`${path}.enabled`, true);
+  putBudget(objects, values, set, path);
+};
+
+/** The password under `key` of a Secret, or else the Secret's name. */
+const putSecret = (
+  { objects, values }: Rendered,
+  name: string,
+  key: string,
+  password: string,
+  secret: string,
+): void => {
+  const held = objects.textsOf('Secret', name)?.get(key);
+  if (held === undefined) values.put(secret, name);
+  else values.put(password, objects.valueOf('Secret', name, key, held), held.line);
+};
+
+/** The word after `words` in a script, with a variable replaced by the constant that the script assigns to it. */
+const wordAfter = (script: string, words: string): string | undefined => {
+  const word = new RegExp(`(?:^|["'])\\s*${words}[ \\t]+(\\S+)`, 'm').exec(script)?.[1]?.replace(/["']/g, '');
+  const name = /^\$\{?(\w+)\}?$/.exec(word ?? '')?.[1];
+  return name === undefined ? word : new RegExp(`^\\s*${name}=["']?([\\w.-]+)["']?$`, 'm').exec(script)?.[1];
+};
+
+const SENTINEL_LINES: Readonly<Record<string, string>> = {
+  quorum: String.raw`sentinel monitor \S+ \S+ \S+`,
+  downAfterMilliseconds: String.raw`sentinel down-after-milliseconds \S+`,
+  failoverTimeout: String.raw`sentinel failover-timeout \S+`,
+  parallelSyncs: String.raw`sentinel parallel-syncs \S+`,
+};
+
+/** `nameKey`: the key of the primary's name. Throws if the script does not show a setting. */
+const putSentinels = (
+  { objects, set, values }: Rendered,
+  container: YamlValue | undefined,
+  script: string,
+  nameKey: string,
+): void => {
+  values.put('sentinel.enabled', true);
+  values.putValue('sentinel.port', entryAt(itemsAt(container, 'ports')[0], 'containerPort')?.value);
+  for (const [key, words] of Object.entries({ [nameKey]: 'sentinel monitor', ...SENTINEL_LINES })) {
+    const word = wordAfter(script, words);
+    if (word === undefined)
+      throw objects.reader.errorAt(
+        placeIn(set, 'metadata', 'name'),
+        said`these manifests do not show sentinel.${key}; pass the chart's values instead`,
+      );
+    values.put(`sentinel.${key}`, word, container?.line);
+  }
+};
+
+/** What the scripts of CloudPirates' charts have only with a certain value. */
+const SIGNS: Readonly<Record<string, RegExp>> = {
+  'auth.acl.enabled': /\baclfile /,
+  'externalMaster.enabled': /"replicaof [^$\s]/,
+  'cluster.externalAccess.enabled': /\bEXTERNAL_ADDR=/,
+  'tls.enabled': /^\s*tls-port |--tls /m,
+};
+const OWN_LINES = /^\s*(?:port|tls-[\w-]+|daemonize|supervised|loglevel|logfile|dir|protected-mode)\s/;
+
+const ofCloudPirates = (rendered: Rendered): void => {
+  const { objects, set, values, product } = rendered;
+  const [server] = containersOf(set);
+  const sentinel = containersOf(set).find((container) => textAt(container, 'name') === 'sentinel');
+  const init = itemsAt(podOf(set), 'initContainers').find(
+    (container) => textAt(container, 'name') === `${product}-init`,
+  );
+  const script = commandOf(init);
+  const conf = configurationOf(rendered);
+  const isCluster = script.includes('cluster-enabled yes');
+  const architecture = isCluster ? 'cluster' : /replicaof \$/.test(script) ? 'replication' : 'standalone';
+  values.put('architecture', architecture);
+  values.putValue('replicaCount', entryAt(set.tree, 'spec', 'replicas')?.value);
+  values.put('persistence.enabled', isStored(set));
+  values.put('useDeployment', set.kind === 'Deployment');
+  values.putValue('updateStrategy', entryAt(set.tree, 'spec', 'updateStrategy')?.value);
+  putOwnBudget(rendered, set, 'pdb');
+  for (const [path, sign] of Object.entries(SIGNS)) if (sign.test(`${script}\n${conf.text}`)) values.put(path, true);
+  if (/^\s*replicaof\s/m.test(conf.text)) values.put('externalReplica.enabled', true);
+  const port = wordAfter(conf.text, 'port');
+  if (port !== undefined && port !== '0') values.put(product === 'redis' ? 'service.port' : 'service.targetPort', port);
+  const secret = entryAt(
+    itemsAt(server, 'env').find((item) => textAt(item, 'name').endsWith('_PASSWORD')),
+    'valueFrom',
+    'secretKeyRef',
+  )?.value;
+  values.put('auth.enabled', secret !== undefined);
+  if (secret !== undefined)
+    putSecret(rendered, textAt(secret, 'name'), textAt(secret, 'key'), 'auth.password', 'auth.existingSecret');
+  if (product === 'valkey') putValkeyLines(values, without(conf, OWN_LINES));
+  else {
+    const lines = without(conf, OWN_LINES);
+    values.put('config.content', isStored(set) ? lines.text : lines.text.replace(/^save ""$/m, ''), lines.line);
+    // A standalone server has these lines in its ConfigMap too.
+    const extra = architecture === 'standalone' ? undefined : /<< 'EOF'\n([^]*?)^EOF$/m.exec(script)?.[1];
+    if (extra !== undefined) values.put('extraConfig', extra, init?.line);
+    values.putTexts('extraFlags', /"\$CONFIG_FILE"(.*)$/m.exec(commandOf(server))?.[1]?.match(/\S+/g) ?? []);
+  }
+  for (const hook of ['preStop', 'postStart']) {
+    const command = textsOf(itemsAt(server, 'lifecycle', hook, 'exec', 'command'));
+    if (command !== '' && !command.endsWith('/scripts/prestop.sh')) values.put(`customScripts.${hook}.enabled`, true);
+  }
+  if (isCluster) putCluster(rendered, script);
+  if (sentinel === undefined) return;
+  const start = commandOf(sentinel);
+  putSentinels(rendered, sentinel, start, 'masterName');
+  putCare(values, sentinel, 'sentinel');
+  if (!/sentinel monitor \S+ +\$/.test(start)) values.put('sentinel.monitorTarget', 'set', sentinel.line);
+  values.put('auth.sentinel', /^\s*requirepass /m.test(start));
+  values.put('sentinel.config.announceHostnames', /announce-ip \$\{HOSTNAME\}/.test(start));
+  values.put('sentinel.preStop.enabled', entryAt(sentinel, 'lifecycle', 'preStop') !== null);
+  const hook = objects.textsOf('ConfigMap', `${set.name}-prestop-script`)?.get('prestop.sh')?.text ?? '';
+  values.put(`sentinel.${product}ShutdownWaitFailover`, !/WAIT_FOR_FAILOVER="?false/.test(hook));
+  if (objects.manifests.some(({ kind, name }) => kind === 'Service' && name.startsWith(`${set.name}-master`)))
+    values.put(`sentinel.${product === 'redis' ? 'masterService' : 'masterProxy'}.enabled`, true);
+};
+
+/** The text of the ConfigMap in the volume `config`. */
+const configurationOf = ({ objects, set }: Rendered): HeldText => {
+  const volume = itemsAt(podOf(set), 'volumes').find((one) => textAt(one, 'name') === 'config');
+  if (volume === undefined) return { text: '', line: set.tree.line };
+  const name = textAt(volume, 'configMap', 'name');
+  const texts = objects.textsOf('ConfigMap', name);
+  if (texts === null) throw objects.missing(name, { line: volume.line, key: 'volumes.config', text: name });
+  const key = textAt(itemsAt(volume, 'configMap', 'items')[0], 'key');
+  return texts.get(key) ?? [...texts].find(([file]) => file.endsWith('.conf'))?.[1] ?? { text: '', line: volume.line };
+};
+
+/** The server's own default, for a file without a `save` line. */
+const SAVE_POINTS = '3600 1 300 100 60 10000';
+
+const putValkeyLines = (values: RenderedValues, { text, line }: HeldText): void => {
+  const lines = text
+    .split('\n')
+    .map((one) => one.trim())
+    .filter((one) => one !== '' && !one.startsWith('#'));
+  const save = lines.findIndex((one) => one.startsWith('save '));
+  values.put('config.save', lines[save]?.slice('save '.length) ?? SAVE_POINTS, line);
+  values.putTexts(
+    'config.extraConfig',
+    lines.filter((_, index) => index !== save),
+    line,
+  );
+};
+
+const putCluster = ({ objects, values }: Rendered, script: string): void => {
+  const jobs = objects.manifests.filter(({ kind }) => kind === 'Job').flatMap(containersOf);
+  const order = jobs.map((job) => `${commandOf(job)}\n${textsOf(itemsAt(job, 'args'))}`).join('\n');
+  values.put('clusterReplicaCount', /--cluster-replicas (\d+)/.exec(order)?.[1] ?? 0);
+  values.put('cluster.config.nodeTimeout', wordAfter(script, 'cluster-node-timeout') ?? null);
+  values.put('cluster.config.requireFullCoverage', wordAfter(script, 'cluster-require-full-coverage') !== 'no');
+  values.put('cluster.announceHostnames', script.includes('cluster-announce-hostname'));
+};
+
+const scriptsIn = (objects: Objects, name: string): string =>
+  [...(objects.textsOf('ConfigMap', name)?.values() ?? [])].map(({ text }) => text).join('\n');
+
+const ofProject = (rendered: Rendered): void => {
+  const { objects, set, values, version } = rendered;
+  const script = scriptsIn(objects, `${set.name}-init-scripts`);
+  const isReplicated = set.kind === 'StatefulSet';
+  const countsPrimary = chartsNamed('valkey/valkey', version)[0]?.kind === 'valkey1';
+  const pods = Number(textAt(set.tree, 'spec', 'replicas') || 1);
+  values.put('replica.enabled', isReplicated);
+  values.put('replica.replicas', countsPrimary ? pods : pods - 1);
+  values.putValue('deploymentStrategy', entryAt(set.tree, 'spec', 'strategy', 'type')?.value);
+  if (isStored(set) || itemsAt(podOf(set), 'volumes').some((volume) => entryAt(volume, 'hostPath') !== null))
+    values.put(isReplicated ? 'replica.persistence.size' : 'dataStorage.persistentVolumeClaimName', 'set');
+  values.put('tls.enabled', /\btls-port /.test(script));
+  values.put('replica.disklessSync', wordAfter(script, 'repl-diskless-sync') === 'yes');
+  values.put('replica.minReplicasToWrite', wordAfter(script, 'min-replicas-to-write') ?? null);
+  values.put('replica.minReplicasMaxLag', wordAfter(script, 'min-replicas-max-lag') ?? null);
+  values.put(
+    'replica.replicationUser',
+    wordAfter(script, 'masteruser') ?? wordAfter(script, 'primaryuser') ?? 'default',
+  );
+  const service = objects.manifests.find(({ kind, name }) => kind === 'Service' && name === set.name);
+  values.putValue('service.port', entryAt(itemsAt(service?.tree, 'spec', 'ports')[0], 'port')?.value);
+  const conf = objects.textsOf('ConfigMap', `${set.name}-config`)?.get('valkey.conf');
+  if (conf !== undefined) values.put('valkeyConfig', conf.text, conf.line);
+  putOwnBudget(rendered, set, 'podDisruptionBudget');
+  putUsers(rendered, script);
+  const named = (end: string): Manifest | undefined =>
+    objects.manifests.find((one) => one.name === `${set.name}-${end}` && containersOf(one).length > 0);
+  if (named('haproxy') !== undefined) values.put('haproxy.enabled', true);
+  const sentinels = named('sentinel');
+  if (sentinels === undefined) return;
+  const start = scriptsIn(objects, `${set.name}-sentinel-scripts`);
+  putSentinels(rendered, containersOf(sentinels)[0], start, 'masterSet');
+  putPod(values, sentinels, 'sentinel');
+  putOwnBudget(rendered, sentinels, 'sentinel.podDisruptionBudget');
+  putSecret(rendered, `${set.name}-auth`, 'sentinel-password', 'sentinel.password', 'sentinel.existingSecret');
+  values.putValue('sentinel.replicas', entryAt(sentinels.tree, 'spec', 'replicas')?.value);
+  values.put('sentinel.minReadySeconds', textAt(set.tree, 'spec', 'minReadySeconds') || 0);
+  values.put('sentinel.persistence.enabled', isStored(sentinels));
+  values.put('sentinel.monitorUser', wordAfter(start, String.raw`sentinel auth-user \S+`) ?? '');
+  values.put('sentinel.preStopFailover', entryAt(containersOf(set)[0], 'lifecycle', 'preStop') !== null);
+  objects.reader.warnAt(
+    placeIn(sentinels, 'metadata', 'name'),
+    said`sentinel.extraConfig and the waiting times of the scripts are not read from manifests; using the chart's defaults. Pass the values to include them`,
+  );
+};
+
+const putUsers = (rendered: Rendered, script: string): void => {
+  const { objects, set, values } = rendered;
+  if (!/\baclfile /.test(script)) return;
+  values.put('auth.enabled', true);
+  for (const [, user = '', rules = ''] of script.matchAll(/"user ([\w-]+) on #\S+ (.*)" *>>/g)) {
+    values.put(`auth.aclUsers.${user}.permissions`, rules);
+    putSecret(
+      rendered,
+      `${set.name}-auth`,
+      `${user}-password`,
+      `auth.aclUsers.${user}.password`,
+      'auth.usersExistingSecret',
+    );
+  }
+  const config = objects.textsOf('Secret', `${set.name}-auth`)?.get('aclConfig');
+  if (config !== undefined) values.put('auth.aclConfig', config.text, config.line);
+};

@@ -1,0 +1,103 @@
+/**
+ * What start scripts do with the sentinels' answer before they use it. If there is none, they ask the data nodes, or
+ * keep the last role. If it names the starting server itself, they wait for a failover, since that server may have lost
+ * writes that its replicas have.
+ *
+ * Source: CloudPirates-io/helm-charts, the sentinel's command in `redis` and `valkey`; valkey-io/valkey-helm,
+ * `docs/internals.md`; read for their behaviour.
+ */
+import { type Host, bytes, ms } from '../../engine/index.ts';
+import { authGreetings, roleGreeting } from '../client/greetings.ts';
+import { RedisClient, type ServerName, parseServerName } from '../client/redisClient.ts';
+import { Sentinels } from '../client/sentinels.ts';
+import type { Container } from '../topology/nodeAddresses.ts';
+import { type AskSentinels, type AskedServers, type ProcessSpec, directiveOf } from '../topology/topology.ts';
+import { CONFIG_FILE } from './configFile.ts';
+
+const AGAIN_MS = 1000;
+const ROLE_TIMEOUT_MS = 3000;
+
+export interface Starting {
+  readonly host: Host;
+  readonly spec: ProcessSpec;
+  readonly container: Container;
+  readonly ask: AskSentinels;
+  isOwn(server: ServerName): boolean;
+}
+
+type Done = (primary: ServerName | null) => void;
+
+/** `answer`: the primary that the sentinels report, or null. */
+export const searchPrimary = (starting: Starting, answer: ServerName | null, done: Done): void => {
+  const { servers, keepsRole, failoverWaitMs = 0 } = starting.ask;
+  const orLast: Done = (found) => done(found ?? (keepsRole === true ? lastPrimary(starting) : null));
+  if (answer !== null) awaitFailover(starting, answer, failoverWaitMs, done);
+  else if (servers === undefined) orLast(null);
+  else askServers(starting, servers, 0, orLast);
+};
+
+const awaitFailover = (starting: Starting, primary: ServerName, leftMs: number, done: Done): void => {
+  if (leftMs <= 0 || !starting.isOwn(primary)) {
+    done(primary);
+    return;
+  }
+  const {
+    host,
+    ask: { primaryName: name, sentinels, password },
+  } = starting;
+  const circle = new Sentinels(host, { name, sentinels, ...(password === null ? {} : { password }) });
+  circle.askReplicas((replicas) => {
+    // After a promotion, the only replica that the sentinels list may be this server.
+    const left = replicas === null || replicas.length === 0 ? 0 : leftMs - AGAIN_MS;
+    host.setTimer(ms(left === 0 ? 0 : AGAIN_MS), () =>
+      circle.askPrimary((now) => awaitFailover(starting, now ?? primary, left, done)),
+    );
+  });
+};
+
+const askServers = (starting: Starting, { places, waitMs }: AskedServers, index: number, done: Done): void => {
+  const { host, spec } = starting;
+  const place = places[index];
+  if (place === undefined) {
+    if (waitMs <= 0) done(null);
+    else host.setTimer(ms(AGAIN_MS), () => askServers(starting, { places, waitMs: waitMs - AGAIN_MS }, 0, done));
+    return;
+  }
+  const server = parseServerName(place);
+  let isOver = false;
+  const client: RedisClient = new RedisClient(
+    host,
+    ROLE_TIMEOUT_MS,
+    {
+      opened: () => {
+        isOver = true;
+        client.close('answered');
+        done(server);
+      },
+      lost: () => {
+        if (!isOver) askServers(starting, { places, waitMs }, index + 1, done);
+      },
+    },
+    [...loginOf(spec), roleGreeting('primary')],
+  );
+  client.open(server);
+};
+
+/** With the credentials that the process itself uses for data nodes. */
+const loginOf = (spec: ProcessSpec): ReturnType<typeof authGreetings> => {
+  const valueOf = (own: string, ofSentinel: string): string | undefined =>
+    directiveOf(spec, own)?.[0] ??
+    spec.directives.find(([word, option]) => word === 'sentinel' && option === ofSentinel)?.[3];
+  const user = valueOf('masteruser', 'auth-user');
+  return authGreetings(valueOf('masterauth', 'auth-pass')).map((greeting) =>
+    user === undefined ? greeting : { ...greeting, argv: [bytes('AUTH'), bytes(user), ...greeting.argv.slice(1)] },
+  );
+};
+
+/** The primary in the configuration that the server has left; null: it has left none. */
+const lastPrimary = ({ container, spec }: Starting): ServerName | null => {
+  const text = container.read(CONFIG_FILE);
+  if (text === null) return null;
+  const [, host = container.address, port = spec.port] = /^replicaof "?([^\s"]+)"? (\d+)/m.exec(text) ?? [];
+  return parseServerName(`${host}:${port}`);
+};
