@@ -19,6 +19,10 @@ export const placeOf = ({ file, line, key }: Place, mainFile: string): string =>
 export const placedError = (placed: Place, mainFile: string, message: Sentence): ScenarioError =>
   new ScenarioError(asLine(said`${placeOf(placed, mainFile)}: ${message}`));
 
+/** The error for a file that is not a part of the deployment in `whole`. */
+export const doesNotGo = ({ file }: { readonly file: string }, whole: { readonly file: string }): ScenarioError =>
+  new ScenarioError(said`${file}:1: file: cannot be combined with ${whole.file}, which describes a whole deployment`);
+
 /** Characters of a message at most. */
 const MESSAGE_MAX = 380;
 
@@ -38,7 +42,7 @@ export const asLine = (sentence: Sentence): Sentence => {
  * the line after its key.
  */
 export const movedToLine = (text: string, line: number): string =>
-  '\n'.repeat(text.trimEnd().includes('\n') ? line : line - 1) + text;
+  '\n'.repeat(text.trimEnd().includes('\n') ? line : Math.max(0, line - 1)) + text;
 
 const isAbsolute = (path: string): boolean => /^(?:[A-Za-z]:)?\//.test(path);
 

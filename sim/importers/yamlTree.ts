@@ -50,8 +50,9 @@ export interface YamlMap {
 export const yamlError = (file: string, line: number, key: string, message: Sentence): ScenarioError =>
   placedError({ line, key }, file, message);
 
-/** Reads `text`; throws `ScenarioError`. An empty file is an error too, since there is nothing to deploy. */
-export const readYaml = (text: string, file: string): YamlValue => {
+/** Reads a text; throws `ScenarioError`. An empty file is an error too, since there is nothing to deploy. */
+export const readYaml = (given: string, file: string): YamlValue => {
+  const text = withLineFeeds(given);
   boundText(text, file);
   const lines = new LineCounter();
   const document = parseDocument(text, { ...OPTIONS, lineCounter: lines });
@@ -61,7 +62,8 @@ export const readYaml = (text: string, file: string): YamlValue => {
 };
 
 /** The documents of a file that may have several; empty ones are left out. Together they are as large as one may be. */
-export const readYamlDocuments = (text: string, file: string): readonly YamlValue[] => {
+export const readYamlDocuments = (given: string, file: string): readonly YamlValue[] => {
+  const text = withLineFeeds(given);
   boundText(text, file);
   const lines = new LineCounter();
   let nodes = 0;
@@ -78,8 +80,19 @@ export const readYamlDocuments = (text: string, file: string): readonly YamlValu
 /** Duplicate keys are found below, since the library's own check needs quadratic time. */
 const OPTIONS = { prettyErrors: false, version: '1.2', uniqueKeys: false } as const;
 
+/** A carriage return alone ends a line in YAML, but not for the library. */
+const withLineFeeds = (text: string): string => text.replace(/\r(?!\n)/g, '\n');
+
 const boundText = (text: string, file: string): void => {
   if (text.length > YAML_SIZE_MAX) throw yamlError(file, 1, 'file', said`larger than ${YAML_SIZE_MAX} characters`);
+  const fence = /^\uFEFF?```/m.exec(text);
+  if (fence !== null)
+    throw yamlError(
+      file,
+      text.slice(0, fence.index).split('\n').length,
+      'YAML',
+      said`is a Markdown code fence; remove it`,
+    );
   boundDepth(text, file);
   refuseBlanks(text, file);
 };

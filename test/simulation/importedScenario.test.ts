@@ -159,3 +159,14 @@ test('sentinels that elect nobody are no success', () => {
   );
   expect(runScenario(scenario, SEED).failures).toEqual(['failovers: 0, expected 1 to any']);
 });
+
+test.each([
+  [
+    'two images',
+    services(
+      'main: { image: bitnami/redis, environment: [REDIS_REPLICATION_MODE=master, REDIS_PASSWORD=géheim비밀] }',
+      'replica: { image: redis, command: --requirepass géheim비밀 --masterauth géheim비밀 --replicaof main 6379 }',
+    ),
+  ],
+  ['a chart', 'auth: { password: géheim비밀 }\nsentinel: { enabled: true, downAfterMilliseconds: 2000 }\n'],
+])('a password that is not ASCII works in %s', (_what, text) => expect(problemsOf(mainJob(text))).toEqual([]));

@@ -418,12 +418,8 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   'is disabled: this release does not install Redis, and these values do not describe the one it uses':
     '꺼져 있습니다. 이 릴리스는 Redis를 설치하지 않고, 사용하는 Redis는 이 값 파일에 없습니다',
   "does not identify its chart; assuming Bitnami's {0}": '어느 차트의 값인지 알 수 없어서 Bitnami의 {0:으로} 봅니다',
-  "contains no values for a supported chart: Bitnami's redis and redis-cluster, redis-ha, or the Valkey charts":
-    'Bitnami의 redis와 redis-cluster, redis-ha, Valkey 차트의 값이 없습니다',
   "is one of several deployments in this file ({0} is another); pass one at a time: an extra file with '{1}: {enabled: false}' excludes this one":
     "이 파일에는 배포가 여럿 있습니다({0}도 배포입니다). 하나씩 주세요. '{1}: {enabled: false}'가 있는 파일을 더하면 이 배포는 빠집니다",
-  'belongs to {0}, which is not supported yet; the charts from Bitnami, redis-ha and the Valkey project are supported':
-    '{0}의 값인데 아직 지원하지 않습니다. Bitnami, redis-ha, Valkey 프로젝트의 차트를 지원합니다',
   'must be a map of values': '값의 맵이어야 합니다',
   'is false, so the cluster is never created': 'false라서 클러스터를 만들 노드가 없습니다',
   'changes what is started, which is not supported yet': '시작되는 것을 바꾸는 설정이며, 아직 지원하지 않습니다',
@@ -433,7 +429,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "'{0}' is not a valid Kubernetes name of at most {1} characters":
     "'{0}'{:은} {1}자 이하의 Kubernetes 이름이 아닙니다",
   'is not used: {0} overrides it': '쓰이지 않습니다. {0:이} 우선합니다',
-  'must contain only printable ASCII characters and no spaces': '공백 없이 인쇄 가능한 ASCII 문자로만 써야 합니다',
   "is empty, so the chart generates a random password; using '{0}' as a placeholder":
     "비어 있어서 차트가 무작위로 정합니다. 여기서는 비밀번호를 '{0}'{:으로} 대신합니다",
   "cannot be read; using '{0}' as a placeholder password": "여기서는 읽을 수 없어서 비밀번호를 '{0}'{:으로} 대신합니다",
@@ -488,8 +483,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "'{0}': users other than 'default' are not supported yet": "'{0}': 'default'가 아닌 사용자는 아직 지원하지 않습니다",
   'cannot be shared by {0} sentinels: they would be treated as one':
     '센티널 {0}개에 함께 줄 수 없습니다. 센티널 하나로 여겨집니다',
-  "'{0}' bypasses the image's setup": "'{0}'{:은} 이미지가 준비한 설정을 거치지 않습니다",
-  'must contain only printable ASCII characters': '인쇄 가능한 ASCII 문자로만 써야 합니다',
   'differs from {0}': '{0}의 값과 다릅니다',
   "the value in Secret {0} ends with a newline, which the simulation ignores; a real client that sends it may be rejected. Encode the value with 'echo -n'":
     "Secret {0}의 값이 줄바꿈으로 끝납니다. 여기서는 줄바꿈을 무시하지만, 실제 클라이언트가 이를 함께 보내면 거부될 수 있습니다. 값을 'echo -n'으로 인코딩하세요",
@@ -498,10 +491,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "is '{0}', but {1} is '{2}'": "'{0}'인데, {1:은} '{2}'입니다",
   'not used in this version: {0}': '이 버전에서는 쓰이지 않음: {0}',
   "'{0}' is not provided by any mount in this file": "'{0}'{:은} 이 파일에서 마운트된 것이 아닙니다",
-  "overrides the image's entrypoint, which performs all of the setup":
-    '설정을 준비하는 이미지의 엔트리포인트를 바꿉니다',
-  "'{0}' bypasses the image's setup; put flags after its run.sh or in REDIS_EXTRA_FLAGS":
-    "'{0}'{:은} 이미지가 준비한 설정을 거치지 않습니다. 플래그는 run.sh 뒤나 REDIS_EXTRA_FLAGS에 쓰세요",
   "'{0}' is on a volume, whose contents the importer cannot read": "'{0}'{:은} 볼륨에 있어서 내용을 읽을 수 없습니다",
   'refers to a file that cannot be read: {0}': '읽을 수 없는 파일을 가리킵니다: {0}',
   'is yes: the container exits as soon as the server moves to the background':

@@ -22,18 +22,12 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
   "{0}: '{1}' is not fetched, so its contents are missing": "{0}: '{1}'{:은} 찾아보지 않아 여기에 빠져 있습니다",
 
   // Releases of charts.
-  'installs {0}, but no supported Redis chart; the charts from Bitnami, redis-ha and the Valkey project are supported':
-    '{0:을} 설치하며, 여기서 읽을 수 있는 Redis는 없습니다. Bitnami, redis-ha, Valkey 프로젝트의 차트를 읽을 수 있습니다',
   'is one of several deployments ({0} is another); pass one at a time':
     '여러 배포 중 하나이고 {0:이} 또 하나입니다. 한 번에 하나씩 주세요',
   '{0}: installs {1} and is ignored': '{0}: {1:을} 설치하므로 제외됩니다',
-  'is the {0} chart from {1}, which is not supported yet; the charts from Bitnami, redis-ha and the Valkey project are supported':
-    '{1}의 {0} 차트는 아직 지원하지 않습니다. Bitnami, redis-ha, Valkey 프로젝트의 차트를 지원합니다',
   '{0} is not Redis and would behave differently': '{0:은} Redis가 아니므로 다르게 동작합니다',
   '{0}: {1} {2} is not in these files, so its values are missing; pass its file too':
     '{0}: {1} {2:이} 이 파일들에 없어 그 내용이 빠져 있습니다. 그 파일도 함께 주세요',
-  'the values are in {0}, which is not loaded automatically; pass that file directly':
-    '값이 {0}에 있는데 여기서는 읽지 않습니다. 그 파일을 직접 주세요',
   '{0}: the values in {1} are missing: only the values in this file are read':
     '{0}: {1}의 내용이 빠져 있습니다. 이 파일에 있는 값만 읽습니다',
   "{0}: '{1}' sets a single list item, which is not supported; put the whole list in the values":

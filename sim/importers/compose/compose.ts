@@ -179,7 +179,10 @@ const readServices = (
   applications: readonly string[],
 ): KnownServices => {
   const entry = tree.entries.get('services');
-  if (entry === undefined) throw reader.error(tree.line, 'services', said`is missing`);
+  if (entry === undefined) {
+    const lacking = ['apiVersion', 'kind'].filter((key) => !tree.entries.has(key));
+    throw reader.error(tree.line, lacking.length === 1 ? lacking.join() : 'services', said`is missing`);
+  }
   const services: ComposeService[] = [];
   const bystanders: Bystander[] = [];
   for (const [name, service] of reader.map(entry, 'services').entries) {

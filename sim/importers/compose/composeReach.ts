@@ -146,10 +146,6 @@ export const checkReachable = (reader: ComposeReader, node: ComposeNode, other: 
   if (node.service.place.beside !== null || other.service.place.beside !== null) return;
   const theirs = networksOf(other);
   if (networksOf(node).some((network) => theirs.includes(network))) return;
-  const placed = node.service.networks[0];
-  throw reader.error(
-    placed?.line ?? node.service.line,
-    `${node.service.path}.networks`,
-    said`shares no network with ${other.service.name}, ${role}`,
-  );
+  const place = node.service.networks[0] ?? { line: node.service.line, key: `${node.service.path}.networks` };
+  throw reader.errorAt(place, said`shares no network with ${other.service.name}, ${role}`);
 };

@@ -32,6 +32,7 @@ export const importConf = (files: readonly DeploymentFile[], read: ReadText, ver
     if (servers.length === TOPOLOGY_MACHINES_MAX) {
       throw placedError({ line: 1, key: 'file' }, file, said`more than ${TOPOLOGY_MACHINES_MAX} files`);
     }
+    if (text.trim() === '') warn(said`${file}: is empty; using the Redis defaults`);
     servers.push(readConfServer(file, text, read, new Set(servers.map(({ name }) => name)), warn));
   }
   return joinServers(servers, warnings, versions);

@@ -64,6 +64,12 @@ const expand = (
       said`starts with a byte-order mark, which prevents redis-server from starting; save it as UTF-8 without a BOM`,
     );
   }
+  if (!text.includes('\n') && /\r./.test(text))
+    throw placedError(
+      { line: 1, key: 'file' },
+      file,
+      said`ends its lines with carriage returns only, so redis-server reads it as one line; save it with LF or CRLF`,
+    );
   const lines: ConfLine[] = [];
   for (const directive of parse(text, file, key)) {
     const at: Placed = { file, line: lineOf(directive), key: key ?? directive.name, text: directive.values.join(' ') };

@@ -46,7 +46,3 @@ export const deploymentKind = ({ file, text }: DeploymentFile): DeploymentKind =
   if (/^\s*(?:---|%YAML|[{[]|-\s|[^\s:"']+\s*:(?:\s|$)|"[^"]*"\s*:|'[^']*'\s*:)/.test(first)) return 'yaml';
   return /\.(?:ya?ml|json)$/i.test(file) ? 'yaml' : 'conf';
 };
-
-/** The error for a file that is not a part of the deployment in `whole`. */
-export const doesNotGo = ({ file }: DeploymentFile, whole: DeploymentFile): ScenarioError =>
-  new ScenarioError(said`${file}:1: file: cannot be combined with ${whole.file}, which describes a whole deployment`);

@@ -15,11 +15,12 @@ import { ImageVersions } from '../imageVersions.ts';
 import { importKubernetes } from '../kubernetes/importKubernetes.ts';
 import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
+import { doesNotGo } from '../placed.ts';
 import { SourceTexts } from '../secrets/sourceTexts.ts';
 import { type ReadText, type Topology, VERSION_DEFAULT } from '../../topology/topology.ts';
 import { entryAt, readYaml, textAt } from '../yamlTree.ts';
 import { isAnsible, refusalOfAnsible } from './ansibleFiles.ts';
-import { type DeploymentChoice, type DeploymentFile, deploymentKind, doesNotGo } from './deploymentFile.ts';
+import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './deploymentFile.ts';
 import { isTerraform, refusalOfTerraform } from './managedServices.ts';
 
 export { type DeploymentChoice, type DeploymentFile, noOtherFiles } from './deploymentFile.ts';

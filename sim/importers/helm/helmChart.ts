@@ -10,7 +10,7 @@ import { unknownName } from '../../text/nearest.ts';
 import { type YamlEntry, type YamlMap, yamlError } from '../yamlTree.ts';
 import { OF_CLOUDPIRATES_VALKEY, chartByKeys, hasAt, refuseOtherChart, refuseUnknownKeys } from './chartKeys.ts';
 import type { ChartPlace } from './helmReader.ts';
-import { CHART_NAMES, type ChartKind, type KnownChart, RENDER_IT, chartsNamed } from './knownCharts.ts';
+import { CHART_NAMES, type ChartKind, type KnownChart, RENDER_IT, chartsNamed, isPinned } from './knownCharts.ts';
 import type { Values } from './valuesFiles.ts';
 
 export interface Chart {
@@ -81,6 +81,7 @@ const CHART_NAME = /^(?:redis|valkey)(?:-(?:cluster|ha))?$/i;
  * Throws `ScenarioError` if there are values of several charts, or of one that is not read here.
  */
 export const findChart = (values: Values, wanted?: string): Chart | null => {
+  checkVersion(wanted);
   const { tree } = values;
   if (tree.entries.has('services') && wanted === undefined) return null;
   const below = chartsBelow(values);
@@ -123,6 +124,12 @@ const checked = (chart: Chart): Chart => {
   refuseOtherChart(values, root, rootPath);
   if (chart.isAssumed && chart.kind === 'redis') refuseUnknownKeys(values, root, rootPath);
   return chart;
+};
+
+const checkVersion = (wanted: string = ''): void => {
+  const version = /@(.*)/s.exec(wanted)?.[1];
+  if (version !== undefined && !isPinned(version))
+    throw new ScenarioError(said`--chart: '${version}' is not a version such as 18.6.3 or 18.x`);
 };
 
 const chosenIn = (values: Values, rootPath: string, wanted: string): Chart => {
@@ -179,6 +186,7 @@ const MAKERS: readonly (readonly [RegExp, string])[] = [
  * `ScenarioError`.
  */
 export const chartOfRelease = (values: Values, released: ReleasedChart, wanted?: string): Chart | null => {
+  checkVersion(wanted);
   const { repository, version } = released;
   const name = released.name.toLowerCase();
   if (!CHART_NAME.test(name)) {

@@ -8,6 +8,7 @@ import { utf8 } from '../../../engine/core/bytes.ts';
 import { said } from '../../../engine/core/said.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { lineOfWords, readConf } from '../conf/redisConf.ts';
+import { PRIMARY_NAME_DEFAULT } from '../images/bitnamiDefaults.ts';
 import { movedToLine } from '../placed.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import type { HelmReader } from './helmReader.ts';
@@ -65,7 +66,7 @@ export const readQuorum = (reader: HelmReader, nameAt: string, count: number): n
         : said`is ${quorum}, but there are only ${count} sentinels: the quorum can never be reached`,
     );
   }
-  const primaryName = reader.text(nameAt, 'mymaster');
+  const primaryName = reader.text(nameAt, PRIMARY_NAME_DEFAULT);
   if (!/^[A-Za-z0-9.\-_]{1,63}$/.test(primaryName))
     throw reader.error(nameAt, said`'${primaryName}' is not a valid primary name for Sentinel`);
   return quorum;

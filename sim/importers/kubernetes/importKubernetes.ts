@@ -1,8 +1,9 @@
 /** Imports manifests of Kubernetes: texts in, topology out. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type DeploymentFile, doesNotGo } from '../deployment/deploymentFile.ts';
+import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { ReadText, Topology } from '../../topology/topology.ts';
+import { doesNotGo } from '../placed.ts';
 import { Warnings } from '../warnings.ts';
 import { importRelease } from './importRelease.ts';
 import { importOperated } from './importOperated.ts';

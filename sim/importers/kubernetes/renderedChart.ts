@@ -24,6 +24,8 @@ export const importRendered = (objects: Objects, versions: ImageVersions): Topol
     const read = chart === null ? null : readerOf(chart.name, set);
     if (chart === null || read === null) continue;
     const values = new RenderedValues(objects, set);
+    // Earlier releases read the tag of only one chart.
+    if (!versions.isEarlier || read === ofBitnami) putTag(values, set);
     read(objects, set, values);
     const found = chartOfRelease(values.merged(), chart);
     if (found !== null) return importChart(found, objects.reader.warnings, versions);
@@ -49,6 +51,9 @@ const readerOf = (name: string, set: Manifest): Reader | null => {
 
 export const containersOf = ({ tree }: Manifest): readonly YamlValue[] =>
   itemsAt(tree, 'spec', 'template', 'spec', 'containers');
+
+export const putTag = (values: RenderedValues, set: Manifest): void =>
+  values.put('image.tag', /:([^:/@]+)(?:@.*)?$/.exec(textAt(containersOf(set)[0], 'image'))?.[1] ?? '');
 
 const variableOf = (container: YamlValue | undefined, name: RegExp): string =>
   textAt(
@@ -179,7 +184,6 @@ const ofBitnami: Reader = (objects, set, values) => {
   const [server, sentinel] = containersOf(set);
   const hasSentinels = role === 'node';
   values.put('fullnameOverride', name);
-  values.put('image.tag', /:([^:/@]+)(?:@.*)?$/.exec(textAt(server, 'image'))?.[1] ?? '');
   const replicas = hasSentinels ? set : beside(['replicas']);
   const primary = hasSentinels ? undefined : (beside(['master', 'primary']) ?? set);
   values.put('architecture', replicas === undefined ? 'standalone' : 'replication');

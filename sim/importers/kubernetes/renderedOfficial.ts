@@ -22,6 +22,7 @@ import {
   putBudget,
   putCare,
   putGrace,
+  putTag,
   textsOf,
   without,
 } from './renderedChart.ts';
@@ -62,9 +63,8 @@ const commandOf = (container: YamlValue | undefined): string => textsOf(itemsAt(
 const podOf = ({ tree }: Manifest): YamlValue | undefined => entryAt(tree, 'spec', 'template', 'spec')?.value;
 
 const putCommon = ({ set, values }: Rendered): void => {
-  const [server] = containersOf(set);
   values.put('fullnameOverride', set.name);
-  values.put('image.tag', /:([^:/@]+)(?:@.*)?$/.exec(textAt(server, 'image'))?.[1] ?? '');
+  putTag(values, set);
   putPod(values, set, '');
   putGrace(values, set, '');
 };

@@ -8,6 +8,8 @@ import type { Part, Script, Word } from './shellSyntax.ts';
 import { withoutLineEnds } from './shellText.ts';
 import type { ShellWork } from './shellWork.ts';
 
+const isArguments = (part: Part): boolean => part.kind === 'variable' && part.name === '@' && part.operator === '';
+
 export class ShellValues {
   private readonly variables: Map<string, string>;
   /** What a script prints, for `$(…)`. */
@@ -68,10 +70,17 @@ export class ShellValues {
 
   /** What is not quoted is split at blanks, and `"$@"` has as many words as there are arguments. */
   fieldsOf(word: Word): readonly string[] {
+    // Without arguments, "$@" is no field at all.
+    if (
+      this.args.length === 0 &&
+      word.some(isArguments) &&
+      word.every((part) => isArguments(part) || (part.kind === 'text' && part.text === ''))
+    )
+      return [];
     const fields: string[] = [];
     let current: string | null = null;
     for (const part of word) {
-      const isAll = part.kind === 'variable' && part.name === '@' && part.operator === '';
+      const isAll = isArguments(part);
       const pieces = isAll
         ? this.args
         : part.isQuoted || part.kind === 'text'

@@ -204,7 +204,11 @@ services:
       compose(redis('a', [], ['REDIS_PASSWORD_FILE=/run/secret'])),
       /REDIS_PASSWORD_FILE: '\/run\/secret' is not provided by any mount in this file$/,
     ],
-    ['a password that no wire could tell', compose(redis('a', [], ['REDIS_PASSWORD=gehéim'])), /printable ASCII/],
+    [
+      'a password with a tab',
+      compose(redis('a', [], ['REDIS_PASSWORD=ge\theim'])),
+      /must not contain control characters/,
+    ],
     [
       'a replica that does not know the password',
       compose(redis('redis-main', [], ['REDIS_PASSWORD=a']), REPLICA),

@@ -305,10 +305,10 @@ services:
       /^c\.yaml:1: include: services\.a is declared twice; remove one of them$/,
     ],
     [
-      "a command that goes past Bitnami's set-up",
-      'services:\n  a: { image: bitnami/redis, command: redis-server --port 1, environment: [ALLOW_EMPTY_PASSWORD=yes] }\n',
+      "a server of its own after Bitnami's setup",
+      'services:\n  a: { image: bitnami/redis, command: sh -c "/opt/bitnami/scripts/redis/setup.sh && redis-server", environment: [ALLOW_EMPTY_PASSWORD=yes] }\n',
       {},
-      /services\.a\.command: 'redis-server --port 1' bypasses the image's setup/,
+      /services\.a\.command: starts its own server after the image's setup/,
     ],
   ])('refuses %s', (_what, text, files, message) => {
     expect(messageOf(text, files)).toMatch(message);

@@ -243,12 +243,12 @@ metrics: { enabled: true }
     [
       'another chart',
       'postgresql: { auth: { database: x } }',
-      /^v\.yaml:1: file: contains no values for a supported chart: Bitnami's redis and redis-cluster, /,
+      /^v\.yaml:1: file: contains no values for a supported chart; name the chart with --chart, or /,
     ],
     [
       'the values of another chart',
       'image: { repository: bitnami/postgresql }\nprimary: {}\n',
-      /contains no values for a supported chart: Bitnami/,
+      /contains no values for a supported chart; .* helm template /,
     ],
     [
       'two deployments in one file',
@@ -327,9 +327,9 @@ metrics: { enabled: true }
     ['a flag without a name', `${MINIMAL}replica: { extraFlags: [yes, --a] }`, /'yes' is not preceded by an --option$/],
     ['flags that are no list', `${MINIMAL}replica: { extraFlags: --a }`, /replica\.extraFlags: must be a list$/],
     [
-      'a password that no wire could tell',
-      'auth: { password: gehéim }\nsentinel: { enabled: true }',
-      /auth\.password: must contain only printable/,
+      'a password with a space',
+      'auth: { password: ge heim }\nsentinel: { enabled: true }',
+      /auth\.password: must not contain spaces/,
     ],
   ])('refuses %s in one line with file, line and key', (_name, text, message) => {
     let said: unknown;

@@ -74,12 +74,7 @@ describe('what is not for these charts', () => {
     [
       "groundhog2k's",
       'haMode: { enabled: true }\n',
-      /^v\.yaml:1: haMode: belongs to groundhog2k's redis or valkey chart, which is not supported yet; /,
-    ],
-    [
-      "CloudPirates'",
-      'architecture: replication\nreplicaCount: 3\nsentinel: { enabled: true }\n',
-      /^v\.yaml:2: replicaCount: belongs to CloudPirates' redis or valkey chart/,
+      /^v\.yaml:1: haMode: belongs to groundhog2k's redis or valkey chart, whose values are not supported; /,
     ],
     ['KeyDB', 'nodes: 3\nactiveReplicas: "yes"\n', /^v\.yaml:2: activeReplicas: belongs to Enapter's keydb chart/],
     [

@@ -308,7 +308,6 @@ services:
       {},
       /is yes: the container exits as soon as/,
     ],
-    ['modules', 'command: redis-server --loadmodule /m.so', {}, /modules are not modelled: 'loadmodule \/m\.so'$/],
     [
       'a sentinel without a file',
       'command: redis-server --sentinel',

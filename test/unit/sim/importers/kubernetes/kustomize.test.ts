@@ -43,9 +43,6 @@ test('resources of resources, with the files beside them', () => {
     'open',
   ]);
   expect(topology.warnings).toEqual([]);
-  expect(load(`${TOP}patches: []\n`).warnings).toEqual([
-    "prod/kustomization.yaml:3: patches: is not applied; to include it, pass the output of 'kubectl kustomize'",
-  ]);
 });
 
 test('what is wrong in them is told at its place', () => {
@@ -58,4 +55,54 @@ test('what is wrong in them is told at its place', () => {
   expect(refusalOf(() => load(TOP.replace('../base', '.')))).toMatch(
     /^prod\/kustomization\.yaml:1: resources: '\.' not found$/,
   );
+});
+
+const WEB = SET.replace('StatefulSet', 'Deployment')
+  .replace('name: cache', 'name: web')
+  .replace(/ {8}- name: redis[^]*/, '        - { name: web, image: shop/web }\n');
+const WITH_WEB = {
+  ...FILES,
+  'prod/web.yaml': WEB,
+  'prod/more.yaml': 'apiVersion: apps/v1\nkind: StatefulSet\nmetadata: { name: cache }\nspec: { replicas: 2 }\n',
+  'prod/part/kustomization.yaml': 'kind: Component\npatches: [{ path: ../more.yaml }]\n',
+};
+const both = (change: string): Topology => load(`${TOP.replace('../base', '../base, web.yaml')}${change}\n`, WITH_WEB);
+
+test.each([
+  ['patches: [{ target: { kind: StatefulSet }, patch: "[]" }]', 'StatefulSet cache'],
+  ['patches: [{ target: { name: "ca.*" }, patch: "[]" }]', 'StatefulSet cache'],
+  ['patches: [{ target: { labelSelector: tier=data }, patch: "[]" }]', 'StatefulSet cache'],
+  ['patches: [{ patch: "{ kind: ConfigMap, metadata: { name: config } }" }]', 'ConfigMap config'],
+  ['patchesStrategicMerge: [more.yaml]', 'StatefulSet cache'],
+  ['patchesJson6902: [{ target: { kind: Secret, name: word }, path: none.yaml }]', 'Secret word'],
+  ['replacements: [{ targets: [{ select: { name: cache } }] }]', 'StatefulSet cache'],
+  ['components: [part]', 'StatefulSet cache'],
+  ['namePrefix: prod-', 'StatefulSet cache'],
+])('%s is refused, with the command that applies it', (change, what) => {
+  expect(refusalOf(() => both(change))).toContain(
+    `is not applied, but affects ${what}; check the result instead: kubectl kustomize prod | npx faultline check -`,
+  );
+});
+
+test('a Redis chart needs --enable-helm', () => {
+  expect(refusalOf(() => both('helmCharts: [{ name: redis }]'))).toContain('kubectl kustomize --enable-helm prod |');
+});
+
+test('a patch of another workload is no omission, but one of an unknown object is', () => {
+  const other = both('patches: [{ target: { name: web }, patch: "[]" }]');
+  expect([other.warnings[0], other.omissions]).toEqual([
+    'prod/kustomization.yaml:3: patches: is not applied; it affects only Deployment web',
+    undefined,
+  ]);
+  expect(both('patches: [{ target: { name: remote }, patch: "[]" }]').omissions?.map(({ name }) => name)).toEqual([
+    'patch',
+  ]);
+});
+
+test('images and replicas are applied', () => {
+  const { processes } = both('images: [{ name: redis, newTag: "7.4" }]\nreplicas: [{ name: cache, count: 2 }]');
+  expect(processes.map(({ name, version }) => `${name} ${version}`)).toEqual([
+    'cache-0 redis-7.4',
+    'cache-1 redis-7.4',
+  ]);
 });

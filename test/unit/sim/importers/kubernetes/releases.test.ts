@@ -168,12 +168,12 @@ describe('what is refused, at its place', () => {
     [
       'none of them',
       [flux('podinfo', 'replicaCount: 2\n')],
-      'a.yaml:6: spec.chart.spec.chart: installs podinfo, but no supported Redis chart; the charts from Bitnami, redis-ha and the Valkey project are supported',
+      'a.yaml:6: spec.chart.spec.chart: installs podinfo, but no supported Redis chart; check its manifests instead: helm template RELEASE CHART -f VALUES | npx faultline check -',
     ],
     [
       'the chart of somebody else',
-      [flux('redis', ''), REPOSITORY.replace('registry-1.docker.io/bitnamicharts', 'ghcr.io/cloudpirates-io/charts')],
-      'a.yaml:6: spec.chart.spec.chart: is the redis chart from CloudPirates, which is not supported yet; the charts from Bitnami, redis-ha and the Valkey project are supported',
+      [flux('redis', ''), REPOSITORY.replace('registry-1.docker.io/bitnamicharts', 'ghcr.io/groundhog2k/charts')],
+      'a.yaml:6: spec.chart.spec.chart: is the redis chart from groundhog2k, whose values are not supported; check its manifests instead: helm template RELEASE CHART -f VALUES | npx faultline check -',
     ],
     [
       'another server',
@@ -183,7 +183,7 @@ describe('what is refused, at its place', () => {
     [
       'values elsewhere',
       [argo('chart: redis', 'valueFiles: [$values/prod.yaml]\n')],
-      'a.yaml:10: valueFiles: the values are in $values/prod.yaml, which is not loaded automatically; pass that file directly',
+      'a.yaml:10: valueFiles: the values are in $values/prod.yaml, which was not found; pass that file too',
     ],
     [
       'a template',

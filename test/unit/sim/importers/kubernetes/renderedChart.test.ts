@@ -160,7 +160,7 @@ test("Bitnami's redis-cluster", () => {
     plain(
       load(
         'fullnameOverride: shop\npassword: open\ncluster: { nodes: 8, replicas: 1 }\nredis: { useAOFPersistence: "no", configmap: "maxmemory 1gb" }\n',
-        `redis: ${BARE}\npdb: { create: false }\n`,
+        `redis: ${BARE}\npdb: { create: false }\nimage: { tag: '7.2' }\n`,
       ),
     ),
   );
@@ -194,6 +194,6 @@ test('redis-ha', () => {
     ),
   ].join('---\n');
   const values =
-    'fullnameOverride: shop\nauth: true\nredisPassword: open\nreplicas: 3\nredis: { masterGroupName: jobs, config: { maxmemory: 100mb, save: "900 1" } }\nsentinel: { quorum: 3, config: { down-after-milliseconds: 4000 } }\n';
+    'fullnameOverride: shop\nimage: { tag: 8.0-alpine }\nauth: true\nredisPassword: open\nreplicas: 3\nredis: { masterGroupName: jobs, config: { maxmemory: 100mb, save: "900 1" } }\nsentinel: { quorum: 3, config: { down-after-milliseconds: 4000 } }\n';
   expect(plain(load(text))).toEqual(plain(load(values, `redis: { ${NO_PROBES} }\nsentinel: { ${NO_PROBES} }\n`)));
 });

@@ -141,9 +141,7 @@ test.each<[string, Files]>([
   ],
   [
     'a command of a Bitnami image',
-    {
-      'c.yaml': `services:\n  redis:\n    image: bitnami/redis:7.0\n    command: redis-server --requirepass ${MARKER}\n`,
-    },
+    { 'c.yaml': `services:\n  redis:\n    image: bitnami/redis:7.0\n    command: mine --requirepass ${MARKER}\n` },
   ],
 ])('the error about %s does not quote the password', (_, files) => {
   let error: unknown;

@@ -1,0 +1,36 @@
+/** Imports deployments from texts by file name. */
+import { ScenarioError } from '../../engine/core/errors.ts';
+import { type DeploymentChoice, importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
+import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
+
+export type Texts = Readonly<Record<string, string>>;
+
+/** `given` are the arguments of the command; `others` are files that they may refer to. */
+export const loadTexts = (given: Texts, others: Texts = {}, choice: DeploymentChoice = {}): Topology =>
+  importDeployment(
+    Object.entries(given).map(([file, text]) => ({ file, text })),
+    (file) => {
+      const text = others[file] ?? given[file];
+      if (text === undefined) throw new ScenarioError(`${file}: file not found`);
+      return text;
+    },
+    [],
+    choice,
+  );
+
+/** What runs, without the places in the files. */
+export const whatRuns = ({ machines, processes, cluster }: Topology): unknown => ({
+  machines,
+  cluster,
+  processes: processes.map(({ origin: _origin, ...process }) => process),
+});
+
+export const processNamed = ({ processes }: Topology, name: string): ProcessSpec => {
+  const found = processes.find((process) => process.name === name);
+  if (found === undefined) throw new Error(`no process ${name} among ${processes.map((one) => one.name).join(', ')}`);
+  return found;
+};
+
+/** The directives of a process, one line each. */
+export const linesOf = (topology: Topology, name: string): readonly string[] =>
+  processNamed(topology, name).directives.map((words) => words.join(' '));

@@ -1,0 +1,230 @@
+/** Files that Docker, Redis or Argo CD accept are read, and the others are refused with their cause. */
+import { describe, expect, test } from 'vitest';
+import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
+import type { Topology } from '../../../../../sim/topology/topology.ts';
+import { type Texts, linesOf, loadTexts, processNamed, whatRuns } from '../../../../support/deploymentTexts.ts';
+import { refusalOf } from '../../topology/refusalOf.ts';
+
+const compose = (...services: readonly string[]): string =>
+  `services:\n${services.map((one) => `  ${one}\n`).join('')}`;
+const one = (service: string, others: Texts = {}): Topology =>
+  loadTexts({ 'c.yaml': compose(`store: { ${service} }`) }, others);
+
+describe('a Bitnami image', () => {
+  const IMAGE = 'image: bitnami/redis:7.2';
+  const OPEN = `${IMAGE}, environment: [ALLOW_EMPTY_PASSWORD=yes]`;
+  const SCRIPTS = '/opt/bitnami/scripts/redis';
+
+  test('runs its own command as given, without the setup', () => {
+    const topology = one(
+      `${IMAGE}, environment: [REDIS_PASSWORD=unused], command: redis-server --protected-mode no --dir /bitnami/redis/data`,
+    );
+    expect(linesOf(topology, 'store')).toEqual(['protected-mode yes', 'protected-mode no', 'dir /bitnami/redis/data']);
+    expect(topology.warnings).toEqual([
+      "c.yaml:2: services.store.environment: not read, because the command bypasses the image's setup: REDIS_PASSWORD",
+    ]);
+  });
+
+  test('keeps its data only on a volume, and cannot save to its working directory', () => {
+    const saving = `${IMAGE}, command: redis-server --dir /bitnami/redis/data`;
+    expect(processNamed(one(saving), 'store').persistentData).toBe(false);
+    expect(processNamed(one(`${saving}, volumes: ["./d:/bitnami"]`), 'store').persistentData).toBe(true);
+    expect(one(`${IMAGE}, command: redis-server`).omissions).toEqual([
+      { name: 'setting', text: expect.stringContaining('sets no dir') },
+    ]);
+  });
+
+  test.each([
+    [
+      'its own entrypoint, spelled out',
+      `entrypoint: ${SCRIPTS}/entrypoint.sh, command: ${SCRIPTS}/run.sh --maxmemory 1gb`,
+    ],
+    ['a shell around run.sh', `command: [sh, -c, "sleep 5 && exec ${SCRIPTS}/run.sh --maxmemory 1gb"]`],
+    ['a mounted script that calls the entrypoint', 'entrypoint: /start.sh, volumes: ["./start.sh:/start.sh"]'],
+  ])('is set up with %s', (_what, start) => {
+    const script = `export REDIS_EXTRA_FLAGS="--maxmemory 1gb"\nexec ${SCRIPTS}/entrypoint.sh ${SCRIPTS}/run.sh\n`;
+    expect(whatRuns(one(`${OPEN}, ${start}`, { 'start.sh': script }))).toEqual(
+      whatRuns(one(`${OPEN}, command: /run.sh --maxmemory 1gb`)),
+    );
+  });
+
+  test('sees an exported variable only if the setup runs after it', () => {
+    const script = `export REDIS_AOF_ENABLED=no; ${SCRIPTS}/entrypoint.sh /run.sh`;
+    expect(linesOf(one(`${OPEN}, entrypoint: [sh, -c, "${script}"]`), 'store')).not.toContain('appendonly yes');
+    expect(linesOf(one(`${OPEN}, command: [sh, -c, "export REDIS_AOF_ENABLED=no; /run.sh"]`), 'store')).toContain(
+      'appendonly yes',
+    );
+  });
+
+  test('listens on the loopback if run.sh is its entrypoint', () => {
+    expect(linesOf(one(`${OPEN}, entrypoint: ${SCRIPTS}/run.sh`), 'store')).toContain('bind 127.0.0.1');
+  });
+
+  test('runs a sentinel from a mounted file', () => {
+    const text = compose(
+      `main: { ${OPEN} }`,
+      'watch: { image: bitnami/redis-sentinel:7.2, command: redis-sentinel /conf/s.conf, volumes: ["./conf:/conf"] }',
+    );
+    const topology = loadTexts(
+      { 'c.yaml': text },
+      { 'conf/s.conf': 'sentinel resolve-hostnames yes\nsentinel monitor shop main 6379 1\n' },
+    );
+    expect(linesOf(topology, 'watch')).toContain('sentinel monitor shop main 6379 1');
+  });
+});
+
+describe('extra_hosts', () => {
+  test.each(['["backup.example:192.0.2.7"]', '["host.docker.internal=host-gateway"]', '{ backup: "::1" }'])(
+    '%s changes nothing if Redis does not use the name',
+    (hosts) => expect(one(`image: redis:7.0, extra_hosts: ${hosts}`)).toEqual(one('image: redis:7.0')),
+  );
+
+  test.each(['["db:172.30.0.10"]', '["db=172.30.0.10"]', '{ db: 172.30.0.10 }'])('%s resolves the primary', (hosts) => {
+    const watch = `sh -c "printf 'sentinel resolve-hostnames yes\\nsentinel monitor m db 6379 1' > /tmp/s; redis-sentinel /tmp/s"`;
+    const topology = loadTexts({
+      'c.yaml': compose(
+        'main: { image: redis:7.0, networks: { default: { ipv4_address: 172.30.0.10 } } }',
+        `copy: { image: redis:7.0, command: --replicaof db 6379, extra_hosts: ${hosts} }`,
+        `watch: { image: redis:7.0, command: ${JSON.stringify(watch)}, extra_hosts: ${hosts} }`,
+      ),
+    });
+    expect(linesOf(topology, 'copy')).toContain('replicaof 172.30.0.10 6379');
+    expect(linesOf(topology, 'watch')).toContain('sentinel monitor m 172.30.0.10 6379 1');
+  });
+
+  test('an entry without an address is an error', () => {
+    expect(refusalOf(() => one('image: redis, extra_hosts: [db]'))).toBe(
+      "c.yaml:2: services.store.extra_hosts: 'db' is not in NAME=ADDRESS form",
+    );
+  });
+});
+
+describe('Compose projects', () => {
+  const MAIN = compose('main: { image: redis:7.0, networks: [shop] }');
+  const copy = (network: string): string =>
+    `${compose('copy: { image: redis:7.0, command: "--replicaof main 6379 --maxmemory ${SIZE:-1mb}", networks: [net] }')}networks: { net: ${network} }\n`;
+
+  test.each([
+    ['its name', '{ name: shop }', '{ external: true, name: shop }'],
+    ['the prefix of its project', '{}', '{ external: { name: a_shop } }'],
+    ['neither project, as both use it', '{ external: true }', '{ external: true, name: shop }'],
+  ])('on a network with %s are containers of one host', (_what, own, other) => {
+    const topology = loadTexts(
+      { 'a/compose.yaml': `${MAIN}networks: { shop: ${own} }\n`, 'b/compose.yaml': copy(other) },
+      { 'b/.env': 'SIZE=2mb' },
+    );
+    expect(topology.unplaced).toEqual(['main', 'copy']);
+    expect(linesOf(topology, 'copy')).toEqual(['protected-mode no', 'maxmemory 2mb', 'replicaof main 6379']);
+    expect(processNamed(topology, 'copy').origin).toBe('b/compose.yaml: services.copy');
+  });
+
+  test('do not share their default networks', () => {
+    const first = `${compose('main: { image: redis:7.0, networks: [shop] }', 'lone: { image: redis:7.0 }')}networks: { shop: { name: shop } }\n`;
+    const second = `${compose('copy: { image: redis:7.0, command: --replicaof lone 6379 }')}networks: { shop: { external: true } }\n`;
+    expect(refusalOf(() => loadTexts({ 'a.yaml': first, 'b.yaml': second }))).toMatch(
+      /^b\.yaml:2: .*shares no network with lone/,
+    );
+  });
+
+  test('with the same services are separate hosts, whatever their networks are called', () => {
+    const text = `${MAIN}networks: { shop: { name: shop } }\n`;
+    expect(loadTexts({ 'a.yaml': text, 'b.yaml': text }).machines.map(({ name }) => name)).toEqual(['a', 'b']);
+  });
+});
+
+describe('an Argo CD Application', () => {
+  const application = (helm: string): string => `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: { name: redis }
+spec:
+  sources:
+    - { repoURL: "https://git.example/shop.git", ref: ours }
+    - { repoURL: "https://charts.example/bitnami", chart: redis, targetRevision: 18.19.4, helm: { ${helm} } }
+`;
+  const quorumOf = (topology: Topology): unknown =>
+    linesOf(topology, 'redis-node-0-sentinel')
+      .find((line) => line.includes('monitor'))
+      ?.at(-1);
+  const BASE = 'sentinel: { enabled: true, quorum: 1 }\n';
+
+  test('merges its values files in its own order, before its own values', () => {
+    const files = 'valueFiles: [$ours/base/values.yaml, $ours/prod/values.yaml]';
+    const values = { 'x/prod/values.yaml': 'sentinel: { quorum: 3 }\n', 'x/base/values.yaml': BASE };
+    expect(quorumOf(loadTexts({ ...values, 'app.yaml': application(files) }))).toBe('3');
+    expect(
+      quorumOf(
+        loadTexts({ ...values, 'app.yaml': application(`${files}, valuesObject: { sentinel: { quorum: 2 } }`) }),
+      ),
+    ).toBe('2');
+  });
+
+  test('finds a file above its own folder, and names it', () => {
+    const topology = loadTexts(
+      { 'apps/app.yaml': application('valueFiles: [$ours/redis/values.yaml]') },
+      { 'redis/values.yaml': BASE },
+    );
+    expect(quorumOf(topology)).toBe('1');
+    expect(topology.warnings).toContain('apps/app.yaml:7: valueFiles: read from redis/values.yaml');
+  });
+
+  test('refuses values that it does not name', () => {
+    expect(refusalOf(() => loadTexts({ 'app.yaml': application(''), 'v.yaml': BASE }))).toMatch(
+      /^v\.yaml:1: file: cannot be combined/,
+    );
+  });
+
+  test('is fixed in its values file', () => {
+    const files = [
+      { file: 'app.yaml', text: application('valueFiles: [$ours/v.yaml]') },
+      { file: 'v.yaml', text: BASE },
+    ];
+    expect(editFiles(files, { kind: 'quorum', quorum: 2 })?.map(({ text }) => text)).toEqual([
+      files[0]?.text,
+      BASE.replace('1', '2'),
+    ]);
+  });
+});
+
+test('a module is left out with a warning', () => {
+  const topology = one(
+    'image: redis/redis-stack-server:7.2.0-v10, command: redis-server --loadmodule /m.so a --m.size 1',
+  );
+  expect(linesOf(topology, 'store')).toEqual(['protected-mode no']);
+  expect(topology.warnings[0]).toMatch(/^c\.yaml:2: services\.store\.command: the module \/m\.so is not loaded/);
+});
+
+test.each([
+  ['redis:8.6', ['Redis 8.6 is simulated as Redis 8.8, the nearest supported version']],
+  ['redis:8.0.3-alpine', ['Redis 8.0 is simulated as Redis 8.2, the nearest supported version']],
+  ['valkey/valkey:7.2', ['Valkey 7.2 is simulated as Redis 7.2, the nearest supported version']],
+  ['redis:8.8.0', []],
+  ['redis:8', []],
+  ['valkey/valkey:8.0', []],
+])('%s has a note only if it runs as another version', (image, notes) =>
+  expect(one(`image: "${image}"`).notes?.slice(1)).toEqual(notes),
+);
+
+test('carriage returns end the lines of YAML', () => {
+  expect(loadTexts({ 'c.yaml': '# ours\rservices:\r  store: { image: redis }\r' })).toEqual(one('image: redis'));
+});
+
+test('an empty configuration file is reported', () => {
+  expect(loadTexts({ 'r.conf': '\n' }).warnings).toEqual(['r.conf: is empty; using the Redis defaults']);
+});
+
+test.each([
+  [
+    'inventory.ini',
+    '[primary]\ndb1.example\n\n[replicas]\ndb2.example\n',
+    /^inventory\.ini:1: file: Ansible .* pass the redis\.conf/,
+  ],
+  ['hosts', 'db1 ansible_host=192.0.2.1\n', /Ansible/],
+  ['hosts.yml', 'all:\n  hosts:\n    db1:\n', /Ansible/],
+  ['site.yml', '- name: Redis\n  hosts: all\n', /Ansible/],
+  ['redis.conf.j2', 'port {{ port }}\n', /Ansible/],
+  ['c.yaml', '```yaml\nservices: {}\n```\n', /^c\.yaml:1: YAML: is a Markdown code fence/],
+  ['r.conf', 'port 6379\rappendonly yes\r', /^r\.conf:1: file: ends its lines with carriage returns only/],
+  ['pod.yaml', 'apiVersion: v1\nmetadata: { name: a }\n', /^pod\.yaml:1: kind: is missing$/],
+])('%s is refused with its cause', (file, text, message) =>
+  expect(refusalOf(() => loadTexts({ [file]: text }))).toMatch(message),
+);
