@@ -72,6 +72,10 @@ interface Topology {
   readonly omissions?: readonly Omission[];
   /** The Helm chart whose behaviour is modelled. */
   readonly chart?: string;
+  /** The version of that chart. */
+  readonly chartVersion?: string;
+  /** What the files do not identify: the chart, or only its version. */
+  readonly chartAssumed?: 'chart' | 'version';
   /** Containers in one Compose project that have no host specified. */
   readonly unplaced?: readonly string[];
   /** Ports of the Docker host that lead to servers. */
@@ -160,6 +164,12 @@ interface AskSentinels {
   readonly mustAnswer?: boolean;
   /** The sentinels are behind a Service, which routes each query to one of the pods that appear ready. */
   readonly service?: AskedService;
+  /** The data nodes that are asked if no sentinel replies. */
+  readonly servers?: AskedServers;
+  /** A data node that learns of no primary keeps its last role. */
+  readonly keepsRole?: boolean;
+  /** How long a restarted primary waits for a failover. */
+  readonly failoverWaitMs?: number;
 }
 
 /** The sentinels are behind a Service, which routes each query to one of the pods that appear ready. */
@@ -168,6 +178,14 @@ interface AskedService {
   readonly timeoutMs: number;
   /** How many queries it sends, even if they succeed. */
   readonly questions: number;
+}
+
+/** The data nodes that are asked if no sentinel replies. */
+interface AskedServers {
+  /** The data nodes, queried in this order. */
+  readonly places: readonly string[];
+  /** How long they are queried until one is a primary. */
+  readonly waitMs: number;
 }
 
 /** Cluster node names that must resolve. */
@@ -256,6 +274,12 @@ interface HandOver {
   readonly waitMs: number;
   /** Do not wait if the sentinel rejects the failover or is down. */
   readonly endsIfRefused?: boolean;
+  /** The name of the sentinels' service (default: the sentinel is in the same pod). */
+  readonly sentinelHost?: string;
+  /** Request a coordinated failover. */
+  readonly isCoordinated?: boolean;
+  /** How long the hook sleeps after the failover that it requested. */
+  readonly lingerMs?: number;
 }
 
 /** The definition that a process gets when its container or pod is next replaced. */
