@@ -35,7 +35,8 @@ export const findValueFile = (
   if (best !== undefined && best.parts !== second?.parts && isWhole(best.file.file, path, best.parts)) return best.file;
   // A plain name beside a packaged chart is a file inside that chart.
   const isLocal = (fromRoot !== undefined || chartPath !== '') && !named.includes('://');
-  for (let level = 0; isLocal && read !== null && level <= LEVELS_MAX; level++) {
+  if (!isLocal || read === null) return null;
+  for (let level = 0; level <= LEVELS_MAX; level++) {
     const file = besideFile(manifestFile, `${'../'.repeat(level)}${path}`);
     try {
       return { file, text: read(file) };
