@@ -97,10 +97,10 @@ describe('charts', () => {
     const values =
       'replica: { enabled: true, replicas: 2 }\nsentinel: { enabled: true, password: example, downAfterMilliseconds: 1000 }\nextraConfig: "appendonly yes\\nappendfsync always"\n';
     const plan = [
-      { when: { atMs: 5000 }, do: 'kill', target: 'valkey-0' },
-      { when: { atMs: 17_000 }, do: 'power', target: 'zone zone-a', forMs: 2000 },
+      { when: { atMs: 10_000 }, do: 'kill', target: 'valkey-0' },
+      { when: { atMs: 22_000 }, do: 'power', target: 'zone zone-a', forMs: 2000 },
     ];
-    const scenario = JSON.stringify({ name: 'cold start', topology: { file: 'v.yaml' }, durationMs: 25_000, plan });
+    const scenario = JSON.stringify({ name: 'cold start', topology: { file: 'v.yaml' }, durationMs: 30_000, plan });
     const { status, out } = faultline({ 'v.yaml': values, 's.json': scenario }, 'run', 's.json');
     expect([status, out]).toEqual([0, expect.stringContaining('Data loss: none')]);
     expect(out).toMatch(/^ +valkey-0 .*─$/m);

@@ -244,7 +244,7 @@ describe('configuration files that belong together', () => {
   });
 
   test('a quorum that is never reached is a warning', () => {
-    const { warnings } = load({ 'a.conf': '', 's.conf': 'sentinel monitor m 127.0.0.1 6379 2\n' });
+    const { warnings } = load({ 'a.conf': 'port 6379\n', 's.conf': 'sentinel monitor m 127.0.0.1 6379 2\n' });
     expect(warnings).toEqual([
       's.conf:1: sentinel: the quorum is 2, but only 1 sentinel monitors m, so it can never be reached',
     ]);
