@@ -16,6 +16,7 @@ export const DEPLOYMENT_TEXT: Field = fitting('{ file, text }', isDeploymentText
 export const DEPLOYMENT_OPTIONS: Described<Omit<CheckDeploymentOptions, 'apps' | 'services'>> = {
   accept: listOf(FREE_TEXT),
   as: VERSION_FIELD,
+  chart: FREE_TEXT,
   dns: DNS,
   findings: FLAG,
   firstSeed: integer(0),

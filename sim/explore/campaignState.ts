@@ -108,7 +108,15 @@ const textWithout = (setup: unknown, fields: readonly string[]): string =>
  * Fields of a topology that describe the scope of a result or an application's `localhost`, and change no other run; and
  * `dockerDns`, which released searches lack.
  */
-const OF_SCOPE: readonly string[] = ['omissions', 'chart', 'unplaced', 'published', 'dockerDns'];
+const OF_SCOPE: readonly string[] = [
+  'omissions',
+  'chart',
+  'chartVersion',
+  'chartAssumed',
+  'unplaced',
+  'published',
+  'dockerDns',
+];
 
 /** What importers of deployment files did not tell at first. */
 const TOLD_LATER: readonly string[] = ['isContainer', 'phrases'];

@@ -126,8 +126,10 @@ export interface SizeTimes {
 }
 
 /** What copy-on-write adds to the memory of a server during one save. */
-export const copiedInSave = ({ dataBytes, writeBytesPerSecond, writeBytes }: SizeModel, { saveMs }: SizeTimes): number =>
-  copiedBytes(dataBytes, (writeBytesPerSecond / writeBytes) * (saveMs / MS_PER_SECOND));
+export const copiedInSave = (
+  { dataBytes, writeBytesPerSecond, writeBytes }: SizeModel,
+  { saveMs }: SizeTimes,
+): number => copiedBytes(dataBytes, (writeBytesPerSecond / writeBytes) * (saveMs / MS_PER_SECOND));
 
 /** `replicas`: how many sync at the same time. `isDiskless`: the snapshot is sent while it is saved. */
 export const sizeTimesOf = (model: SizeModel, replicas: number, isDiskless: boolean): SizeTimes => {

@@ -116,12 +116,14 @@ export const isDeploymentFile = (path: string): boolean => /\.(?:ya?ml|conf)$/i.
 /** `given`: the modules that the command was given. Throws `ScenarioError` or `ConfigError`. */
 export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, flags: DeploymentFlags = {}): Input => {
   const scenario = findScenario(argument);
+  if (flags.chart !== undefined && (scenario !== null || /\.json$/i.test(argument)))
+    throw new ConfigError(said`--chart: ${argument} has no Helm values`);
   if (scenario !== null)
     return asWanted(
       { scenario: resolve(scenario, readerIn(null), versionChoice(flags).as), argument, ...FRESH, own: given },
       flags,
     );
-  if (/\.(?:ya?ml|json)$/.test(argument) || existsSync(argument)) return loadFile(argument, given, flags);
+  if (/\.(?:ya?ml|json)$/i.test(argument) || existsSync(argument)) return loadFile(argument, given, flags);
   const names = nearest(
     argument,
     scenarios.map(({ name }) => name),
@@ -135,7 +137,7 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
 
 const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Input => {
   const text = readTextFile(path);
-  if (!path.endsWith('.json')) {
+  if (!/\.json$/i.test(path)) {
     const input = deployed(
       importDeployment(
         [{ file: basename(path), text }],
@@ -146,7 +148,7 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
       path,
       given,
     );
-    return flags.env === undefined && flags.profile === undefined && flags.as === undefined
+    return [flags.env, flags.profile, flags.as, flags.chart].every((flag) => flag === undefined)
       ? input
       : withAgain(input, [path], { ...flags, file: [] });
   }

@@ -21,6 +21,8 @@ export interface DeploymentChoice {
   readonly variables?: Readonly<Record<string, string>>;
   /** Compose profiles whose services are also started. */
   readonly profiles?: readonly string[];
+  /** The Helm chart that the values are for, as `NAME` or `NAME@VERSION`. Default: the chart that the files identify. */
+  readonly chart?: string;
   /** Run all servers as this version. Default: the version of each server's image. */
   readonly as?: VersionName;
   /** The newest Redis version that an image may run as. Default: the newest supported version. */

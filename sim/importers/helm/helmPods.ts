@@ -4,9 +4,11 @@
  * Source: Kubernetes, "Pod topology spread constraints" and "Assigning pods to nodes"; bitnami/charts, `common`
  * templates.
  */
+import { utf8 } from '../../../engine/core/bytes.ts';
 import { said } from '../../../engine/core/said.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { lineOfWords, readConf } from '../conf/redisConf.ts';
+import { PRIMARY_NAME_DEFAULT } from '../images/bitnamiDefaults.ts';
 import { movedToLine } from '../placed.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import type { HelmReader } from './helmReader.ts';
@@ -17,6 +19,7 @@ const ZONE_LABEL = /(?:^|\/)zone$/;
 /** Values do not tell how many zones there are; most regions have three. */
 const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 const NAME_MAX = 40;
+const QUORUM_MAX = 999_999_999;
 /** Replaces a password that the chart generates or takes from a secret. All clients here use it. */
 const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofChart;
 
@@ -43,8 +46,34 @@ export const podZones = (
   return () => 'zone-a';
 };
 
+/** The same for a chart that has no anti-affinity of its own. */
+export const placeZones = (
+  reader: HelmReader,
+  section: string,
+): { readonly zones: (index: number) => string; readonly mayShare: boolean } => ({
+  zones: podZones(reader, section),
+  mayShare: mayShareNodes(reader, section, 'none'),
+});
+
+/** The quorum of `count` sentinels. It also checks the primary's name at `nameAt`. */
+export const readQuorum = (reader: HelmReader, nameAt: string, count: number): number => {
+  const quorum = reader.integer('sentinel.quorum', 2, 1, QUORUM_MAX);
+  if (quorum > count) {
+    reader.warn(
+      'sentinel.quorum',
+      count === 1
+        ? said`is ${quorum}, but there is only 1 sentinel: the quorum can never be reached`
+        : said`is ${quorum}, but there are only ${count} sentinels: the quorum can never be reached`,
+    );
+  }
+  const primaryName = reader.text(nameAt, PRIMARY_NAME_DEFAULT);
+  if (!/^[A-Za-z0-9.\-_]{1,63}$/.test(primaryName))
+    throw reader.error(nameAt, said`'${primaryName}' is not a valid primary name for Sentinel`);
+  return quorum;
+};
+
 /** Whether nothing keeps the pods of that section apart. */
-export const mayShareNodes = (reader: HelmReader, section: string): boolean => {
+export const mayShareNodes = (reader: HelmReader, section: string, preset: string = 'soft'): boolean => {
   const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
   const isSaid = ['topologySpreadConstraints', 'affinity'].some((key) => {
     const value = reader.find(at(key))?.value;
@@ -57,7 +86,7 @@ export const mayShareNodes = (reader: HelmReader, section: string): boolean => {
           : value.value !== '')
     );
   });
-  return !isSaid && ['', 'none'].includes(reader.text(at('podAntiAffinityPreset'), 'soft'));
+  return !isSaid && ['', 'none'].includes(reader.text(at('podAntiAffinityPreset'), preset));
 };
 
 /** The zone in a `nodeSelector`. */
@@ -111,8 +140,8 @@ export const readPassword = (reader: HelmReader, at: string, secretAt: string): 
   }
   const secret = reader.text(secretAt, '');
   const password = secret !== '' ? '' : common === '' ? own : common;
-  if (/[^!-~]/.test(password)) throw reader.error(at, said`must contain only printable ASCII characters and no spaces`);
-  if (password !== '') return password;
+  if (/[\p{Cc} ]/u.test(password)) throw reader.error(at, said`must not contain spaces or control characters`);
+  if (password !== '') return utf8(password);
   reader.warn(
     secret === '' ? at : secretAt,
     secret === ''
@@ -128,8 +157,15 @@ export const confLines = (
   path: string,
   otherwise: string,
   kind: 'redis' | 'sentinel' = 'redis',
+): readonly (readonly string[])[] => linesOfText(reader, path, reader.text(path, otherwise), kind);
+
+/** The same for a text that a chart makes of the value at `path`. */
+export const linesOfText = (
+  reader: HelmReader,
+  path: string,
+  text: string,
+  kind: 'redis' | 'sentinel' = 'redis',
 ): readonly (readonly string[])[] => {
-  const text = reader.text(path, otherwise);
   if (text.includes('{{')) throw reader.error(path, said`contains a template, which the importer does not render`);
   const { file, line, key } = reader.placed(path);
   const lines = readConf(movedToLine(text, line), file, () => null, key);
@@ -151,7 +187,7 @@ export const sectionOptions = (reader: HelmReader, section: string): readonly (r
 ];
 
 /** `--name value` in one item or in several. */
-const extraFlags = (reader: HelmReader, path: string): readonly (readonly string[])[] => {
+export const extraFlags = (reader: HelmReader, path: string): readonly (readonly string[])[] => {
   const at = reader.placed(path);
   const lines: string[][] = [];
   for (const word of reader.texts(path).flatMap((item) => item.trim().split(/\s+/))) {
