@@ -171,7 +171,7 @@ export interface SyncsAtSize {
   readonly loops: readonly SyncLoop[];
   /** Servers that were still loading or syncing at the end, although they are in no loop. */
   readonly unfinished: readonly string[];
-  /** How often a step of the plan stopped a server while another one was in a full sync, or waiting for one. */
+  /** How often a replica in a full sync, or waiting for one, was promoted, or a step of the plan stopped another server. */
   readonly stopsDuringSync: number;
 }
 

@@ -25,6 +25,8 @@ interface Followed {
   offset: number;
   /** Whether it was in its final save at the previous sample. */
   isSaving: boolean;
+  /** Whether it was waiting for a full sync, or in one, at the previous sample. */
+  isUnsynced: boolean;
   /** Why it is about to drop a replica. */
   dropsFor: SizeCause | null;
 }
@@ -51,7 +53,16 @@ export class SyncLog {
     this.nodes = new Map(
       views.map((view) => [
         view,
-        { view, syncSinceMs: null, loadSinceMs: null, failures: [], offset: 0, isSaving: false, dropsFor: null },
+        {
+          view,
+          syncSinceMs: null,
+          loadSinceMs: null,
+          failures: [],
+          offset: 0,
+          isSaving: false,
+          isUnsynced: false,
+          dropsFor: null,
+        },
       ]),
     );
   }
@@ -90,6 +101,7 @@ export class SyncLog {
       for (const other of syncing) if (this.primaryOf(other.view) === view) other.failures.push(cause);
     node.syncSinceMs = null;
     node.loadSinceMs = null;
+    node.isUnsynced = false;
   }
 
   /** Returns whether some server is loading or syncing, and may still finish. */
@@ -117,6 +129,9 @@ export class SyncLog {
   private follow(node: Followed, nowMs: number): void {
     const { view } = node;
     node.isSaving = view.process.server?.isSavingAtExit?.() === true;
+    // A hook that fails over before its server stops ends the sync by promoting the replica.
+    if (node.isUnsynced && view.role === 'primary') this.stopsDuringSync++;
+    node.isUnsynced = (view.sync === 'handshake' || view.sync === 'transfer') && this.reachedPrimary(view) !== null;
     if (isLoading(view)) {
       if (node.syncSinceMs === null) node.loadSinceMs ??= nowMs;
       return;
