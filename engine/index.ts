@@ -51,5 +51,6 @@ export {
   SENTINEL_DIRECTIVE,
   SENTINEL_EVENT,
   SENTINEL_FIELD,
+  SENTINEL_TEXT,
 } from './protocol/sentinelNames.ts';
-export { INFO_REPLICATION, configName, roleOfWord } from './protocol/wireNames.ts';
+export { INFO_REPLICATION, configName, roleOfWord, roleWord } from './protocol/wireNames.ts';

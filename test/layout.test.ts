@@ -34,6 +34,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/time',
   'sim/disk',
   'sim/net',
+  'sim/proxy',
   'sim/topology',
   'sim/scenario.ts',
   'sim/report.ts',

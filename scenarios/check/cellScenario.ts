@@ -11,6 +11,7 @@ import { type Topology, directiveOf, downAfterMsOf } from '../../sim/topology/to
 import { type Cell, type PlacedApp, isUpkeep, planOf } from './failures.ts';
 import { onEveryShard } from './largeClusters.ts';
 import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
+import { allProcesses, proxiesNoticeWithinMs } from '../../sim/topology/proxies.ts';
 
 /** By now sentinels know each other and the replicas, and a cluster is made. */
 export const STRIKE_MS = 20_000;
@@ -36,7 +37,8 @@ export const nodeTimeoutMsOf = ({ processes }: Topology): number =>
   );
 
 /** From the SIGTERM of a pod until it is ready again: at most its grace period, its start, and what its probes take. */
-export const replacedWithinMs = ({ machines, processes }: Topology, name: string): number => {
+export const replacedWithinMs = (topology: Topology, name: string): number => {
+  const [machines, processes] = [topology.machines, allProcesses(topology)];
   const readyMs = processes
     .filter(({ machine }) => machine === name)
     .flatMap(({ probes: { startup, readiness } = {} }) =>
@@ -56,7 +58,7 @@ export const replacedWithinMs = ({ machines, processes }: Topology, name: string
 const probedWithinMs = (topology: Topology): number =>
   Math.max(
     0,
-    ...topology.processes.map(({ kind, machine, probes }) =>
+    ...allProcesses(topology).map(({ kind, machine, probes }) =>
       kind === 'sentinel' || probes?.liveness === undefined
         ? 0
         : patienceMs(probes.liveness) + probes.liveness.everyMs + replacedWithinMs(topology, machine),
@@ -72,7 +74,7 @@ export const withinOf = (topology: Topology): number => {
       : downAfter > 0
         ? downAfter + ELECTION_MS
         : 0;
-  return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, needed + NEWS_MS, probedWithinMs(topology) + NEWS_MS));
+  return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, needed + proxiesNoticeWithinMs(topology) + NEWS_MS, probedWithinMs(topology) + NEWS_MS));
 };
 
 /** How long the run of a cell goes on behind the strike: an update takes its time. */

@@ -181,6 +181,7 @@ const omissionLines = ({ omissions }: Scope): readonly Line[] =>
 const resultLines = (facts: CheckFacts): readonly Line[] => [
   ...availabilityLines(facts),
   ...hostLines(facts),
+...proxyLines(facts),
   ...dataLines(facts),
   ...appLines(facts),
   ...findingLines(facts),
@@ -252,6 +253,13 @@ const hostLines = ({ rows, topology }: CheckFacts): readonly Line[] => {
     .slice(0, 1)
     .map(({ name, processes }) => line('host', 'bad', phrase('gate.host', { count: processes.length, host: name })));
 };
+
+/** A proxy whose own fault stops the writes. */
+const proxyLines = ({ rows, topology: { proxies = [] } }: CheckFacts): readonly Line[] =>
+  proxies.slice(0, 1).flatMap(({ name }) => {
+    const fatal = rows.filter((row) => row.component === name && !isSurvived(row));
+    return fatal.length === 0 ? [] : [line('host', 'bad', phrase('gate.proxy', { proxy: name, faults: namesOf(fatal) }))];
+  });
 
 const dataLines = ({ rows }: CheckFacts): readonly Line[] => {
   const losing = rows.filter(({ verdict }) => verdict === 'loses data');

@@ -7,6 +7,7 @@
  */
 import { groupBy } from '../../sim/groupBy.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
+import { allProcesses } from '../../sim/topology/proxies.ts';
 
 export type ComponentKind = 'set' | 'process' | 'machine' | 'zone' | 'links';
 
@@ -34,7 +35,8 @@ const LINKED_MACHINES_MAX = 6;
 
 /** In the order in which tables show them. */
 export const componentsOf = (topology: Topology): readonly Component[] => {
-  const { machines, processes } = topology;
+  const { machines } = topology;
+  const processes = allProcesses(topology);
   const on = (names: readonly string[]): readonly string[] =>
     processes.filter(({ machine }) => names.includes(machine)).map(({ name }) => name);
   const zones = [...new Set(machines.map(({ zone }) => zone))];
@@ -85,7 +87,9 @@ export const componentsOf = (topology: Topology): readonly Component[] => {
 };
 
 /** One for each zone with several containers whose host nothing names. */
-export const sharedHosts = ({ machines, processes, unplaced = [] }: Topology): readonly Component[] => {
+export const sharedHosts = (topology: Topology): readonly Component[] => {
+  const { machines, unplaced = [] } = topology;
+  const processes = allProcesses(topology);
   const zones = groupBy(
     machines.filter(({ name }) => unplaced.includes(name)),
     ({ zone }) => zone,

@@ -14,6 +14,7 @@ import type { Topology } from '../../sim/topology/topology.ts';
 import { at } from '../authoring/plan.ts';
 import { type Component, componentsOf, pairsOf } from './components.ts';
 import { type Replication, replicationsOf } from './replications.ts';
+import { allProcesses } from '../../sim/topology/proxies.ts';
 
 export type FailureFault =
   | 'rolling update'
@@ -87,13 +88,14 @@ const faultsOf = (component: Component, topology: Topology): readonly FailureFau
 
 const isPossible = (fault: FailureFault, component: Component, topology: Topology): boolean => {
   const nodes = topology.processes.filter(({ kind, name }) => kind === 'redis' && component.processes.includes(name));
+  const proxies = (topology.proxies ?? []).filter(({ name }) => component.processes.includes(name));
   switch (fault) {
     case 'partition with clients':
       return nodes.length > 0;
     case 'drain':
       return topology.machines.some(({ name, pod }) => pod !== undefined && component.machines.includes(name));
     case 'replace':
-      return nodes.some(({ isContainer }) => isContainer === true);
+      return [...nodes, ...proxies].some(({ isContainer }) => isContainer === true);
     case 'restart':
       return replicationsOf(topology).some(({ primary }) => nodes.includes(primary));
     case 'lag then crash':
@@ -206,7 +208,7 @@ const entriesOf = (
   if (fault === 'restart') return [{ do: 'kill', target: name, forMs: RESTART_MS }];
   if (fault === 'replace') {
     const isPod = topology.machines.some((machine) => machine.pod !== undefined && machines.includes(machine.name));
-    const graceMs = topology.processes.find((process) => process.name === name)?.graceMs ?? GRACE_MS;
+    const graceMs = allProcesses(topology).find((process) => process.name === name)?.graceMs ?? GRACE_MS;
     return [
       isPod
         ? { do: 'deletePod', target: name }

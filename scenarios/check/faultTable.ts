@@ -90,9 +90,11 @@ export class FaultTable {
     this.unserved = baseline?.unserved ?? null;
     if (baseline === undefined || this.unserved !== null) return this.report();
     checkApps(baseline, plan.apps ?? []);
+    // Which proxy a client uses depends on the seed.
+    const serving = [...baseline.primaries, ...(topology.proxies ?? []).map(({ name }) => name)];
     await this.runFaults(
       cells.filter((cell) => !twins.has(cell)),
-      (cell, outcomes) => this.seedsNeeded(cell, outcomes, baseline.primaries),
+      (cell, outcomes) => this.seedsNeeded(cell, outcomes, serving),
     );
     const unsure = [...twins].filter(([, twin]) => this.isRare(twin.cell)).map(([cell]) => cell);
     for (const cell of unsure) twins.delete(cell);

@@ -11,6 +11,7 @@ import { type ProcessSpec, type Topology, hostOf } from '../../sim/topology/topo
 import { wholeScenario } from './cellScenario.ts';
 import type { Cell } from './failures.ts';
 import { replicationsOf } from './replications.ts';
+import { allProcesses } from '../../sim/topology/proxies.ts';
 
 /** A fault whose runs stand for another. */
 export interface Twin {
@@ -51,7 +52,7 @@ class Colouring {
   private readonly vertices: readonly Vertex[];
 
   constructor(topology: Topology) {
-    const { processes } = topology;
+    const processes = allProcesses(topology);
     const replications = replicationsOf(topology);
     const roles = clusterRoles(topology);
     const owners = ownersOfNames(topology);
@@ -129,7 +130,8 @@ const clusterRoles = (topology: Topology): ReadonlyMap<string, string> => {
 };
 
 /** The names and addresses that lead to exactly one machine, with that machine. */
-const ownersOfNames = ({ machines, processes }: Topology): ReadonlyMap<string, string> => {
+const ownersOfNames = (topology: Topology): ReadonlyMap<string, string> => {
+  const [machines, processes] = [topology.machines, allProcesses(topology)];
   const pairs = [
     ...machines.flatMap(({ name, address }) => [name, address].map((word) => [word, name] as const)),
     ...processes.flatMap(({ name, aliases, machine }) => [name, ...aliases].map((word) => [word, machine] as const)),
@@ -171,11 +173,17 @@ const definitionOf = (
   };
   const { directives, ...rest } = process;
   const lines = directives.map(([directive = '', ...values]) => {
-    const text = anonymous(values, directive === 'sentinel' ? `sentinel ${values[0]}` : directive);
+    const text = anonymous(values, placeIn(directive, values));
     return `${directive} ${NAMING.test(`${directive} ${values[0]}`) ? text.replace(ports, 'PORT') : text}`;
   });
   const fields = Object.entries(rest).map(([field, value]) => `${field} ${anonymous(value, field)}`);
   return { text: JSON.stringify([lines, fields, machine, unplaced.includes(own)]), references };
+};
+
+/** A proxy treats its servers alike if their options are equal. Of backup servers, only the first is used. */
+const placeIn = (directive: string, values: readonly string[]): string => {
+  if (directive === 'server') return `server ${values.slice(values.includes('backup') ? 0 : 2).join(' ')}`;
+  return directive === 'sentinel' ? `sentinel ${values[0]}` : directive;
 };
 
 /** Directives whose values may contain the server's own port, as a number or in a file name. */

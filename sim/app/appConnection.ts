@@ -20,6 +20,8 @@ export class AppConnectionTraffic {
   readonly isData: boolean;
   /** The name of that node; null if it is not known. */
   server: string | null = null;
+  /** The proxy through which it leads there; null if there is none. */
+  proxy: string | null = null;
   /** Its subscriptions at a data node, by their kind and channel. */
   readonly subscriptions: Map<string, Subscription> = new Map();
   private readonly traffic: AppTraffic;

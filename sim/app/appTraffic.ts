@@ -130,6 +130,11 @@ export class AppTraffic implements Requests {
     connection.server = this.place.serverAt(bytes(`${remoteAddress}:${remotePort}`));
   }
 
+  relayed(port: number, proxy: string, server: string | null): void {
+    const connection = this.connections.get(port);
+    if (connection !== undefined) Object.assign(connection, { proxy, server });
+  }
+
   /** The process has ended, and its connections with it. */
   exited(): void {
     for (const connection of this.connections.values()) {
@@ -227,7 +232,7 @@ export class AppTraffic implements Requests {
     if (text === '') return sent;
     this.commands++;
     uses.sent(sent);
-    if (sent.isBlocking) this.waits.begin(sent, subjectOf(sent), connection.server, false);
+    if (sent.isBlocking) this.waits.begin(sent, subjectOf(sent), connection, false);
     return sent;
   }
 
@@ -284,10 +289,10 @@ export class AppTraffic implements Requests {
     if (!sent.isBlocking) this.fails(sent.sentAt);
   }
 
-  subscribed(kind: ChannelKind, channel: Bytes, { server }: AppConnectionTraffic): Subscription {
+  subscribed(kind: ChannelKind, channel: Bytes, connection: AppConnectionTraffic): Subscription {
     const { name, uses, now } = this.place;
     const subscription = uses.messages.subscribed(name, kind, channel, now());
-    this.waits.begin(subscription, `${kind}subscribe ${channel}`, server, true);
+    this.waits.begin(subscription, `${kind}subscribe ${channel}`, connection, true);
     return subscription;
   }
 

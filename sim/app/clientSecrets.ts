@@ -12,6 +12,7 @@ import { mapCommand } from '../importers/secrets/passwordPlaces.ts';
 import { Placeholders, isPlaceholder } from '../importers/secrets/placeholders.ts';
 import { Redactor, namesIn } from '../importers/secrets/redactor.ts';
 import { type Topology, passwordOf } from '../topology/topology.ts';
+import { serversBehind } from '../topology/proxies.ts';
 
 /** The server at the other end of a connection. */
 export interface Peer {
@@ -83,11 +84,12 @@ export class ClientSecrets {
   private wantedBy({ remoteAddress, remotePort }: Peer, user: string): string | null {
     const { machines, processes } = this.topology;
     const atPort = processes.filter(({ port }) => port === remotePort);
+    const proxy = this.topology.proxies?.[0];
     // A machine may have got another address since the start.
     const server =
       atPort.find(({ machine }) =>
         machines.some(({ name, address }) => name === machine && address === remoteAddress),
-      ) ?? atPort[0];
+      ) ?? atPort[0] ?? (proxy === undefined ? undefined : serversBehind(this.topology, proxy)[0]);
     if (server === undefined) return null;
     if (user === 'default') return passwordOf(server);
     return (

@@ -5,9 +5,15 @@
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { append } from './command.ts';
 
-export interface Wait {
+/** Where a connection leads. Behind a proxy, that is known only some time after it has opened. */
+export interface Route {
   /** The data node; null if it is not known. */
   readonly server: string | null;
+  readonly proxy: string | null;
+}
+
+export interface Wait {
+  readonly route: Route;
   readonly fromMs: number;
   /** Null: it still waits. */
   toMs: number | null;
@@ -40,11 +46,11 @@ export class Waits {
   }
 
   /** `subject`: what it waits for, in terms that stay the same when it is repeated. */
-  begin(waiter: object, subject: string, server: string | null, isSubscription: boolean): void {
+  begin(waiter: object, subject: string, route: Route, isSubscription: boolean): void {
     const fromMs = this.now() / MICROS_PER_MS;
     const resumed = this.broken.get(subject)?.shift();
     if (resumed !== undefined) resumed.resumedMs = fromMs;
-    this.open.set(waiter, { subject, server, fromMs, toMs: null, isSubscription });
+    this.open.set(waiter, { subject, route, fromMs, toMs: null, isSubscription });
   }
 
   end(waiter: object, isBroken: boolean): void {

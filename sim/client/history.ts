@@ -76,6 +76,8 @@ export interface Requests {
    * tracked.
    */
   executed(port: number, request: number, argv: readonly Bytes[], cause: CauseId): Operation | null;
+  /** A proxy has passed the connection from that port on to a data node; null if that is not known. */
+  relayed?(port: number, proxy: string, server: string | null): void;
 }
 
 /** The record of a client, which begins with its first operation. */

@@ -8,6 +8,7 @@ import { type Coverage, NO_COVERAGE } from './coverage.ts';
 import type { Detail, FailureClass } from './failureClass.ts';
 import { type Best, type Interesting, NOTHING_YET } from './objectives.ts';
 import type { RunSummary } from './runSummary.ts';
+import { proxiesWithoutOrigins } from '../topology/proxies.ts';
 
 /** Version of the file; it changes with the file's content, or when the search would continue differently. */
 export const CAMPAIGN_VERSION: number = 1;
@@ -96,7 +97,7 @@ export const setupDigest = (setup: CampaignSetup, more: readonly string[]): stri
   } = setup.scenario;
   const processes = topology.processes.map(({ origin: _origin, ...process }) => process);
   return digestOf([
-    textWithout({ ...setup, scenario: { ...scenario, topology: { ...topology, processes } } }, OF_SCOPE),
+    textWithout({ ...setup, scenario: { ...scenario, topology: { ...topology, processes, ...proxiesWithoutOrigins(topology) } } }, OF_SCOPE),
     ...more,
   ]);
 };

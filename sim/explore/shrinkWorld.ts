@@ -9,6 +9,7 @@ import { type Entrypoint, type Topology, isClusterNode } from '../topology/topol
 import { minimise } from './minimise.ts';
 import { rounderBelow, rounderMsBelow } from './roundNumbers.ts';
 import type { Attempts, Shrinking } from './shrink.ts';
+import { allProcesses, isProxied } from '../topology/proxies.ts';
 
 const SETTLINGS_MS: readonly number[] = [0, 1000, 5000, 10_000, 20_000, 30_000];
 
@@ -109,7 +110,8 @@ const removable = ({ topology, workload }: ExpandedScenario): readonly (readonly
       isClusterNode(process) ||
       (process.directives.some(([word]) => word === 'replicaof') && !isMentioned(topology, process.name)),
   );
-  const sets = single.map(({ name }) => [name]);
+  // A proxy does not start if the name of one of its servers is unknown.
+  const sets = single.filter((process) => !isProxied(topology, process)).map(({ name }) => [name]);
   // If the roles in a cluster are given, no node can be removed.
   if (cluster === undefined || cluster.replicas === 0 || cluster.parts !== undefined) return sets;
   // redis-cli assigns roles by the number of nodes. If one replica of each primary goes, the primaries keep their
@@ -137,7 +139,7 @@ const withoutNodes = (scenario: ExpandedScenario, names: readonly string[]): Exp
   const { topology, workload } = scenario;
   const processes = topology.processes.filter(({ name }) => !names.includes(name));
   const gone = topology.processes.filter(({ name }) => names.includes(name));
-  const machines = topology.machines.filter(({ name }) => processes.some(({ machine }) => machine === name));
+  const machines = topology.machines.filter(({ name }) => allProcesses({ ...topology, processes }).some(({ machine }) => machine === name));
   const goneMachines = topology.machines.filter((machine) => !machines.includes(machine)).map(({ name }) => name);
   const hosts = gone.flatMap(({ name, machine, aliases, port }) =>
     [name, machine, ...aliases].map((host) => `${host}:${port}`),

@@ -34,6 +34,8 @@ export interface Roster {
   /** Ordered by name, as are the sentinels. */
   readonly nodes: readonly DataNode[];
   readonly sentinels: readonly Member[];
+  /** In the order of the topology. */
+  readonly proxies?: readonly Member[];
   /** The sentinel that was elected last. */
   readonly leader: string | null;
   /** The `address:port` that a client or sentinel sees as the primary. */
@@ -55,7 +57,7 @@ export const ZONE: RegExp = /^(the clients of )?zone (.+)$/;
 export const OF_SLOT: RegExp = /^(the primary|the replicas|a replica) of slot ([0-9]{1,9})$/;
 export const OF_KEY: RegExp = /^the primary of key (.+)$/s;
 export const PRIMARIES: RegExp = /^(?:the|a minority of the|a majority of the) primaries$/;
-const NTH = /^(replica|sentinel) ([1-9][0-9]{0,2})$/;
+const NTH = /^(replica|sentinel|proxy) ([1-9][0-9]{0,2})$/;
 
 type Names = readonly string[];
 
@@ -74,6 +76,7 @@ export const processNames = (roster: Roster, target: string): Names | null => {
     machineGroup(roster, target)?.flatMap((machine) => roster.machines.get(machine) ?? []) ??
     nodeRole(roster, target) ??
     sentinelRole(roster, target) ??
+    proxyRole(roster, target) ??
     clusterRole(roster, target)
   );
 };
@@ -90,8 +93,8 @@ export const machineNames = (roster: Roster, target: string): Names | null => {
 const living = (members: readonly (Member | undefined)[]): Names =>
   members.flatMap((member) => (member?.isAlive === true ? [member.name] : []));
 
-const deployed = ({ nodes, sentinels }: Roster): readonly Member[] =>
-  [...nodes, ...sentinels].sort((left, right) => (left.name < right.name ? -1 : 1));
+const deployed = ({ nodes, sentinels, proxies = [] }: Roster): readonly Member[] =>
+  [...nodes, ...sentinels, ...proxies].sort((left, right) => (left.name < right.name ? -1 : 1));
 
 /** The largest minority at the start of `all`, the majority after it, or all: whichever `target` begins with. */
 const partOf = <Item>(all: readonly Item[], target: string): readonly Item[] => {
@@ -162,6 +165,12 @@ const sentinelRole = ({ sentinels, leader }: Roster, target: string): Names | nu
     default:
       return nthOf(living(sentinels), 'sentinel', target);
   }
+};
+
+const proxyRole = ({ proxies = [] }: Roster, target: string): Names | null => {
+  if (proxies.length === 0) return null;
+  if (target === 'the proxies') return living(proxies);
+  return target === 'a proxy' ? living(proxies).slice(0, 1) : nthOf(living(proxies), 'proxy', target);
 };
 
 const clusterRole = ({ nodes, slots }: Roster, target: string): Names | null => {

@@ -10,7 +10,7 @@ import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { unknownName } from '../text/nearest.ts';
 import { PlanError } from './planError.ts';
-import { CLUSTER_ROWS, GROUP_ROWS, ROLES, SENTINEL_ROLES } from './targetRows.ts';
+import { CLUSTER_ROWS, GROUP_ROWS, PROXY_ROLES, ROLES, SENTINEL_ROLES } from './targetRows.ts';
 import type { WorldParts } from './worldParts.ts';
 import {
   BELIEF,
@@ -48,6 +48,7 @@ const rosterOf = (parts: WorldParts): Roster => {
       primary: view.primary,
     })),
     sentinels: sentinels.map(memberOf),
+    proxies: parts.proxies.map(({ name, machine, state }) => ({ name, machine: machine.name, isAlive: state !== 'dead' })),
     leader: parts.sentinelLeader()?.process.name ?? null,
     beliefs,
     zones,
@@ -75,6 +76,7 @@ const unknownTarget = (parts: WorldParts, target: string): PlanError => {
         ...ROLES,
         ...(parts.sentinels.length === 0 ? [] : SENTINEL_ROLES),
         ...(parts.cluster.nodes.length === 0 ? [] : CLUSTER_ROWS),
+        ...(parts.proxies.length === 0 ? [] : PROXY_ROLES),
         ...GROUP_ROWS,
       ].map(({ name }) => name),
     ]),

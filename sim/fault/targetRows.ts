@@ -4,8 +4,8 @@ export interface TargetRow {
   /** As a plan writes it; N, K and NAME stand for a number, a key and a name. */
   readonly name: string;
   readonly says: string;
-  /** Where there are such targets: in every world, with sentinels, in a cluster. */
-  readonly of: 'every world' | 'sentinels' | 'a cluster';
+  /** Where there are such targets: in every world, with sentinels, in a cluster, with proxies. */
+  readonly of: 'every world' | 'sentinels' | 'a cluster' | 'proxies';
 }
 
 const row =
@@ -35,6 +35,14 @@ export const SENTINEL_ROLES: readonly TargetRow[] = (
     ['a majority of the sentinels', 'all the other sentinels, excluding any that are down'],
   ] as const
 ).map(row('sentinels'));
+
+export const PROXY_ROLES: readonly TargetRow[] = (
+  [
+    ['a proxy', 'the first running proxy'],
+    ['proxy N', 'the Nth running proxy'],
+    ['the proxies', 'all running proxies'],
+  ] as const
+).map(row('proxies'));
 
 export const CLUSTER_ROWS: readonly TargetRow[] = (
   [
@@ -66,4 +74,4 @@ export const GROUP_ROWS: readonly TargetRow[] = (
   ] as const
 ).map(row('every world'));
 
-export const TARGETS: readonly TargetRow[] = [...ROLES, ...SENTINEL_ROLES, ...CLUSTER_ROWS, ...GROUP_ROWS];
+export const TARGETS: readonly TargetRow[] = [...ROLES, ...SENTINEL_ROLES, ...CLUSTER_ROWS, ...PROXY_ROLES, ...GROUP_ROWS];

@@ -40,6 +40,11 @@ export const readProbe = (reader: PlaceReader, entry: YamlEntry, path: string): 
     );
     return undefined;
   }
+  return { asks: [ping], ...probeTiming(reader, entry, path) };
+};
+
+/** The times and thresholds of a probe of any kind. */
+export const probeTiming = (reader: PlaceReader, entry: YamlEntry, path: string): Omit<HealthProbe, 'asks'> => {
   const seconds = (field: string, otherwise: number, min: number, max: number = SECONDS_MAX): number =>
     reader.integer(
       {
@@ -51,7 +56,6 @@ export const readProbe = (reader: PlaceReader, entry: YamlEntry, path: string): 
       max,
     );
   return {
-    asks: [ping],
     delayMs: seconds('initialDelaySeconds', 0, 0) * 1000,
     everyMs: seconds('periodSeconds', 10, 1) * 1000,
     timeoutMs: seconds('timeoutSeconds', 1, 1) * 1000,

@@ -3,6 +3,7 @@
  * several without any connection, such as a cache and a queue. A cluster is one service.
  */
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
+import { withOwnProxies } from '../topology/proxies.ts';
 
 /** The data node with that address or name; null: there is none. */
 export const dataNodeAt = (
@@ -20,7 +21,7 @@ export const dataNodeAt = (
 
 /** The services of a deployment in the order of their primaries; if there is only one, the deployment itself. */
 export const servicesOf = (topology: Topology): readonly Topology[] => {
-  const { cluster, machines, processes } = topology;
+  const { cluster, processes } = topology;
   const primaries = processes.filter(
     (process) => process.kind === 'redis' && directiveOf(process, 'replicaof') === null,
   );
@@ -31,11 +32,7 @@ export const servicesOf = (topology: Topology): readonly Topology[] => {
       const watching = watchingOnly(topology, process, primary);
       return watching === null ? [] : [watching];
     });
-    return {
-      ...topology,
-      machines: machines.filter(({ name }) => own.some(({ machine }) => machine === name)),
-      processes: own,
-    };
+    return withOwnProxies({ ...topology, processes: own });
   });
 };
 

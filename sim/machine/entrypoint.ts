@@ -14,6 +14,7 @@ import { Sentinels } from '../client/sentinels.ts';
 import { type Container, prepareNodes, rememberNodes } from '../topology/nodeAddresses.ts';
 import { monitoredServer, withMonitored } from '../topology/sentinelDirectives.ts';
 import type { AskSentinels, ProcessSpec } from '../topology/topology.ts';
+import { HaScript, decidedDirectives } from './haInit.ts';
 
 type Directives = ProcessSpec['directives'];
 
@@ -21,6 +22,9 @@ type Directives = ProcessSpec['directives'];
 const WAIT_FOR_PORT_EVERY_MS = 1000;
 /** How long a primary that sentinels name may take to answer. */
 const ANSWERS_WITHIN_MS = 1000;
+
+const INIT_BACKOFF_MS = 10_000;
+const INIT_DONE_EVERY_MS = 100;
 
 const REPLICAOF = 'replicaof';
 
@@ -56,6 +60,7 @@ export const runEntrypoint = (
   };
   const { ask } = entrypoint;
   if (ask === null) proceed(withPrimary(spec.directives, entrypoint.follows));
+  else if (ask.forcesFailover === true) initPod(host, spec, ask, container, start);
   else
     askPrimary(host, ask, container, ask.service?.questions ?? 1, (answer) => {
       if (answer === 'dead') fail(host, 'the primary that the sentinels name does not answer');
@@ -65,6 +70,31 @@ export const runEntrypoint = (
       else if (ask.otherwise === 'directives') proceed(spec.directives);
       else fail(host, 'no sentinel knows the primary');
     });
+};
+
+/**
+ * The init container of redis-ha runs once for the pod, and again if it fails: the data node runs it, and the sentinel
+ * starts with its result.
+ */
+const initPod = (
+  host: Host,
+  spec: ProcessSpec,
+  ask: AskSentinels,
+  container: Container,
+  start: (directives: Directives) => void,
+): void => {
+  const again = (delayMs: number): void => void host.setTimer(ms(delayMs), () => initPod(host, spec, ask, container, start));
+  const script = new HaScript(host, spec, ask, container.served);
+  if (spec.kind === 'redis')
+    script.init((decision) => (decision === 'failed' ? again(INIT_BACKOFF_MS) : start(decidedDirectives(spec, decision))));
+  else if (container.serverConf === undefined)
+    script.findPrimary((primary) => start(primary === null ? spec.directives : toldOf(spec, container.address, primary)));
+  else {
+    const conf = container.serverConf();
+    const [, primary, port] = /^replicaof (\S+) (\d+)$/m.exec(conf ?? '') ?? [];
+    if (conf === null) again(INIT_DONE_EVERY_MS);
+    else start(primary === undefined ? spec.directives : withMonitored(spec.directives, primary, Number(port)));
+  }
 };
 
 /** `primary`: undefined leaves the one that is there. */

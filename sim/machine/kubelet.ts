@@ -21,6 +21,8 @@ import type { Machine } from './machine.ts';
 import { runPreStop } from './preStop.ts';
 import { SimProcess } from './simProcess.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { Container } from '../topology/nodeAddresses.ts';
+import { startSidecar } from './splitBrainSidecar.ts';
 
 /** What is left of the grace period for SIGTERM, however long the hook took. */
 export const SHUTDOWN_MS_MIN = 2000;
@@ -47,10 +49,12 @@ export class Kubelet {
   private readonly client: Operator = new Operator();
   private readonly agent: SimProcess;
   private readonly containers: Map<SimProcess, Watched> = new Map();
+  private readonly served: Container['served'];
   private host: Host | null = null;
 
   /** `graceMs`: how long a container may take to end, unless it has its own grace period. */
-  constructor(machine: Machine, graceMs: number) {
+  constructor(machine: Machine, graceMs: number, served: Container['served']) {
+    this.served = served;
     this.machine = machine;
     this.graceMs = graceMs;
     this.agent = new SimProcess(machine, {
@@ -131,6 +135,7 @@ export class Kubelet {
     };
     this.containers.set(process, watched);
     this.agent.submit(() => {
+      if (this.host !== null && process.isNewPod) startSidecar(this.host, process, spec, this.served);
       if (startup !== undefined && !isOld) this.repeat(watched, 'startup', startup);
       if (liveness !== undefined) this.repeat(watched, 'liveness', liveness);
       if (readiness !== undefined) this.repeat(watched, 'readiness', readiness);

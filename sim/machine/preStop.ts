@@ -5,6 +5,8 @@
  *     is it the primary, and does the sentinel beside it say so? --no--> done
  *         '--yes--> pause writes --> order the failover --> wait until the sentinel names another one --> done
  *
+ * The hook of redis-ha asks only its own server, and so waits until the sentinels have demoted it.
+ *
  * Source: bitnami/charts, `prestop-redis.sh` and `prestop-sentinel.sh` of the chart `redis`; DandyDeveloper/charts,
  * `trigger-failover-if-master.sh` of `redis-ha`, read for their behaviour.
  */
@@ -62,11 +64,15 @@ class Handing {
   begin(): void {
     const { orders, waitMs } = this.hook;
     if (!orders) this.waitFor(waitMs);
+    else if (this.hook.awaitsDemotion === true) this.ifPrimary(() => this.pause());
     else if (this.isSentinel) this.ifOurs(() => this.order());
-    else
-      this.ask(this.server, ['ROLE'], (answer) =>
-        roleOfWord(answer.split(' ')[0] ?? '') === 'primary' ? this.ifOurs(() => this.pause()) : this.done(),
-      );
+    else this.ifPrimary(() => this.ifOurs(() => this.pause()));
+  }
+
+  private ifPrimary(goOn: () => void): void {
+    this.ask(this.server, ['ROLE'], (answer) =>
+      roleOfWord(answer.split(' ')[0] ?? '') === 'primary' ? goOn() : this.done(),
+    );
   }
 
   private pause(): void {
@@ -83,10 +89,12 @@ class Handing {
   }
 
   private waitFor(leftMs: number): void {
-    this.ifOurs(() => {
+    const wait = (): void => {
       if (leftMs <= 0) this.done();
       else this.place.host.setTimer(ms(LOOK_EVERY_MS), () => this.waitFor(leftMs - LOOK_EVERY_MS));
-    });
+    };
+    if (this.hook.awaitsDemotion === true) this.ifPrimary(wait);
+    else this.ifOurs(wait);
   }
 
   /** Goes on while the sentinel names the server of this pod, or nobody. */

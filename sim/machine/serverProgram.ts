@@ -71,6 +71,11 @@ export const serverProgram = (
       served: platform.served,
       read: (file) => process.directory.find(file)?.content.read() ?? null,
       write: (file, text) => writeAtStart(process.directory, file, text),
+      serverConf: () =>
+        process.machine.processes
+          .find(({ server }) => server !== null)
+          ?.directory.find(CONFIG_FILE)
+          ?.content.read() ?? null,
       sentinelConf: () =>
         process.machine.processes
           .map((one) => one.directory.find(SENTINEL_FILE)?.content.read() ?? null)

@@ -93,7 +93,14 @@ export class SimHost implements Host {
 
   resolve(name: Bytes, done: (addresses: readonly Bytes[]) => void): void {
     const { addresses, delayMicros } = this.running.machine.resolver.lookup(name);
-    this.callBack(KIND.resolved, addresses.length, delayMicros, () => done(addresses));
+    this.callBack(KIND.resolved, addresses.length, delayMicros, () => done(this.inAnyOrder(name, addresses)));
+  }
+
+  private inAnyOrder(name: Bytes, addresses: readonly Bytes[]): readonly Bytes[] {
+    const { machine, kernel, process } = this.running;
+    if (addresses.length < 2 || !machine.network.names.balanced.has(name)) return addresses;
+    const first = kernel.streams.named(`balancing/${process.name}`).below(addresses.length);
+    return [...addresses.slice(first), ...addresses.slice(0, first)];
   }
 
   listen(

@@ -95,6 +95,8 @@ export class SimProcess {
   predecessor: SimProcess | null = null;
   /** The times at which the data directory was lost with its container, in simulated microseconds. */
   readonly erasures: number[] = [];
+  /** Whether its sidecar has seen it disagree with the sentinels, and may restart it. */
+  isSuspected = false;
   /** Whether an operator stopped the process, so that the restart policy does not restart it. */
   isStoppedByHand = false;
   /** Whether the last start was configured to load an AOF rather than a snapshot. `null` before the first start. */
@@ -193,6 +195,11 @@ export class SimProcess {
     if (this.running === null) return;
     this.kernel.observe(KIND.kill, this.node, this.starts, 0, null);
     this.end({ kind: 'kill', ...(why === undefined ? {} : { why }) });
+  }
+
+  /** Records why the platform is about to make the running process exit. */
+  explainEnd(why: Phrase): void {
+    if (this.running !== null) this.terminatedFor ??= why;
   }
 
   /** Sets the SIGTERM handler of the running program. */

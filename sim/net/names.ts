@@ -27,6 +27,8 @@ export class Names {
   extraDelayMicros = 0;
   /** While this is non-zero, the DNS server does not respond, and lookups that miss the cache find nothing. */
   silences = 0;
+  /** Names whose connections are spread over their addresses at random, as by a Service. */
+  readonly balanced: Set<string> = new Set();
   private readonly kernel: Kernel;
   private readonly records: Map<Bytes, NameRecord> = new Map();
   /** Service names and their current endpoints. */

@@ -31,6 +31,7 @@ import {
 import { instant } from '../text/wording.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Surroundings, stallsOf } from './stalls.ts';
+import { allProcesses } from '../topology/proxies.ts';
 
 /** An application whose last write is more recent than this is still writing. */
 const WRITING_MS = 5000;
@@ -221,9 +222,9 @@ export const clientServices = (ended: Ended): readonly ClientService[] => {
 
 export const surroundingsOf = ({ world, partitions }: Ended, app: string): Surroundings => ({
   app,
-  nodes: world.nodeLog.histories(),
+  nodes: [...world.nodeLog.histories(), ...world.proxies.histories()],
   partitions,
-  machineOf: (node) => world.views.find(({ name }) => name === node)?.process.machine.name ?? node,
+  machineOf: (node) => allProcesses(world.scenario.topology).find(({ name }) => name === node)?.machine ?? node,
 });
 
 /** The periods in which an application was not served. Writes that were discarded later count as served. */

@@ -13,20 +13,21 @@ export interface Surroundings {
 }
 
 export const stallsOf = (wait: Wait, { app, nodes, partitions, machineOf }: Surroundings): readonly Span[] => {
-  const { server, toMs, resumedMs, isSubscription } = wait;
-  const states = nodes.find(({ name }) => name === server)?.states ?? [];
+  const { route, toMs, resumedMs, isSubscription } = wait;
+  const hops = [route.proxy, route.server].filter((name) => name !== null);
+  const machines = [app, ...hops.map(machineOf)];
   const during = (fromMs: number, untilMs: number | null): readonly Span[] => {
     const span = { fromMs: Math.max(fromMs, wait.fromMs), toMs: Math.min(untilMs ?? Infinity, toMs ?? Infinity) };
     return span.toMs - span.fromMs > LATE_MS ? [{ ...span, toMs: span.toMs === Infinity ? null : span.toMs }] : [];
   };
   const unreachable = [
-    ...states.flatMap(({ state, fromMs }, index) => {
+    ...nodes.filter(({ name }) => hops.includes(name)).flatMap(({ states }) => states.flatMap(({ state, fromMs }, index) => {
       if (state === 'paused') return during(fromMs, states[index + 1]?.fromMs ?? null);
       // A connection does not come back with its server.
       return state === 'down' && fromMs > wait.fromMs ? during(fromMs, null) : [];
-    }),
+    })),
     ...partitions
-      .filter((partition) => server !== null && separates(partition, app, machineOf(server)))
+      .filter((partition) => machines.slice(1).some((machine, index) => separates(partition, machines[index] ?? app, machine)))
       .flatMap((partition) => during(partition.fromMs, endOf(partition))),
   ];
   // A blocking command need not be repeated, but a subscription that the application did not end is still wanted.

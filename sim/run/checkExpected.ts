@@ -8,6 +8,7 @@ import { isTool } from '../fault/target.ts';
 import { Problems } from '../schema/problems.ts';
 import { unknownName } from '../text/nearest.ts';
 import type { ResolvedScenario } from '../scenario.ts';
+import { allProcesses } from '../topology/proxies.ts';
 
 /** Throws `ScenarioError` with all that is wrong. */
 export const checkExpected = ({
@@ -16,7 +17,7 @@ export const checkExpected = ({
   topology,
 }: Pick<ResolvedScenario, 'expects' | 'workload' | 'topology'>): void => {
   const problems = new Problems();
-  const nodes = topology.processes.map(({ name }) => name);
+  const nodes = allProcesses(topology).map(({ name }) => name);
   const users = workload.clients.map(({ name }) => name);
   for (const name of Object.keys(clients))
     if (!users.includes(name)) problems.add('expects.clients', unknownName(said`client`, name, users));

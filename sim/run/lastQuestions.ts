@@ -47,7 +47,7 @@ export const askLast = (world: World, read: FinalReadResult): LastAnswers => {
 
 /**
  * One more client reads everything that was written: from the primary that the living sentinels name, or else from the
- * server or cluster that the workload uses.
+ * server or cluster that the workload uses. A proxy is bypassed, so that the data can be verified even if it is down.
  */
 export const readBack = (world: World): FinalReadResult => {
   const result = newFinalRead();
@@ -55,7 +55,7 @@ export const readBack = (world: World): FinalReadResult => {
   // A user's own workloads have no fixed way, so the one that fits the deployment is used.
   const way = clients[0] ?? world.scenario.workload.probes[0] ?? serviceWay(world.scenario.topology);
   if (way instanceof ScenarioError) return result;
-  const believed = world.observers.watch.primary((way.sentinel ?? way.sentinelOnce)?.name);
+  const believed = world.observers.watch.primary((way.sentinel ?? way.sentinelOnce)?.name) ?? world.proxies.primaryBehind(way.server);
   const locator = believed === null ? way : directLocator(believed, way);
   const keys = [...world.ownKeys.values(), ...keptKeys(clients), ...placesOfOthers(world)];
   const {

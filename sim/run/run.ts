@@ -179,13 +179,14 @@ const plantedBugs = (names: readonly string[]): Bugs => {
 };
 
 /** Returns true if it stopped early, because `isSteady` held. */
-function* advance({ kernel, nodeLog }: World, untilMs: number, isSteady: () => boolean): Generator<number, boolean> {
+function* advance({ kernel, nodeLog, proxies }: World, untilMs: number, isSteady: () => boolean): Generator<number, boolean> {
   const until = untilMs * MICROS_PER_MS;
   while (kernel.now < until) {
     const stepEnd = Math.min(until, kernel.now + PROGRESS_STEP_MS * MICROS_PER_MS);
-    kernel.runSampled(micros(stepEnd), micros(SAMPLE_MS * MICROS_PER_MS), () =>
-      nodeLog.sample(kernel.now / MICROS_PER_MS),
-    );
+    kernel.runSampled(micros(stepEnd), micros(SAMPLE_MS * MICROS_PER_MS), () => {
+      nodeLog.sample(kernel.now / MICROS_PER_MS);
+      proxies.sample(kernel.now / MICROS_PER_MS);
+    });
     yield Math.floor(kernel.now / MICROS_PER_MS);
     if (kernel.now < until && isSteady()) return true;
   }

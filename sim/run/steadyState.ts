@@ -11,6 +11,7 @@ import { nodeTimeouts, partsOf } from '../topology/clusterSetup.ts';
 import { maxmemoryOf } from '../topology/memorySizes.ts';
 import { type Topology, directiveOf, downAfterMsOf } from '../topology/topology.ts';
 import type { World } from './world.ts';
+import { proxiesNoticeWithinMs } from '../topology/proxies.ts';
 
 /** Longer than the periodic tasks that react to a change, and than a cluster waits before it migrates a replica. */
 const QUIET_MS = 7000;
@@ -24,12 +25,13 @@ export const steadyState = (world: World): (() => boolean) => {
   const { topology } = scenario;
   if (scenario.plan.length === 0 || !isPredictable(world)) return () => false;
   const detectionMs = detectionMsOf(topology);
+  const quietMs = QUIET_MS + proxiesNoticeWithinMs(topology);
   const shards = Math.max(1, partsOf(topology).filter(({ kind }) => kind === 'primary').length);
   return () => {
     const { kernel, observers, views, sentinels, plan } = world;
     const isQuietSince = (at: number, ms: number): boolean => kernel.now - at >= ms * MICROS_PER_MS;
-    if (!plan.isOver() || !isQuietSince(Math.max(plan.changedAt, observers.changedAt), QUIET_MS)) return false;
-    const servers = [...views, ...sentinels].map(({ process }) => process);
+    if (!plan.isOver() || !isQuietSince(Math.max(plan.changedAt, observers.changedAt), quietMs)) return false;
+    const servers = [...[...views, ...sentinels].map(({ process }) => process), ...world.proxies.processes];
     const primaries = views.filter(({ role }) => role === 'primary');
     return (
       servers.every((process) => world.isSettled(process)) &&

@@ -152,8 +152,9 @@ const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWo
   entries: () =>
     world.scenario.workload.clients.flatMap(({ server }) => {
       const view = server === undefined ? null : world.observers.places.node(bytes(server));
-      return view === null ? [] : [view];
+      return view === null ? world.proxies.nodesBehind(server) : [view];
     }),
+  proxies: world.proxies.processes,
 });
 
 const serviceRestored = (world: World, { serving }: FinalState): CheckResult => {

@@ -50,6 +50,8 @@ import { type ProcessSpec, type RestartPolicy, passwordOf } from '../topology/to
 import { traceAnswers } from '../trace/answers.ts';
 import type { TraceSink } from '../trace/traceEvent.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { allProcesses } from '../topology/proxies.ts';
+import { Proxies } from './proxies.ts';
 
 /** Containers look names up each time, without a cache. */
 const NAME_TTL_MICROS = 0;
@@ -79,6 +81,7 @@ export class World {
   readonly plan: PlanRunner;
   readonly restarts: RestartPolicies;
   private readonly pods: Pods;
+  readonly proxies: Proxies = new Proxies(this);
   /** Keys of the user's own workloads. */
   readonly ownKeys: Map<Bytes, OwnKey> = new Map();
   /** Applications among the workloads, and what other workloads tell of themselves. */
@@ -134,8 +137,9 @@ export class World {
     for (const spec of scenario.topology.machines) {
       this.addMachine(spec.name, spec.zone, bytes(spec.address), spec.clockOffsetMs);
     }
-    this.pods = new Pods(kernel, this.network, scenario.topology, (name) => this.machines.get(name));
-    for (const spec of scenario.topology.processes) this.addServer(spec, bugs);
+    const processes = allProcesses(scenario.topology);
+    this.pods = new Pods(kernel, this.network, { ...scenario.topology, processes }, (name) => this.machines.get(name));
+    for (const spec of processes) this.addServer(spec, bugs);
     const views = [...this.viewOf.values()].sort((left, right) => (left.name < right.name ? -1 : 1));
     this.views = views.filter((view) => view instanceof NodeView);
     this.sentinels = views.filter((view) => view instanceof SentinelView);
@@ -162,7 +166,7 @@ export class World {
       silenced: (client, invokedAt) => this.observers.silenced(client, invokedAt),
     });
     if (scenario.expects.logs !== undefined)
-      for (const process of this.viewOf.keys()) this.watchLog(process, scenario.expects.logs);
+      for (const process of [...this.viewOf.keys(), ...this.proxies.processes]) this.watchLog(process, scenario.expects.logs);
     this.probes = scenario.workload.probes.map((spec) => newProbeRecord(spec));
     if (scenario.topology.cluster !== undefined) this.addCreator();
     this.addUsers();
@@ -188,6 +192,7 @@ export class World {
       processes: this.processes,
       views: this.views,
       sentinels: this.sentinels,
+      proxies: this.proxies.processes,
       operator,
       operatorProcess,
       beliefs: observers.beliefs,
@@ -234,7 +239,7 @@ export class World {
   isSettled(process: SimProcess): boolean {
     const { state, machine, isStoppedByHand } = process;
     if (state === 'dead') return machine.isUp && !isStoppedByHand && this.restarts.stateOf(process).policy === 'no';
-    return state === 'running' && (!this.pods.isPod(machine) || this.pods.isReady(machine));
+    return state === 'running' && !process.isSuspected && (!this.pods.isPod(machine) || this.pods.isReady(machine));
   }
 
   /** Stops the built-in clients and availability probes before their planned end. */
@@ -302,7 +307,7 @@ export class World {
     }
     const process: SimProcess = new SimProcess(machine, {
       name: spec.name,
-      program: serverProgram(spec, bugs, () => process, {
+      program: spec.kind === 'proxy' ? this.proxies.program(spec, () => process) : serverProgram(spec, bugs, () => process, {
         isAdded: isSpare,
         hasExactExpiry: hasExactExpiry(this.scenario),
         configured: () => this.pods.configured({ ...spec, ...process.revision }),
@@ -318,6 +323,7 @@ export class World {
     this.restarts.set(process, spec.restart, spec.restartsMax, spec.restartDelays);
     this.pods.watch(process, spec);
     this.processes.set(spec.name, process);
+    if (spec.kind === 'proxy') return this.proxies.add(process, spec);
     process.notes = {
       ...this.causes(),
       ...(spec.kind === 'sentinel' ? this.watchSentinel(process, spec.port) : this.watchDataNode(process, spec.port)),
@@ -354,7 +360,8 @@ export class World {
     const view = new NodeView(process, port);
     this.viewOf.set(process, view);
     return {
-      note: (_, note, event) => {
+      note: (_, seen, event) => {
+        const note = this.proxies.fromClient(view, seen);
         if (note.kind === 'write') this.probeWrites.executed(view, note);
         else if (note.kind === 'role') this.addPlace(view);
         this.observers.dataNote(view, note, event);

@@ -17,6 +17,7 @@ export const GATE = {
   'gate.appDown': 'The application {app} does not recover within {within} after {faults}.',
   'gate.downtimeUnknown': 'Downtime is not measured after {faults}: {why}.',
   'gate.stranded': 'Clients partitioned by a fault ({clients}) do not recover while it lasts: {faults}.',
+  'gate.proxy': 'The proxy {proxy} is a single point of failure: writes stop after {faults}.',
   'gate.host': '{count} containers share one Docker host ({host}): if it fails, all writes stop.',
   'gate.loses': 'Acknowledged writes are lost in {count} of {all} {all|fault|faults}: {extents}.',
   'gate.losesSome': 'Acknowledged writes are lost in {count} of {all} {all|fault|faults}.',

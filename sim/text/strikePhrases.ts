@@ -43,6 +43,7 @@ export const STRIKE_OUTCOMES = {
   'end.memoryInSave': 'it exceeded its memory limit of {limit,} bytes while writing a snapshot to disk',
   'end.memoryInRewrite': 'it exceeded its memory limit of {limit,} bytes while rewriting its AOF',
   'end.probe': 'it failed its {probe} probe ({failure})',
+  'end.sidecar': 'its sidecar saw it disagree with the sentinels about the primary',
   'end.probeTimeout': 'no reply within {ms,} ms',
   'end.grace': 'it did not exit within the grace period of {ms,} ms after SIGTERM',
   'end.graceAfter': '{why} and then did not exit within the grace period of {ms,} ms',

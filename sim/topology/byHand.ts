@@ -28,6 +28,7 @@ import {
   directiveOf,
   isClusterNode,
 } from './topology.ts';
+import { type WrittenProxy, proxiesByHand } from './writtenProxies.ts';
 
 const PORT = 6379;
 const ZONE = 'zone-a';
@@ -43,9 +44,10 @@ export interface WrittenProcess extends Optional<ProcessSpec, 'machine' | 'port'
 
 type WrittenMachine = Optional<MachineSpec, 'address'>;
 
-export interface WrittenTopology extends Omit<Topology, 'machines' | 'processes' | 'cluster'> {
+export interface WrittenTopology extends Omit<Topology, 'machines' | 'processes' | 'proxies' | 'cluster'> {
   readonly machines?: readonly WrittenMachine[];
   readonly processes: readonly WrittenProcess[];
+  readonly proxies?: readonly WrittenProxy[];
   readonly cluster?: Optional<ClusterSetup, 'create'>;
   /** How sentinels watch that have no directives. */
   readonly watch?: {
@@ -60,7 +62,7 @@ export interface WrittenTopology extends Omit<Topology, 'machines' | 'processes'
 type Placed = WrittenProcess & Pick<ProcessSpec, 'machine' | 'port'>;
 
 export const topologyByHand = (written: WrittenTopology, place: Place): Topology => {
-  const { name, machines: _machines, processes: _processes, cluster, watch, ...rest } = written;
+  const { name, machines: _machines, processes: _processes, proxies = [], cluster, watch, ...rest } = written;
   const placed = written.processes.map((process): Placed => ({
     ...process,
     machine: process.machine ?? process.name,
@@ -92,6 +94,7 @@ export const topologyByHand = (written: WrittenTopology, place: Place): Topology
     name,
     machines,
     processes,
+    ...(proxies.length === 0 ? {} : { proxies: proxiesByHand(proxies, { name, machines, processes }, place) }),
     ...(cluster === undefined ? {} : { cluster: clusterOf({ ...cluster, create }, processes, place) }),
     ...rest,
   };
@@ -106,9 +109,9 @@ const checkDistinct = (all: readonly { readonly name: string }[], list: string, 
 };
 
 /** One for each process that names none, and without a list of machines one for each name. */
-const impliedMachines = ({ machines, processes }: WrittenTopology): readonly WrittenMachine[] => {
+const impliedMachines = ({ machines, processes, proxies = [] }: WrittenTopology): readonly WrittenMachine[] => {
   const known = new Set((machines ?? []).map(({ name }) => name));
-  return processes.flatMap(({ name, machine, zone = ZONE }) => {
+  return [...processes, ...proxies].flatMap(({ name, machine, zone = ZONE }) => {
     if (known.has(machine ?? name) || (machines !== undefined && machine !== undefined)) return [];
     known.add(machine ?? name);
     return [{ name: machine ?? name, zone }];

@@ -24,6 +24,8 @@ export interface Container {
    * never ran.
    */
   sentinelConf(): Bytes | null;
+  /** The configuration file of the data node in the same pod; null: it has not started yet. Missing on real servers. */
+  serverConf?(): Bytes | null;
   /**
    * The address that a container's name has now; null: nobody has it. `whileRunning`: names go with their containers.
    */

@@ -72,6 +72,17 @@ export interface HandOver {
   readonly waitMs: number;
   /** Exit the hook without waiting if the sentinel refuses the request or is down. */
   readonly endsIfRefused?: boolean;
+  /** Go by the role of the container's own server, and wait for its demotion. Default: go by the sentinel's reply. */
+  readonly awaitsDemotion?: boolean;
+}
+
+/** The sidecar of the chart redis-ha, which restarts a server that disagrees with the sentinels about the primary. */
+export interface Sidecar {
+  readonly everyMs: number;
+  /** The time until a disagreement is checked again. */
+  readonly recheckMs: number;
+  /** The number of rounds in a row without a sentinel's reply after which it sends SENTINEL RESET. */
+  readonly resetAfter: number;
 }
 
 /** The hook that runs before a container receives SIGTERM. */

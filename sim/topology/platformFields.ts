@@ -10,6 +10,7 @@ import {
   type PodUpdate,
   type PreStop,
   type RestartDelays,
+  type Sidecar,
   UPDATE_STRATEGIES,
 } from './platform.ts';
 
@@ -71,6 +72,7 @@ const HAND_OVER: ObjectField = object<HandOver>(
     orders: needed(flag('trigger the failover; otherwise only wait for it')),
     waitMs: needed(whole('ms', 'how long to wait for the sentinel to report a new primary', { max: MS_MAX })),
     endsIfRefused: flag('do not wait if the sentinel rejects the failover or is down'),
+    awaitsDemotion: flag("wait until the server itself is a replica, rather than for the sentinel's reply"),
   },
 );
 
@@ -78,6 +80,16 @@ export const PRE_STOP: ObjectField = object<PreStop>(
   'PreStop',
   'the hook that runs before the container gets SIGTERM',
   { sleepMs: whole('ms', 'how long the hook sleeps', { min: 1, max: MS_MAX }), handOver: HAND_OVER },
+);
+
+export const SIDECAR: ObjectField = object<Sidecar>(
+  'Sidecar',
+  "restarts a data node that disagrees with the sentinels of its entrypoint about the primary, as redis-ha's sidecar does",
+  {
+    everyMs: needed(whole('ms', 'the interval between comparisons', { min: 100, max: MS_MAX })),
+    recheckMs: needed(whole('ms', 'the time until a disagreement is checked again', { max: MS_MAX })),
+    resetAfter: needed(whole('rounds', 'rounds without a reply before SENTINEL RESET', { min: 1, max: IN_A_ROW_MAX })),
+  },
 );
 
 const UPDATE: ObjectField = object<PodUpdate>(

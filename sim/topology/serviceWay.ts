@@ -9,11 +9,12 @@ import type { ClientSpec, Locator } from '../scenario.ts';
 import { clusterPlaces } from './clusterSetup.ts';
 import { sentinelServices } from './sentinelService.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from './topology.ts';
+import { portsOf, proxyPlace, serversBehind } from './proxies.ts';
 
 /** Names to list at most; further ones are counted. */
 const NAMES_SHOWN_MAX = 12;
 
-/** By its sentinels, as a cluster, or directly to its primary. Throws if several services are possible. */
+/** Through its proxy, by its sentinels, as a cluster, or directly to its primary. An error if several are possible. */
 export const serviceWay = (topology: Topology): Locator | ScenarioError => {
   const wrong = (why: Sentence): ScenarioError => new ScenarioError(said`${topology.name}: ${why}`);
   const spares = new Set(topology.machines.filter(({ pod }) => pod?.isSpare === true).map(({ name }) => name));
@@ -25,6 +26,8 @@ export const serviceWay = (topology: Topology): Locator | ScenarioError => {
   const password = passwordOf(primary);
   const login = password === null ? {} : { password };
   if (topology.cluster !== undefined) return { cluster: { nodes: clusterPlaces(topology) }, ...login };
+  const proxy = proxyPlace(topology);
+  if (proxy !== null && primaries.length === 1) return { server: proxy, ...login };
   const [service, ...others] = sentinelServices(topology);
   if (others.length > 0)
     return wrong(said`its sentinels monitor ${others.length + 1} primaries; pass each of these deployments separately`);
@@ -51,11 +54,17 @@ export const wrongWay = (topology: Topology, client: Pick<ClientSpec, 'name'> & 
     }
     return strangers(topology, 'sentinel', name, service.sentinels);
   }
+  const proxy = proxyAt(topology, server);
+  if (proxy !== undefined) return wrongPassword(topology, client, serversBehind(topology, proxy).map(placeOf));
   const places = cluster?.nodes ?? [server ?? ''];
   return (
     strangers(topology, 'redis', name, places) ?? whyClosed(topology, places) ?? wrongPassword(topology, client, places)
   );
 };
+
+/** A proxy that listens at this `host:port`. */
+export const proxyAt = (topology: Topology, place: string | undefined): ProcessSpec | undefined =>
+  topology.proxies?.find((proxy) => portsOf(proxy).some((port) => placesOf(topology, { ...proxy, port }).includes(place ?? '')));
 
 /** All `host:port` of a process: its names, those of its machine, and its address. */
 const placesOf = ({ machines }: Topology, { name, aliases, machine, port }: ProcessSpec): readonly string[] => {

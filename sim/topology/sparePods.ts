@@ -8,6 +8,7 @@ import { toHex, utf8 } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import { addressAt, isAddress } from './addresses.ts';
 import type { MachineSpec, ProcessSpec, Topology } from './topology.ts';
+import { allProcesses } from './proxies.ts';
 
 /** The topology itself if the set has no pods, or their names no ordinals. */
 export const withSparePods = (topology: Topology, set: string, count: number): Topology => {
@@ -26,13 +27,13 @@ const SUCCESSOR = '-new';
 
 /** Adds a successor for each pod of the sets that are updated with a surge, unless they have spare pods already. */
 export const withSurgePods = (topology: Topology): Topology => {
-  const { machines, processes } = topology;
+  const { machines } = topology;
   const hasSpares = new Set(machines.flatMap(({ pod }) => (pod?.isSpare === true ? [pod.set] : [])));
   const surging = machines.filter(
     ({ pod }) => pod !== undefined && (pod.update?.surgeMax ?? 0) > 0 && !hasSpares.has(pod.set),
   );
   if (surging.length === 0) return topology;
-  const taken = new Set([...machines, ...processes].map(({ name }) => name));
+  const taken = new Set([...machines, ...allProcesses(topology)].map(({ name }) => name));
   let suffix = SUCCESSOR;
   for (let ordinal = 2; [...taken].some((name) => taken.has(name + suffix)); ordinal++)
     suffix = `${SUCCESSOR}${ordinal}`;
@@ -56,7 +57,7 @@ const withSpares = (
   copy: (process: ProcessSpec, from: MachineSpec, to: MachineSpec) => ProcessSpec,
 ): Topology => {
   const machines = [...topology.machines];
-  const processes = [...topology.processes];
+  const all = [...allProcesses(topology)];
   const taken = new Set(machines.map(({ address }) => address));
   let next = machines.length;
   for (const { like, name } of spares) {
@@ -64,10 +65,12 @@ const withSpares = (
     const pod = { set: name, graceMs: 0, ...like.pod, isSpare: true };
     const machine = { ...like, name, address: addressAt(next++), pod };
     machines.push(machine);
-    for (const process of topology.processes)
-      if (process.machine === like.name) processes.push(copy(process, like, machine));
+    for (const process of allProcesses(topology))
+      if (process.machine === like.name) all.push(copy(process, like, machine));
   }
-  return { ...topology, machines, processes };
+  const proxies = all.filter(({ kind }) => kind === 'proxy');
+  const processes = all.filter(({ kind }) => kind !== 'proxy');
+  return { ...topology, machines, processes, ...(proxies.length === 0 ? {} : { proxies }) };
 };
 
 /** A sentinel in another pod has another ID. */

@@ -4,7 +4,7 @@
  */
 import { ScenarioError, type VersionName, configName } from '../../engine/index.ts';
 import type { Phrase } from '../text/phrase.ts';
-import type { HealthProbes, Pod, PreStop, RestartDelays } from './platform.ts';
+import type { HealthProbes, Pod, PreStop, RestartDelays, Sidecar } from './platform.ts';
 
 /** The version of a process that does not set `version`. */
 export const VERSION_DEFAULT: VersionName = 'redis-7.0';
@@ -77,6 +77,11 @@ export interface AskSentinels {
   readonly mustAnswer?: boolean;
   /** The service through which the sentinels are reached. Default: each sentinel is asked directly. */
   readonly service?: AskedService;
+  /**
+   * Run the init script of the chart redis-ha instead, which forces a failover if the primary does not reply. It runs once
+   * for a pod, and has its own attempts and pauses.
+   */
+  readonly forcesFailover?: boolean;
 }
 
 /**
@@ -121,7 +126,8 @@ export interface NodeNames {
 
 export interface ProcessSpec {
   readonly name: string;
-  readonly kind: ProcessKind;
+  /** `proxy` appears only in a topology's `proxies`. */
+  readonly kind: ProcessKind | 'proxy';
   /** The name of the machine that the process runs on. */
   readonly machine: string;
   readonly port: number;
@@ -161,6 +167,7 @@ export interface ProcessSpec {
   readonly restartDelays?: RestartDelays;
   readonly probes?: HealthProbes;
   readonly preStop?: PreStop;
+  readonly sidecar?: Sidecar;
   /** The time between SIGTERM and SIGKILL when the container is stopped (`stop_grace_period`). A pod has its own. */
   readonly graceMs?: number;
   /** The aliases that are platform services. They route to the pod only while it is ready. */
@@ -261,6 +268,11 @@ export interface Topology {
   readonly name: string;
   readonly machines: readonly MachineSpec[];
   readonly processes: readonly ProcessSpec[];
+  /**
+   * The instances of HAProxy through which clients connect. Their `directives` are the lines of haproxy.cfg, and their
+   * `port` is the one for writes.
+   */
+  readonly proxies?: readonly ProcessSpec[];
   readonly cluster?: ClusterSetup;
   /** Latencies between zones. Default: 0.6 ms, as between zones of one region. */
   readonly distances?: readonly Distance[];

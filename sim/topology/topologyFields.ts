@@ -19,7 +19,7 @@ import {
 } from '../schema/field.ts';
 import { type WrittenProcess, type WrittenTopology, topologyByHand } from './byHand.ts';
 import { LIMIT_BYTES_MAX } from './memorySizes.ts';
-import { MS_MAX, POD, PRE_STOP, PROBES, RESTART_DELAYS } from './platformFields.ts';
+import { MS_MAX, POD, PRE_STOP, PROBES, RESTART_DELAYS, SIDECAR } from './platformFields.ts';
 import { readPhrases } from './readPhrases.ts';
 import {
   type AskSentinels,
@@ -40,6 +40,7 @@ import {
   TOPOLOGY_PROCESSES_MAX,
   type Revision,
 } from './topology.ts';
+import { PROXY } from './writtenProxies.ts';
 
 /** The name of a version that can be simulated. */
 export const VERSION_FIELD: Field = text('the Redis or Valkey version (default: `redis-7.0`)', VERSION_NAMES);
@@ -99,6 +100,7 @@ const ASK: ObjectField = object<AskSentinels>(
     otherwise: needed(text('what it does if no sentinel replies', ['exit', 'primary', 'directives'])),
     mustAnswer: flag('the primary that they report must accept connections'),
     service: ASKED_SERVICE,
+    forcesFailover: flag('run the init script of redis-ha, which forces a failover if the primary does not reply'),
   },
 );
 
@@ -171,6 +173,7 @@ const PROCESS: ObjectField = object<WrittenProcess>(
     restartDelays: RESTART_DELAYS,
     probes: PROBES,
     preStop: PRE_STOP,
+    sidecar: SIDECAR,
     graceMs: whole('ms', 'the grace period of its container between SIGTERM and SIGKILL, outside a pod', {
       max: MS_MAX,
     }),
@@ -307,6 +310,7 @@ const FIELDS: Described<WrittenTopology> = {
   name: or('this scenario', text("the deployment's name in reports")),
   processes: needed(list('the servers', TOPOLOGY_PROCESSES_MAX, PROCESS, 1)),
   machines: list('the machines (default: one per process)', TOPOLOGY_MACHINES_MAX, MACHINE),
+  proxies: list('proxies, through which clients connect by default', TOPOLOGY_MACHINES_MAX, PROXY),
   watch: WATCH,
   cluster: CLUSTER,
   distances: list('latencies between zones (default: 0.6 ms for pairs that are not listed)', DISTANCES_MAX, DISTANCE),

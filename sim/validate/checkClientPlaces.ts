@@ -18,7 +18,7 @@ export const checkClientPlaces = (scenario: ResolvedScenario): void => {
 /** The same for those who look for other problems too. */
 export const findClientPlaces = (
   {
-    topology: { machines, processes, distances = [] },
+    topology: { machines, processes, proxies = [], distances = [] },
     workload,
     plan,
   }: Pick<ResolvedScenario, 'topology' | 'workload' | 'plan'>,
@@ -32,7 +32,7 @@ export const findClientPlaces = (
     : [];
   const hosts = [
     ...new Set([
-      ...processes.flatMap(({ name, aliases }) => [name, ...aliases]),
+      ...[...processes, ...proxies].flatMap(({ name, aliases }) => [name, ...aliases]),
       ...machines.map(({ name }) => name),
       ...given,
     ]),

@@ -33,7 +33,7 @@ export const describing = (files: readonly DeploymentFile[]): readonly Deploymen
   if (values.length > 0) return values;
   const others = [...ofKind('nodes'), ...ofKind('conf').filter(({ file }) => /\.conf$/i.test(file))];
   if (others.length === 0) throw new ScenarioError(text('test.none'));
-  return others;
+  return [...others, ...ofKind('proxy')];
 };
 
 const depthOf = ({ file }: DeploymentFile): number => file.split('/').length;

@@ -21,6 +21,7 @@ import { withOutcomes } from '../../check/olderReport.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { quoteArgument } from '../../node/io/replayLine.ts';
+import { proxiesWithoutOrigins } from '../../../sim/topology/proxies.ts';
 
 /** What a JSON report records about its own making, for later comparisons. */
 export interface CheckInputs {
@@ -54,6 +55,7 @@ export const inputsOf = (
   const model = {
     ...simulated,
     processes: topology.processes.map(({ origin: _origin, ...process }) => process),
+    ...proxiesWithoutOrigins(topology),
     omissions: topology.omissions?.map(({ name }) => name),
   };
   const { unfinishedFindings } = report.outcome.coverage;

@@ -36,7 +36,7 @@ const OVERRIDE_NAMES = [
   'docker-compose.override.yaml',
 ] as const;
 
-const CONSIDERED = /^[^.].*\.(?:ya?ml|conf)$|^Kustomization$/;
+const CONSIDERED = /^[^.].*\.(?:ya?ml|conf)$|^Kustomization$|^haproxy\.cfg$/;
 const FIXED_COPY = /\.mended\./;
 const NAMED_COMPOSE = /\.compose\.ya?ml$/;
 const NAMED_VALUES = /(?:^|[._-])values(?:[._-].+)?\.ya?ml$/;
@@ -95,18 +95,19 @@ const orElse = <Value>(otherwise: Value, read: () => Value): Value => {
 };
 
 const candidatesIn = (all: readonly DeploymentFile[]): readonly Candidate[] => {
-  const yaml = all.filter(({ file }) => !file.endsWith('.conf'));
+  const yaml = all.filter(({ file }) => !/\.(?:conf|cfg)$/.test(file));
   const manifests = yaml.filter((file) => orElse(false, () => isManifest(file)));
   const others = yaml.filter((file) => !manifests.includes(file));
   const described = [...composeIn(others), ...valuesIn(others), ...kubernetesIn(yaml, manifests)];
   const confs = all.filter(
     ({ file, text }) => file.endsWith('.conf') && (CONF_NAME.test(basename(file)) || CONF_LINE.test(text)),
   );
+  const proxies = all.filter(({ file }) => file.endsWith('.cfg'));
   // Configuration files that a deployment mounts, or builds into an image, are a part of it.
   const areUsed = described
     .flatMap(({ files, overrides = [], isLikely }) => (isLikely ? [...files, ...overrides] : []))
     .some(({ text }) => /^\s+build\s*:/m.test(text) || confs.some(({ file }) => text.includes(basename(file))));
-  return confs.length === 0 || areUsed ? described : [...described, { files: confs, isLikely: true }];
+  return confs.length === 0 || areUsed ? described : [...described, { files: [...confs, ...proxies], isLikely: true }];
 };
 
 const firstNamed = (files: readonly DeploymentFile[], names: readonly string[]): readonly DeploymentFile[] =>

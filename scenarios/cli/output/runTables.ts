@@ -16,6 +16,7 @@ import { inTheirWords, say, targetText, worded } from '../../node/io/language.ts
 import type { Style } from './tables.ts';
 import { failoversText, sentinelsText, watchText } from './sentinelReport.ts';
 import { grouped, indent, plural, seconds, table, wrap } from './tables.ts';
+import { allProcesses, serversBehind } from '../../../sim/topology/proxies.ts';
 
 /** Sections that have nothing to show are empty. */
 export const runTables = (style: Style, scenario: ResolvedScenario, report: RunReport): readonly string[] => [
@@ -39,15 +40,17 @@ export const runTables = (style: Style, scenario: ResolvedScenario, report: RunR
 const title = (style: Style, text: string): string => style.colours.bold(text);
 
 const topology = (style: Style, scenario: ResolvedScenario): string => {
-  const { name: file, machines, processes, warnings, notes = [], phrases = {} } = scenario.topology;
-  const rows = processes.map((process) => {
+  const { name: file, machines, warnings, notes = [], phrases = {} } = scenario.topology;
+  const rows = allProcesses(scenario.topology).map((process) => {
     const machine = machines.find(({ name }) => name === process.machine);
     const primary = process.directives.find(([name]) => name === 'replicaof');
     return [
       process.name,
       machine?.zone ?? '?',
       `${machine?.address ?? '?'}:${process.port}`,
-      process.kind === 'sentinel'
+      process.kind === 'proxy'
+        ? say`HAProxy for ${serversBehind(scenario.topology, process).map(({ name }) => name).join(', ')}`
+        : process.kind === 'sentinel'
         ? watchText(process)
         : (clusterText(scenario.topology, process.name) ??
           (primary === undefined ? say`primary` : say`replica of ${primary.slice(1).join(':')}`)),

@@ -144,6 +144,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'end.memoryInSave': '스냅샷을 디스크에 쓰는 동안 메모리 한도 {limit,}바이트를 넘음',
   'end.memoryInRewrite': 'AOF를 다시 쓰는 동안 메모리 한도 {limit,}바이트를 넘음',
   'end.probe': '{probe} 프로브 실패: {failure}',
+  'end.sidecar': '프라이머리에 대한 판단이 센티널과 다른 것을 사이드카가 발견함',
   'end.probeTimeout': '{ms,}ms 안에 응답 없음',
   'end.grace': 'SIGTERM 뒤 유예 시간 {ms,}ms 안에 종료되지 않음',
   'end.graceAfter': '{why}, 그 뒤 유예 시간 {ms,}ms 안에 종료되지 않음',

@@ -12,6 +12,7 @@ import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import type { AppSpec } from './appSpec.ts';
 import { secretsOf } from './js/appSecrets.ts';
 import { serviceEnv } from './serviceEnv.ts';
+import { portsOf } from '../../../sim/topology/proxies.ts';
 
 /** A name to look up and a port, or why there is nothing to connect to. */
 export type Route =
@@ -37,6 +38,8 @@ export class Destinations {
   hasReceived = false;
   private readonly spec: AppSpec;
   private readonly topology: Topology;
+  /** The servers, and each proxy once for each of its ports, the one for writes first. */
+  private readonly listeners: readonly ProcessSpec[];
   private readonly located: Readonly<Record<string, string>>;
   /** The variables that the process has read, of those that locate Redis. */
   private readonly read: Set<string> = new Set();
@@ -45,6 +48,12 @@ export class Destinations {
   constructor(spec: AppSpec, topology: Topology) {
     this.spec = spec;
     this.topology = topology;
+    this.listeners = [
+      ...topology.processes,
+      ...(topology.proxies ?? []).flatMap((proxy) =>
+        [...new Set([proxy.port, ...portsOf(proxy)])].map((port) => ({ ...proxy, port })),
+      ),
+    ];
     this.located = serviceEnv(topology);
   }
 
@@ -77,10 +86,10 @@ export class Destinations {
       const address = this.topology.machines.find((machine) => machine.name === server.machine)?.address;
       return { name: server.name, port: server.port, ...(address === undefined ? {} : { address }) };
     }
-    const { processes, published = [] } = this.topology;
+    const { published = [] } = this.topology;
     const isOfRedis =
       port === REDIS_PORT ||
-      [...processes, ...published].some((one) => one.port === port) ||
+      [...this.listeners, ...published].some((one) => one.port === port) ||
       this.announced().includes(String(port));
     if (!isOfRedis) return { problem: this.nothingAt(name, port) };
     if (!isLocal || (this.hasReceived && this.announced().some(isLoopback))) return { name, port };
@@ -95,10 +104,10 @@ export class Destinations {
 
   /** Returns the problem with a name whose lookup has failed, or `null` if it may exist at another time. */
   unresolved(name: string, port: number): Said | null {
-    const { machines, processes } = this.topology;
+    const { machines } = this.topology;
     const names = [
       ...machines.map((machine) => machine.name),
-      ...processes.flatMap((process) => [process.name, ...process.aliases]),
+      ...this.listeners.flatMap((process) => [process.name, ...process.aliases]),
       ...this.announced(),
     ];
     const labelOf = (text: string): string | undefined => text.toLowerCase().split('.')[0];
@@ -107,7 +116,8 @@ export class Destinations {
   }
 
   private localServer(port: number): ProcessSpec | undefined {
-    const { processes, published = [] } = this.topology;
+    const { published = [] } = this.topology;
+    const { listeners: processes } = this;
     const { service } = this.spec;
     const listening = processes.filter((process) => process.port === port);
     // A service may share the network of a server's container.

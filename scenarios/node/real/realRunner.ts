@@ -77,6 +77,11 @@ export class RealRunner {
   async run(job: RealJob): Promise<RealReport> {
     // Once one is to end, no other begins.
     await Promise.race([this.interrupted, null]);
+    const [proxy] = job.scenario.topology.proxies ?? [];
+    if (proxy !== undefined)
+      throw new ScenarioError(
+        said`${proxy.origin}: HAProxy runs only in the simulation; to run on real Redis, remove it from the deployment`,
+      );
     const why = job.network === 'proxies' ? null : whyNotReal(expandScenario(job.scenario, job.seed));
     if (why !== null) throw new ScenarioError(why);
     const names = runNames(process.pid, ++this.ordinal);

@@ -69,7 +69,15 @@ export const withExcuses = (
 };
 
 const excuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
-  versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state);
+  versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? proxyExcuse(check, world) ?? excuseByRoles(check, world, state);
+
+/** Clients that connect through a proxy have no other way. */
+const proxyExcuse = (check: string, { proxies = [], deadForGood }: StalledWorld): Wording | null => {
+  const dead = proxies.filter(({ starts }) => starts > 0).map(deadForGood);
+  return check !== 'service-restored' || dead.length === 0 || dead.includes(null)
+    ? null
+    : allOf(dead.filter((why) => why !== null));
+};
 
 const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (state.clusterNodes.length > 0) return clusterExcuse(check, world, state);

@@ -18,6 +18,8 @@ export interface StalledWorld {
   refusals(): readonly { readonly key: Bytes; readonly refusal: string | null }[];
   /** The data nodes that clients with a fixed server connect to. */
   entries(): readonly NodeView[];
+  /** The proxies through which clients connect. */
+  readonly proxies?: readonly SimProcess[];
   readonly find: FindNode;
   readonly nowMs: number;
 }

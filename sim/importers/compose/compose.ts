@@ -39,6 +39,7 @@ import { type ComposeService, readService } from './composeService.ts';
 import { told } from '../warnings.ts';
 import { hasTls } from '../images/bitnamiVariables.ts';
 import { withTls } from '../tlsLines.ts';
+import { proxyServices, withComposeProxies } from './composeProxies.ts';
 
 const TOP_LEVEL: readonly string[] = ['version', 'name', 'services', 'networks', 'volumes', 'configs', 'secrets'];
 
@@ -51,7 +52,8 @@ export const importCompose = (
 ): Topology => {
   const { reader, tree } = readProject(project, read);
   const { file } = reader;
-  const { nodes: found, tools, leftOut } = readNodes(reader, tree, read, applications, project.profiles);
+  const proxies = proxyServices(reader, tree, read, applications, project.profiles);
+  const { nodes: found, tools, leftOut } = readNodes(reader, tree, read, [...applications, ...proxies.names], project.profiles);
   const nodes = found.map((node) => reachableByVersion(node, versions));
   const { machines, processes } = deployNodes(reader, nodes, versions);
   checkNames(reader, nodes);
@@ -64,12 +66,11 @@ export const importCompose = (
   }
   const cluster = clusterOf(reader, nodes, tools);
   for (const name of applications) checkReached(reader, tree, name, nodes, read);
-  const unplaced = unplacedMachines(nodes, processes);
-  const published = nodes.flatMap(publishedBy);
+  const placed = { unplaced: unplacedMachines(nodes, processes), published: nodes.flatMap(publishedBy) };
+  const { unplaced, published, ...deployed } = withComposeProxies(reader, { machines, processes, ...placed }, proxies);
   return {
     name: file,
-    machines,
-    processes,
+    ...deployed,
     ...(cluster === null ? {} : { cluster: withParts(cluster, processes) }),
     ...(leftOut.length === 0 ? {} : { leftOut }),
     ...(unplaced.length < 2 ? {} : { unplaced }),

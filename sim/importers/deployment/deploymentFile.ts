@@ -29,18 +29,19 @@ export interface DeploymentChoice {
   readonly without?: readonly VersionName[];
 }
 
-export type DeploymentKind = 'yaml' | 'conf' | 'nodes';
+export type DeploymentKind = 'yaml' | 'conf' | 'nodes' | 'proxy';
 
 /** A `ReadText` for deployments that have no other files. */
 export const noOtherFiles: ReadText = (file) => {
   throw new ScenarioError(said`${file}: cannot be read in this environment`);
 };
 
-/** `yaml`: Docker Compose or values of a chart; `conf`: redis.conf or sentinel.conf; `nodes`: nodes.conf. */
+/** `yaml`: Docker Compose or values of a chart; `conf`: redis.conf or sentinel.conf; `nodes`: nodes.conf; `proxy`: haproxy.cfg. */
 export const deploymentKind = ({ file, text }: DeploymentFile): DeploymentKind => {
   const [first = ''] = /^(?!\s*(?:#|$)).*$/m.exec(text) ?? [];
   if (/^(?:[0-9a-f]{40} \S*:\d+(?:@\d+\S*)? \S*(?:master|slave|noaddr|handshake)|vars currentEpoch )/.test(first))
     return 'nodes';
   if (/^\s*(?:---|%YAML|[{[]|-\s|[^\s:"']+\s*:(?:\s|$)|"[^"]*"\s*:|'[^']*'\s*:)/.test(first)) return 'yaml';
+  if (/^\s*(?:global|defaults|frontend|backend|listen|resolvers|userlist|peers)(?:\s|$)/.test(first)) return 'proxy';
   return /\.(?:ya?ml|json)$/i.test(file) ? 'yaml' : 'conf';
 };

@@ -20,6 +20,7 @@ import { type ReadText, type Topology, VERSION_DEFAULT } from '../../topology/to
 import { readYaml } from '../yamlTree.ts';
 import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './deploymentFile.ts';
 import { isTerraform, refusalOfTerraform } from './managedServices.ts';
+import { withConfProxies } from '../conf/confProxies.ts';
 
 export { type DeploymentChoice, type DeploymentFile, noOtherFiles } from './deploymentFile.ts';
 
@@ -69,8 +70,13 @@ const importFiles = (
   const confs = files.filter((file) => deploymentKind(file) === 'conf');
   const [document] = yaml;
   const versions = new ImageVersions(choice.as ?? null, choice.newest, choice.without);
-  if (document === undefined)
-    return nodes.length > 0 ? importNodesConf(nodes, confs, read, versions) : importConf(confs, read, versions);
+  const proxies = files.filter((file) => deploymentKind(file) === 'proxy');
+  if (proxies.length === files.length)
+    throw new ScenarioError(said`${first.file}:1: file: configures HAProxy; pass it with the redis.conf files of its servers, or pass the Compose file or manifests that use it`);
+  if (document === undefined) {
+    const servers = nodes.length > 0 ? importNodesConf(nodes, confs, read, versions) : importConf(confs, read, versions);
+    return withConfProxies(servers, proxies, choice);
+  }
   const other = files.find((file) => !yaml.includes(file));
   if (other !== undefined) throw doesNotGo(other, document);
   const ofKubernetes = yaml.filter((file) => isManifest(file) || isKustomization(file));

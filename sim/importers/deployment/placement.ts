@@ -12,6 +12,7 @@ import { allOf, said } from '../../../engine/core/said.ts';
 import { type Placed, placedError } from '../placed.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { type YamlMap, type YamlValue, readYaml } from '../yamlTree.ts';
+import { allProcesses } from '../../topology/proxies.ts';
 
 const NAME = /^[A-Za-z0-9._-]{1,63}$/;
 const SECTIONS: readonly string[] = ['machines', 'zones'];
@@ -69,12 +70,12 @@ const withMachines = (topology: Topology, wanted: Lists, file: string): Topology
   const hostOf = new Map<string, Placed & { readonly process: string }>();
   for (const [host, names] of wanted) {
     for (const placed of names) {
-      const process = topology.processes.find(({ name }) => name === placed.text);
+      const process = allProcesses(topology).find(({ name }) => name === placed.text);
       if (process === undefined) {
         throw placedError(
           placed,
           file,
-          said`'${placed.text}' is not a process in this deployment (available: ${namesOf(topology.processes)})`,
+          said`'${placed.text}' is not a process in this deployment (available: ${namesOf(allProcesses(topology))})`,
         );
       }
       const other = hostOf.get(process.machine);

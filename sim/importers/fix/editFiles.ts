@@ -41,6 +41,7 @@ const editPlain = (files: readonly DeploymentFile[], mend: Mend): readonly Deplo
 };
 
 const editFile = (file: string, text: string, mend: Mend): string | null => {
+  if (deploymentKind({ file, text }) === 'proxy') return null;
   if (!/\.ya?ml$/i.test(file))
     return /^\s*sentinel\s+monitor\s/im.test(text) ? editSentinelConf(text, mend) : editRedisConf(text, mend);
   return editCompose(text, mend);

@@ -3,7 +3,7 @@
  * its address.
  *
  * Always holds: an init container writes both configurations when a pod is made, and asks the sentinels for the
- * primary. If none answers, the first pod is the primary. A container that starts again in its pod finds its file as it
+ * primary (`sim/machine/haInit.ts`). If none answers, the first pod is the primary. A container that starts again in its pod finds its file as it
  * was left.
  *
  * Source: DandyDeveloper/charts, charts/redis-ha: `values.yaml`, `templates/_configs.tpl` and
@@ -18,7 +18,7 @@ import { type ConfLine, lineOfWords, readConf } from '../conf/redisConf.ts';
 import { movedToLine } from '../placed.ts';
 import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { HealthQuestion } from '../../topology/platform.ts';
-import type { Entrypoint, MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
+import type { Entrypoint, MachineSpec, ProcessSpec } from '../../topology/topology.ts';
 import type { Chart } from './helmChart.ts';
 import {
   LIVES,
@@ -35,7 +35,10 @@ import { memoryOf } from './helmMemory.ts';
 import { NAMESPACE, podZones, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { MS_MAX, PODS_MAX, PORT_MAX } from './helmValues.ts';
-import { omitted } from '../omitted.ts';
+import { SECONDS_MAX } from '../ownProbes.ts';
+import type { Deployed } from '../proxy/deployProxies.ts';
+import { withHaProxies } from './haProxies.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 const KNOWN: readonly string[] = [
   'global',
@@ -108,8 +111,10 @@ const PROBED: ProbeDefaults = { delay: 30, every: 15, timeout: 15, failures: 5 }
 const IN_STEP: HealthQuestion = { command: ['ROLE'], wants: ['master', ' connected '] };
 /** The hook waits so long for the failover that it orders. */
 const HOOK_MS = 30_000;
+/** The sidecar resets a sentinel after so many rounds without a reply. */
+const RESET_AFTER = 5;
 
-interface Ha {
+export interface Ha {
   readonly name: string;
   readonly hosts: readonly string[];
   readonly port: number;
@@ -122,7 +127,7 @@ interface Ha {
   readonly announcesNames: boolean;
 }
 
-export const haPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes'> => {
+export const haPods = (reader: HelmReader, chart: Chart): Deployed => {
   checkSupported(reader);
   const name = readName(reader, chart.name);
   const count = reader.integer('replicas', 3, 1, PODS_MAX);
@@ -160,7 +165,7 @@ export const haPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machin
     budgetOf(reader, 'podDisruptionBudget', count, null),
     updateOf(reader, 'redis', count),
   );
-  return {
+  const servers: Deployed = {
     machines: pods.map((pod, index): MachineSpec => ({
       name: pod,
       zone: zones(index),
@@ -172,6 +177,7 @@ export const haPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machin
       sentinel(reader, ha, pod, index),
     ]),
   };
+  return withHaProxies(reader, ha, servers, zones);
 };
 
 const dataNode = (
@@ -215,7 +221,7 @@ const dataNode = (
       ['replica-announce-ip', ha.hosts[index] ?? ''],
       ...(isReadOnly ? [['replica-priority', '0']] : []),
     ],
-    ...common(reader, ha, pod, index),
+    ...common(reader, ha, pod),
     ...memoryOf(reader, 'redis'),
     ...probesOf(reader, 'redis', {
       startup: { asks: [PING, IN_STEP], defaults: PROBED },
@@ -230,8 +236,14 @@ const dataNode = (
         orders: true,
         waitMs: HOOK_MS,
         endsIfRefused: true,
+        awaitsDemotion: true,
       },
     }),
+    sidecar: {
+      everyMs: reader.integer('splitBrainDetection.interval', 60, 1, SECONDS_MAX) * MS_PER_SECOND,
+      recheckMs: reader.integer('splitBrainDetection.retryInterval', 10, 0, SECONDS_MAX) * MS_PER_SECOND,
+      resetAfter: RESET_AFTER,
+    },
   };
 };
 
@@ -268,13 +280,14 @@ const sentinel = (reader: HelmReader, ha: Ha, pod: string, index: number): Proce
       announcePort: own,
       id: toHex(sha256(utf8(`${name}\n${name}\nindex: ${index}`))).slice(0, ID_LENGTH),
     }),
-    ...common(reader, ha, pod, index),
+    ...common(reader, ha, pod),
     ...memoryOf(reader, 'sentinel'),
     ...probesOf(reader, 'sentinel', {
       startup: { asks: [PING], defaults: { ...PROBED, delay: 5, every: 10, failures: 3 } },
       liveness: { asks: [PING], defaults: PROBED },
       readiness: { asks: [PING], defaults: { ...PROBED, successes: 3 } },
     }),
+    ...preStopOf(reader, 'sentinel.lifecycle', null),
   };
 };
 
@@ -283,27 +296,23 @@ const common = (
   reader: HelmReader,
   ha: Ha,
   pod: string,
-  index: number,
 ): Pick<ProcessSpec, 'configFile' | 'entrypoint' | 'restart' | 'persistentData' | 'origin'> => {
-  const others = ha.hosts.filter((_, other) => other !== index).map((host) => `${host}:${ha.sentinelPort}`);
-  const entrypoint: Entrypoint | null =
-    others.length === 0
-      ? null
-      : {
-          ask: {
-            primaryName: ha.group,
-            sentinels: others,
-            password: ha.sentinelPassword,
-            tries: TRIES,
-            pauseMs: PAUSE_MS,
-            otherwise: 'directives',
-            mustAnswer: true,
-          },
-          waitForPrimaryMs: 0,
-        };
+  const entrypoint: Entrypoint = {
+    ask: {
+      primaryName: ha.group,
+      sentinels: ha.hosts.map((host) => `${host}:${ha.sentinelPort}`),
+      password: ha.sentinelPassword,
+      tries: TRIES,
+      pauseMs: PAUSE_MS,
+      otherwise: 'directives',
+      mustAnswer: true,
+      forcesFailover: true,
+    },
+    waitForPrimaryMs: 0,
+  };
   return {
     configFile: 'ofPod',
-    ...(entrypoint === null ? {} : { entrypoint }),
+    entrypoint,
     restart: 'always',
     persistentData: ha.persistentData,
     origin: `${reader.file}: pod ${pod}`,
@@ -343,12 +352,6 @@ const checkSupported = (reader: HelmReader): void => {
   for (const path of ['redis.customCommand', 'redis.customArgs', 'sentinel.customCommand', 'sentinel.customArgs']) {
     if (reader.texts(path).length > 0)
       throw reader.error(path, said`changes what is started, which is not supported yet`);
-  }
-  if (reader.boolean('haproxy.enabled', false)) {
-    reader.warn(
-      'haproxy.enabled',
-      omitted('proxy', said`is not modelled: simulated clients query the sentinels and connect directly to Redis`),
-    );
   }
   const unknown = reader.unknown('', KNOWN);
   const [first] = unknown;

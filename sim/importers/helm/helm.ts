@@ -18,16 +18,10 @@ import { olderPods } from './olderPods.ts';
 import { valkeyPods } from './valkeyPods.ts';
 import { readValues } from './valuesFiles.ts';
 import { withTls } from '../tlsLines.ts';
-import { omitted } from '../omitted.ts';
 import { IN_MEMORY } from '../images/dataDirectory.ts';
 
 /** Charts with another name than their product's. */
 const GUESSED: Readonly<Partial<Record<Chart['kind'], string>>> = { cluster: 'redis-cluster', older: 'redis 13' };
-
-const UNSPLIT = omitted(
-  'sidecar',
-  said`redis-ha checks every minute that each Redis server and the sentinels report the same primary, and restarts the server if not: this is not modelled`,
-);
 
 /** Several files are merged as Helm does it: later ones win. Throws `ScenarioError`. */
 export const importHelmValues = (files: readonly DeploymentFile[], versions: ImageVersions): Topology =>
@@ -61,7 +55,7 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
       restartDelays: KUBERNETES_DELAYS,
       ...version,
     })),
-    ...told([...warnings, ...reader.warnings], [...versions.notes, ...(chart.kind === 'ha' ? [UNSPLIT] : [])]),
+    ...told([...warnings, ...reader.warnings], versions.notes),
   };
 };
 

@@ -14,6 +14,7 @@ import type { Manifest } from './manifests.ts';
 import type { HeldText, Objects } from './objects.ts';
 import { RenderedValues } from './renderedValues.ts';
 import { isSelected, labelsIn } from './workloads.ts';
+import { putHaHooks, putHaProxy } from './renderedHa.ts';
 
 const IMAGES = /(?:^|\/)bitnami\w*\//;
 
@@ -42,7 +43,8 @@ type Reader = (objects: Objects, set: Manifest, values: RenderedValues) => void;
 
 const readerOf = (name: string, set: Manifest): Reader | null => {
   const isBitnami = containersOf(set).some((container) => IMAGES.test(textAt(container, 'image')));
-  if (name === 'redis-ha') return ofHa;
+  // The chart's other pods are those of HAProxy, which `ofHa` reads too.
+  if (name === 'redis-ha') return set.kind === 'StatefulSet' ? ofHa : null;
   if (!isBitnami) return null;
   return /^(?:redis|valkey)$/.test(name) ? ofBitnami : /^(?:redis|valkey)-cluster$/.test(name) ? ofCluster : null;
 };
@@ -346,4 +348,10 @@ const ofHa: Reader = (objects, set, values) => {
   const isClosed = /^\s*requirepass\s/m.test(conf?.text ?? '');
   values.put('auth', isClosed);
   if (isClosed) putPassword(objects, values, name, 'redisPassword', 'existingSecret');
+  if (/^\s*requirepass\s/m.test(files?.get('sentinel.conf')?.text ?? '')) {
+    values.put('sentinel.auth', true);
+    putPassword(objects, values, `${name}-sentinel`, 'sentinel.password', 'sentinel.existingSecret');
+  }
+  putHaHooks(values, containersOf(set), files?.get('fix-split-brain.sh'));
+  putHaProxy(objects, values, name, files?.get('haproxy.cfg'));
 };

@@ -4,6 +4,7 @@
  *
  * Source: redis.conf, sentinel.conf and the command reference of Redis 7.0.
  */
+import { mapSent } from '../../proxy/sentPasswords.ts';
 
 /**
  * Maps one password. A password that is known only by its SHA-256 is passed as `#HASH`. `user`: set where a client logs
@@ -36,9 +37,10 @@ const mapRule = (rule: string, map: MapPassword): string => {
   return isPasswordHash(mapped) ? `${adds ? '#' : '!'}${mapped.slice(1)}` : `${adds ? '>' : '<'}${mapped}`;
 };
 
-/** A line of redis.conf or sentinel.conf with its passwords mapped. */
+/** A line of redis.conf, sentinel.conf or haproxy.cfg with its passwords mapped. */
 export const mapDirective = (words: readonly string[], map: MapPassword): readonly string[] => {
   const [name = '', option = ''] = words.map((word) => word.toLowerCase());
+  if (name === 'tcp-check' && option === 'send') return mapFrom(words, 2, (sent) => mapSent(sent, map));
   if (name === 'user') return mapFrom(words, 2, (rule) => mapRule(rule, map));
   const first = PARAMETER.test(name)
     ? 1

@@ -46,8 +46,8 @@ const START_LENGTH_MIN = 6;
 type Strength = 'distinctive' | 'word' | 'weak';
 
 /** The names of a deployment's servers: a password that equals one cannot be told from it in free text. */
-export const namesIn = ({ processes }: Topology): readonly string[] =>
-  processes.flatMap(({ name, machine, aliases }) => [name, machine, ...aliases]);
+export const namesIn = ({ processes, proxies = [] }: Topology): readonly string[] =>
+  [...processes, ...proxies].flatMap(({ name, machine, aliases }) => [name, machine, ...aliases]);
 
 export class Redactor {
   private readonly forms: Map<string, Strength> = new Map();

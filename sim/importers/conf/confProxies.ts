@@ -1,0 +1,78 @@
+/**
+ * haproxy.cfg files that are given with redis.conf files. Each is a proxy on a machine of its own, unless it reaches its
+ * servers over the loopback.
+ *
+ * Always holds: an address that no file claims means the next data node that the backend does not list otherwise, with a
+ * warning.
+ */
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { readProxyConfig } from '../../proxy/readConfig.ts';
+import { isLoopback } from '../../topology/addresses.ts';
+import { serversAt } from '../../topology/proxies.ts';
+import type { ProcessSpec, Topology } from '../../topology/topology.ts';
+import type { DeploymentChoice, DeploymentFile } from '../deployment/deploymentFile.ts';
+import { placeOf } from '../placed.ts';
+import { type ProxyGroup, deployProxies, locatedAt } from '../proxy/deployProxies.ts';
+import { type ProxyLine, proxyLines } from '../proxy/proxyFile.ts';
+import { Warnings, told } from '../warnings.ts';
+
+/** Throws `ScenarioError`. */
+export const withConfProxies = (topology: Topology, files: readonly DeploymentFile[], { variables = {} }: DeploymentChoice): Topology => {
+  if (files.length === 0) return topology;
+  const warnings = new Warnings();
+  const warn = (warning: Sentence): void => warnings.add(warning);
+  const groups = files.map(({ file, text }, index): ProxyGroup => {
+    const given = proxyLines(file, text, (name) => (Object.hasOwn(variables, name) ? variables[name] : undefined));
+    const hosts = inferredHosts(topology, given, warn);
+    const name = files.length === 1 ? 'haproxy' : `haproxy-${index + 1}`;
+    const [{ name: only = name, zone = 'zone-a' } = {}, second] = topology.machines;
+    const isLocal = second === undefined && serversIn(given).some(({ host }) => isLoopback(host));
+    const addressOf = (host: string): string | undefined => topology.machines.find((one) => one.name === hosts.get(host))?.address;
+    return {
+      at: { file, line: 1, key: 'file' },
+      // A check may look for a server's address in the reply of a sentinel.
+      lines: given.map((line) => ({
+        ...line,
+        words: line.words[1] === 'expect' ? line.words.map((word) => addressOf(word) ?? word) : line.words,
+      })),
+      tag: null,
+      probedPorts: [],
+      instances: [{ name, machine: { name: isLocal ? only : name, zone }, aliases: [], restart: 'no', origin: file }],
+      locate: ({ host, port }) => locatedAt(topology, serverOn(topology, hosts.get(host), port)),
+    };
+  });
+  const deployed = deployProxies(topology, groups, warn);
+  const more = told(warnings.all, []);
+  const omissions = [...(topology.omissions ?? []), ...(more.omissions ?? [])];
+  return {
+    ...topology,
+    ...deployed,
+    warnings: [...topology.warnings, ...more.warnings],
+    phrases: { ...topology.phrases, ...more.phrases },
+    ...(omissions.length === 0 ? {} : { omissions }),
+  };
+};
+
+const serversIn = (lines: readonly ProxyLine[]): ReturnType<typeof readProxyConfig>['backends'][number]['servers'] =>
+  readProxyConfig(lines.map(({ words }) => words)).backends.flatMap(({ isHttp, servers }) => (isHttp ? [] : servers));
+
+const serverOn = ({ processes }: Topology, machine: string | undefined, port: number): ProcessSpec | undefined =>
+  processes.find((one) => one.machine === machine && one.port === port);
+
+/** The machine that each unclaimed host means. */
+const inferredHosts = (topology: Topology, lines: readonly ProxyLine[], warn: (warning: Sentence) => void): ReadonlyMap<string, string> => {
+  const servers = serversIn(lines);
+  const listed = new Set(servers.flatMap((server) => serversAt(topology, server)));
+  const hosts = new Map<string, string>();
+  for (const server of servers) {
+    const { host, port, line } = server;
+    const at = lines[line];
+    if (at === undefined || hosts.has(host) || isLoopback(host) || serversAt(topology, server).length > 0) continue;
+    const meant = topology.processes.find((one) => one.port === port && !listed.has(one));
+    if (meant === undefined) continue;
+    listed.add(meant);
+    hosts.set(host, meant.machine);
+    warn(said`${placeOf(at, at.file)}: assuming that ${host}:${port} is ${meant.name} (${meant.origin}), which does not specify its address`);
+  }
+  return hosts;
+};

@@ -1,0 +1,112 @@
+/**
+ * The containers of pods that run HAProxy, with haproxy.cfg in a ConfigMap or Secret.
+ *
+ * Source: Kubernetes, "Service": a cluster IP stays the same when its pods are replaced, whereas a headless Service gives
+ * the addresses of the pods themselves.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import type { ServerConfig } from '../../proxy/proxyConfig.ts';
+import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
+import type { ProcessSpec, ReadText } from '../../topology/topology.ts';
+import { configOf } from '../compose/composeProxies.ts';
+import { omitted } from '../omitted.ts';
+import { probeTiming } from '../ownProbes.ts';
+import { placeOf } from '../placed.ts';
+import { readUpdate, strategyAt } from '../podUpdate.ts';
+import { type Deployed, type ProxyGroup, bypassed, deployProxies, httpQuestion, isHaproxy } from '../proxy/deployProxies.ts';
+import type { Located, ProxyLine } from '../proxy/proxyFile.ts';
+import { type YamlMap, entryAt, itemsAt, textAt } from '../yamlTree.ts';
+import type { Objects } from './objects.ts';
+import { pathOf, serviceOf } from './podContainer.ts';
+import { preStopOf, probesOf } from './podHealth.ts';
+import { fieldsOf, memberOf, zonesOf } from './podPlacement.ts';
+import { type Workload, podsOf } from './workloads.ts';
+
+/** The simulation has no cluster IPs. A proxy follows the pod behind one by resolving its name often. */
+const CLUSTER_IP = 'cluster-ip';
+const FOLLOWING: readonly (readonly string[])[] = [
+  ['resolvers', CLUSTER_IP],
+  ['timeout', 'resolve', '250ms'],
+  ['hold', 'nx', '0'],
+];
+
+export const withPodProxies = (objects: Objects, workloads: readonly Workload[], servers: Deployed, read: ReadText): Deployed => {
+  const { reader } = objects;
+  const groups = workloads.flatMap((workload) =>
+    itemsAt(workload.pod, 'containers').flatMap((container) => {
+      if (container.kind !== 'map' || !isHaproxy(textAt(container, 'image'))) return [];
+      try {
+        return groupOf(objects, workload, container, servers, read) ?? [];
+      } catch (error) {
+        if (!(error instanceof ScenarioError)) throw error;
+        reader.warn(container.line, pathOf(container), bypassed(error.said));
+        return [];
+      }
+    }),
+  );
+  return deployProxies(servers, groups, (warning) => reader.note(warning));
+};
+
+/** Null: the workload has no pods. */
+const groupOf = (objects: Objects, workload: Workload, container: YamlMap, servers: Deployed, read: ReadText): ProxyGroup | null => {
+  const { reader } = objects;
+  const { manifest, replicas } = workload;
+  const pods = podsOf(objects, workload, 0);
+  const [first] = pods;
+  if (first === undefined) return null;
+  const zoneOf = zonesOf(reader, workload);
+  const given = { objects, workload, container, beside: null, zone: zoneOf(0), written: new Map(), answer: () => null };
+  const { at, lines, tag } = configOf(reader, serviceOf({ ...given, pod: first }), read);
+  const strategy = strategyAt(manifest.kind === 'Deployment' ? 'spec.strategy' : 'spec.updateStrategy', 'spec.minReadySeconds');
+  const update = readUpdate(fieldsOf(reader, manifest), { kind: manifest.kind, replicas, ...strategy });
+  const member = { ...memberOf(objects, workload), ...update };
+  const http = httpProbes(objects, container);
+  const probes = { ...probesOf(reader, container), ...Object.fromEntries(http.map(({ kind, probe }) => [kind, probe])) };
+  const preStop = preStopOf(reader, container);
+  return {
+    at,
+    tag,
+    lines: [...lines, ...FOLLOWING.map((words) => ({ ...at, words }))],
+    probedPorts: http.map(({ port }) => port),
+    locate: (server, found, line) => behindClusterIp(objects, server, found, line),
+    instances: pods.map((pod, index) => ({
+      name: servers.machines.some(({ name }) => name === pod.name) ? `${pod.name}-${textAt(container, 'name')}` : pod.name,
+      machine: { name: pod.name, zone: zoneOf(index), pod: member },
+      aliases: [...new Set([...pod.sharedNames, ...pod.ownNames])].filter((alias) => alias !== pod.name),
+      restart: 'always',
+      restartDelays: KUBERNETES_DELAYS,
+      isContainer: true,
+      origin: `${manifest.file}: pod ${pod.name}`,
+      ...(Object.keys(probes).length === 0 ? {} : { probes }),
+      ...(preStop === null ? {} : { preStop }),
+      ...(pod.readyNames.length === 0 ? {} : { services: [...new Set(pod.readyNames)] }),
+    })),
+  };
+};
+
+const httpProbes = ({ reader }: Objects, container: YamlMap) =>
+  (['startup', 'liveness', 'readiness'] as const).flatMap((kind) => {
+    const entry = entryAt(container, `${kind}Probe`);
+    const given = textAt(entry?.value, 'httpGet', 'port');
+    const named = itemsAt(container, 'ports').find((one) => textAt(one, 'name') === given);
+    const port = Number(textAt(named, 'containerPort') || given);
+    if (entry === null || given === '' || !Number.isInteger(port)) return [];
+    const timing = probeTiming(reader, entry, `${pathOf(container)}.${kind}Probe`);
+    return [{ kind, port, probe: { asks: [httpQuestion(port)], ...timing } }];
+  });
+
+const behindClusterIp = (
+  { manifests, reader }: Objects,
+  { host, port }: ServerConfig,
+  servers: readonly ProcessSpec[],
+  at: ProxyLine,
+): Located | null => {
+  const service = manifests.find(({ kind, name }) => kind === 'Service' && name === host.split('.')[0]);
+  if (service === undefined || servers.length === 0 || textAt(service.tree, 'spec', 'clusterIP') === 'None') return null;
+  if (servers.length > 1) {
+    const warning = said`the Service ${service.name} spreads connections over ${servers.length} pods; the simulated proxy uses one of them at a time`;
+    reader.note(said`${placeOf(at, at.file)}: ${omitted('setting', warning)}`);
+  }
+  return { servers, words: [`${host}:${port}`, 'resolvers', CLUSTER_IP, 'init-addr', 'none'] };
+};

@@ -1,0 +1,128 @@
+/**
+ * The init script of the chart redis-ha, which decides whom a new pod replicates from. Its sidecar runs it too.
+ *
+ *     ask a ready sentinel, three times --no reply--> defaults: pod 0 is the primary
+ *         '--> PING that primary, three times --PONG--> follow it
+ *                  '--> SENTINEL FAILOVER --NOGOODSLAVE--> defaults
+ *                           '--> wait 10 s, ask again --> follow that one, or fail
+ *
+ * Always holds: the forced failover needs no quorum. The pod follows the address that it was told, even its own; and
+ * although each further PING goes to the primary of that moment, a PONG confirms the first one.
+ *
+ * Source: DandyDeveloper/charts, redis-ha 4.39, `_configs.tpl` (`find_master`), read for its behaviour.
+ */
+import { type Host, SENTINEL_TEXT, bytes, ms } from '../../engine/index.ts';
+import { Operator } from '../client/operator.ts';
+import { type ServerName, parseServerName } from '../client/redisClient.ts';
+import { Sentinels } from '../client/sentinels.ts';
+import { inWords } from '../text/phrase.ts';
+import type { Container } from '../topology/nodeAddresses.ts';
+import { type AskSentinels, type ProcessSpec, passwordOf } from '../topology/topology.ts';
+
+/** The pause after each attempt that fails. */
+const PAUSES_MS: readonly number[] = [4000, 5000, 6000];
+const FAILOVER_MS = 10_000;
+/** The script's redis-cli has no timeout. A host that is silent for this long is assumed to be reported unreachable. */
+const UNREACHABLE_MS = 3000;
+
+/** `defaults`: as at the first start. `failed`: the script exits with status 1. */
+export type Decision = ServerName | 'defaults' | 'failed';
+
+export class HaScript {
+  private readonly host: Host;
+  private readonly spec: ProcessSpec;
+  private readonly ask: AskSentinels;
+  private readonly served: Container['served'];
+  private readonly client: Operator = new Operator();
+
+  /** `spec`: the pod's data node. */
+  constructor(host: Host, spec: ProcessSpec, ask: AskSentinels, served: Container['served']) {
+    this.host = host;
+    this.spec = spec;
+    this.ask = ask;
+    this.served = served;
+    this.client.program(host);
+  }
+
+  init(done: (decision: Decision) => void): void {
+    this.findPrimary((primary) => {
+      if (primary === null) done('defaults');
+      else this.ping(primary, PAUSES_MS, (isAlive) => (isAlive ? done(primary) : this.forceFailover(done)));
+    });
+  }
+
+  /** Null: no sentinel has named one in three attempts. */
+  findPrimary(done: (primary: ServerName | null) => void, pauses: readonly number[] = PAUSES_MS): void {
+    const [pauseMs, ...later] = pauses;
+    if (pauseMs === undefined) done(null);
+    else
+      this.askOnce((primary) =>
+        primary === null ? this.after(pauseMs, () => this.findPrimary(done, later)) : done(primary),
+      );
+  }
+
+  /** Sends `SENTINEL subcommand NAME` to the first ready sentinel that can be reached. */
+  order(subcommand: string, done: (reply: string) => void, places: readonly string[] = this.ready()): void {
+    const [place, ...others] = places;
+    const { primaryName, password } = this.ask;
+    if (place === undefined) done('');
+    else
+      this.send(parseServerName(place), password, ['SENTINEL', subcommand, primaryName], (reply) =>
+        /^(?:OK|\d+$|[A-Z]+ )/.test(reply) ? done(reply) : this.order(subcommand, done, others),
+      );
+  }
+
+  /** `done` gets the reply, or why there is none. */
+  send(server: ServerName, password: string | null, words: readonly string[], done: (reply: string) => void, connectMs: number = UNREACHABLE_MS): void {
+    this.client.run(
+      { address: server.host, port: server.port, password },
+      words.map((word) => bytes(word)),
+      (reply) => done(inWords(reply)),
+      connectMs,
+    );
+  }
+
+  after(delayMs: number, then: () => void): void {
+    this.host.setTimer(ms(delayMs), then);
+  }
+
+  /** The headless Service lists the ready pods, in any order. */
+  private ready(): readonly string[] {
+    const places = this.served(this.ask.sentinels);
+    const first = places.length === 0 ? 0 : this.host.entropy(1).charCodeAt(0) % places.length;
+    return [...places.slice(first), ...places.slice(0, first)];
+  }
+
+  private askOnce(done: (primary: ServerName | null) => void): void {
+    const { primaryName: name, password } = this.ask;
+    const service = { name, sentinels: this.ready(), ...(password === null ? {} : { password }) };
+    new Sentinels(this.host, service, UNREACHABLE_MS).askPrimary(done);
+  }
+
+  private ping(primary: ServerName | null, [pauseMs, ...later]: readonly number[], done: (isAlive: boolean) => void): void {
+    if (pauseMs === undefined) {
+      done(false);
+      return;
+    }
+    const again = (): void => this.after(pauseMs, () => this.askOnce((now) => this.ping(now, later, done)));
+    if (primary === null) again();
+    else this.send(primary, passwordOf(this.spec), ['PING'], (reply) => (reply === 'PONG' ? done(true) : again()));
+  }
+
+  private forceFailover(done: (decision: Decision) => void): void {
+    this.host.log('warning', 'The primary does not reply: the init script forces a failover');
+    this.order('FAILOVER', (reply) => {
+      if (reply === SENTINEL_TEXT.noGoodReplica) done('defaults');
+      else this.after(FAILOVER_MS, () => this.askOnce((primary) => done(primary ?? 'failed')));
+    });
+  }
+}
+
+/** The data node's directives after the script has decided. One that fails leaves a file without a primary. */
+export const decidedDirectives = ({ directives }: ProcessSpec, decision: Decision): ProcessSpec['directives'] =>
+  decision === 'defaults'
+    ? directives
+    : [
+        ...directives.filter(([name]) => name !== 'replicaof'),
+        ...(decision === 'failed' ? [] : [['replicaof', decision.host, String(decision.port)]]),
+      ];

@@ -1,0 +1,88 @@
+/**
+ * A server as one backend sees it: its address, its health, and the sessions that it has.
+ *
+ *     UP --`fall` failed checks in a row--> DOWN --`rise` passed checks in a row--> UP
+ *
+ * Always holds: at startup a server is UP, and its first failed check takes it DOWN. The interval counts from the end of
+ * the previous check. DOWN leaves established sessions alone, unless `on-marked-down` is set.
+ *
+ * Source: HAProxy 2.6 configuration manual, "check", "inter", "rise" and "fall"; `test/interop/haproxy.test.ts`.
+ */
+import { type Bytes, type Host, ms } from '../../engine/index.ts';
+import { HealthCheck } from './healthCheck.ts';
+import type { Section, ServerConfig } from './proxyConfig.ts';
+
+export class BackendServer {
+  readonly config: ServerConfig;
+  readonly sessions: Set<{ close(): void }> = new Set();
+  /** Null: its name does not resolve. */
+  address: Bytes | null = null;
+  /** When it was last chosen, as a number in the backend's sequence of choices; and how often in a row. */
+  chosenAt = 0;
+  streak = 0;
+  private readonly host: Host;
+  private readonly backend: Section;
+  private readonly changed: (server: BackendServer) => void;
+  private isHealthy = true;
+  /** The checks in a row that contradict its state. */
+  private against: number;
+  private isStopped = false;
+
+  /** `changed` is called when it has gone UP or DOWN. */
+  constructor(host: Host, backend: Section, config: ServerConfig, changed: (server: BackendServer) => void) {
+    this.host = host;
+    this.backend = backend;
+    this.config = config;
+    this.changed = changed;
+    this.against = config.fall - 1;
+  }
+
+  get isUp(): boolean {
+    return this.isHealthy && this.address !== null && !this.config.isDisabled;
+  }
+
+  get place(): string {
+    return `${this.address}:${this.config.port}`;
+  }
+
+  /** Gives it another address, or none. */
+  move(address: Bytes | null): void {
+    if (address === this.address) return;
+    const wasUp = this.isUp;
+    this.address = address;
+    this.report(wasUp, address === null ? 'its name does not resolve' : `its address is ${address}`);
+  }
+
+  checkAfter(delayMs: number): void {
+    this.host.setTimer(ms(delayMs), () => {
+      const { host, backend, config, address } = this;
+      if (this.isStopped) return;
+      if (address === null) this.checkAfter(config.interMs);
+      else new HealthCheck(host, backend, config, address, (failure) => this.checked(failure)).start();
+    });
+  }
+
+  stopChecks(): void {
+    this.isStopped = true;
+  }
+
+  private checked(failure: string | null): void {
+    const { rise, fall, interMs, fastInterMs, downInterMs } = this.config;
+    this.against = (failure === null) === this.isHealthy ? 0 : this.against + 1;
+    if (this.against >= (this.isHealthy ? fall : rise)) {
+      const wasUp = this.isUp;
+      this.isHealthy = !this.isHealthy;
+      this.against = 0;
+      this.report(wasUp, failure ?? 'check passed');
+    }
+    this.checkAfter((this.against > 0 ? fastInterMs : this.isHealthy ? null : downInterMs) ?? interMs);
+  }
+
+  private report(wasUp: boolean, reason: string): void {
+    const { isUp, config } = this;
+    if (wasUp && !isUp && config.closesWhenDown) for (const session of [...this.sessions]) session.close();
+    if (wasUp !== isUp)
+      this.host.log('warning', `Server ${this.backend.name}/${config.name} is ${isUp ? 'UP' : 'DOWN'}: ${reason}`);
+    this.changed(this);
+  }
+}

@@ -1,0 +1,28 @@
+/** The passwords in what a health check sends: AUTH and HELLO, as inline commands or in RESP. */
+import { escaped, unescaped } from './configWords.ts';
+
+/** A word of an inline command. */
+export const inlineWord = (word: string): string =>
+  /[\s"'\\]/.test(word) ? `"${word.replace(/["\\]/g, '\\$&')}"` : word;
+
+const WORD = String.raw`"(?:\\.|[^"\\\r\n])*"|'[^'\r\n]*'|[^\s"']\S*`;
+const INLINE = new RegExp(String.raw`^([ \t]*(?:hello +\d +)?auth +(?:(?:${WORD}) +)?)(${WORD})(?= *$| +setname )`, 'gim');
+const IN_RESP = /(\*2\r\n\$4\r\nauth\r\n|\*3\r\n\$4\r\nauth\r\n\$\d+\r\n.*\r\n)\$\d+\r\n(.*)/gi;
+
+const unquoted = (word: string): string =>
+  word.startsWith('"') ? word.slice(1, -1).replace(/\\(.)/g, '$1') : word.startsWith("'") ? word.slice(1, -1) : word;
+
+/** The argument of `tcp-check send` with its passwords mapped. */
+export const mapSent = (sent: string, map: (password: string) => string): string => {
+  const text = unescaped(sent);
+  const mapped = text.startsWith('*')
+    ? text.replace(IN_RESP, (_, head: string, password: string) => {
+        const other = map(password);
+        return `${head}$${other.length}\r\n${other}`;
+      })
+    : text.replace(INLINE, (whole, head: string, word: string) => {
+        const other = map(unquoted(word));
+        return other === unquoted(word) ? whole : `${head}${inlineWord(other)}`;
+      });
+  return mapped === text ? sent : escaped(mapped);
+};

@@ -1,0 +1,99 @@
+/**
+ * The proxies of a world. A server sees only the proxy's end of a connection, so this keeps track of the client at the
+ * other end: the ledger and the availability probes identify writes by it.
+ */
+import { type Bytes, type Connection, type Note, bytes } from '../../engine/index.ts';
+import type { NodeView } from '../check/views/nodeView.ts';
+import type { Program, SimProcess } from '../machine/simProcess.ts';
+import type { NodeHistory, NodeState } from '../outcome/outcome.ts';
+import { TcpProxy } from '../proxy/proxy.ts';
+import { readProxyConfig } from '../proxy/readConfig.ts';
+import { serversBehind } from '../topology/proxies.ts';
+import { proxyAt } from '../topology/serviceWay.ts';
+import type { ProcessSpec } from '../topology/topology.ts';
+import type { World } from './world.ts';
+
+/** To a waiting client, a proxy that runs is as good as its server. */
+const STATES: Readonly<Record<SimProcess['state'], NodeState>> = { running: 'primary', paused: 'paused', dead: 'down' };
+
+export class Proxies {
+  readonly processes: SimProcess[] = [];
+  private readonly world: World;
+  /** The client's end of each connection, by the proxy's end of the one to the server. A reused port replaces its entry. */
+  private readonly clients: Map<string, { readonly address: Bytes; readonly port: number }> = new Map();
+  private readonly states: Map<SimProcess, NodeHistory['states'][number][]> = new Map();
+  /** The data node that last executed a write that came through a proxy. */
+  private lastWriter: NodeView | null = null;
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  /** The program of one proxy. `self` returns its process. */
+  program(spec: ProcessSpec, self: () => SimProcess): Program {
+    const config = readProxyConfig(spec.directives);
+    const relayed = (client: Connection, upstream: Connection): void => this.relayed(spec.name, client, upstream);
+    return (host) => {
+      const proxy = new TcpProxy(host, config, { port: spec.port, relayed });
+      // The image's stop signal is SIGUSR1. Elsewhere, SIGTERM ends HAProxy immediately.
+      if (spec.isContainer === true) self().onTerminate(() => proxy.stop());
+      proxy.start();
+    };
+  }
+
+  add(process: SimProcess, { aliases }: ProcessSpec): void {
+    const { world } = this;
+    this.processes.push(process);
+    this.states.set(process, []);
+    for (const alias of aliases) world.network.names.balanced.add(alias);
+    process.notes = {
+      note: (_, note) => {
+        world.observers.clientNote(process, note);
+        world.observers.changedAt = world.kernel.now;
+      },
+    };
+  }
+
+  /** A data node's event; if it is a write that came through a proxy, with the client's own address. */
+  fromClient(view: NodeView, note: Note): Note {
+    if (note.kind !== 'write' || this.clients.size === 0) return note;
+    const client = this.clients.get(`${note.address}:${note.port}`);
+    if (client === undefined) return note;
+    this.lastWriter = view;
+    return { ...note, ...client };
+  }
+
+  /** The data nodes behind the proxy at this `host:port`; none if there is no proxy. */
+  nodesBehind(place: string | undefined): readonly NodeView[] {
+    const { scenario, views } = this.world;
+    const proxy = proxyAt(scenario.topology, place);
+    const servers = proxy === undefined ? [] : serversBehind(scenario.topology, proxy);
+    const nodes = servers.flatMap(({ name }) => views.filter((view) => view.name === name));
+    return this.lastWriter === null || proxy === undefined ? nodes : [this.lastWriter, ...nodes];
+  }
+
+  /** Of these, the `address:port` of the primary that clients last wrote to, or else of the first; null if none is one. */
+  primaryBehind(place: string | undefined): string | null {
+    const primary = this.nodesBehind(place).find(({ isAlive, role }) => isAlive && role === 'primary');
+    return primary === undefined ? null : `${primary.process.machine.address}:${primary.port}`;
+  }
+
+  sample(nowMs: number): void {
+    for (const [process, states] of this.states) {
+      const state = STATES[process.state];
+      if (states.at(-1)?.state !== state) states.push({ fromMs: nowMs, state });
+    }
+  }
+
+  /** When each proxy ran, was paused, or was down. */
+  histories(): readonly NodeHistory[] {
+    return [...this.states].map(([{ name }, states]) => ({ name, states }));
+  }
+
+  private relayed(proxy: string, { remoteAddress: address, remotePort: port }: Connection, upstream: Connection): void {
+    const { history, observers } = this.world;
+    const server = bytes(`${upstream.remoteAddress}:${upstream.remotePort}`);
+    this.clients.set(`${upstream.localAddress}:${upstream.localPort}`, { address, port });
+    history.requests.get(address)?.relayed?.(port, proxy, observers.places.node(server)?.name ?? null);
+  }
+}

@@ -1,0 +1,145 @@
+/**
+ * Proxies as a scenario file has them. A name is enough: such a proxy sends connections to the data node that reports
+ * `role:master`.
+ *
+ * Always holds: a line that the simulation does not model is an error here, since nothing could qualify the results.
+ */
+import { type Role, roleWord } from '../../engine/index.ts';
+import { said } from '../../engine/core/said.ts';
+import { configLines, escaped } from '../proxy/configWords.ts';
+import { PROXY_LINES_MAX, readProxyConfig } from '../proxy/readConfig.ts';
+import { type ObjectField, type Place, list, needed, object, or } from '../schema/field.ts';
+import { flag, name, text, whole, words } from '../schema/parameters.ts';
+import { MS_MAX, PRE_STOP, PROBES, RESTART_DELAYS } from './platformFields.ts';
+import { portsOf, serversBehind } from './proxies.ts';
+import { type ProcessSpec, RESTART_POLICIES, type Topology, isClusterNode, passwordOf } from './topology.ts';
+import { inlineWord } from '../proxy/sentPasswords.ts';
+import { unknownName } from '../text/nearest.ts';
+
+type Directives = ProcessSpec['directives'];
+
+export interface WrittenProxy
+  extends
+    Pick<ProcessSpec, 'name' | 'aliases' | 'restart' | 'restartsMax' | 'restartDelays' | 'isContainer'>,
+    Pick<ProcessSpec, 'probes' | 'preStop' | 'graceMs' | 'services'>,
+    Partial<Pick<ProcessSpec, 'kind' | 'machine' | 'port' | 'directives' | 'origin' | 'persistentData'>> {
+  readonly zone?: string;
+  readonly config?: readonly string[];
+}
+
+const PORT = 6379;
+const PORT_MAX = 65_535;
+const ALIASES_MAX = 16;
+const RESTARTS_MAX = 1_000_000;
+
+export const PROXY: ObjectField = object<WrittenProxy>('Proxy', 'an HAProxy between clients and the data nodes', {
+  name: needed(name('its name, which clients also use as its hostname')),
+  config: list(
+    'the lines of its haproxy.cfg (default: it checks each data node every second, and uses the one that is the primary)',
+    PROXY_LINES_MAX,
+    text('a line'),
+  ),
+  port: whole('', 'the port to which clients send writes (default: the first that it binds)', { min: 1, max: PORT_MAX }),
+  zone: name('the zone of its machine, if that is not listed in `machines` (default: `zone-a`)'),
+  machine: name('the machine that it runs on (default: a dedicated machine with the same name)'),
+  aliases: or([], list('additional DNS names; proxies that share one share the clients', ALIASES_MAX, text('a name'))),
+  restart: or('no', text("its container's restart policy", RESTART_POLICIES)),
+  restartsMax: whole('times', 'the maximum number of restarts (default: unlimited)', { min: 1, max: RESTARTS_MAX }),
+  restartDelays: RESTART_DELAYS,
+  isContainer: flag("it runs in HAProxy's image, which lets connections finish when it is stopped"),
+  probes: PROBES,
+  preStop: PRE_STOP,
+  graceMs: whole('ms', 'the grace period of its container between SIGTERM and SIGKILL, outside a pod', { max: MS_MAX }),
+  services: list('the aliases that resolve to it only while its pod is ready', ALIASES_MAX, text('a name')),
+  directives: list('`config`, split into words; set by importers', PROXY_LINES_MAX, words('a line')),
+  kind: text('set by importers', ['proxy']),
+  persistentData: flag('set by importers; a proxy has no data'),
+  origin: text('where it was defined, for use in messages'),
+});
+
+/** The lines that check whether a server has this role. */
+export const roleCheck = (role: Role, password: string | null): Directives => [
+  ...pingCheck(password),
+  ['tcp-check', 'send', escaped('info replication\r\n')],
+  ['tcp-check', 'expect', 'string', `role:${roleWord(role)}`],
+  ['tcp-check', 'send', escaped('QUIT\r\n')],
+  ['tcp-check', 'expect', 'string', '+OK'],
+];
+
+/** The lines that begin a check: log in, and PING. */
+export const pingCheck = (password: string | null): Directives => [
+  ['option', 'tcp-check'],
+  ...(password === null
+    ? []
+    : [
+        ['tcp-check', 'send', escaped(`AUTH ${inlineWord(password)}\r\n`)],
+        ['tcp-check', 'expect', 'string', '+OK'],
+      ]),
+  ['tcp-check', 'send', escaped('PING\r\n')],
+  ['tcp-check', 'expect', 'string', '+PONG'],
+];
+
+const usualLines = (port: number, servers: readonly ProcessSpec[]): Directives => {
+  const nodes = servers.filter(({ kind }) => kind === 'redis');
+  return [
+    ['listen', 'redis'],
+    ['bind', `:${port}`],
+    ['timeout', 'connect', '4s'],
+    ['timeout', 'check', '2s'],
+    ['default-server', 'check', 'inter', '1s', 'fall', '1', 'rise', '1'],
+    ...roleCheck('primary', nodes[0] === undefined ? null : passwordOf(nodes[0])),
+    ...nodes.map((node) => ['server', node.name, `${node.name}:${node.port}`]),
+  ];
+};
+
+/** Completes the proxies, and reports what is wrong with them. */
+export const proxiesByHand = (
+  written: readonly WrittenProxy[],
+  { name: topology, machines, processes: servers }: Pick<Topology, 'name' | 'machines' | 'processes'>,
+  { wrong }: Place,
+): readonly ProcessSpec[] => {
+  const names = new Set(servers.map((server) => server.name));
+  const places = new Set(servers.map(({ machine, port }) => `${machine}:${port}`));
+  return written.map(({ config, zone: _zone, ...proxy }, index) => {
+    const path = `proxies[${index}]`;
+    const field = config === undefined ? 'directives' : 'config';
+    if (config !== undefined && proxy.directives !== undefined)
+      wrong(`${path}.config`, said`cannot be combined with directives`);
+    const directives =
+      config?.map((line, at) => {
+        const [{ words: found } = { words: [] }] = configLines(line, () => undefined);
+        if (found === null) wrong(`${path}.config[${at}]`, said`unterminated quote`);
+        return found ?? [];
+      }) ??
+      proxy.directives ??
+      usualLines(proxy.port ?? PORT, servers);
+    const { lines, frontends } = readProxyConfig(directives);
+    for (const [at, { unmodelled }] of lines.entries())
+      if (unmodelled.length > 0)
+        wrong(`${path}.${field}[${at}]`, said`is not valid, or is not modelled: ${unmodelled.join(', ')}`);
+    const bound = frontends.flatMap(({ isHttp, ports }) => (isHttp ? [] : ports));
+    const spec: ProcessSpec = {
+      ...proxy,
+      kind: 'proxy',
+      machine: proxy.machine ?? proxy.name,
+      port: proxy.port ?? bound[0] ?? PORT,
+      directives: lines.map(({ kept }) => kept).filter((kept) => kept.length > 0),
+      persistentData: false,
+      origin: proxy.origin ?? `${topology}: ${proxy.name}`,
+    };
+    if (!bound.includes(spec.port)) wrong(`${path}.${field}`, said`has no TCP frontend that binds port ${spec.port}`);
+    if (names.has(spec.name)) wrong(`${path}.name`, said`'${spec.name}' is specified twice`);
+    names.add(spec.name);
+    const known = machines.map((machine) => machine.name);
+    if (!known.includes(spec.machine)) wrong(`${path}.machine`, unknownName(said`machine`, spec.machine, known));
+    if (servers.some(isClusterNode)) wrong(path, said`a proxy in front of a cluster is not modelled`);
+    else if (bound.includes(spec.port) && serversBehind({ machines, processes: servers }, spec).length === 0)
+      wrong(`${path}.${field}`, said`no server behind port ${spec.port} is a process of the deployment`);
+    for (const place of portsOf(spec).map((port) => `${spec.machine}:${port}`)) {
+      if (places.has(place))
+        wrong(`${path}.port`, said`${spec.name} cannot use ${place}: it is already used by another process`);
+      places.add(place);
+    }
+    return spec;
+  });
+};
