@@ -67,6 +67,7 @@ import {
   primaryPaused as sentinelPrimaryPaused,
   primaryPowerLoss as sentinelPrimaryPowerLoss,
 } from './catalog/sentinel/primaryDies.ts';
+import { proxyFailover, proxyTwoPrimaries } from './catalog/sentinel/behindProxy.ts';
 import { primaryDiskFull } from './catalog/sentinel/primaryDiskFull.ts';
 import { besideEachRedis, quorumAgainstMajority, twoSentinels } from './catalog/sentinel/quorum.ts';
 import { stubbornClient } from './catalog/sentinel/stubbornClient.ts';
@@ -136,6 +137,8 @@ export const scenarios: readonly Scenario[] = [
   unpersistedPrimaryReborn,
   flappingPrimary,
   primaryDiskFull,
+  proxyFailover,
+  proxyTwoPrimaries,
   clockJumpTilt,
   certificateExpires,
   lockHeldTwice,

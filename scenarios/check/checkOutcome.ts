@@ -254,11 +254,15 @@ const hostLines = ({ rows, topology }: CheckFacts): readonly Line[] => {
     .map(({ name, processes }) => line('host', 'bad', phrase('gate.host', { count: processes.length, host: name })));
 };
 
-/** A proxy whose own fault stops the writes. */
-const proxyLines = ({ rows, topology: { proxies = [] } }: CheckFacts): readonly Line[] =>
+/** Whether the proxy sends writes to replicas, and whether a fault of its own stops all writes. */
+const proxyLines = ({ rows, topology: { proxies = [], omissions = [] } }: CheckFacts): readonly Line[] =>
   proxies.slice(0, 1).flatMap(({ name }) => {
     const fatal = rows.filter((row) => row.component === name && !isSurvived(row));
-    return fatal.length === 0 ? [] : [line('host', 'bad', phrase('gate.proxy', { proxy: name, faults: namesOf(fatal) }))];
+    const isBlind = omissions.some((omission) => omission.name === 'client');
+    return [
+      ...(isBlind ? [phrase('gate.blindProxy', { proxy: name })] : []),
+      ...(fatal.length === 0 ? [] : [phrase('gate.proxy', { proxy: name, faults: namesOf(fatal) })]),
+    ].map((message) => line('host', 'bad', message));
   });
 
 const dataLines = ({ rows }: CheckFacts): readonly Line[] => {

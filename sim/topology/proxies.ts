@@ -1,8 +1,8 @@
 /** The proxies of a topology: where they lead, and how clients reach them. */
 import { type Section, backendsOf, noticesWithinMs } from '../proxy/proxyConfig.ts';
 import { readProxyConfig } from '../proxy/readConfig.ts';
-import type { ProcessSpec, Topology } from './topology.ts';
-import { isLoopback } from './addresses.ts';
+import type { MachineSpec, ProcessSpec, Topology } from './topology.ts';
+import { addressAt, isLoopback } from './addresses.ts';
 
 type Deployed = Pick<Topology, 'processes' | 'proxies'>;
 
@@ -12,16 +12,17 @@ export const allProcesses = ({ processes, proxies = [] }: Deployed): readonly Pr
   ...proxies,
 ];
 
-/** The servers that have this name or address, and this port. */
+/** The servers at this port of the machines that have this name or address. */
 export const serversAt = (
   { machines, processes }: Pick<Topology, 'machines' | 'processes'>,
   { host, port }: { readonly host: string; readonly port: number },
-): readonly ProcessSpec[] =>
-  processes.filter(
-    (one) =>
-      one.port === port &&
-      [one.name, ...one.aliases, machines.find(({ name }) => name === one.machine)?.address].includes(host),
-  );
+): readonly ProcessSpec[] => {
+  const meant = new Set([
+    ...machines.filter(({ address }) => address === host).map(({ name }) => name),
+    ...processes.filter(({ name, aliases }) => name === host || aliases.includes(host)).map(({ machine }) => machine),
+  ]);
+  return processes.filter((one) => one.port === port && meant.has(one.machine));
+};
 
 /** The backends behind the proxy's port for writes. */
 const writeBackendsOf = ({ directives, port }: ProcessSpec): readonly Section[] => {
@@ -75,6 +76,14 @@ export const withOwnProxies = (topology: Topology): Topology => {
     machines: topology.machines.filter(({ name }) => used.has(name)),
     ...(proxies.length === 0 ? {} : { proxies }),
   };
+};
+
+/** An address for a proxy's machine: the one that it asks for if that is free, or else the first free one. */
+export const freeAddress = (machines: readonly MachineSpec[], wanted: string = addressAt(0)): string => {
+  const taken = new Set(machines.map(({ address }) => address));
+  let address = wanted;
+  for (let index = 0; taken.has(address); index++) address = addressAt(index);
+  return address;
 };
 
 /** The proxies without the places where they were defined, for digests. */

@@ -218,15 +218,16 @@ export interface LeftOut {
 /**
  * The parts of a deployment that may not be modelled:
  *
- * - `proxy`: a proxy in front of Redis.
+ * - `proxy`: a proxy in front of Redis, other than an HAProxy whose configuration was read.
  * - `operator`: an operator.
  * - `patch`: a Kustomize patch.
- * - `sidecar`: a sidecar that restarts servers.
+ * - `sidecar`: a sidecar that restarts servers. Only earlier releases report it.
  * - `service`: a service that may run Redis.
  * - `script`: a start script, Kubernetes probe or hook.
  * - `setting`: a setting.
  * - `storage`: storage that is cleared more often than the container is replaced.
  * - `file`: a file that was not provided.
+ * - `client`: clients that stay connected to a replica to which a proxy has sent them.
  */
 export const OMISSION_NAMES = [
   'proxy',
@@ -238,6 +239,7 @@ export const OMISSION_NAMES = [
   'setting',
   'storage',
   'file',
+  'client',
 ] as const;
 
 export type OmissionName = (typeof OMISSION_NAMES)[number];

@@ -11,7 +11,7 @@ import { PROXY_LINES_MAX, readProxyConfig } from '../proxy/readConfig.ts';
 import { type ObjectField, type Place, list, needed, object, or } from '../schema/field.ts';
 import { flag, name, text, whole, words } from '../schema/parameters.ts';
 import { MS_MAX, PRE_STOP, PROBES, RESTART_DELAYS } from './platformFields.ts';
-import { portsOf, serversBehind } from './proxies.ts';
+import { freeAddress, portsOf, serversBehind } from './proxies.ts';
 import { type ProcessSpec, RESTART_POLICIES, type Topology, isClusterNode, passwordOf } from './topology.ts';
 import { inlineWord } from '../proxy/sentPasswords.ts';
 import { unknownName } from '../text/nearest.ts';
@@ -90,6 +90,24 @@ const usualLines = (port: number, servers: readonly ProcessSpec[]): Directives =
     ...roleCheck('primary', nodes[0] === undefined ? null : passwordOf(nodes[0])),
     ...nodes.map((node) => ['server', node.name, `${node.name}:${node.port}`]),
   ];
+};
+
+/** The topology with one proxy that checks roles, on a machine of its own in the first zone. */
+export const withProxy = (topology: Topology, called: string): Topology => {
+  const { machines, processes } = topology;
+  const proxy: ProcessSpec = {
+    name: called,
+    kind: 'proxy',
+    machine: called,
+    port: PORT,
+    aliases: [],
+    directives: usualLines(PORT, processes),
+    restart: 'no',
+    persistentData: false,
+    origin: `${topology.name}: ${called}`,
+  };
+  const machine = { name: called, zone: machines[0]?.zone ?? '', address: freeAddress(machines) };
+  return { ...topology, machines: [...machines, machine], proxies: [proxy] };
 };
 
 /** Completes the proxies, and reports what is wrong with them. */

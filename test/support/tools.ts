@@ -2,12 +2,16 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-export type Tool = 'redis-server' | 'chromium' | 'firefox-esr' | 'openssl';
+export type Tool = 'redis-server' | 'chromium' | 'firefox-esr' | 'openssl' | 'haproxy';
 
-const TOOLS: readonly Tool[] = ['redis-server', 'chromium', 'firefox-esr', 'openssl'];
+const TOOLS: readonly Tool[] = ['redis-server', 'chromium', 'firefox-esr', 'openssl', 'haproxy'];
+
+/** Debian installs daemons outside the PATH of ordinary users. */
+export const pathOf = (tool: Tool): string | undefined =>
+  [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin'].map((directory) => join(directory, tool)).find(existsSync);
 
 const isInstalled = (tool: Tool): boolean =>
-  (process.env['PATH'] ?? '').split(delimiter).some((directory) => existsSync(join(directory, tool)));
+  pathOf(tool) !== undefined;
 
 export const missingTools: readonly Tool[] = TOOLS.filter((tool) => !isInstalled(tool));
 

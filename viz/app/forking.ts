@@ -12,6 +12,7 @@ import { type Side, comparePanel } from '../panels/comparePanel.ts';
 import { changeText, forkTree, letterOf } from '../panels/forkTree.ts';
 import { timeAt } from '../timeline/scene.ts';
 import { settingForm } from '../panels/settingForm.ts';
+import { isDeployed } from '../model/lanes.ts';
 
 export interface ForkingParts {
   readonly stage: Stage;
@@ -53,7 +54,7 @@ export class Forking {
     } = this.parts;
     const servers =
       session.current?.view.lanes
-        .filter(({ kind }) => kind === 'data' || kind === 'sentinel')
+        .filter(isDeployed)
         .map(({ name }) => name) ?? [];
     try {
       const presets = await session.ask((run) => client.ask('presets', { run }));

@@ -11,6 +11,7 @@ import { BETWEEN, callIt, newServer, updateEye, updateServer } from './boardServ
 import { shortNames } from '../ui/shortNames.ts';
 import { flightText } from '../ui/signs.ts';
 import { Keyed, say, set, svg } from '../ui/svg.ts';
+import { newProxy, updateProxy } from './boardProxies.ts';
 
 export interface BoardEvents {
   /** A node or a client was chosen. */
@@ -27,7 +28,7 @@ const SEES_ALONE_WIDTH = 118;
 export class BoardView {
   private readonly root: SVGSVGElement;
   private readonly layers: Readonly<
-    Record<'sides' | 'tears' | 'links' | 'dots' | 'servers' | 'eyes' | 'clients', SVGGElement>
+    Record<'sides' | 'tears' | 'links' | 'dots' | 'servers' | 'eyes' | 'proxies' | 'clients', SVGGElement>
   >;
   private readonly keyed;
   private source: BoardSource | null = null;
@@ -52,8 +53,9 @@ export class BoardView {
       clients: layer('clients'),
       servers: layer('servers'),
       eyes: layer('eyes'),
+      proxies: layer('proxies'),
     };
-    const { sides, tears, links, dots, clients, servers, eyes } = this.layers;
+    const { sides, tears, links, dots, clients, servers, eyes, proxies } = this.layers;
     this.root = svg(
       'svg',
       { class: 'board', role: 'group', 'aria-label': text('board.label') },
@@ -62,6 +64,7 @@ export class BoardView {
       links,
       dots,
       clients,
+      proxies,
       servers,
       eyes,
     );
@@ -96,6 +99,7 @@ export class BoardView {
         servers,
         named(() => newServer('data')),
       ),
+      proxies: new Keyed(proxies, named(newProxy)),
       eyes: new Keyed(
         eyes,
         named(() => newServer('sentinel')),
@@ -152,6 +156,7 @@ export class BoardView {
           server.name.length * LETTER < layout.cell ? server.name : (this.names.get(server.name) ?? server.name),
         ),
     );
+    this.drawProxies(layout, state);
     const hasRoom = this.roomForWords(layout, state);
     keyed.eyes.sync(
       state.servers.filter(({ kind }) => kind === 'sentinel'),
@@ -162,6 +167,19 @@ export class BoardView {
       state.clients,
       ({ name }) => name,
       (group, client) => this.drawClient(group, client, layout),
+    );
+  }
+
+  private drawProxies({ servers, sides }: BoardLayout, state: BoardState): void {
+    const proxies = state.servers.filter(({ kind }) => kind === 'proxy');
+    const short = shortNames(proxies.map(({ name }) => name));
+    const room = Math.min(
+      ...sides.map(({ names, width }) => width / proxies.filter(({ name }) => names.includes(name)).length - 4),
+    );
+    this.keyed.proxies.sync(
+      proxies,
+      ({ name }) => name,
+      (group, proxy) => updateProxy(group, proxy, servers.get(proxy.name) as Place, Math.max(6, room), short.get(proxy.name) ?? ''),
     );
   }
 

@@ -43,6 +43,10 @@ const SEES_HEIGHT = 24;
 const EYES_HEIGHT_LOW = 32;
 const CLIENTS_HEIGHT = 66;
 const CLIENTS_HEIGHT_LOW = 52;
+/** The row of proxies, and how far their centres are below the data nodes. */
+const PROXIES_HEIGHT = 46;
+const PROXIES_HEIGHT_LOW = 30;
+const PROXY_BELOW = 14;
 /** A board that is lower than this, on a phone, has names but no roles: how a node is drawn says them too. */
 const LOW = 262;
 /** What a side is called stands above. */
@@ -117,8 +121,8 @@ export const layOutBoard = (
       : lanes.some(({ kind }) => kind === 'sentinel') && !isLow
         ? SEES_HEIGHT
         : 8);
-  const bottom =
-    height - (lanes.some(({ kind }) => kind === 'client') ? (isLow ? CLIENTS_HEIGHT_LOW : CLIENTS_HEIGHT) : 10);
+  const proxyRow = proxiesIn(lanes).length === 0 ? 0 : isLow ? PROXIES_HEIGHT_LOW : PROXIES_HEIGHT;
+  const bottom = height - proxyRow - clientsHeight(lanes, isLow);
   const rows = Math.max(...sides.map((side) => rowsOf(side, families)), 1);
   const wideOf = (index: number): number =>
     (room * (weights[index] as number)) / total / columnsOf(sides[index] as readonly Lane[], families);
@@ -147,6 +151,9 @@ export const layOutBoard = (
     const wide = (room * (weights[index] as number)) / total;
     const clients = side.filter(({ kind }) => kind === 'client');
     placeServers(side, lanes, families, { left, wide, above, top, bottom, radius, words }, made);
+    proxiesIn(side).forEach(({ name }, place, { length }) =>
+      made.servers.set(name, { x: left + (wide * (place + 0.5)) / length, y: bottom + PROXY_BELOW }),
+    );
     clients.forEach(({ name }, place) =>
       made.clients.set(name, { x: left + (wide * (place + 0.5)) / clients.length, y: height - (isLow ? 36 : 44) }),
     );
@@ -155,7 +162,7 @@ export const layOutBoard = (
       names: side.map(({ name }) => name),
       left,
       width: wide,
-      machines: new Set(side.filter(({ kind }) => kind !== 'client').map(({ machine }) => machine)).size,
+      machines: new Set(side.filter(({ kind }) => kind !== 'client' && kind !== 'proxy').map(({ machine }) => machine)).size,
     });
     left += wide + GAP;
   });
@@ -169,6 +176,11 @@ export const layOutBoard = (
     height,
   };
 };
+
+const proxiesIn = (lanes: readonly Lane[]): readonly Lane[] => lanes.filter(({ kind }) => kind === 'proxy');
+
+const clientsHeight = (lanes: readonly Lane[], isLow: boolean): number =>
+  lanes.some(({ kind }) => kind === 'client') ? (isLow ? CLIENTS_HEIGHT_LOW : CLIENTS_HEIGHT) : 10;
 
 /** Somebody else stands where the words would. */
 const crampedOf = (

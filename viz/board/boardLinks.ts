@@ -11,6 +11,8 @@ export interface Link {
   readonly isCut: boolean;
   readonly from: Place;
   readonly to: Place;
+  /** It leads to a proxy, which covers its end. */
+  readonly endsAtBar?: boolean;
 }
 
 /** Between the two a partition stands; one way counts too. */
@@ -61,10 +63,18 @@ export const linksOf = (
         isCut: isParted(cuts, [name], named(server)),
         from: { x: from.x, y: from.y - 13 },
         to,
+        endsAtBar: servers.some((one) => one.name === server && one.kind === 'proxy'),
       },
     ];
   });
-  return [...copies, ...asks];
+  const routed = servers.flatMap(({ name, routes = [] }) =>
+    routes.flatMap((server): readonly Link[] => {
+      const [from, to] = [layout.servers.get(name), layout.servers.get(server)];
+      if (from === undefined || to === undefined) return [];
+      return [{ key: `${name} ${server}`, kind: 'routes', isCut: isParted(cuts, named(name), named(server)), from, to }];
+    }),
+  );
+  return [...copies, ...routed, ...asks];
 };
 
 /**
@@ -117,10 +127,10 @@ const onLine = (from: Place, to: Place, radius: number, share: number): Place =>
 };
 
 /** From edge to edge of the circles. */
-export const pathOf = ({ from, to }: Link, radius: number): string => {
+export const pathOf = ({ from, to, endsAtBar }: Link, radius: number): string => {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const away = Math.max(1, Math.hypot(dx, dy));
-  const inset = Math.min(radius + 3, away / 3);
+  const inset = endsAtBar === true ? 0 : Math.min(radius + 3, away / 3);
   const end = { x: to.x - (dx / away) * inset, y: to.y - (dy / away) * inset };
   const middle = bowOf(from, to, radius);
   return `M${from.x.toFixed(1)} ${from.y.toFixed(1)} Q${middle.x.toFixed(1)} ${middle.y.toFixed(1)} ${end.x.toFixed(1)} ${end.y.toFixed(1)}`;

@@ -4,6 +4,7 @@
  *   dead --start--> starting --role--> primary | waiting --transfer--> syncing --connected--> replica   (data nodes, cluster nodes)
  *   replica --its primary's connection ends--> waiting
  *   dead --start--> sentinel --leader of an epoch--> leader --failover over--> sentinel
+ *   dead --start--> proxy
  *   any --pause--> paused --unpause--> what it was;   any --kill, exit, power--> dead
  *   client: idle --first answer--> served <--answers--> outage
  *
@@ -15,6 +16,7 @@ import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { KIND } from '../../sim/time/kinds.ts';
 import type { Recording } from './recording.ts';
+import { allProcesses } from '../../sim/topology/proxies.ts';
 
 export type LaneState =
   | 'dead'
@@ -28,11 +30,12 @@ export type LaneState =
   | 'sentinel'
   | 'leader'
   | 'tilt'
+  | 'proxy'
   | 'idle'
   | 'served'
   | 'outage';
 
-export type LaneKind = 'data' | 'sentinel' | 'client' | 'probe' | 'other';
+export type LaneKind = 'data' | 'sentinel' | 'proxy' | 'client' | 'probe' | 'other';
 
 export interface LaneSpan {
   readonly state: LaneState;
@@ -50,6 +53,9 @@ export interface Lane {
   readonly zone: string;
   readonly spans: readonly LaneSpan[];
 }
+
+/** Whether it is a process of the deployment. */
+export const isDeployed = ({ kind }: Pick<Lane, 'kind'>): boolean => ['data', 'sentinel', 'proxy'].includes(kind);
 
 /** What ends a sentinel's time as a leader. */
 const FAILOVER_OVER: readonly string[] = [
@@ -75,7 +81,7 @@ class OpenLane {
     this.kind = kind;
     this.machine = machine;
     this.zone = zone;
-    this.state = kind === 'data' || kind === 'sentinel' ? 'dead' : 'idle';
+    this.state = isDeployed({ kind }) ? 'dead' : 'idle';
     this.awake = this.state;
   }
 
@@ -110,9 +116,9 @@ export const buildLanes = (recording: Recording, scenario: ExpandedScenario): re
       ({ name, zone }) => new OpenLane(name, 'client', name, zone),
     ),
     ...workload.probes.map(({ name, zone }) => new OpenLane(name, 'probe', name, zone)),
-    ...topology.processes.map(
+    ...allProcesses(topology).map(
       ({ name, machine, kind }) =>
-        new OpenLane(name, kind === 'sentinel' ? 'sentinel' : 'data', machine, zoneOf.get(machine) ?? ''),
+        new OpenLane(name, kind === 'redis' ? 'data' : kind, machine, zoneOf.get(machine) ?? ''),
     ),
   ];
   const byNode = new Map<string, OpenLane[]>();
@@ -135,7 +141,7 @@ const apply = (lane: OpenLane, recording: Recording, row: number): void => {
   const at = recording.rows.at[row] as number;
   switch (recording.rows.kind[row]) {
     case KIND.start: {
-      lane.change(lane.kind === 'sentinel' ? 'sentinel' : lane.kind === 'data' ? 'starting' : 'idle', at, row);
+      lane.change(lane.kind === 'sentinel' || lane.kind === 'proxy' ? lane.kind : lane.kind === 'data' ? 'starting' : 'idle', at, row);
       break;
     }
     case KIND.kill:

@@ -2,18 +2,33 @@
 import type { Note } from '../../engine/core/notes.ts';
 import type { Played } from './play.ts';
 import type { Recording } from './recording.ts';
+import { BETWEEN_SERVERS } from '../../sim/proxy/proxyConfig.ts';
+import { allProcesses } from '../../sim/topology/proxies.ts';
 
 const CLUSTER_ID_LENGTH = 40;
 
 /** Everything that a belief may call a process. */
 export const namesOf = ({ scenario: { topology }, recording }: Played): readonly (readonly [string, string])[] => {
-  const places = topology.processes.flatMap(({ name, machine, port, aliases }) => {
+  const places = allProcesses(topology).flatMap(({ name, machine, port, aliases }) => {
     const address = topology.machines.find((one) => one.name === machine)?.address;
     return [...aliases, name, ...(address === undefined ? [] : [address])].map(
       (host) => [`${host}:${port}`, name] as const,
     );
   });
-  return [...places, ...clusterIds(recording)];
+  return [...places, ...clusterIds(recording), ...(topology.proxies === undefined ? [] : routes(recording, places))];
+};
+
+/** A proxy may use several servers at once. */
+const routes = (recording: Recording, places: readonly (readonly [string, string])[]): readonly (readonly [string, string])[] => {
+  const names = new Map(places);
+  const found = new Map<string, string>();
+  for (const [, detail] of recording.detailed()) {
+    const note = detail['note'] as Note | undefined;
+    const servers = note?.kind === 'belief' ? (note.primary?.split(BETWEEN_SERVERS) ?? []) : [];
+    if (servers.length > 1)
+      found.set(servers.join(BETWEEN_SERVERS), servers.map((place) => names.get(place) ?? place).join(BETWEEN_SERVERS));
+  }
+  return [...found];
 };
 
 /** A cluster's node says its own ID with its epochs. */

@@ -43,6 +43,7 @@ import { SENTENCES } from '../texts/sentences.ts';
 import { type TimerSpan, buildTimers } from './timers.ts';
 import { differenceFromFile, playedFromTrace } from './traceFile.ts';
 import { decisionsOf, describe, why } from './story/why.ts';
+import { allProcesses } from '../../sim/topology/proxies.ts';
 
 /** Runs that are kept at once; the leaf that was not asked for the longest goes first. */
 export const RUNS_MAX = 12;
@@ -395,5 +396,5 @@ const beliefsOf = ({ recording, scenario: { topology } }: Played, slot: number):
       const machine = topology.machines.find((one) => one.name === process?.machine);
       return process === undefined || machine === undefined ? null : `${machine.address}:${process.port}`;
     },
-    (node) => topology.processes.filter(({ machine }) => node === `machine/${machine}`).map(({ name }) => name),
+    (node) => allProcesses(topology).filter(({ machine }) => node === `machine/${machine}`).map(({ name }) => name),
   );

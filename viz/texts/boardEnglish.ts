@@ -12,6 +12,8 @@ export const boardEnglish = {
   'board.unknown': 'no reply',
   'board.silent': '…',
   'board.trouble': 'fault: {what}',
+  'board.routes': 'sends new connections to {servers}',
+  'board.noServer': 'no server',
   'board.server': '{name}: {said}',
   'board.sentinel': 'sentinel {name}: {said}',
   'board.client': '{name} {told}: client of {server}',

@@ -14,6 +14,8 @@ export const boardKorean: Readonly<Record<keyof typeof boardEnglish, string>> = 
   'board.unknown': '응답 없음',
   'board.silent': '…',
   'board.trouble': '장애: {what}',
+  'board.routes': '새 연결을 보내는 곳: {servers}',
+  'board.noServer': '서버 없음',
   'board.server': '{name}: {said}',
   'board.sentinel': '센티널 {name}: {said}',
   'board.client': '{name} {told}: {server}의 클라이언트',

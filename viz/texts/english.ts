@@ -75,6 +75,7 @@ export const english = {
   'state.paused': 'paused',
   'state.running': 'running',
   'state.sentinel': 'sentinel',
+  'state.proxy': 'proxy',
   'state.leader': 'sentinel leader',
   'state.tilt': 'TILT',
   'state.idle': 'idle',

@@ -77,6 +77,7 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'state.paused': '멈춤',
   'state.running': '실행 중',
   'state.sentinel': '센티널',
+  'state.proxy': '프록시',
   'state.leader': '리더 센티널',
   'state.tilt': 'TILT',
   'state.idle': '유휴',

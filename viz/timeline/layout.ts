@@ -3,7 +3,7 @@
  * height; lanes give way when there are many of them.
  */
 import type { Belief } from '../model/beliefs.ts';
-import type { Lane } from '../model/lanes.ts';
+import { type Lane, isDeployed } from '../model/lanes.ts';
 
 export interface LaneRow {
   readonly kind: 'lane';
@@ -62,7 +62,7 @@ export const layOut = (lanes: readonly Lane[], beliefs: readonly Belief[], texts
     top += row.height;
   };
   const heading = (name: string): void => add({ kind: 'heading', name, top, height: HEADING_HEIGHT });
-  const servers = lanes.filter(({ kind }) => kind === 'data' || kind === 'sentinel').length;
+  const servers = lanes.filter(isDeployed).length;
   const serverHeight =
     servers <= ROOMY_SERVERS
       ? SERVER_HEIGHT

@@ -25,7 +25,7 @@ export const familyOf = (word: string, fromKind: string, toKind: string): Messag
   if (word === 'bus') return 'bus';
   if (fromKind === 'sentinel' || toKind === 'sentinel') return 'sentinel';
   if (fromKind === 'data' && toKind === 'data') return 'replication';
-  return fromKind === 'data' ? 'reply' : 'client';
+  return fromKind === 'data' || (fromKind === 'proxy' && toKind !== 'data') ? 'reply' : 'client';
 };
 
 export interface Palette {
@@ -59,6 +59,7 @@ const STATES: readonly LaneState[] = [
   'sentinel',
   'leader',
   'tilt',
+  'proxy',
   'idle',
   'served',
   'outage',

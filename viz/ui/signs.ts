@@ -51,6 +51,7 @@ const LANES: Table<LaneState, Pattern> = {
   syncing: ['stripes', 'state.syncing'],
   candidate: ['dots', 'state.candidate'],
   sentinel: ['line', 'state.sentinel'],
+  proxy: ['line', 'state.proxy'],
   leader: ['solid', 'state.leader'],
   paused: ['bars', 'state.paused'],
   tilt: ['bars', 'state.tilt'],

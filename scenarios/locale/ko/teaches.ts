@@ -101,6 +101,10 @@ export const teachesKorean: Readonly<Record<string, string>> = {
     '4초마다 2.5초씩 사라지는 프라이머리는 3초 동안 다운된 적이 없습니다. 그래서 페일오버 없이 중단만 이어집니다.',
   'sentinel/primary-disk-full':
     '디스크가 가득 찬 프라이머리는 PING에 MISCONF로 응답합니다. 센티널은 이를 다운으로 보고 복제본을 승격합니다.',
+  'sentinel/haproxy-failover':
+    'HAProxy는 역할을 검사해 페일오버를 따라갑니다. 검사 때문에 중단이 최대 몇 초 길어지고, HAProxy 자신이 죽어 있는 동안에는 아무 요청도 처리되지 않습니다.',
+  'sentinel/haproxy-two-primaries':
+    '재시작한 옛 프라이머리는 센티널이 강등할 때까지 프라이머리라고 응답합니다. HAProxy는 새 연결을 두 프라이머리 모두에 보내고, 옛 프라이머리에 쓴 것은 유실됩니다.',
   'sentinel/clock-jump':
     '시계가 건너뛰면 센티널은 30초 동안 TILT 상태가 됩니다. 그사이 프라이머리가 죽으면 페일오버도 그만큼 늦어집니다.',
   'sentinel/lock-held-twice':

@@ -2,7 +2,7 @@
  * haproxy.cfg files that are given with redis.conf files. Each is a proxy on a machine of its own, unless it reaches its
  * servers over the loopback.
  *
- * Always holds: an address that no file claims means the next data node that the backend does not list otherwise, with a
+ * Always holds: an address that no file claims means the next server with that port that the file does not list otherwise, with a
  * warning.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
@@ -15,6 +15,7 @@ import { placeOf } from '../placed.ts';
 import { type ProxyGroup, deployProxies, locatedAt } from '../proxy/deployProxies.ts';
 import { type ProxyLine, proxyLines } from '../proxy/proxyFile.ts';
 import { Warnings, told } from '../warnings.ts';
+import type { ServerConfig } from '../../proxy/proxyConfig.ts';
 
 /** Throws `ScenarioError`. */
 export const withConfProxies = (topology: Topology, files: readonly DeploymentFile[], { variables = {} }: DeploymentChoice): Topology => {
@@ -27,7 +28,10 @@ export const withConfProxies = (topology: Topology, files: readonly DeploymentFi
     const name = files.length === 1 ? 'haproxy' : `haproxy-${index + 1}`;
     const [{ name: only = name, zone = 'zone-a' } = {}, second] = topology.machines;
     const isLocal = second === undefined && serversIn(given).some(({ host }) => isLoopback(host));
-    const addressOf = (host: string): string | undefined => topology.machines.find((one) => one.name === hosts.get(host))?.address;
+    const addressOf = (host: string): string | undefined => {
+ const node = [...hosts].find(([place, { kind }]) => kind === 'redis' && place.startsWith(`${host}:`))?.[1];
+ return topology.machines.find((one) => one.name === node?.machine)?.address;
+};
     return {
       at: { file, line: 1, key: 'file' },
       // A check may look for a server's address in the reply of a sentinel.
@@ -38,7 +42,7 @@ export const withConfProxies = (topology: Topology, files: readonly DeploymentFi
       tag: null,
       probedPorts: [],
       instances: [{ name, machine: { name: isLocal ? only : name, zone }, aliases: [], restart: 'no', origin: file }],
-      locate: ({ host, port }) => locatedAt(topology, serverOn(topology, hosts.get(host), port)),
+      locate: ({ host, port }) => locatedAt(topology, hosts.get(`${host}:${port}`)),
     };
   });
   const deployed = deployProxies(topology, groups, warn);
@@ -53,25 +57,22 @@ export const withConfProxies = (topology: Topology, files: readonly DeploymentFi
   };
 };
 
-const serversIn = (lines: readonly ProxyLine[]): ReturnType<typeof readProxyConfig>['backends'][number]['servers'] =>
+const serversIn = (lines: readonly ProxyLine[]): readonly ServerConfig[] =>
   readProxyConfig(lines.map(({ words }) => words)).backends.flatMap(({ isHttp, servers }) => (isHttp ? [] : servers));
 
-const serverOn = ({ processes }: Topology, machine: string | undefined, port: number): ProcessSpec | undefined =>
-  processes.find((one) => one.machine === machine && one.port === port);
-
-/** The machine that each unclaimed host means. */
-const inferredHosts = (topology: Topology, lines: readonly ProxyLine[], warn: (warning: Sentence) => void): ReadonlyMap<string, string> => {
+/** The server that each unclaimed `host:port` means. */
+const inferredHosts = (topology: Topology, lines: readonly ProxyLine[], warn: (warning: Sentence) => void): ReadonlyMap<string, ProcessSpec> => {
   const servers = serversIn(lines);
   const listed = new Set(servers.flatMap((server) => serversAt(topology, server)));
-  const hosts = new Map<string, string>();
+  const hosts = new Map<string, ProcessSpec>();
   for (const server of servers) {
     const { host, port, line } = server;
     const at = lines[line];
-    if (at === undefined || hosts.has(host) || isLoopback(host) || serversAt(topology, server).length > 0) continue;
+    if (at === undefined || hosts.has(`${host}:${port}`) || isLoopback(host) || serversAt(topology, server).length > 0) continue;
     const meant = topology.processes.find((one) => one.port === port && !listed.has(one));
     if (meant === undefined) continue;
     listed.add(meant);
-    hosts.set(host, meant.machine);
+    hosts.set(`${host}:${port}`, meant);
     warn(said`${placeOf(at, at.file)}: assuming that ${host}:${port} is ${meant.name} (${meant.origin}), which does not specify its address`);
   }
   return hosts;

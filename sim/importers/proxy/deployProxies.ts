@@ -2,8 +2,8 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { ServerConfig } from '../../proxy/proxyConfig.ts';
 import { readProxyConfig } from '../../proxy/readConfig.ts';
-import { addressAt, isLoopback } from '../../topology/addresses.ts';
-import { portsOf, serversAt, sharedName } from '../../topology/proxies.ts';
+import { isLoopback } from '../../topology/addresses.ts';
+import { freeAddress, portsOf, serversAt, sharedName } from '../../topology/proxies.ts';
 import {
   type MachineSpec,
   type ProcessSpec,
@@ -132,11 +132,4 @@ const conflictOf = (proxy: ProcessSpec, others: readonly ProcessSpec[]): Sentenc
   return port === undefined
     ? null
     : said`${proxy.name} cannot use ${`${proxy.machine}:${port}`}: it is already used by another process`;
-};
-
-const freeAddress = (machines: readonly MachineSpec[], wanted: string | undefined): string => {
-  const taken = new Set(machines.map(({ address }) => address));
-  let address = wanted ?? addressAt(0);
-  for (let index = 0; taken.has(address); index++) address = addressAt(index);
-  return address;
 };

@@ -85,7 +85,7 @@ export const readProxy = (
   for (const backend of backendsOf(config, writing)) {
     const active = new Set(behind(backend.servers.filter(isActive)));
     if (active.size > 1 && backend.balance !== 'first' && !selectsPrimary(writing, backend))
-      warnAt(backend.line, omitted('proxy', WRITES_TO_REPLICAS));
+      warnAt(backend.line, omitted('client', WRITES_TO_REPLICAS));
   }
   const directives = config.lines.flatMap(({ section, kept, unmodelled }, index): readonly Words[] => {
     if (section !== null && probed.includes(section)) {

@@ -4,12 +4,13 @@
  */
 import type { Belief } from '../beliefs.ts';
 import type { FaultSpan } from '../faults.ts';
-import type { Lane, LaneState } from '../lanes.ts';
+import { type Lane, type LaneState, isDeployed } from '../lanes.ts';
 import { FATES, type Fate } from '../operations.ts';
 import { firstNot } from '../sorted.ts';
 import type { TimerSpan } from '../timers.ts';
 import type { RunView } from '../theatre.ts';
 import { toldLast } from './told.ts';
+import { BETWEEN_SERVERS } from '../../../sim/proxy/proxyConfig.ts';
 
 /** What a whiteboard is drawn from: of a run, or of one that was recorded. */
 export type BoardSource = Pick<
@@ -19,10 +20,12 @@ export type BoardSource = Pick<
 
 export interface BoardServer {
   readonly name: string;
-  readonly kind: 'data' | 'sentinel';
+  readonly kind: 'data' | 'sentinel' | 'proxy';
   readonly state: LaneState;
   /** Whom it holds to be the primary; null: nobody, or it is dead. */
   readonly holds: string | null;
+  /** Of a proxy: the servers to which it sends new connections. */
+  readonly routes?: readonly string[];
   /** Of a cluster's node: the slots that it holds to be its own. */
   readonly slots: string;
   /** Kinds of faults that stand on it. */
@@ -83,7 +86,7 @@ export class Board {
     const standing = faults.filter(({ from, to, isAction }) => !isAction && from <= time && time < to);
     return {
       servers: lanes
-        .filter(({ kind }) => kind === 'data' || kind === 'sentinel')
+        .filter(isDeployed)
         .map((lane) => this.server(lane, time, standing)),
       clients: lanes.filter(({ kind }) => kind === 'client').map((lane) => this.client(lane, time, isCovered)),
       cuts: standing.filter(({ groups }) => groups.length > 1),
@@ -100,12 +103,14 @@ export class Board {
     const timer = this.source.timers.find(
       (one) => one.node === name && one.kind !== 'failover-timeout' && this.beginOf(one) <= time && time < one.to,
     );
+    const holds = state === 'dead' ? null : this.holds(name, time);
     const changes = this.source.board.slots.find(({ node }) => node === name)?.changes ?? [];
     return {
       name,
-      kind: kind === 'sentinel' ? 'sentinel' : 'data',
+      kind: kind === 'sentinel' || kind === 'proxy' ? kind : 'data',
       state,
-      holds: state === 'dead' ? null : this.holds(name, time),
+      holds,
+      ...(kind === 'proxy' ? { routes: holds?.split(BETWEEN_SERVERS) ?? [] } : {}),
       slots: changes.findLast((change) => change.at <= time)?.slots ?? '',
       troubles: [
         ...new Set(

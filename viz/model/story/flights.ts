@@ -39,9 +39,14 @@ const ORDERS: readonly string[] = [
 /** Between data nodes: what keeps a connection alive, and first words. */
 const NOT_COPIED = /^(?:|PING|\+\w+|REPLCONF.*|PSYNC|SELECT|:|bytes|MASTER|ROLE|integer|array|bulk|null|bus)$/;
 
+/** What a proxy sends of its own. */
+const OF_CHECKS: readonly string[] = ['', 'bytes', 'PING'];
+
 const kindOf = (word: string, from: LaneKind, to: LaneKind): FlightKind | null => {
   if (word === VOTE) return 'vote';
+  if (from === 'client' && to === 'proxy') return word === '' ? null : 'ask';
   if (to !== 'data') return null;
+  if (from === 'proxy') return OF_CHECKS.includes(word) ? null : 'ask';
   if (from === 'client') return word === '' ? null : 'ask';
   if (ORDERS.includes(word.toLowerCase())) return 'order';
   return from === 'data' && !NOT_COPIED.test(word) ? 'copy' : null;

@@ -1,0 +1,226 @@
+/** Debian's haproxy and the simulated one read the same file, and run at the same time in front of the same real servers. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { type Socket, connect } from 'node:net';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, test } from 'vitest';
+import { type LogLevel, bytes } from '../../engine/index.ts';
+import { RealHost } from '../../scenarios/node/real/realHost.ts';
+import { configLines } from '../../sim/proxy/configWords.ts';
+import { TcpProxy } from '../../sim/proxy/proxy.ts';
+import { readProxyConfig } from '../../sim/proxy/readConfig.ts';
+import { type ServerProcess, eventually, freePort, startServerProcess, withServers } from '../support/redisServer.ts';
+import { requireTool } from '../support/requireTool.ts';
+import { pathOf } from '../support/tools.ts';
+
+const LOCAL = '127.0.0.1';
+const ROLE = String.raw`option tcp-check
+  tcp-check send PING\r\n
+  tcp-check expect string +PONG
+  tcp-check send info\ replication\r\n
+  tcp-check expect string role:master
+  tcp-check send QUIT\r\n
+  tcp-check expect string +OK`;
+const FAST = 'check inter 200ms fall 1 rise 1';
+/** Every check has ended by then. */
+const SETTLED_MS = 1500;
+
+interface Proxy {
+  readonly port: number;
+  /** When it last logged each change, such as `a DOWN`. */
+  readonly changes: Map<string, number>;
+  stop(): Promise<void>;
+}
+
+type Start = (text: (port: number) => string, directory: string) => Promise<Proxy>;
+
+const record = (changes: Proxy['changes'], line: string): void => {
+  const [, server, state] = /Server redis\/(\w+) is (UP|DOWN)/.exec(line) ?? [];
+  if (server !== undefined) changes.set(`${server} ${state}`, performance.now());
+};
+
+const real: Start = async (text, directory) => {
+  const port = await freePort();
+  const file = join(directory, 'haproxy.cfg');
+  writeFileSync(file, text(port));
+  const child = spawn(pathOf('haproxy') ?? '', ['-db', '-f', file], { stdio: ['ignore', 'ignore', 'pipe'] });
+  const changes: Proxy['changes'] = new Map();
+  const exited = once(child, 'exit');
+  createInterface(child.stderr).on('line', (line) => record(changes, line));
+  const stop = async (): Promise<void> => {
+    child.kill('SIGKILL');
+    await exited;
+  };
+  return { port, changes, stop };
+};
+
+const ours: Start = async (text) => {
+  const port = await freePort();
+  const changes: Proxy['changes'] = new Map();
+  const host = new (class extends RealHost {
+    override log(_level: LogLevel, line: string): void {
+      record(changes, line);
+    }
+  })({ address: LOCAL, lookUp: () => ({ addresses: [], delayMs: 0 }) });
+  const config = readProxyConfig(configLines(text(port), () => undefined).map(({ words }) => words ?? []));
+  expect(config.lines.flatMap(({ unmodelled }) => unmodelled)).toEqual([]);
+  const proxy = new TcpProxy(host, config, { port, address: bytes(LOCAL), relayed: () => {} });
+  host.inTurn(() => proxy.start());
+  const stop = async (): Promise<void> => {
+    proxy.stop();
+    host.kill();
+  };
+  return { port, changes, stop };
+};
+
+/** A connection that tells which server it leads to. */
+class Client {
+  private readonly socket: Socket;
+  private readonly closed: Promise<string>;
+
+  constructor({ port }: Proxy) {
+    this.socket = connect(port, LOCAL).on('error', () => {});
+    this.closed = new Promise((resolve) => this.socket.on('close', () => resolve('closed')));
+  }
+
+  async server(): Promise<string> {
+    const reply = new Promise<string>((resolve) => this.socket.once('data', (data) => resolve(String(data))));
+    this.socket.write('CONFIG GET dbfilename\r\n');
+    return (await Promise.race([reply, this.closed])).trim().split('\r\n').at(-1) ?? '';
+  }
+
+  close(): void {
+    this.socket.destroy();
+  }
+}
+
+/** The servers that four connections reach, one after the other. */
+const reached = async (proxy: Proxy): Promise<string> => {
+  const servers: string[] = [];
+  for (let count = 0; count < 4; count++) {
+    const client = new Client(proxy);
+    servers.push(await client.server());
+    client.close();
+  }
+  return servers.sort().join(' ');
+};
+
+interface Bench {
+  readonly a: ServerProcess;
+  readonly b: ServerProcess;
+  /** The real one, and ours. */
+  readonly proxies: readonly Proxy[];
+}
+
+const follow = (replica: ServerProcess, primary: ServerProcess): string => replica.cli('REPLICAOF', LOCAL, String(primary.port));
+
+/** `b` starts as a replica of `a`. In `lines`, `@a` and `@b` are their addresses. */
+const onBench = (lines: string, use: (bench: Bench) => Promise<void>): Promise<void> =>
+  withServers(
+    ['a', 'b'].map((name) => startServerProcess('redis', ['--dbfilename', name])),
+    async (...servers) => {
+      const [a, b] = servers as [ServerProcess, ServerProcess];
+      follow(b, a);
+      const text = (port: number): string =>
+        `defaults\n  timeout connect 1s\n  timeout client 1m\n  timeout server 1m\n  timeout check 500ms\nlisten redis\n  bind ${LOCAL}:${port}\n  ${lines}\n`
+          .replaceAll('@a', `${LOCAL}:${a.port}`)
+          .replaceAll('@b', `${LOCAL}:${b.port}`);
+      const proxies = await Promise.all([real, ours].map((start) => start(text, a.directory)));
+      try {
+        await sleep(SETTLED_MS);
+        await use({ a, b, proxies });
+      } finally {
+        await Promise.all(proxies.map((proxy) => proxy.stop()));
+      }
+    },
+  );
+
+const both = (options = '', ofB = ''): string => `server a @a ${FAST} ${options}\n  server b @b ${FAST} ${options} ${ofB}`;
+const promote = ({ b }: Bench): unknown => b.cli('REPLICAOF', 'NO', 'ONE');
+const swap = (bench: Bench): unknown => [promote(bench), follow(bench.a, bench.b)];
+const killA = ({ a }: Bench): unknown => a.stop();
+const nothing = (): void => {};
+const NAMING = (count: number): string =>
+  `use-server b if { srv_is_up(b) } { nbsrv(others) ge ${count} }\nbackend others\n  server x @a ${FAST}\n  server y @b ${FAST}`;
+
+const ROUTES: readonly (readonly [string, string, (bench: Bench) => unknown, string])[] = [
+  ['the role check selects the primary', `${ROLE}\n  ${both()}`, nothing, 'a a a a'],
+  ['and follows a failover', `${ROLE}\n  ${both()}`, swap, 'b b b b'],
+  ['two primaries share the connections', `${ROLE}\n  ${both()}`, promote, 'a a b b'],
+  ['unless the balance is first', `balance first\n  ${ROLE}\n  ${both()}`, promote, 'a a a a'],
+  ['without a server, clients are closed', `${ROLE}\n  ${both()}`, killA, 'closed closed closed closed'],
+  ['a plain check passes a replica', both(), nothing, 'a a b b'],
+  ['so does redis-check', `option redis-check\n  ${both()}`, nothing, 'a a b b'],
+  ['steps need option tcp-check', `${ROLE.replace('option tcp-check', '')}\n  ${both()}`, nothing, 'a a b b'],
+  ['a regular expression', `${ROLE.replace('string role:master', 'rstring role:(slave|x)')}\n  ${both()}`, nothing, 'b b b b'],
+  ['a negation waits for the end', `${ROLE.replace('string role:master', '! string role:slave')}\n  ${both()}`, nothing, 'closed closed closed closed'],
+  ['unless min-recv is set', `${ROLE.replace('string role:master', 'min-recv 30 ! string role:slave')}\n  ${both()}`, nothing, 'a a a a'],
+  ['weights', both('', 'weight 3'), nothing, 'a b b b'],
+  ['a backup server is idle', both('', 'backup'), nothing, 'a a a a'],
+  ['until the others are down', both('', 'backup'), killA, 'b b b b'],
+  ['a use-server rule decides', `${ROLE}\n  ${both()}\n  ${NAMING(2)}`, promote, 'b b b b'],
+  ['if none matches, all primaries are used', `${ROLE}\n  ${both()}\n  ${NAMING(3)}`, promote, 'a a b b'],
+  ['a rule for a server that is down is skipped', `${ROLE}\n  ${both()}\n  use-server b if TRUE`, nothing, 'a a a a'],
+  ['unchecked servers stay in use', 'retries 0\n  server a @a\n  server b @b', killA, 'b b closed closed'],
+  ['redispatch tries another', 'option redispatch\n  server a @a\n  server b @b', killA, 'b b b b'],
+];
+
+const SESSIONS: readonly (readonly [string, string, (bench: Bench) => unknown, string])[] = [
+  ['stays with a demoted server', `${ROLE}\n  ${both()}`, swap, 'a'],
+  ['is closed by on-marked-down', `${ROLE}\n  ${both('on-marked-down shutdown-sessions')}`, swap, 'closed'],
+  ['is closed when idle', `timeout server 500ms\n  ${ROLE}\n  ${both()}`, nothing, 'closed'],
+  ['unless timeout tunnel is longer', `timeout server 500ms\n  timeout tunnel 1h\n  ${ROLE}\n  ${both()}`, nothing, 'a'],
+];
+
+describe('HAProxy', () =>
+  requireTool('haproxy', () =>
+    requireTool('redis-server', () => {
+      test.concurrent.each(ROUTES)('%s', (_, lines, change, servers) =>
+        onBench(lines, async (bench) => {
+          await change(bench);
+          await sleep(SETTLED_MS);
+          expect(await Promise.all(bench.proxies.map(reached))).toEqual([servers, servers]);
+        }),
+      );
+
+      test.concurrent.each(SESSIONS)('an established connection %s', (_, lines, change, server) =>
+        onBench(lines, async (bench) => {
+          const clients = bench.proxies.map((proxy) => new Client(proxy));
+          expect(await Promise.all(clients.map((client) => client.server()))).toEqual(['a', 'a']);
+          await change(bench);
+          await sleep(SETTLED_MS);
+          expect(await Promise.all(clients.map((client) => client.server()))).toEqual([server, server]);
+          for (const client of clients) client.close();
+        }),
+      );
+
+      // A replica fails each check by timeout, a dead server at once. The windows follow from where in its cycle a check is.
+      test.concurrent.each([
+        ['inter 1s fall 1 rise 1', 2000, { promoted: [0, 3000], demoted: [2000, 3000], killed: [0, 1000] }],
+        ['', 2000, { promoted: [2000, 6000], demoted: [10_000, 12_000], killed: [4000, 6000] }],
+        ['inter 1s', 0, { promoted: [1000, 3000], demoted: [5000, 6000], killed: [2000, 3000] }],
+      ])('notices changes in the same time with "%s" and timeout check %d', (options, checkMs, windows) =>
+        onBench(`timeout check ${checkMs}\n  ${ROLE}\n  server a @a check ${options}\n  server b @b check ${options}`, async (bench) => {
+          const SLACK_MS = 400;
+          const noticed = async (change: string, act: () => unknown, [min = 0, max = 0]: readonly number[]): Promise<void> => {
+            await act();
+            const since = performance.now();
+            const times = (): number[] => bench.proxies.map(({ changes }) => (changes.get(change) ?? NaN) - since);
+            for (const time of await eventually(times, (all) => all.every((one) => !Number.isNaN(one)))) {
+              expect(time, change).toBeGreaterThan(min - SLACK_MS);
+              expect(time, change).toBeLessThan(max + SLACK_MS);
+            }
+          };
+          // At startup, one failed check suffices.
+          await noticed('b DOWN', nothing, [-SETTLED_MS, 1500]);
+          await noticed('b UP', () => promote(bench), windows.promoted);
+          await noticed('a DOWN', () => follow(bench.a, bench.b), windows.demoted);
+          for (const { changes } of bench.proxies) changes.clear();
+          await noticed('b DOWN', () => bench.b.stop(), windows.killed);
+        }),
+      );
+    }),
+  ));
