@@ -74,7 +74,10 @@ export const withinOf = (topology: Topology): number => {
       : downAfter > 0
         ? downAfter + ELECTION_MS
         : 0;
-  return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, needed + proxiesNoticeWithinMs(topology) + NEWS_MS, probedWithinMs(topology) + NEWS_MS));
+  return Math.min(
+    WITHIN_MS_MAX,
+    Math.max(WITHIN_MS_MIN, needed + proxiesNoticeWithinMs(topology) + NEWS_MS, probedWithinMs(topology) + NEWS_MS),
+  );
 };
 
 /** How long the run of a cell goes on behind the strike: an update takes its time. */

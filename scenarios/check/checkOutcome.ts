@@ -181,7 +181,7 @@ const omissionLines = ({ omissions }: Scope): readonly Line[] =>
 const resultLines = (facts: CheckFacts): readonly Line[] => [
   ...availabilityLines(facts),
   ...hostLines(facts),
-...proxyLines(facts),
+  ...proxyLines(facts),
   ...dataLines(facts),
   ...appLines(facts),
   ...findingLines(facts),

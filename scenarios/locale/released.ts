@@ -205,8 +205,6 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
   'a disruption budget with maxUnavailable {0}': 'a disruption budget: maxUnavailable {0}',
   'liveness probe failureThreshold {0}': '{0} failures of the liveness probe in a row',
   'a different placement': 'another placement',
-  'is not modelled: simulated clients query the sentinels and connect directly to Redis':
-    'is not modelled: clients here ask the sentinels, and nobody stands between them and Redis',
   'redis-ha checks every minute that each Redis server and the sentinels report the same primary, and restarts the server if not: this is not modelled':
     'redis-ha looks each minute whether a Redis and the sentinels name the same primary, and starts it anew if not: that is not modelled',
   "does not identify its chart; assuming Bitnami's {0}": 'says not which chart it is for; taken to be {0} of Bitnami',

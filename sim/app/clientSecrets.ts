@@ -89,7 +89,9 @@ export class ClientSecrets {
     const server =
       atPort.find(({ machine }) =>
         machines.some(({ name, address }) => name === machine && address === remoteAddress),
-      ) ?? atPort[0] ?? (proxy === undefined ? undefined : serversBehind(this.topology, proxy)[0]);
+      ) ??
+      atPort[0] ??
+      (proxy === undefined ? undefined : serversBehind(this.topology, proxy)[0]);
     if (server === undefined) return null;
     if (user === 'default') return passwordOf(server);
     return (

@@ -97,7 +97,10 @@ export const setupDigest = (setup: CampaignSetup, more: readonly string[]): stri
   } = setup.scenario;
   const processes = topology.processes.map(({ origin: _origin, ...process }) => process);
   return digestOf([
-    textWithout({ ...setup, scenario: { ...scenario, topology: { ...topology, processes, ...proxiesWithoutOrigins(topology) } } }, OF_SCOPE),
+    textWithout(
+      { ...setup, scenario: { ...scenario, topology: { ...topology, processes, ...proxiesWithoutOrigins(topology) } } },
+      OF_SCOPE,
+    ),
     ...more,
   ]);
 };

@@ -139,7 +139,9 @@ const withoutNodes = (scenario: ExpandedScenario, names: readonly string[]): Exp
   const { topology, workload } = scenario;
   const processes = topology.processes.filter(({ name }) => !names.includes(name));
   const gone = topology.processes.filter(({ name }) => names.includes(name));
-  const machines = topology.machines.filter(({ name }) => allProcesses({ ...topology, processes }).some(({ machine }) => machine === name));
+  const machines = topology.machines.filter(({ name }) =>
+    allProcesses({ ...topology, processes }).some(({ machine }) => machine === name),
+  );
   const goneMachines = topology.machines.filter((machine) => !machines.includes(machine)).map(({ name }) => name);
   const hosts = gone.flatMap(({ name, machine, aliases, port }) =>
     [name, machine, ...aliases].map((host) => `${host}:${port}`),

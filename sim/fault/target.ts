@@ -48,7 +48,11 @@ const rosterOf = (parts: WorldParts): Roster => {
       primary: view.primary,
     })),
     sentinels: sentinels.map(memberOf),
-    proxies: parts.proxies.map(({ name, machine, state }) => ({ name, machine: machine.name, isAlive: state !== 'dead' })),
+    proxies: parts.proxies.map(({ name, machine, state }) => ({
+      name,
+      machine: machine.name,
+      isAlive: state !== 'dead',
+    })),
     leader: parts.sentinelLeader()?.process.name ?? null,
     beliefs,
     zones,

@@ -74,4 +74,10 @@ export const GROUP_ROWS: readonly TargetRow[] = (
   ] as const
 ).map(row('every world'));
 
-export const TARGETS: readonly TargetRow[] = [...ROLES, ...SENTINEL_ROLES, ...CLUSTER_ROWS, ...PROXY_ROLES, ...GROUP_ROWS];
+export const TARGETS: readonly TargetRow[] = [
+  ...ROLES,
+  ...SENTINEL_ROLES,
+  ...CLUSTER_ROWS,
+  ...PROXY_ROLES,
+  ...GROUP_ROWS,
+];

@@ -7,7 +7,7 @@ import type { Phrase } from '../text/phrase.ts';
 /** Roles with a name or a number in them. */
 const WITH_NAME: readonly RegExp[] = [
   /^(the primary as )(.+)( believes)$/,
-  /^((?:the primary|the replicas|a replica) of slot |the primary of key |the clients of zone |zone |replica |sentinel )(.+)()$/,
+  /^((?:the primary|the replicas|a replica) of slot |the primary of key |the clients of zone |zone |replica |sentinel |proxy )(.+)()$/,
 ];
 
 /** Null: it is the name of a process or a machine, or no target at all. */

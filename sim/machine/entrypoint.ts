@@ -14,7 +14,7 @@ import { Sentinels } from '../client/sentinels.ts';
 import { type Container, prepareNodes, rememberNodes } from '../topology/nodeAddresses.ts';
 import { monitoredServer, withMonitored } from '../topology/sentinelDirectives.ts';
 import type { AskSentinels, ProcessSpec } from '../topology/topology.ts';
-import { HaScript, decidedDirectives } from './haInit.ts';
+import { HaScript, INIT_DONE_EVERY_MS, decidedDirectives } from './haInit.ts';
 
 type Directives = ProcessSpec['directives'];
 
@@ -24,7 +24,6 @@ const WAIT_FOR_PORT_EVERY_MS = 1000;
 const ANSWERS_WITHIN_MS = 1000;
 
 const INIT_BACKOFF_MS = 10_000;
-const INIT_DONE_EVERY_MS = 100;
 
 const REPLICAOF = 'replicaof';
 
@@ -83,12 +82,17 @@ const initPod = (
   container: Container,
   start: (directives: Directives) => void,
 ): void => {
-  const again = (delayMs: number): void => void host.setTimer(ms(delayMs), () => initPod(host, spec, ask, container, start));
+  const again = (delayMs: number): void =>
+    void host.setTimer(ms(delayMs), () => initPod(host, spec, ask, container, start));
   const script = new HaScript(host, spec, ask, container.served);
   if (spec.kind === 'redis')
-    script.init((decision) => (decision === 'failed' ? again(INIT_BACKOFF_MS) : start(decidedDirectives(spec, decision))));
+    script.init((decision) =>
+      decision === 'failed' ? again(INIT_BACKOFF_MS) : start(decidedDirectives(spec, decision)),
+    );
   else if (container.serverConf === undefined)
-    script.findPrimary((primary) => start(primary === null ? spec.directives : toldOf(spec, container.address, primary)));
+    script.findPrimary((primary) =>
+      start(primary === null ? spec.directives : toldOf(spec, container.address, primary)),
+    );
   else {
     const conf = container.serverConf();
     const [, primary, port] = /^replicaof (\S+) (\d+)$/m.exec(conf ?? '') ?? [];

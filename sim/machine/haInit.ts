@@ -25,6 +25,9 @@ const FAILOVER_MS = 10_000;
 /** The script's redis-cli has no timeout. A host that is silent for this long is assumed to be reported unreachable. */
 const UNREACHABLE_MS = 3000;
 
+/** How often the pod's containers look whether the script has finished. */
+export const INIT_DONE_EVERY_MS = 100;
+
 /** `defaults`: as at the first start. `failed`: the script exits with status 1. */
 export type Decision = ServerName | 'defaults' | 'failed';
 
@@ -73,7 +76,13 @@ export class HaScript {
   }
 
   /** `done` gets the reply, or why there is none. */
-  send(server: ServerName, password: string | null, words: readonly string[], done: (reply: string) => void, connectMs: number = UNREACHABLE_MS): void {
+  send(
+    server: ServerName,
+    password: string | null,
+    words: readonly string[],
+    done: (reply: string) => void,
+    connectMs: number = UNREACHABLE_MS,
+  ): void {
     this.client.run(
       { address: server.host, port: server.port, password },
       words.map((word) => bytes(word)),
@@ -99,7 +108,11 @@ export class HaScript {
     new Sentinels(this.host, service, UNREACHABLE_MS).askPrimary(done);
   }
 
-  private ping(primary: ServerName | null, [pauseMs, ...later]: readonly number[], done: (isAlive: boolean) => void): void {
+  private ping(
+    primary: ServerName | null,
+    [pauseMs, ...later]: readonly number[],
+    done: (isAlive: boolean) => void,
+  ): void {
     if (pauseMs === undefined) {
       done(false);
       return;
@@ -112,6 +125,7 @@ export class HaScript {
   private forceFailover(done: (decision: Decision) => void): void {
     this.host.log('warning', 'The primary does not reply: the init script forces a failover');
     this.order('FAILOVER', (reply) => {
+      this.host.log('notice', `SENTINEL FAILOVER: ${reply}`);
       if (reply === SENTINEL_TEXT.noGoodReplica) done('defaults');
       else this.after(FAILOVER_MS, () => this.askOnce((primary) => done(primary ?? 'failed')));
     });

@@ -23,6 +23,7 @@ import { SimProcess } from './simProcess.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Container } from '../topology/nodeAddresses.ts';
 import { startSidecar } from './splitBrainSidecar.ts';
+import { INIT_DONE_EVERY_MS } from './haInit.ts';
 
 /** What is left of the grace period for SIGTERM, however long the hook took. */
 export const SHUTDOWN_MS_MIN = 2000;
@@ -77,6 +78,7 @@ export class Kubelet {
     const watched = this.containers.get(process);
     return (
       process.state !== 'dead' &&
+      !process.isInInit &&
       watched !== undefined &&
       watched.start === process.starts &&
       watched.isStarted &&
@@ -134,12 +136,17 @@ export class Kubelet {
       answeredOnce: new Set(),
     };
     this.containers.set(process, watched);
-    this.agent.submit(() => {
+    const begin = (): void => {
+      if (process.isInInit) {
+        if (this.isCurrent(watched)) this.host?.setTimer(ms(INIT_DONE_EVERY_MS), begin);
+        return;
+      }
       if (this.host !== null && process.isNewPod) startSidecar(this.host, process, spec, this.served);
       if (startup !== undefined && !isOld) this.repeat(watched, 'startup', startup);
       if (liveness !== undefined) this.repeat(watched, 'liveness', liveness);
       if (readiness !== undefined) this.repeat(watched, 'readiness', readiness);
-    });
+    };
+    this.agent.submit(begin);
   }
 
   private isCurrent({ process, start }: Watched): boolean {

@@ -66,7 +66,8 @@ export class Pods {
     this.members = machines.flatMap((spec) => {
       const machine = machineOf(spec.name);
       const hasAgent = processes.some(
-        ({ machine: name, probes, preStop, sidecar }) => name === spec.name && (probes ?? preStop ?? sidecar) !== undefined,
+        ({ machine: name, probes, preStop, sidecar }) =>
+          name === spec.name && (probes ?? preStop ?? sidecar) !== undefined,
       );
       if (machine === undefined) return [];
       const isAway = spec.pod?.isSpare === true;
@@ -78,7 +79,9 @@ export class Pods {
           isAway,
           isSpare: isAway,
           names: processes.flatMap((one) => (one.machine === spec.name ? [one.name, ...one.aliases] : [])),
-          kubelet: hasAgent ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT, (places) => this.served(places)) : null,
+          kubelet: hasAgent
+            ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT, (places) => this.served(places))
+            : null,
         },
       ];
     });

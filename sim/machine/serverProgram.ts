@@ -64,7 +64,9 @@ export const serverProgram = (
     const spec =
       process.version === null ? platform.configured() : { ...platform.configured(), version: process.version };
     const isPrepared =
-      (process.starts === 1 && !platform.isAdded) || (configFileOf(spec) === 'ofPod' && !process.isNewPod);
+      (process.starts === 1 && !platform.isAdded) ||
+      (configFileOf(spec) === 'ofPod' && !process.isNewPod && !process.isInInit);
+    process.isInInit = spec.entrypoint?.ask?.forcesFailover === true;
     const container: Container = {
       address: process.machine.address,
       addressOf: platform.addressOf,
@@ -82,6 +84,7 @@ export const serverProgram = (
           .find((text) => text !== null) ?? null,
     };
     runEntrypoint(host, spec, container, isPrepared, (directives) => {
+      process.isInInit = false;
       run(host, spec, process, withPort(spec, directives), { bugs, hasExactExpiry: platform.hasExactExpiry ?? true });
     });
   };

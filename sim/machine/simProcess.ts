@@ -95,6 +95,8 @@ export class SimProcess {
   predecessor: SimProcess | null = null;
   /** The times at which the data directory was lost with its container, in simulated microseconds. */
   readonly erasures: number[] = [];
+  /** Whether its pod's init container has yet to finish, so that it is neither probed nor ready. */
+  isInInit = false;
   /** Whether its sidecar has seen it disagree with the sentinels, and may restart it. */
   isSuspected = false;
   /** Whether an operator stopped the process, so that the restart policy does not restart it. */

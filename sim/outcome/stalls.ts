@@ -21,13 +21,19 @@ export const stallsOf = (wait: Wait, { app, nodes, partitions, machineOf }: Surr
     return span.toMs - span.fromMs > LATE_MS ? [{ ...span, toMs: span.toMs === Infinity ? null : span.toMs }] : [];
   };
   const unreachable = [
-    ...nodes.filter(({ name }) => hops.includes(name)).flatMap(({ states }) => states.flatMap(({ state, fromMs }, index) => {
-      if (state === 'paused') return during(fromMs, states[index + 1]?.fromMs ?? null);
-      // A connection does not come back with its server.
-      return state === 'down' && fromMs > wait.fromMs ? during(fromMs, null) : [];
-    })),
+    ...nodes
+      .filter(({ name }) => hops.includes(name))
+      .flatMap(({ states }) =>
+        states.flatMap(({ state, fromMs }, index) => {
+          if (state === 'paused') return during(fromMs, states[index + 1]?.fromMs ?? null);
+          // A connection does not come back with its server.
+          return state === 'down' && fromMs > wait.fromMs ? during(fromMs, null) : [];
+        }),
+      ),
     ...partitions
-      .filter((partition) => machines.slice(1).some((machine, index) => separates(partition, machines[index] ?? app, machine)))
+      .filter((partition) =>
+        machines.slice(1).some((machine, index) => separates(partition, machines[index] ?? app, machine)),
+      )
       .flatMap((partition) => during(partition.fromMs, endOf(partition))),
   ];
   // A blocking command need not be repeated, but a subscription that the application did not end is still wanted.

@@ -57,7 +57,10 @@ export class Backend {
   /** Null: no server is UP. `failed`: a server to avoid, if there is another. */
   choose(client: Bytes, failed: BackendServer | null): BackendServer | null {
     const candidates = this.candidates();
-    const chosen = this.balance(candidates.length > 1 ? candidates.filter((one) => one !== failed) : candidates, client);
+    const chosen = this.balance(
+      candidates.length > 1 ? candidates.filter((one) => one !== failed) : candidates,
+      client,
+    );
     if (chosen === undefined) return null;
     chosen.streak = (chosen.streak + 1) % Math.max(1, chosen.config.weight);
     if (chosen.streak === 0) chosen.chosenAt = ++this.choices;

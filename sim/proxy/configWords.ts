@@ -36,10 +36,12 @@ const meantBy = (hex: string | undefined, plain: string = ''): string =>
 
 /** The lines that have words. */
 export const configLines = (text: string, variables: Variables): readonly ConfigLine[] =>
-  utf8(text).split(/\r?\n/).flatMap((one, index) => {
-    const words = wordsOf(one, variables);
-    return words?.length === 0 ? [] : [{ line: index + 1, words: words?.map(escaped) ?? null }];
-  });
+  utf8(text)
+    .split(/\r?\n/)
+    .flatMap((one, index) => {
+      const words = wordsOf(one, variables);
+      return words?.length === 0 ? [] : [{ line: index + 1, words: words?.map(escaped) ?? null }];
+    });
 
 const matchAt = (pattern: RegExp, text: string, at: number): RegExpExecArray | null => {
   const sticky = new RegExp(pattern);

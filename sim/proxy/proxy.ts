@@ -4,7 +4,15 @@
  *
  * Its `belief` event lists the servers that may get the next connection to the port for writes.
  */
-import { type Bytes, type Connection, type ConnectionHandlers, EMPTY, type Host, bytes, ms } from '../../engine/index.ts';
+import {
+  type Bytes,
+  type Connection,
+  type ConnectionHandlers,
+  EMPTY,
+  type Host,
+  bytes,
+  ms,
+} from '../../engine/index.ts';
 import { groupBy } from '../groupBy.ts';
 import { Backend, isMatched } from './backend.ts';
 import type { BackendServer } from './backendServer.ts';
@@ -41,9 +49,9 @@ export class TcpProxy {
       this.backends.set(one.name, new Backend(host, one, this.backends, () => this.noteRoute()));
   }
 
-  /** Exits with status 1 if a server's name does not resolve, or a port is taken. */
-  start(): void {
-    resolveAtStart(this.host, this.servers(), (unresolved) => {
+  /** Exits with status 1 if `resolve` does not find a server's name, or a port is taken. */
+  start(resolve: Host['resolve'] = (name, done) => this.host.resolve(name, done)): void {
+    resolveAtStart(resolve, this.servers(), (unresolved) => {
       if (unresolved !== null) {
         this.fail(`could not resolve address '${unresolved.config.host}'`);
         return;
@@ -88,7 +96,8 @@ export class TcpProxy {
   private startChecks(): void {
     const checked = this.servers().filter(({ config }) => config.isChecked && !config.isDisabled);
     const shortestMs = checked.reduce((least, { config }) => Math.min(least, config.interMs), Infinity);
-    for (const [index, server] of checked.entries()) server.checkAfter(Math.floor((shortestMs * index) / checked.length));
+    for (const [index, server] of checked.entries())
+      server.checkAfter(Math.floor((shortestMs * index) / checked.length));
   }
 
   private listen(frontend: Section, port: number): void {

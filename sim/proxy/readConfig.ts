@@ -41,7 +41,7 @@ export const PROXY_LINES_MAX = 4096;
 const TEMPLATE_SERVERS_MAX = 64;
 const RETRIES_MAX = 1000;
 
-const PROXIES: Words = ['defaults', 'frontend', 'backend', 'listen'];
+const PROXIES: readonly string[] = ['defaults', 'frontend', 'backend', 'listen'];
 const OTHER_SECTION =
   /^(?:global|resolvers|userlist|peers|mailers|program|http-errors|ring|cache|log-forward|fcgi-app|crt-store|traces|acme)$/;
 
@@ -58,7 +58,13 @@ const HARMLESS = new RegExp(
 /** Global settings that can change where connections go, or what the other lines mean. */
 const GLOBAL_MATTERS = /^(?:lua-load.*|server-state-\w+|setenv|presetenv|grace|maxconnrate|maxsessrate|\..*)$/;
 
-const newSection = (kind: Section['kind'], name: string, line: number, balance: Section['balance'], defaults?: Section): Section => ({
+const newSection = (
+  kind: Section['kind'],
+  name: string,
+  line: number,
+  balance: Section['balance'],
+  defaults?: Section,
+): Section => ({
   isHttp: false,
   ports: [],
   defaultBackend: null,
@@ -88,9 +94,10 @@ export const readProxyConfig = (given: readonly Words[], balance: Section['balan
   const resolvers = new Map<string, Resolvers>();
   let hardStopMs: number | null = null;
   let [kind, name] = ['', ''];
-  const lines = given.map((words, index): ReadLine => {
+  const lines = joinedSends(given).map((words, index): ReadLine => {
     const [keyword = '', value = ''] = words;
     const outside = (kept: Words, unmodelled: Words = []): ReadLine => ({ section: null, kept, unmodelled });
+    if (words.length === 0) return outside([]);
     if (PROXIES.includes(keyword) || OTHER_SECTION.test(keyword)) {
       [kind, name] = [keyword, value];
       if (kind === 'resolvers') resolvers.set(name, { everyMs: 1000, holdMs: 30_000 });
@@ -124,6 +131,18 @@ export const readProxyConfig = (given: readonly Words[], balance: Section['balan
   };
 };
 
+/** A command that is sent in parts moves into the line of its last part, so that a password in it can be recognised. */
+const joinedSends = (lines: readonly Words[]): readonly Words[] => {
+  const isSend = (words: Words = []): boolean => words.length === 3 && words[0] === 'tcp-check' && words[1] === 'send';
+  let before = '';
+  return lines.map((words, index) => {
+    if (!isSend(words)) return words;
+    const text = before + words[2];
+    before = isSend(lines[index + 1]) ? text : '';
+    return before === '' ? ['tcp-check', 'send', text] : [];
+  });
+};
+
 /** The `defaults` section that `from` names, or else the last one. A new `defaults` section starts afresh. */
 const inherited = (sections: readonly Section[], words: Words): Section | undefined => {
   const from = words.at(-2) === 'from' ? words.at(-1) : undefined;
@@ -138,7 +157,8 @@ const readLine = (section: Section, given: Words, index: number): Omit<ReadLine,
     return { kept: [], unmodelled: [] };
   if (['server', 'server-template', 'default-server'].includes(keyword)) return readServer(section, given, index);
   const comment = keyword === 'tcp-check' ? given.indexOf('comment', 2) : -1;
-  const words = keyword === 'bind' ? given.slice(0, 2) : given.filter((_, at) => comment < 0 || at < comment || at > comment + 1);
+  const words =
+    keyword === 'bind' ? given.slice(0, 2) : given.filter((_, at) => comment < 0 || at < comment || at > comment + 1);
   const change = changeOf(section, words, index);
   if (change === null) {
     const hasKind = ['option', 'timeout', 'tcp-check', 'tcp-request'].includes(keyword) && /^[a-z-]+$/.test(value);
@@ -151,8 +171,10 @@ const readLine = (section: Section, given: Words, index: number): Omit<ReadLine,
 /** Null: the line is not modelled. */
 const changeOf = (section: Section, [keyword, ...words]: Words, index: number): Partial<Section> | null => {
   const [value = '', second] = words;
-  const given = <Value>(found: Value | null | undefined, use: (found: Value) => Partial<Section>): Partial<Section> | null =>
-    found === null || found === undefined ? null : use(found);
+  const given = <Value>(
+    found: Value | null | undefined,
+    use: (found: Value) => Partial<Section>,
+  ): Partial<Section> | null => (found === null || found === undefined ? null : use(found));
   switch (keyword) {
     case 'mode':
       return value === 'tcp' || value === 'http' ? { isHttp: value === 'http' } : null;

@@ -6,7 +6,10 @@ export const inlineWord = (word: string): string =>
   /[\s"'\\]/.test(word) ? `"${word.replace(/["\\]/g, '\\$&')}"` : word;
 
 const WORD = String.raw`"(?:\\.|[^"\\\r\n])*"|'[^'\r\n]*'|[^\s"']\S*`;
-const INLINE = new RegExp(String.raw`^([ \t]*(?:hello +\d +)?auth +(?:(?:${WORD}) +)?)(${WORD})(?= *$| +setname )`, 'gim');
+const INLINE = new RegExp(
+  String.raw`^([ \t]*(?:hello +\d +)?auth +(?:(?:${WORD}) +)?)(${WORD})(?= *$| +setname )`,
+  'gim',
+);
 const IN_RESP = /(\*2\r\n\$4\r\nauth\r\n|\*3\r\n\$4\r\nauth\r\n\$\d+\r\n.*\r\n)\$\d+\r\n(.*)/gi;
 
 const unquoted = (word: string): string =>

@@ -11,7 +11,7 @@ import type { Resolvers } from './proxyConfig.ts';
 
 /** Resolves the names in turn. `done` gets the first server whose name keeps the proxy from starting, or null. */
 export const resolveAtStart = (
-  host: Host,
+  resolve: Host['resolve'],
   [server, ...others]: readonly BackendServer[],
   done: (unresolved: BackendServer | null) => void,
 ): void => {
@@ -19,10 +19,10 @@ export const resolveAtStart = (
     done(null);
     return;
   }
-  host.resolve(bytes(server.config.host), (addresses) => {
+  resolve(bytes(server.config.host), (addresses) => {
     server.address = addresses[0] ?? null;
     if (server.address === null && !server.config.mayLackAddress) done(server);
-    else resolveAtStart(host, others, done);
+    else resolveAtStart(resolve, others, done);
   });
 };
 

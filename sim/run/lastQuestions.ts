@@ -55,7 +55,8 @@ export const readBack = (world: World): FinalReadResult => {
   // A user's own workloads have no fixed way, so the one that fits the deployment is used.
   const way = clients[0] ?? world.scenario.workload.probes[0] ?? serviceWay(world.scenario.topology);
   if (way instanceof ScenarioError) return result;
-  const believed = world.observers.watch.primary((way.sentinel ?? way.sentinelOnce)?.name) ?? world.proxies.primaryBehind(way.server);
+  const believed =
+    world.observers.watch.primary((way.sentinel ?? way.sentinelOnce)?.name) ?? world.proxies.primaryBehind(way.server);
   const locator = believed === null ? way : directLocator(believed, way);
   const keys = [...world.ownKeys.values(), ...keptKeys(clients), ...placesOfOthers(world)];
   const {

@@ -12,9 +12,14 @@ import { serversBehind } from '../topology/proxies.ts';
 import { proxyAt } from '../topology/serviceWay.ts';
 import type { ProcessSpec } from '../topology/topology.ts';
 import type { World } from './world.ts';
+import { LOOPBACK } from '../net/netStack.ts';
+import { isAddress } from '../topology/addresses.ts';
 
 /** To a waiting client, a proxy that runs is as good as its server. */
 const STATES: Readonly<Record<SimProcess['state'], NodeState>> = { running: 'primary', paused: 'paused', dead: 'down' };
+
+const addressIn = (name: Bytes): readonly Bytes[] =>
+  name === 'localhost' ? [LOOPBACK] : isAddress(name) ? [name] : [];
 
 export class Proxies {
   readonly processes: SimProcess[] = [];
@@ -37,7 +42,10 @@ export class Proxies {
       const proxy = new TcpProxy(host, config, { port: spec.port, relayed });
       // The image's stop signal is SIGUSR1. Elsewhere, SIGTERM ends HAProxy immediately.
       if (spec.isContainer === true) self().onTerminate(() => proxy.stop());
-      proxy.start();
+      const { kernel, network } = this.world;
+      // A proxy that exists when the run begins was started after its servers had become ready.
+      if (kernel.now === 0) proxy.start((name, done) => done(network.names.find(name)?.addresses ?? addressIn(name)));
+      else proxy.start();
     };
   }
 

@@ -179,7 +179,11 @@ const plantedBugs = (names: readonly string[]): Bugs => {
 };
 
 /** Returns true if it stopped early, because `isSteady` held. */
-function* advance({ kernel, nodeLog, proxies }: World, untilMs: number, isSteady: () => boolean): Generator<number, boolean> {
+function* advance(
+  { kernel, nodeLog, proxies }: World,
+  untilMs: number,
+  isSteady: () => boolean,
+): Generator<number, boolean> {
   const until = untilMs * MICROS_PER_MS;
   while (kernel.now < until) {
     const stepEnd = Math.min(until, kernel.now + PROGRESS_STEP_MS * MICROS_PER_MS);

@@ -166,7 +166,8 @@ export class World {
       silenced: (client, invokedAt) => this.observers.silenced(client, invokedAt),
     });
     if (scenario.expects.logs !== undefined)
-      for (const process of [...this.viewOf.keys(), ...this.proxies.processes]) this.watchLog(process, scenario.expects.logs);
+      for (const process of [...this.viewOf.keys(), ...this.proxies.processes])
+        this.watchLog(process, scenario.expects.logs);
     this.probes = scenario.workload.probes.map((spec) => newProbeRecord(spec));
     if (scenario.topology.cluster !== undefined) this.addCreator();
     this.addUsers();
@@ -307,13 +308,16 @@ export class World {
     }
     const process: SimProcess = new SimProcess(machine, {
       name: spec.name,
-      program: spec.kind === 'proxy' ? this.proxies.program(spec, () => process) : serverProgram(spec, bugs, () => process, {
-        isAdded: isSpare,
-        hasExactExpiry: hasExactExpiry(this.scenario),
-        configured: () => this.pods.configured({ ...spec, ...process.revision }),
-        served: (places) => this.pods.served(places),
-        addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
-      }),
+      program:
+        spec.kind === 'proxy'
+          ? this.proxies.program(spec, () => process)
+          : serverProgram(spec, bugs, () => process, {
+              isAdded: isSpare,
+              hasExactExpiry: hasExactExpiry(this.scenario),
+              configured: () => this.pods.configured({ ...spec, ...process.revision }),
+              served: (places) => this.pods.served(places),
+              addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
+            }),
       onExit: (ended, end) => this.ended(ended, end),
     });
     process.keepsData = spec.persistentData;

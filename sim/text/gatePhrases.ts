@@ -18,7 +18,8 @@ export const GATE = {
   'gate.downtimeUnknown': 'Downtime is not measured after {faults}: {why}.',
   'gate.stranded': 'Clients partitioned by a fault ({clients}) do not recover while it lasts: {faults}.',
   'gate.proxy': 'The proxy {proxy} is a single point of failure: writes stop after {faults}.',
-  'gate.blindProxy': 'The proxy {proxy} sends writes to replicas. The simulated clients reconnect after READONLY; others fail even without a fault.',
+  'gate.blindProxy':
+    'The proxy {proxy} sends writes to replicas. The simulated clients reconnect after READONLY; others fail even without a fault.',
   'gate.host': '{count} containers share one Docker host ({host}): if it fails, all writes stop.',
   'gate.loses': 'Acknowledged writes are lost in {count} of {all} {all|fault|faults}: {extents}.',
   'gate.losesSome': 'Acknowledged writes are lost in {count} of {all} {all|fault|faults}.',

@@ -31,7 +31,10 @@ const writeBackendsOf = ({ directives, port }: ProcessSpec): readonly Section[] 
 };
 
 /** The servers to which the proxy may send writes, in the order of its configuration. */
-export const serversBehind = (topology: Pick<Topology, 'machines' | 'processes'>, proxy: ProcessSpec): readonly ProcessSpec[] =>
+export const serversBehind = (
+  topology: Pick<Topology, 'machines' | 'processes'>,
+  proxy: ProcessSpec,
+): readonly ProcessSpec[] =>
   writeBackendsOf(proxy)
     .flatMap(({ servers }) => servers)
     .flatMap(({ host, port }) =>
@@ -43,7 +46,9 @@ export const serversBehind = (topology: Pick<Topology, 'machines' | 'processes'>
 /** Whether any backend of a proxy lists the server. */
 export const isProxied = (topology: Topology, server: ProcessSpec): boolean =>
   (topology.proxies ?? []).some(({ directives }) =>
-    readProxyConfig(directives).backends.some(({ servers }) => servers.some((one) => serversAt(topology, one).includes(server))),
+    readProxyConfig(directives).backends.some(({ servers }) =>
+      servers.some((one) => serversAt(topology, one).includes(server)),
+    ),
   );
 
 /** The ports on which the proxy listens. */

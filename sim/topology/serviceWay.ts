@@ -64,7 +64,9 @@ export const wrongWay = (topology: Topology, client: Pick<ClientSpec, 'name'> & 
 
 /** A proxy that listens at this `host:port`. */
 export const proxyAt = (topology: Topology, place: string | undefined): ProcessSpec | undefined =>
-  topology.proxies?.find((proxy) => portsOf(proxy).some((port) => placesOf(topology, { ...proxy, port }).includes(place ?? '')));
+  topology.proxies?.find((proxy) =>
+    portsOf(proxy).some((port) => placesOf(topology, { ...proxy, port }).includes(place ?? '')),
+  );
 
 /** All `host:port` of a process: its names, those of its machine, and its address. */
 const placesOf = ({ machines }: Topology, { name, aliases, machine, port }: ProcessSpec): readonly string[] => {

@@ -39,7 +39,10 @@ export const PROXY: ObjectField = object<WrittenProxy>('Proxy', 'an HAProxy betw
     PROXY_LINES_MAX,
     text('a line'),
   ),
-  port: whole('', 'the port to which clients send writes (default: the first that it binds)', { min: 1, max: PORT_MAX }),
+  port: whole('', 'the port to which clients send writes (default: the first that it binds)', {
+    min: 1,
+    max: PORT_MAX,
+  }),
   zone: name('the zone of its machine, if that is not listed in `machines` (default: `zone-a`)'),
   machine: name('the machine that it runs on (default: a dedicated machine with the same name)'),
   aliases: or([], list('additional DNS names; proxies that share one share the clients', ALIASES_MAX, text('a name'))),

@@ -231,7 +231,7 @@ const TWINS: readonly Twins[] = [
     bad: check(`${CASES}/tmpfs.compose.yaml`, 'power', 'rpo<=1s'),
     repaired: check(compose(DURABLE), 'power', 'rpo<=1s'),
   },
-  omitted('proxy', 'proxy/compose.yaml', 'main/power'),
+  omitted('client', 'proxy/compose.yaml', 'main/power'),
   omitted('operator', 'operator.yaml', 'rfr-shop-1/power'),
   omitted('patch', 'overlay/live/kustomization.yaml', 'node-0/power'),
   {

@@ -115,7 +115,8 @@ interface Bench {
   readonly proxies: readonly Proxy[];
 }
 
-const follow = (replica: ServerProcess, primary: ServerProcess): string => replica.cli('REPLICAOF', LOCAL, String(primary.port));
+const follow = (replica: ServerProcess, primary: ServerProcess): string =>
+  replica.cli('REPLICAOF', LOCAL, String(primary.port));
 
 /** `b` starts as a replica of `a`. In `lines`, `@a` and `@b` are their addresses. */
 const onBench = (lines: string, use: (bench: Bench) => Promise<void>): Promise<void> =>
@@ -138,7 +139,8 @@ const onBench = (lines: string, use: (bench: Bench) => Promise<void>): Promise<v
     },
   );
 
-const both = (options = '', ofB = ''): string => `server a @a ${FAST} ${options}\n  server b @b ${FAST} ${options} ${ofB}`;
+const both = (options = '', ofB = ''): string =>
+  `server a @a ${FAST} ${options}\n  server b @b ${FAST} ${options} ${ofB}`;
 const promote = ({ b }: Bench): unknown => b.cli('REPLICAOF', 'NO', 'ONE');
 const swap = (bench: Bench): unknown => [promote(bench), follow(bench.a, bench.b)];
 const killA = ({ a }: Bench): unknown => a.stop();
@@ -155,9 +157,24 @@ const ROUTES: readonly (readonly [string, string, (bench: Bench) => unknown, str
   ['a plain check passes a replica', both(), nothing, 'a a b b'],
   ['so does redis-check', `option redis-check\n  ${both()}`, nothing, 'a a b b'],
   ['steps need option tcp-check', `${ROLE.replace('option tcp-check', '')}\n  ${both()}`, nothing, 'a a b b'],
-  ['a regular expression', `${ROLE.replace('string role:master', 'rstring role:(slave|x)')}\n  ${both()}`, nothing, 'b b b b'],
-  ['a negation waits for the end', `${ROLE.replace('string role:master', '! string role:slave')}\n  ${both()}`, nothing, 'closed closed closed closed'],
-  ['unless min-recv is set', `${ROLE.replace('string role:master', 'min-recv 30 ! string role:slave')}\n  ${both()}`, nothing, 'a a a a'],
+  [
+    'a regular expression',
+    `${ROLE.replace('string role:master', 'rstring role:(slave|x)')}\n  ${both()}`,
+    nothing,
+    'b b b b',
+  ],
+  [
+    'a negation waits for the end',
+    `${ROLE.replace('string role:master', '! string role:slave')}\n  ${both()}`,
+    nothing,
+    'closed closed closed closed',
+  ],
+  [
+    'unless min-recv is set',
+    `${ROLE.replace('string role:master', 'min-recv 30 ! string role:slave')}\n  ${both()}`,
+    nothing,
+    'a a a a',
+  ],
   ['weights', both('', 'weight 3'), nothing, 'a b b b'],
   ['a backup server is idle', both('', 'backup'), nothing, 'a a a a'],
   ['until the others are down', both('', 'backup'), killA, 'b b b b'],
@@ -172,7 +189,12 @@ const SESSIONS: readonly (readonly [string, string, (bench: Bench) => unknown, s
   ['stays with a demoted server', `${ROLE}\n  ${both()}`, swap, 'a'],
   ['is closed by on-marked-down', `${ROLE}\n  ${both('on-marked-down shutdown-sessions')}`, swap, 'closed'],
   ['is closed when idle', `timeout server 500ms\n  ${ROLE}\n  ${both()}`, nothing, 'closed'],
-  ['unless timeout tunnel is longer', `timeout server 500ms\n  timeout tunnel 1h\n  ${ROLE}\n  ${both()}`, nothing, 'a'],
+  [
+    'unless timeout tunnel is longer',
+    `timeout server 500ms\n  timeout tunnel 1h\n  ${ROLE}\n  ${both()}`,
+    nothing,
+    'a',
+  ],
 ];
 
 describe('HAProxy', () =>
@@ -203,24 +225,31 @@ describe('HAProxy', () =>
         ['', 2000, { promoted: [2000, 6000], demoted: [10_000, 12_000], killed: [4000, 6000] }],
         ['inter 1s', 0, { promoted: [1000, 3000], demoted: [5000, 6000], killed: [2000, 3000] }],
       ])('notices changes in the same time with "%s" and timeout check %d', (options, checkMs, windows) =>
-        onBench(`timeout check ${checkMs}\n  ${ROLE}\n  server a @a check ${options}\n  server b @b check ${options}`, async (bench) => {
-          const SLACK_MS = 400;
-          const noticed = async (change: string, act: () => unknown, [min = 0, max = 0]: readonly number[]): Promise<void> => {
-            await act();
-            const since = performance.now();
-            const times = (): number[] => bench.proxies.map(({ changes }) => (changes.get(change) ?? NaN) - since);
-            for (const time of await eventually(times, (all) => all.every((one) => !Number.isNaN(one)))) {
-              expect(time, change).toBeGreaterThan(min - SLACK_MS);
-              expect(time, change).toBeLessThan(max + SLACK_MS);
-            }
-          };
-          // At startup, one failed check suffices.
-          await noticed('b DOWN', nothing, [-SETTLED_MS, 1500]);
-          await noticed('b UP', () => promote(bench), windows.promoted);
-          await noticed('a DOWN', () => follow(bench.a, bench.b), windows.demoted);
-          for (const { changes } of bench.proxies) changes.clear();
-          await noticed('b DOWN', () => bench.b.stop(), windows.killed);
-        }),
+        onBench(
+          `timeout check ${checkMs}\n  ${ROLE}\n  server a @a check ${options}\n  server b @b check ${options}`,
+          async (bench) => {
+            const SLACK_MS = 400;
+            const noticed = async (
+              change: string,
+              act: () => unknown,
+              [min = 0, max = 0]: readonly number[],
+            ): Promise<void> => {
+              await act();
+              const since = performance.now();
+              const times = (): number[] => bench.proxies.map(({ changes }) => (changes.get(change) ?? NaN) - since);
+              for (const time of await eventually(times, (all) => all.every((one) => !Number.isNaN(one)))) {
+                expect(time, change).toBeGreaterThan(min - SLACK_MS);
+                expect(time, change).toBeLessThan(max + SLACK_MS);
+              }
+            };
+            // At startup, one failed check suffices.
+            await noticed('b DOWN', nothing, [-SETTLED_MS, 1500]);
+            await noticed('b UP', () => promote(bench), windows.promoted);
+            await noticed('a DOWN', () => follow(bench.a, bench.b), windows.demoted);
+            for (const { changes } of bench.proxies) changes.clear();
+            await noticed('b DOWN', () => bench.b.stop(), windows.killed);
+          },
+        ),
       );
     }),
   ));

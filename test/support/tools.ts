@@ -8,10 +8,11 @@ const TOOLS: readonly Tool[] = ['redis-server', 'chromium', 'firefox-esr', 'open
 
 /** Debian installs daemons outside the PATH of ordinary users. */
 export const pathOf = (tool: Tool): string | undefined =>
-  [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin'].map((directory) => join(directory, tool)).find(existsSync);
+  [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin']
+    .map((directory) => join(directory, tool))
+    .find(existsSync);
 
-const isInstalled = (tool: Tool): boolean =>
-  pathOf(tool) !== undefined;
+const isInstalled = (tool: Tool): boolean => pathOf(tool) !== undefined;
 
 export const missingTools: readonly Tool[] = TOOLS.filter((tool) => !isInstalled(tool));
 

@@ -52,10 +52,7 @@ export class Forking {
       setting: panel,
       stage: { client },
     } = this.parts;
-    const servers =
-      session.current?.view.lanes
-        .filter(isDeployed)
-        .map(({ name }) => name) ?? [];
+    const servers = session.current?.view.lanes.filter(isDeployed).map(({ name }) => name) ?? [];
     try {
       const presets = await session.ask((run) => client.ask('presets', { run }));
       panel.replaceChildren(...settingForm(presets, servers, (change) => this.fork(change)));

@@ -179,7 +179,8 @@ export class BoardView {
     this.keyed.proxies.sync(
       proxies,
       ({ name }) => name,
-      (group, proxy) => updateProxy(group, proxy, servers.get(proxy.name) as Place, Math.max(6, room), short.get(proxy.name) ?? ''),
+      (group, proxy) =>
+        updateProxy(group, proxy, servers.get(proxy.name) as Place, Math.max(6, room), short.get(proxy.name) ?? ''),
     );
   }
 

@@ -162,7 +162,8 @@ export const layOutBoard = (
       names: side.map(({ name }) => name),
       left,
       width: wide,
-      machines: new Set(side.filter(({ kind }) => kind !== 'client' && kind !== 'proxy').map(({ machine }) => machine)).size,
+      machines: new Set(side.filter(({ kind }) => kind !== 'client' && kind !== 'proxy').map(({ machine }) => machine))
+        .size,
     });
     left += wide + GAP;
   });

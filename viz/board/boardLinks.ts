@@ -71,7 +71,9 @@ export const linksOf = (
     routes.flatMap((server): readonly Link[] => {
       const [from, to] = [layout.servers.get(name), layout.servers.get(server)];
       if (from === undefined || to === undefined) return [];
-      return [{ key: `${name} ${server}`, kind: 'routes', isCut: isParted(cuts, named(name), named(server)), from, to }];
+      return [
+        { key: `${name} ${server}`, kind: 'routes', isCut: isParted(cuts, named(name), named(server)), from, to },
+      ];
     }),
   );
   return [...copies, ...routed, ...asks];

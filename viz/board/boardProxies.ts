@@ -7,7 +7,7 @@ import { callIt } from './boardServers.ts';
 
 const PROXY_HEIGHT = 24;
 const WIDTH_MAX = 190;
-const LETTER = 7.4;
+const LETTER = 7.8;
 const PADDING = 14;
 
 export const newProxy = (): SVGGElement =>
@@ -20,13 +20,21 @@ export const newProxy = (): SVGGElement =>
   );
 
 /** `room`: the width that it may take. `short`: its name where the whole does not fit. */
-export const updateProxy = (group: SVGGElement, proxy: BoardServer, place: Place, room: number, short: string): void => {
+export const updateProxy = (
+  group: SVGGElement,
+  proxy: BoardServer,
+  place: Place,
+  room: number,
+  short: string,
+): void => {
   const { name, state, routes = [] } = proxy;
   const isIdle = state === 'proxy' && routes.length === 0;
   const status = isIdle ? text('board.noServer') : text(`state.${state}`);
-  const fitting = [`${name}: ${status}`, `${short}: ${status}`, name, short].find(
-    (words) => words.length * LETTER + PADDING <= Math.min(room, WIDTH_MAX),
-  );
+  const fitting = [
+    ...(state === 'proxy' && !isIdle ? [] : [`${name}: ${status}`, `${short}: ${status}`]),
+    name,
+    short,
+  ].find((words) => words.length * LETTER + PADDING <= Math.min(room, WIDTH_MAX));
   const width = Math.min(room, Math.max(2 * PROXY_HEIGHT, (fitting ?? '').length * LETTER + PADDING));
   set(group, {
     transform: `translate(${place.x.toFixed(1)},${place.y.toFixed(1)})`,

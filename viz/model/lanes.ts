@@ -141,7 +141,11 @@ const apply = (lane: OpenLane, recording: Recording, row: number): void => {
   const at = recording.rows.at[row] as number;
   switch (recording.rows.kind[row]) {
     case KIND.start: {
-      lane.change(lane.kind === 'sentinel' || lane.kind === 'proxy' ? lane.kind : lane.kind === 'data' ? 'starting' : 'idle', at, row);
+      lane.change(
+        lane.kind === 'sentinel' || lane.kind === 'proxy' ? lane.kind : lane.kind === 'data' ? 'starting' : 'idle',
+        at,
+        row,
+      );
       break;
     }
     case KIND.kill:

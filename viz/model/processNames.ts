@@ -19,7 +19,10 @@ export const namesOf = ({ scenario: { topology }, recording }: Played): readonly
 };
 
 /** A proxy may use several servers at once. */
-const routes = (recording: Recording, places: readonly (readonly [string, string])[]): readonly (readonly [string, string])[] => {
+const routes = (
+  recording: Recording,
+  places: readonly (readonly [string, string])[],
+): readonly (readonly [string, string])[] => {
   const names = new Map(places);
   const found = new Map<string, string>();
   for (const [, detail] of recording.detailed()) {

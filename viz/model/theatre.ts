@@ -396,5 +396,8 @@ const beliefsOf = ({ recording, scenario: { topology } }: Played, slot: number):
       const machine = topology.machines.find((one) => one.name === process?.machine);
       return process === undefined || machine === undefined ? null : `${machine.address}:${process.port}`;
     },
-    (node) => allProcesses(topology).filter(({ machine }) => node === `machine/${machine}`).map(({ name }) => name),
+    (node) =>
+      allProcesses(topology)
+        .filter(({ machine }) => node === `machine/${machine}`)
+        .map(({ name }) => name),
   );

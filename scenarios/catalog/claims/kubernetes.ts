@@ -5,7 +5,11 @@ import { helmThreePods } from '../sentinel/helmPods.ts';
 import type { Claim } from './claim.ts';
 import { inSeries, notesOf, struckMs } from './seen.ts';
 
-const WORDS: Readonly<Record<ProcessSpec['kind'], Sentence>> = { redis: 'Redis', sentinel: said`sentinel`, proxy: 'HAProxy' };
+const WORDS: Readonly<Record<ProcessSpec['kind'], Sentence>> = {
+  redis: 'Redis',
+  sentinel: said`sentinel`,
+  proxy: 'HAProxy',
+};
 const BOTH = 'redis sentinel';
 
 export const kubernetesClaims: readonly Claim[] = [

@@ -13,6 +13,7 @@ import { readTextFile } from '../../node/io/files.ts';
 import { type Input } from '../options/inputs.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
 import { readCampaignFile } from '../../../sim/explore/campaignFile.ts';
+import { withoutProxies } from './withoutProxies.ts';
 
 const without = ['redis-6.2', 'valkey-8.1'] as const;
 const EARLIER: readonly DeploymentFlags[] = [
@@ -36,6 +37,7 @@ export const asBegun = async (
   return inputs.map(
     (input, place) =>
       [input, ...earlier.map((those) => those[place] ?? input)]
+        .flatMap(withoutProxies)
         .flatMap(withoutStorage)
         .flatMap((one) => [one, withoutLimits(one)])
         .find(isBegun) ?? input,

@@ -49,11 +49,13 @@ const topology = (style: Style, scenario: ResolvedScenario): string => {
       machine?.zone ?? '?',
       `${machine?.address ?? '?'}:${process.port}`,
       process.kind === 'proxy'
-        ? say`HAProxy for ${serversBehind(scenario.topology, process).map(({ name }) => name).join(', ')}`
+        ? say`HAProxy for ${serversBehind(scenario.topology, process)
+            .map(({ name }) => name)
+            .join(', ')}`
         : process.kind === 'sentinel'
-        ? watchText(process)
-        : (clusterText(scenario.topology, process.name) ??
-          (primary === undefined ? say`primary` : say`replica of ${primary.slice(1).join(':')}`)),
+          ? watchText(process)
+          : (clusterText(scenario.topology, process.name) ??
+            (primary === undefined ? say`primary` : say`replica of ${primary.slice(1).join(':')}`)),
     ];
   });
   const clients = scenario.workload.clients.map((client) => [client.name, client.zone, '', describeClient(client)]);

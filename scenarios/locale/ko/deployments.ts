@@ -401,8 +401,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '모델에 없습니다. 여기서 클라이언트는 프라이머리 파드의 레이블이 아니라 센티널에 묻습니다',
   'the file does not set cluster-enabled yes and the image does not add it, so the node is not part of a cluster':
     '파일에 cluster-enabled yes가 없고 이미지도 넣어 주지 않아서 노드가 클러스터에 들어가지 않습니다',
-  'is not modelled: simulated clients query the sentinels and connect directly to Redis':
-    '모델에 없습니다. 여기서 클라이언트는 센티널에 묻고 Redis에 바로 연결합니다',
   'redis-ha checks every minute that each Redis server and the sentinels report the same primary, and restarts the server if not: this is not modelled':
     'redis-ha는 Redis와 센티널이 같은 프라이머리를 가리키는지 1분마다 확인해서 다르면 다시 시작합니다. 이것은 모델에 없습니다',
   'is true without auth.aclUsers or auth.aclConfig, which the chart rejects':

@@ -18,7 +18,8 @@ export const gateKorean: Readonly<Record<keyof typeof GATE, string>> = {
   'gate.downtimeUnknown': '{faults} 뒤의 중단 시간은 측정하지 못함: {why}.',
   'gate.stranded': '장애로 고립된 클라이언트({clients})는 장애가 끝날 때까지 복구되지 않음: {faults}.',
   'gate.proxy': '프록시 {proxy:이} 단일 장애점입니다. {faults} 뒤에 쓰기가 멈춥니다.',
-  'gate.blindProxy': '프록시 {proxy:이} 쓰기를 복제본으로 보냅니다. 시뮬레이션의 클라이언트는 READONLY를 받으면 다시 연결하지만, 그러지 않는 클라이언트는 장애가 없어도 실패합니다.',
+  'gate.blindProxy':
+    '프록시 {proxy:이} 쓰기를 복제본으로 보냅니다. 시뮬레이션의 클라이언트는 READONLY를 받으면 다시 연결하지만, 그러지 않는 클라이언트는 장애가 없어도 실패합니다.',
   'gate.host': '컨테이너 {count}개가 Docker 호스트 하나({host})에 있음. 이 호스트가 멈추면 모든 쓰기가 멈춤.',
   'gate.loses': '장애 {all}가지 중 {count}가지에서 OK로 응답한 쓰기가 유실됨: {extents}.',
   'gate.losesSome': '장애 {all}가지 중 {count}가지에서 OK로 응답한 쓰기가 유실됨.',

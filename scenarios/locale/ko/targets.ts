@@ -2,6 +2,9 @@
 export const targetsKorean: Readonly<Record<string, string>> = {
   'the primary': '프라이머리',
   'the primary as {0} believes': '{0:이} 아는 프라이머리',
+  'a proxy': '프록시 하나',
+  'proxy {0}': '프록시 {0}',
+  'the proxies': '모든 프록시',
   'a replica': '복제본 하나',
   'replica {0}': '복제본 {0}',
   'the most advanced replica': '가장 앞선 복제본',

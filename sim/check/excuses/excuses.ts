@@ -69,7 +69,10 @@ export const withExcuses = (
 };
 
 const excuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
-  versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? proxyExcuse(check, world) ?? excuseByRoles(check, world, state);
+  versionExcuse(check, world, state) ??
+  memoryExcuse(check, world, state) ??
+  proxyExcuse(check, world) ??
+  excuseByRoles(check, world, state);
 
 /** Clients that connect through a proxy have no other way. */
 const proxyExcuse = (check: string, { proxies = [], deadForGood }: StalledWorld): Wording | null => {

@@ -53,7 +53,11 @@ export const importCompose = (
   const { reader, tree } = readProject(project, read);
   const { file } = reader;
   const proxies = proxyServices(reader, tree, read, applications, project.profiles);
-  const { nodes: found, tools, leftOut } = readNodes(reader, tree, read, [...applications, ...proxies.names], project.profiles);
+  const {
+    nodes: found,
+    tools,
+    leftOut,
+  } = readNodes(reader, tree, read, [...applications, ...proxies.names], project.profiles);
   const nodes = found.map((node) => reachableByVersion(node, versions));
   const { machines, processes } = deployNodes(reader, nodes, versions);
   checkNames(reader, nodes);

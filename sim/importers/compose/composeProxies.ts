@@ -53,7 +53,8 @@ export const configOf = (reader: ComposeReader, service: ComposeService, read: R
   const at = { file: reader.file, ...reader.placed({ line: service.line, key: service.path, text: '' }) };
   const command = [service.entrypoint, service.command].flatMap((one) => one?.words ?? []).join(' ');
   const given = [...command.matchAll(/(?:^|\s)-f\s+["']?(\/[^\s"';&|]+)/g)].map(([, path = '']) => path);
-  const mounted = (path: string): ReturnType<typeof findMounted> => findMounted(reader, service.mounts, path, read, at, true);
+  const mounted = (path: string): ReturnType<typeof findMounted> =>
+    findMounted(reader, service.mounts, path, read, at, true);
   const usual = given.length > 0 ? undefined : CONFIG_PATHS.find((path) => mounted(path) !== null);
   const lines = (given.length > 0 ? given : [usual ?? CONFIG_PATHS[0] ?? '']).flatMap((path) => {
     const found = mounted(path) ?? mounted(`${path.replace(/\/$/, '')}/haproxy.cfg`);
@@ -61,7 +62,10 @@ export const configOf = (reader: ComposeReader, service: ComposeService, read: R
     return proxyLines(found.file, found.text, (name) => service.environment.get(name)?.text);
   });
   if (/\b(?:sed|awk|envsubst)\s|\.sh\b|>/.test(command.replace(/\S*docker-entrypoint\.sh/, '')))
-    reader.warnAt(at, omitted('script', said`its start script is not run; HAProxy is simulated with its file as it is`));
+    reader.warnAt(
+      at,
+      omitted('script', said`its start script is not run; HAProxy is simulated with its file as it is`),
+    );
   return { at, lines, tag: isHaproxy(service.image.text) ? tagOf(service.image.text) : null };
 };
 
@@ -138,10 +142,15 @@ export const withComposeProxies = (reader: ComposeReader, servers: Placed, { fou
   }));
   const deployed = deployProxies(servers, groups, (warning) => reader.note(warning));
   const running = found.flatMap(({ service }) =>
-    (deployed.proxies ?? []).filter(({ name }) => containerNames(service).includes(name)).map((proxy) => ({ service, proxy })),
+    (deployed.proxies ?? [])
+      .filter(({ name }) => containerNames(service).includes(name))
+      .map((proxy) => ({ service, proxy })),
   );
   const added = running
-    .filter(({ service, proxy }) => service.place.machine === null && !servers.machines.some(({ name }) => name === proxy.machine))
+    .filter(
+      ({ service, proxy }) =>
+        service.place.machine === null && !servers.machines.some(({ name }) => name === proxy.machine),
+    )
     .map(({ proxy }) => proxy.machine);
   const unplaced = [...new Set([...servers.unplaced, ...added])];
   const published = [

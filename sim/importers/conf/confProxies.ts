@@ -18,7 +18,11 @@ import { Warnings, told } from '../warnings.ts';
 import type { ServerConfig } from '../../proxy/proxyConfig.ts';
 
 /** Throws `ScenarioError`. */
-export const withConfProxies = (topology: Topology, files: readonly DeploymentFile[], { variables = {} }: DeploymentChoice): Topology => {
+export const withConfProxies = (
+  topology: Topology,
+  files: readonly DeploymentFile[],
+  { variables = {} }: DeploymentChoice,
+): Topology => {
   if (files.length === 0) return topology;
   const warnings = new Warnings();
   const warn = (warning: Sentence): void => warnings.add(warning);
@@ -29,9 +33,9 @@ export const withConfProxies = (topology: Topology, files: readonly DeploymentFi
     const [{ name: only = name, zone = 'zone-a' } = {}, second] = topology.machines;
     const isLocal = second === undefined && serversIn(given).some(({ host }) => isLoopback(host));
     const addressOf = (host: string): string | undefined => {
- const node = [...hosts].find(([place, { kind }]) => kind === 'redis' && place.startsWith(`${host}:`))?.[1];
- return topology.machines.find((one) => one.name === node?.machine)?.address;
-};
+      const node = [...hosts].find(([place, { kind }]) => kind === 'redis' && place.startsWith(`${host}:`))?.[1];
+      return topology.machines.find((one) => one.name === node?.machine)?.address;
+    };
     return {
       at: { file, line: 1, key: 'file' },
       // A check may look for a server's address in the reply of a sentinel.
@@ -61,19 +65,26 @@ const serversIn = (lines: readonly ProxyLine[]): readonly ServerConfig[] =>
   readProxyConfig(lines.map(({ words }) => words)).backends.flatMap(({ isHttp, servers }) => (isHttp ? [] : servers));
 
 /** The server that each unclaimed `host:port` means. */
-const inferredHosts = (topology: Topology, lines: readonly ProxyLine[], warn: (warning: Sentence) => void): ReadonlyMap<string, ProcessSpec> => {
+const inferredHosts = (
+  topology: Topology,
+  lines: readonly ProxyLine[],
+  warn: (warning: Sentence) => void,
+): ReadonlyMap<string, ProcessSpec> => {
   const servers = serversIn(lines);
   const listed = new Set(servers.flatMap((server) => serversAt(topology, server)));
   const hosts = new Map<string, ProcessSpec>();
   for (const server of servers) {
     const { host, port, line } = server;
     const at = lines[line];
-    if (at === undefined || hosts.has(`${host}:${port}`) || isLoopback(host) || serversAt(topology, server).length > 0) continue;
+    if (at === undefined || hosts.has(`${host}:${port}`) || isLoopback(host) || serversAt(topology, server).length > 0)
+      continue;
     const meant = topology.processes.find((one) => one.port === port && !listed.has(one));
     if (meant === undefined) continue;
     listed.add(meant);
     hosts.set(`${host}:${port}`, meant);
-    warn(said`${placeOf(at, at.file)}: assuming that ${host}:${port} is ${meant.name} (${meant.origin}), which does not specify its address`);
+    warn(
+      said`${placeOf(at, at.file)}: assuming that ${host}:${port} is ${meant.name} (${meant.origin}), which does not specify its address`,
+    );
   }
   return hosts;
 };

@@ -72,9 +72,12 @@ const importFiles = (
   const versions = new ImageVersions(choice.as ?? null, choice.newest, choice.without);
   const proxies = files.filter((file) => deploymentKind(file) === 'proxy');
   if (proxies.length === files.length)
-    throw new ScenarioError(said`${first.file}:1: file: configures HAProxy; pass it with the redis.conf files of its servers, or pass the Compose file or manifests that use it`);
+    throw new ScenarioError(
+      said`${first.file}:1: file: configures HAProxy; pass it with the redis.conf files of its servers, or pass the Compose file or manifests that use it`,
+    );
   if (document === undefined) {
-    const servers = nodes.length > 0 ? importNodesConf(nodes, confs, read, versions) : importConf(confs, read, versions);
+    const servers =
+      nodes.length > 0 ? importNodesConf(nodes, confs, read, versions) : importConf(confs, read, versions);
     return withConfProxies(servers, proxies, choice);
   }
   const other = files.find((file) => !yaml.includes(file));

@@ -43,17 +43,28 @@ const PROBE: HealthProbe = {
 };
 
 /** `zoneOf`: by the index of a pod. */
-export const withHaProxies = (reader: HelmReader, ha: Ha, servers: Deployed, zoneOf: (index: number) => string): Deployed => {
+export const withHaProxies = (
+  reader: HelmReader,
+  ha: Ha,
+  servers: Deployed,
+  zoneOf: (index: number) => string,
+): Deployed => {
   if (!reader.boolean('haproxy.enabled', false)) return servers;
   const at = reader.placed('haproxy.enabled');
   const custom = reader.text('haproxy.customConfig', '');
   if (custom.includes('{{')) {
-    reader.warn('haproxy.customConfig', bypassed(said`the configuration is a template; pass the output of 'helm template'`));
+    reader.warn(
+      'haproxy.customConfig',
+      bypassed(said`the configuration is a template; pass the output of 'helm template'`),
+    );
     return servers;
   }
   const lines =
     custom === ''
-      ? [...chartLines(reader, ha, servers).map((words) => ({ ...at, words })), ...linesAt(reader, ha, servers, 'haproxy.extraConfig')]
+      ? [
+          ...chartLines(reader, ha, servers).map((words) => ({ ...at, words })),
+          ...linesAt(reader, ha, servers, 'haproxy.extraConfig'),
+        ]
       : linesAt(reader, ha, servers, 'haproxy.customConfig');
   const tag = reader.text('haproxy.image.tag', TAG);
   const group = { at, lines, tag, probedPorts: [HEALTH_PORT], instances: instancesOf(reader, ha, zoneOf) };
@@ -72,7 +83,10 @@ const instancesOf = (reader: HelmReader, ha: Ha, zoneOf: (index: number) => stri
   );
   const names = [set, `${set}.${NAMESPACE}`, `${set}.${NAMESPACE}.svc`, `${set}.${NAMESPACE}.svc.cluster.local`];
   if (count > 0)
-    reader.warn('haproxy.enabled', said`assuming that no HAProxy pod shares a node with a Redis pod (use check --place to test a shared node)`);
+    reader.warn(
+      'haproxy.enabled',
+      said`assuming that no HAProxy pod shares a node with a Redis pod (use check --place to test a shared node)`,
+    );
   return Array.from({ length: count }, (_, index) => ({
     name: `${set}-${index}`,
     machine: { name: `${set}-${index}`, zone: zoneOf(index), pod },
@@ -103,17 +117,20 @@ const linesAt = (reader: HelmReader, ha: Ha, servers: Deployed, path: string): r
       .replace(/^REPLACE_ANNOUNCE(\d{1,3})$/, (_, index: string) => announced(ha, servers, Number(index)))
       .replace(/REPLACE_ANNOUNCE(\d{1,3})/, (_, index: string) => `${ha.name}-announce-${index}`)
       // The values do not tell the release's name or namespace.
-      .replace(/^[\w-]+-announce-(\d{1,3})(?:\.[\w.-]+)?(?=:\d+$)/, (_, index: string) => `${ha.name}-announce-${index}`);
-  return proxyLines(file, movedToLine(reader.text(path, ''), line), (name) => variables.get(name) ?? undefined).map((one) => ({
-    ...one,
-    words: one.words.map(completed),
-  }));
+      .replace(
+        /^[\w-]+-announce-(\d{1,3})(?:\.[\w.-]+)?(?=:\d+$)/,
+        (_, index: string) => `${ha.name}-announce-${index}`,
+      );
+  return proxyLines(file, movedToLine(reader.text(path, ''), line), (name) => variables.get(name) ?? undefined).map(
+    (one) => ({ ...one, words: one.words.map(completed) }),
+  );
 };
 
 const chartLines = (reader: HelmReader, ha: Ha, servers: Deployed): Lines => {
   const time = (path: string, otherwise: string): string => {
     const value = reader.text(`haproxy.${path}`, otherwise);
-    if (timeMs(value) === null) throw reader.error(`haproxy.${path}`, said`'${value}' is not a valid duration, such as 500ms or 4s`);
+    if (timeMs(value) === null)
+      throw reader.error(`haproxy.${path}`, said`'${value}' is not a valid duration, such as 500ms or 4s`);
     return value;
   };
   const checked = ['check', 'inter', time('checkInterval', '1s')];

@@ -104,7 +104,10 @@ const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], appli
     .flatMap(({ pod }) => itemsAt(pod, 'containers'))
     .filter(
       (container) =>
-        container.kind === 'map' && !runsRedis(container) && !isHaproxy(textAt(container, 'image')) && !applications.includes(textAt(container, 'name')),
+        container.kind === 'map' &&
+        !runsRedis(container) &&
+        !isHaproxy(textAt(container, 'image')) &&
+        !applications.includes(textAt(container, 'name')),
     );
   const proxies = all.filter((container) => mayProxyRedis(textAt(container, 'image'), container));
   for (const proxy of proxies)

@@ -14,7 +14,14 @@ import { omitted } from '../omitted.ts';
 import { probeTiming } from '../ownProbes.ts';
 import { placeOf } from '../placed.ts';
 import { readUpdate, strategyAt } from '../podUpdate.ts';
-import { type Deployed, type ProxyGroup, bypassed, deployProxies, httpQuestion, isHaproxy } from '../proxy/deployProxies.ts';
+import {
+  type Deployed,
+  type ProxyGroup,
+  bypassed,
+  deployProxies,
+  httpQuestion,
+  isHaproxy,
+} from '../proxy/deployProxies.ts';
 import type { Located, ProxyLine } from '../proxy/proxyFile.ts';
 import { type YamlMap, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import type { Objects } from './objects.ts';
@@ -31,7 +38,12 @@ const FOLLOWING: readonly (readonly string[])[] = [
   ['hold', 'nx', '0'],
 ];
 
-export const withPodProxies = (objects: Objects, workloads: readonly Workload[], servers: Deployed, read: ReadText): Deployed => {
+export const withPodProxies = (
+  objects: Objects,
+  workloads: readonly Workload[],
+  servers: Deployed,
+  read: ReadText,
+): Deployed => {
   const { reader } = objects;
   const groups = workloads.flatMap((workload) =>
     itemsAt(workload.pod, 'containers').flatMap((container) => {
@@ -49,7 +61,13 @@ export const withPodProxies = (objects: Objects, workloads: readonly Workload[],
 };
 
 /** Null: the workload has no pods. */
-const groupOf = (objects: Objects, workload: Workload, container: YamlMap, servers: Deployed, read: ReadText): ProxyGroup | null => {
+const groupOf = (
+  objects: Objects,
+  workload: Workload,
+  container: YamlMap,
+  servers: Deployed,
+  read: ReadText,
+): ProxyGroup | null => {
   const { reader } = objects;
   const { manifest, replicas } = workload;
   const pods = podsOf(objects, workload, 0);
@@ -58,11 +76,17 @@ const groupOf = (objects: Objects, workload: Workload, container: YamlMap, serve
   const zoneOf = zonesOf(reader, workload);
   const given = { objects, workload, container, beside: null, zone: zoneOf(0), written: new Map(), answer: () => null };
   const { at, lines, tag } = configOf(reader, serviceOf({ ...given, pod: first }), read);
-  const strategy = strategyAt(manifest.kind === 'Deployment' ? 'spec.strategy' : 'spec.updateStrategy', 'spec.minReadySeconds');
+  const strategy = strategyAt(
+    manifest.kind === 'Deployment' ? 'spec.strategy' : 'spec.updateStrategy',
+    'spec.minReadySeconds',
+  );
   const update = readUpdate(fieldsOf(reader, manifest), { kind: manifest.kind, replicas, ...strategy });
   const member = { ...memberOf(objects, workload), ...update };
   const http = httpProbes(objects, container);
-  const probes = { ...probesOf(reader, container), ...Object.fromEntries(http.map(({ kind, probe }) => [kind, probe])) };
+  const probes = {
+    ...probesOf(reader, container),
+    ...Object.fromEntries(http.map(({ kind, probe }) => [kind, probe])),
+  };
   const preStop = preStopOf(reader, container);
   return {
     at,
@@ -71,7 +95,9 @@ const groupOf = (objects: Objects, workload: Workload, container: YamlMap, serve
     probedPorts: http.map(({ port }) => port),
     locate: (server, found, line) => behindClusterIp(objects, server, found, line),
     instances: pods.map((pod, index) => ({
-      name: servers.machines.some(({ name }) => name === pod.name) ? `${pod.name}-${textAt(container, 'name')}` : pod.name,
+      name: servers.machines.some(({ name }) => name === pod.name)
+        ? `${pod.name}-${textAt(container, 'name')}`
+        : pod.name,
       machine: { name: pod.name, zone: zoneOf(index), pod: member },
       aliases: [...new Set([...pod.sharedNames, ...pod.ownNames])].filter((alias) => alias !== pod.name),
       restart: 'always',
@@ -103,7 +129,8 @@ const behindClusterIp = (
   at: ProxyLine,
 ): Located | null => {
   const service = manifests.find(({ kind, name }) => kind === 'Service' && name === host.split('.')[0]);
-  if (service === undefined || servers.length === 0 || textAt(service.tree, 'spec', 'clusterIP') === 'None') return null;
+  if (service === undefined || servers.length === 0 || textAt(service.tree, 'spec', 'clusterIP') === 'None')
+    return null;
   if (servers.length > 1) {
     const warning = said`the Service ${service.name} spreads connections over ${servers.length} pods; the simulated proxy uses one of them at a time`;
     reader.note(said`${placeOf(at, at.file)}: ${omitted('setting', warning)}`);

@@ -11,7 +11,11 @@ import type { RenderedValues } from './renderedValues.ts';
 const CHART_HOOK = 'trigger-failover-if-';
 
 /** `containers`: those of the StatefulSet. `script`: that of the sidecar. */
-export const putHaHooks = (values: RenderedValues, [server, sentinel]: readonly YamlValue[], script: HeldText | undefined): void => {
+export const putHaHooks = (
+  values: RenderedValues,
+  [server, sentinel]: readonly YamlValue[],
+  script: HeldText | undefined,
+): void => {
   const isOfChart = itemsAt(server, 'lifecycle', 'preStop', 'exec', 'command').some(
     (word) => word.kind === 'scalar' && String(word.value).includes(CHART_HOOK),
   );
@@ -24,7 +28,12 @@ export const putHaHooks = (values: RenderedValues, [server, sentinel]: readonly 
 };
 
 /** The rendered haproxy.cfg is used as it is. */
-export const putHaProxy = ({ manifests }: Objects, values: RenderedValues, name: string, config: HeldText | undefined): void => {
+export const putHaProxy = (
+  { manifests }: Objects,
+  values: RenderedValues,
+  name: string,
+  config: HeldText | undefined,
+): void => {
   const named = (kind: string, ending: string): YamlValue | undefined =>
     manifests.find((one) => one.kind === kind && one.name === `${name}-${ending}`)?.tree;
   const deployment = named('Deployment', 'haproxy');

@@ -19,7 +19,10 @@ import type { HealthQuestion } from '../../topology/platform.ts';
 export type Deployed = Pick<Topology, 'machines' | 'processes' | 'proxies'>;
 
 /** One process. If the deployment has a machine with that name already, it runs there. */
-export interface ProxyInstance extends Omit<ProcessSpec, 'kind' | 'machine' | 'port' | 'directives' | 'persistentData'> {
+export interface ProxyInstance extends Omit<
+  ProcessSpec,
+  'kind' | 'machine' | 'port' | 'directives' | 'persistentData'
+> {
   readonly machine: Omit<MachineSpec, 'address'> & { readonly address?: string };
 }
 
@@ -78,7 +81,14 @@ export const deployProxies = (
     if (silent !== undefined)
       warnAt(omitted('script', said`no HTTP frontend binds port ${silent}, so the Kubernetes probes are not run`));
     for (const { machine, probes, ...instance } of instances) {
-      const proxy: ProcessSpec = { ...instance, ...(probes === undefined || silent !== undefined ? {} : { probes }), kind: 'proxy', machine: machine.name, ...read, persistentData: false };
+      const proxy: ProcessSpec = {
+        ...instance,
+        ...(probes === undefined || silent !== undefined ? {} : { probes }),
+        kind: 'proxy',
+        machine: machine.name,
+        ...read,
+        persistentData: false,
+      };
       const conflict = conflictOf(proxy, [...processes, ...proxies]);
       if (conflict !== null) throw placedError(at, at.file, conflict);
       proxies.push(proxy);
@@ -110,10 +120,13 @@ const readGroup = (
   let isOfRedis = backends.some(({ servers }) => servers.some(({ port }) => ports.includes(port)));
   const locate = (server: ServerConfig, at: ProxyLine): Located => {
     const servers = serversAt(deployed, server);
-    const beside = processes.find(({ machine, port }) => machine === group.instances[0]?.machine.name && port === server.port);
-    const found = isLoopback(server.host) && beside !== undefined
-      ? { servers: [beside] }
-      : (group.locate?.(server, servers, at) ?? { servers });
+    const beside = processes.find(
+      ({ machine, port }) => machine === group.instances[0]?.machine.name && port === server.port,
+    );
+    const found =
+      isLoopback(server.host) && beside !== undefined
+        ? { servers: [beside] }
+        : (group.locate?.(server, servers, at) ?? { servers });
     isOfRedis ||= found.servers.length > 0;
     return found;
   };
@@ -127,7 +140,9 @@ const readGroup = (
 
 const conflictOf = (proxy: ProcessSpec, others: readonly ProcessSpec[]): Sentence | null => {
   if (others.some(({ name }) => name === proxy.name)) return said`'${proxy.name}' is specified twice`;
-  const taken = others.flatMap((one) => (one.machine !== proxy.machine ? [] : one.kind === 'proxy' ? portsOf(one) : [one.port]));
+  const taken = others.flatMap((one) =>
+    one.machine !== proxy.machine ? [] : one.kind === 'proxy' ? portsOf(one) : [one.port],
+  );
   const port = portsOf(proxy).find((own) => taken.includes(own));
   return port === undefined
     ? null

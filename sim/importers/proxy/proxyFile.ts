@@ -76,11 +76,14 @@ export const readProxy = (
   const behind = (servers: readonly ServerConfig[]): readonly ProcessSpec[] =>
     servers.flatMap(({ line }) => located.get(line)?.servers ?? []);
   const frontends = config.frontends.filter(
-    (one) => !one.isHttp && one.ports.length > 0 && backendsOf(config, one).some(({ servers }) => behind(servers).length > 0),
+    (one) =>
+      !one.isHttp && one.ports.length > 0 && backendsOf(config, one).some(({ servers }) => behind(servers).length > 0),
   );
   const writing = writeFrontend(config, frontends, behind);
   if (writing === undefined) return null;
-  const probed = config.frontends.filter(({ isHttp, ports }) => isHttp && ports.some((port) => probedPorts.includes(port)));
+  const probed = config.frontends.filter(
+    ({ isHttp, ports }) => isHttp && ports.some((port) => probedPorts.includes(port)),
+  );
   const used = usedSections(config, frontends);
   for (const backend of backendsOf(config, writing)) {
     const active = new Set(behind(backend.servers.filter(isActive)));
@@ -93,7 +96,8 @@ export const readProxy = (
       return index === section.line ? [kept, ['mode', 'http']] : kept[0] === 'bind' ? [kept] : [];
     }
     if (section !== null && !used.has(section)) return [];
-    const isStorable = kept.length < WORDS_MAX - OPTION_WORDS && kept.every((word) => word.length <= TEXT_MAX && isBytes(word));
+    const isStorable =
+      kept.length < WORDS_MAX - OPTION_WORDS && kept.every((word) => word.length <= TEXT_MAX && isBytes(word));
     if (unmodelled.length > 0 || !isStorable) warnAt(index, notModelled(isStorable ? unmodelled : kept.slice(0, 1)));
     if (kept.length === 0 || !isStorable) return [];
     const found = located.get(index);
@@ -146,7 +150,8 @@ const writeFrontend = (
   frontends: readonly Section[],
   behind: (servers: readonly ServerConfig[]) => readonly ProcessSpec[],
 ): Section | undefined => {
-  const isPrimary = (server: ProcessSpec): boolean => server.kind === 'redis' && directiveOf(server, 'replicaof') === null;
+  const isPrimary = (server: ProcessSpec): boolean =>
+    server.kind === 'redis' && directiveOf(server, 'replicaof') === null;
   const first = (holds: (backend: Section, frontend: Section) => boolean): Section | undefined =>
     frontends.find((frontend) =>
       backendsOf(config, frontend).some(

@@ -47,7 +47,7 @@ export const buildBands = (source: BoardSource, until: number = Infinity): reado
       ),
     }));
   const nodes = lanes
-    .filter(({ kind }) => kind === 'data')
+    .filter(({ kind }) => kind === 'data' || kind === 'proxy')
     .map(({ name, spans }) => ({
       name,
       spans: merged(
@@ -71,13 +71,14 @@ export const buildBands = (source: BoardSource, until: number = Infinity): reado
   ];
 };
 
-/** Sentinels where there are any, else nodes of a cluster about a slot, else clients. */
+/** Sentinels and proxies where there are any, else nodes of a cluster about a slot, else clients. */
 const believersOf = ({ lanes, beliefs }: BoardSource): BoardSource['beliefs'] => {
   const ofKind = (kind: string): BoardSource['beliefs'] =>
     beliefs.filter(({ believer }) => lanes.some((lane) => lane.name === believer && lane.kind === kind));
   const sentinels = ofKind('sentinel');
   const ofSlot = beliefs.filter(({ believer }) => believer.includes(' (slot '));
-  return sentinels.length > 0 ? sentinels : ofSlot.length > 0 ? ofSlot : ofKind('client');
+  const deciding = [...sentinels, ...ofKind('proxy')];
+  return deciding.length > 0 ? deciding : ofSlot.length > 0 ? ofSlot : ofKind('client');
 };
 
 /** What matters of a state in a row: whoever is not a replica in step, whatever it waits for, is on its way. */

@@ -85,9 +85,7 @@ export class Board {
     const { lanes, faults } = this.source;
     const standing = faults.filter(({ from, to, isAction }) => !isAction && from <= time && time < to);
     return {
-      servers: lanes
-        .filter(isDeployed)
-        .map((lane) => this.server(lane, time, standing)),
+      servers: lanes.filter(isDeployed).map((lane) => this.server(lane, time, standing)),
       clients: lanes.filter(({ kind }) => kind === 'client').map((lane) => this.client(lane, time, isCovered)),
       cuts: standing.filter(({ groups }) => groups.length > 1),
     };

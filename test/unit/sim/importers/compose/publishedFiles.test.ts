@@ -42,8 +42,8 @@ describe('services that are no Redis', () => {
     ],
     [
       'a proxy',
-      'lb: { image: "haproxy:2.9" }',
-      'runs haproxy:2.9 and is ignored: if it is a proxy in front of Redis, note that simulated clients connect directly to the servers',
+      'lb: { image: "envoy:1.30" }',
+      'runs envoy:1.30 and is ignored: if it is a proxy in front of Redis, note that simulated clients connect directly to the servers',
     ],
     ...['oliver006/redis_exporter', 'rediscommander/redis-commander', 'acme/redis-consumer', 'acme/my-redis-app'].map(
       (image): [string, string, string] => [image, `x: { image: ${image} }`, `runs ${image} and is ignored`],

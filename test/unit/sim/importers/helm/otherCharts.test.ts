@@ -79,7 +79,7 @@ sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
     expect(entrypoint?.ask?.sentinels).toHaveLength(4);
   });
 
-  test('names in place of addresses, a replica that is never promoted, HAProxy left out with a warning', () => {
+  test('names in place of addresses, a replica that is never promoted, HAProxy on nodes of its own', () => {
     const topology = load(
       'redis-ha:\n  ro_replicas: "2"\n  haproxy: { enabled: true }\n  sentinel: { resolveHostnames: true, announceHostnames: true }\n',
     );
@@ -87,7 +87,7 @@ sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
       expect.arrayContaining(['replicaof redis-ha-announce-0.default.svc 6379', 'replica-priority 0']),
     );
     expect(topology.warnings).toEqual([
-      'v.yaml:3: redis-ha.haproxy.enabled: is not modelled: simulated clients query the sentinels and connect directly to Redis',
+      'v.yaml:3: redis-ha.haproxy.enabled: assuming that no HAProxy pod shares a node with a Redis pod (use check --place to test a shared node)',
     ]);
   });
 });

@@ -1,0 +1,161 @@
+/** HAProxy in each kind of deployment file. */
+import { describe, expect, test } from 'vitest';
+import { serviceEnv } from '../../../../../scenarios/node/app/serviceEnv.ts';
+import { redactTopology } from '../../../../../sim/importers/secrets/placeholders.ts';
+import { serversBehind } from '../../../../../sim/topology/proxies.ts';
+import type { Topology } from '../../../../../sim/topology/topology.ts';
+import { MOUNTED, ROLE_CHECK, composeWith, haproxyCfg, imported, podsWith } from '../../../../support/proxyFiles.ts';
+
+const BOTH = ['main:6379', 'copy:6379'];
+const CONFIG = haproxyCfg(BOTH);
+
+const compose = (config: string, lb?: string, more: Readonly<Record<string, string>> = {}): Topology =>
+  imported({ 'compose.yaml': composeWith(lb), 'haproxy.cfg': config, ...more });
+const routes = (topology: Topology): readonly string[] =>
+  (topology.proxies ?? []).map(
+    (proxy) => `${proxy.name}:${proxy.port} ${serversBehind(topology, proxy).map(({ name }) => name)}`,
+  );
+const omissions = ({ omissions: all = [] }: Topology): readonly string[] =>
+  all.map(({ name, text }) => `${name}: ${text}`);
+const linesOf = ({ proxies }: Topology): readonly string[] =>
+  proxies?.[0]?.directives.map((words) => words.join(' ')) ?? [];
+
+describe('in a Compose file', () => {
+  test.each([
+    ['mounted', MOUNTED, {}],
+    ['in a mounted folder', 'image: haproxy, volumes: [".:/usr/local/etc/haproxy"]', {}],
+    ['named by -f', 'image: haproxytech/haproxy-alpine, command: -f /c.cfg, volumes: ["./haproxy.cfg:/c.cfg"]', {}],
+    ['built in', 'build: .', { Dockerfile: 'FROM haproxy:2.8\nCOPY haproxy.cfg /usr/local/etc/haproxy/' }],
+  ])('the configuration is %s', (_, lb, more) => {
+    const topology = compose(CONFIG, lb, more);
+    expect([routes(topology), topology.warnings]).toEqual([['lb:6379 main,copy'], []]);
+    expect(serviceEnv(topology)['REDIS_URL']).toBe('redis://lb:6379');
+    expect(topology.unplaced).toEqual(['main', 'copy', 'lb']);
+  });
+
+  test('replicas share the name of their service, and ports are published', () => {
+    expect(routes(compose(CONFIG, `${MOUNTED}, scale: 2`))).toEqual(['lb-1:6379 main,copy', 'lb-2:6379 main,copy']);
+    expect(serviceEnv(compose(CONFIG, `${MOUNTED}, scale: 2`))['REDIS_HOST']).toBe('lb');
+    expect(compose(CONFIG, `${MOUNTED}, ports: ["9000:6379"]`).published).toContainEqual({ port: 9000, process: 'lb' });
+    expect(routes(compose(haproxyCfg(['host.docker.internal:7001'])))).toEqual(['lb:6379 main']);
+  });
+
+  test('writes go to the frontend that looks for the primary, and other sections are dropped', () => {
+    const reads = haproxyCfg(BOTH, ROLE_CHECK.replace('master', 'slave')).replace(
+      'redis\n  bind :6379',
+      'reads\n  bind :6380',
+    );
+    const topology = compose(`${reads}listen web\n  bind :80\n  stick on src\n  server w web:80\n${CONFIG}`);
+    expect([routes(topology), topology.warnings]).toEqual([['lb:6379 main,copy'], []]);
+    expect(linesOf(topology).filter((line) => line.startsWith('listen'))).toEqual(['listen reads', 'listen redis']);
+  });
+
+  test('the default balance is random from 3.3 on', () => {
+    const isRandom = (tag: string) => linesOf(compose(CONFIG, MOUNTED.replace('2.8', tag))).includes('balance random');
+    expect(['2.8', '3.2-alpine', '3.3.1', 'latest'].map(isRandom)).toEqual([false, false, true, true]);
+  });
+
+  test.each([
+    [haproxyCfg(BOTH, ''), MOUNTED, /^client: haproxy.cfg:4: listen: does not check the role/],
+    [haproxyCfg(BOTH, 'option redis-check'), MOUNTED, /^client: /],
+    [`${CONFIG}  stick on dst\n`, MOUNTED, /^setting: haproxy.cfg:11: stick: is not modelled/],
+    [`${CONFIG}  server x gone:6379 check\n`, MOUNTED, /^file: haproxy.cfg:11: server: gone:6379 is not a server/],
+    [CONFIG, `${MOUNTED}, entrypoint: /start.sh`, /^script: compose.yaml:4: services.lb: its start script/],
+    [CONFIG, 'image: haproxy', /^proxy: compose.yaml:4: .*haproxy.cfg is neither mounted nor copied/],
+    [CONFIG.replace('mode tcp', 'mode http'), MOUNTED, /^proxy: .*no TCP frontend leads to the primary/],
+    ['listen "redis', MOUNTED, /^proxy: .*haproxy.cfg:1: line: unterminated quote/],
+  ])('case %# is an omission', (config, lb, omission) =>
+    expect(omissions(compose(config, lb))).toEqual([expect.stringMatching(omission)]),
+  );
+
+  test('a proxy for something else is ignored', () => {
+    const topology = compose(haproxyCfg(['db:5432']));
+    expect([topology.proxies, omissions(topology)]).toEqual([undefined, []]);
+    expect(topology.warnings).toEqual([expect.stringContaining('does not lead to Redis')]);
+  });
+
+  test.each([String.raw`"AUTH $PW"\r\n`, String.raw`AUTH\ hunter22\r\n`, 'AUTH\\ \n  tcp-check send hunter22\\r\\n'])(
+    'the password in %s gets the placeholder of the servers',
+    (sent) => {
+      const topology = imported({
+        'compose.yaml': composeWith(
+          `${MOUNTED}, environment: {PW: hunter22}`,
+          '--requirepass hunter22 --masterauth hunter22',
+        ),
+        'haproxy.cfg': haproxyCfg(
+          BOTH,
+          `tcp-check send ${sent}\n  tcp-check expect string +OK\n  stats auth a:hunter22\n  ${ROLE_CHECK}`,
+        ),
+      });
+      expect(JSON.stringify(redactTopology(topology))).not.toContain('hunter22');
+      expect(linesOf(redactTopology(topology))).toContain(String.raw`tcp-check send AUTH redacted-1\r\n`);
+    },
+  );
+});
+
+test('in pod manifests, clients use the Service, and HTTP probes are run', () => {
+  const topology = imported({ 'pods.yaml': podsWith(haproxyCfg(['store:6379'])) });
+  expect([routes(topology), omissions(topology)]).toEqual([['lb-0:6379 store-0', 'lb-1:6379 store-0'], []]);
+  expect(serviceEnv(topology)['REDIS_HOST']).toBe('front');
+  expect(topology.proxies?.[0]?.probes?.liveness).toMatchObject({
+    everyMs: 2000,
+    asks: [{ server: '127.0.0.1:8404' }],
+  });
+  expect(JSON.stringify(topology)).not.toContain('hidden');
+});
+
+describe('with redis.conf files', () => {
+  const servers = { 'one.conf': 'protected-mode no\n', 'two.conf': 'protected-mode no\nreplicaof 192.0.2.1 6379\n' };
+
+  test('an address that no file claims is the remaining server', () => {
+    const topology = imported({ ...servers, 'haproxy.cfg': haproxyCfg(['192.0.2.1:6379', '192.0.2.2:6379']) }, 3);
+    expect([routes(topology), omissions(topology)]).toEqual([['haproxy:6379 one,two'], []]);
+    expect(topology.warnings.at(-1)).toMatch(/^haproxy.cfg:10: server: assuming that 192.0.2.2:6379 is two/);
+  });
+
+  test('on the loopback it shares their machine, and their ports', () => {
+    const local = (port: number) => ({
+      'one.conf': `protected-mode no\nport ${port}\n`,
+      'two.conf': `protected-mode no\nport 7002\nreplicaof 127.0.0.1 ${port}\n`,
+      'haproxy.cfg': haproxyCfg([`127.0.0.1:${port}`, 'localhost:7002']),
+    });
+    expect(routes(imported(local(7001), 3))).toEqual(['haproxy:6379 one,two']);
+    expect(() => imported(local(6379), 3)).toThrow('haproxy.cfg:1: file: haproxy cannot use localhost:6379');
+  });
+
+  test('alone, it is refused', () =>
+    expect(() => imported({ 'haproxy.cfg': CONFIG })).toThrow('pass it with the redis.conf files of its servers'));
+});
+
+describe('in the chart redis-ha', () => {
+  const chart = (haproxy: string): Topology =>
+    imported({ 'values.yaml': `hardAntiAffinity: true\nhaproxy: {enabled: true, ${haproxy}}\n` });
+  const PODS = 'redis-ha-server-0,redis-ha-server-1,redis-ha-server-2';
+
+  test('three pods ask the servers and the sentinels', () => {
+    const topology = chart('checkFall: 4, timeout: {check: 5s}, readOnly: {enabled: true}');
+    expect([routes(topology), omissions(topology)]).toEqual([
+      [0, 1, 2].map((pod) => `redis-ha-haproxy-${pod}:6379 ${PODS}`),
+      [],
+    ]);
+    expect(linesOf(topology)).toEqual(
+      expect.arrayContaining([
+        'timeout check 5s',
+        'bind :6380',
+        'server R1 redis-ha-announce-1:6379 check inter 1s fall 4 rise 1',
+        'server R1 redis-ha-announce-1:26379 check inter 1s',
+        'use-server R1 if { nbsrv(names-1) ge 2 }',
+      ]),
+    );
+  });
+
+  test('a custom configuration is read, unless it is a template', () => {
+    const custom = (text: string): Topology =>
+      chart(`replicas: 1, customConfig: ${JSON.stringify(`${text}listen h\n mode http\n bind :8888`)}`);
+    expect(routes(custom(haproxyCfg(['mine-announce-0.prod.svc:6379'])))).toEqual([
+      'redis-ha-haproxy-0:6379 redis-ha-server-0',
+    ]);
+    expect(omissions(custom('{{ .Values.x }}'))).toEqual([expect.stringMatching(/^proxy: .*helm template/)]);
+    expect(() => chart('checkInterval: often')).toThrow("haproxy.checkInterval: 'often' is not a valid duration");
+  });
+});
