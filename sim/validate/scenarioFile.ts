@@ -18,6 +18,8 @@ export type Target =
   | 'the primaries'
   | 'a minority of the primaries'
   | 'a majority of the primaries'
+  | 'a proxy'
+  | 'the proxies'
   | 'the clients'
   | 'a minority of the machines'
   | 'a majority of the machines'
@@ -56,6 +58,8 @@ interface Topology {
   readonly processes: readonly Process[];
   /** The machines (default: one per process). */
   readonly machines?: readonly Machine[];
+  /** Proxies, through which clients connect by default. */
+  readonly proxies?: readonly Proxy[];
   /** How sentinels without directives monitor the primaries, each under its process name. */
   readonly watch?: Watch;
   /** Creates a cluster from the data nodes, like `redis-cli --cluster create`; clients start once it is up. */
@@ -122,6 +126,8 @@ interface Process {
   readonly probes?: HealthProbes;
   /** The hook that runs before the container gets SIGTERM. */
   readonly preStop?: PreStop;
+  /** Restarts a data node that disagrees with the sentinels of its entrypoint about the primary, as redis-ha's sidecar does. */
+  readonly sidecar?: Sidecar;
   /** The grace period of its container between SIGTERM and SIGKILL, outside a pod. */
   readonly graceMs?: number;
   /** The aliases that resolve to it only while its pod is ready. */
@@ -160,6 +166,8 @@ interface AskSentinels {
   readonly mustAnswer?: boolean;
   /** The sentinels are behind a Service, which routes each query to one of the pods that appear ready. */
   readonly service?: AskedService;
+  /** Run the init script of redis-ha, which forces a failover if the primary does not reply. */
+  readonly forcesFailover?: boolean;
 }
 
 /** The sentinels are behind a Service, which routes each query to one of the pods that appear ready. */
@@ -256,6 +264,18 @@ interface HandOver {
   readonly waitMs: number;
   /** Do not wait if the sentinel rejects the failover or is down. */
   readonly endsIfRefused?: boolean;
+  /** Wait until the server itself is a replica, rather than for the sentinel's reply. */
+  readonly awaitsDemotion?: boolean;
+}
+
+/** Restarts a data node that disagrees with the sentinels of its entrypoint about the primary, as redis-ha's sidecar does. */
+interface Sidecar {
+  /** The interval between comparisons. */
+  readonly everyMs: number;
+  /** The time until a disagreement is checked again. */
+  readonly recheckMs: number;
+  /** Rounds without a reply before SENTINEL RESET. */
+  readonly resetAfter: number;
 }
 
 /** The definition that a process gets when its container or pod is next replaced. */
@@ -318,6 +338,46 @@ interface PodUpdate {
   readonly unavailableMax?: number;
   /** How long a new pod must be ready before the update continues. */
   readonly minReadyMs?: number;
+}
+
+/** An HAProxy between clients and the data nodes. */
+interface Proxy {
+  /** Its name, which clients also use as its hostname. */
+  readonly name: string;
+  /** The lines of its haproxy.cfg (default: it checks each data node every second, and uses the one that is the primary). */
+  readonly config?: readonly string[];
+  /** The port to which clients send writes (default: the first that it binds). */
+  readonly port?: number;
+  /** The zone of its machine, if that is not listed in `machines` (default: `zone-a`). */
+  readonly zone?: string;
+  /** The machine that it runs on (default: a dedicated machine with the same name). */
+  readonly machine?: string;
+  /** Additional DNS names; proxies that share one share the clients. */
+  readonly aliases?: readonly string[];
+  /** Its container's restart policy. */
+  readonly restart?: 'no' | 'always' | 'on-failure' | 'unless-stopped';
+  /** The maximum number of restarts (default: unlimited). */
+  readonly restartsMax?: number;
+  /** How long a container that has exited waits before it restarts. */
+  readonly restartDelays?: RestartDelays;
+  /** It runs in HAProxy's image, which lets connections finish when it is stopped. */
+  readonly isContainer?: boolean;
+  /** The container's startup, liveness and readiness probes. */
+  readonly probes?: HealthProbes;
+  /** The hook that runs before the container gets SIGTERM. */
+  readonly preStop?: PreStop;
+  /** The grace period of its container between SIGTERM and SIGKILL, outside a pod. */
+  readonly graceMs?: number;
+  /** The aliases that resolve to it only while its pod is ready. */
+  readonly services?: readonly string[];
+  /** `config`, split into words; set by importers. */
+  readonly directives?: readonly (readonly string[])[];
+  /** Set by importers. */
+  readonly kind?: 'proxy';
+  /** Set by importers; a proxy has no data. */
+  readonly persistentData?: boolean;
+  /** Where it was defined, for use in messages. */
+  readonly origin?: string;
 }
 
 /** How sentinels without directives monitor the primaries, each under its process name. */
@@ -383,7 +443,7 @@ interface LeftOut {
 /** Something that is not modelled and can affect data loss or downtime. */
 interface Omission {
   /** Its kind. */
-  readonly name: 'proxy' | 'operator' | 'patch' | 'sidecar' | 'service' | 'script' | 'setting' | 'storage' | 'file';
+  readonly name: 'proxy' | 'operator' | 'patch' | 'sidecar' | 'service' | 'script' | 'setting' | 'storage' | 'file' | 'client';
   /** The warning that reports it. */
   readonly text: string;
 }
