@@ -106,10 +106,10 @@ const SENTINEL_ROLES: readonly string[] = [
 ];
 
 /** All processes by name, and the roles in this topology. */
-const targetsOf = ({ processes }: Topology): readonly string[] => {
+const targetsOf = ({ processes, proxies = [] }: Topology): readonly string[] => {
   const roles = [
     ...(processes.some(({ kind }) => kind === 'redis') ? DATA_ROLES : []),
     ...(processes.some(({ kind }) => kind === 'sentinel') ? SENTINEL_ROLES : []),
   ];
-  return [...roles, ...processes.map(({ name }) => name)];
+  return [...roles, ...[...processes, ...proxies].map(({ name }) => name)];
 };

@@ -41,6 +41,20 @@ export const told = (
   };
 };
 
+/** The topology with these warnings too, unless it has them. */
+export const withWarnings = (topology: Topology, warnings: readonly Sentence[]): Topology => {
+  const added = warnings.filter((warning) => !topology.warnings.includes(String(warning)));
+  if (added.length === 0) return topology;
+  const more = told(added, []);
+  const omissions = [...(topology.omissions ?? []), ...(more.omissions ?? [])];
+  return {
+    ...topology,
+    warnings: [...topology.warnings, ...more.warnings],
+    phrases: { ...topology.phrases, ...more.phrases },
+    ...(omissions.length === 0 ? {} : { omissions }),
+  };
+};
+
 /** By their English words. */
 export const phrasesOf = (sentences: readonly Sentence[]): Readonly<Record<string, Phrase>> =>
   Object.fromEntries(

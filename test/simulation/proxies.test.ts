@@ -187,8 +187,7 @@ describe('the chart redis-ha', () => {
     nodes.filter(({ role, state }) => role === 'primary' && state === 'running').map(({ name }) => name);
 
   test('a new pod forces a failover that the sentinels have no quorum for', () => {
-    // The order must come within 5 s of the sentinel's INFO, or it finds no good replica.
-    const plan = [power(at(20_000), 'r-server-0'), power(at(36_000), 'r-server-1', 1000)];
+    const plan = [{ ...kill(at(20_000), 'r-server-0'), forMs: 70_000 }, power(at(30_000), 'r-server-1', 1000)];
     const report = run(scenarioOf(chart('sentinel: {quorum: 3}'), plan, 90_000));
     expect(report.log.filter((line) => line.includes('forces a failover'))).toHaveLength(1);
     expect(primaries(report)).toEqual(['r-server-2']);

@@ -14,7 +14,7 @@ import type { DeploymentChoice, DeploymentFile } from '../deployment/deploymentF
 import { placeOf } from '../placed.ts';
 import { type ProxyGroup, deployProxies, locatedAt } from '../proxy/deployProxies.ts';
 import { type ProxyLine, proxyLines } from '../proxy/proxyFile.ts';
-import { Warnings, told } from '../warnings.ts';
+import { Warnings, withWarnings } from '../warnings.ts';
 import type { ServerConfig } from '../../proxy/proxyConfig.ts';
 
 /** Throws `ScenarioError`. */
@@ -50,15 +50,7 @@ export const withConfProxies = (
     };
   });
   const deployed = deployProxies(topology, groups, warn);
-  const more = told(warnings.all, []);
-  const omissions = [...(topology.omissions ?? []), ...(more.omissions ?? [])];
-  return {
-    ...topology,
-    ...deployed,
-    warnings: [...topology.warnings, ...more.warnings],
-    phrases: { ...topology.phrases, ...more.phrases },
-    ...(omissions.length === 0 ? {} : { omissions }),
-  };
+  return withWarnings({ ...topology, ...deployed }, warnings.all);
 };
 
 const serversIn = (lines: readonly ProxyLine[]): readonly ServerConfig[] =>

@@ -33,7 +33,7 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
   if (chart.isGuessed) {
     reader.warn('', said`does not identify its chart; assuming Bitnami's ${GUESSED[chart.kind] ?? chart.product}`);
   }
-  const { processes, ...pods } = podsOf(reader, chart);
+  const { processes, proxies, ...pods } = podsOf(reader, chart);
   for (const section of ['master', 'replica']) {
     const path = `${section}.persistence`;
     if (
@@ -55,6 +55,7 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
       restartDelays: KUBERNETES_DELAYS,
       ...version,
     })),
+    ...(proxies === undefined ? {} : { proxies }),
     ...told([...warnings, ...reader.warnings], versions.notes),
   };
 };
@@ -69,7 +70,7 @@ const chartName = ({ kind, product }: Chart): string =>
     valkey: 'valkey/valkey',
   })[kind];
 
-const podsOf = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
+const podsOf = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes' | 'proxies' | 'cluster'> => {
   switch (chart.kind) {
     case 'cluster':
       return clusterPods(reader, chart);

@@ -12,6 +12,7 @@ import { readManifests, refuse } from './manifests.ts';
 import { objectsOf } from './objects.ts';
 import { releasesIn } from './release.ts';
 import { importRendered } from './renderedChart.ts';
+import { withPodProxies } from './podProxies.ts';
 
 /** All files together are one deployment. `applications`: see `importDeployment`. Throws `ScenarioError`. */
 export const importKubernetes = (
@@ -25,14 +26,16 @@ export const importKubernetes = (
   const { files, made } = kustomized(given, read, warn);
   const manifests = [...readManifests(files.filter((file) => !isKustomization(file))), ...made];
   const releases = releasesIn(manifests, warn);
-  if (releases.length > 0) return importRelease(releases, warnings.all, versions);
+  const withProxies = (servers: Topology): Topology =>
+    withPodProxies(servers, objectsOf(files, read, manifests), read, applications);
+  if (releases.length > 0) return withProxies(importRelease(releases, warnings.all, versions));
   const [first] = manifests;
   if (first === undefined) throw refuse({ file: files[0]?.file ?? '', line: 1, key: 'file' }, said`is empty`);
   const objects = objectsOf(files, read, manifests);
   for (const warning of warnings.all) objects.reader.note(warning);
-  return (
+  return withProxies(
     importOperated(objects, versions) ??
-    importRendered(objects, versions) ??
-    importPods(objects, read, applications, versions)
+      importRendered(objects, versions) ??
+      importPods(objects, read, applications, versions),
   );
 };

@@ -38,7 +38,6 @@ import { type Pod, type Workload, podsOf, workloadOf } from './workloads.ts';
 import { omitted } from '../omitted.ts';
 import { mayProxyRedis } from '../images/images.ts';
 import { isHaproxy } from '../proxy/deployProxies.ts';
-import { withPodProxies } from './podProxies.ts';
 
 /** A server in a pod. */
 interface PodNode {
@@ -87,10 +86,10 @@ export const importPods = (
   const { machines, processes } = deployNodes(reader, nodes, versions);
   const cluster = clusterOf(reader, nodes, tools);
   const specs = processes.map((process, index) => ofPod(reader, process, found[index] as PodNode, found));
-  const pods = machines.map((machine) => machineOf(objects, machine, found, specs));
   return {
     name: reader.file,
-    ...withPodProxies(objects, workloads, { machines: pods, processes: specs }, read),
+    machines: machines.map((machine) => machineOf(objects, machine, found, specs)),
+    processes: specs,
     ...(cluster === null ? {} : { cluster: withParts(cluster, specs) }),
     ...told(reader.warnings, versions.notes),
   };
@@ -104,11 +103,9 @@ const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], appli
     .flatMap(({ pod }) => itemsAt(pod, 'containers'))
     .filter(
       (container) =>
-        container.kind === 'map' &&
-        !runsRedis(container) &&
-        !isHaproxy(textAt(container, 'image')) &&
-        !applications.includes(textAt(container, 'name')),
-    );
+        container.kind === 'map' && !runsRedis(container) && !applications.includes(textAt(container, 'name')),
+    )
+    .filter((container) => !isHaproxy(textAt(container, 'image')));
   const proxies = all.filter((container) => mayProxyRedis(textAt(container, 'image'), container));
   for (const proxy of proxies)
     reader.warn(

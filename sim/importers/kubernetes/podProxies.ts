@@ -8,7 +8,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ServerConfig } from '../../proxy/proxyConfig.ts';
 import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
-import type { ProcessSpec, ReadText } from '../../topology/topology.ts';
+import type { ProcessSpec, ReadText, Topology } from '../../topology/topology.ts';
 import { configOf } from '../compose/composeProxies.ts';
 import { omitted } from '../omitted.ts';
 import { probeTiming } from '../ownProbes.ts';
@@ -23,12 +23,15 @@ import {
   isHaproxy,
 } from '../proxy/deployProxies.ts';
 import type { Located, ProxyLine } from '../proxy/proxyFile.ts';
+import { withWarnings } from '../warnings.ts';
 import { type YamlMap, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import type { Objects } from './objects.ts';
 import { pathOf, serviceOf } from './podContainer.ts';
 import { preStopOf, probesOf } from './podHealth.ts';
 import { fieldsOf, memberOf, zonesOf } from './podPlacement.ts';
-import { type Workload, podsOf } from './workloads.ts';
+import { type Workload, podsOf, workloadOf } from './workloads.ts';
+import { isAddress } from '../../topology/addresses.ts';
+import { serversAt } from '../../topology/proxies.ts';
 
 /** The simulation has no cluster IPs. A proxy follows the pod behind one by resolving its name often. */
 const CLUSTER_IP = 'cluster-ip';
@@ -38,26 +41,33 @@ const FOLLOWING: readonly (readonly string[])[] = [
   ['hold', 'nx', '0'],
 ];
 
+/** The servers with the proxies that the manifests have beside them. `objects`: with a reader that has no warnings yet. */
 export const withPodProxies = (
+  servers: Topology,
   objects: Objects,
-  workloads: readonly Workload[],
-  servers: Deployed,
   read: ReadText,
-): Deployed => {
-  const { reader } = objects;
-  const groups = workloads.flatMap((workload) =>
-    itemsAt(workload.pod, 'containers').flatMap((container) => {
-      if (container.kind !== 'map' || !isHaproxy(textAt(container, 'image'))) return [];
+  applications: readonly string[],
+): Topology => {
+  const { reader, manifests } = objects;
+  // A chart's own proxies are there already.
+  const ofChart = servers.machines.filter(({ name }) => servers.proxies?.some(({ machine }) => machine === name));
+  const known = new Set([...applications, ...ofChart.map(({ pod }) => pod?.set)]);
+  const groups = manifests.flatMap((manifest) => {
+    const pod = entryAt(manifest.tree, ...(manifest.kind === 'Pod' ? [] : ['spec', 'template']), 'spec')?.value;
+    return itemsAt(pod, 'containers').flatMap((container) => {
+      if (container.kind !== 'map' || !isHaproxy(textAt(container, 'image')) || known.has(manifest.name)) return [];
       try {
-        return groupOf(objects, workload, container, servers, read) ?? [];
+        const workload = workloadOf(objects, manifest);
+        return (workload === null ? null : groupOf(objects, workload, container, servers, read)) ?? [];
       } catch (error) {
         if (!(error instanceof ScenarioError)) throw error;
         reader.warn(container.line, pathOf(container), bypassed(error.said));
         return [];
       }
-    }),
-  );
-  return deployProxies(servers, groups, (warning) => reader.note(warning));
+    });
+  });
+  const deployed = deployProxies(servers, groups, (warning) => reader.note(warning));
+  return withWarnings({ ...servers, ...deployed }, reader.warnings);
 };
 
 /** Null: the workload has no pods. */
@@ -93,7 +103,18 @@ const groupOf = (
     tag,
     lines: [...lines, ...FOLLOWING.map((words) => ({ ...at, words }))],
     probedPorts: http.map(({ port }) => port),
-    locate: (server, found, line) => behindClusterIp(objects, server, found, line),
+    locate: (server, found, line) => {
+      if (found.length > 0 || isAddress(server.host)) return behindClusterIp(objects, server, found, line);
+      // Charts and operators are imported without their namespace.
+      const host = server.host.replace(/\.[^.]+\.svc(?:\..*)?$/, '');
+      const meant = serversAt(servers, { ...server, host });
+      return (
+        behindClusterIp(objects, { ...server, host }, meant, line) ?? {
+          servers: meant,
+          words: [`${host}:${server.port}`],
+        }
+      );
+    },
     instances: pods.map((pod, index) => ({
       name: servers.machines.some(({ name }) => name === pod.name)
         ? `${pod.name}-${textAt(container, 'name')}`

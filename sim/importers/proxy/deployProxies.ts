@@ -69,7 +69,7 @@ export const deployProxies = (
 ): Deployed => {
   const { processes } = deployed;
   const machines = [...deployed.machines];
-  const proxies: ProcessSpec[] = [];
+  const proxies = [...(deployed.proxies ?? [])];
   for (const group of groups) {
     const { at, instances } = group;
     const warnAt = (message: Sentence): void => warn(said`${placeOf(at, at.file)}: ${message}`);

@@ -196,4 +196,32 @@ test('redis-ha', () => {
   const values =
     'fullnameOverride: shop\nauth: true\nredisPassword: open\nreplicas: 3\nredis: { masterGroupName: jobs, config: { maxmemory: 100mb, save: "900 1" } }\nsentinel: { quorum: 3, config: { down-after-milliseconds: 4000 } }\n';
   expect(plain(load(text))).toEqual(plain(load(values, `redis: { ${NO_PROBES} }\nsentinel: { ${NO_PROBES} }\n`)));
+  const proxied = load(
+    object(
+      'Deployment',
+      'shop-haproxy',
+      chart,
+      'spec: {replicas: 2, template: {spec: {containers: [{name: haproxy, image: "haproxy:3.0"}]}}}\n',
+    ),
+    `${text}  haproxy.cfg: |
+    listen health
+      mode http
+      bind :8888
+    listen redis
+      bind :6379
+      option tcp-check
+      tcp-check send "AUTH \${AUTH}"
+      server R0 shop-announce-0.prod.svc:6379 check
+  fix-split-brain.sh: |
+    sleep 30
+    while true; do
+      sleep 45
+      sleep 7
+    done
+`,
+  );
+  expect(proxied.omissions).toBeUndefined();
+  expect(proxied.proxies?.map(({ name }) => name)).toEqual(['shop-haproxy-0', 'shop-haproxy-1']);
+  expect(proxied.proxies?.[0]?.directives).toContainEqual(['tcp-check', 'send', 'AUTH open']);
+  expect(proxied.processes[0]?.sidecar).toMatchObject({ everyMs: 45_000, recheckMs: 7000 });
 });

@@ -104,6 +104,21 @@ test('in pod manifests, clients use the Service, and HTTP probes are run', () =>
   expect(JSON.stringify(topology)).not.toContain('hidden');
 });
 
+test('beside a chart, it is read too', () => {
+  const release = `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: redis}
+spec: {chart: {spec: {chart: redis, sourceRef: {name: bitnami}}}, values: {fullnameOverride: redis, auth: {enabled: false}, sentinel: {enabled: true}}}
+---
+`;
+  const beside = (servers: readonly string[]): Topology =>
+    imported({ 'all.yaml': release + podsWith(haproxyCfg(servers)).split('---\n').slice(2).join('---\n') });
+  expect(routes(beside([0, 1].map((pod) => `redis-node-${pod}.redis-headless.prod.svc.cluster.local:6379`)))[0]).toBe(
+    'lb-0:6379 redis-node-0,redis-node-1',
+  );
+  expect(omissions(beside(['elsewhere:6379']))).toEqual([expect.stringMatching(/^proxy: /)]);
+});
+
 describe('with redis.conf files', () => {
   const servers = { 'one.conf': 'protected-mode no\n', 'two.conf': 'protected-mode no\nreplicaof 192.0.2.1 6379\n' };
 
