@@ -76,13 +76,16 @@ const strikeOf = (source: StorySource, fault: FaultSpan, alike: readonly FaultSp
   const servers = serversIn(source, names);
   const about = servers.length > 0 ? servers : names;
   const isTold = TOLD.has(fault.kind);
+  const hit = source.lanes.filter(({ name, machine }) => names.includes(name) || names.includes(machine));
+  const isOfProxies =
+    ['kill', 'power'].includes(fault.kind) && hit.length > 0 && hit.every(({ kind }) => kind === 'proxy');
   return {
     at: fault.from,
     row: fault.row,
     about,
     tone: 'plain',
     weight: isFirst ? FIRST : fault.isAction ? ACTION : FURTHER,
-    code: isTold ? `${fault.kind}${fault.isOneWay ? '.oneWay' : ''}` : 'other',
+    code: isTold ? `${fault.kind}${fault.isOneWay ? '.oneWay' : isOfProxies ? '.proxy' : ''}` : 'other',
     values: {
       ...valuesOf(source, fault, about),
       what: fault.kind,

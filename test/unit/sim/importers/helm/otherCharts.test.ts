@@ -63,7 +63,7 @@ sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
         'sentinel auth-pass cache geheim',
       ]),
     );
-    expect(topology.notes?.at(-1)).toMatch(/^redis-ha checks every minute/);
+    expect(topology.processes[0]?.sidecar).toEqual({ everyMs: 60_000, recheckMs: 10_000, resetAfter: 5 });
   });
 
   test('an init container asks the sentinels, and goes back to the first pod where none answers', () => {
@@ -76,7 +76,7 @@ sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
       mustAnswer: true,
       password: null,
     });
-    expect(entrypoint?.ask?.sentinels).toHaveLength(4);
+    expect(entrypoint?.ask?.sentinels).toHaveLength(5);
   });
 
   test('names in place of addresses, a replica that is never promoted, HAProxy on nodes of its own', () => {
