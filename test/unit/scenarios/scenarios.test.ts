@@ -6,6 +6,7 @@ import type { ResolvedScenario } from '../../../sim/index.ts';
 import { expandScenario } from '../../../sim/fault/expandPlan.ts';
 import { importDeployment, noOtherFiles } from '../../../sim/importers/deployment/importDeployment.ts';
 import type { ReadText } from '../../../sim/topology/topology.ts';
+import { allProcesses } from '../../../sim/topology/proxies.ts';
 
 const readSeed: ReadText = (file) => readFileSync(new URL(`../../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
 
@@ -28,7 +29,7 @@ describe('scenarios', () => {
     (_name, scenario) => {
       const resolved = expandScenario(resolve(scenario, readSeed), 1);
       const names = new Set([
-        ...resolved.topology.processes.flatMap((process) => [process.name, ...process.aliases]),
+        ...allProcesses(resolved.topology).flatMap((process) => [process.name, ...process.aliases]),
         ...resolved.workload.clients.map((client) => client.name),
         ...resolved.workload.probes.map((probe) => probe.name),
         // What actions start.
