@@ -66,6 +66,7 @@ export const VERSION_SCENARIOS: readonly string[] = [
 export const LEFT_OUT: readonly { readonly scenarios: string; readonly why: string }[] = [
   { scenarios: '`persistence/slow-disk-primary`', why: 'real disks cannot be slowed down here' },
   { scenarios: '`sentinel/clock-jump`', why: 'processes on the same kernel share one clock' },
+  { scenarios: '`sentinel/haproxy-*`', why: 'HAProxy runs only in the simulation' },
   { scenarios: '`*/chaos`', why: 'their generated plans include clock and disk faults' },
   { scenarios: '`cluster/hundred-nodes`', why: 'the machine cannot run a hundred processes alongside other runs' },
   { scenarios: 'the others', why: 'they cover the same behaviour as a listed scenario and take longer' },
