@@ -37,7 +37,7 @@ const memberOf = ({ process, isAlive }: NodeView | SentinelView): Member => ({
 });
 
 const rosterOf = (parts: WorldParts): Roster => {
-  const { views, sentinels, beliefs, processes, machines, clients, cluster } = parts;
+  const { views, sentinels, beliefs, processes, machines, clients, cluster, proxies = [] } = parts;
   const zones = new Map([...machines].map(([name, { zone }]) => [name, zone]));
   return {
     nodes: views.map((view) => ({
@@ -48,11 +48,7 @@ const rosterOf = (parts: WorldParts): Roster => {
       primary: view.primary,
     })),
     sentinels: sentinels.map(memberOf),
-    proxies: parts.proxies.map(({ name, machine, state }) => ({
-      name,
-      machine: machine.name,
-      isAlive: state !== 'dead',
-    })),
+    proxies: proxies.map(({ name, machine, state }) => ({ name, machine: machine.name, isAlive: state !== 'dead' })),
     leader: parts.sentinelLeader()?.process.name ?? null,
     beliefs,
     zones,
@@ -80,7 +76,7 @@ const unknownTarget = (parts: WorldParts, target: string): PlanError => {
         ...ROLES,
         ...(parts.sentinels.length === 0 ? [] : SENTINEL_ROLES),
         ...(parts.cluster.nodes.length === 0 ? [] : CLUSTER_ROWS),
-        ...(parts.proxies.length === 0 ? [] : PROXY_ROLES),
+        ...((parts.proxies ?? []).length === 0 ? [] : PROXY_ROLES),
         ...GROUP_ROWS,
       ].map(({ name }) => name),
     ]),

@@ -31,7 +31,7 @@ export interface WorldParts {
   /** Which faults affected which processes. Faults register themselves when injected. */
   readonly hindrances: Hindrances;
   readonly pods: Pods;
-  readonly proxies: readonly SimProcess[];
+  readonly proxies?: readonly SimProcess[];
   readonly operator: Operator;
   readonly operatorProcess: SimProcess;
   /** Returns the server's password, or `null` if it has none. */
