@@ -189,6 +189,7 @@ const omissionLines = ({ omissions }: Scope): readonly Line[] =>
 const resultLines = (facts: CheckFacts): readonly Line[] => [
   ...availabilityLines(facts),
   ...hostLines(facts),
+  ...proxyLines(facts),
   ...dataLines(facts),
   ...appLines(facts),
   ...findingLines(facts),
@@ -262,6 +263,17 @@ const hostLines = ({ rows, topology }: CheckFacts): readonly Line[] => {
     .slice(0, 1)
     .map(({ name, processes }) => line('host', 'bad', phrase('gate.host', { count: processes.length, host: name })));
 };
+
+/** Whether the proxy sends writes to replicas, and whether a fault of its own stops all writes. */
+const proxyLines = ({ rows, topology: { proxies = [], omissions = [] } }: CheckFacts): readonly Line[] =>
+  proxies.slice(0, 1).flatMap(({ name }) => {
+    const fatal = rows.filter((row) => row.component === name && !isSurvived(row));
+    const isBlind = omissions.some((omission) => omission.name === 'client');
+    return [
+      ...(isBlind ? [phrase('gate.blindProxy', { proxy: name })] : []),
+      ...(fatal.length === 0 ? [] : [phrase('gate.proxy', { proxy: name, faults: namesOf(fatal) })]),
+    ].map((message) => line('host', 'bad', message));
+  });
 
 const dataLines = ({ rows }: CheckFacts): readonly Line[] => {
   const losing = rows.filter(({ verdict }) => verdict === 'loses data');

@@ -10,7 +10,7 @@ import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { unknownName } from '../text/nearest.ts';
 import { PlanError } from './planError.ts';
-import { CLUSTER_ROWS, GROUP_ROWS, ROLES, SENTINEL_ROLES } from './targetRows.ts';
+import { CLUSTER_ROWS, GROUP_ROWS, PROXY_ROLES, ROLES, SENTINEL_ROLES } from './targetRows.ts';
 import type { WorldParts } from './worldParts.ts';
 import {
   BELIEF,
@@ -37,7 +37,7 @@ const memberOf = ({ process, isAlive }: NodeView | SentinelView): Member => ({
 });
 
 const rosterOf = (parts: WorldParts): Roster => {
-  const { views, sentinels, beliefs, processes, machines, clients, cluster } = parts;
+  const { views, sentinels, beliefs, processes, machines, clients, cluster, proxies = [] } = parts;
   const zones = new Map([...machines].map(([name, { zone }]) => [name, zone]));
   return {
     nodes: views.map((view) => ({
@@ -48,6 +48,7 @@ const rosterOf = (parts: WorldParts): Roster => {
       primary: view.primary,
     })),
     sentinels: sentinels.map(memberOf),
+    proxies: proxies.map(({ name, machine, state }) => ({ name, machine: machine.name, isAlive: state !== 'dead' })),
     leader: parts.sentinelLeader()?.process.name ?? null,
     beliefs,
     zones,
@@ -75,6 +76,7 @@ const unknownTarget = (parts: WorldParts, target: string): PlanError => {
         ...ROLES,
         ...(parts.sentinels.length === 0 ? [] : SENTINEL_ROLES),
         ...(parts.cluster.nodes.length === 0 ? [] : CLUSTER_ROWS),
+        ...((parts.proxies ?? []).length === 0 ? [] : PROXY_ROLES),
         ...GROUP_ROWS,
       ].map(({ name }) => name),
     ]),

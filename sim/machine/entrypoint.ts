@@ -15,6 +15,7 @@ import { type Container, prepareNodes, rememberNodes } from '../topology/nodeAdd
 import { monitoredServer, withMonitored } from '../topology/sentinelDirectives.ts';
 import type { AskSentinels, ProcessSpec } from '../topology/topology.ts';
 import { searchPrimary } from './primarySearch.ts';
+import { HaScript, INIT_DONE_EVERY_MS, decidedDirectives } from './haInit.ts';
 
 type Directives = ProcessSpec['directives'];
 
@@ -22,6 +23,8 @@ type Directives = ProcessSpec['directives'];
 const WAIT_FOR_PORT_EVERY_MS = 1000;
 /** How long a primary that sentinels name may take to answer. */
 const ANSWERS_WITHIN_MS = 1000;
+
+const INIT_BACKOFF_MS = 10_000;
 
 const REPLICAOF = 'replicaof';
 
@@ -57,6 +60,7 @@ export const runEntrypoint = (
   };
   const { ask } = entrypoint;
   if (ask === null) proceed(withPrimary(spec.directives, entrypoint.follows));
+  else if (ask.forcesFailover === true) initPod(host, spec, ask, container, start);
   else
     findPrimary(host, spec, ask, container, (answer) => {
       if (answer === 'dead') fail(host, 'the primary that the sentinels name does not answer');
@@ -66,6 +70,36 @@ export const runEntrypoint = (
       else if (ask.otherwise === 'directives') proceed(spec.directives);
       else fail(host, 'no sentinel knows the primary');
     });
+};
+
+/**
+ * The init container of redis-ha runs once for the pod, and again if it fails: the data node runs it, and the sentinel
+ * starts with its result.
+ */
+const initPod = (
+  host: Host,
+  spec: ProcessSpec,
+  ask: AskSentinels,
+  container: Container,
+  start: (directives: Directives) => void,
+): void => {
+  const again = (delayMs: number): void =>
+    void host.setTimer(ms(delayMs), () => initPod(host, spec, ask, container, start));
+  const script = new HaScript(host, spec, ask, container.served);
+  if (spec.kind === 'redis')
+    script.init((decision) =>
+      decision === 'failed' ? again(INIT_BACKOFF_MS) : start(decidedDirectives(spec, decision)),
+    );
+  else if (container.serverConf === undefined)
+    script.findPrimary((primary) =>
+      start(primary === null ? spec.directives : toldOf(spec, container.address, primary)),
+    );
+  else {
+    const conf = container.serverConf();
+    const [, primary, port] = /^replicaof (\S+) (\d+)$/m.exec(conf ?? '') ?? [];
+    if (conf === null) again(INIT_DONE_EVERY_MS);
+    else start(primary === undefined ? spec.directives : withMonitored(spec.directives, primary, Number(port)));
+  }
 };
 
 /** `primary`: undefined leaves the one that is there. */

@@ -21,6 +21,9 @@ import type { Machine } from './machine.ts';
 import { runPreStop } from './preStop.ts';
 import { SimProcess } from './simProcess.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { Container } from '../topology/nodeAddresses.ts';
+import { startSidecar } from './splitBrainSidecar.ts';
+import { INIT_DONE_EVERY_MS } from './haInit.ts';
 
 /** What is left of the grace period for SIGTERM, however long the hook took. */
 export const SHUTDOWN_MS_MIN = 2000;
@@ -47,10 +50,12 @@ export class Kubelet {
   private readonly client: Operator = new Operator();
   private readonly agent: SimProcess;
   private readonly containers: Map<SimProcess, Watched> = new Map();
+  private readonly served: Container['served'];
   private host: Host | null = null;
 
   /** `graceMs`: how long a container may take to end, unless it has its own grace period. */
-  constructor(machine: Machine, graceMs: number) {
+  constructor(machine: Machine, graceMs: number, served: Container['served']) {
+    this.served = served;
     this.machine = machine;
     this.graceMs = graceMs;
     this.agent = new SimProcess(machine, {
@@ -73,6 +78,7 @@ export class Kubelet {
     const watched = this.containers.get(process);
     return (
       process.state !== 'dead' &&
+      !process.isInInit &&
       watched !== undefined &&
       watched.start === process.starts &&
       watched.isStarted &&
@@ -130,11 +136,17 @@ export class Kubelet {
       answeredOnce: new Set(),
     };
     this.containers.set(process, watched);
-    this.agent.submit(() => {
+    const begin = (): void => {
+      if (process.isInInit) {
+        if (this.isCurrent(watched)) this.host?.setTimer(ms(INIT_DONE_EVERY_MS), begin);
+        return;
+      }
+      if (this.host !== null && process.isNewPod) startSidecar(this.host, process, spec, this.served);
       if (startup !== undefined && !isOld) this.repeat(watched, 'startup', startup);
       if (liveness !== undefined) this.repeat(watched, 'liveness', liveness);
       if (readiness !== undefined) this.repeat(watched, 'readiness', readiness);
-    });
+    };
+    this.agent.submit(begin);
   }
 
   private isCurrent({ process, start }: Watched): boolean {

@@ -65,19 +65,27 @@ export const serverProgram = (
     const spec =
       process.version === null ? platform.configured() : { ...platform.configured(), version: process.version };
     const isPrepared =
-      (process.starts === 1 && !platform.isAdded) || (configFileOf(spec) === 'ofPod' && !process.isNewPod);
+      (process.starts === 1 && !platform.isAdded) ||
+      (configFileOf(spec) === 'ofPod' && !process.isNewPod && !process.isInInit);
+    process.isInInit = spec.entrypoint?.ask?.forcesFailover === true;
     const container: Container = {
       address: process.machine.address,
       addressOf: platform.addressOf,
       served: platform.served,
       read: (file) => process.directory.find(file)?.content.read() ?? null,
       write: (file, text) => writeAtStart(process.directory, file, text),
+      serverConf: () =>
+        process.machine.processes
+          .find(({ server }) => server !== null)
+          ?.directory.find(CONFIG_FILE)
+          ?.content.read() ?? null,
       sentinelConf: () =>
         process.machine.processes
           .map((one) => one.directory.find(SENTINEL_FILE)?.content.read() ?? null)
           .find((text) => text !== null) ?? null,
     };
     runEntrypoint(host, spec, container, isPrepared, (directives) => {
+      process.isInInit = false;
       run(host, spec, process, withPort(spec, directives), { bugs, hasExactExpiry: platform.hasExactExpiry ?? true });
     });
   };

@@ -33,6 +33,8 @@ export class Names {
   readonly ttlMicros: number | null;
   /** Extra delay for the answer that a name does not exist. */
   readonly unknownNameMicros: number;
+  /** Names whose connections are spread over their addresses at random, as by a Service. */
+  readonly balanced: Set<string> = new Set();
   private readonly kernel: Kernel;
   private readonly records: Map<Bytes, NameRecord> = new Map();
   /** Service names and their current endpoints. */

@@ -6,7 +6,7 @@ import type { DatasetSize } from './size.ts';
 import { ScenarioError, type VersionName, configName } from '../../engine/index.ts';
 import type { Phrase } from '../text/phrase.ts';
 import type { Dns, DockerDns } from './dns.ts';
-import type { HealthProbes, Pod, PreStop, RestartDelays } from './platform.ts';
+import type { HealthProbes, Pod, PreStop, RestartDelays, Sidecar } from './platform.ts';
 
 /** The version of a process that does not set `version`. */
 export const VERSION_DEFAULT: VersionName = 'redis-7.0';
@@ -85,6 +85,11 @@ export interface AskSentinels {
   readonly keepsRole?: boolean;
   /** How long a data node that the sentinels report as the primary waits for them to promote a healthy replica. */
   readonly failoverWaitMs?: number;
+  /**
+   * Run the init script of the chart redis-ha instead, which forces a failover if the primary does not reply. It runs once
+   * for a pod, and has its own attempts and pauses.
+   */
+  readonly forcesFailover?: boolean;
 }
 
 export interface AskedServers {
@@ -136,7 +141,8 @@ export interface NodeNames {
 
 export interface ProcessSpec {
   readonly name: string;
-  readonly kind: ProcessKind;
+  /** `proxy` appears only in a topology's `proxies`. */
+  readonly kind: ProcessKind | 'proxy';
   /** The name of the machine that the process runs on. */
   readonly machine: string;
   readonly port: number;
@@ -178,6 +184,7 @@ export interface ProcessSpec {
   readonly restartDelays?: RestartDelays;
   readonly probes?: HealthProbes;
   readonly preStop?: PreStop;
+  readonly sidecar?: Sidecar;
   /** The time between SIGTERM and SIGKILL when the container is stopped (`stop_grace_period`). A pod has its own. */
   readonly graceMs?: number;
   /** The aliases that are platform services. They route to the pod only while it is ready. */
@@ -228,15 +235,16 @@ export interface LeftOut {
 /**
  * The parts of a deployment that may not be modelled:
  *
- * - `proxy`: a proxy in front of Redis.
+ * - `proxy`: a proxy in front of Redis, other than an HAProxy whose configuration was read.
  * - `operator`: an operator.
  * - `patch`: a Kustomize patch.
- * - `sidecar`: a sidecar that restarts servers.
+ * - `sidecar`: a sidecar that restarts servers. Only earlier releases report it.
  * - `service`: a service that may run Redis.
  * - `script`: a start script, Kubernetes probe or hook.
  * - `setting`: a setting.
  * - `storage`: storage that is cleared more often than the container is replaced.
  * - `file`: a file that was not provided.
+ * - `client`: clients that stay connected to a replica to which a proxy has sent them.
  */
 export const OMISSION_NAMES = [
   'proxy',
@@ -248,6 +256,7 @@ export const OMISSION_NAMES = [
   'setting',
   'storage',
   'file',
+  'client',
 ] as const;
 
 export type OmissionName = (typeof OMISSION_NAMES)[number];
@@ -278,6 +287,11 @@ export interface Topology {
   readonly name: string;
   readonly machines: readonly MachineSpec[];
   readonly processes: readonly ProcessSpec[];
+  /**
+   * The instances of HAProxy through which clients connect. Their `directives` are the lines of haproxy.cfg, and their
+   * `port` is the one for writes.
+   */
+  readonly proxies?: readonly ProcessSpec[];
   readonly cluster?: ClusterSetup;
   /** The dataset size and write rate. Default: only what the clients write. */
   readonly size?: DatasetSize;

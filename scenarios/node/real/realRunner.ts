@@ -79,6 +79,11 @@ export class RealRunner {
     await Promise.race([this.interrupted, null]);
     if (job.scenario.topology.dns !== undefined)
       throw new ScenarioError(said`topology.dns: is supported only in the simulation`);
+    const [proxy] = job.scenario.topology.proxies ?? [];
+    if (proxy !== undefined)
+      throw new ScenarioError(
+        said`${proxy.origin}: HAProxy runs only in the simulation; to run on real Redis, remove it from the deployment`,
+      );
     const why = job.network === 'proxies' ? null : whyNotReal(expandScenario(job.scenario, job.seed));
     if (why !== null) throw new ScenarioError(why);
     const names = runNames(process.pid, ++this.ordinal);

@@ -21,16 +21,10 @@ import { olderPods } from './olderPods.ts';
 import { valkeyPods } from './valkeyPods.ts';
 import { readValues } from './valuesFiles.ts';
 import { withTls } from '../tlsLines.ts';
-import { omitted } from '../omitted.ts';
 import { IN_MEMORY } from '../images/dataDirectory.ts';
 
 /** Charts with another name than their product's. */
 const GUESSED: Readonly<Partial<Record<Chart['kind'], string>>> = { cluster: 'redis-cluster', older: 'redis 13' };
-
-const UNSPLIT = omitted(
-  'sidecar',
-  said`redis-ha checks every minute that each Redis server and the sentinels report the same primary, and restarts the server if not: this is not modelled`,
-);
 
 /** Several files are merged as Helm does it: later ones win. `wanted`: see `findChart`. Throws `ScenarioError`. */
 export const importHelmValues = (
@@ -47,7 +41,7 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
   if (chart.isGuessed) {
     reader.warn('', said`does not identify its chart; assuming Bitnami's ${GUESSED[chart.kind] ?? chart.product}`);
   }
-  const { processes, ...pods } = podsOf(reader, chart);
+  const { processes, proxies, ...pods } = podsOf(reader, chart);
   for (const section of ['master', 'replica']) {
     const path = `${section}.persistence`;
     if (
@@ -72,18 +66,15 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
       restartDelays: KUBERNETES_DELAYS,
       ...version,
     })),
+    ...(proxies === undefined ? {} : { proxies }),
     ...told(
       [...warnings, ...reader.warnings],
-      [
-        ...versions.notes,
-        ...(versions.isEarlier ? [] : chartNotes(reader, chart)),
-        ...(chart.kind === 'ha' ? [UNSPLIT] : []),
-      ],
+      [...versions.notes, ...(versions.isEarlier ? [] : chartNotes(reader, chart))],
     ),
   };
 };
 
-const podsOf = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
+const podsOf = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes' | 'proxies' | 'cluster'> => {
   switch (chart.kind) {
     case 'cluster':
       return clusterPods(reader, chart);

@@ -14,6 +14,7 @@ import { objectsOf } from './objects.ts';
 import { releasesIn } from './release.ts';
 import { importRendered } from './renderedChart.ts';
 import { importRenderedOfficial } from './renderedOfficial.ts';
+import { withPodProxies } from './podProxies.ts';
 
 /** All files together are one deployment. `applications`: see `importDeployment`. `chart`: see `findChart`. Throws `ScenarioError`. */
 export const importKubernetes = (
@@ -31,15 +32,17 @@ export const importKubernetes = (
   const releases = releasesIn(manifests, { given: others, read }, warn);
   const stranger = others.find(({ file }) => !releases.some(({ valueFiles }) => valueFiles?.includes(file)));
   if (stranger !== undefined) throw doesNotGo(stranger, own[0] ?? stranger);
-  if (releases.length > 0) return importRelease(releases, warnings.all, versions, chart);
+  const withProxies = (servers: Topology): Topology =>
+    withPodProxies(servers, objectsOf(files, read, manifests), read, applications);
+  if (releases.length > 0) return withProxies(importRelease(releases, warnings.all, versions, chart));
   const [first] = manifests;
   if (first === undefined) throw refuse({ file: files[0]?.file ?? '', line: 1, key: 'file' }, said`is empty`);
   const objects = objectsOf(files, read, manifests);
   for (const warning of warnings.all) objects.reader.note(warning);
-  return (
+  return withProxies(
     importOperated(objects, versions) ??
-    importRendered(objects, versions) ??
-    importRenderedOfficial(objects, versions) ??
-    importPods(objects, read, applications, versions)
+      importRendered(objects, versions) ??
+      importRenderedOfficial(objects, versions) ??
+      importPods(objects, read, applications, versions),
   );
 };

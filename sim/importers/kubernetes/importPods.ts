@@ -37,6 +37,7 @@ import { isSentinel, runsRedis, serversIn } from './podServers.ts';
 import { type Pod, type Workload, podsOf, workloadOf } from './workloads.ts';
 import { omitted } from '../omitted.ts';
 import { mayProxyRedis } from '../images/images.ts';
+import { isHaproxy } from '../proxy/deployProxies.ts';
 
 /** A server in a pod. */
 interface PodNode {
@@ -103,7 +104,8 @@ const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], appli
     .filter(
       (container) =>
         container.kind === 'map' && !runsRedis(container) && !applications.includes(textAt(container, 'name')),
-    );
+    )
+    .filter((container) => !isHaproxy(textAt(container, 'image')));
   const proxies = all.filter((container) => mayProxyRedis(textAt(container, 'image'), container));
   for (const proxy of proxies)
     reader.warn(
