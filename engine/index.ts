@@ -52,4 +52,4 @@ export {
   SENTINEL_EVENT,
   SENTINEL_FIELD,
 } from './protocol/sentinelNames.ts';
-export { INFO_REPLICATION, configName, roleOfWord } from './protocol/wireNames.ts';
+export { INFO_REPLICATION, configName, roleOfWord, roleWord } from './protocol/wireNames.ts';

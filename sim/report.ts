@@ -420,6 +420,8 @@ export interface RunReport {
   readonly failovers?: readonly (FailoverReport | ClusterFailoverReport)[];
   /** Present only for Sentinel deployments. */
   readonly sentinels?: readonly SentinelReport[];
+  /** Present only if a Kubernetes operator manages the deployment. */
+  readonly operator?: OperatorReport;
   /** One report per application instance. Present only if applications ran. */
   readonly apps?: readonly AppReport[];
   readonly verdicts: readonly VerdictReport[];
@@ -439,3 +441,27 @@ export const sentinelFailovers = ({ failovers = [] }: Pick<RunReport, 'failovers
 /** Returns the cluster failovers in a report. */
 export const clusterFailovers = ({ failovers = [] }: Pick<RunReport, 'failovers'>): readonly ClusterFailoverReport[] =>
   failovers.filter((failover): failover is ClusterFailoverReport => !('sentinel' in failover));
+
+/** What a Kubernetes operator did in a run. */
+export interface OperatorReport {
+  /** The name of its process. */
+  readonly name: string;
+  /** The custom resource that it reconciles. */
+  readonly resource: string;
+  /** The operator and the version whose source was modelled. It was read, not run. */
+  readonly software: string;
+  /** The first thousand actions, in order. `omitted` counts the others. */
+  readonly actions: readonly OperatorAction[];
+  readonly omitted: number;
+}
+
+/** A change that a Kubernetes operator made, or with `wait`, a new reason why its passes end unfinished. */
+export interface OperatorAction {
+  readonly atMs: number;
+  readonly kind: 'promote' | 'attach' | 'label' | 'delete' | 'monitor' | 'reset' | 'meet' | 'wait';
+  /** The pod that it changed, or `null` for `wait`. */
+  readonly pod: string | null;
+  readonly text: string;
+  /** `text` in localisable form. */
+  readonly phrase: Phrase;
+}

@@ -41,6 +41,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/client',
   'sim/trace',
   'sim/machine',
+  'sim/operators',
   'sim/check',
   'sim/fault',
   'sim/importers',

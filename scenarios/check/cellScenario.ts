@@ -3,10 +3,11 @@
  * with it as a deployment of this configuration may need to recover by itself.
  */
 import { APPS_CHECK } from '../../sim/check/evidence/appsServed.ts';
-import { POD_START_MS } from '../../sim/fault/podKinds.ts';
+import { POD_START_MS } from '../../sim/machine/pods.ts';
 import { SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { patienceMs } from '../../sim/topology/platform.ts';
+import { RECONCILE_EVERY_MS } from '../../sim/topology/kubeOperator.ts';
+import { evictedAfterMs, patienceMs } from '../../sim/topology/platform.ts';
 import { type Topology, directiveOf, downAfterMsOf } from '../../sim/topology/topology.ts';
 import { type Cell, type PlacedApp, isUpkeep, planOf } from './failures.ts';
 import { onEveryShard } from './largeClusters.ts';
@@ -63,6 +64,22 @@ const probedWithinMs = (topology: Topology): number =>
     ),
   );
 
+/** An operator may need a pass to notice a change, and another to finish its repair. */
+const reconciledWithinMs = ({ operator }: Topology): number => (operator === undefined ? 0 : 2 * RECONCILE_EVERY_MS);
+
+/** From the loss of its node until a Deployment has replaced a primary that nothing else replaces; 0: none does. */
+const evictedWithinMs = (topology: Topology): number =>
+  Math.max(
+    0,
+    ...topology.processes.map((process) => {
+      const pod = topology.machines.find(({ name }) => name === process.machine)?.pod;
+      const afterMs = pod?.inDeployment === true ? evictedAfterMs(pod) : Infinity;
+      return afterMs > WITHIN_MS_MAX || directiveOf(process, 'replicaof') !== null
+        ? 0
+        : afterMs + replacedWithinMs(topology, process.machine);
+    }),
+  );
+
 /** How long a failure stands: what a deployment of this configuration needs to recover by itself, if it ever does. */
 export const withinOf = (topology: Topology): number => {
   const downAfter = downAfterMsOf(topology);
@@ -71,8 +88,9 @@ export const withinOf = (topology: Topology): number => {
       ? NODE_TIMEOUTS * nodeTimeoutMsOf(topology)
       : downAfter > 0
         ? downAfter + ELECTION_MS
-        : 0;
-  return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, needed + NEWS_MS, probedWithinMs(topology) + NEWS_MS));
+        : evictedWithinMs(topology);
+  const longest = Math.max(needed, probedWithinMs(topology)) + reconciledWithinMs(topology);
+  return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, longest + NEWS_MS));
 };
 
 /** How long the run of a cell goes on behind the strike: an update takes its time. */
@@ -81,7 +99,7 @@ const lastingMs = (topology: Topology, { failures }: Cell, withinMs: number): nu
   const updated = failures.flatMap(({ component, fault }) => (fault === 'rolling update' ? component.machines : []));
   const pausesMs = topology.machines
     .filter(({ name }) => updated.includes(name))
-    .reduce((sum, { pod }) => sum + (pod?.update?.minReadyMs ?? 0), 0);
+    .reduce((sum, { pod }) => sum + (pod?.update?.minReadyMs ?? 0) + reconciledWithinMs(topology), 0);
   return Math.min(
     UPKEEP_MS_MAX,
     Math.max(
@@ -112,7 +130,7 @@ export const cellScenario = (
     name: `${topology.name}: ${cell.name}`,
     plan: planOf(cell, STRIKE_MS, bystanders, topology),
     durationMs: STRIKE_MS + lastingMs(topology, cell, withinMs),
-    settlingMs: SETTLING_MS,
+    settlingMs: SETTLING_MS + reconciledWithinMs(topology),
     restartsIfDown: true,
     // Who is replaced, and whether anybody serves in the end, is what the table tells.
     expects: {

@@ -10,7 +10,7 @@ import { said } from '../../engine/core/said.ts';
 import { GRACE_MS } from '../../sim/fault/containerKinds.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import { type Topology, directiveOf } from '../../sim/topology/topology.ts';
 import { at } from '../authoring/plan.ts';
 import { type Component, componentsOf, pairsOf } from './components.ts';
 import { type Replication, replicationsOf } from './replications.ts';
@@ -79,6 +79,26 @@ export const singleFailures = (topology: Topology): readonly Cell[] =>
   componentsOf(topology).flatMap((component) =>
     faultsOf(component, topology).map((fault) => cellOf([{ component, fault }])),
   );
+
+/** A Kubernetes operator is down, alone and while the first primary fails. */
+export const operatorFailures = (topology: Topology): readonly Cell[] => {
+  const { operator, processes, cluster } = topology;
+  if (operator === undefined) return [];
+  const { name } = operator;
+  const down: Failure = {
+    component: { kind: 'machine', name, machines: [name], others: [], processes: [name] },
+    fault: 'power',
+  };
+  const primary =
+    cluster?.create[0] ?? processes.find((one) => one.kind === 'redis' && directiveOf(one, 'replicaof') === null)?.name;
+  const others = singleFailures(topology)
+    .flatMap(({ failures }) => failures)
+    .filter(
+      ({ component: { kind, processes: hit }, fault }) =>
+        kind !== 'zone' && hit.includes(primary ?? '') && ['kill', 'replace', 'power'].includes(fault),
+    );
+  return [cellOf([down]), ...others.map((other) => cellOf([down, other]))];
+};
 
 const faultsOf = (component: Component, topology: Topology): readonly FailureFault[] =>
   component.isSharedHost === true
@@ -150,7 +170,7 @@ const overlap = (left: Failure, right: Failure): boolean => {
 
 /** The cell of that name. Throws `ScenarioError` where there is none. */
 export const cellCalled = (topology: Topology, name: string): Cell => {
-  const singles = singleFailures(topology);
+  const singles = [...singleFailures(topology), ...operatorFailures(topology).slice(0, 1)];
   const failures = name
     .split('+')
     .map((part) => part.trim())

@@ -11,7 +11,7 @@ import type { CellApp, CellOutcome, Unserved } from './cellRun.ts';
 import { cellScenario, wholeScenario, withinOf } from './cellScenario.ts';
 import { checkOutcomeOf } from './checkOutcome.ts';
 import { COMPONENT_KINDS } from './components.ts';
-import { type Cell, type PlacedApp, pairedFailures, singleFailures } from './failures.ts';
+import { type Cell, type PlacedApp, operatorFailures, pairedFailures, singleFailures } from './failures.ts';
 import type { Found } from './findings/findFindings.ts';
 import { type Twin, twinsOf } from './interchangeable.ts';
 import { type Requirements, appliesTo } from './requirements.ts';
@@ -69,7 +69,7 @@ export class FaultTable {
   private readonly samples: Map<Cell, Sample> = new Map();
 
   constructor(topology: Topology, plan: TablePlan) {
-    const all = [...singleFailures(topology), ...(plan.pairs.max === 0 ? [] : pairedFailures(topology))];
+    const all = [...singleFailures(topology), ...operatorFailures(topology), ...(plan.pairs.max === 0 ? [] : pairedFailures(topology))];
     this.topology = topology;
     this.plan = plan;
     this.all = all.length;

@@ -7,7 +7,7 @@ import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { type Wording, allOf, phrase } from '../text/phrase.ts';
 import { milliseconds, text } from '../schema/parameters.ts';
-import { POD_START_MS } from './podKinds.ts';
+import { POD_START_MS } from '../machine/pods.ts';
 import { type KindRow, type Strike, action, fault, numberOf, onProcess, textOf, together } from './strikes.ts';
 import { resolveMachine, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';

@@ -9,7 +9,8 @@
 import { ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { type RandomStream, Streams } from '../random/streams.ts';
-import { withSurgePods } from '../topology/sparePods.ts';
+import { evictedAfterMs } from '../topology/platform.ts';
+import { withSuccessors } from '../topology/sparePods.ts';
 import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../scenario.ts';
 import { CHAOS_BOUNDS } from './generate/bounds.ts';
 import { CHAOS_ROWS } from './generate/chaosKinds.ts';
@@ -18,7 +19,7 @@ import { type ChaosRow, type Ground, groundOf } from './generate/ground.ts';
 export const isExpanded = (scenario: ResolvedScenario): scenario is ExpandedScenario => Array.isArray(scenario.plan);
 
 /**
- * Returns the scenario with its plan expanded into a list of steps, and with the pods that its rolling updates add. Throws `ScenarioError` for a fault kind that the
+ * Returns the scenario with its plan expanded into a list of steps, and with the pods that its rolling updates and evictions add. Throws `ScenarioError` for a fault kind that the
  * topology does not support.
  */
 export const expandScenario = (scenario: ResolvedScenario, seed: number): ExpandedScenario => {
@@ -32,7 +33,13 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
     ? scenario
     : { ...scenario, plan: chaos(scenario, scenario.plan as PlanGenerator, new Streams(seed)) };
   const { plan, topology } = expanded;
-  const surged = plan.some((entry) => entry.do === 'rollingUpdate') ? withSurgePods(topology) : topology;
+  const has = (kind: string): boolean => plan.some((entry) => entry.do === kind);
+  const surged = withSuccessors(
+    topology,
+    (pod) =>
+      (has('rollingUpdate') && (pod.update?.surgeMax ?? 0) > 0) ||
+      ((has('power') || has('partition')) && pod.inDeployment === true && scenario.durationMs > evictedAfterMs(pod)),
+  );
   return surged === topology ? expanded : { ...expanded, topology: surged };
 };
 

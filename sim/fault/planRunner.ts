@@ -116,6 +116,7 @@ export class PlanRunner {
       step.outcome = outcome;
       step.isRefused = isRefused;
     });
+    this.parts.pods.noticeNodes();
     const kind = step.row.isFault ? KIND.fault : KIND.action;
     const event = kernel.observe(
       kind,
@@ -163,6 +164,7 @@ export class PlanRunner {
     );
     if (step.hindrance !== null) this.parts.hindrances.end(step.hindrance, event, kernel.now);
     undo();
+    this.parts.pods.noticeNodes();
   }
 
   private schedule(step: PlanStep, at: Micros): void {

@@ -3,15 +3,12 @@
  * the place of each.
  */
 import type { Machine } from '../machine/machine.ts';
-import type { Pods } from '../machine/pods.ts';
+import { POD_START_MS, type Pods } from '../machine/pods.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
 import { milliseconds, whole } from '../schema/parameters.ts';
 import { type KindRow, action, numberOf } from './strikes.ts';
 import { resolveMachines } from './target.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
-
-/** A sandbox, volumes and containers from images that are there: seconds. */
-export const POD_START_MS = 2000;
 
 const SCALE_MAX = 256;
 

@@ -49,7 +49,7 @@ export const strategyAt = (
 });
 
 /** Throws `ScenarioError` for a strategy that Kubernetes rejects. */
-export const readUpdate = (reader: UpdateReader, set: UpdatedSet): Pick<Pod, 'update'> => {
+export const readUpdate = (reader: UpdateReader, set: UpdatedSet): Pick<Pod, 'update' | 'inDeployment'> => {
   const isDeployment = set.kind === 'Deployment';
   const other = isDeployment ? 'Recreate' : 'OnDelete';
   const type = reader.text(set.type, '') || 'RollingUpdate';
@@ -67,7 +67,10 @@ export const readUpdate = (reader: UpdateReader, set: UpdatedSet): Pick<Pod, 'up
     ...(type === 'Recreate' ? {} : isDeployment ? surgeOf(reader, set) : partitionOf(reader, set)),
     ...(seconds === 0 ? {} : { minReadyMs: Math.min(seconds, SECONDS_MAX) * MS_PER_SECOND }),
   };
-  return update.strategy === 'rolling' && Object.keys(update).length === 1 ? {} : { update };
+  return {
+    ...(update.strategy === 'rolling' && Object.keys(update).length === 1 ? {} : { update }),
+    ...(isDeployment ? { inDeployment: true } : {}),
+  };
 };
 
 /** A number of pods or a percentage of them. */

@@ -17,6 +17,7 @@ import { type Phrase, type Wording, inWords, phrase } from '../text/phrase.ts';
 import type { HealthProbe, HealthQuestion } from '../topology/platform.ts';
 import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
 import { LOOPBACK } from '../net/netStack.ts';
+import { type HookPod, runFailoverHook } from './failoverHook.ts';
 import type { Machine } from './machine.ts';
 import { runPreStop } from './preStop.ts';
 import { SimProcess } from './simProcess.ts';
@@ -44,14 +45,16 @@ const timedOut = (timeoutMs: number): string => `no answer within ${timeoutMs} m
 export class Kubelet {
   private readonly machine: Machine;
   private readonly graceMs: number;
+  private readonly served: HookPod['served'];
   private readonly client: Operator = new Operator();
   private readonly agent: SimProcess;
   private readonly containers: Map<SimProcess, Watched> = new Map();
   private host: Host | null = null;
 
   /** `graceMs`: how long a container may take to end, unless it has its own grace period. */
-  constructor(machine: Machine, graceMs: number) {
+  constructor(machine: Machine, graceMs: number, served: HookPod['served']) {
     this.machine = machine;
+    this.served = served;
     this.graceMs = graceMs;
     this.agent = new SimProcess(machine, {
       name: `${machine.name}/kubelet`,
@@ -107,12 +110,10 @@ export class Kubelet {
       }
       // A hook that hangs is left to itself.
       this.host.setTimer(ms(graceMs), terminate);
-      runPreStop(
-        { host: this.host, client: this.client, address: this.machine.address },
-        watched.spec,
-        watched.spec.preStop,
-        terminate,
-      );
+      const { failover } = watched.spec.preStop;
+      const place = { host: this.host, client: this.client, address: this.machine.address };
+      if (failover === undefined) runPreStop(place, watched.spec, watched.spec.preStop, terminate);
+      else runFailoverHook({ ...place, served: this.served }, watched.spec, failover, terminate);
     });
   }
 
@@ -224,7 +225,8 @@ export class Kubelet {
         watched.spec,
         question,
         (answer) => {
-          if (!question.wants.some((wanted) => answer.includes(wanted))) over(answer);
+          const isIn = (text: string): boolean => answer.includes(text);
+          if (!question.wants.some(isIn) || question.rejects?.some(isIn) === true) over(answer);
           else {
             if (question.once === true) watched.answeredOnce.add(question);
             askNext(index + 1);

@@ -8,14 +8,16 @@
  * Source: Kubernetes, "Pod Lifecycle", "StatefulSets: rolling updates", "Safely Drain a Node", "Disruptions" and
  * "Nodes: heartbeats".
  */
-import { bytes, micros } from '../../engine/index.ts';
+import { type Bytes, bytes, micros } from '../../engine/index.ts';
 import { parseServerName } from '../client/redisClient.ts';
 import type { Network } from '../net/network.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import { Later } from '../time/simEvent.ts';
 import { addressAt } from '../topology/addresses.ts';
+import { evictedAfterMs } from '../topology/platform.ts';
 import type { MachineSpec, ProcessSpec, Topology } from '../topology/topology.ts';
+import { Heartbeats } from './heartbeats.ts';
 import { Kubelet, SHUTDOWN_MS_MIN } from './kubelet.ts';
 import type { Machine } from './machine.ts';
 import { type Controller, Rollout } from './rollout.ts';
@@ -25,10 +27,8 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 const GRACE_MS_DEFAULT = 30_000;
 /** A controller looks so often whether a pod is ready. */
 const LOOK_EVERY_MS = 1000;
-/**
- * After so long without a word from it a node counts as lost (node-monitor-grace-period), and its pods as not ready.
- */
-const NODE_LOST_MS = 40_000;
+/** A sandbox, volumes and containers from images that are there: seconds. */
+export const POD_START_MS = 2000;
 /** An eviction that the disruption budget forbids is tried again after this. */
 const EVICT_EVERY_MS = 5000;
 
@@ -42,17 +42,42 @@ interface Member {
   isAway: boolean;
   /** Whether the pod is no part of its set now: it is spare, was scaled away, or has a successor. */
   isSpare: boolean;
+  /** When the current pod was created, in simulated microseconds. */
+  createdAt: number;
+  readonly addresses: Bytes[];
+}
+
+interface Service {
+  members: readonly Member[];
+  /** The addresses that it routes to. */
+  listed: string;
+  readonly isByLabel?: true;
+}
+
+/** A pod as the API server shows it. */
+export interface PodStatus {
+  /** A pod on a lost node stays `running` until it is evicted, and then `terminating` until the node is back. */
+  readonly phase: 'pending' | 'running' | 'terminating';
+  readonly isReady: boolean;
+  /** Whether an update has yet to replace it. */
+  readonly isOutdated: boolean;
+  /** In simulated microseconds. */
+  readonly createdAt: number;
+  /** The addresses that the pods of this name have had. */
+  readonly addresses: readonly Bytes[];
 }
 
 export class Pods {
+  readonly heartbeats: Heartbeats = new Heartbeats();
   private readonly kernel: Kernel;
   private readonly network: Network;
   /** The pods, in topology order. */
   private readonly members: readonly Member[];
-  /** Services by name. `listed` holds the addresses that a service routes to. */
-  private readonly services: Map<string, { readonly members: readonly Member[]; listed: string }> = new Map();
-  /** The pods that an update has yet to replace. */
-  private readonly outdated: Set<Machine> = new Set();
+  private readonly services: Map<string, Service> = new Map();
+  /** The pods that an update has yet to replace, and when it began. */
+  private readonly outdated: Map<Machine, number> = new Map();
+  /** By set: the number of pods that it was scaled to. */
+  private readonly sizes: Map<string, number> = new Map();
   private addresses = 0;
 
   constructor(
@@ -77,8 +102,10 @@ export class Pods {
           spec,
           isAway,
           isSpare: isAway,
+          createdAt: 0,
+          addresses: [machine.address],
           names: processes.flatMap((one) => (one.machine === spec.name ? [one.name, ...one.aliases] : [])),
-          kubelet: hasAgent ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT) : null,
+          kubelet: hasAgent ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT, (places) => this.served(places)) : null,
         },
       ];
     });
@@ -105,10 +132,94 @@ export class Pods {
     }
   }
 
-  /** The platform notices a failed host only after a delay. */
-  private seemsReady({ machine, isAway }: Member): boolean {
-    const lostAt = machine.powerLosses.at(-1) ?? 0;
-    return machine.isUp ? this.isReady(machine) : !isAway && this.kernel.now - lostAt < NODE_LOST_MS * MICROS_PER_MS;
+  /** The readiness that the control plane knows: it notices a silent node only after a delay. */
+  private seemsReady({ machine }: Member): boolean {
+    return this.heartbeats.assumedReady(machine) ?? this.isReady(machine);
+  }
+
+  /** Call it whenever a machine may have lost or regained its power or its links. */
+  noticeNodes(): void {
+    const { heartbeats } = this;
+    for (const member of this.members) {
+      const { machine, spec, isAway } = member;
+      const isSilent = !isAway && (!machine.isUp || (spec.pod !== undefined && heartbeats.isCutOff(machine)));
+      if (isSilent === heartbeats.isSilent(machine)) continue;
+      if (isSilent) {
+        heartbeats.fallSilent(machine, !machine.isUp || this.isReady(machine));
+        if (spec.pod?.inDeployment === true && this.inSet(spec.pod.set).some(({ isSpare }) => isSpare))
+          this.after(evictedAfterMs(spec.pod), () => this.replaceElsewhere(member));
+        continue;
+      }
+      const wasEvicted = heartbeats.isEvicted(machine, spec.pod);
+      heartbeats.hear(machine);
+      // Only now does the kubelet learn that its pod was deleted.
+      if (wasEvicted && member.isSpare) this.remove(machine, () => {});
+      else if (wasEvicted) this.replace(machine, POD_START_MS, () => {});
+    }
+  }
+
+  /** A Deployment starts a new pod while the evicted one, if it has power, keeps running. */
+  private replaceElsewhere(old: Member): void {
+    const { heartbeats } = this;
+    if (old.isSpare || !heartbeats.isEvicted(old.machine, old.spec.pod)) return;
+    const set = this.inSet(old.spec.pod?.set ?? '');
+    const free = set.filter(({ isSpare, isAway, machine }) => isSpare && isAway && !heartbeats.isCutOff(machine));
+    const fresh = free.find(({ machine }) => machine.name.startsWith(old.machine.name)) ?? free[0];
+    if (fresh === undefined) return;
+    old.isSpare = true;
+    fresh.isSpare = false;
+    const controller = this.controller(set, POD_START_MS);
+    controller.add(fresh.machine, old.machine, () =>
+      controller.when(
+        () => this.isReady(fresh.machine),
+        () => this.publish(set, fresh),
+      ),
+    );
+  }
+
+  /** The pod as the API server shows it; null: there is no such pod now. */
+  statusOf(machine: Machine): PodStatus | null {
+    const member = this.memberOf(machine);
+    if (member === null) return null;
+    const { isAway, isSpare, spec, createdAt, addresses } = member;
+    const isEnding = isAway
+      ? machine.processes.some(({ state }) => state !== 'dead')
+      : this.heartbeats.isEvicted(machine, spec.pod);
+    if (isAway && isSpare && !isEnding) return null;
+    return {
+      phase: isEnding ? 'terminating' : isAway ? 'pending' : 'running',
+      isReady: this.seemsReady(member),
+      isOutdated: this.isOutdated(member),
+      createdAt,
+      addresses,
+    };
+  }
+
+  private isOutdated({ machine, createdAt }: Member): boolean {
+    return createdAt <= (this.outdated.get(machine) ?? -1);
+  }
+
+  /** The number of pods that the machine's set should have. */
+  sizeOf(machine: Machine): number {
+    const set = this.memberOf(machine)?.spec.pod?.set ?? '';
+    return this.sizes.get(set) ?? this.inSet(set).filter(({ spec }) => spec.pod?.isSpare !== true).length;
+  }
+
+  /** Makes a service select these pods, as a label does. A pod that is created again has lost the label. */
+  select(name: string, machines: readonly Machine[]): void {
+    const members = machines.flatMap((machine) => this.memberOf(machine) ?? []);
+    const { names } = this.network;
+    const addresses = machines.map(({ address }) => address);
+    this.services.set(name, { members, listed: this.services.get(name)?.listed ?? '', isByLabel: true });
+    const record = names.find(bytes(name));
+    if (record !== null && addresses.length > 0 && addresses.join() !== record.addresses.join())
+      names.set(bytes(name), addresses, record.ttlMicros);
+    this.route();
+  }
+
+  /** The pods that a service selects, ready or not. */
+  selected(name: string): readonly Machine[] {
+    return (this.services.get(name)?.members ?? []).map(({ machine }) => machine);
   }
 
   /** Registers a process of the deployment. Its Kubernetes probes and hooks apply from its first start. */
@@ -230,6 +341,7 @@ export class Pods {
     changed: (machine: Machine) => void,
   ): readonly Machine[] {
     const all = set.flatMap((machine) => this.memberOf(machine) ?? []);
+    this.sizes.set(all[0]?.spec.pod?.set ?? '', Math.min(count, all.length));
     // After a surge, the pods that exist need not be the first ones.
     const members = [...all.filter(({ isSpare }) => !isSpare), ...all.filter(({ isSpare }) => isSpare)];
     const coming = members.slice(0, count).filter(({ isAway }) => isAway);
@@ -272,6 +384,7 @@ export class Pods {
     const member = this.memberOf(machine);
     if (member === null || member.isAway || !machine.isUp) return false;
     member.isAway = true;
+    this.heartbeats.hear(machine);
     const { processes } = machine;
     const living = new Set(processes.filter(({ state }) => state !== 'dead'));
     const leave = (): void => {
@@ -309,18 +422,20 @@ export class Pods {
     const members = set.flatMap((machine) => this.memberOf(machine) ?? []);
     const present = members.filter(({ isSpare }) => !isSpare).map(({ machine }) => machine);
     const update = members[0]?.spec.pod?.update ?? { strategy: 'rolling' };
+    for (const machine of present) this.outdated.set(machine, this.kernel.now);
     const outdated = new Rollout(this.controller(members, startMs), present, update, (machine) => {
       this.outdated.delete(machine);
       replaced(machine);
     }).start(set.filter((machine) => !present.includes(machine)));
-    for (const machine of outdated) this.outdated.add(machine);
+    for (const machine of present) if (!outdated.includes(machine)) this.outdated.delete(machine);
     return outdated;
   }
 
   private controller(set: readonly Member[], startMs: number): Controller {
     const memberOf = (pod: Machine): Member => set.find(({ machine }) => machine === pod) as Member;
     return {
-      isReady: (pod) => this.isReady(pod),
+      isReady: (pod) => this.isReady(pod) && this.seemsReady(memberOf(pod)),
+      isOutdated: (pod) => this.isOutdated(memberOf(pod)),
       isRemovable: (pod) => pod.isUp && !memberOf(pod).isAway,
       remove: (pod, gone) => this.removeForNow(pod, startMs, gone),
       add: (fresh, old, started) =>
@@ -344,6 +459,7 @@ export class Pods {
         this.remove(pod, () => {});
         // If its node has no power, nothing starts there again.
         for (const process of pod.processes) process.isStoppedByHand = true;
+        this.heartbeats.hear(pod);
         member.isAway = true;
         member.isSpare = true;
         this.publish(set, member);
@@ -390,6 +506,11 @@ export class Pods {
     }
     member.isAway = false;
     member.isSpare = false;
+    member.createdAt = this.kernel.now;
+    member.addresses.push(machine.address);
+    for (const service of this.services.values())
+      if (service.isByLabel === true) service.members = service.members.filter((one) => one !== member);
+    this.noticeNodes();
   }
 
   /** An address is not reused while unused ones remain. */

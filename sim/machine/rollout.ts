@@ -6,6 +6,7 @@
  * | `rolling`               | from last to first, each pod is terminated and then created again             |
  * | `rolling` with a surge  | a new pod starts alongside the old one, which is terminated once it is spared |
  * | `recreate`              | all pods are terminated, and then all are created again                       |
+ * | `operator`              | a pod is updated whenever it is deleted, which is left to the operator        |
  *
  * Always holds: a rolling update never terminates an available pod if more than `unavailableMax` would be missing.
  *
@@ -18,6 +19,8 @@ import type { Machine } from './machine.ts';
 /** What a controller can observe of pods, and do to them. */
 export interface Controller {
   isReady(pod: Machine): boolean;
+  /** Whether the pod has not been created again since the update began. */
+  isOutdated(pod: Machine): boolean;
   /** Whether the pod has power and is not being replaced. */
   isRemovable(pod: Machine): boolean;
   /** Terminates the pod. Once it is gone, `gone` gets a function that creates it again. */
@@ -54,7 +57,8 @@ export class Rollout {
     const { strategy, partition = 0, surgeMax = 0 } = this.update;
     if (strategy === 'onDelete') return [];
     const outdated = this.pods.slice(partition);
-    if (strategy === 'recreate') this.recreate(outdated);
+    if (strategy === 'operator') for (const pod of outdated) this.awaitDeletion(pod);
+    else if (strategy === 'recreate') this.recreate(outdated);
     else if (surgeMax > 0 && spares.length >= outdated.length) this.surge(outdated, spares, surgeMax);
     else this.inPlace(outdated);
     return outdated;
@@ -71,6 +75,14 @@ export class Rollout {
     this.readySince.set(pod, seen);
     const restarts = pod.processes.filter(({ starts }) => starts > 1).map(({ startedAt }) => startedAt);
     return now - Math.max(seen, ...restarts) >= (this.update.minReadyMs ?? 0) * MICROS_PER_MS;
+  }
+
+  private awaitDeletion(pod: Machine): void {
+    const { controller } = this;
+    controller.when(
+      () => !controller.isOutdated(pod) && controller.isReady(pod),
+      () => this.replaced(pod),
+    );
   }
 
   private inPlace(outdated: readonly Machine[]): void {

@@ -91,6 +91,8 @@ export class SimProcess {
   graceMs: number | null = null;
   /** The times at which a rolling update started a successor in another pod, in simulated microseconds. */
   readonly successions: number[] = [];
+  /** When a Kubernetes operator changed its role, in simulated microseconds, and how. */
+  readonly orders: { readonly at: number; readonly what: Phrase }[] = [];
   /** The process whose volume this one took over in a rolling update, or `null` if there is none. */
   predecessor: SimProcess | null = null;
   /** The times at which the data directory was lost with its container, in simulated microseconds. */

@@ -119,6 +119,8 @@ export interface Scope {
   readonly versions: readonly string[];
   /** The Helm chart whose behaviour is modelled, or `null` if there is none. */
   readonly chart: string | null;
+  /** The Kubernetes operator and the version whose source was modelled. Absent if there is none. */
+  readonly operator?: string;
   readonly machines: number;
   readonly zones: number;
   /** The request rate of the built-in clients. Applications add their own load. */

@@ -147,6 +147,7 @@ export const reportOf = (
     failures: failures.map((failure) => inWords(failure)),
     failurePhrases: failures,
     warnings: [...scenario.topology.warnings, ...neverServed(world.history)],
+    ...(world.reconciler === null ? {} : { operator: world.reconciler.report() }),
     ...(apps.length === 0 ? {} : { apps }),
     ...(sentinels.length === 0 && observers.clusterWatch.views.length === 0 ? {} : { failovers }),
     ...(sentinels.length === 0 ? {} : { sentinels: sentinels.map(sentinelReport) }),

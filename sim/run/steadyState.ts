@@ -34,6 +34,7 @@ export const steadyState = (world: World): (() => boolean) => {
     return (
       servers.every((process) => world.isSettled(process)) &&
       (servers.every(({ state }) => state === 'running') || isQuietSince(observers.endedAt, detectionMs + QUIET_MS)) &&
+      world.reconciler?.isCalmSince(Math.max(plan.changedAt, observers.changedAt)) !== false &&
       primaries.length === shards &&
       views.every((view) => !view.isAlive || view.role === 'primary' || isInSync(world, view)) &&
       sentinels.every((view) => !view.isAlive || isContent(world, view)) &&

@@ -34,6 +34,9 @@ import { RestartPolicies } from '../machine/restartPolicy.ts';
 import { type Bugs, serverProgram } from '../machine/serverProgram.ts';
 import { hasExactExpiry } from './exactExpiry.ts';
 import { type NoteSink, type ProcessEnd, SimProcess } from '../machine/simProcess.ts';
+import { Reconciler } from '../operators/reconciler.ts';
+import { unmanaged } from '../operators/unmanaged.ts';
+import { KUBERNETES_DELAYS } from '../topology/platform.ts';
 import { Observers } from './observers.ts';
 import { NodeLog } from '../outcome/nodeLog.ts';
 import { ProbeWrites } from '../outcome/probeWrites.ts';
@@ -79,6 +82,8 @@ export class World {
   readonly plan: PlanRunner;
   readonly restarts: RestartPolicies;
   private readonly pods: Pods;
+  /** The Kubernetes operator; null: the deployment has none. */
+  readonly reconciler: Reconciler | null;
   /** Keys of the user's own workloads. */
   readonly ownKeys: Map<Bytes, OwnKey> = new Map();
   /** Applications among the workloads, and what other workloads tell of themselves. */
@@ -168,6 +173,7 @@ export class World {
     this.addUsers();
     for (const make of own.workloads ?? []) this.addOwn(make);
     for (const tape of scenario.workload.apps ?? []) this.addApp(tape);
+    this.reconciler = this.addReconciler();
     this.plan = new PlanRunner(this.partsFor(hindrances), scenario.plan);
   }
 
@@ -180,6 +186,7 @@ export class World {
     const operator = new Operator();
     const operatorProcess = this.addClientProcess(this.freeName('operator'), 'operator', operator.program);
     observers.ledger.commands.sender = operatorProcess.machine.address;
+    this.pods.heartbeats.controlPlane = operatorProcess.machine;
     const passwords = new Map(topology.processes.map((spec) => [spec.name, passwordOf(spec)]));
     return {
       kernel: this.kernel,
@@ -305,7 +312,11 @@ export class World {
       program: serverProgram(spec, bugs, () => process, {
         isAdded: isSpare,
         hasExactExpiry: hasExactExpiry(this.scenario),
-        configured: () => this.pods.configured({ ...spec, ...process.revision }),
+        configured: () => {
+          const { operator } = this.scenario.topology;
+          const given = this.pods.configured({ ...spec, ...process.revision });
+          return operator === undefined || (process.starts === 1 && !isSpare) ? given : unmanaged(operator, given);
+        },
         served: (places) => this.pods.served(places),
         addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
       }),
@@ -469,6 +480,16 @@ export class World {
       run.exited();
       onExit?.(ended, end);
     };
+  }
+
+  private addReconciler(): Reconciler | null {
+    const { operator, ...topology } = this.scenario.topology;
+    if (operator === undefined) return null;
+    const reconciler = new Reconciler({ ...topology, operator }, this.pods, this.processes, (program) =>
+      this.addRestarted({ name: operator.name, zone: 'operator', program }),
+    );
+    this.restarts.set(reconciler.process, 'always', null, KUBERNETES_DELAYS);
+    return reconciler;
   }
 
   private addRestarted(user: User, restart: RestartPolicy = 'no'): SimProcess {

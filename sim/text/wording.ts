@@ -1,6 +1,7 @@
 /** The quantities of an outcome as messages. */
 import { type Phrase, type Wording, allOf, phrase } from './phrase.ts';
 import type { DataLoss, Downtime, Measurement, Redundancy, Scope } from '../outcome/outcome.ts';
+import { said } from '../../engine/core/said.ts';
 import { msAsSeconds } from '../../engine/core/units.ts';
 
 /** A shorter time is given in ms, so that it does not read as zero. */
@@ -70,6 +71,8 @@ export const scopePhrase = (
     rate: operationsPerSecond,
   });
 
-/** One line, or none if nothing is named. */
-export const unmodelledPhrases = ({ unmodelled = [] }: Pick<Scope, 'unmodelled'>): readonly Phrase[] =>
-  unmodelled.length === 0 ? [] : [phrase('summary.unmodelled', { names: unmodelled.join(', ') })];
+/** A line for the model of a Kubernetes operator, and one for what is not modelled, if there is any. */
+export const unmodelledPhrases = ({ unmodelled = [], operator }: Pick<Scope, 'unmodelled' | 'operator'>): readonly Phrase[] => [
+  ...(operator === undefined ? [] : [said`Operator: ${operator}, modelled from its source code, which was read but not run`]),
+  ...(unmodelled.length === 0 ? [] : [phrase('summary.unmodelled', { names: unmodelled.join(', ') })]),
+];

@@ -23,6 +23,8 @@ export interface HealthQuestion {
   readonly command: readonly string[];
   /** The reply must contain one of these strings. Error replies can match too. */
   readonly wants: readonly string[];
+  /** The reply must contain none of these strings. */
+  readonly rejects?: readonly string[];
   /** The server to query, as `host:port`. Default: the container itself. */
   readonly server?: string;
   /** Skip this command once the container has returned an expected reply to it. */
@@ -74,13 +76,32 @@ export interface HandOver {
   readonly endsIfRefused?: boolean;
 }
 
+export const FAILOVER_SCRIPTS = ['sleep', 'demotion', 'cluster'] as const;
+
+/** The hook of an operator's pod, which orders a failover if its server is a primary. It does not pause writes. */
+export interface FailoverHook {
+  /**
+   * - `sleep`: SENTINEL FAILOVER, a sleep of `waitMs`, then SAVE.
+   * - `demotion`: SENTINEL FAILOVER, then it waits up to `waitMs` for its server to become a replica.
+   * - `cluster`: CLUSTER FAILOVER on the most advanced replica.
+   */
+  readonly script: (typeof FAILOVER_SCRIPTS)[number];
+  /** The `host:port` of the sentinels behind the Service that it asks, the primary's name, and their password. */
+  readonly sentinels?: readonly string[];
+  readonly primaryName?: string;
+  readonly password?: string;
+  readonly waitMs?: number;
+}
+
 /** The hook that runs before a container receives SIGTERM. */
 export interface PreStop {
   readonly sleepMs?: number;
   readonly handOver?: HandOver;
+  /** Runs in place of the other fields. */
+  readonly failover?: FailoverHook;
 }
 
-export const UPDATE_STRATEGIES = ['rolling', 'recreate', 'onDelete'] as const;
+export const UPDATE_STRATEGIES = ['rolling', 'recreate', 'onDelete', 'operator'] as const;
 
 /** How an update replaces the pods of a set. */
 export interface PodUpdate {
@@ -88,6 +109,7 @@ export interface PodUpdate {
    * - `rolling`: a few pods at a time, from last to first.
    * - `recreate`: all pods are terminated before any new one starts.
    * - `onDelete`: an update replaces no pod.
+   * - `operator`: the operator of a RedisFailover deletes the pods, the primary last.
    */
   readonly strategy: (typeof UPDATE_STRATEGIES)[number];
   /** The number of pods, counted from the first, that an update does not replace. Default: 0. */
@@ -122,4 +144,15 @@ export interface Pod {
   readonly isSpare?: boolean;
   /** How the set is updated. Default: one pod at a time, as in a StatefulSet. */
   readonly update?: PodUpdate;
+  /** Whether its set is a Deployment, which replaces an evicted pod without waiting for the pod's node. */
+  readonly inDeployment?: boolean;
+  /** How long the pod stays on a lost node before it is evicted (`tolerationSeconds`). Default: five minutes. */
+  readonly toleratesMs?: number;
 }
+
+/** A node without heartbeats counts as lost after this (`node-monitor-grace-period`), and its pods as not ready. */
+export const NODE_LOST_MS = 50_000;
+const TOLERATES_MS_DEFAULT = 300_000;
+
+/** From the last heartbeat of its node until a pod is evicted. */
+export const evictedAfterMs = ({ toleratesMs = TOLERATES_MS_DEFAULT }: Pod): number => NODE_LOST_MS + toleratesMs;

@@ -2,6 +2,8 @@
 import { flag, name, place, text, whole, words } from '../schema/parameters.ts';
 import { type ObjectField, list, needed, object, orNull } from '../schema/field.ts';
 import {
+  FAILOVER_SCRIPTS,
+  type FailoverHook,
   type HandOver,
   type HealthProbe,
   type HealthProbes,
@@ -18,6 +20,8 @@ export const MS_MAX = 3_600_000;
 const QUESTIONS_MAX = 8;
 const WANTED_MAX = 8;
 const IN_A_ROW_MAX = 10_000;
+/** A day: longer than any run. */
+export const TOLERATES_MS_MAX = 86_400_000;
 const PODS_MAX = 256;
 const PORT_MAX = 65_535;
 
@@ -35,6 +39,7 @@ export const RESTART_DELAYS: ObjectField = object<RestartDelays>(
 const QUESTION: ObjectField = object<HealthQuestion>('HealthQuestion', 'a command and its expected reply', {
   command: needed(words('the command and its arguments')),
   wants: needed(list('the reply must contain one of these', WANTED_MAX, text('a string'), 1)),
+  rejects: list('the reply must contain none of these', WANTED_MAX, text('a string')),
   server: place('the server to query (default: the container itself)'),
   once: flag('skip this command once the container has replied as expected'),
 });
@@ -74,17 +79,29 @@ const HAND_OVER: ObjectField = object<HandOver>(
   },
 );
 
+const FAILOVER_HOOK: ObjectField = object<FailoverHook>(
+  'FailoverHook',
+  "the hook of an operator's pod, in place of the other fields: orders a failover if its server is a primary",
+  {
+    script: needed(text('after the order, sleep and save, or wait for the demotion; or CLUSTER FAILOVER', FAILOVER_SCRIPTS)),
+    sentinels: list('the sentinels behind the Service that it asks', PODS_MAX, place('a sentinel')),
+    primaryName: text('the name under which they monitor the primary'),
+    password: text('the password of the sentinels'),
+    waitMs: whole('ms', 'how long the hook sleeps or waits', { max: MS_MAX }),
+  },
+);
+
 export const PRE_STOP: ObjectField = object<PreStop>(
   'PreStop',
   'the hook that runs before the container gets SIGTERM',
-  { sleepMs: whole('ms', 'how long the hook sleeps', { min: 1, max: MS_MAX }), handOver: HAND_OVER },
+  { sleepMs: whole('ms', 'how long the hook sleeps', { min: 1, max: MS_MAX }), handOver: HAND_OVER, failover: FAILOVER_HOOK },
 );
 
 const UPDATE: ObjectField = object<PodUpdate>(
   'PodUpdate',
   'how `rollingUpdate` replaces the pods of the set (default: one at a time, as in a StatefulSet)',
   {
-    strategy: needed(text('a few pods at a time, all at once, or none', UPDATE_STRATEGIES)),
+    strategy: needed(text('a few pods at a time, all at once, none, or as the operator deletes them', UPDATE_STRATEGIES)),
     partition: whole('pods', 'how many pods, counted from the first, are not replaced', { max: PODS_MAX }),
     surgeMax: whole('pods', 'how many new pods may run in addition to the old ones (default: 0)', { max: PODS_MAX }),
     unavailableMax: whole('pods', 'how many pods may be unavailable (default: 0 with a surge, otherwise 1)', {
@@ -108,4 +125,8 @@ export const POD: ObjectField = object<Pod>('Pod', 'makes the machine a Kubernet
   mayShare: flag('it may share a Kubernetes node with another pod of its set'),
   isSpare: flag('it does not exist until its set is scaled up'),
   update: UPDATE,
+  inDeployment: flag('its set is a Deployment, which replaces a pod that is evicted from a lost node'),
+  toleratesMs: whole('ms', 'how long it stays on a lost node before it is evicted (default: 300000)', {
+    max: TOLERATES_MS_MAX,
+  }),
 });

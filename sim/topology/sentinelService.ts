@@ -7,7 +7,7 @@ import type { ProcessSpec, Topology } from './topology.ts';
 import { passwordOf } from './topology.ts';
 
 /** Returns one service per monitored primary name, in topology order. Empty if there are no sentinels. */
-export const sentinelServices = ({ processes }: Topology): readonly SentinelService[] => {
+export const sentinelServices = ({ processes }: Pick<Topology, 'processes'>): readonly SentinelService[] => {
   const watched = processes
     .filter(({ kind }) => kind === 'sentinel')
     .map((process) => ({

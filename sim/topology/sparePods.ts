@@ -1,12 +1,13 @@
 /**
  * Adds pods that are not there yet, with names, addresses and IDs of their own: those to which a set can be scaled up,
- * and those that a rolling update starts before it terminates the old ones.
+ * and those that a Deployment starts while the old ones are still there: in a rolling update, or after an eviction.
  *
  * Source: Kubernetes, "StatefulSets: ordinal index", "Scale a StatefulSet" and "Deployments: max surge".
  */
 import { toHex, utf8 } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import { addressAt, isAddress } from './addresses.ts';
+import type { Pod } from './platform.ts';
 import type { MachineSpec, ProcessSpec, Topology } from './topology.ts';
 
 /** The topology itself if the set has no pods, or their names no ordinals. */
@@ -24,12 +25,12 @@ export const withSparePods = (topology: Topology, set: string, count: number): T
 
 const SUCCESSOR = '-new';
 
-/** Adds a successor for each pod of the sets that are updated with a surge, unless they have spare pods already. */
-export const withSurgePods = (topology: Topology): Topology => {
+/** Adds a successor for each pod that may need one, unless its set has spare pods already. */
+export const withSuccessors = (topology: Topology, needsOne: (pod: Pod) => boolean): Topology => {
   const { machines, processes } = topology;
   const hasSpares = new Set(machines.flatMap(({ pod }) => (pod?.isSpare === true ? [pod.set] : [])));
   const surging = machines.filter(
-    ({ pod }) => pod !== undefined && (pod.update?.surgeMax ?? 0) > 0 && !hasSpares.has(pod.set),
+    ({ pod }) => pod !== undefined && needsOne(pod) && !hasSpares.has(pod.set),
   );
   if (surging.length === 0) return topology;
   const taken = new Set([...machines, ...processes].map(({ name }) => name));

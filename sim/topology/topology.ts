@@ -4,6 +4,7 @@
  */
 import { ScenarioError, type VersionName, configName } from '../../engine/index.ts';
 import type { Phrase } from '../text/phrase.ts';
+import type { KubeOperator } from './kubeOperator.ts';
 import type { HealthProbes, Pod, PreStop, RestartDelays } from './platform.ts';
 
 /** The version of a process that does not set `version`. */
@@ -262,6 +263,8 @@ export interface Topology {
   readonly machines: readonly MachineSpec[];
   readonly processes: readonly ProcessSpec[];
   readonly cluster?: ClusterSetup;
+  /** The Kubernetes operator that manages the servers. */
+  readonly operator?: KubeOperator;
   /** Latencies between zones. Default: 0.6 ms, as between zones of one region. */
   readonly distances?: readonly Distance[];
   /**

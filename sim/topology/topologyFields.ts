@@ -18,6 +18,7 @@ import {
   orNull,
 } from '../schema/field.ts';
 import { type WrittenProcess, type WrittenTopology, topologyByHand } from './byHand.ts';
+import { KUBE_OPERATOR, operatedTopology } from './kubeOperatorFields.ts';
 import { LIMIT_BYTES_MAX } from './memorySizes.ts';
 import { MS_MAX, POD, PRE_STOP, PROBES, RESTART_DELAYS } from './platformFields.ts';
 import { readPhrases } from './readPhrases.ts';
@@ -309,6 +310,7 @@ const FIELDS: Described<WrittenTopology> = {
   machines: list('the machines (default: one per process)', TOPOLOGY_MACHINES_MAX, MACHINE),
   watch: WATCH,
   cluster: CLUSTER,
+  operator: KUBE_OPERATOR,
   distances: list('latencies between zones (default: 0.6 ms for pairs that are not listed)', DISTANCES_MAX, DISTANCE),
   warnings: or([], list('assumptions made by an importer', WARNINGS_MAX, text('a line'))),
   notes: list('notes on the model that apply to any file', WARNINGS_MAX, text('a line')),
@@ -334,5 +336,5 @@ export const TOPOLOGY: ObjectField = object<WrittenTopology>(
   'Topology',
   'an inline deployment: the servers and their replication roles',
   FIELDS,
-  topologyByHand,
+  (written, place) => operatedTopology(topologyByHand(written, place), place),
 );

@@ -12,6 +12,7 @@ import { incidents } from '../../catalog/incidents/index.ts';
 import { appsText, toleratedText } from './appText.ts';
 import { inTheirWords, say, shown, teachesText, worded } from '../../node/io/language.ts';
 import { withNodeNames } from './nodeNames.ts';
+import { operatorText } from './operatorText.ts';
 import { evidenceText, runTables } from './runTables.ts';
 import { stepMark, timelineText } from './runTimeline.ts';
 import { type Style, grouped, indent, plural, seconds, toned, wrap } from './tables.ts';
@@ -36,6 +37,7 @@ export const runReportText = (
     lead(style, report, hasTables),
     report.outcome === undefined ? '' : timelineText(style, report, steps),
     hasTables ? '' : stepsText(style, steps),
+    operatorText(style, report, hasTables),
     background(style, scenario, report, hasTables),
     ...(hasTables ? runTables(style, scenario, report) : [appsText(style, report), evidenceText(style, report)]),
     footer(style, scenario, report, hasTables),

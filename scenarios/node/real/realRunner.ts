@@ -77,6 +77,11 @@ export class RealRunner {
   async run(job: RealJob): Promise<RealReport> {
     // Once one is to end, no other begins.
     await Promise.race([this.interrupted, null]);
+    const { operator } = job.scenario.topology;
+    if (operator !== undefined)
+      throw new ScenarioError(
+        said`${operator.name}: a Kubernetes operator runs only in the simulation, not on real processes; use run without --world real`,
+      );
     const why = job.network === 'proxies' ? null : whyNotReal(expandScenario(job.scenario, job.seed));
     if (why !== null) throw new ScenarioError(why);
     const names = runNames(process.pid, ++this.ordinal);

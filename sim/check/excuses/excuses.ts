@@ -69,7 +69,7 @@ export const withExcuses = (
 };
 
 const excuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
-  versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state);
+  versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state) ?? world.operatorStuck ?? null;
 
 const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (state.clusterNodes.length > 0) return clusterExcuse(check, world, state);

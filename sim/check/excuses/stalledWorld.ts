@@ -18,6 +18,8 @@ export interface StalledWorld {
   refusals(): readonly { readonly key: Bytes; readonly refusal: string | null }[];
   /** The data nodes that clients with a fixed server connect to. */
   entries(): readonly NodeView[];
+  /** Why the Kubernetes operator does not repair the deployment; null: there is none, or nothing is in its way. */
+  readonly operatorStuck?: Phrase | null;
   readonly find: FindNode;
   readonly nowMs: number;
 }

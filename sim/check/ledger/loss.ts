@@ -143,6 +143,15 @@ export class Loss {
     return what?.kind === 'ended' ? endedByPlatform(node, { kind: what.how, why: what.why }) : null;
   }
 
+  /** The Kubernetes operator's order that led to this promotion or full sync; null: none did. */
+  operatorOrder({ node, event, at }: LossStep): Phrase | null {
+    const view = this.state.views.find(({ name }) => name === node);
+    const order = view?.process.orders.findLast((one) => one.at <= at);
+    if (view === undefined || order === undefined) return null;
+    const next = this.changesOf(view).find((change) => change.at >= order.at);
+    return next?.event === event && next.what.kind === 'history' ? order.what : null;
+  }
+
   /**
    * The serving primary, or the node whose data it has, had no memory for the write or its key when it was a replica;
    * null: that is not so.

@@ -95,13 +95,17 @@ const explainHere = (loss: Loss, copies: readonly LostCopy[]): Explanation => {
 };
 
 /**
- * No step of the plan shows that the platform ended a process, so the cause does. The node that executed the write
- * comes first.
+ * No step of the plan shows that the platform ended a process, or that a Kubernetes operator changed a role, so the
+ * cause does. The node that executed the write comes first.
  */
 const withPlatformEnd = (loss: Loss, cause: Phrase, chain: readonly LossStep[]): Phrase => {
   const own = chain.filter(({ node }) => node === loss.write.executedBy.name);
   const [end] = [...own, ...chain].flatMap((step) => loss.platformEnd(step) ?? []);
-  return end === undefined ? cause : phrase('cause.ended', { cause, end });
+  const [order] = [...chain].sort((left, right) => left.event - right.event).flatMap((step) => loss.operatorOrder(step) ?? []);
+  return [end, order].reduce<Phrase>(
+    (told, reason) => (reason === undefined ? told : phrase('cause.ended', { cause: told, end: reason })),
+    cause,
+  );
 };
 
 /** The class of a loss without the platform's reason for ending a process, which has names and numbers. */

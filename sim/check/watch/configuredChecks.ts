@@ -1,6 +1,6 @@
 /**
- * Checks that depend on the nodes' configuration. If the plan changes a directive, its value is unknown, and the check
- * is left out.
+ * Checks that depend on the nodes' configuration. If the plan or a Kubernetes operator sets a directive, its value is
+ * unknown, and the check is left out.
  */
 import type { History } from '../../client/history.ts';
 import type { ExpandedScenario } from '../../scenario.ts';
@@ -39,7 +39,7 @@ const DEFAULTS: Readonly<Record<string, number>> = {
 
 export const configuredChecks = (world: ConfiguredWorld): readonly Check[] => {
   const { scenario, views, history, ledger, tree, now } = world;
-  const plan = JSON.stringify(scenario.plan);
+  const plan = JSON.stringify([scenario.plan, scenario.topology.operator?.directives]);
   const isFixed = (...directives: readonly string[]): boolean =>
     directives.every((directive) => !plan.includes(directive));
   const nodes = views.flatMap((view) => {

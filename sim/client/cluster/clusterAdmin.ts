@@ -42,6 +42,10 @@ export interface AdminTask {
   /** The name of the plan action. */
   readonly name: string;
   readonly password: string | undefined;
+  /** By node: the password of those that have another one, or none. */
+  readonly passwords?: ReadonlyMap<string, string | undefined>;
+  /** How long it waits for a reply. Default: as redis-cli. */
+  readonly answerTimeoutMs?: number;
   /** The script to run. Its result describes what was done. */
   script(): Script<Wording | AdminFailure>;
   ended(outcome: Wording, isRefused: boolean): void;
@@ -106,7 +110,7 @@ class Admin {
       () => client.send(argv, over),
       () => over(undefined),
     );
-    const timer = this.host.setTimer(ms(ANSWER_TIMEOUT_MS), () => client.close('no answer'));
+    const timer = this.host.setTimer(ms(this.task.answerTimeoutMs ?? ANSWER_TIMEOUT_MS), () => client.close('no answer'));
     if (client.isOpen) client.send(argv, over);
     else client.open(parseServerName(node));
   }
@@ -115,7 +119,9 @@ class Admin {
   private clientOf(node: Bytes, opened: () => void, lost: () => void): RedisClient {
     const known = this.clients.get(node);
     if (known !== undefined && known.isOpen) return known;
-    const client = new RedisClient(this.host, CONNECT_TIMEOUT_MS, { opened, lost }, authGreetings(this.task.password));
+    const { password, passwords } = this.task;
+    const greetings = authGreetings(passwords?.has(node) === true ? passwords.get(node) : password);
+    const client = new RedisClient(this.host, CONNECT_TIMEOUT_MS, { opened, lost }, greetings);
     this.clients.set(node, client);
     return client;
   }

@@ -1,6 +1,7 @@
 /** Custom resources of operators for Redis, as these deploy them. */
-import { type Sentence, said } from '../../../engine/core/said.ts';
+import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
+import { withOperatedPods } from '../../topology/kubeOperator.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { told } from '../warnings.ts';
@@ -8,9 +9,10 @@ import { withTls } from '../tlsLines.ts';
 import { entryAt, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
-import { CLUSTER_NOTE, redisCluster } from './redisCluster.ts';
-import { FAILOVER_NOTE, redisFailover } from './redisFailover.ts';
-import { REPLICATION_NOTE, redisReplication } from './redisReplication.ts';
+import type { Operated } from './operatorPods.ts';
+import { redisCluster } from './redisCluster.ts';
+import { redisFailover } from './redisFailover.ts';
+import { redisReplication } from './redisReplication.ts';
 
 const SPOTAHOME = 'databases.spotahome.com';
 const OPSTREE = 'redis.redis.opstreelabs.in';
@@ -33,7 +35,7 @@ export const importOperated = (objects: Objects, versions: ImageVersions): Topol
     refuseOthers(objects);
     return null;
   }
-  const { note, ...pods } = deployed(objects, first);
+  const pods = withOperatedPods(deployed(objects, first));
   const processes = entryAt(first.tree, 'spec', 'TLS') === null ? pods.processes : pods.processes.map(withTls);
   const image = textAt(first.tree, 'spec', 'redis', 'image') || textAt(first.tree, 'spec', 'kubernetesConfig', 'image');
   const tag = /:v?([\w.-]+)$/.exec(image)?.[1] ?? (first.group === SPOTAHOME ? '6.2.6-alpine' : '');
@@ -42,23 +44,20 @@ export const importOperated = (objects: Objects, versions: ImageVersions): Topol
     name: reader.file,
     ...pods,
     processes: processes.map((process) => ({ ...process, ...version })),
-    ...told(reader.warnings, [...versions.notes, note]),
+    ...told(reader.warnings, versions.notes),
   };
 };
 
-const deployed = (
-  objects: Objects,
-  manifest: Manifest,
-): Pick<Topology, 'machines' | 'processes' | 'cluster'> & { readonly note: Sentence } => {
-  if (manifest.group === SPOTAHOME) return { ...redisFailover(objects, manifest), note: FAILOVER_NOTE };
-  if (manifest.kind === 'RedisCluster') return { ...redisCluster(objects, manifest), note: CLUSTER_NOTE };
+const deployed = (objects: Objects, manifest: Manifest): Operated => {
+  if (manifest.group === SPOTAHOME) return redisFailover(objects, manifest);
+  if (manifest.kind === 'RedisCluster') return redisCluster(objects, manifest);
   const sentinel = objects.manifests.find(
     ({ group, kind, tree }) =>
       group === OPSTREE &&
       kind === 'RedisSentinel' &&
       textAt(tree, 'spec', 'redisSentinelConfig', 'redisReplicationName') === manifest.name,
   );
-  return { ...redisReplication(objects, manifest, sentinel ?? null), note: REPLICATION_NOTE };
+  return redisReplication(objects, manifest, sentinel ?? null);
 };
 
 const refuseOthers = ({ manifests, reader }: Objects): void => {

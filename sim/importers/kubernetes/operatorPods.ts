@@ -8,14 +8,75 @@ import { checkLines } from '../conf/checkLines.ts';
 import { readConf } from '../conf/redisConf.ts';
 import { type Placed, movedToLine } from '../placed.ts';
 import { readUpdate, strategyAt } from '../podUpdate.ts';
-import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
-import type { MachineSpec, ProcessSpec } from '../../topology/topology.ts';
+import { SECONDS_MAX, readProbe } from '../ownProbes.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { KUBE_OPERATOR_NAME, type KubeOperator, PONG_PROBE } from '../../topology/kubeOperator.ts';
+import { type HealthProbe, KUBERNETES_DELAYS } from '../../topology/platform.ts';
+import type { MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
 import { fieldsOf, memberOf, warnOfSharing, zonesOf } from './podPlacement.ts';
 import { valuesWith } from './setValues.ts';
 import { type Pod, type Workload, checkName, labelsIn, podsOf } from './workloads.ts';
+
+/** What a custom resource deploys. */
+export type Operated = Pick<Topology, 'machines' | 'processes' | 'cluster' | 'operator'>;
+
+const IN_A_ROW_MAX = 10_000;
+/** Passwords come from Secrets, so a server that restarts has them. */
+const OF_SECRETS: readonly string[] = ['requirepass', 'masterauth'];
+
+/** `lines`: the settings that it applies to running servers. */
+export const operatorOf = (
+  resource: KubeOperator['resource'],
+  lines: ProcessSpec['directives'],
+  primaryService?: string,
+): KubeOperator => {
+  const directives = lines.filter(([name = '']) => !OF_SECRETS.includes(name));
+  return {
+    resource,
+    name: KUBE_OPERATOR_NAME,
+    ...(primaryService === undefined ? {} : { primaryService }),
+    ...(directives.length === 0 ? {} : { directives }),
+  };
+};
+
+/** Gives the first pod, which is the primary, the names of the Service that selects the primary. */
+export const withService = (
+  { namespace }: Objects,
+  nodes: readonly ProcessSpec[],
+  service: string,
+): readonly ProcessSpec[] => {
+  const names = ['', `.${namespace}`, `.${namespace}.svc`, `.${namespace}.svc.cluster.local`].map((end) => service + end);
+  return nodes.map((node, index) => (index === 0 ? { ...node, aliases: [...new Set([...names, ...node.aliases])] } : node));
+};
+
+/** The probes of OT-CONTAINER-KIT's pods at that path. One without a handler sets only the timing of the usual one. */
+export const pongProbes = (objects: Objects, manifest: Manifest, path: readonly string[]): Pick<ProcessSpec, 'probes'> => {
+  const probes = (['liveness', 'readiness'] as const).flatMap((kind) => {
+    const at = [...path, `${kind}Probe`];
+    const entry = entryAt(manifest.tree, ...at);
+    const isOwn = ['exec', 'tcpSocket', 'httpGet', 'grpc'].some((key) => entryAt(entry?.value, key) !== null);
+    const probe =
+      entry !== null && isOwn ? readProbe(objects.reader, entry, at.join('.')) : timedProbe(objects, manifest, at);
+    return probe === undefined ? [] : [[kind, probe] as const];
+  });
+  return { probes: Object.fromEntries(probes) };
+};
+
+const timedProbe = (objects: Objects, manifest: Manifest, path: readonly string[]): HealthProbe => {
+  // As in Kubernetes, 0 stands for the default.
+  const given = (key: string, max: number): number => integerIn(objects, manifest, [...path, key], 0, 0, max);
+  return {
+    asks: PONG_PROBE.asks,
+    delayMs: given('initialDelaySeconds', SECONDS_MAX) * MS_PER_SECOND,
+    everyMs: given('periodSeconds', SECONDS_MAX) * MS_PER_SECOND || PONG_PROBE.everyMs,
+    timeoutMs: given('timeoutSeconds', SECONDS_MAX) * MS_PER_SECOND || PONG_PROBE.timeoutMs,
+    failures: given('failureThreshold', IN_A_ROW_MAX) || PONG_PROBE.failures,
+    successes: given('successThreshold', IN_A_ROW_MAX) || PONG_PROBE.successes,
+  };
+};
 
 /** A set of pods that an operator makes. */
 export interface OperatedSet {
@@ -37,12 +98,14 @@ export interface SetOrder {
   readonly isPreferredApart: boolean;
   /** How many may be away while nodes are drained, by the operator's own budget; null: it makes none. */
   readonly awayMax: number | null;
+  /** How its pods are replaced. Default: as a StatefulSet with the strategy in `kubernetesConfig`. */
+  readonly controller?: ReturnType<typeof readUpdate>;
 }
 
 /** `first`: the number of pods before these. */
 export const setOf = (
   objects: Objects,
-  { manifest, name, service, replicas, path, labels, isPreferredApart, awayMax }: SetOrder,
+  { manifest, name, service, replicas, path, labels, isPreferredApart, awayMax, controller }: SetOrder,
   first: number,
 ): OperatedSet => {
   const { reader } = objects;
@@ -60,7 +123,7 @@ export const setOf = (
   const isApart = isPreferredApart && entryAt(pod, 'affinity') === null;
   warnOfSharing(reader, workload, isApart);
   const zoneOf = zonesOf(reader, workload);
-  const update = readUpdate(fieldsOf(reader, manifest), {
+  const update = controller ?? readUpdate(fieldsOf(reader, manifest), {
     kind: serving.kind,
     replicas,
     ...strategyAt('spec.kubernetesConfig.updateStrategy', 'spec.kubernetesConfig.minReadySeconds'),

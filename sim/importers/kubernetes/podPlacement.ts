@@ -14,6 +14,7 @@ import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlT
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
 import { graceOf } from './podHealth.ts';
+import { toleranceOf } from './podTolerations.ts';
 import { type Workload, isSelected } from './workloads.ts';
 
 /** Manifests do not tell how many zones there are; most regions have three. */
@@ -75,6 +76,7 @@ export const memberOf = (
     graceMs: graceOf(reader, workload.pod),
     ...(away === null ? {} : { awayMax: Math.max(0, away) }),
     ...(mayShare ? { mayShare } : {}),
+    ...toleranceOf(reader, workload.pod),
   };
 };
 

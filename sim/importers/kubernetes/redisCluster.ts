@@ -2,32 +2,26 @@
  * A `RedisCluster` of OT-CONTAINER-KIT's redis-operator: leaders and followers in a StatefulSet each.
  *
  * Always holds: the operator creates the cluster of the leaders, and gives the followers to them in turn.
- * Source: OT-CONTAINER-KIT/redis-operator, `rediscluster_types.go`, `k8sutils/redis.go` and `bootstrap/redis`, read for
- * their behaviour.
+ * Source: OT-CONTAINER-KIT/redis-operator, `rediscluster_types.go`, `k8sutils/redis.go` and `bootstrap/redis`, and
+ * `entrypoint.sh` of its image, read for their behaviour.
  */
-import { type Said, said } from '../../../engine/core/said.ts';
+import { said } from '../../../engine/core/said.ts';
 import { CLUSTER_PRIMARIES_MIN, clusterParts } from '../../topology/clusterSetup.ts';
-import type { ClusterPart, ProcessSpec, Topology } from '../../topology/topology.ts';
+import type { ClusterPart, ProcessSpec } from '../../topology/topology.ts';
 import { textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
-import { type OperatedSet, integerIn, processIn, setOf } from './operatorPods.ts';
+import { type Operated, type OperatedSet, integerIn, operatorOf, pongProbes, processIn, setOf } from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
-import { budgetOf, serverLines } from './redisReplication.ts';
-import { omitted } from '../omitted.ts';
+import { budgetOf, dynamicLines, serverLines } from './redisReplication.ts';
 
 const PODS_MAX = 50;
 const PORT_MAX = 65_535;
 
-export const CLUSTER_NOTE: Said = omitted(
-  'operator',
-  said`OT-CONTAINER-KIT's redis-operator re-adds nodes that the cluster has lost: this is not modelled`,
-);
-
 export const redisCluster = (
   objects: Objects,
   manifest: Manifest,
-): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
+): Operated => {
   const { reader } = objects;
   const { name, tree } = manifest;
   const size = integerIn(objects, manifest, ['spec', 'clusterSize'], 3, 0, PODS_MAX);
@@ -66,18 +60,20 @@ export const redisCluster = (
       said`is not true, so nodes.conf is lost with its pod: the cluster does not recognise a recreated pod`,
     );
   const processes = sets.flatMap(({ pods }, index) => {
-    const lines = serverLines(objects, manifest, ['spec', index === 0 ? 'redisLeader' : 'redisFollower']);
+    const path = ['spec', index === 0 ? 'redisLeader' : 'redisFollower'];
+    const lines = serverLines(objects, manifest, path);
+    const probes = pongProbes(objects, manifest, path);
     return pods.map((pod): ProcessSpec => ({
       ...processIn(pod, manifest),
       kind: 'redis',
       port,
-      configFile: 'rewritten',
+      ...probes,
       persistentData: keepsNodes,
       ...memoryMaxOf(objects.reader, manifest.tree, ['spec', 'kubernetesConfig', 'resources']),
       directives: [
         ['port', String(port)],
         ['cluster-enabled', 'yes'],
-        ['cluster-node-timeout', '15000'],
+        ['cluster-node-timeout', '5000'],
         ['cluster-require-full-coverage', 'no'],
         ['cluster-migration-barrier', '1'],
         ...lines,
@@ -92,5 +88,6 @@ export const redisCluster = (
     machines: sets.flatMap(({ machines }) => machines),
     processes,
     cluster: { create: processes.map((process) => process.name), replicas: Math.ceil(followers / leaders), parts },
+    operator: operatorOf('RedisCluster', dynamicLines(objects, manifest)),
   };
 };

@@ -2,26 +2,30 @@
  * A `RedisFailover` of spotahome's redis-operator: data nodes in a StatefulSet, sentinels in a Deployment, all by their
  * addresses.
  *
- * Always holds: every data node starts as a replica of its own loopback. The operator makes the oldest pod the primary
- * and points everybody at it; after that the sentinels decide, and bring back data nodes that have started again.
+ * Always holds: the directives are those of a deployment that the operator has set up. `sim/operators` has how a server
+ * starts again, and what the operator does then.
  * Source: spotahome/redis-operator, `generator.go`, `checker.go`, `heal.go`, `client.go` and `defaults.go`, read for
  * their behaviour. The operator watches by SENTINEL MONITOR, which forgets what the file said: what the resource does
  * not set has Sentinel's own defaults.
  */
-import { type Said, said } from '../../../engine/core/said.ts';
+import { said } from '../../../engine/core/said.ts';
 import {
   DOWN_AFTER_MS_DEFAULT,
   FAILOVER_TIMEOUT_MS_DEFAULT,
   SENTINEL_PORT,
   sentinelDirectives,
 } from '../../topology/sentinelDirectives.ts';
-import type { ProcessSpec, Topology } from '../../topology/topology.ts';
-import { ANY_ANSWER } from '../ownProbes.ts';
+import { failoverProbes } from '../../topology/kubeOperator.ts';
+import type { HealthProbes } from '../../topology/platform.ts';
+import type { ProcessKind, ProcessSpec } from '../../topology/topology.ts';
+import { readProbe } from '../ownProbes.ts';
 import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
-import { integerIn, linesIn, passwordIn, processIn, refuseGiven, setOf } from './operatorPods.ts';
+import { type Operated, integerIn, linesIn, operatorOf, passwordIn, processIn, refuseGiven, setOf, withService } from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
+import { fieldsOf } from './podPlacement.ts';
+import { readUpdate } from '../podUpdate.ts';
 import { omitted } from '../omitted.ts';
 
 const PODS_MAX = 100;
@@ -29,14 +33,9 @@ const PORT_MAX = 65_535;
 const PRIMARY_NAME = 'mymaster';
 /** What the operator sets if the resource gives the sentinels no configuration, and no more once it gives any. */
 export const SENTINEL_CONFIG: readonly string[] = ['down-after-milliseconds 5000', 'failover-timeout 10000'];
-const PROBE = { delayMs: 30_000, timeoutMs: 5000, successes: 1 } as const;
+const CUSTOM_PROBES = { startup: 'customStartupProbe', liveness: 'customLivenessProbe', readiness: 'customReadinessProbe' };
 
-export const FAILOVER_NOTE: Said = omitted(
-  'operator',
-  said`spotahome's redis-operator reconciles every 30 s and promotes the oldest pod when the sentinels cannot elect a primary: this is not modelled, nor is the failover that it triggers before a pod terminates`,
-);
-
-export const redisFailover = (objects: Objects, manifest: Manifest): Pick<Topology, 'machines' | 'processes'> => {
+export const redisFailover = (objects: Objects, manifest: Manifest): Operated => {
   refuseGiven(objects, manifest, [
     ['spec', 'bootstrapNode'],
     ['spec', 'redis', 'command'],
@@ -56,6 +55,7 @@ export const redisFailover = (objects: Objects, manifest: Manifest): Pick<Topolo
     replicas: pods,
     path: ['spec', part],
     isPreferredApart: true,
+    controller: part === 'redis' ? { update: { strategy: 'operator' } } : deploymentOf(objects, manifest, pods),
     labels: {
       'app.kubernetes.io/name': name,
       'app.kubernetes.io/component': part,
@@ -80,6 +80,8 @@ export const redisFailover = (objects: Objects, manifest: Manifest): Pick<Topolo
           ['masterauth', password],
           ['requirepass', password],
         ];
+  const probes = customProbes(objects, manifest, 'redis');
+  const hook = customHook(objects, manifest);
   const nodes = data.pods.map((pod, index): ProcessSpec => ({
     ...processIn(pod, manifest),
     kind: 'redis',
@@ -97,24 +99,42 @@ export const redisFailover = (objects: Objects, manifest: Manifest): Pick<Topolo
       ...custom,
       ...(index === 0 ? [] : [['replicaof', primary, String(port)]]),
     ],
-    configFile: 'rewritten',
-    entrypoint: { ask: null, waitForPrimaryMs: 0, follows: `127.0.0.1:${port}` },
     persistentData: entryAt(tree, 'spec', 'redis', 'storage', 'persistentVolumeClaim') !== null,
-    ...(entryAt(tree, 'spec', 'redis', 'customLivenessProbe') === null
-      ? {
-          probes: {
-            liveness: {
-              ...PROBE,
-              everyMs: 15_000,
-              failures: 6,
-              asks: [{ command: ['PING'], wants: ['PONG', 'NOAUTH'] }],
-            },
-          },
-        }
-      : {}),
+    ...probes,
+    ...hook,
   }));
   const sentinels = sentinelsOf(objects, manifest, watch, { primary, port, password });
-  return { machines: [...data.machines, ...watch.machines], processes: [...nodes, ...sentinels] };
+  return {
+    machines: [...data.machines, ...watch.machines],
+    processes: [...withService(objects, nodes, `rfrm-${name}`), ...sentinels],
+    operator: operatorOf('RedisFailover', custom, `rfrm-${name}`),
+  };
+};
+
+/** The sentinels' Deployment has Kubernetes' default strategy. */
+const deploymentOf = ({ reader }: Objects, manifest: Manifest, replicas: number): ReturnType<typeof readUpdate> =>
+  readUpdate(fieldsOf(reader, manifest), { kind: 'Deployment', replicas, type: 'none', options: null, minReady: null });
+
+/** The probes of the operator, with those that the resource puts in their place. */
+const customProbes = ({ reader }: Objects, manifest: Manifest, part: ProcessKind): Pick<ProcessSpec, 'probes'> => {
+  const usual: HealthProbes = failoverProbes(part, PRIMARY_NAME);
+  const probes = Object.entries(CUSTOM_PROBES).flatMap(([kind, key]) => {
+    const entry = entryAt(manifest.tree, 'spec', part, key);
+    const probe = entry === null ? usual[kind as keyof HealthProbes] : readProbe(reader, entry, `spec.${part}.${key}`);
+    return probe === undefined ? [] : [[kind, probe] as const];
+  });
+  return { probes: Object.fromEntries(probes) };
+};
+
+/** A script of the user's own takes the place of the operator's hook. */
+const customHook = ({ reader }: Objects, manifest: Manifest): Pick<ProcessSpec, 'preStop'> => {
+  const path = ['spec', 'redis', 'shutdownConfigMap'];
+  if (textAt(manifest.tree, ...path) === '') return {};
+  reader.warnAt(
+    placeIn(manifest, ...path),
+    omitted('script', said`is not supported and has no effect in the simulation`),
+  );
+  return { preStop: {} };
 };
 
 const sentinelsOf = (
@@ -126,6 +146,7 @@ const sentinelsOf = (
   const { tree } = manifest;
   const own = sentinelConfig(objects, manifest);
   const setting = (option: string, otherwise: number): number => Number(own.get(option) ?? otherwise);
+  const probes = customProbes(objects, manifest, 'sentinel');
   return watch.pods.map((pod): ProcessSpec => ({
     ...processIn(pod, manifest),
     kind: 'sentinel',
@@ -144,45 +165,10 @@ const sentinelsOf = (
       resolvesNames: false,
       announcesNames: false,
     }),
-    // An init container copies the file; the operator then points the new sentinel at the primary.
-    configFile: 'ofPod',
     persistentData: false,
-    ...askOthers(
-      watch.pods.filter((other) => other !== pod).map((other) => other.name),
-      PRIMARY_NAME,
-      null,
-    ),
-    ...(entryAt(tree, 'spec', 'sentinel', 'customLivenessProbe') === null
-      ? {
-          probes: {
-            liveness: { ...PROBE, everyMs: 10_000, failures: 3, asks: [{ command: ['PING'], wants: ANY_ANSWER }] },
-          },
-        }
-      : {}),
+    ...probes,
   }));
 };
-
-/** A sentinel that is made anew hears of the primary that the others know. */
-export const askOthers = (
-  others: readonly string[],
-  primaryName: string,
-  password: string | null,
-): Pick<ProcessSpec, 'entrypoint'> =>
-  others.length === 0
-    ? {}
-    : {
-        entrypoint: {
-          ask: {
-            primaryName,
-            sentinels: others.map((name) => `${name}:${SENTINEL_PORT}`),
-            password,
-            tries: 1,
-            pauseMs: 0,
-            otherwise: 'directives',
-          },
-          waitForPrimaryMs: 0,
-        },
-      };
 
 const sentinelConfig = ({ reader }: Objects, manifest: Manifest): ReadonlyMap<string, string> => {
   const path = ['spec', 'sentinel', 'customConfig'];

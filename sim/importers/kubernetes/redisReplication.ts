@@ -2,37 +2,32 @@
  * `RedisReplication` and `Redis` of OT-CONTAINER-KIT's redis-operator, with the sentinels of a `RedisSentinel` or of
  * its own.
  *
- * Always holds: every data node starts as a primary, since its image writes no `replicaof`. The operator links them
- * once; later starts are brought back by the sentinels, or where there are none by the operator.
+ * Always holds: the directives are those of a deployment that the operator has set up. `sim/operators` has how a server
+ * starts again, and what the operator does then.
  * Source: OT-CONTAINER-KIT/redis-operator, controllers `redisreplication` and `redissentinel`, `common_types.go`
  * (defaults), `bootstrap/redis` and `bootstrap/sentinel`, read for their behaviour.
  */
-import { type Said, said } from '../../../engine/core/said.ts';
+import { said } from '../../../engine/core/said.ts';
+import { roleWord } from '../../../engine/index.ts';
 import { SENTINEL_PORT, sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import { entryAt, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
-import { type OperatedSet, confLinesOf, integerIn, linesIn, passwordIn, processIn, setOf } from './operatorPods.ts';
+import { type Operated, type OperatedSet, confLinesOf, integerIn, linesIn, operatorOf, passwordIn, pongProbes, processIn, setOf, withService } from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
-import { askOthers } from './redisFailover.ts';
 import { omitted } from '../omitted.ts';
 
 const PODS_MAX = 100;
 const PORT = 6379;
 const MS_MAX = 999_999_999;
 
-export const REPLICATION_NOTE: Said = omitted(
-  'operator',
-  said`OT-CONTAINER-KIT's redis-operator reconciles every 30 s, reattaches nodes that have lost their primary, and resets the sentinels when pods change: this is not modelled`,
-);
-
 /** `sentinel`: the RedisSentinel for it; null: none is given. */
 export const redisReplication = (
   objects: Objects,
   manifest: Manifest,
   sentinel: Manifest | null,
-): Pick<Topology, 'machines' | 'processes'> => {
+): Operated => {
   const { name, kind, tree } = manifest;
   const replicas = kind === 'Redis' ? 1 : integerIn(objects, manifest, ['spec', 'clusterSize'], 3, 1, PODS_MAX);
   const data = setOf(
@@ -53,7 +48,8 @@ export const redisReplication = (
   const watching = sentinel ?? own;
   const primary = data.pods[0]?.address ?? '';
   const lines = serverLines(objects, manifest, ['spec']);
-  const nodes = data.pods.map((pod, index): ProcessSpec => ({
+  const probes = pongProbes(objects, manifest, ['spec']);
+  const servers = data.pods.map((pod, index): ProcessSpec => ({
     ...processIn(pod, manifest),
     kind: 'redis',
     port: PORT,
@@ -61,9 +57,14 @@ export const redisReplication = (
     directives: [...lines, ...(index === 0 ? [] : [['replicaof', primary, String(PORT)]])],
     configFile: 'rewritten',
     persistentData: entryAt(tree, 'spec', 'storage') !== null,
-    ...(watching === null || index === 0 ? {} : { entrypoint: { ask: null, waitForPrimaryMs: 0, follows: null } }),
+    ...probes,
   }));
-  if (watching === null) return { machines: data.machines, processes: nodes };
+  if (kind === 'Redis') return { machines: data.machines, processes: servers };
+  const service = `${name}-${roleWord('primary')}`;
+  const nodes = withService(objects, servers, service);
+  const operator = operatorOf(sentinel === null ? 'RedisReplication' : 'RedisSentinel', dynamicLines(objects, manifest), service);
+  if (entryAt(tree, 'spec', 'TLS') !== null) objects.reader.warnAt(placeIn(manifest, 'spec', 'TLS'), BY_ADDRESS);
+  if (watching === null) return { machines: data.machines, processes: nodes, operator };
   const watch = sentinelsOf(
     objects,
     watching,
@@ -71,8 +72,17 @@ export const redisReplication = (
     data,
     passwordIn(objects, manifest, ['spec', 'kubernetesConfig', 'redisSecret']),
   );
-  return { machines: [...data.machines, ...watch.machines], processes: [...nodes, ...watch.processes] };
+  return { machines: [...data.machines, ...watch.machines], processes: [...nodes, ...watch.processes], operator };
 };
+
+const BY_ADDRESS = omitted(
+  'setting',
+  said`makes the operator use the host name of the primary; the simulation uses its address, which changes with its pod`,
+);
+
+/** The settings that the operator applies to running servers. */
+export const dynamicLines = (objects: Objects, manifest: Manifest): ProcessSpec['directives'] =>
+  linesIn(objects, manifest, ['spec', 'redisConfig', 'dynamicConfig']);
 
 /** What the image writes into redis.conf. `path`: that of the pods' description. */
 export const serverLines = (
@@ -115,7 +125,7 @@ export const serverLines = (
         ]
       : []),
     ...(more === null || additional === undefined ? [] : confLinesOf(objects, more, placeIn(manifest, ...additional))),
-    ...linesIn(objects, manifest, ['spec', 'redisConfig', 'dynamicConfig']),
+    ...dynamicLines(objects, manifest),
   ];
 };
 
@@ -146,6 +156,8 @@ const sentinelsOf = (
       said`${'sentinel auth-pass'} is missing, but ${data.workload.name} requires a password`,
     );
   const resolves = textAt(tree, ...config, 'resolveHostnames') === 'yes';
+  if (resolves) objects.reader.warnAt(placeIn(manifest, ...config, 'resolveHostnames'), BY_ADDRESS);
+  const probes = isOwn ? {} : pongProbes(objects, manifest, path);
   const set = setOf(
     objects,
     {
@@ -180,13 +192,8 @@ const sentinelsOf = (
         resolvesNames: resolves,
         announcesNames: false,
       }),
-      configFile: 'rewritten',
       persistentData: false,
-      ...askOthers(
-        set.pods.filter((other) => other !== pod).map((other) => other.name),
-        primaryName,
-        password,
-      ),
+      ...probes,
     })),
   };
 };

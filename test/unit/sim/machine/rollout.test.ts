@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { PlanEntry, PodUpdate, ProcessSpec, Topology } from '../../../../sim/index.ts';
-import { withSurgePods } from '../../../../sim/topology/sparePods.ts';
+import { withSuccessors } from '../../../../sim/topology/sparePods.ts';
 import { validateTopology } from '../../../../sim/topology/validateTopology.ts';
 import { type FaultRun, STRIKE_MS, runFault } from '../fault/faultWorld.ts';
 
@@ -139,8 +139,8 @@ describe('a Deployment', () => {
     const run = runFault(twice, topology);
     expect(eventsOf(run)).toEqual(['0.5 start main-new', '3 exit main', '4.5 start main', '7 exit main-new']);
     expect(run.report.failures).toEqual([]);
-    const expanded = withSurgePods(topology);
-    expect(withSurgePods(expanded)).toBe(expanded);
+    const expanded = withSuccessors(topology, () => true);
+    expect(withSuccessors(expanded, () => true)).toBe(expanded);
     expect(validateTopology(JSON.parse(JSON.stringify(expanded)), 'topology')).toMatchObject(expanded);
   });
 });

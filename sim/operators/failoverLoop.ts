@@ -1,0 +1,129 @@
+/**
+ * The reconcile loop of a RedisFailover. Every 30 s:
+ *
+ * 1. It stops if a pod is pending or terminating, or if several servers are primaries.
+ * 2. Without a primary it promotes the oldest pod, whatever data that has, if the sentinels cannot elect one.
+ * 3. It sets the role labels, attaches the replicas and applies the settings.
+ * 4. If all replicas are in sync, it deletes one outdated pod, the primary last.
+ * 5. It points the sentinels at the primary, and resets those whose counts are wrong.
+ *
+ * Source, read for its behaviour and not run: spotahome/redis-operator at 632aa3da, `checker.go`, `service/check.go` and
+ * `service/heal.go`.
+ */
+import { type Said, said } from '../../engine/core/said.ts';
+import type { Script } from '../client/cluster/clusterAdmin.ts';
+import { POD_START_MS } from '../machine/pods.ts';
+import { LOOPBACK } from '../net/netStack.ts';
+import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
+import { type ListedPod, type Loop, type Managed, PassError, attempt, infoOf, send } from './pass.ts';
+import { applySettings, countsOf, monitor, primaryNameOf, reset, wrongCount } from './sentinelCare.ts';
+
+/** The loop of spotahome's operator. */
+export const failoverLoop = (managed: Managed): Loop => ({
+  hasFixedRate: true,
+  *pass() {
+    return { afterMs: RECONCILE_EVERY_MS, waits: yield* heal(managed) };
+  },
+});
+
+/** Returns why it stopped early. */
+function* heal(managed: Managed): Script<Said | undefined> {
+  const nodes = managed.list('redis');
+  const sentinels = managed.list('sentinel');
+  const away = [...nodes, ...sentinels].find(({ phase }) => phase !== 'running');
+  if (away !== undefined)
+    return away.phase === 'pending' ? said`${away.name} is pending` : said`${away.name} is terminating`;
+  if ((yield* primariesAmong(nodes)).length === 0) {
+    const why = yield* whyStepIn(nodes, sentinels);
+    if (why === undefined) return said`there is no primary, and it leaves the election to the sentinels`;
+    yield* promoteOldest(managed, nodes, why);
+  }
+  const [primary, other] = yield* primariesAmong(nodes);
+  if (primary === undefined) return said`no server reports that it is a primary`;
+  if (other !== undefined) return said`both ${primary.name} and ${other.name} are primaries`;
+  if ((yield* attempt(allFollow(managed, nodes, primary))) !== true) yield* attachAll(managed, nodes, primary);
+  // It always sets replica-priority, so a server without a reply ends the pass here.
+  for (const pod of nodes) yield* send(pod, 'PING');
+  yield* managed.configure(nodes);
+  yield* deleteOutdated(managed, nodes, primary);
+  yield* healSentinels(managed, sentinels, primary);
+  return undefined;
+}
+
+function* primariesAmong(nodes: readonly ListedPod[]): Script<readonly ListedPod[]> {
+  const primaries: ListedPod[] = [];
+  for (const pod of nodes) if ((yield* attempt(infoOf(pod)))?.isPrimary === true) primaries.push(pod);
+  return primaries;
+}
+
+/** Why it chooses a primary itself; undefined: it does not. */
+function* whyStepIn(nodes: readonly ListedPod[], sentinels: readonly ListedPod[]): Script<Said | undefined> {
+  if (nodes.length === 1) return said`the only pod`;
+  let failing = 0;
+  for (const sentinel of sentinels)
+    if ((yield* attempt(send(sentinel, 'SENTINEL', 'CKQUORUM', primaryNameOf(sentinel)))) === undefined) failing++;
+  if (failing > sentinels.length / 2) return said`the oldest reachable pod, because the sentinels had no quorum`;
+  let restarted = 0;
+  for (const pod of nodes) if ((yield* infoOf(pod)).primaryHost === LOOPBACK) restarted++;
+  return restarted === nodes.length ? said`the oldest reachable pod, because all servers had restarted` : undefined;
+}
+
+function* promoteOldest(managed: Managed, nodes: readonly ListedPod[], why: Said): Script<void> {
+  const byAge = [...nodes].sort(
+    (left, right) => left.createdAt - right.createdAt || nodes.indexOf(left) - nodes.indexOf(right),
+  );
+  let primary: ListedPod | undefined;
+  for (const pod of byAge) {
+    if (primary !== undefined) {
+      yield* attempt(managed.attach(pod, primary));
+      yield* managed.label(pod, false);
+    } else if ((yield* attempt(promoted(managed, pod, why))) === true) primary = pod;
+  }
+  if (primary === undefined) throw new PassError(said`no server could be promoted`);
+}
+
+function* promoted(managed: Managed, pod: ListedPod, why: Said): Script<true> {
+  yield* managed.promote(pod, why);
+  yield* managed.label(pod, true);
+  return true;
+}
+
+/** Labels the pods as far as the first one that replicates from another address. */
+function* allFollow(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): Script<boolean> {
+  for (const pod of nodes) {
+    yield* managed.label(pod, pod === primary);
+    if (((yield* infoOf(pod)).primaryHost ?? primary.address) !== primary.address) return false;
+  }
+  return true;
+}
+
+function* attachAll(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): Script<void> {
+  for (const pod of nodes) {
+    if (!(yield* infoOf(primary)).isPrimary) return;
+    if (pod === primary) continue;
+    yield* managed.attach(pod, primary);
+    yield* managed.label(pod, false);
+  }
+}
+
+function* deleteOutdated(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): Script<void> {
+  const replicas = nodes.filter((pod) => pod !== primary);
+  for (const pod of replicas) if (!(yield* infoOf(pod)).isLinkUp) return;
+  const pod = [...replicas, primary].find(({ isOutdated }) => isOutdated);
+  if (pod === undefined || !managed.pods.replace(pod.process.machine, POD_START_MS, () => {})) return;
+  const what =
+    pod === primary ? said`deleted ${pod.name}, the primary, to update it` : said`deleted ${pod.name} to update it`;
+  yield* managed.did('delete', pod, what);
+}
+
+function* healSentinels(managed: Managed, sentinels: readonly ListedPod[], primary: ListedPod): Script<void> {
+  for (const sentinel of sentinels) yield* monitor(managed, sentinel, primary);
+  for (const counted of ['sentinels', 'replicas'] as const) {
+    for (const sentinel of sentinels) {
+      const counts = yield* countsOf(sentinel);
+      const why = counts.isPrimaryUp ? wrongCount(managed, counts, counted) : said`it reported the primary as down`;
+      if (why !== undefined) yield* reset(managed, sentinel, why);
+    }
+  }
+  for (const sentinel of sentinels) yield* applySettings(sentinel);
+}

@@ -1,0 +1,112 @@
+/**
+ * Runs the passes of one reconcile loop on a Host.
+ *
+ *     waiting --its time has come, or what it watches has changed--> in a pass --its end, or an error--> waiting
+ *
+ * Always holds: one pass at a time, each over connections of its own; none begins without the API server.
+ * Source: the work queue of controller-runtime, which retries after 5 ms, doubling up to 1000 s; kooper's resync.
+ */
+import { type Host, ms } from '../../engine/index.ts';
+import { type Said, said } from '../../engine/core/said.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { type Script, adminProgram } from '../client/cluster/clusterAdmin.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
+import { passwordOf } from '../topology/topology.ts';
+import { type Loop, type Managed, type PassEnd, PassError } from './pass.ts';
+
+/** The `task` of the `step` events that an operator emits. */
+const TASK = 'reconcile';
+const REPLY_TIMEOUT_MS = 5000;
+const WATCH_EVERY_MS = 1000;
+const RETRY_MS_MIN = 5;
+const RETRY_MS_MAX = 1_000_000;
+
+/** What a loop runs in. */
+export interface LoopPlace {
+  readonly host: Host;
+  readonly process: SimProcess;
+  readonly managed: Managed;
+  /** The number of actions so far. */
+  actions(): number;
+  /** Called when a pass ends unfinished for another reason than the one before. */
+  waits(why: Said): void;
+}
+
+export class LoopRunner {
+  /** Why the last pass left something unrepaired. */
+  waitsFor: Said | undefined;
+  private readonly loop: Loop;
+  private readonly place: LoopPlace;
+  private watched: string | undefined;
+  private retryMs = RETRY_MS_MIN;
+  /** When the last pass began, if it found nothing to do; Infinity: no pass is due. In simulated microseconds. */
+  private calmSince = -Infinity;
+
+  /** `firstMs`: the time until the first pass. */
+  constructor(loop: Loop, place: LoopPlace, firstMs: number) {
+    this.loop = loop;
+    this.place = place;
+    this.watched = loop.watches?.();
+    this.wait(firstMs);
+  }
+
+  /** Whether it will do nothing if nothing has changed after that time. */
+  isCalmSince(at: number): boolean {
+    return this.calmSince > at && this.watched === this.loop.watches?.();
+  }
+
+  private wait(leftMs: number): void {
+    if (leftMs === Infinity) this.calmSince = Infinity;
+    const stepMs = this.watched === undefined ? leftMs : Math.min(leftMs, WATCH_EVERY_MS);
+    this.place.host.setTimer(ms(stepMs), () => {
+      if (leftMs <= stepMs || this.watched !== this.loop.watches?.()) this.pass();
+      else this.wait(leftMs - stepMs);
+    });
+  }
+
+  private pass(): void {
+    const { host, process, managed, actions } = this.place;
+    const began = process.kernel.now;
+    const before = actions();
+    const pods = [...managed.list('redis'), ...managed.list('sentinel')];
+    const script = this.guarded();
+    let end: PassEnd = { afterMs: RECONCILE_EVERY_MS };
+    this.watched = this.loop.watches?.();
+    this.calmSince = -Infinity;
+    adminProgram({
+      name: TASK,
+      password: pods.map(({ spec }) => passwordOf(spec))[0] ?? undefined,
+      passwords: new Map(pods.map(({ place, spec }) => [place, passwordOf(spec) ?? undefined])),
+      answerTimeoutMs: REPLY_TIMEOUT_MS,
+      *script() {
+        end = yield* script;
+        return '';
+      },
+      ended: () => {
+        const { afterMs, waits } = end;
+        if (waits !== undefined && String(waits) !== String(this.waitsFor)) this.place.waits(waits);
+        this.waitsFor = waits;
+        if (waits === undefined && afterMs > 0 && actions() === before) this.calmSince = began;
+        const tookMs = this.loop.hasFixedRate === true ? Math.floor((process.kernel.now - began) / MICROS_PER_MS) : 0;
+        this.wait(Math.max(0, afterMs - tookMs));
+      },
+    })(host);
+  }
+
+  private *guarded(): Script<PassEnd> {
+    const { process, managed } = this.place;
+    if (managed.pods.heartbeats.isCutOff(process.machine))
+      return { afterMs: RECONCILE_EVERY_MS, waits: said`it cannot reach the API server` };
+    try {
+      const end = yield* this.loop.pass();
+      this.retryMs = RETRY_MS_MIN;
+      return end;
+    } catch (error) {
+      if (!(error instanceof PassError)) throw error;
+      const afterMs = this.loop.hasFixedRate === true ? RECONCILE_EVERY_MS : this.retryMs;
+      this.retryMs = Math.min(RETRY_MS_MAX, 2 * this.retryMs);
+      return { afterMs, waits: error.why };
+    }
+  }
+}

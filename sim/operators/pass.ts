@@ -1,0 +1,190 @@
+/**
+ * What a pass of a reconcile loop can do: look at the pods as the API server shows them, and send commands to their
+ * servers over the simulated network. A pass is a script of `clusterAdmin.ts`.
+ *
+ * Always holds: an operator learns the state of a server only from its replies.
+ * Source: go-redis, which both operators use, for the number of attempts.
+ */
+import { type Bytes, type Reply, bytes } from '../../engine/index.ts';
+import { type Said, said } from '../../engine/core/said.ts';
+import { AdminFailure, type Script, ask, tell, textOf } from '../client/cluster/clusterAdmin.ts';
+import { type ReplicationInfo, replicationInfo } from '../client/replicationInfo.ts';
+import type { PodStatus, Pods } from '../machine/pods.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import type { OperatorAction } from '../report.ts';
+import type { KubeOperator } from '../topology/kubeOperator.ts';
+import type { ProcessKind, ProcessSpec } from '../topology/topology.ts';
+
+const ATTEMPTS = 4;
+
+/** A server of the deployment. */
+export interface Server {
+  readonly spec: ProcessSpec;
+  readonly process: SimProcess;
+}
+
+/** A pod as it was when it was listed. */
+export interface ListedPod extends Server, PodStatus {
+  readonly name: string;
+  readonly address: Bytes;
+  /** `address:port`. */
+  readonly place: Bytes;
+}
+
+/** An error that ends a pass. */
+export class PassError extends Error {
+  readonly why: Said;
+
+  constructor(why: Said) {
+    super(String(why));
+    this.why = why;
+  }
+}
+
+/** How a pass ended. */
+export interface PassEnd {
+  /** The time until the next pass; Infinity: it needs a change. */
+  readonly afterMs: number;
+  /** Why it left something unrepaired. */
+  readonly waits?: Said | undefined;
+}
+
+/** The loop of one custom resource. */
+export interface Loop {
+  pass(): Script<PassEnd>;
+  /** A pass begins as soon as this text changes. */
+  watches?(): string;
+  /** Whether it needs no pass until something changes. */
+  readonly isIdleAtFirst?: boolean;
+  /** Whether passes begin at a fixed rate. Otherwise the time counts from the end, and errors are retried sooner. */
+  readonly hasFixedRate?: boolean;
+}
+
+/** Records an action; `at`: when its command was sent, in simulated microseconds. */
+export type Recorder = (kind: OperatorAction['kind'], pod: ListedPod, what: Said, at: number) => void;
+
+/** The means of an operator, and what the API server keeps for it across its restarts. */
+export class Managed {
+  readonly operator: KubeOperator;
+  readonly pods: Pods;
+  /** The status of a RedisReplication: the name of the primary that it saw last; empty: none. */
+  recordedPrimary: string;
+  private readonly servers: readonly Server[];
+  private readonly record: Recorder;
+  /** The names of the primary's Service. */
+  private readonly labelled: readonly string[];
+
+  constructor(operator: KubeOperator, pods: Pods, servers: readonly Server[], record: Recorder) {
+    this.operator = operator;
+    this.pods = pods;
+    this.servers = servers;
+    this.record = record;
+    const { primaryService } = operator;
+    const primary = servers.find(
+      ({ spec }) => spec.kind === 'redis' && spec.directives.every(([name]) => name !== 'replicaof'),
+    );
+    this.recordedPrimary = primary?.spec.name ?? '';
+    this.labelled = (primary?.spec.aliases ?? []).filter(
+      (alias) => primaryService !== undefined && `${alias}.`.startsWith(`${primaryService}.`),
+    );
+    for (const name of this.labelled) pods.select(name, primary === undefined ? [] : [primary.process.machine]);
+  }
+
+  /** The pods of data nodes or of sentinels that exist now. */
+  list(kind: ProcessKind): readonly ListedPod[] {
+    return this.servers.flatMap(({ spec, process }) => {
+      const status = spec.kind === kind ? this.pods.statusOf(process.machine) : null;
+      const { address } = process.machine;
+      return status === null
+        ? []
+        : [{ spec, process, ...status, name: spec.name, address, place: bytes(`${address}:${spec.port}`) }];
+    });
+  }
+
+  /** How many of them there should be. */
+  sizeOf(kind: ProcessKind): number {
+    const first = this.servers.find(({ spec }) => spec.kind === kind);
+    return first === undefined ? 0 : this.pods.sizeOf(first.process.machine);
+  }
+
+  /** Why the StatefulSets of these pods are not ready; undefined: they are. */
+  whyNotReady(...kinds: readonly ProcessKind[]): Said | undefined {
+    const pods = kinds.flatMap((kind) => this.list(kind));
+    const unready = pods.find(({ isReady }) => !isReady);
+    if (pods.some(({ isOutdated }) => isOutdated)) return said`a rolling update is in progress`;
+    return unready === undefined ? undefined : said`${unready.name} is not ready`;
+  }
+
+  /** A text that changes with the status of the StatefulSets of these pods. */
+  statusOf(kind: ProcessKind): string {
+    return this.list(kind)
+      .map(({ isReady, isOutdated, createdAt }) => `${isReady} ${isOutdated} ${createdAt}`)
+      .join();
+  }
+
+  /** Records an action, after which a plan can inject a fault. */
+  *did(kind: OperatorAction['kind'], pod: ListedPod, what: Said, at: number = pod.process.kernel.now): Script<void> {
+    this.record(kind, pod, what, at);
+    yield* tell(kind, null, bytes(pod.name));
+  }
+
+  *promote(pod: ListedPod, why: Said): Script<void> {
+    const at = pod.process.kernel.now;
+    yield* send(pod, 'REPLICAOF', 'NO', 'ONE');
+    yield* this.did('promote', pod, said`promoted ${pod.name}, ${why}`, at);
+  }
+
+  /** A server that replicates from that primary already is left as it is. */
+  *attach(pod: ListedPod, primary: ListedPod): Script<void> {
+    const at = pod.process.kernel.now;
+    if (textOf(yield* send(pod, 'REPLICAOF', primary.address, primary.spec.port)) === 'OK')
+      yield* this.did('attach', pod, said`made ${pod.name} a replica of ${primary.name}`, at);
+  }
+
+  /** Sets the role label, which the primary's Service selects. */
+  *label(pod: ListedPod, isPrimary: boolean): Script<void> {
+    const [service] = this.labelled;
+    const { machine } = pod.process;
+    const others = service === undefined ? [] : this.pods.selected(service);
+    if (service === undefined || others.includes(machine) === isPrimary) return;
+    const selected = isPrimary ? [...others, machine] : others.filter((one) => one !== machine);
+    for (const name of this.labelled) this.pods.select(name, selected);
+    const what = isPrimary
+      ? said`added ${pod.name} to the Service ${service}`
+      : said`removed ${pod.name} from the Service ${service}`;
+    yield* this.did('label', pod, what);
+  }
+
+  /** Applies the resource's settings to the running servers. */
+  *configure(pods: readonly ListedPod[]): Script<void> {
+    for (const pod of pods)
+      for (const [name = '', ...values] of this.operator.directives ?? [])
+        yield* send(pod, 'CONFIG', 'SET', name, values.join(' '));
+  }
+}
+
+/** Sends a command, again if it gets no reply. Throws `PassError` for an error or no reply. */
+export function* send(pod: ListedPod, ...words: readonly (string | number)[]): Script<Reply> {
+  const command = words.slice(0, words[0] === 'REPLICAOF' || words[0] === 'INFO' ? 1 : 2).join(' ');
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    const reply = yield* ask(pod.place, ...words);
+    if (!(reply instanceof AdminFailure)) return reply;
+    if (typeof reply.why === 'string') throw new PassError(said`${pod.name} rejected ${command}: ${reply.why}`);
+  }
+  throw new PassError(said`${pod.name} did not reply to ${command}`);
+}
+
+/** The result of a script whose errors do not end the pass; undefined if it had one. */
+export function* attempt<Result>(script: Script<Result>): Script<Result | undefined> {
+  try {
+    return yield* script;
+  } catch (error) {
+    if (error instanceof PassError) return undefined;
+    throw error;
+  }
+}
+
+/** INFO replication of a data node. Throws `PassError`. */
+export function* infoOf(pod: ListedPod): Script<ReplicationInfo> {
+  return replicationInfo(yield* send(pod, 'INFO', 'replication'));
+}

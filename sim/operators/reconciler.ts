@@ -1,0 +1,102 @@
+/**
+ * A Kubernetes operator in a run: the program of its process, and the record of what it did.
+ *
+ * Always holds: a deployment begins as its operator has set it up, and the first pass falls at a random point of the
+ * period. After a restart the operator waits for its leader lease, and then makes a pass of every loop.
+ */
+import type { Host } from '../../engine/index.ts';
+import { type Said, said } from '../../engine/core/said.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { Pods } from '../machine/pods.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import type { OperatorAction, OperatorReport } from '../report.ts';
+import { type KubeOperator, RECONCILE_EVERY_MS, operatorSoftware } from '../topology/kubeOperator.ts';
+import type { Topology } from '../topology/topology.ts';
+import { clusterLoop } from './clusterLoop.ts';
+import { failoverLoop } from './failoverLoop.ts';
+import { LoopRunner } from './loopRunner.ts';
+import { type Loop, Managed } from './pass.ts';
+import { replicationLoop, sentinelLoop } from './replicationLoops.ts';
+
+const LOOPS: Readonly<Record<KubeOperator['resource'], readonly ((managed: Managed) => Loop)[]>> = {
+  RedisFailover: [failoverLoop],
+  RedisReplication: [replicationLoop],
+  RedisSentinel: [replicationLoop, sentinelLoop],
+  RedisCluster: [clusterLoop],
+};
+
+/** By then the sentinels of a new world know the replicas and each other. */
+const WARM_UP_MS = 15_000;
+/** The lease of the previous process must expire first. */
+const LEASE_MS = 15_000;
+const ACTIONS_MAX = 1000;
+
+export class Reconciler {
+  readonly process: SimProcess;
+  private readonly operator: KubeOperator;
+  private readonly managed: Managed;
+  private readonly actions: OperatorAction[] = [];
+  /** All actions, also those beyond `ACTIONS_MAX`. */
+  private count = 0;
+  private runners: readonly LoopRunner[] = [];
+
+  /** `addProcess` creates the operator's process with this program. */
+  constructor(
+    { operator, processes }: Topology & { readonly operator: KubeOperator },
+    pods: Pods,
+    processOf: ReadonlyMap<string, SimProcess>,
+    addProcess: (program: (host: Host) => void) => SimProcess,
+  ) {
+    this.operator = operator;
+    const servers = processes.flatMap((spec) => {
+      const process = processOf.get(spec.name);
+      return process === undefined ? [] : [{ spec, process }];
+    });
+    this.managed = new Managed(operator, pods, servers, (kind, pod, what, at) => {
+      if (kind === 'promote' || kind === 'attach') pod.process.orders.push({ at, what: said`${operator.name} ${what}` });
+      this.add(kind, pod.name, what);
+    });
+    this.process = addProcess((host) => this.start(host));
+  }
+
+  /** Whether it will do nothing more, unless something has changed after that time (in simulated microseconds). */
+  isCalmSince(at: number): boolean {
+    return this.process.state === 'running' && this.runners.every((runner) => runner.isCalmSince(at));
+  }
+
+  /** Why it does not repair the deployment now; null: its last passes found nothing in their way. */
+  whyStuck(): Said | null {
+    const { name, state } = this.process;
+    if (state !== 'running') return said`${name} is not running`;
+    const why = this.runners.find(({ waitsFor }) => waitsFor !== undefined)?.waitsFor;
+    return why === undefined ? null : said`${name} waits: ${why}`;
+  }
+
+  report(): OperatorReport {
+    const { name, resource } = this.operator;
+    const { actions } = this;
+    return { name, resource, software: operatorSoftware(this.operator), actions, omitted: this.count - actions.length };
+  }
+
+  private start(host: Host): void {
+    const { process, managed } = this;
+    const place = {
+      host,
+      process,
+      managed,
+      actions: () => this.count,
+      waits: (why: Said) => this.add('wait', null, said`waits: ${why}`),
+    };
+    this.runners = LOOPS[this.operator.resource].map((make) => {
+      const loop = make(managed);
+      if (process.starts > 1) return new LoopRunner(loop, place, LEASE_MS);
+      if (loop.isIdleAtFirst === true) return new LoopRunner(loop, place, Infinity);
+      return new LoopRunner(loop, place, WARM_UP_MS + process.kernel.streams.named('reconcile').below(RECONCILE_EVERY_MS));
+    });
+  }
+
+  private add(kind: OperatorAction['kind'], pod: string | null, what: Said): void {
+    const atMs = this.process.kernel.now / MICROS_PER_MS;
+    if (++this.count <= ACTIONS_MAX) this.actions.push({ atMs, kind, pod, text: String(what), phrase: what });
+  }
+}

@@ -1,0 +1,124 @@
+/**
+ * The reconcile loops of OT-CONTAINER-KIT's RedisReplication and RedisSentinel. The operator never promotes a replica:
+ * every server starts as a primary, and it makes all but one of them replicas.
+ *
+ * | it finds                                      | it does                                                          |
+ * |-----------------------------------------------|------------------------------------------------------------------|
+ * | embedded sentinels, and a pod is not ready    | nothing                                                          |
+ * | a server's pod is not ready                   | only labels                                                      |
+ * | several primaries                             | keeps the first with a connected replica                         |
+ * | only primaries                                | keeps the last recorded one, even if it is empty; or by offset   |
+ * | a primary without replicas, and no sentinels  | attaches all others to it                                        |
+ *
+ * A RedisSentinel has no period. After a change of its pods or of the recorded primary it waits for the servers, and
+ * then resets every sentinel.
+ *
+ * Source, read for its behaviour and not run: OT-CONTAINER-KIT/redis-operator at 5dd04e17, the controllers
+ * `redisreplication` and `redissentinel`, `common/redis` and `k8sutils/redis.go`.
+ */
+import { type Said, said } from '../../engine/core/said.ts';
+import type { Script } from '../client/cluster/clusterAdmin.ts';
+import type { ReplicationInfo } from '../client/replicationInfo.ts';
+import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
+import { type ListedPod, type Loop, type Managed, type PassEnd, attempt, infoOf } from './pass.ts';
+import { applySettings, countsOf, monitor, reset, wrongCount } from './sentinelCare.ts';
+
+const SENTINEL_POLL_MS = 10_000;
+const AFTER_FAILED_LINK_MS = 60_000;
+
+interface Seen extends ReplicationInfo {
+  readonly pod: ListedPod;
+}
+
+/** It asks only the pods that are ready. */
+function* rolesOf(managed: Managed): Script<readonly Seen[]> {
+  const seen: Seen[] = [];
+  for (const pod of managed.list('redis')) if (pod.isReady) seen.push({ pod, ...(yield* infoOf(pod)) });
+  return seen;
+}
+
+/** The only primary, or the first one with a connected replica. */
+const evidentPrimary = (seen: readonly Seen[]): ListedPod | undefined => {
+  const primaries = seen.filter(({ isPrimary }) => isPrimary);
+  return (primaries.length === 1 ? primaries[0] : primaries.find(({ replicas }) => replicas.length > 0))?.pod;
+};
+
+/** The loop of a RedisReplication. */
+export const replicationLoop = (managed: Managed): Loop => ({
+  *pass() {
+    const isEmbedded = managed.operator.resource === 'RedisReplication' && managed.sizeOf('sentinel') > 0;
+    const unready = isEmbedded ? managed.whyNotReady('sentinel', 'redis') : undefined;
+    if (unready !== undefined) return { afterMs: RECONCILE_EVERY_MS, waits: unready };
+    if (managed.whyNotReady('redis') === undefined) yield* managed.configure(managed.list('redis'));
+    const seen = yield* rolesOf(managed);
+    const primary = evidentPrimary(seen) ?? chosenPrimary(managed, seen);
+    const waits = whyNoLinks(managed, seen, primary);
+    if (waits === undefined && primary !== undefined && (yield* attempt(link(managed, seen, primary, isEmbedded))) !== true)
+      return { afterMs: AFTER_FAILED_LINK_MS, waits: said`a server could not be attached to ${primary.name}` };
+    if (isEmbedded && primary !== undefined)
+      for (const sentinel of managed.list('sentinel')) yield* attempt(healSentinel(managed, sentinel, primary));
+    return { ...(yield* updateStatus(managed)), waits };
+  },
+});
+
+/** The choice among servers that are all primaries without replicas. */
+const chosenPrimary = (managed: Managed, seen: readonly Seen[]): ListedPod | undefined =>
+  seen.length < managed.sizeOf('redis') || seen.some(({ isPrimary }) => !isPrimary)
+    ? undefined
+    : (
+        seen.find(({ pod }) => pod.name === managed.recordedPrimary) ??
+        seen.find(({ offset }) => seen.every((other) => other.offset <= offset))
+      )?.pod;
+
+const whyNoLinks = (managed: Managed, seen: readonly Seen[], primary: ListedPod | undefined): Said | undefined => {
+  const missing = managed.list('redis').find(({ name }) => seen.every(({ pod }) => pod.name !== name));
+  if (missing !== undefined) return said`${missing.name} is not ready`;
+  if (primary !== undefined) return undefined;
+  return seen.some(({ isPrimary }) => isPrimary)
+    ? said`several servers are primaries, and none of them has a connected replica`
+    : said`there is no primary, and it never promotes a replica`;
+};
+
+function* link(managed: Managed, seen: readonly Seen[], primary: ListedPod, isEmbedded: boolean): Script<true> {
+  const others = seen.filter(({ pod }) => pod !== primary);
+  const rivals = others.filter(({ isPrimary }) => isPrimary);
+  const isAlone = !isEmbedded && seen.some(({ pod, replicas }) => pod === primary && replicas.length === 0);
+  for (const { pod } of rivals.length === 0 && isAlone ? others : rivals) yield* managed.attach(pod, primary);
+  return true;
+}
+
+function* healSentinel(managed: Managed, sentinel: ListedPod, primary: ListedPod): Script<void> {
+  yield* monitor(managed, sentinel, primary);
+  yield* applySettings(sentinel);
+  const counts = yield* countsOf(sentinel);
+  const why = wrongCount(managed, counts, 'replicas') ?? wrongCount(managed, counts, 'sentinels');
+  if (why !== undefined) yield* reset(managed, sentinel, why);
+}
+
+/** A new status is a change of the resource, which starts the next pass immediately. */
+function* updateStatus(managed: Managed): Script<PassEnd> {
+  const seen = yield* rolesOf(managed);
+  const before = managed.recordedPrimary;
+  managed.recordedPrimary = evidentPrimary(seen)?.name ?? '';
+  for (const { pod, isPrimary } of seen) yield* managed.label(pod, isPrimary);
+  return { afterMs: managed.recordedPrimary === before ? RECONCILE_EVERY_MS : 0 };
+}
+
+/** The loop of a RedisSentinel. */
+export const sentinelLoop = (managed: Managed): Loop => ({
+  isIdleAtFirst: true,
+  watches: () => `${managed.recordedPrimary} ${managed.statusOf('sentinel')}`,
+  *pass() {
+    const unready = managed.whyNotReady('redis');
+    if (unready !== undefined) return { afterMs: SENTINEL_POLL_MS, waits: unready };
+    const primaries = ((yield* attempt(rolesOf(managed))) ?? []).filter(({ isPrimary }) => isPrimary);
+    if (primaries.length === 0)
+      return { afterMs: SENTINEL_POLL_MS, waits: said`no server reports that it is a primary` };
+    const primary = primaries.find(({ replicas }) => replicas.length > 0 || managed.sizeOf('redis') === 1)?.pod;
+    const sentinels = managed.list('sentinel');
+    for (const sentinel of sentinels) yield* monitor(managed, sentinel, primary);
+    for (const sentinel of sentinels) yield* applySettings(sentinel);
+    for (const sentinel of sentinels) yield* reset(managed, sentinel, said`every pass of a RedisSentinel does so`);
+    return { afterMs: Infinity };
+  },
+});

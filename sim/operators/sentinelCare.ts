@@ -1,0 +1,72 @@
+/**
+ * What both operators do to a sentinel: point it at the primary, apply its settings, and reset it. The name, quorum and
+ * settings are those in the sentinel's directives.
+ */
+import { SENTINEL_COMMAND } from '../../engine/index.ts';
+import { type Said, said } from '../../engine/core/said.ts';
+import { type Script, textOf } from '../client/cluster/clusterAdmin.ts';
+import { type ListedPod, type Managed, attempt, send } from './pass.ts';
+
+const SETTINGS: readonly string[] = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
+
+/** The words after `sentinel OPTION`. */
+const optionOf = ({ spec }: ListedPod, option: string): readonly string[] =>
+  spec.directives.findLast(([word, name]) => word === 'sentinel' && name === option)?.slice(2) ?? [];
+
+/** The name under which the sentinel monitors the primary. */
+export const primaryNameOf = (sentinel: ListedPod): string => optionOf(sentinel, 'monitor')[0] ?? '';
+
+/**
+ * Makes the sentinel monitor the primary, unless it does. It forgets its epoch, settings, replicas and peers. Without a
+ * primary, the sentinel rejects the empty address and is left monitoring nothing.
+ */
+export function* monitor(managed: Managed, sentinel: ListedPod, primary: ListedPod | undefined): Script<void> {
+  const [name = '', , port = '', quorum = ''] = optionOf(sentinel, 'monitor');
+  const address = primary?.address ?? '';
+  const named = yield* attempt(send(sentinel, 'SENTINEL', SENTINEL_COMMAND.primaryAddress, name));
+  if (Array.isArray(named) && named[0] === address) return;
+  const removed = yield* attempt(send(sentinel, 'SENTINEL', 'REMOVE', name));
+  if (primary === undefined && removed !== undefined)
+    yield* managed.did('monitor', sentinel, said`removed the primary from ${sentinel.name}, and found none to monitor`);
+  yield* send(sentinel, 'SENTINEL', 'MONITOR', name, address, port, quorum);
+  const [, password] = optionOf(sentinel, 'auth-pass');
+  if (password !== undefined) yield* send(sentinel, 'SENTINEL', 'SET', name, 'auth-pass', password);
+  yield* managed.did('monitor', sentinel, said`pointed ${sentinel.name} at ${primary?.name ?? ''}`);
+}
+
+/** Applies the timeouts of the resource. */
+export function* applySettings(sentinel: ListedPod): Script<void> {
+  for (const option of SETTINGS) {
+    const [name = '', value] = optionOf(sentinel, option);
+    if (value !== undefined) yield* send(sentinel, 'SENTINEL', 'SET', name, option, value);
+  }
+}
+
+/** What a sentinel knows of its primary. `sentinels` includes itself. */
+export interface Counts {
+  readonly isPrimaryUp: boolean;
+  readonly replicas: number;
+  readonly sentinels: number;
+}
+
+/** Reads INFO sentinel. */
+export function* countsOf(sentinel: ListedPod): Script<Counts> {
+  const text = textOf(yield* send(sentinel, 'INFO', 'sentinel'));
+  const [, status, replicas = 0, sentinels = 0] = /status=(\w+),address=[^,]*,\w+=(\d+),sentinels=(\d+)/.exec(text) ?? [];
+  return { isPrimaryUp: status === 'ok', replicas: Number(replicas), sentinels: Number(sentinels) };
+}
+
+/** Why the sentinel's count of replicas or of sentinels is wrong; undefined: it is right. */
+export const wrongCount = (managed: Managed, counts: Counts, of: 'replicas' | 'sentinels'): Said | undefined => {
+  const wanted = of === 'replicas' ? managed.sizeOf('redis') - 1 : managed.sizeOf('sentinel');
+  if (counts[of] === wanted) return undefined;
+  return of === 'replicas'
+    ? said`it knew ${counts[of]} {0|replica|replicas} instead of ${wanted}`
+    : said`it knew ${counts[of]} {0|sentinel|sentinels} instead of ${wanted}`;
+};
+
+/** The sentinel forgets its replicas and peers, and abandons a failover in progress. */
+export function* reset(managed: Managed, sentinel: ListedPod, why: Said): Script<void> {
+  yield* send(sentinel, 'SENTINEL', 'RESET', primaryNameOf(sentinel));
+  yield* managed.did('reset', sentinel, said`reset ${sentinel.name}: ${why}`);
+}

@@ -1,0 +1,53 @@
+/** The description of a Kubernetes operator in a scenario, and what a deployment must be like to have one. */
+import { said } from '../../engine/core/said.ts';
+import { type ObjectField, type Place, list, needed, object, or } from '../schema/field.ts';
+import { name, text, words } from '../schema/parameters.ts';
+import { KUBE_OPERATOR_NAME, type KubeOperator, OPERATED_RESOURCES, withOperatedPods } from './kubeOperator.ts';
+import { sentinelServices } from './sentinelService.ts';
+import { type Topology, directiveOf } from './topology.ts';
+
+const DIRECTIVES_MAX = 512;
+
+/** The field `operator` of a topology. */
+export const KUBE_OPERATOR: ObjectField = object<KubeOperator>(
+  'KubeOperator',
+  'a Kubernetes operator that manages the servers; they become its pods, with its probes and hooks',
+  {
+    resource: needed(text('the custom resource that it reconciles', OPERATED_RESOURCES)),
+    name: or(KUBE_OPERATOR_NAME, name('the name of its process and machine, which faults can target')),
+    primaryService: name('an alias of the primary that leads to the pods which the operator has labelled as primary'),
+    directives: list(
+      'settings that it applies with CONFIG SET; a restarted server lacks them until the next pass',
+      DIRECTIVES_MAX,
+      words('a line'),
+    ),
+  },
+);
+
+/** Reports what does not fit the topology's operator, and adds what that operator gives its pods. */
+export const operatedTopology = (topology: Topology, { wrong }: Place): Topology => {
+  const { operator, machines, processes, cluster } = topology;
+  const waiting = machines.findIndex(({ pod }) => pod?.update?.strategy === 'operator');
+  if (waiting >= 0 && operator?.resource !== 'RedisFailover')
+    wrong(`machines[${waiting}].pod.update.strategy`, said`needs the operator of a RedisFailover to delete the pods`);
+  if (operator === undefined) return topology;
+  const { resource, primaryService } = operator;
+  const monitored = sentinelServices(topology).length;
+  const spares = machines.filter(({ pod }) => pod?.isSpare === true).map((machine) => machine.name);
+  const primaries = processes.filter(
+    (one) => one.kind === 'redis' && !spares.includes(one.machine) && directiveOf(one, 'replicaof') === null,
+  );
+  if ([...machines, ...processes].some((one) => one.name === operator.name))
+    wrong('operator.name', said`'${operator.name}' is specified twice`);
+  if ((resource === 'RedisCluster') !== (cluster !== undefined))
+    wrong('operator.resource', said`must be RedisCluster for a cluster, and only for a cluster`);
+  else if (monitored === 0 && (resource === 'RedisFailover' || resource === 'RedisSentinel'))
+    wrong('operator.resource', said`${resource} needs sentinels, but the deployment has none`);
+  else if (cluster === undefined && (primaries.length !== 1 || monitored > 1))
+    wrong('operator.resource', said`${resource} manages exactly one primary with its replicas`);
+  if (new Set(processes.map(({ machine }) => machine)).size < processes.length)
+    wrong('operator', said`needs a machine for each server, since each runs in its own pod`);
+  if (primaryService !== undefined && (cluster !== undefined || !primaries[0]?.aliases.includes(primaryService)))
+    wrong('operator.primaryService', said`'${primaryService}' must be an alias of the primary, outside a cluster`);
+  return withOperatedPods(topology);
+};
