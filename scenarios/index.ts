@@ -28,6 +28,7 @@ import { twoPrimariesAtOnce } from './catalog/cluster/twoPrimariesAtOnce.ts';
 import { twoPrimariesInTurn } from './catalog/cluster/twoPrimariesInTurn.ts';
 import { incidents } from './catalog/incidents/index.ts';
 import { lessons } from './catalog/lessons/index.ts';
+import { promotesEmptyPod, resetBeforeFailure } from './catalog/operator/harmfulRepairs.ts';
 import { persistenceChaos } from './catalog/persistence/chaos.ts';
 import { fullDiskPrimary, fullDiskReplica, slowDiskPrimary } from './catalog/persistence/diskTrouble.ts';
 import { powerLossAlways, powerLossEverysec, powerLossSnapshots } from './catalog/persistence/powerLoss.ts';
@@ -173,6 +174,8 @@ export const scenarios: readonly Scenario[] = [
   backAgain,
   mixedSentinels,
   slotsToOlderNode,
+  promotesEmptyPod,
+  resetBeforeFailure,
   ...lessons.map(({ scenario }) => scenario),
   ...incidents.map(({ scenario }) => scenario),
   ...claimScenarios,

@@ -197,7 +197,8 @@ export class FaultTable {
   }
 
   private seedsOf({ failures }: Cell): Seeds {
-    return failures.length === 1 ? this.plan.singles : this.plan.pairs;
+    // Pairs with a Kubernetes operator are run even if no others are.
+    return failures.length === 1 || this.plan.pairs.max === 0 ? this.plan.singles : this.plan.pairs;
   }
 }
 

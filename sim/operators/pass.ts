@@ -166,6 +166,8 @@ export class Managed {
 /** Sends a command, again if it gets no reply. Throws `PassError` for an error or no reply. */
 export function* send(pod: ListedPod, ...words: readonly (string | number)[]): Script<Reply> {
   const command = words.slice(0, words[0] === 'REPLICAOF' || words[0] === 'INFO' ? 1 : 2).join(' ');
+  // Such a pod has no address yet.
+  if (pod.phase === 'pending') throw new PassError(said`${pod.name} is pending`);
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     const reply = yield* ask(pod.place, ...words);
     if (!(reply instanceof AdminFailure)) return reply;

@@ -10,7 +10,7 @@
  * | only primaries                                | keeps the last recorded one, even if it is empty; or by offset   |
  * | a primary without replicas, and no sentinels  | attaches all others to it                                        |
  *
- * A RedisSentinel has no period. After a change of its pods or of the recorded primary it waits for the servers, and
+ * A RedisSentinel has no period. After a change of its pods or of the RedisReplication it waits for the servers, and
  * then resets every sentinel.
  *
  * Source, read for its behaviour and not run: OT-CONTAINER-KIT/redis-operator at 5dd04e17, the controllers
@@ -107,7 +107,9 @@ function* updateStatus(managed: Managed): Script<PassEnd> {
 /** The loop of a RedisSentinel. */
 export const sentinelLoop = (managed: Managed): Loop => ({
   isIdleAtFirst: true,
-  watches: () => `${managed.recordedPrimary} ${managed.statusOf('sentinel')}`,
+  // A rolling update of the servers begins with a change of their resource.
+  watches: () =>
+    [managed.recordedPrimary, managed.list('redis').some(({ isOutdated }) => isOutdated), managed.statusOf('sentinel')].join(),
   *pass() {
     const unready = managed.whyNotReady('redis');
     if (unready !== undefined) return { afterMs: SENTINEL_POLL_MS, waits: unready };

@@ -25,7 +25,8 @@ export function* monitor(managed: Managed, sentinel: ListedPod, primary: ListedP
   const address = primary?.address ?? '';
   const named = yield* attempt(send(sentinel, 'SENTINEL', SENTINEL_COMMAND.primaryAddress, name));
   if (Array.isArray(named) && named[0] === address) return;
-  const removed = yield* attempt(send(sentinel, 'SENTINEL', 'REMOVE', name));
+  const isRemoved = Array.isArray(named) || managed.operator.resource === 'RedisFailover';
+  const removed = isRemoved ? yield* attempt(send(sentinel, 'SENTINEL', 'REMOVE', name)) : undefined;
   if (primary === undefined && removed !== undefined)
     yield* managed.did('monitor', sentinel, said`removed the primary from ${sentinel.name}, and found none to monitor`);
   yield* send(sentinel, 'SENTINEL', 'MONITOR', name, address, port, quorum);

@@ -232,7 +232,6 @@ const TWINS: readonly Twins[] = [
     repaired: check(compose(DURABLE), 'power', 'rpo<=1s'),
   },
   omitted('proxy', 'proxy/compose.yaml', 'main/power'),
-  omitted('operator', 'operator.yaml', 'rfr-shop-1/power'),
   omitted('patch', 'overlay/live/kustomization.yaml', 'node-0/power'),
   {
     name: 'a budget that ends before the faults do',

@@ -40,7 +40,7 @@ export const faultsText = (style: Style, report: CheckReport): readonly string[]
   const pairs = faults.filter(({ kinds }) => kinds.length > 1);
   return [
     singles.length === 0 ? '' : section(style, say`Single faults, ${each(seeds.singles)} each`, singles),
-    pairs.length === 0 ? '' : section(style, say`Pairs of faults, ${each(seeds.pairs)} each`, pairs),
+    pairs.length === 0 ? '' : section(style, say`Pairs of faults, ${each(seeds.pairs || seeds.singles)} each`, pairs),
     faults.length === 0 ? '' : legend(style, report),
   ];
 };

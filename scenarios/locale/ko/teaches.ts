@@ -117,6 +117,10 @@ export const teachesKorean: Readonly<Record<string, string>> = {
     '롤링 업데이트는 파드가 끝나기 전에 프라이머리를 넘깁니다. 2초 동안 쓰지 못할 뿐, 잃는 것은 없습니다.',
   'sentinel/helm-primary-hangs':
     '멈춘 프라이머리는 센티널이 포기할 무렵인 1분쯤 뒤에 활성 프로브가 다시 시작합니다. 둘이 겹치면 쓰기를 잃습니다.',
+  'operator/promotes-empty-pod':
+    '센티널에 쿼럼이 없는 동안 spotahome의 오퍼레이터는 방금 빈 채로 재시작한 가장 오래된 파드를 승격합니다. 두 레플리카는 데이터를 모두 버립니다.',
+  'operator/reset-before-failure':
+    '센티널 하나가 재시작하자 OT-CONTAINER-KIT의 오퍼레이터가 셋을 모두 재설정합니다. 센티널이 레플리카를 다시 찾기 전에 프라이머리가 죽어 페일오버가 일어나지 않습니다.',
   'sentinel/helm-five-pods': '쿼럼이 3인 파드 다섯은 프라이머리를 포함해 둘을 한꺼번에 잃어도 됩니다.',
   'cluster/primary-killed':
     '프라이머리가 죽으면 다른 프라이머리 둘이 노드 타임아웃 동안 응답을 받지 못하고 그 복제본을 선출할 때까지, 그 슬롯은 응답하지 않습니다.',

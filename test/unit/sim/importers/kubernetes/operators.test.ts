@@ -1,6 +1,7 @@
 /** Custom resources of the two common operators for Redis, as these deploy them. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
+import { serviceWay } from '../../../../../sim/topology/serviceWay.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../../../../../sim/topology/topology.ts';
 import { validateTopology } from '../../../../../sim/topology/validateTopology.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';
@@ -27,7 +28,7 @@ const watchOf = (process: ProcessSpec): readonly string[] =>
     .map((words) => words.slice(3).join(' '));
 
 describe('RedisFailover', () => {
-  test('data nodes forget their primary when they start again; sentinels ask the others', () => {
+  test('data nodes forget their primary when they start again', () => {
     const topology = load(failover('redis: { replicas: 2 }\nsentinel: { replicas: 5 }\n'));
     expect(topology.processes.map(({ name }) => name)).toEqual([
       'rfr-jobs-0',
@@ -44,12 +45,27 @@ describe('RedisFailover', () => {
       follows: '127.0.0.1:6379',
     });
     expect(watchOf(of(topology, 'rfs-jobs-0'))).toEqual(['10.0.0.1 6379 3', '5000', '10000', '1']);
-    expect(of(topology, 'rfs-jobs-4')).toMatchObject({
-      configFile: 'ofPod',
-      entrypoint: { ask: { primaryName: 'mymaster', otherwise: 'directives' } },
-    });
-    expect(topology.machines[0]?.pod).toEqual({ set: 'rfr-jobs', graceMs: 30_000, awayMax: 1 });
-    expect(topology.notes?.at(-1)).toContain('reconciles every 30 s');
+    expect(of(topology, 'rfs-jobs-4')).toMatchObject({ configFile: 'ofPod', services: ['rfs-jobs-4'] });
+    expect(topology.machines[0]?.pod).toEqual({ set: 'rfr-jobs', graceMs: 30_000, awayMax: 1, update: { strategy: 'operator' } });
+    expect(topology.machines[2]?.pod).toMatchObject({ inDeployment: true, update: { surgeMax: 2, unavailableMax: 1 } });
+    expect(topology.operator).toEqual({ resource: 'RedisFailover', name: 'redis-operator', primaryService: 'rfrm-jobs' });
+    expect(topology.omissions).toBeUndefined();
+  });
+
+  test('its own probes, hook and tolerations replace those of the operator', () => {
+    const topology = load(
+      failover(`redis:
+  shutdownConfigMap: mine
+  customReadinessProbe: { periodSeconds: 2, exec: { command: [redis-cli, ping] } }
+  customLivenessProbe: { tcpSocket: { port: 6379 } }
+  tolerations: [{ key: node.kubernetes.io/unreachable, effect: NoExecute, tolerationSeconds: 10 }]
+sentinel: { tolerations: [{ operator: Exists }] }
+`),
+    );
+    const { probes = {}, preStop } = of(topology, 'rfr-jobs-0');
+    expect([Object.keys(probes), probes.readiness?.everyMs, preStop]).toEqual([['readiness'], 2000, {}]);
+    expect(topology.omissions?.map(({ name }) => name)).toEqual(['script']);
+    expect([0, 3].map((index) => topology.machines[index]?.pod?.toleratesMs)).toEqual([10_000, 86_400_000]);
   });
 
   test('what its own configuration leaves out has the defaults of Sentinel', () => {
@@ -71,16 +87,25 @@ describe('RedisFailover', () => {
 describe("OT-CONTAINER-KIT's operator", () => {
   const replication = opstree('RedisReplication', 'jobs', 'clusterSize: 3\nstorage: {}\n');
 
-  test('RedisReplication alone keeps its primary', () => {
+  test('RedisReplication alone is reached through the Service of its primary', () => {
     const topology = load(replication);
-    expect(
-      topology.processes.map((process) => [process.name, directiveOf(process, 'replicaof'), process.entrypoint]),
-    ).toEqual([
-      ['jobs-0', null, undefined],
-      ['jobs-1', ['10.0.0.1', '6379'], undefined],
-      ['jobs-2', ['10.0.0.1', '6379'], undefined],
+    expect(topology.processes.map((process) => [directiveOf(process, 'replicaof'), process.entrypoint?.follows])).toEqual([
+      [null, null],
+      [['10.0.0.1', '6379'], null],
+      [['10.0.0.1', '6379'], null],
     ]);
+    expect(serviceWay(topology)).toEqual({ server: 'jobs-master:6379' });
     expect(of(topology, 'jobs-0')).toMatchObject({ persistentData: true, configFile: 'rewritten' });
+    expect(of(topology, 'jobs-0').preStop).toBeUndefined();
+  });
+
+  test('a probe without a handler sets the timing of PING', () => {
+    const topology = load(opstree('Redis', 'one', 'livenessProbe: { failureThreshold: 9, timeoutSeconds: 0 }\n'));
+    expect(topology.operator).toBeUndefined();
+    expect(of(topology, 'one-0').probes).toMatchObject({
+      liveness: { asks: [{ wants: ['PONG'] }], everyMs: 10_000, timeoutMs: 1000, failures: 9 },
+      readiness: { failures: 3 },
+    });
   });
 
   test('RedisSentinel watches it, and nodes that start again are primaries until it sees them', () => {
@@ -110,6 +135,7 @@ describe("OT-CONTAINER-KIT's operator", () => {
       ),
     );
     expect(topology.cluster?.create).toHaveLength(9);
+    expect(directiveOf(of(topology, 'jobs-leader-0'), 'cluster-node-timeout')).toEqual(['5000']);
     expect(topology.cluster?.parts?.slice(2)).toEqual([
       { kind: 'primary', slots: [{ first: 10_923, last: 16_383 }] },
       ...[0, 1, 2, 0, 1, 2].map((primary) => ({ kind: 'replica', primary })),
