@@ -69,7 +69,11 @@ export class FaultTable {
   private readonly samples: Map<Cell, Sample> = new Map();
 
   constructor(topology: Topology, plan: TablePlan) {
-    const all = [...singleFailures(topology), ...operatorFailures(topology), ...(plan.pairs.max === 0 ? [] : pairedFailures(topology))];
+    const all = [
+      ...singleFailures(topology),
+      ...operatorFailures(topology),
+      ...(plan.pairs.max === 0 ? [] : pairedFailures(topology)),
+    ];
     this.topology = topology;
     this.plan = plan;
     this.all = all.length;

@@ -105,7 +105,9 @@ export class Pods {
           createdAt: 0,
           addresses: [machine.address],
           names: processes.flatMap((one) => (one.machine === spec.name ? [one.name, ...one.aliases] : [])),
-          kubelet: hasAgent ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT, (places) => this.served(places)) : null,
+          kubelet: hasAgent
+            ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT, (places) => this.served(places))
+            : null,
         },
       ];
     });

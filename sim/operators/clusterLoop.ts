@@ -44,8 +44,9 @@ export const clusterLoop = (managed: Managed): Loop => ({
   },
 });
 
+/** Unlike redis-cli, it counts PFAIL as a failure. */
 function* membersOf(first: ListedPod): Script<readonly ClusterMember[]> {
-  return readMembers(textOf(yield* send(first, 'CLUSTER', 'NODES')), first.place);
+  return readMembers(textOf(yield* send(first, 'CLUSTER', 'NODES')).replaceAll('fail?', 'fail'), first.place);
 }
 
 /** It goes by the host name that a node announces, which servers before Redis 7 cannot. */

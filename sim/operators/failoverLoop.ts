@@ -41,11 +41,13 @@ function* heal(managed: Managed): Script<Said | undefined> {
   const [primary, other] = yield* primariesAmong(nodes);
   if (primary === undefined) return said`no server reports that it is a primary`;
   if (other !== undefined) return said`both ${primary.name} and ${other.name} are primaries`;
-  if ((yield* attempt(allFollow(managed, nodes, primary))) !== true) yield* attachAll(managed, nodes, primary);
+  const wereAttached = (yield* attempt(allFollow(managed, nodes, primary))) === true;
+  if (!wereAttached) yield* attachAll(managed, nodes, primary);
   // It always sets replica-priority, so a server without a reply ends the pass here.
   for (const pod of nodes) yield* send(pod, 'PING');
   yield* managed.configure(nodes);
-  yield* deleteOutdated(managed, nodes, primary);
+  // The full sync of a real dataset outlasts the few commands since REPLICAOF.
+  if (wereAttached) yield* deleteOutdated(managed, nodes, primary);
   yield* healSentinels(managed, sentinels, primary);
   return undefined;
 }

@@ -10,6 +10,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Pods } from '../machine/pods.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { OperatorAction, OperatorReport } from '../report.ts';
+import { instant } from '../text/wording.ts';
 import { type KubeOperator, RECONCILE_EVERY_MS, operatorSoftware } from '../topology/kubeOperator.ts';
 import type { Topology } from '../topology/topology.ts';
 import { clusterLoop } from './clusterLoop.ts';
@@ -53,7 +54,8 @@ export class Reconciler {
       return process === undefined ? [] : [{ spec, process }];
     });
     this.managed = new Managed(operator, pods, servers, (kind, pod, what, at) => {
-      if (kind === 'promote' || kind === 'attach') pod.process.orders.push({ at, what: said`${operator.name} ${what}` });
+      if (kind === 'promote' || kind === 'attach')
+        pod.process.orders.push({ at, what: said`${operator.name} ${what}` });
       this.add(kind, pod.name, what);
     });
     this.process = addProcess((host) => this.start(host));
@@ -70,6 +72,14 @@ export class Reconciler {
     if (state !== 'running') return said`${name} is not running`;
     const why = this.runners.find(({ waitsFor }) => waitsFor !== undefined)?.waitsFor;
     return why === undefined ? null : said`${name} waits: ${why}`;
+  }
+
+  /** Its last action, if that came after this time (in simulated microseconds); null: none did. */
+  actedAfter(at: number): Said | null {
+    const last = this.actions.findLast(({ kind }) => kind !== 'wait');
+    return last === undefined || last.atMs * MICROS_PER_MS <= at
+      ? null
+      : said`${this.operator.name} was still at work at ${instant(last.atMs)}: ${last.phrase}`;
   }
 
   report(): OperatorReport {
@@ -91,7 +101,11 @@ export class Reconciler {
       const loop = make(managed);
       if (process.starts > 1) return new LoopRunner(loop, place, LEASE_MS);
       if (loop.isIdleAtFirst === true) return new LoopRunner(loop, place, Infinity);
-      return new LoopRunner(loop, place, WARM_UP_MS + process.kernel.streams.named('reconcile').below(RECONCILE_EVERY_MS));
+      return new LoopRunner(
+        loop,
+        place,
+        WARM_UP_MS + process.kernel.streams.named('reconcile').below(RECONCILE_EVERY_MS),
+      );
     });
   }
 

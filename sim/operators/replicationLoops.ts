@@ -53,11 +53,16 @@ export const replicationLoop = (managed: Managed): Loop => ({
     const seen = yield* rolesOf(managed);
     const primary = evidentPrimary(seen) ?? chosenPrimary(managed, seen);
     const waits = whyNoLinks(managed, seen, primary);
-    if (waits === undefined && primary !== undefined && (yield* attempt(link(managed, seen, primary, isEmbedded))) !== true)
+    if (
+      waits === undefined &&
+      primary !== undefined &&
+      (yield* attempt(link(managed, seen, primary, isEmbedded))) !== true
+    )
       return { afterMs: AFTER_FAILED_LINK_MS, waits: said`a server could not be attached to ${primary.name}` };
     if (isEmbedded && primary !== undefined)
       for (const sentinel of managed.list('sentinel')) yield* attempt(healSentinel(managed, sentinel, primary));
-    return { ...(yield* updateStatus(managed)), waits };
+    const end = yield* updateStatus(managed);
+    return { ...end, waits: waits ?? end.waits };
   },
 });
 
@@ -101,7 +106,12 @@ function* updateStatus(managed: Managed): Script<PassEnd> {
   const before = managed.recordedPrimary;
   managed.recordedPrimary = evidentPrimary(seen)?.name ?? '';
   for (const { pod, isPrimary } of seen) yield* managed.label(pod, isPrimary);
-  return { afterMs: managed.recordedPrimary === before ? RECONCILE_EVERY_MS : 0 };
+  const address = evidentPrimary(seen)?.address;
+  const stray = seen.find(({ primaryHost }) => primaryHost !== null && primaryHost !== address);
+  return {
+    afterMs: managed.recordedPrimary === before ? RECONCILE_EVERY_MS : 0,
+    waits: stray && said`${stray.pod.name} does not replicate from the primary, which it does not repair`,
+  };
 }
 
 /** The loop of a RedisSentinel. */
@@ -109,7 +119,11 @@ export const sentinelLoop = (managed: Managed): Loop => ({
   isIdleAtFirst: true,
   // A rolling update of the servers begins with a change of their resource.
   watches: () =>
-    [managed.recordedPrimary, managed.list('redis').some(({ isOutdated }) => isOutdated), managed.statusOf('sentinel')].join(),
+    [
+      managed.recordedPrimary,
+      managed.list('redis').some(({ isOutdated }) => isOutdated),
+      managed.statusOf('sentinel'),
+    ].join(),
   *pass() {
     const unready = managed.whyNotReady('redis');
     if (unready !== undefined) return { afterMs: SENTINEL_POLL_MS, waits: unready };

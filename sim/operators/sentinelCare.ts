@@ -53,7 +53,8 @@ export interface Counts {
 /** Reads INFO sentinel. */
 export function* countsOf(sentinel: ListedPod): Script<Counts> {
   const text = textOf(yield* send(sentinel, 'INFO', 'sentinel'));
-  const [, status, replicas = 0, sentinels = 0] = /status=(\w+),address=[^,]*,\w+=(\d+),sentinels=(\d+)/.exec(text) ?? [];
+  const [, status, replicas = 0, sentinels = 0] =
+    /status=(\w+),address=[^,]*,\w+=(\d+),sentinels=(\d+)/.exec(text) ?? [];
   return { isPrimaryUp: status === 'ok', replicas: Number(replicas), sentinels: Number(sentinels) };
 }
 

@@ -21,7 +21,8 @@ export const unmanaged = ({ resource, directives: applied = [] }: KubeOperator, 
     const lines = applied.map((words) => words.join(' '));
     const texts = spec.directives.map((words) => words.join(' '));
     // An equal line that comes earlier is the image's own.
-    const isApplied = (text: string, index: number): boolean => lines.includes(text) && texts.lastIndexOf(text) === index;
+    const isApplied = (text: string, index: number): boolean =>
+      lines.includes(text) && texts.lastIndexOf(text) === index;
     return { ...spec, directives: spec.directives.filter((words, index) => !isApplied(words.join(' '), index)) };
   }
   const host = resource === 'RedisFailover' ? '127.0.0.1' : '0.0.0.0';

@@ -48,7 +48,9 @@ export class NodeLog {
     this.nodes = views.map((view) => ({ view, states: [], offsets: [] }));
     this.isCut = isCut;
     this.replicas = configuredReplicas(topology);
-    this.hasSurge = topology.machines.some(({ pod }) => pod?.isSpare === true && (pod.inDeployment === true || (pod.update?.surgeMax ?? 0) > 0));
+    this.hasSurge = topology.machines.some(
+      ({ pod }) => pod?.isSpare === true && (pod.inDeployment === true || (pod.update?.surgeMax ?? 0) > 0),
+    );
   }
 
   /** Call it before the view forgets its role. */

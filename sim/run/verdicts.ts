@@ -138,7 +138,7 @@ const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWo
   topology: world.scenario.topology,
   strikes,
   nowMs: world.kernel.now / MICROS_PER_MS,
-  operatorStuck: world.reconciler?.whyStuck() ?? null,
+  reconciler: world.reconciler,
   find: (place) => world.observers.places.node(place),
   deadForGood: (process) =>
     withReason(

@@ -72,7 +72,12 @@ export const scopePhrase = (
   });
 
 /** A line for the model of a Kubernetes operator, and one for what is not modelled, if there is any. */
-export const unmodelledPhrases = ({ unmodelled = [], operator }: Pick<Scope, 'unmodelled' | 'operator'>): readonly Phrase[] => [
-  ...(operator === undefined ? [] : [said`Operator: ${operator}, modelled from its source code, which was read but not run`]),
+export const unmodelledPhrases = ({
+  unmodelled = [],
+  operator,
+}: Pick<Scope, 'unmodelled' | 'operator'>): readonly Phrase[] => [
+  ...(operator === undefined
+    ? []
+    : [said`Operator: ${operator}, modelled from its source code, which was read but not run`]),
   ...(unmodelled.length === 0 ? [] : [phrase('summary.unmodelled', { names: unmodelled.join(', ') })]),
 ];

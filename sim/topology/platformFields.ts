@@ -83,7 +83,9 @@ const FAILOVER_HOOK: ObjectField = object<FailoverHook>(
   'FailoverHook',
   "the hook of an operator's pod, in place of the other fields: orders a failover if its server is a primary",
   {
-    script: needed(text('after the order, sleep and save, or wait for the demotion; or CLUSTER FAILOVER', FAILOVER_SCRIPTS)),
+    script: needed(
+      text('after the order, sleep and save, or wait for the demotion; or CLUSTER FAILOVER', FAILOVER_SCRIPTS),
+    ),
     sentinels: list('the sentinels behind the Service that it asks', PODS_MAX, place('a sentinel')),
     primaryName: text('the name under which they monitor the primary'),
     password: text('the password of the sentinels'),
@@ -94,14 +96,20 @@ const FAILOVER_HOOK: ObjectField = object<FailoverHook>(
 export const PRE_STOP: ObjectField = object<PreStop>(
   'PreStop',
   'the hook that runs before the container gets SIGTERM',
-  { sleepMs: whole('ms', 'how long the hook sleeps', { min: 1, max: MS_MAX }), handOver: HAND_OVER, failover: FAILOVER_HOOK },
+  {
+    sleepMs: whole('ms', 'how long the hook sleeps', { min: 1, max: MS_MAX }),
+    handOver: HAND_OVER,
+    failover: FAILOVER_HOOK,
+  },
 );
 
 const UPDATE: ObjectField = object<PodUpdate>(
   'PodUpdate',
   'how `rollingUpdate` replaces the pods of the set (default: one at a time, as in a StatefulSet)',
   {
-    strategy: needed(text('a few pods at a time, all at once, none, or as the operator deletes them', UPDATE_STRATEGIES)),
+    strategy: needed(
+      text('a few pods at a time, all at once, none, or as the operator deletes them', UPDATE_STRATEGIES),
+    ),
     partition: whole('pods', 'how many pods, counted from the first, are not replaced', { max: PODS_MAX }),
     surgeMax: whole('pods', 'how many new pods may run in addition to the old ones (default: 0)', { max: PODS_MAX }),
     unavailableMax: whole('pods', 'how many pods may be unavailable (default: 0 with a surge, otherwise 1)', {

@@ -29,9 +29,7 @@ const SUCCESSOR = '-new';
 export const withSuccessors = (topology: Topology, needsOne: (pod: Pod) => boolean): Topology => {
   const { machines, processes } = topology;
   const hasSpares = new Set(machines.flatMap(({ pod }) => (pod?.isSpare === true ? [pod.set] : [])));
-  const surging = machines.filter(
-    ({ pod }) => pod !== undefined && needsOne(pod) && !hasSpares.has(pod.set),
-  );
+  const surging = machines.filter(({ pod }) => pod !== undefined && needsOne(pod) && !hasSpares.has(pod.set));
   if (surging.length === 0) return topology;
   const taken = new Set([...machines, ...processes].map(({ name }) => name));
   let suffix = SUCCESSOR;

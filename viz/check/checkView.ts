@@ -111,7 +111,10 @@ export const checkView = (
     ...singlesMap(report, mended, cell, cells, speak),
     ...(pairs.length === 0
       ? []
-      : [element('h3', {}, text('check.pairs', { runs: report.seeds.pairs || report.seeds.singles })), pairsMap(pairs, cell)]),
+      : [
+          element('h3', {}, text('check.pairs', { runs: report.seeds.pairs || report.seeds.singles })),
+          pairsMap(pairs, cell),
+        ]),
     ...(findings.length === 0
       ? []
       : [element('h3', {}, text('check.findings')), ...findings.map((finding) => findingView(finding, speak))]),

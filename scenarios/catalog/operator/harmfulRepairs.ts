@@ -55,10 +55,7 @@ export const resetBeforeFailure: Scenario = {
     "One sentinel restarts, so OT-CONTAINER-KIT's operator resets all three. The primary fails before they have found its replicas again, and no failover happens.",
   topology: SENTINEL,
   workload: clientsOf(SENTINEL),
-  plan: [
-    kill(at(20_000), 's3'),
-    power({ after: { kind: 'note.step', fields: { step: 'reset', node: 's3' } } }, 'n1'),
-  ],
+  plan: [kill(at(20_000), 's3'), power({ after: { kind: 'note.step', fields: { step: 'reset', node: 's3' } } }, 'n1')],
   durationMs: 140_000,
   settlingMs: 90_000,
   expects: { verdicts: serviceHolds, primary: 'n1', lost: { max: 100 }, unavailableMs: { min: 110_000 } },

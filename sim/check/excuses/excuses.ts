@@ -46,7 +46,9 @@ export const withExcuses = (
   isAsked: boolean,
 ): readonly NamedResult[] => {
   const stalls = results.filter(({ name, verdict }) => verdict === 'violated' && STALLS.includes(name));
-  const proofs = new Map(stalls.map((stall) => [stall, excuse(stall.name, world, state)] as const));
+  const proofs = new Map(
+    stalls.map((stall) => [stall, excuse(stall.name, world, state) ?? operatorExcuse(stall, world, state)] as const),
+  );
   const open = stalls.filter((stall) => proofs.get(stall) === null);
   const result =
     open.length > 0
@@ -69,7 +71,13 @@ export const withExcuses = (
 };
 
 const excuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
-  versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state) ?? world.operatorStuck ?? null;
+  versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state);
+
+/** A Kubernetes operator repairs at its own pace, and not everything. */
+const operatorExcuse = (stall: NamedResult, { reconciler }: StalledWorld, state: FinalState): Wording | null =>
+  (stall.phrase?.code.endsWith('.late') === true
+    ? reconciler?.actedAfter(state.settledFrom)
+    : reconciler?.whyStuck()) ?? null;
 
 const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (state.clusterNodes.length > 0) return clusterExcuse(check, world, state);

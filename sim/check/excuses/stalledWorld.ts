@@ -1,6 +1,7 @@
 /** What excuses are computed from: the final state, the plan as it struck, and the restart policies. */
 import type { Bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
+import type { Reconciler } from '../../operators/reconciler.ts';
 import type { StrikeReport } from '../../report.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
@@ -18,8 +19,8 @@ export interface StalledWorld {
   refusals(): readonly { readonly key: Bytes; readonly refusal: string | null }[];
   /** The data nodes that clients with a fixed server connect to. */
   entries(): readonly NodeView[];
-  /** Why the Kubernetes operator does not repair the deployment; null: there is none, or nothing is in its way. */
-  readonly operatorStuck?: Phrase | null;
+  /** The Kubernetes operator, if there is one. */
+  readonly reconciler?: Pick<Reconciler, 'whyStuck' | 'actedAfter'> | null;
   readonly find: FindNode;
   readonly nowMs: number;
 }

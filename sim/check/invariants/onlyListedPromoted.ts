@@ -2,10 +2,11 @@
  * Invariant: sentinels promote only replicas that a primary of the name has listed: those that synchronised with it
  * directly, and replaced primaries. Sentinels cannot know a replica of a replica that no primary ever listed.
  */
-import type { CauseId, Note } from '../../../engine/index.ts';
+import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { FindNode, NamedNodes } from '../views/namedNodes.ts';
+import type { NodeView } from '../views/nodeView.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 
 export class OnlyListedPromoted implements Check {
@@ -13,6 +14,8 @@ export class OnlyListedPromoted implements Check {
   readonly isSafety = true;
   private readonly nodes: NamedNodes;
   private readonly find: FindNode;
+  /** The node that was at an address when a sentinel last mentioned it: its pod may have been replaced since. */
+  private readonly known: Map<Bytes, NodeView> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
@@ -22,9 +25,13 @@ export class OnlyListedPromoted implements Check {
   }
 
   sentinelNote(view: SentinelView, note: Note, cause: CauseId): void {
+    if (note.kind === 'sentinel' && note.instance !== null) {
+      const there = this.find(note.instance);
+      if (there !== null) this.known.set(note.instance, there);
+    }
     if (note.kind !== 'selected') return;
     this.compared++;
-    const node = this.find(note.replica);
+    const node = this.find(note.replica) ?? this.known.get(note.replica) ?? null;
     if (node === null)
       this.violations.add(phrase('election.noDataNode', { node: view.name, replica: note.replica }), cause);
     else if (!this.nodes.has(note.name, node)) {

@@ -101,7 +101,9 @@ const explainHere = (loss: Loss, copies: readonly LostCopy[]): Explanation => {
 const withPlatformEnd = (loss: Loss, cause: Phrase, chain: readonly LossStep[]): Phrase => {
   const own = chain.filter(({ node }) => node === loss.write.executedBy.name);
   const [end] = [...own, ...chain].flatMap((step) => loss.platformEnd(step) ?? []);
-  const [order] = [...chain].sort((left, right) => left.event - right.event).flatMap((step) => loss.operatorOrder(step) ?? []);
+  const [order] = [...chain]
+    .sort((left, right) => left.event - right.event)
+    .flatMap((step) => loss.operatorOrder(step) ?? []);
   return [end, order].reduce<Phrase>(
     (told, reason) => (reason === undefined ? told : phrase('cause.ended', { cause: told, end: reason })),
     cause,

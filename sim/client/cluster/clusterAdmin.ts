@@ -110,7 +110,9 @@ class Admin {
       () => client.send(argv, over),
       () => over(undefined),
     );
-    const timer = this.host.setTimer(ms(this.task.answerTimeoutMs ?? ANSWER_TIMEOUT_MS), () => client.close('no answer'));
+    const timer = this.host.setTimer(ms(this.task.answerTimeoutMs ?? ANSWER_TIMEOUT_MS), () =>
+      client.close('no answer'),
+    );
     if (client.isOpen) client.send(argv, over);
     else client.open(parseServerName(node));
   }

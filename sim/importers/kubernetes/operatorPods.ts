@@ -48,12 +48,20 @@ export const withService = (
   nodes: readonly ProcessSpec[],
   service: string,
 ): readonly ProcessSpec[] => {
-  const names = ['', `.${namespace}`, `.${namespace}.svc`, `.${namespace}.svc.cluster.local`].map((end) => service + end);
-  return nodes.map((node, index) => (index === 0 ? { ...node, aliases: [...new Set([...names, ...node.aliases])] } : node));
+  const names = ['', `.${namespace}`, `.${namespace}.svc`, `.${namespace}.svc.cluster.local`].map(
+    (end) => service + end,
+  );
+  return nodes.map((node, index) =>
+    index === 0 ? { ...node, aliases: [...new Set([...names, ...node.aliases])] } : node,
+  );
 };
 
 /** The probes of OT-CONTAINER-KIT's pods at that path. One without a handler sets only the timing of the usual one. */
-export const pongProbes = (objects: Objects, manifest: Manifest, path: readonly string[]): Pick<ProcessSpec, 'probes'> => {
+export const pongProbes = (
+  objects: Objects,
+  manifest: Manifest,
+  path: readonly string[],
+): Pick<ProcessSpec, 'probes'> => {
   const probes = (['liveness', 'readiness'] as const).flatMap((kind) => {
     const at = [...path, `${kind}Probe`];
     const entry = entryAt(manifest.tree, ...at);
@@ -123,11 +131,13 @@ export const setOf = (
   const isApart = isPreferredApart && entryAt(pod, 'affinity') === null;
   warnOfSharing(reader, workload, isApart);
   const zoneOf = zonesOf(reader, workload);
-  const update = controller ?? readUpdate(fieldsOf(reader, manifest), {
-    kind: serving.kind,
-    replicas,
-    ...strategyAt('spec.kubernetesConfig.updateStrategy', 'spec.kubernetesConfig.minReadySeconds'),
-  });
+  const update =
+    controller ??
+    readUpdate(fieldsOf(reader, manifest), {
+      kind: serving.kind,
+      replicas,
+      ...strategyAt('spec.kubernetesConfig.updateStrategy', 'spec.kubernetesConfig.minReadySeconds'),
+    });
   const member = { ...memberOf(objects, workload, { isApart, awayMax }), ...update };
   const pods = podsOf(objects, { ...workload, manifest: serving }, first);
   return {

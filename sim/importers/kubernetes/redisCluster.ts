@@ -11,17 +11,22 @@ import type { ClusterPart, ProcessSpec } from '../../topology/topology.ts';
 import { textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
-import { type Operated, type OperatedSet, integerIn, operatorOf, pongProbes, processIn, setOf } from './operatorPods.ts';
+import {
+  type Operated,
+  type OperatedSet,
+  integerIn,
+  operatorOf,
+  pongProbes,
+  processIn,
+  setOf,
+} from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
 import { budgetOf, dynamicLines, serverLines } from './redisReplication.ts';
 
 const PODS_MAX = 50;
 const PORT_MAX = 65_535;
 
-export const redisCluster = (
-  objects: Objects,
-  manifest: Manifest,
-): Operated => {
+export const redisCluster = (objects: Objects, manifest: Manifest): Operated => {
   const { reader } = objects;
   const { name, tree } = manifest;
   const size = integerIn(objects, manifest, ['spec', 'clusterSize'], 3, 0, PODS_MAX);

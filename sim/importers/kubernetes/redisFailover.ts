@@ -22,7 +22,17 @@ import { readProbe } from '../ownProbes.ts';
 import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
-import { type Operated, integerIn, linesIn, operatorOf, passwordIn, processIn, refuseGiven, setOf, withService } from './operatorPods.ts';
+import {
+  type Operated,
+  integerIn,
+  linesIn,
+  operatorOf,
+  passwordIn,
+  processIn,
+  refuseGiven,
+  setOf,
+  withService,
+} from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
 import { fieldsOf } from './podPlacement.ts';
 import { readUpdate } from '../podUpdate.ts';
@@ -33,7 +43,11 @@ const PORT_MAX = 65_535;
 const PRIMARY_NAME = 'mymaster';
 /** What the operator sets if the resource gives the sentinels no configuration, and no more once it gives any. */
 export const SENTINEL_CONFIG: readonly string[] = ['down-after-milliseconds 5000', 'failover-timeout 10000'];
-const CUSTOM_PROBES = { startup: 'customStartupProbe', liveness: 'customLivenessProbe', readiness: 'customReadinessProbe' };
+const CUSTOM_PROBES = {
+  startup: 'customStartupProbe',
+  liveness: 'customLivenessProbe',
+  readiness: 'customReadinessProbe',
+};
 
 export const redisFailover = (objects: Objects, manifest: Manifest): Operated => {
   refuseGiven(objects, manifest, [

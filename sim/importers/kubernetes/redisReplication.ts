@@ -14,7 +14,19 @@ import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import { entryAt, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
-import { type Operated, type OperatedSet, confLinesOf, integerIn, linesIn, operatorOf, passwordIn, pongProbes, processIn, setOf, withService } from './operatorPods.ts';
+import {
+  type Operated,
+  type OperatedSet,
+  confLinesOf,
+  integerIn,
+  linesIn,
+  operatorOf,
+  passwordIn,
+  pongProbes,
+  processIn,
+  setOf,
+  withService,
+} from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
 import { omitted } from '../omitted.ts';
 
@@ -23,11 +35,7 @@ const PORT = 6379;
 const MS_MAX = 999_999_999;
 
 /** `sentinel`: the RedisSentinel for it; null: none is given. */
-export const redisReplication = (
-  objects: Objects,
-  manifest: Manifest,
-  sentinel: Manifest | null,
-): Operated => {
+export const redisReplication = (objects: Objects, manifest: Manifest, sentinel: Manifest | null): Operated => {
   const { name, kind, tree } = manifest;
   const replicas = kind === 'Redis' ? 1 : integerIn(objects, manifest, ['spec', 'clusterSize'], 3, 1, PODS_MAX);
   const data = setOf(
@@ -62,7 +70,11 @@ export const redisReplication = (
   if (kind === 'Redis') return { machines: data.machines, processes: servers };
   const service = `${name}-${roleWord('primary')}`;
   const nodes = withService(objects, servers, service);
-  const operator = operatorOf(sentinel === null ? 'RedisReplication' : 'RedisSentinel', dynamicLines(objects, manifest), service);
+  const operator = operatorOf(
+    sentinel === null ? 'RedisReplication' : 'RedisSentinel',
+    dynamicLines(objects, manifest),
+    service,
+  );
   if (entryAt(tree, 'spec', 'TLS') !== null) objects.reader.warnAt(placeIn(manifest, 'spec', 'TLS'), BY_ADDRESS);
   if (watching === null) return { machines: data.machines, processes: nodes, operator };
   const watch = sentinelsOf(

@@ -47,13 +47,17 @@ describe('the operator of a RedisFailover', () => {
   test('promotes the oldest pod after all have restarted, and the causes of the losses name it', () => {
     const plan = [step(20, 'deletePod', 'rfr-a-1'), step(22, 'kill', 'rfr-a-0')];
     const report = run(SHOP, [step(16, 'pause', 'redis-operator', { forMs: 14_000 }), ...plan], 70);
-    expect(did(report, 'promote')).toEqual(['promoted rfr-a-0, the oldest reachable pod, because all servers had restarted']);
+    expect(did(report, 'promote')).toEqual([
+      'promoted rfr-a-0, the oldest reachable pod, because all servers had restarted',
+    ]);
     expect(report.ledger.bugs).toBe(0);
     expect(report.ledger.lostWrites[0]?.cause).toContain('redis-operator promoted rfr-a-0');
   });
 
   test('does nothing while an evicted pod is terminating on a lost node', () => {
-    const text = failover('redis: { replicas: 2 }, sentinel: { tolerations: [{ operator: Exists, tolerationSeconds: 0 }] }');
+    const text = failover(
+      'redis: { replicas: 2 }, sentinel: { tolerations: [{ operator: Exists, tolerationSeconds: 0 }] }',
+    );
     const report = run(text, [step(20, 'power', 'rfs-a-2'), step(100, 'deletePod', 'rfr-a-1')], 170);
     expect(did(report, 'wait').at(-1)).toBe('waits: rfs-a-2 is terminating');
     expect(did(report, 'attach')).toEqual([]);

@@ -15,7 +15,11 @@ describe('a RedisReplication', () => {
   });
 
   test('serves no client from a new pod until the operator has labelled it', () => {
-    const report = run(replication('storage: {}'), [step(20, 'pause', 'redis-operator', { forMs: 50_000 }), step(21, 'deletePod', 'a-0')], 90);
+    const report = run(
+      replication('storage: {}'),
+      [step(20, 'pause', 'redis-operator', { forMs: 50_000 }), step(21, 'deletePod', 'a-0')],
+      90,
+    );
     expect(report.unavailableMs).toBeGreaterThan(48_000);
     expect(report.unavailableMs).toBeLessThan(52_000);
     expect([report.ledger.lost, roles(report)]).toEqual([0, { 'a-0': 'primary', 'a-1': 'a-0' }]);
@@ -23,7 +27,9 @@ describe('a RedisReplication', () => {
 
   test('has a server killed that hangs for half a minute', () => {
     const { nodeHistories = [] } = run(replication('storage: {}'), [step(20, 'pause', 'a-1')], 100);
-    const restartedMs = nodeHistories[1]?.states.find(({ fromMs, state }) => fromMs > 21_000 && state !== 'paused')?.fromMs;
+    const restartedMs = nodeHistories[1]?.states.find(
+      ({ fromMs, state }) => fromMs > 21_000 && state !== 'paused',
+    )?.fromMs;
     // Three probes, 10 s apart, and the grace period.
     expect(restartedMs).toBeGreaterThan(71_000);
     expect(restartedMs).toBeLessThan(82_000);
@@ -54,7 +60,8 @@ test('a RedisSentinel is reset when one of its pods changes, and not before', ()
 });
 
 describe('a RedisCluster', () => {
-  const cluster = (keepsNodes: boolean): string => opstree('RedisCluster', 'a', `storage: { nodeConfVolume: ${keepsNodes} }`);
+  const cluster = (keepsNodes: boolean): string =>
+    opstree('RedisCluster', 'a', `storage: { nodeConfVolume: ${keepsNodes} }`);
 
   test("orders a failover in a primary's hook", () => {
     const report = run(cluster(true), [step(20, 'deletePod', 'a-leader-1')], 45);
@@ -63,7 +70,11 @@ describe('a RedisCluster', () => {
   });
 
   test('is joined again after all pods have moved', () => {
-    const report = run(cluster(true), ['leader', 'follower'].flatMap((set) => [0, 1, 2].map((index) => step(20, 'deletePod', `a-${set}-${index}`))), 90);
+    const report = run(
+      cluster(true),
+      ['leader', 'follower'].flatMap((set) => [0, 1, 2].map((index) => step(20, 'deletePod', `a-${set}-${index}`))),
+      90,
+    );
     expect(did(report, 'meet').length).toBeGreaterThanOrEqual(5);
     expect(report.verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('holds');
   });

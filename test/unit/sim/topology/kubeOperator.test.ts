@@ -12,14 +12,20 @@ const read = (topology: object): Topology => validateTopology(topology, 'topolog
 
 test('the example of the manual runs as it says', () => {
   const [, example = ''] = /```json\n(.*?)```/s.exec(readFileSync('docs/operators.md', 'utf8')) ?? [];
-  const report = runScenario(readScenario(JSON.parse(example), 'example', () => ''), 1);
+  const report = runScenario(
+    readScenario(JSON.parse(example), 'example', () => ''),
+    1,
+  );
   expect(report.failures).toEqual([]);
   expect(report.operator?.actions[0]).toMatchObject({ kind: 'attach', pod: 'r1' });
   expect(report.failovers?.length).toBeGreaterThan(0);
 });
 
 test('a topology with an operator reads the same after it was saved', () => {
-  const topology = read({ processes: [...PAIR, { name: 's', kind: 'sentinel' }], operator: { resource: 'RedisFailover' } });
+  const topology = read({
+    processes: [...PAIR, { name: 's', kind: 'sentinel' }],
+    operator: { resource: 'RedisFailover' },
+  });
   expect(topology.processes[1]).toMatchObject({ restart: 'always', preStop: { failover: { script: 'sleep' } } });
   expect(read(JSON.parse(JSON.stringify(topology)))).toEqual(topology);
 });

@@ -46,9 +46,18 @@ describe('RedisFailover', () => {
     });
     expect(watchOf(of(topology, 'rfs-jobs-0'))).toEqual(['10.0.0.1 6379 3', '5000', '10000', '1']);
     expect(of(topology, 'rfs-jobs-4')).toMatchObject({ configFile: 'ofPod', services: ['rfs-jobs-4'] });
-    expect(topology.machines[0]?.pod).toEqual({ set: 'rfr-jobs', graceMs: 30_000, awayMax: 1, update: { strategy: 'operator' } });
+    expect(topology.machines[0]?.pod).toEqual({
+      set: 'rfr-jobs',
+      graceMs: 30_000,
+      awayMax: 1,
+      update: { strategy: 'operator' },
+    });
     expect(topology.machines[2]?.pod).toMatchObject({ inDeployment: true, update: { surgeMax: 2, unavailableMax: 1 } });
-    expect(topology.operator).toEqual({ resource: 'RedisFailover', name: 'redis-operator', primaryService: 'rfrm-jobs' });
+    expect(topology.operator).toEqual({
+      resource: 'RedisFailover',
+      name: 'redis-operator',
+      primaryService: 'rfrm-jobs',
+    });
     expect(topology.omissions).toBeUndefined();
   });
 
@@ -89,7 +98,9 @@ describe("OT-CONTAINER-KIT's operator", () => {
 
   test('RedisReplication alone is reached through the Service of its primary', () => {
     const topology = load(replication);
-    expect(topology.processes.map((process) => [directiveOf(process, 'replicaof'), process.entrypoint?.follows])).toEqual([
+    expect(
+      topology.processes.map((process) => [directiveOf(process, 'replicaof'), process.entrypoint?.follows]),
+    ).toEqual([
       [null, null],
       [['10.0.0.1', '6379'], null],
       [['10.0.0.1', '6379'], null],
