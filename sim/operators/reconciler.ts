@@ -71,7 +71,10 @@ export class Reconciler {
     const { name, state } = this.process;
     if (state !== 'running') return said`${name} is not running`;
     const why = this.runners.find(({ waitsFor }) => waitsFor !== undefined)?.waitsFor;
-    return why === undefined ? null : said`${name} waits: ${why}`;
+    if (why !== undefined) return said`${name} waits: ${why}`;
+    return this.managed.list('redis').some(({ isOutdated }) => isOutdated)
+      ? said`a rolling update is in progress`
+      : null;
   }
 
   /** Its last action, if that came after this time (in simulated microseconds); null: none did. */

@@ -2,6 +2,7 @@
  * What a change to a deployment's files does to its servers, as one topology: it starts as the old deployment, and has
  * the definitions that replaced containers get.
  */
+import { unmanaged } from '../../../sim/operators/unmanaged.ts';
 import { addressAt } from '../../../sim/topology/addresses.ts';
 import {
   type MachineSpec,
@@ -48,6 +49,7 @@ export const changeOf = (before: Topology, given: Topology): Change => {
     after,
     both: {
       ...before,
+      ...(after.operator === undefined ? {} : { operator: after.operator }),
       machines: [...before.machines.map(updatedInFull), ...machines.map(asSpare)],
       processes: [
         ...before.processes.map((old) => {
@@ -80,9 +82,14 @@ const asSpare = (machine: MachineSpec): MachineSpec =>
 const placeOf = (topology: Topology, process: ProcessSpec): string =>
   `${hostOf(topology, process)} ${topology.machines.find(({ name }) => name === process.machine)?.zone}`;
 
-/** All that makes a platform replace a container. A disruption budget does not. */
+/** All that makes a platform replace a container. A disruption budget does not, nor what an operator sets at run time. */
 const definitionOf = (topology: Topology, process: ProcessSpec): string => {
-  const { origin: _origin, aliases: _aliases, ...own } = process;
+  const { operator } = topology;
+  const {
+    origin: _origin,
+    aliases: _aliases,
+    ...own
+  } = operator === undefined ? process : unmanaged(operator, process);
   const pod = topology.machines.find(({ name }) => name === process.machine)?.pod;
   return JSON.stringify([own, placeOf(topology, process), pod?.mayShare]);
 };

@@ -40,7 +40,10 @@ export const directly = (change: Change, platform: Platform): Step => {
   const action = {
     compose: said`Run docker compose up -d.`,
     helm: said`Run helm upgrade.`,
-    kubectl: said`Run kubectl apply, then kubectl rollout restart for the pods that it did not replace.`,
+    kubectl:
+      both.operator !== undefined && changed.length === 0
+        ? said`Run kubectl apply.`
+        : said`Run kubectl apply, then kubectl rollout restart for the pods that it did not replace.`,
     manual: said`Restart ${namesOf(all)}.`,
   }[platform];
   const text = withMoves(action, all, change);
