@@ -147,12 +147,17 @@ export const reportOf = (
     failures: failures.map((failure) => inWords(failure)),
     failurePhrases: failures,
     warnings: [...scenario.topology.warnings, ...neverServed(world.history)],
-    ...(world.reconciler === null ? {} : { operator: world.reconciler.report() }),
-    ...(apps.length === 0 ? {} : { apps }),
+    ...otherPrograms(world, apps),
     ...(sentinels.length === 0 && observers.clusterWatch.views.length === 0 ? {} : { failovers }),
     ...(sentinels.length === 0 ? {} : { sentinels: sentinels.map(sentinelReport) }),
   };
 };
+
+/** The reports of programs that only some runs have. */
+const otherPrograms = ({ reconciler }: World, apps: readonly AppReport[]): Pick<RunReport, 'operator' | 'apps'> => ({
+  ...(reconciler === null ? {} : { operator: reconciler.report() }),
+  ...(apps.length === 0 ? {} : { apps }),
+});
 
 const withDiscarded = (zone: ZoneOutage, groups: readonly ClientGroup[], endMs: number): ZoneOutage => {
   const group = groups.find(({ kind, name }) => kind === 'zone' && name === zone.zone);
