@@ -60,6 +60,8 @@ interface Topology {
   readonly watch?: Watch;
   /** Creates a cluster from the data nodes, like `redis-cli --cluster create`; clients start once it is up. */
   readonly cluster?: Cluster;
+  /** A Kubernetes operator that manages the servers; they become its pods, with its probes and hooks. */
+  readonly operator?: KubeOperator;
   /** Latencies between zones (default: 0.6 ms for pairs that are not listed). */
   readonly distances?: readonly Distance[];
   /** Assumptions made by an importer. */
@@ -226,6 +228,8 @@ interface HealthQuestion {
   readonly command: readonly string[];
   /** The reply must contain one of these. */
   readonly wants: readonly string[];
+  /** The reply must contain none of these. */
+  readonly rejects?: readonly string[];
   /** The server to query (default: the container itself). */
   readonly server?: string;
   /** Skip this command once the container has replied as expected. */
@@ -238,6 +242,8 @@ interface PreStop {
   readonly sleepMs?: number;
   /** Fails over to another server if the primary is in this pod. */
   readonly handOver?: HandOver;
+  /** The hook of an operator's pod, in place of the other fields: orders a failover if its server is a primary. */
+  readonly failover?: FailoverHook;
 }
 
 /** Fails over to another server if the primary is in this pod. */
@@ -256,6 +262,20 @@ interface HandOver {
   readonly waitMs: number;
   /** Do not wait if the sentinel rejects the failover or is down. */
   readonly endsIfRefused?: boolean;
+}
+
+/** The hook of an operator's pod, in place of the other fields: orders a failover if its server is a primary. */
+interface FailoverHook {
+  /** After the order, sleep and save, or wait for the demotion; or CLUSTER FAILOVER. */
+  readonly script: 'sleep' | 'demotion' | 'cluster';
+  /** The sentinels behind the Service that it asks. */
+  readonly sentinels?: readonly string[];
+  /** The name under which they monitor the primary. */
+  readonly primaryName?: string;
+  /** The password of the sentinels. */
+  readonly password?: string;
+  /** How long the hook sleeps or waits. */
+  readonly waitMs?: number;
 }
 
 /** The definition that a process gets when its container or pod is next replaced. */
@@ -304,12 +324,16 @@ interface Pod {
   readonly isSpare?: boolean;
   /** How `rollingUpdate` replaces the pods of the set (default: one at a time, as in a StatefulSet). */
   readonly update?: PodUpdate;
+  /** Its set is a Deployment, which replaces a pod that is evicted from a lost node. */
+  readonly inDeployment?: boolean;
+  /** How long it stays on a lost node before it is evicted (default: 300000). */
+  readonly toleratesMs?: number;
 }
 
 /** How `rollingUpdate` replaces the pods of the set (default: one at a time, as in a StatefulSet). */
 interface PodUpdate {
-  /** A few pods at a time, all at once, or none. */
-  readonly strategy: 'rolling' | 'recreate' | 'onDelete';
+  /** A few pods at a time, all at once, none, or as the operator deletes them. */
+  readonly strategy: 'rolling' | 'recreate' | 'onDelete' | 'operator';
   /** How many pods, counted from the first, are not replaced. */
   readonly partition?: number;
   /** How many new pods may run in addition to the old ones (default: 0). */
@@ -360,6 +384,18 @@ interface SlotRange {
   readonly first: number;
   /** The last slot. */
   readonly last: number;
+}
+
+/** A Kubernetes operator that manages the servers; they become its pods, with its probes and hooks. */
+interface KubeOperator {
+  /** The custom resource that it reconciles. */
+  readonly resource: 'RedisFailover' | 'RedisReplication' | 'RedisSentinel' | 'RedisCluster';
+  /** The name of its process and machine, which faults can target. */
+  readonly name?: string;
+  /** An alias of the primary that leads to the pods which the operator has labelled as primary. */
+  readonly primaryService?: string;
+  /** Settings that it applies with CONFIG SET; a restarted server lacks them until the next pass. */
+  readonly directives?: readonly (readonly string[])[];
 }
 
 /** The latency between two zones. */
