@@ -11,7 +11,7 @@ import type { CellApp, CellOutcome, Unserved } from './cellRun.ts';
 import { cellScenario, wholeScenario, withinOf } from './cellScenario.ts';
 import { checkOutcomeOf } from './checkOutcome.ts';
 import { COMPONENT_KINDS } from './components.ts';
-import { type Cell, type PlacedApp, pairedFailures, singleFailures } from './failures.ts';
+import { type Cell, type PlacedApp, operatorFailures, pairedFailures, singleFailures } from './failures.ts';
 import type { Found } from './findings/findFindings.ts';
 import { type Twin, twinsOf } from './interchangeable.ts';
 import { findMarginal } from './marginal.ts';
@@ -71,7 +71,11 @@ export class FaultTable {
   private marginal: readonly Cell[] = [];
 
   constructor(topology: Topology, plan: TablePlan) {
-    const all = [...singleFailures(topology), ...(plan.pairs.max === 0 ? [] : pairedFailures(topology))];
+    const all = [
+      ...singleFailures(topology),
+      ...operatorFailures(topology),
+      ...(plan.pairs.max === 0 ? [] : pairedFailures(topology)),
+    ];
     this.topology = topology;
     this.plan = plan;
     this.all = all.length;
@@ -218,7 +222,8 @@ export class FaultTable {
   }
 
   private seedsOf({ failures }: Cell): Seeds {
-    return failures.length === 1 ? this.plan.singles : this.plan.pairs;
+    // Pairs with a Kubernetes operator are run even if no others are.
+    return failures.length === 1 || this.plan.pairs.max === 0 ? this.plan.singles : this.plan.pairs;
   }
 }
 

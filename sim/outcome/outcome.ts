@@ -126,6 +126,8 @@ export interface Scope {
   readonly chartVersion?: string;
   /** What the files do not identify: the chart, or only its version. */
   readonly chartAssumed?: 'chart' | 'version';
+  /** The Kubernetes operator and the version whose source was modelled. Absent if there is none. */
+  readonly operator?: string;
   readonly machines: number;
   readonly zones: number;
   /** The request rate of the built-in clients. Applications add their own load. */

@@ -2,13 +2,14 @@
 import { rateRange } from '../client/rates.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { sizeModelOf } from '../topology/size.ts';
+import { operatorSoftware } from '../topology/kubeOperator.ts';
 import { VERSION_DEFAULT } from '../topology/topology.ts';
 import type { Scope } from './outcome.ts';
 
 /** `upgrades`: the versions that steps of the plan have introduced. */
 export const scopeOf = (
   {
-    topology: { processes, machines, chart, chartVersion, chartAssumed, omissions = [], size },
+    topology: { processes, machines, chart, chartVersion, chartAssumed, operator, omissions = [], size },
     workload,
   }: Pick<ResolvedScenario, 'topology' | 'workload'>,
   upgrades: readonly string[] = [],
@@ -20,6 +21,7 @@ export const scopeOf = (
     chart: chart ?? null,
     ...(chartVersion === undefined ? {} : { chartVersion }),
     ...(chartAssumed === undefined ? {} : { chartAssumed }),
+    ...(operator === undefined ? {} : { operator: operatorSoftware(operator) }),
     machines: new Set(used.map(({ name, host = name }) => host)).size,
     zones: new Set(used.map(({ zone }) => zone)).size,
     operationsPerSecond: workload.clients.reduce((sum, client) => sum + rateRange(client)[1], 0),

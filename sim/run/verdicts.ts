@@ -139,6 +139,7 @@ const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWo
   strikes,
   nowMs: world.kernel.now / MICROS_PER_MS,
   loops: world.sized?.syncs.loops() ?? [],
+  reconciler: world.reconciler,
   find: (place) => world.observers.places.node(place),
   deadForGood: (process) =>
     withReason(

@@ -5,6 +5,7 @@
 import type { DatasetSize } from './size.ts';
 import { ScenarioError, type VersionName, configName } from '../../engine/index.ts';
 import type { Phrase } from '../text/phrase.ts';
+import type { KubeOperator } from './kubeOperator.ts';
 import type { Dns, DockerDns } from './dns.ts';
 import type { HealthProbes, Pod, PreStop, RestartDelays, Sidecar } from './platform.ts';
 
@@ -295,6 +296,8 @@ export interface Topology {
   readonly cluster?: ClusterSetup;
   /** The dataset size and write rate. Default: only what the clients write. */
   readonly size?: DatasetSize;
+  /** The Kubernetes operator that manages the servers. */
+  readonly operator?: KubeOperator;
   /** Latencies between zones. Default: 0.6 ms, as between zones of one region. */
   readonly distances?: readonly Distance[];
   /**

@@ -20,6 +20,7 @@ import {
 } from '../schema/field.ts';
 import { type WrittenProcess, type WrittenTopology, topologyByHand } from './byHand.ts';
 import { DNS, DOCKER_DNS } from './dns.ts';
+import { KUBE_OPERATOR, operatedTopology } from './kubeOperatorFields.ts';
 import { LIMIT_BYTES_MAX } from './memorySizes.ts';
 import { MS_MAX, POD, PRE_STOP, PROBES, RESTART_DELAYS, SIDECAR } from './platformFields.ts';
 import { readPhrases } from './readPhrases.ts';
@@ -324,6 +325,7 @@ const FIELDS: Described<WrittenTopology> = {
   watch: WATCH,
   cluster: CLUSTER,
   size: SIZE,
+  operator: KUBE_OPERATOR,
   distances: list('latencies between zones (default: 0.6 ms for pairs that are not listed)', DISTANCES_MAX, DISTANCE),
   dns: DNS,
   warnings: or([], list('assumptions made by an importer', WARNINGS_MAX, text('a line'))),
@@ -352,5 +354,5 @@ export const TOPOLOGY: ObjectField = object<WrittenTopology>(
   'Topology',
   'an inline deployment: the servers and their replication roles',
   FIELDS,
-  topologyByHand,
+  (written, place) => operatedTopology(topologyByHand(written, place), place),
 );

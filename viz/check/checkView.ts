@@ -112,7 +112,10 @@ export const checkView = (
     ...singlesMap(report, mended, cell, cells, speak),
     ...(pairs.length === 0
       ? []
-      : [element('h3', {}, text('check.pairs', { runs: report.seeds.pairs })), pairsMap(pairs, cell)]),
+      : [
+          element('h3', {}, text('check.pairs', { runs: report.seeds.pairs || report.seeds.singles })),
+          pairsMap(pairs, cell),
+        ]),
     ...(report.headroom?.measured === true
       ? [element('h3', {}, text('headroom.title')), headroomView(report.headroom.value)]
       : []),

@@ -84,6 +84,11 @@ export class RealRunner {
       throw new ScenarioError(
         said`${proxy.origin}: HAProxy runs only in the simulation; to run on real Redis, remove it from the deployment`,
       );
+    const { operator } = job.scenario.topology;
+    if (operator !== undefined)
+      throw new ScenarioError(
+        said`${operator.name}: a Kubernetes operator runs only in the simulation, not on real processes; use run without --world real`,
+      );
     const why = job.network === 'proxies' ? null : whyNotReal(expandScenario(job.scenario, job.seed));
     if (why !== null) throw new ScenarioError(why);
     const names = runNames(process.pid, ++this.ordinal);

@@ -2,6 +2,7 @@
 import type { Bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { SyncLoop } from '../../outcome/outcome.ts';
+import type { Reconciler } from '../../operators/reconciler.ts';
 import type { StrikeReport } from '../../report.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
@@ -21,6 +22,8 @@ export interface StalledWorld {
   entries(): readonly NodeView[];
   /** The proxies through which clients connect. */
   readonly proxies?: readonly SimProcess[];
+  /** The Kubernetes operator, if there is one. */
+  readonly reconciler?: Pick<Reconciler, 'whyStuck' | 'actedAfter'> | null;
   readonly find: FindNode;
   readonly nowMs: number;
   /** Servers that never finish loading or syncing at the declared size. */
