@@ -17,7 +17,7 @@ export const SECONDS_MAX = 3600;
 const FAILURES_MAX = 10_000;
 
 /** How answers to PING begin, errors too. */
-const ANY_ANSWER: readonly string[] = ['PONG', 'NOAUTH', 'LOADING', 'MASTERDOWN', 'WRONGPASS', 'ERR', 'DENIED'];
+export const ANY_ANSWER: readonly string[] = ['PONG', 'NOAUTH', 'LOADING', 'MASTERDOWN', 'WRONGPASS', 'ERR', 'DENIED'];
 
 /** Null: it asks something else. */
 export const pingIn = (command: string): HealthQuestion | null =>

@@ -64,6 +64,8 @@ interface Topology {
   readonly watch?: Watch;
   /** Creates a cluster from the data nodes, like `redis-cli --cluster create`; clients start once it is up. */
   readonly cluster?: Cluster;
+  /** The dataset size and write rate to simulate (default: a tiny dataset). */
+  readonly size?: Size;
   /** A Kubernetes operator that manages the servers; they become its pods, with its probes and hooks. */
   readonly operator?: KubeOperator;
   /** Latencies between zones (default: 0.6 ms for pairs that are not listed). */
@@ -310,16 +312,6 @@ interface HandOver {
   readonly awaitsDemotion?: boolean;
 }
 
-/** Restarts a data node that disagrees with the sentinels of its entrypoint about the primary, as redis-ha's sidecar does. */
-interface Sidecar {
-  /** The interval between comparisons. */
-  readonly everyMs: number;
-  /** The time until a disagreement is checked again. */
-  readonly recheckMs: number;
-  /** Rounds without a reply before SENTINEL RESET. */
-  readonly resetAfter: number;
-}
-
 /** The hook of an operator's pod, in place of the other fields: orders a failover if its server is a primary. */
 interface FailoverHook {
   /** After the order, sleep and save, or wait for the demotion; or CLUSTER FAILOVER. */
@@ -332,6 +324,16 @@ interface FailoverHook {
   readonly password?: string;
   /** How long the hook sleeps or waits. */
   readonly waitMs?: number;
+}
+
+/** Restarts a data node that disagrees with the sentinels of its entrypoint about the primary, as redis-ha's sidecar does. */
+interface Sidecar {
+  /** The interval between comparisons. */
+  readonly everyMs: number;
+  /** The time until a disagreement is checked again. */
+  readonly recheckMs: number;
+  /** Rounds without a reply before SENTINEL RESET. */
+  readonly resetAfter: number;
 }
 
 /** The definition that a process gets when its container or pod is next replaced. */
@@ -482,6 +484,38 @@ interface SlotRange {
   readonly last: number;
 }
 
+/** The dataset size and write rate to simulate (default: a tiny dataset). */
+interface Size {
+  /** The memory that all keys use, such as 20GB. */
+  readonly data: number | string;
+  /** The growth of the replication stream, such as 30MB/s (default: 0). */
+  readonly writeRate?: number | string;
+  /** The number of keys (default: one for each KB). */
+  readonly keys?: number;
+  /** The number of writes a second (default: each has the size of a key). */
+  readonly writesPerSecond?: number;
+  /** The speeds of each server, such as 200MB/s. */
+  readonly speeds?: Speeds;
+}
+
+/** The speeds of each server, such as 200MB/s. */
+interface Speeds {
+  /** What each server can send (default: 10Gbit/s). */
+  readonly network?: number | string;
+  /** The throughput of its disk (default: 250MB/s). */
+  readonly disk?: number | string;
+  /** How fast its CPU makes a snapshot (default: by the key size). */
+  readonly save?: number | string;
+  /** How fast its CPU loads a snapshot (default: by the key size). */
+  readonly load?: number | string;
+  /** How fast its CPU executes writes (default: by the write size). */
+  readonly write?: number | string;
+  /** How fast its CPU frees a dataset (default: by the key size). */
+  readonly flush?: number | string;
+  /** How much memory it forks in a second (default: 80GB/s). */
+  readonly fork?: number | string;
+}
+
 /** A Kubernetes operator that manages the servers; they become its pods, with its probes and hooks. */
 interface KubeOperator {
   /** The custom resource that it reconciles. */
@@ -542,6 +576,8 @@ interface File {
   readonly file: string;
   /** How DNS behaves without a fault. */
   readonly dns?: Dns;
+  /** The dataset size and write rate to simulate (default: a tiny dataset). */
+  readonly size?: Size;
 }
 
 /** The clients and probes (default: three clients, and one probe per zone). */

@@ -13,9 +13,9 @@ const POOL = randomBytes(500_000).toString('hex');
 const BATCH_BYTES = 500_000;
 const POLL_MS = 50;
 const WAIT_MS_MAX = 900_000;
-export const DIRECTIVES = ['--repl-diskless-sync-delay', '0'];
+const DIRECTIVES = ['--repl-diskless-sync-delay', '0'];
 
-export const field = (server: ServerProcess, name: string): string =>
+const field = (server: ServerProcess, name: string): string =>
   new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(server.cli('INFO'))?.[1] ?? '';
 
 /** Returns the seconds that it took. */
