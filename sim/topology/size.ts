@@ -51,10 +51,10 @@ const NANOS_PER_SECOND = 1e9;
 
 /** CPU time in nanoseconds, for each key or command and for each byte. docs/sizing.md has the method. */
 const NANOS = {
-  save: { each: 700, byte: 5 },
-  load: { each: 1500, byte: 3 },
+  save: { each: 300, byte: 11 },
+  load: { each: 750, byte: 4 },
   write: { each: 3000, byte: 2 },
-  flush: { each: 600, byte: 0.1 },
+  flush: { each: 1200, byte: 0.7 },
 } as const;
 
 const speedOf = (work: keyof typeof NANOS, eachBytes: number): number =>

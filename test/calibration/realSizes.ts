@@ -1,9 +1,8 @@
 /** Real redis-server processes with gigabytes of data, and how long their work takes. */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ServerProcess, startServerProcess } from '../support/redisServer.ts';
@@ -13,7 +12,7 @@ const POOL = randomBytes(500_000).toString('hex');
 const BATCH_BYTES = 500_000;
 const POLL_MS = 50;
 const WAIT_MS_MAX = 900_000;
-const DIRECTIVES = ['--repl-diskless-sync-delay', '0'];
+const DIRECTIVES = ['--repl-diskless-sync-delay', '0', '--enable-debug-command', 'yes'];
 
 const field = (server: ServerProcess, name: string): string =>
   new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(server.cli('INFO'))?.[1] ?? '';
@@ -85,7 +84,6 @@ export const withRealPair = async <Result>(
   use: (times: RealTimes, primary: ServerProcess, replica: ServerProcess) => Promise<Result> | Result,
 ): Promise<Result> => {
   const primary = await startServerProcess('redis', DIRECTIVES);
-  const directory = mkdtempSync(join(tmpdir(), 'faultline-calibration-'));
   let replica: ServerProcess | undefined;
   try {
     await write(primary, shape, (count) => count < shape.keys);
@@ -95,11 +93,11 @@ export const withRealPair = async <Result>(
     primary.cli('BGSAVE');
     await until(() => primary.log().includes('DB saved on disk'));
     const forkSeconds = Number(field(primary, 'latest_fork_usec')) / 1e6;
-    copyFileSync(join(primary.directory, 'dump.rdb'), join(directory, 'dump.rdb'));
-    const started = await startServerProcess('redis', DIRECTIVES, [], [], null, directory);
+    const started = await startServerProcess('redis', DIRECTIVES);
     replica = started;
-    await until(() => started.log().includes('Ready to accept'));
-    const loadSeconds = between(started.log(), 'Server initialized', 'DB loaded from disk');
+    copyFileSync(join(primary.directory, 'dump.rdb'), join(started.directory, 'dump.rdb'));
+    started.cli('DEBUG', 'RELOAD', 'NOSAVE');
+    const loadSeconds = between(started.log(), 'Loading RDB produced', 'Done loading RDB');
     started.cli('REPLICAOF', '127.0.0.1', String(primary.port));
     await until(() => started.log().includes('Finished with success'));
     const times = {
@@ -115,7 +113,6 @@ export const withRealPair = async <Result>(
     return await use(times, primary, started);
   } finally {
     await Promise.all([primary.stop(), replica?.stop()]);
-    rmSync(directory, { recursive: true, force: true });
   }
 };
 

@@ -9,11 +9,12 @@ import { planProof } from '../../scenarios/check/findings/proofs.ts';
 import { disconnected } from '../../scenarios/check/sizeScenarios.ts';
 import { styleFor, table } from '../../scenarios/cli/output/tables.ts';
 import type { SizeOutcome } from '../../sim/outcome/outcome.ts';
-import type { Speeds } from '../../sim/topology/size.ts';
+import { SPEED_NAMES, type Speeds } from '../../sim/topology/size.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { type RealTimes, type Shape, loopsOnReal, withRealPair } from './realSizes.ts';
 
 const MIB = 1024 * 1024;
+const SAMPLES = 5;
 const ERROR_MAX = 0.25;
 const WRITE_RATE = 10 * MIB;
 /** The real limits are this far below and above the predicted one. */
@@ -105,7 +106,12 @@ const small = await withRealPair({ keys: 2 * MIB, valueBytes: 30 }, (real) => re
 process.stdout.write(
   `keys of ${Math.round(small.dataBytes / 2 / MIB)} bytes: --speeds ${speedsFlag(speedsOf(small))}\n`,
 );
-const speeds = await withRealPair(shapeOf(0.2), speedsOf);
+// These measurements last a second or two, so take the middle one of several.
+const samples: Speeds[] = [];
+while (samples.length < SAMPLES) samples.push(await withRealPair(shapeOf(0.2), speedsOf));
+const median = (name: keyof Speeds): number =>
+  samples.map((one) => one[name]).toSorted((a, b) => a - b)[SAMPLES >> 1] ?? NaN;
+const speeds = Object.fromEntries(SPEED_NAMES.map((name) => [name, median(name)])) as Record<keyof Speeds, number>;
 process.stdout.write(`keys of 1 KB: --speeds ${speedsFlag(speeds)}\n`);
 await withRealPair(shapeOf(1), async (real, primary, replica) => {
   compareTimes('1 GB', real, speeds);

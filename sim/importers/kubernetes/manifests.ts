@@ -25,7 +25,7 @@ export interface Manifest {
 export const isManifest = ({ text }: DeploymentFile): boolean => {
   if (!/^\s*(?:#[^\n]*\n\s*)*\{/.test(text))
     return ['apiVersion', 'kind'].every((key) => new RegExp(`^\\uFEFF?["']?${key}["']?[ \\t]*:`, 'm').test(text));
-  return /"apiVersion"\s*:/.test(text) && readYamlDocuments(text, '').some(isObject);
+  return /\bapiVersion["']?\s*:/.test(text) && readYamlDocuments(text, '').some(isObject);
 };
 
 const isObject = (value: YamlValue): value is YamlMap =>
