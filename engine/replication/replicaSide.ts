@@ -61,6 +61,8 @@ type LinkState =
 export class ReplicaSide {
   /** The node that we follow; null if we are a primary. */
   primary: PrimaryAddress | null = null;
+  /** The configured primary, while the data is loaded at startup. INFO and ROLE report it already. */
+  primaryAfterLoading: PrimaryAddress | null = null;
   /** Wall-clock second at which the link went down; -1: it has never been up. */
   downSinceUnixSeconds = -1;
   private link: LinkState = { state: 'none' };

@@ -6,6 +6,7 @@ import { OK, NO_REPLY, type Reply, error, Status } from '../protocol/reply.ts';
 import { COMMAND_REPLICAOF, COMMAND_SLAVEOF, NO_PRIMARY_LINK, roleWord } from '../protocol/wireNames.ts';
 import { type Failover, parseFailover } from './failover.ts';
 import type { PrimarySide } from './primarySide.ts';
+import { reportedPrimary } from './replicationInfo.ts';
 import type { ReplicaSide } from './replicaSide.ts';
 import { linkAddress } from './replicaLink.ts';
 import type { ReplicationServices } from './services.ts';
@@ -16,8 +17,8 @@ const NO_LINK = error(`${NO_PRIMARY_LINK} Can't SYNC while not connected with my
 /** The state of the link to our primary, as ROLE shows it. */
 const roleState = (state: ReplicaSide['state']): string => {
   switch (state) {
+    // A replica that loads its data at startup.
     case 'none':
-      return 'none';
     case 'connect':
       return 'connect';
     case 'connecting':
@@ -119,7 +120,7 @@ const replconf = ({ primarySide, replicaSide }: ReplicationParts, argv: readonly
 };
 
 const role = ({ services, primarySide, replicaSide }: ReplicationParts): Reply => {
-  const primary = replicaSide.primary;
+  const primary = reportedPrimary(replicaSide);
   if (primary === null) {
     const replicas = primarySide
       .replicas()

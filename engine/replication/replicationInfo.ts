@@ -10,6 +10,9 @@ type InfoServices = Pick<ReplicationServices, 'history' | 'settings' | 'host'>;
 
 export type InfoLine = readonly [name: string, value: string | number];
 
+/** The primary that INFO and ROLE name; null: the server reports that it is one. */
+export const reportedPrimary = (side: ReplicaSide): ReplicaSide['primary'] => side.primary ?? side.primaryAfterLoading;
+
 export const replicationInfo = (
   services: InfoServices,
   primarySide: PrimarySide,
@@ -18,8 +21,8 @@ export const replicationInfo = (
 ): InfoLine[] => {
   const { history, settings, host } = services;
   const now = Math.floor(host.wallMs() / 1000);
-  const lines: InfoLine[] = [['role', roleWord(replicaSide.primary === null ? 'primary' : 'replica')]];
-  if (replicaSide.primary !== null) lines.push(...replicaLines(services, replicaSide, now));
+  const lines: InfoLine[] = [['role', roleWord(reportedPrimary(replicaSide) === null ? 'primary' : 'replica')]];
+  lines.push(...replicaLines(services, replicaSide, now));
   const replicas = primarySide.replicas().filter(({ mainId }) => mainId === null);
   lines.push([FIELD.connectedReplicas, replicas.length]);
   if (settings.number('min-replicas-to-write') > 0 && settings.number('min-replicas-max-lag') > 0) {
@@ -51,7 +54,7 @@ export const replicationInfo = (
 
 const replicaLines = (services: InfoServices, replicaSide: ReplicaSide, now: number): InfoLine[] => {
   const { history, settings } = services;
-  const primary = replicaSide.primary;
+  const primary = reportedPrimary(replicaSide);
   if (primary === null) return [];
   const up = replicaSide.state === 'connected';
   const hasOffset = replicaSide.hasHistory || settings.version.behaviour.keepsHistoryInTransfer;

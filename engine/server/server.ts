@@ -425,6 +425,11 @@ class Server implements DataServerHandle {
   start(): void {
     if (!startAccess(this.host, this.config)) return;
     this.host.onTurnEnd(() => this.end.run());
+    const replicaof = this.config.text('replicaof');
+    if (replicaof !== '' && replicaof.toLowerCase() !== 'no one') {
+      const [name, port] = replicaof.split(' ');
+      this.replicaSide.primaryAfterLoading = { host: bytes(name as string), port: Number(port) };
+    }
     const load = (): void => this.persistence.start((continues, database) => this.ready(continues, database));
     this.listening.open(() => {
       this.options.listens?.();
@@ -475,13 +480,10 @@ class Server implements DataServerHandle {
    * was selected.
    */
   private ready(continues: boolean, database: number): void {
-    const replicaof = this.config.text('replicaof');
-    if (replicaof !== '' && replicaof.toLowerCase() !== 'no one') {
-      const [name, port] = replicaof.split(' ');
-      this.replicaSide.follow({ host: bytes(name as string), port: Number(port) }, continues, Math.max(0, database));
-    } else {
-      this.host.note({ kind: 'role', role: 'primary', primary: null, because: [] });
-    }
+    const primary = this.replicaSide.primaryAfterLoading;
+    this.replicaSide.primaryAfterLoading = null;
+    if (primary === null) this.host.note({ kind: 'role', role: 'primary', primary: null, because: [] });
+    else this.replicaSide.follow(primary, continues, Math.max(0, database));
     this.clusterMode?.cluster.start();
     this.listening.logReady();
     this.cron.schedule();

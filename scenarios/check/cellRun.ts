@@ -185,6 +185,7 @@ const outcomeOf = (
     known.measured &&
     'totalMs' in known.value &&
     known.value.totalMs < LATE_MS &&
+    worst?.kind !== 'client' &&
     watching.every(({ write }) => write.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS) === 0);
   const readOutages = watching.map(({ read }) => read.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS));
   const stranded = groups

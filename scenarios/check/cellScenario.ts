@@ -8,7 +8,7 @@ import { SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { RECONCILE_EVERY_MS } from '../../sim/topology/kubeOperator.ts';
 import { evictedAfterMs, patienceMs } from '../../sim/topology/platform.ts';
-import { type Topology, directiveOf, downAfterMsOf } from '../../sim/topology/topology.ts';
+import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../../sim/topology/topology.ts';
 import { type Cell, type PlacedApp, isUpkeep, planOf } from './failures.ts';
 import { onEveryShard } from './largeClusters.ts';
 import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
@@ -69,11 +69,11 @@ const probedWithinMs = (topology: Topology): number =>
 /** An operator may need a pass to notice a change, and another to finish its repair. */
 const reconciledWithinMs = ({ operator }: Topology): number => (operator === undefined ? 0 : 2 * RECONCILE_EVERY_MS);
 
-/** From the loss of its node until a Deployment has replaced a primary that nothing else replaces; 0: none does. */
-const evictedWithinMs = (topology: Topology): number =>
+/** From the loss of its node until a Deployment has replaced one of these that is no replica; 0: none does. */
+const evictedWithinMs = (topology: Topology, processes: readonly ProcessSpec[]): number =>
   Math.max(
     0,
-    ...topology.processes.map((process) => {
+    ...processes.map((process) => {
       const pod = topology.machines.find(({ name }) => name === process.machine)?.pod;
       const afterMs = pod?.inDeployment === true ? evictedAfterMs(pod) : Infinity;
       return afterMs > WITHIN_MS_MAX || directiveOf(process, 'replicaof') !== null
@@ -90,9 +90,13 @@ export const withinOf = (topology: Topology): number => {
       ? NODE_TIMEOUTS * nodeTimeoutMsOf(topology)
       : downAfter > 0
         ? downAfter + ELECTION_MS
-        : evictedWithinMs(topology);
+        : evictedWithinMs(topology, topology.processes);
+  // Nothing but its Deployment replaces the only proxy.
+  const { proxies = [] } = topology;
+  const ofProxy = evictedWithinMs(topology, proxies.length === 1 ? proxies : []);
   const longest =
-    Math.max(needed + proxiesNoticeWithinMs(topology), probedWithinMs(topology)) + reconciledWithinMs(topology);
+    Math.max(Math.max(needed, ofProxy) + proxiesNoticeWithinMs(topology), probedWithinMs(topology)) +
+    reconciledWithinMs(topology);
   return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, longest + NEWS_MS));
 };
 

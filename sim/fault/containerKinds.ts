@@ -2,11 +2,13 @@
  * What container runtimes and operators do to processes: ask one to end, replace a container, bring a machine back at
  * another address, or stop a process so that no restart policy starts it.
  */
-import { type Bytes, VERSION_NAMES, type VersionName, bytes } from '../../engine/index.ts';
+import { type Bytes, VERSION_NAMES, type VersionName, bytes, micros } from '../../engine/index.ts';
 import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { type Wording, allOf, phrase } from '../text/phrase.ts';
 import { milliseconds, text } from '../schema/parameters.ts';
+import { Later } from '../time/simEvent.ts';
+import { KIND } from '../time/kinds.ts';
 import { POD_START_MS } from '../machine/pods.ts';
 import { type KindRow, type Strike, action, fault, numberOf, onProcess, textOf, together } from './strikes.ts';
 import { resolveMachine, resolveProcesses } from './target.ts';
@@ -71,7 +73,7 @@ const terminateOne = (
  * The container ends, and a new one starts when the fault is over and the old one has ended. It has the old data only
  * if these are on a volume.
  */
-const recreate = onProcess((process, entry) => {
+const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
   const { starts } = process;
   const wasStopped = process.isStoppedByHand;
   const graceMs = numberOf(entry, 'graceMs', process.graceMs ?? 0);
@@ -81,7 +83,10 @@ const recreate = onProcess((process, entry) => {
   };
   const removed = (): void => {
     process.replace();
-    step();
+    // A proxy serves its open connections until it is killed, so its successor's start is all of the interruption.
+    const startMs = awaited === 1 && proxies.includes(process) ? (entry.forMs ?? 0) : 0;
+    if (startMs === 0) step();
+    else kernel.schedule(new Later(KIND.plan, 0, 0, 0, step), micros(kernel.now + Math.floor(startMs * MICROS_PER_MS)));
   };
   process.isStoppedByHand = true;
   if (graceMs > 0 && process.state !== 'dead') process.terminateWithin(graceMs, removed);
@@ -90,7 +95,13 @@ const recreate = onProcess((process, entry) => {
     removed();
   }
   return {
-    outcome: phrase(process.keepsData ? 'strike.replacedOnVolume' : 'strike.replacedWithout'),
+    outcome: phrase(
+      proxies.includes(process)
+        ? 'strike.replaced'
+        : process.keepsData
+          ? 'strike.replacedOnVolume'
+          : 'strike.replacedWithout',
+    ),
     reach: { processes: [process], stands: () => process.starts === starts },
     undo: step,
   };

@@ -38,6 +38,8 @@ export interface ClientService extends ZonedService {
   readonly toMs: number;
   /** The usual time between two of its writes to one shard: it cannot measure more finely. */
   readonly resolutionMs: number;
+  /** Whether a replica refused one of its writes. */
+  readonly hasMetReplica: boolean;
 }
 
 export interface AppService extends Service {
@@ -54,6 +56,8 @@ export interface AvailabilityEvidence {
   readonly partitions: readonly Partition[];
   /** Machines and processes that a fault hit. */
   readonly targets: ReadonlySet<string>;
+  /** When a loop that continues beyond the run ended a server that was serving. */
+  readonly loopKillsMs?: readonly number[];
   /** When the recovery phase began, and when it ended. */
   readonly repairMs: number;
   readonly endMs: number;
@@ -68,12 +72,13 @@ export const availabilityOf = ({
   apps,
   partitions,
   targets,
+  loopKillsMs = [],
   repairMs,
   endMs,
 }: AvailabilityEvidence): Availability => {
   const sideFor = (name: string): string => partitions.map((partition) => sideOf(partition, name)).join();
   const group = (kind: ClientGroup['kind'], name: string, services: readonly Service[]): Placed => {
-    const outages = unionOf(services.flatMap((service) => service.outages));
+    const outages = recurring(unionOf(services.flatMap((service) => service.outages)), loopKillsMs);
     return {
       kind,
       name,
@@ -109,6 +114,17 @@ export const availabilityOf = ({
     ...instances.map((one) => finished(one, isHit(one) && !instances.every(isHit))),
   ];
   return { downtime: worstDowntime(groups), groups, endMs };
+};
+
+/** If a loop causes one outage after another, the service between the last one and the end of the run is no recovery. */
+const recurring = (outages: readonly Span[], killsMs: readonly number[]): readonly Span[] => {
+  const caused = outages.filter((span) =>
+    killsMs.some((atMs) => covers({ ...span, fromMs: span.fromMs - LATE_MS }, atMs)),
+  );
+  const last = caused.at(-1);
+  return last === undefined || caused.length < 2
+    ? outages
+    : [...outages.slice(0, outages.indexOf(last)), { ...last, toMs: null }];
 };
 
 const finished = ({ side: _side, ...group }: Placed, isCutOff: boolean): ClientGroup => ({ ...group, isCutOff });
@@ -163,6 +179,8 @@ const isLike = (client: ClientService, zone: Placed | undefined): boolean => {
   if (zone === undefined) return false;
   const { outages, fromMs, toMs, resolutionMs } = client;
   const ownMs = lengthWithin(outages, fromMs, toMs);
+  // A proxy can send one client to a replica and the probes to the primary.
+  if (client.hasMetReplica && ownMs > 0 && zone.outages.length === 0) return false;
   const excessMs =
     lengthWithin(unionOf([...outages, ...zone.outages]), fromMs, toMs) - lengthWithin(zone.outages, fromMs, toMs);
   // A client that uses only unaffected shards is better off than its zone, and adds nothing to the result.

@@ -207,6 +207,7 @@ export const clientServices = (ended: Ended): readonly ClientService[] => {
         zone: scenario.workload.clients.find(({ name }) => name === client)?.zone ?? '',
         fromMs,
         toMs,
+        hasMetReplica: 'READONLY' in (history.clients.get(client)?.errors.report() ?? {}),
         resolutionMs: (toMs - fromMs) / Math.min(...shards.map(({ length }) => length)),
         ...serviceOf(
           ended,

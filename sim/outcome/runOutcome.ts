@@ -29,6 +29,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   const idle = done.every(({ phrase }) => phrase?.code === 'strike.notUpdated') ? done[0]?.phrase : undefined;
   const unmodelled = unmodelledIn(world, events, ended.firstStepMs);
   const upgrades = done.flatMap(({ entry }) => (entry.do === 'upgrade' ? [String(entry.with?.['to'])] : []));
+  const size = world.sized?.outcome();
   const facts = {
     data: dataLossOf({
       ledger,
@@ -48,13 +49,16 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
       apps,
       partitions,
       targets: new Set(done.filter(({ entry }) => entry.do === 'power').map(({ resolved }) => resolved)),
+      loopKillsMs: (size?.interruptions ?? [])
+        .filter(({ cause, during }) => during === 'service' && cause !== 'grace' && size?.loops.length !== 0)
+        .map(({ atMs }) => atMs),
       repairMs: scenario.durationMs,
       endMs,
     }),
     redundancy: world.nodeLog.redundancy(ended.firstStepMs, scenario.durationMs, serving.primaries),
     scope: { ...scopeOf(scenario, upgrades), ...(unmodelled.length === 0 ? {} : { unmodelled }) },
     restarted,
-    ...(world.sized === null ? {} : { size: world.sized.outcome() }),
+    ...(size === undefined ? {} : { size }),
   };
   const known =
     idle === undefined ? facts : { ...facts, availability: { ...facts.availability, downtime: notMeasured(idle) } };

@@ -47,6 +47,7 @@ export const STRIKE_OUTCOMES = {
   'end.probeTimeout': 'no reply within {ms,} ms',
   'end.grace': 'it did not exit within the grace period of {ms,} ms after SIGTERM',
   'end.graceAfter': '{why} and then did not exit within the grace period of {ms,} ms',
+  'strike.replaced': 'container replaced',
   'strike.replacedOnVolume': 'container replaced; data kept on a volume',
   'strike.replacedWithout': 'container replaced; data lost',
   'strike.newAddress': 'goes down and comes back as {address}',

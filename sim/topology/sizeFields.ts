@@ -28,7 +28,8 @@ const ITEM_BYTES_MIN = 16;
 export const parseAmount = (amount: Amount, isRate: boolean): number | null => {
   if (typeof amount === 'number') return Math.floor(amount);
   const [, digits, prefix = '', unit = '', perSecond] = AMOUNT.exec(amount.trim()) ?? [];
-  const isBits = /^b(?:it|ps)$/i.test(unit);
+  // Networks are rated in Gb/s and Mb/s, while Redis writes bytes as gb and mb.
+  const isBits = /^b(?:it|ps)$/i.test(unit) || (/^[KMGT]b$/.test(prefix + unit) && perSecond !== undefined);
   if (digits === undefined || (!isRate && (isBits || perSecond !== undefined))) return null;
   let size = Number(digits) / (isBits ? 8 : 1);
   for (let step = prefix === '' ? 0 : 'kmgt'.indexOf(prefix.toLowerCase()) + 1; step > 0; step--)

@@ -2,7 +2,7 @@
 import { type Said, said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { amountText, rateText } from '../text/wording.ts';
-import { maxmemoryOf } from './memorySizes.ts';
+import { directiveBytes, maxmemoryOf } from './memorySizes.ts';
 import { type SizeModel, sizeModelIn, sizeTimesOf } from './size.ts';
 import { type ProcessSpec, type Topology, directiveOf } from './topology.ts';
 
@@ -27,17 +27,23 @@ export const sizeProblem = (topology: Topology): Said | null => {
   if (model === null) return null;
   const nodes = topology.processes.filter(({ kind }) => kind === 'redis');
   const problem =
-    nodes.map((node) => memoryProblem(node, model.dataBytes)).find((found) => found !== null) ??
-    rateProblem(topology, nodes, model);
+    nodes
+      .map((node) =>
+        memoryProblem(node, model.dataBytes, replicasPerShard(topology) > 0 && model.writeBytesPerSecond > 0),
+      )
+      .find((found) => found !== null) ?? rateProblem(topology, nodes, model);
   return problem === null || model.shards === 1 ? problem : said`${problem} (for each of ${model.shards} shards)`;
 };
 
-const memoryProblem = (node: ProcessSpec, dataBytes: number): Said | null => {
+const memoryProblem = (node: ProcessSpec, dataBytes: number, hasStream: boolean): Said | null => {
   const { origin, memoryBytesMax = Infinity } = node;
   const maxmemory = maxmemoryOf(node);
   const data = amountText(dataBytes);
   if (maxmemory > 0 && dataBytes > maxmemory)
     return said`${origin}: ${data} of data do not fit into maxmemory ${amountText(maxmemory)}`;
+  const backlog = hasStream ? (directiveBytes(directiveOf(node, 'repl-backlog-size')?.[0]) ?? 0) : 0;
+  if (maxmemory > 0 && dataBytes + backlog > maxmemory)
+    return said`${origin}: ${data} of data and the backlog of ${amountText(backlog)} do not fit into maxmemory ${amountText(maxmemory)}`;
   return dataBytes < memoryBytesMax
     ? null
     : said`${origin}: ${data} of data do not fit into the memory limit of ${amountText(memoryBytesMax)}`;

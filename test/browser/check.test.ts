@@ -158,7 +158,6 @@ describeInChromium('the report of a check', () => {
       const heightOf = async (selector: string) => Number(await page.getAttribute(selector, 'cy'));
       expect(await heightOf('.headroom .position')).toBeLessThan(await heightOf('.headroom circle >> nth=3'));
       expect(await violations(page)).toEqual([]);
-      if (process.env['SHOT']) await page.locator('.headroom').screenshot({ path: process.env['SHOT'] });
     } finally {
       await browser.close();
       server.close();

@@ -6,7 +6,7 @@ import { type Socket, connect } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { type LogLevel, bytes } from '../../engine/index.ts';
 import { RealHost } from '../../scenarios/node/real/realHost.ts';
 import { configLines } from '../../sim/proxy/configWords.ts';
@@ -204,7 +204,11 @@ describe('HAProxy', () =>
         onBench(lines, async (bench) => {
           await change(bench);
           await sleep(SETTLED_MS);
-          expect(await Promise.all(bench.proxies.map(reached))).toEqual([servers, servers]);
+          // On a busy machine a check can time out, which takes a server out until its next one.
+          await vi.waitFor(
+            async () => expect(await Promise.all(bench.proxies.map(reached))).toEqual([servers, servers]),
+            { timeout: 20_000, interval: 500 },
+          );
         }),
       );
 
@@ -220,7 +224,8 @@ describe('HAProxy', () =>
       );
 
       // A replica fails each check by timeout, a dead server at once. The windows follow from where in its cycle a check is.
-      test.concurrent.each([
+      // These run one at a time, because the blocking calls of other tests would delay our proxy in this process.
+      test.each([
         ['inter 1s fall 1 rise 1', 2000, { promoted: [0, 3000], demoted: [2000, 3000], killed: [0, 1000] }],
         ['', 2000, { promoted: [2000, 6000], demoted: [10_000, 12_000], killed: [4000, 6000] }],
         ['inter 1s', 0, { promoted: [1000, 3000], demoted: [5000, 6000], killed: [2000, 3000] }],

@@ -49,6 +49,17 @@ const compose = (lb?: string): Topology =>
   imported({ 'compose.yaml': composeWith(lb), 'haproxy.cfg': haproxyCfg(['main:6379', 'copy:6379']) });
 
 describe('through a proxy', () => {
+  test('replacing the only one is downtime, although it serves its open connections until it is killed', () => {
+    const replace: PlanEntry = {
+      when: at(10_000),
+      do: 'recreate',
+      target: 'lb',
+      with: { graceMs: 10_000 },
+      forMs: 500,
+    };
+    expect(totalMs(run(scenarioOf(compose(), [replace])))).toBeGreaterThanOrEqual(500);
+  });
+
   test('the ledger loses the writes that the final read lacks, and their time counts as downtime', () => {
     const { workload } = proxyTwoPrimaries;
     const sets = { ...workload, clients: workload.clients.map((client) => ({ ...client, kind: 'setAdd' as const })) };

@@ -4,6 +4,7 @@ import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
 import type { ClientSpec } from '../../../sim/scenario.ts';
 import { maxmemoryOf } from '../../../sim/topology/memorySizes.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import { sizeModelIn } from '../../../sim/topology/size.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import { wholeScenario } from '../cellScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
@@ -48,7 +49,11 @@ const memoryLimitKills: FindingRule = {
       proof: filled,
       isBad: isDead,
       shows: showsReads,
-      mend: { kind: 'directive', words: ['maxmemory', `${Math.floor((limit * SHARE_OF_DATA) / BYTES_PER_MIB)}mb`] },
+      // A maxmemory below the declared data would be no fix.
+      mend:
+        (sizeModelIn(topology)?.dataBytes ?? 0) >= limit * SHARE_OF_DATA
+          ? null
+          : { kind: 'directive', words: ['maxmemory', `${Math.floor((limit * SHARE_OF_DATA) / BYTES_PER_MIB)}mb`] },
     };
   },
 };

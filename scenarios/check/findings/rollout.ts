@@ -48,6 +48,8 @@ interface Attempt {
   /** What applying the change directly does; null if that is harmless, or not known yet. */
   hazard: Sentence | null;
   isFirst: boolean;
+  /** What went wrong at the declared size, if the attempt is being repeated without it. */
+  harmAtSize?: Sentence;
   /** Undefined while it is open; null if time ran out. */
   result?: Rollout | null;
 }
@@ -97,7 +99,17 @@ const advance = (attempt: Attempt, outcomes: readonly CellOutcome[]): void => {
   const mustPrepare = isFirst && preparations(change, release.mends).length > 0;
   if (harm === null && !mustPrepare) {
     const steps = procedure.map(({ text }) => text);
-    attempt.result = rolloutOf(isFirst ? 'direct' : 'steps', steps, hazard, evidenceOf(outcomes), outcomes.length);
+    const { harmAtSize } = attempt;
+    if (harmAtSize !== undefined)
+      steps.unshift(
+        said`Choose a time with few writes. These steps passed only with a tiny dataset; at the declared size, ${harmAtSize}.`,
+      );
+    const safety = isFirst && harmAtSize === undefined ? 'direct' : 'steps';
+    attempt.result = rolloutOf(safety, steps, hazard ?? harmAtSize ?? null, evidenceOf(outcomes), outcomes.length);
+  } else if (harm !== null && untried.length === 0 && release.before.size !== undefined && !needsNewClients(attempt)) {
+    // A problem of the size, which may be the one to fix, is no reason to migrate the data.
+    const [{ size: _before, ...before }, { size: _after, ...after }] = [release.before, release.after];
+    Object.assign(attempt, attemptOf({ ...release, before, after }), { harmAtSize: harm });
   } else if (untried.length === 0 || (harm !== null && needsNewClients(attempt))) {
     attempt.result = rolloutOf('migration', migrationOf(attempt), hazard, harm ?? '', outcomes.length);
   }

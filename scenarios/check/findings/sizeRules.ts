@@ -47,9 +47,11 @@ const showsSize = (run: CellOutcome): Said =>
   run.outcome.size === undefined ? showsOutage(run) : said`${sizeFacts(run.outcome.size)}; ${showsOutage(run)}`;
 
 const isInterrupted =
-  (cause: SizeCause, during?: Interruption['during']) =>
+  (cause: SizeCause, during?: Interruption['during'], node?: string) =>
   ({ outcome }: CellOutcome): boolean =>
-    outcome.size?.interruptions.some((one) => one.cause === cause && (during ?? one.during) === one.during) === true;
+    outcome.size?.interruptions.some(
+      (one) => one.cause === cause && (during ?? one.during) === one.during && (node ?? one.node) === one.node,
+    ) === true;
 
 /** Rounded up to whole MB, or from 2 GB on to whole GB. */
 const roundedUp = (size: number): number =>
@@ -129,7 +131,8 @@ const probeRule = (id: string, during: 'load' | 'sync', proofOf: (sized: Sized) 
           ? said`the ${name} probe restarts a server after ${patience}, but loading takes about ${duration(neededMs)}: it never finishes`
           : said`the ${name} probe restarts a replica after ${patience}, while it frees or loads data in a full sync of about ${duration(neededMs)}`,
       proof: proofOf(sized),
-      isBad: isInterrupted('probe', during),
+      // A replica's probe may fail because its primary is down.
+      isBad: isInterrupted('probe', during, during === 'load' ? sized.primary.name : undefined),
       mend: {
         kind: 'liveness',
         failures: Math.ceil((neededMs * MARGIN) / Math.max(probe.everyMs, probe.timeoutMs)) + 1,

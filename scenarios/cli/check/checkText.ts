@@ -151,6 +151,12 @@ const fixedText = (style: Style, result: Printed, fixed: NonNullable<Printed['fi
   const rank = (row: CheckRow): number => SHOWN_VERDICTS.indexOf(shownVerdict(row));
   const moved = (sign: number): readonly CheckRow[] =>
     report.faults.filter((after) => after.kinds.length > 1 && (rank(after) - rank(oldOf(after) ?? after)) * sign > 0);
+  const isDegraded = (row: CheckRow | undefined): boolean =>
+    row?.outcome.redundancy.measured === true && row.outcome.redundancy.value.state === 'degraded';
+  const resynced = report.faults.filter(
+    (after) =>
+      after.kinds.length === 1 && isDegraded(oldOf(after)) && after.outcome.redundancy.measured && !isDegraded(after),
+  );
   const [worse] = moved(1);
   const pairs = say`fault pairs: ${moved(-1).length} improved, ${moved(1).length} got worse`;
   return [
@@ -159,9 +165,13 @@ const fixedText = (style: Style, result: Printed, fixed: NonNullable<Printed['fi
     ...report.outcome.summary
       .filter(({ topic }) => topic === 'coverage')
       .map(({ phrase }) => indent(colours.yellow(wrap(style, worded(phrase))))),
-    rows.length === 0
-      ? indent(say`no results changed`)
-      : table(style, ['fault', 'before', 'data loss', 'downtime', '', 'after', 'data loss', 'downtime'], rows),
+    ...(rows.length + resynced.length === 0 ? [indent(say`no results changed`)] : []),
+    ...(rows.length === 0
+      ? []
+      : [table(style, ['fault', 'before', 'data loss', 'downtime', '', 'after', 'data loss', 'downtime'], rows)]),
+    ...(resynced.length === 0
+      ? []
+      : [indent(wrap(style, say`redundancy is now restored after ${resynced.map(({ cell }) => cell).join(', ')}`))]),
     ...(report.seeds.pairs === 0
       ? []
       : [

@@ -126,8 +126,10 @@ export const readPlacement = ({
 export const sizeIn = ({ config, flags }: CheckSettings): SizeChoice => {
   const choice = sizeChoiceOf(flags);
   const { size: own } = config?.values ?? {};
+  // `--info` is a flag too.
+  const isReplaced = flags.info !== undefined && config?.values.info === undefined;
   const speeds = own?.speeds === undefined ? {} : { speeds: { ...own.speeds, ...choice.size?.speeds } };
-  return { ...choice, size: { ...own, ...choice.size, ...speeds } };
+  return { ...choice, size: { ...(isReplaced ? {} : own), ...choice.size, ...speeds } };
 };
 
 /** The arguments with which another command gets the same configuration file, or none. */

@@ -116,8 +116,10 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "'{0}' is not a service in {1}": "{1}에 '{0}' 서비스가 없습니다",
   'this file': '이 파일',
   "'{0}' is not a deployed service in this file": "이 파일에서 배포하는 서비스 중에 '{0}'{:이} 없습니다",
-  "'{0}' is not a service in this file, and no service announces it (available: {1})":
-    "이 파일에 '{0}' 서비스가 없고, 이 주소를 알리는 서비스도 없습니다(있는 서비스: {1})",
+  "'{0}' is not a service in this file, and no service announces it (available: {1}); use its name, or give it this ipv4_address":
+    "이 파일에 '{0}' 서비스가 없고, 이 주소를 알리는 서비스도 없습니다(있는 서비스: {1}). 서비스 이름을 쓰거나 ipv4_address로 이 주소를 지정하세요",
+  "the service '{0}' is built from source, and its build is not understood ({1}); give it an image and a command":
+    "'{0}' 서비스는 소스에서 빌드되며 그 빌드를 해석하지 못했습니다({1}). image와 command를 지정하세요",
   "'{0}' is not a service in this file (available: {1})": "이 파일에 '{0}' 서비스가 없습니다(있는 서비스: {1})",
   '{0} is already published by {1}': '{0:은} {1:이} 이미 공개한 포트입니다',
   "'{0}' is not declared in the file's top-level {1}": "파일의 {1}에 '{0}'{:이} 선언되어 있지 않습니다",

@@ -151,6 +151,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'end.grace': 'SIGTERM 뒤 유예 시간 {ms,}ms 안에 종료되지 않음',
   'end.graceAfter': '{why}, 그 뒤 유예 시간 {ms,}ms 안에 종료되지 않음',
   'strike.replacedOnVolume': '컨테이너 교체됨, 데이터는 볼륨에 있음',
+  'strike.replaced': '컨테이너 교체됨',
   'strike.replacedWithout': '컨테이너 교체됨, 데이터는 사라짐',
   'strike.newAddress': '꺼졌다가 {address:으로} 돌아옴',
   'strike.sameAddress': '{address:은} 이미 쓰이고 있어 원래 주소로 돌아옴',

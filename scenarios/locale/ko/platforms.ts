@@ -16,7 +16,7 @@ export const platformsKorean: Readonly<Record<string, string>> = {
   "{0}: expected a duration from 0s to {1}s, such as 3s or 500ms, got '{2}'":
     "{0}: 3s나 500ms처럼 0s부터 {1}s까지의 시간이어야 함(받은 값: '{2}')",
   'must be a duration from 0s to 600s, such as 3s or 500ms': '3s나 500ms처럼 0s부터 600s까지의 시간이어야 함',
-  'Assume that DNS takes this long to deny the name of a stopped container, such as 3s':
+  "Assume that DNS takes this long to deny a stopped container's name, such as 3s":
     '멈춘 컨테이너의 이름이 없다는 DNS 응답에 이만큼 걸린다고 가정(예: 3s)',
   'Assume that the names of pods and containers are cached this long, such as 30s':
     '파드와 컨테이너의 이름이 이만큼 캐시된다고 가정(예: 30s)',

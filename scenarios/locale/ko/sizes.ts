@@ -47,6 +47,13 @@ export const sizesKorean: Readonly<Record<string, string>> = {
   'is required with a write rate, keys or speeds': '쓰기 속도, 키 수, 처리 속도를 지정하려면 필요합니다',
   '{0} (for each of {1} shards)': '{0} (샤드 {1}개 각각)',
   '{0}: {1} of data do not fit into maxmemory {2}': '{0}: 데이터 {1}가 maxmemory {2}에 들어가지 않습니다',
+  '{0}: {1} of data and the backlog of {2} do not fit into maxmemory {3}':
+    '{0}: 데이터 {1}와 백로그 {2}가 maxmemory {3}에 들어가지 않습니다',
+  'the fastest growth of total_net_input_bytes between outputs, which includes reads':
+    '출력 사이의 total_net_input_bytes 최대 증가 속도(읽기 포함)',
+  'Choose a time with few writes. These steps passed only with a tiny dataset; at the declared size, {0}.':
+    '쓰기가 적은 시간을 고르세요. 이 단계는 아주 작은 데이터셋에서만 통과했습니다. 선언한 크기에서는: {0}.',
+  'redundancy is now restored after {0}': '이제 다음 장애 후에 이중화가 복구됩니다: {0}',
   '{0}: {1} of data do not fit into the memory limit of {2}': '{0}: 데이터 {1}가 메모리 제한 {2}에 들어가지 않습니다',
   'a write rate of {0} cannot be sustained: the {1} speed of {2} allows {3}; set your own with --speeds {4}=RATE':
     '쓰기 속도 {0}는 유지할 수 없습니다. {1} 속도 {2}로는 {3}까지 가능합니다. 실제 값은 --speeds {4}=RATE로 지정하세요',

@@ -14,7 +14,7 @@ import { dockerfileOf, plainText } from './composeBuild.ts';
 import { readPlace, readReplicas, readRestart } from './composeDeploy.ts';
 import { readEnvironment } from './composeEnvironment.ts';
 import { withExtended } from './composeExtends.ts';
-import { interpolate } from './composeInterpolation.ts';
+import { interpolate } from '../shell/interpolation.ts';
 import { type ComposeProject, readProject } from './composeProject.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeNode } from './composeNode.ts';

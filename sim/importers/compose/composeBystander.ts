@@ -10,7 +10,7 @@ import { isLikeRedis, isProxy, knownImage, mayProxyRedis } from '../images/image
 import type { LeftOut, ProcessKind, ReadText } from '../../topology/topology.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import { contextOf, dockerfileOf, plainText } from './composeBuild.ts';
-import { interpolate } from './composeInterpolation.ts';
+import { interpolate } from '../shell/interpolation.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { omitted } from '../omitted.ts';
 
@@ -92,6 +92,7 @@ export const leftOut = (
             'service',
             said`is built from source and is ignored; it may be a Redis server, and the results apply to the deployment without it`,
           );
+  if (reason !== null) reader.unbuilt.set(name, reason);
   reader.warn(line, path, reason === null ? left : said`${left} (${reason})`);
   return { name, leftOut: kind === null ? null : { name: path, kind } };
 };

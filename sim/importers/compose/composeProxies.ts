@@ -25,7 +25,7 @@ import { proxyLines } from '../proxy/proxyFile.ts';
 import { type YamlEntry, type YamlMap, entryAt } from '../yamlTree.ts';
 import { contextOf, dockerfileOf, plainText, withBaseImage, withImage } from './composeBuild.ts';
 import { withExtended } from './composeExtends.ts';
-import { interpolate } from './composeInterpolation.ts';
+import { interpolate } from '../shell/interpolation.ts';
 import { containerNames, namesOf } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { type ComposeService, readService } from './composeService.ts';

@@ -112,11 +112,17 @@ export const nodeAt = (
   if (found !== undefined && found.service !== asking) return found;
   if (isLoopback(host.text)) throw reader.errorAt(host, said`'${host.text}' is the container itself`);
   if (found !== undefined) throw reader.errorAt(host, said`refers to the service itself`);
+  const reason = reader.unbuilt.get(host.text);
+  if (reason !== undefined)
+    throw reader.errorAt(
+      host,
+      said`the service '${host.text}' is built from source, and its build is not understood (${reason}); give it an image and a command`,
+    );
   const known = nodes.map((other) => other.service.name).join(', ');
   throw reader.errorAt(
     host,
     isAddress(host.text)
-      ? said`'${host.text}' is not a service in this file, and no service announces it (available: ${known})`
+      ? said`'${host.text}' is not a service in this file, and no service announces it (available: ${known}); use its name, or give it this ipv4_address`
       : said`'${host.text}' is not a service in this file (available: ${known})`,
   );
 };

@@ -9,7 +9,7 @@ import { type Place, type Placed, besideFile, placeOf, placedError } from '../pl
 import { type ReadText, UnreadableFileError } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
 import { Warnings } from '../warnings.ts';
-import { type ValueOf, type Variables, interpolate } from './composeInterpolation.ts';
+import { type ValueOf, type Variables, interpolate } from '../shell/interpolation.ts';
 import { readEnvFile } from './envFile.ts';
 
 /** Variables and labels that importers use. */
@@ -29,6 +29,8 @@ export class ComposeReader {
   private readonly roots: readonly string[];
   /** The variables of the `.env` files that were read, by the file beside them. */
   private readonly variables: Map<string, Variables> = new Map();
+  /** The services whose build could not be understood, with the reason. */
+  readonly unbuilt: Map<string, Sentence> = new Map();
   private readonly gathered: Warnings = new Warnings();
   /** Variables whose default was used, and those that the user gives; there is one warning for each. */
   private readonly defaulted: Set<string> = new Set();

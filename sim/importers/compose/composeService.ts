@@ -100,7 +100,6 @@ const HARMLESS: readonly string[] = [
   'runtime',
   'devices',
   'dns',
-  'dns_search',
   'pid',
   'ipc',
   'develop',
@@ -108,6 +107,8 @@ const HARMLESS: readonly string[] = [
 ];
 
 const UNDERSTOOD: readonly string[] = [
+  'dns_opt',
+  'dns_search',
   'image',
   'build',
   'command',

@@ -7,7 +7,7 @@
  * Source: Docker's reference of the Dockerfile.
  */
 import { splitShellWords } from '../shell/shellWords.ts';
-import { type ValueOf, interpolate } from './composeInterpolation.ts';
+import { type ValueOf, interpolate } from '../shell/interpolation.ts';
 
 export interface BuiltImage {
   /** The base image of the first stage that it is built on. */

@@ -6,7 +6,7 @@
  * for its behaviour.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type ValueOf, interpolate } from './composeInterpolation.ts';
+import { type ValueOf, interpolate } from '../shell/interpolation.ts';
 
 export interface EnvVariable {
   readonly name: string;

@@ -28,7 +28,7 @@ export const applySize = (
   { size: given = {}, info = [], sizeNames: nameOf = (field) => `size.${field}` }: SizeChoice,
 ): Topology => {
   if (info.length === 0 && Object.keys(given).length === 0) return topology;
-  const read = info.length === 0 ? null : readInfoSize(info, given.writeRate === undefined);
+  const read = info.length === 0 ? null : readInfoSize(info, given.writeRate === undefined, given.data === undefined);
   const known = read === null ? topology.size : ofShards(read.size, shardsOf(topology));
   const wrong = (field: string, what: Sentence): never => {
     throw new ScenarioError(said`${nameOf(field)}: ${what}`);

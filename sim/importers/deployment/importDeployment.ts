@@ -12,7 +12,7 @@ import { withKnownDirectives, withUnmodelledSettings } from '../conf/knownDirect
 import { importNodesConf } from '../conf/nodesConf.ts';
 import { importHelmValues, isHelmValues } from '../helm/helm.ts';
 import { ImageVersions } from '../imageVersions.ts';
-import { importKubernetes } from '../kubernetes/importKubernetes.ts';
+import { importKubernetes } from './importKubernetes.ts';
 import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
 import { doesNotGo } from '../placed.ts';

@@ -61,16 +61,25 @@ const keysOf = ({ fields }: Info): number =>
     0,
   );
 
-/** `others`: all outputs of the same shard. The best source comes first. Null if there is none. */
-const rateOf = (info: Info, others: readonly Info[]): readonly [number, Said] | null => {
-  const between = groupBy(others, ({ fields }) => fields.get('run_id')).flatMap((same) => {
-    const samples = same.map((one) => [numberIn(one, 'uptime_in_seconds'), numberIn(one, 'master_repl_offset')]);
+const secondsOf = (info: Info): number | null => {
+  const micros = numberIn(info, 'server_time_usec');
+  return micros === null ? numberIn(info, 'uptime_in_seconds') : micros / MICROS_PER_SECOND;
+};
+
+/** By how much a counter grew each second, between the outputs of each server. */
+const growthOf = (infos: readonly Info[], counter: string): readonly number[] =>
+  groupBy(infos, ({ fields }) => fields.get('run_id')).flatMap((same) => {
+    const samples = same.map((one) => [secondsOf(one), numberIn(one, counter)]);
     const sorted = samples.filter((one): one is [number, number] => !one.includes(null)).sort(([a], [b]) => a - b);
     return sorted.slice(1).flatMap(([seconds, offset], index) => {
       const [earlier = 0, before = 0] = sorted[index] ?? [];
       return seconds > earlier && offset > before ? [(offset - before) / (seconds - earlier)] : [];
     });
   });
+
+/** `others`: all outputs of the same shard. The best source comes first. Null if there is none. */
+const rateOf = (info: Info, others: readonly Info[]): readonly [number, Said] | null => {
+  const between = growthOf(others, 'master_repl_offset');
   if (between.length > 0)
     return [between.reduce((a, b) => Math.max(a, b)), said`the fastest growth of master_repl_offset between outputs`];
   const replicas = numberIn(info, 'connected_slaves') ?? 0;
@@ -82,6 +91,13 @@ const rateOf = (info: Info, others: readonly Info[]): readonly [number, Said] | 
     const rate = numberIn(info, name);
     if (rate !== null && streams > 0) return [(rate * KIB) / streams, said`${name}, which covers only two seconds`];
   }
+  // A server that never had a replica keeps no offset.
+  const received = growthOf(others, 'total_net_input_bytes');
+  if (received.length > 0)
+    return [
+      received.reduce((a, b) => Math.max(a, b)),
+      said`the fastest growth of total_net_input_bytes between outputs, which includes reads`,
+    ];
   const input = numberIn(info, 'instantaneous_input_kbps');
   return input === null
     ? null
@@ -105,10 +121,14 @@ const speedsOf = (info: Info, size: DatasetSize): Partial<Speeds> => {
 };
 
 /**
- * The largest server of the files stands for every shard. `needsRate`: no write rate is given otherwise. Throws
- * `ScenarioError`.
+ * The largest server of the files stands for every shard. `needsRate`, `needsData`: these are not given otherwise.
+ * Throws `ScenarioError`.
  */
-export const readInfoSize = (files: readonly DeploymentFile[], needsRate: boolean): InfoSize => {
+export const readInfoSize = (
+  files: readonly DeploymentFile[],
+  needsRate: boolean,
+  needsData: boolean = true,
+): InfoSize => {
   const infos = files.flatMap(readInfos);
   const largest = infos.reduce((most, info) => (dataBytesOf(info) > dataBytesOf(most) ? info : most));
   const rates = groupBy(infos, ({ fields }) => fields.get('master_replid')).flatMap((shard) =>
@@ -126,7 +146,9 @@ export const readInfoSize = (files: readonly DeploymentFile[], needsRate: boolea
   return {
     size: { ...plain, ...(measured === '' ? {} : { speeds }) },
     notes: [
-      said`${largest.file}: each shard is assumed to hold ${amountText(data)}, as the largest server in INFO does`,
+      ...(needsData
+        ? [said`${largest.file}: each shard is assumed to hold ${amountText(data)}, as the largest server in INFO does`]
+        : []),
       ...(fastest === undefined || !needsRate
         ? []
         : [said`the write rate of each shard, ${rateText(plain.writeRate)}, is taken from ${fastest[1]}`]),

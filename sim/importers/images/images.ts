@@ -79,7 +79,8 @@ const mentions = (value: YamlValue, words: RegExp): boolean =>
     : value.kind === 'list'
       ? value.items.some((item) => mentions(item, words))
       : [...value.entries].some(
-          ([key, entry]) => key !== 'protocol' && (words.test(key) || mentions(entry.value, words)),
+          ([key, entry]) =>
+            key !== 'protocol' && key !== 'networks' && (words.test(key) || mentions(entry.value, words)),
         );
 
 const splitImage = (image: string): { readonly name: string; readonly tag: string } => {

@@ -104,3 +104,95 @@ secrets: { password: { file: ./conf/password } }
     });
   });
 });
+
+describe('a Compose file', () => {
+  const check = (file: string) =>
+    faultline('compose', 'check', file, '--only', 'main/kill', '--seeds', '1', '--no-findings');
+
+  test('has no warning about DNS options, or about a web server on a network named after Redis', () => {
+    write({
+      'compose/web.yaml':
+        'services:\n  main: { image: redis, dns_opt: ["ndots:1"], networks: [redis] }\n  web: { image: nginx, networks: [redis] }\nnetworks: { redis: {} }\n',
+    });
+    const { status, out } = check('web.yaml');
+    expect([status, out]).toEqual([0, expect.not.stringMatching(/dns_opt|Not modelled/)]);
+  });
+
+  test('whose primary has a build that is not understood says so', () => {
+    write({
+      'compose/built.yaml':
+        'services:\n  main: { build: . }\n  copy: { image: redis, command: redis-server --replicaof main 6379 }\n',
+      'compose/Dockerfile': 'FROM redis:7.2\nRUN make start\nENTRYPOINT ["/start.sh"]\n',
+    });
+    expect(check('built.yaml').errors).toMatch(
+      /the service 'main' is built from source, and its build is not understood/,
+    );
+  });
+});
+
+describe('a declared size', () => {
+  const GIB = 1024 ** 3;
+  const ONE_FAULT = ['--only', 'main/kill', '--seeds', '1', '--workers', '1', '--no-findings', '--json'];
+  const sizeOf = (...words: readonly string[]): unknown =>
+    JSON.parse(faultline('sized', 'check', ...words, ...ONE_FAULT).out).outcome.scope.size;
+  beforeAll(() =>
+    write({
+      'sized/compose.yaml': 'services:\n  main: { image: "redis:7.2", restart: always }\n',
+      'sized/faultline.yaml': 'files: [compose.yaml]\nsize: { data: 1GB, writeRate: 1MB/s }\n',
+      'sized/flow.yaml':
+        '{ apiVersion: v1, kind: Pod, metadata: { name: main }, spec: { containers: [{ name: r, image: "redis:7.2" }] } }\n',
+    }),
+  );
+
+  test('comes from faultline.yaml, and a flag overrides one field', () => {
+    expect(sizeOf()).toMatchObject({ data: GIB, writeRate: GIB / 1024 });
+    expect(sizeOf('--data', '2GB')).toMatchObject({ data: 2 * GIB, writeRate: GIB / 1024 });
+  });
+
+  test('applies to a manifest in flow style', () => {
+    expect(sizeOf('flow.yaml')).toMatchObject({ data: GIB });
+  });
+
+  test('reads Mb/s as bits', () => {
+    expect(sizeOf('--write-rate', '80Mb/s')).toMatchObject({ writeRate: 10_000_000 });
+  });
+
+  test('takes the rate of a server without replicas from what it received, and --info overrides the file', () => {
+    const info = (seconds: number): string =>
+      `redis_version:7.2.0\nrun_id:a\nserver_time_usec:${seconds * 1e6}\nused_memory:${GIB / 2}\nmaster_repl_offset:0\ntotal_net_input_bytes:${seconds * 2e6}\n`;
+    write({ 'sized/info.txt': info(10) + info(12.5) });
+    expect(sizeOf('--info', 'info.txt')).toMatchObject({ data: GIB / 2, writeRate: 2e6 });
+  });
+
+  test('a primary that is OOM-killed at every full sync never recovers, wherever the run ends', () => {
+    const limit = '{ limits: { memory: 3584Mi } }';
+    write({
+      'sized/values.yaml': `architecture: replication\nmaster: { resources: ${limit} }\nreplica: { replicaCount: 1, resources: ${limit} }\n`,
+    });
+    const size = [
+      '--data',
+      '3GB',
+      '--write-rate',
+      '10MB/s',
+      '--only',
+      'master-0/kill',
+      '--seeds',
+      '1',
+      '--no-findings',
+    ];
+    const { status, out } = faultline('sized', 'check', 'values.yaml', ...size, '--require', 'rto<=10m');
+    expect([status, out]).toEqual([1, expect.stringContaining('never recovers')]);
+  });
+
+  test('is reported by run', () => {
+    expect(faultline('sized', 'run', 'sentinel/primary-power-loss', '--data', '1GB').out).toContain('1 GB of data');
+  });
+
+  test.each([
+    [['check', '--data', 'much'], /--data: .*expected a size/],
+    [['check', '--write-rate', '100GB/s'], /100 GB\/s/],
+    [['run', 'replication/primary-power-loss', '--data', '1GB', '--world', 'real'], /size/],
+  ])('%j is refused', (words, message) => {
+    expect(faultline('sized', ...words)).toMatchObject({ status: 2, errors: expect.stringMatching(message) });
+  });
+});

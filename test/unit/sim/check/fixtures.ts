@@ -29,6 +29,7 @@ export const view = (name: string, state: SimProcess['state'] = 'running'): Node
       startedAt: 0,
       erasures: [],
       successions: [],
+      orders: [],
       kernel: { now: 0 },
     } as unknown as SimProcess,
     6379,

@@ -77,9 +77,11 @@ const isRefused = (value: unknown): boolean => {
 describe('a fault planted in each field', () => {
   test.each([...fields].filter(([, { path }]) => path.length > 0))('%s', (_name, found) => {
     const { value } = found;
+    // An amount may be text as well, such as 20GB.
+    const text = found.path.at(-2) === 'size' ? 'two\nlines' : 'many';
     const wrong =
       typeof value === 'number'
-        ? [1e300, -1e300, 'many', null, {}]
+        ? [1e300, -1e300, text, null, {}]
         : // A word of a command may be text as well.
           typeof value === 'object'
           ? [

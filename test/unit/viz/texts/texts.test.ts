@@ -127,7 +127,7 @@ const argumentsAt = (source: string, from: number): readonly string[] => {
 };
 
 /** Names of keys are the same in every language. */
-const SAME_EVERYWHERE: readonly string[] = ['Esc', 'Tab'];
+const SAME_EVERYWHERE: readonly string[] = ['20GB', '30MB/s', 'Esc', 'Tab'];
 const WORDS = /[A-Za-z]{2,}/;
 /** Several words, or one with a capital: what a person reads. Names of classes, types and kinds are none of these. */
 const PROSE = /^[A-Z][a-z]+(?: |$|[.…!?])|[a-z]{2,} [a-z]+ [a-z]{2,}|[a-z][.!?…]$/;

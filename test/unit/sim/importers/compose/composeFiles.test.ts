@@ -502,7 +502,7 @@ describe('addresses that are announced', () => {
       "an address that is nobody's",
       announcing('--replicaof 192.168.1.5 6379'),
       {},
-      /'192\.168\.1\.5' is not a service in this file, and no service announces it \(available: a\)$/,
+      /'192\.168\.1\.5' is not a service in this file, and no service announces it \(available: a\); use its name/,
     ],
     [
       'another port',

@@ -1,6 +1,6 @@
 /** Variables in Compose values: which of value, default and nothing is taken. */
 import { describe, expect, test } from 'vitest';
-import { interpolate } from '../../../../../sim/importers/compose/composeInterpolation.ts';
+import { interpolate } from '../../../../../sim/importers/shell/interpolation.ts';
 
 const VALUES: Readonly<Record<string, string>> = { SET: 'value', EMPTY: '' };
 const valueOf = (name: string): string | undefined => VALUES[name];

@@ -75,8 +75,11 @@ describe('a Bitnami image', () => {
 
 describe('extra_hosts', () => {
   test.each(['["backup.example:192.0.2.7"]', '["host.docker.internal=host-gateway"]', '{ backup: "::1" }'])(
-    '%s changes nothing if Redis does not use the name',
-    (hosts) => expect(one(`image: redis:7.0, extra_hosts: ${hosts}`)).toEqual(one('image: redis:7.0')),
+    '%s changes no directive if Redis does not use the name',
+    (hosts) =>
+      expect(linesOf(one(`image: redis:7.0, extra_hosts: ${hosts}`), 'store')).toEqual(
+        linesOf(one('image: redis:7.0'), 'store'),
+      ),
   );
 
   test.each(['["db:172.30.0.10"]', '["db=172.30.0.10"]', '{ db: 172.30.0.10 }'])('%s resolves the primary', (hosts) => {

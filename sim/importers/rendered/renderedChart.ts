@@ -10,10 +10,10 @@ import type { ImageVersions } from '../imageVersions.ts';
 import { type ReleasedChart, chartOfRelease } from '../helm/helmChart.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import type { Manifest } from './manifests.ts';
-import type { HeldText, Objects } from './objects.ts';
+import type { Manifest } from '../kubernetes/manifests.ts';
+import type { HeldText, Objects } from '../kubernetes/objects.ts';
 import { RenderedValues } from './renderedValues.ts';
-import { isSelected, labelsIn } from './workloads.ts';
+import { isSelected, labelsIn } from '../kubernetes/workloads.ts';
 import { putHaHooks, putHaProxy } from './renderedHa.ts';
 
 const IMAGES = /(?:^|\/)bitnami\w*\//;

@@ -12,8 +12,8 @@ import { chartOfRelease } from '../helm/helmChart.ts';
 import { chartsNamed } from '../helm/knownCharts.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import type { HeldText, Objects } from './objects.ts';
+import { type Manifest, placeIn } from '../kubernetes/manifests.ts';
+import type { HeldText, Objects } from '../kubernetes/objects.ts';
 import {
   chartNamedBy,
   containersOf,

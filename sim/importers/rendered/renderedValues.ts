@@ -4,9 +4,9 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import { type Part, type Values, mergeValues } from '../helm/valuesFiles.ts';
 import type { Place } from '../placed.ts';
 import type { YamlMap, YamlScalar, YamlValue } from '../yamlTree.ts';
-import type { Manifest } from './manifests.ts';
-import type { Objects } from './objects.ts';
-import { valuesWith } from './setValues.ts';
+import type { Manifest } from '../kubernetes/manifests.ts';
+import type { Objects } from '../kubernetes/objects.ts';
+import { valuesWith } from '../kubernetes/setValues.ts';
 
 /** Gathers values by the paths that the charts for Redis have. */
 export class RenderedValues {

@@ -5,7 +5,7 @@
  */
 import { type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { tagOf } from '../proxy/deployProxies.ts';
-import type { HeldText, Objects } from './objects.ts';
+import type { HeldText, Objects } from '../kubernetes/objects.ts';
 import type { RenderedValues } from './renderedValues.ts';
 
 const CHART_HOOK = 'trigger-failover-if-';

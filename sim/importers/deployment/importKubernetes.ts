@@ -1,20 +1,20 @@
 /** Imports manifests of Kubernetes: texts in, topology out. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import type { DeploymentFile } from '../deployment/deploymentFile.ts';
+import type { DeploymentFile } from './deploymentFile.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { ReadText, Topology } from '../../topology/topology.ts';
 import { doesNotGo } from '../placed.ts';
 import { Warnings } from '../warnings.ts';
-import { importRelease } from './importRelease.ts';
-import { importOperated } from './importOperated.ts';
-import { importPods } from './importPods.ts';
-import { isKustomization, kustomized } from './kustomize.ts';
-import { isManifest, refuse } from './manifests.ts';
-import { objectsOf } from './objects.ts';
-import { releasesIn } from './release.ts';
-import { importRendered } from './renderedChart.ts';
-import { importRenderedOfficial } from './renderedOfficial.ts';
-import { withPodProxies } from './podProxies.ts';
+import { importRelease } from '../kubernetes/importRelease.ts';
+import { importOperated } from '../kubernetes/importOperated.ts';
+import { importPods } from '../kubernetes/importPods.ts';
+import { isKustomization, kustomized } from '../kubernetes/kustomize.ts';
+import { isManifest, refuse } from '../kubernetes/manifests.ts';
+import { objectsOf } from '../kubernetes/objects.ts';
+import { releasesIn } from '../kubernetes/release.ts';
+import { importRendered } from '../rendered/renderedChart.ts';
+import { importRenderedOfficial } from '../rendered/renderedOfficial.ts';
+import { withPodProxies } from '../kubernetes/podProxies.ts';
 
 /** All files together are one deployment. `applications`: see `importDeployment`. `chart`: see `findChart`. Throws `ScenarioError`. */
 export const importKubernetes = (
