@@ -115,6 +115,7 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "'{0}' is not a service in this file": "이 파일에 '{0}' 서비스가 없습니다",
   "'{0}' is not a service in {1}": "{1}에 '{0}' 서비스가 없습니다",
   'this file': '이 파일',
+  'it does not show how Redis is started': 'Redis를 어떻게 시작하는지 알 수 없습니다',
   "'{0}' is not a deployed service in this file": "이 파일에서 배포하는 서비스 중에 '{0}'{:이} 없습니다",
   "'{0}' is not a service in this file, and no service announces it (available: {1}); use its name, or give it this ipv4_address":
     "이 파일에 '{0}' 서비스가 없고, 이 주소를 알리는 서비스도 없습니다(있는 서비스: {1}). 서비스 이름을 쓰거나 ipv4_address로 이 주소를 지정하세요",

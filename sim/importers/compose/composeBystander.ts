@@ -92,7 +92,7 @@ export const leftOut = (
             'service',
             said`is built from source and is ignored; it may be a Redis server, and the results apply to the deployment without it`,
           );
-  if (reason !== null) reader.unbuilt.set(name, reason);
+  reader.unbuilt.set(name, reason ?? said`it does not show how Redis is started`);
   reader.warn(line, path, reason === null ? left : said`${left} (${reason})`);
   return { name, leftOut: kind === null ? null : { name: path, kind } };
 };
