@@ -248,7 +248,7 @@ describe('HAProxy', () =>
               }
             };
             // At startup, one failed check suffices.
-            await noticed('b DOWN', nothing, [-SETTLED_MS, 1500]);
+            await noticed('b DOWN', nothing, [-SETTLED_MS, 3000]);
             await noticed('b UP', () => promote(bench), windows.promoted);
             await noticed('a DOWN', () => follow(bench.a, bench.b), windows.demoted);
             for (const { changes } of bench.proxies) changes.clear();

@@ -476,7 +476,7 @@ const proxyTests = (): unknown =>
         });
         const wrong = await faultlineWithoutRoot([
           'run',
-          save(single('wrong', port, [['maxmemory', 'plenty']])),
+          save(single('wrong', port, [['unixsocket', '/no/such/folder/redis.sock']])),
           '--world',
           'real',
         ]);

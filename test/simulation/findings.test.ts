@@ -126,7 +126,9 @@ const load = (files: readonly DeploymentFile[], place: string | null): Topology 
 describe('findings', () => {
   test('every rule has its deployment here', () => {
     expect(Object.keys(FIXTURES).sort()).toEqual(
-      FINDING_RULES.map(({ id }) => id)
+      // sizeFindings.test.ts has those that need a size.
+      FINDING_RULES.filter(({ dependsOnSpeeds }) => dependsOnSpeeds !== true)
+        .map(({ id }) => id)
         .filter((id) => !NO_FILE_SAYS_IT.includes(id))
         .sort(),
     );
