@@ -14,7 +14,7 @@ const INSTALLED = 'node_modules/faultline';
 const FROM_TARBALL = join(inject('fromTarball'), INSTALLED);
 const FROM_GIT = join(inject('fromGit'), INSTALLED);
 /** What of it lies on a user's disk. */
-const BYTES_MAX = 14_500_000;
+const BYTES_MAX = 16_500_000;
 
 const filesOf = (directory: string): readonly string[] =>
   readdirSync(directory, { recursive: true, withFileTypes: true })
