@@ -10,6 +10,7 @@ import { expect, test } from 'vitest';
 import { packageRoot } from '../../../../../engine/node/packageRoot.ts';
 import { app, explore } from '../../../../../scenarios/api/library.ts';
 import { appsOf } from '../../../../../scenarios/cli/options/appFlags.ts';
+import { liveBytes } from '../../../../../scenarios/node/app/watchdog/memory.ts';
 import { ApplicationError } from '../../../../../sim/app/applicationError.ts';
 import { linesOf, programs, scenario } from '../../../../support/appRun.ts';
 
@@ -37,6 +38,8 @@ test('the error has the stack', { retry: 1 }, async () => {
 
 test('a leak is stopped, and garbage is not', async () => {
   const text = (keep: string): string => `const all = []; setInterval(() => ${keep}(Buffer.alloc(2 ** 20)), 20);`;
+  // Growth counts from the start of the run, so the garbage of earlier tests would hide the leak.
+  liveBytes();
   await expect(run(text('all.push'), { watchdogMemoryMb: 100 })).rejects.toThrow(
     /^app: stopped at [\d.]+ s of virtual time: .* more than 100 MB/,
   );
