@@ -88,6 +88,11 @@ describe('rollouts on real servers', () =>
               () => sentinel.cli('SENTINEL', 'REPLICAS', 'shop'),
               (reply) => /master-link-status\nok/.test(reply) && acknowledged > 0,
             );
+            // After a diskless sync the stream begins only with the replica's first ACK, up to a second after its link is up.
+            await eventually(
+              () => replica.cli('GET', 'counter'),
+              (counter) => Number(counter) > 0,
+            );
             primary.cli('CLIENT', 'PAUSE', '60000', 'WRITE');
             await eventually(
               () => sentinel.cli('SENTINEL', 'FAILOVER', 'shop'),
