@@ -49,8 +49,8 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
       apps,
       partitions,
       targets: new Set(done.filter(({ entry }) => entry.do === 'power').map(({ resolved }) => resolved)),
-      loopKillsMs: (size?.interruptions ?? [])
-        .filter(({ cause, during }) => during === 'service' && cause !== 'grace' && size?.loops.length !== 0)
+      loopKillsMs: (size === undefined || size.loops.length === 0 ? [] : size.interruptions)
+        .filter(({ cause, during }) => during === 'service' && cause !== 'grace')
         .map(({ atMs }) => atMs),
       repairMs: scenario.durationMs,
       endMs,

@@ -17,7 +17,7 @@ import {
 } from '../../../engine/index.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
-import { told } from '../warnings.ts';
+import { withWarnings } from '../warnings.ts';
 
 type Words = readonly string[];
 
@@ -33,19 +33,6 @@ const nameIn = (warning: string): string | undefined =>
 
 /** Lines that are no settings, or that depend on others. */
 const UNCHECKED: readonly string[] = ['sentinel', 'user', 'rename-command', 'replicaof'];
-
-/** The topology with further warnings. */
-const warned = (topology: Topology, warnings: readonly Said[]): Topology => {
-  if (warnings.length === 0) return topology;
-  const more = told(warnings, []);
-  const omissions = [...(topology.omissions ?? []), ...(more.omissions ?? [])];
-  return {
-    ...topology,
-    warnings: [...topology.warnings, ...more.warnings],
-    phrases: { ...topology.phrases, ...more.phrases },
-    ...(omissions.length === 0 ? {} : { omissions }),
-  };
-};
 
 const withoutWarnings = (topology: Topology, texts: Words): Topology => {
   if (texts.length === 0) return topology;
@@ -95,7 +82,7 @@ export const withKnownDirectives = (topology: Topology, as?: VersionName): Topol
   const outdated = topology.warnings.filter(
     (_, index) => kept.has(named[index] ?? '') && !removed.has(named[index] ?? ''),
   );
-  return warned(
+  return withWarnings(
     withoutWarnings({ ...topology, processes }, outdated),
     [...removed]
       .filter((name) => !named.includes(name))
@@ -107,7 +94,7 @@ export const withKnownDirectives = (topology: Topology, as?: VersionName): Topol
 
 /** Adds a warning for each setting that is not modelled and does not have its default value. */
 export const withUnmodelledSettings = (topology: Topology): Topology =>
-  warned(
+  withWarnings(
     topology,
     [...new Set(topology.processes.flatMap(({ version, directives }) => unmodelledSettings(version, directives)))].map(
       (name) =>
