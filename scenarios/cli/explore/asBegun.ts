@@ -38,6 +38,7 @@ export const asBegun = async (
     (input, place) =>
       [input, ...earlier.map((those) => those[place] ?? input)]
         .flatMap(withoutProxies)
+        .flatMap((one) => [one, withoutEviction(one)])
         .flatMap(withoutStorage)
         .flatMap((one) => [one, withoutLimits(one)])
         .find(isBegun) ?? input,
@@ -71,6 +72,17 @@ const withoutStorage = (input: Input): readonly Input[] => {
     input,
     ...[silent, kept].map((earlier) => ({ ...input, scenario: { ...input.scenario, topology: earlier } })),
   ];
+};
+
+/** As importers had it that told neither the pods of a Deployment nor their tolerations. */
+const withoutEviction = (input: Input): Input => {
+  const { topology } = input.scenario;
+  const machines = topology.machines.map((machine) => {
+    if (machine.pod === undefined) return machine;
+    const { inDeployment: _inDeployment, toleratesMs: _tolerates, ...pod } = machine.pod;
+    return { ...machine, pod };
+  });
+  return { ...input, scenario: { ...input.scenario, topology: { ...topology, machines } } };
 };
 
 const withoutLimits = (input: Input): Input => {

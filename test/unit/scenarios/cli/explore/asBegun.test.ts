@@ -97,3 +97,29 @@ test('images of the newest Redis, when that was 8.2', async () => {
     'redis-7.4',
   ]);
 });
+
+test('a Deployment, when its pods were not evicted', async () => {
+  const file = {
+    file: 'dep.yaml',
+    text: `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: store }
+spec:
+  replicas: 1
+  selector: { matchLabels: { app: store } }
+  template:
+    metadata:
+      labels: { app: store }
+    spec:
+      containers:
+        - { name: redis, image: 'redis:7.2' }
+`,
+  };
+  const resume = join(directory, 'dep.json');
+  const input = inputFor(file, {});
+  const campaigns = [{ scenario: input.scenario.name, digest: 'e1a877091cc96e98', state: NEW_CAMPAIGN }];
+  writeFileSync(resume, JSON.stringify({ explore: CAMPAIGN_VERSION, campaigns }));
+  const search = { ...parseExploreFlags({ resume, mutate: false }), own: NOTHING_OWN };
+  const [begun] = await asBegun([input], search, async (choice) => [inputFor(file, choiceOf(choice))]);
+  expect([input, begun].map((one) => one?.scenario.topology.machines[0]?.pod?.inDeployment)).toEqual([true, undefined]);
+});
