@@ -56,6 +56,12 @@ export {
   observeCluster,
 } from './explore/clusterOutcome.ts';
 export { type FailoverOutcome, type FailoverQuestion, observeFailover } from './explore/failoverOutcome.ts';
+export { type InteractiveOptions, InteractiveRun, type Reach } from './live/interactiveRun.ts';
+export type { LiveEvent, LiveEventType } from './live/liveEvents.ts';
+export type { LiveState, ServerState } from './live/liveState.ts';
+export { type OpenOptions, idleScenario, openScenario } from './live/openScenario.ts';
+export type { Step } from './live/steps.ts';
+export type { Arrival, OutsideSpec } from './app/outside/arrivals.ts';
 export { validateScenario } from './validate/validateScenario.ts';
 export type { Check, CheckResult, FinalState } from './check/check.ts';
 export type { Statements } from './check/statements.ts';

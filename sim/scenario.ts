@@ -3,6 +3,7 @@
  * plain JSON file does too. See `sim/fault` for what `do` can be and `sim/fault/target.ts` for the targets.
  */
 import type { DatasetSize } from './topology/size.ts';
+import type { OutsideSpec } from './app/outside/arrivals.ts';
 import type { AppTape } from './app/tape.ts';
 import type { FigureName } from './outcome/figures.ts';
 import type { Dns } from './topology/dns.ts';
@@ -263,6 +264,8 @@ export type ProbeSpec = Locator & {
    * Default: a key private to the probe.
    */
   readonly key?: string;
+  /** Write with `SET … XX`, which is refused like any write but stores nothing. Discarded writes are then not noticed. */
+  readonly leavesNoKey?: boolean;
 };
 
 export interface WorkloadSpec {
@@ -271,6 +274,8 @@ export interface WorkloadSpec {
   readonly probes: readonly ProbeSpec[];
   /** Recordings of the applications that were part of a saved run. */
   readonly apps?: readonly AppTape[];
+  /** Present in an interactive run: the clients outside the simulation, with what they did. */
+  readonly outside?: readonly OutsideSpec[];
 }
 
 export type Verdict = 'holds' | 'violated' | 'unknown' | 'not exercised' | 'not observable';
@@ -355,6 +360,8 @@ export interface Scenario {
    * recovery.
    */
   readonly restartsIfDown?: boolean;
+  /** What the servers' clocks show at the start, in seconds since the Unix epoch. Default: 1700000000. */
+  readonly startUnixSeconds?: number;
   readonly expects: Expectations;
 }
 

@@ -92,7 +92,7 @@ export const savedRunText = (saved: SavedRun): string => {
   const text = JSON.stringify(
     saved,
     (name, value: unknown) => {
-      if (name !== 'starts' || !Array.isArray(value)) return value;
+      if (!RECORDINGS.includes(name) || !Array.isArray(value)) return value;
       tapes.push(JSON.stringify(value));
       return TAPE;
     },
@@ -102,6 +102,8 @@ export const savedRunText = (saved: SavedRun): string => {
     .split(JSON.stringify(TAPE))
     .reduce((before, after, index) => `${before}${tapes[index - 1] ?? ''}${after}`);
 };
+
+const RECORDINGS: readonly string[] = ['starts', 'arrivals', 'heard'];
 
 /** Stands for a tape meanwhile. Texts of a scenario hold no control characters. */
 const TAPE = '\u0001';

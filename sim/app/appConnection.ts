@@ -102,10 +102,10 @@ export class AppConnectionTraffic {
   /** `isLost`: it was not the application that ended it. */
   ended(isLost: boolean): void {
     const isBroken = isLost && !this.isLeft;
-    for (const sent of this.unanswered.values()) if (!sent.isOver) this.traffic.lost(sent);
+    for (const sent of this.unanswered.values()) if (!sent.isOver) this.traffic.lost(sent, this);
     for (const subscription of this.subscriptions.values()) this.traffic.disconnected(subscription, isBroken);
     this.subscriptions.clear();
-    if (isBroken && this.isPaired && this.isData) this.traffic.broke();
+    if (isBroken && this.isPaired && this.isData) this.traffic.broke(this);
     this.isPaired = false;
   }
 
@@ -138,7 +138,7 @@ export class AppConnectionTraffic {
   }
 
   private read(decode: () => void): void {
-    if (!this.isPaired) return;
+    if (!this.isPaired || !this.traffic.isTracking) return;
     try {
       decode();
     } catch (error) {

@@ -21,6 +21,8 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Uses } from './uses/uses.ts';
 import type { Fates } from './command.ts';
 import type { Wait } from './waits.ts';
+import { OutsideClient } from './outside/outsideClient.ts';
+import { ShardGaps, type Shards } from './outside/shardGaps.ts';
 
 /** Characters of a line that a verdict quotes. */
 const QUOTED_MAX = 200;
@@ -36,6 +38,7 @@ export interface AppWorld {
   readonly uses: Uses;
   /** The name of the data node at an address; null if there is none. */
   readonly serverAt: (place: Bytes) => string | null;
+  readonly shards: Shards;
   /** Null unless they are to be recorded. */
   readonly tapes: Tapes | null;
   readonly secrets: ClientSecrets;
@@ -55,7 +58,9 @@ export interface Outcome extends Fates {
 export type AppDowntime = Pick<AppReport, 'outageMs' | 'isOutageUnmeasured'>;
 
 export class AppRun {
-  private readonly app: AppWorkload | AppTape;
+  /** It stands for a client outside the simulation, whose refused connections and whose calls cannot be seen. */
+  readonly isOutside: boolean;
+  private readonly app: AppWorkload | AppTape | OutsideClient;
   private readonly recorder: Recorder;
   private readonly sentinels: ReadonlySet<string>;
   private readonly traffic: AppTraffic;
@@ -72,7 +77,7 @@ export class AppRun {
   private silentFromMs: number | null = null;
 
   /** `app`: itself, or its tape. */
-  constructor(app: AppWorkload | AppTape, recorder: Recorder, world: AppWorld) {
+  constructor(app: AppWorkload | AppTape | OutsideClient, recorder: Recorder, world: AppWorld) {
     const { sentinels, uses, serverAt, tapes, secrets } = world;
     this.world = world;
     this.app = app;
@@ -80,15 +85,17 @@ export class AppRun {
     this.sentinels = sentinels;
     this.uses = uses;
     this.secrets = secrets;
-    if ('start' in app) for (const secret of app.secrets ?? []) secrets.redactor.add(secret);
+    this.isOutside = app instanceof OutsideClient;
+    if ('secrets' in app) for (const secret of app.secrets ?? []) secrets.redactor.add(secret);
     this.calls = new AppCalls(() => recorder.now());
-    this.tape = tapes?.recorder(app) ?? null;
+    this.tape = this.isOutside ? null : (tapes?.recorder(app) ?? null);
     this.traffic = new AppTraffic({
       name: app.name,
       history: recorder.history,
       uses,
       calls: this.calls,
       serverAt,
+      gaps: this.isOutside ? new ShardGaps(world.shards) : null,
       now: () => recorder.now(),
       cause: () => (this.host as Host).cause(),
     });
@@ -118,11 +125,27 @@ export class AppRun {
   exited(): void {
     if (this.state === 'running') this.state = 'crashed';
     this.traffic.exited();
+    if (this.app instanceof OutsideClient) this.app.exited();
     this.uses.locks.exited(this.app.name, this.recorder.now());
   }
 
   get name(): string {
     return this.app.name;
+  }
+
+  /** The number of its commands, without those of its client library. */
+  get commands(): number {
+    return this.traffic.commands;
+  }
+
+  /** It has sent a command of its own, or subscribed. */
+  get hasAsked(): boolean {
+    return this.traffic.commands > 0 || this.traffic.hasSubscribed;
+  }
+
+  /** Stops looking at its connections. */
+  untrack(): void {
+    this.traffic.isTracking = false;
   }
 
   /** It was played from a recording that no longer fits the run. */
@@ -166,14 +189,15 @@ export class AppRun {
   }
 
   private begin(host: AppHost): void {
-    if ('start' in this.app) {
-      this.app.start(redactingHost(host, this.secrets));
-      return;
-    }
-    new TapePlayer(host, this.app.starts[this.starts - 1] ?? [], () => {
+    const { app } = this;
+    const strayed = (): void => {
       this.silentFromMs ??= this.recorder.now() / MICROS_PER_MS;
       host.say(TAPE_OVER);
-    }).start();
+    };
+    // The arrivals of an outside client are redacted before they are recorded.
+    if (app instanceof OutsideClient) app.start(host, strayed);
+    else if ('start' in app) app.start(redactingHost(host, this.secrets));
+    else new TapePlayer(host, app.starts[this.starts - 1] ?? [], strayed).start();
   }
 
   private said(text: string): void {

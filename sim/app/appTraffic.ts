@@ -33,10 +33,13 @@ import { Retries } from './retries.ts';
 import type { ChannelKind, Subscription } from './uses/messages.ts';
 import type { Uses } from './uses/uses.ts';
 import { type Wait, Waits } from './waits.ts';
+import type { Gap, ShardGaps } from './outside/shardGaps.ts';
 
 const REDIRECTION = /^(?:MOVED|ASK) \d/;
 /** A server that is fully available gives these too. */
 const ORDINARY_ERROR = /^(?:NOSCRIPT|BUSYGROUP|BUSYKEY|WRONGTYPE) /;
+/** People and test suites provoke errors on purpose, so for an outside client only these are downtime. */
+const UNAVAILABLE = /^(?:BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|NOREPLICAS|OOM|READONLY|TRYAGAIN) /;
 
 /** A command on a connection. */
 export interface Sent extends Command {
@@ -62,6 +65,8 @@ export interface AppPlace {
   readonly calls: AppCalls;
   /** The name of the data node at an address; null if there is none. */
   serverAt(place: Bytes): string | null;
+  /** Null unless it is an outside client. */
+  readonly gaps: ShardGaps | null;
   now(): number;
   cause(): CauseId;
 }
@@ -83,9 +88,14 @@ export interface AppActivity {
   readonly idleSinceMs: number | null;
   /** It has subscribed to something, or waits in a blocking command. */
   readonly isListening: boolean;
+  /** A shard that it has lost and not used since. */
+  readonly gap?: Gap | undefined;
 }
 
 export class AppTraffic implements Requests {
+  isTracking = true;
+  hasSubscribed = false;
+  commands = 0;
   private readonly place: AppPlace;
   private readonly outage = new Outage();
   private readonly errors = new ErrorCounts();
@@ -107,8 +117,6 @@ export class AppTraffic implements Requests {
   private lastFailedAt: number | null = null;
   /** When one of its own commands last ended. */
   private lastOverAt = 0;
-  private hasSubscribed = false;
-  private commands = 0;
   private writes = 0;
   private answered = 0;
   private unanswered = 0;
@@ -196,6 +204,7 @@ export class AppTraffic implements Requests {
       lastFailedMs: inMs(this.lastFailedAt),
       waitingSinceMs: oldest === Infinity ? null : inMs(oldest),
       isListening: this.hasSubscribed || pending.some((sent) => sent.isBlocking),
+      gap: this.place.gaps?.open,
     };
   }
 
@@ -236,9 +245,9 @@ export class AppTraffic implements Requests {
     return sent;
   }
 
-  came(sent: Sent, reply: Reply, { isData }: AppConnectionTraffic): void {
+  came(sent: Sent, reply: Reply, { isData, server }: AppConnectionTraffic): void {
     const { sentAt, text, name, intent } = sent;
-    const { now } = this.place;
+    const { now, gaps } = this.place;
     const error = reply instanceof ErrorReply ? reply.text : null;
     this.over(sent, error === null ? 'ok' : 'failed');
     if (text === '') {
@@ -260,13 +269,15 @@ export class AppTraffic implements Requests {
     this.answered++;
     if (error !== null) {
       this.errors.add(error);
-      if (!sent.isBlocking && !ORDINARY_ERROR.test(error)) this.fails(sentAt);
+      if (!sent.isBlocking && (gaps === null ? !ORDINARY_ERROR.test(error) : UNAVAILABLE.test(error)))
+        this.fails(sentAt);
       return;
     }
     // A server that will refuse the EXEC still queues its commands.
     if (sent.transaction === 'queued') return;
     this.noteIfLate(sent);
     this.served(sentAt);
+    for (const { fromMicros } of gaps?.served(server ?? '') ?? []) this.late.push([fromMicros, now()]);
     // The library discards the reply to a call that has timed out.
     if (sent.call?.hasFailed === true) return;
     intent.isAcknowledged = true;
@@ -279,14 +290,16 @@ export class AppTraffic implements Requests {
     }
   }
 
-  lost(sent: Sent): void {
+  lost(sent: Sent, { server }: AppConnectionTraffic): void {
     this.over(sent, 'unknown');
     if (sent.text === '') return;
     this.unanswered++;
     if (sent.transaction !== 'queued') this.retries.orphaned(sent.text, sent);
     this.waits.end(sent, true);
     this.noteIfLate(sent);
-    if (!sent.isBlocking) this.fails(sent.sentAt);
+    if (sent.isBlocking) return;
+    this.fails(sent.sentAt);
+    this.place.gaps?.lost(server ?? '', sent.sentAt);
   }
 
   subscribed(kind: ChannelKind, channel: Bytes, connection: AppConnectionTraffic): Subscription {
@@ -317,7 +330,8 @@ export class AppTraffic implements Requests {
   }
 
   /** A connection to a data node broke: what the application wants from now on has to wait. */
-  broke(): void {
+  broke({ server }: AppConnectionTraffic): void {
+    this.place.gaps?.lost(server ?? '', this.place.now());
     this.isBroken = true;
     this.fails(this.place.now());
   }

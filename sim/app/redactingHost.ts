@@ -5,18 +5,11 @@
  * Always holds: requests without a secret are written in the chunks in which they were given, so they cause the same
  * events as without this.
  */
-import {
-  type Bytes,
-  type Connection,
-  type Host,
-  ProtocolError,
-  RequestDecoder,
-  bytes,
-  encodeCommand,
-} from '../../engine/index.ts';
+import { type Bytes, type Connection, type Host, bytes } from '../../engine/index.ts';
 import { withoutAnsi } from '../text/withoutAnsi.ts';
 import { type AppHost, endsOf } from './appHost.ts';
 import type { ClientSecrets } from './clientSecrets.ts';
+import { requestRewriter } from './requestRewriter.ts';
 
 /** The Host of an application. */
 export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost => {
@@ -71,38 +64,12 @@ export const translatingHost = (host: Host, secrets: ClientSecrets): Host => {
   return Object.assign(Object.create(host) as Host, { connect });
 };
 
-const redactingConnection = (connection: Connection, secrets: ClientSecrets, inData: boolean): Connection => {
-  let decoder: RequestDecoder | null = new RequestDecoder();
-  /** Chunks of a request that is not complete yet. */
-  let held: Bytes[] = [];
-  const translated = (requests: RequestDecoder): readonly Bytes[] => {
-    const frames: Bytes[] = [];
-    let isChanged = false;
-    for (let argv = requests.next(); argv !== null; argv = requests.next()) {
-      const given = argv;
-      const sent = secrets.command(given, connection, inData);
-      const isSame = sent.every((word, index) => word === given[index]);
-      frames.push(isSame ? requests.takeFrame() : encodeCommand(sent));
-      isChanged ||= !isSame;
-    }
-    const { buffered } = requests;
-    if (frames.length === 0 && buffered > 0) return [];
-    const chunks = held;
-    held = buffered === 0 ? [] : [bytes(chunks.join('').slice(-buffered))];
-    return isChanged || buffered > 0 ? [bytes(frames.join(''))] : chunks;
-  };
-  const chunksFor = (chunk: Bytes): readonly Bytes[] => {
-    held.push(chunk);
-    try {
-      decoder?.push(chunk);
-      if (decoder !== null) return translated(decoder);
-    } catch (error) {
-      if (!(error instanceof ProtocolError)) throw error;
-      decoder = null;
-    }
-    // Not RESP: the server will refuse it.
-    return [bytes(secrets.redactor.text(held.splice(0).join('')))];
-  };
+/** `inData`: also redact distinctive secrets in keys and values. */
+export const redactingConnection = (connection: Connection, secrets: ClientSecrets, inData: boolean): Connection => {
+  const chunksFor = requestRewriter(
+    (argv) => secrets.command(argv, connection, inData),
+    (text) => secrets.redactor.text(text),
+  );
   return {
     ...endsOf(connection),
     write: (chunk) =>
@@ -123,7 +90,7 @@ const CRLF = '\r\n';
  * Passes replies on with the secrets that the application stored. A bulk string is passed on when it is complete, since
  * its length may change.
  */
-const restoring = (onData: (chunk: Bytes) => void, secrets: ClientSecrets): ((chunk: Bytes) => void) => {
+export const restoring = (onData: (chunk: Bytes) => void, secrets: ClientSecrets): ((chunk: Bytes) => void) => {
   let input = '';
   let needed = 0;
   return (chunk) => {

@@ -162,7 +162,8 @@ class Probe {
     const { key } = this;
     probe.connection = this.connections;
     const value = this.ordinal++;
-    this.client.send([bytes('SET'), key, bytes(String(value))], (reply) => {
+    const condition = this.record.spec.leavesNoKey === true ? [bytes('XX')] : [];
+    this.client.send([bytes('SET'), key, bytes(String(value)), ...condition], (reply) => {
       if (!isRefusal(reply)) probe.written = true;
       if (probe.isOver) return;
       if (!isRefusal(reply)) this.acknowledged(value, probe);

@@ -85,7 +85,12 @@ const during = (
   const program = programFor(
     untilMs === undefined
       ? recorder
-      : { ...recorder, stopAtMicros: Math.min(recorder.stopAtMicros, untilMs * MICROS_PER_MS) },
+      : {
+          ...recorder,
+          get stopAtMicros(): number {
+            return Math.min(recorder.stopAtMicros, untilMs * MICROS_PER_MS);
+          },
+        },
   );
   if (fromMs === undefined) return program;
   return (host) =>

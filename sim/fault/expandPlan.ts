@@ -33,12 +33,16 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
     ? scenario
     : { ...scenario, plan: chaos(scenario, scenario.plan as PlanGenerator, new Streams(seed)) };
   const { plan, topology } = expanded;
-  const has = (kind: string): boolean => plan.some((entry) => entry.do === kind);
+  // The plan and the duration of an interactive run are not known in advance.
+  const isOpen = scenario.workload.outside !== undefined;
+  const has = (kind: string): boolean => isOpen || plan.some((entry) => entry.do === kind);
   const surged = withSuccessors(
     topology,
     (pod) =>
       (has('rollingUpdate') && (pod.update?.surgeMax ?? 0) > 0) ||
-      ((has('power') || has('partition')) && pod.inDeployment === true && scenario.durationMs > evictedAfterMs(pod)),
+      ((has('power') || has('partition')) &&
+        pod.inDeployment === true &&
+        (isOpen || scenario.durationMs > evictedAfterMs(pod))),
   );
   return surged === topology ? expanded : { ...expanded, topology: surged };
 };

@@ -28,7 +28,7 @@ import {
   onProcess,
   textOf,
 } from './strikes.ts';
-import { resolveProcess } from './target.ts';
+import { resolveProcess, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
@@ -103,6 +103,8 @@ const followWords = (parts: WorldParts, entry: PlanEntry): readonly string[] | n
 
 /** The function `strike` of `heal` does nothing: the plan's runner ends the faults. */
 export const HEAL = 'heal';
+/** The same for `repair`, after which the runner also starts the servers. */
+export const REPAIR = 'repair';
 
 export const KINDS: readonly KindRow[] = [
   fault(
@@ -283,6 +285,18 @@ export const KINDS: readonly KindRow[] = [
     label: 'Heal partitions and links',
     needsTarget: false,
   }),
+  action(
+    REPAIR,
+    (parts, { target: whom }) => {
+      const names = whom === undefined ? ['world'] : resolveProcesses(parts, whom).map(({ name }) => name);
+      return names.length === 0 ? null : { resolved: names.join(' '), outcome: phrase('strike.repaired') };
+    },
+    {
+      says: "Ends all active faults and starts the servers that are down. With a target, it does so only for the target's processes and machines, and leaves partitions and link faults.",
+      label: 'End faults and restart',
+      needsTarget: false,
+    },
+  ),
 ];
 
 export const findKind = (name: string): KindRow | undefined => KINDS.find((row) => row.name === name);

@@ -14,13 +14,14 @@ import { causePhrase } from '../text/causeWords.ts';
 import { Problems } from '../schema/problems.ts';
 import { isMeant } from './eventPatterns.ts';
 import type { Hindrance } from './hindrances.ts';
-import { HEAL, type KindRow } from './kinds.ts';
+import { HEAL, type KindRow, REPAIR } from './kinds.ts';
+import { resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** One entry and its outcome. */
 class PlanStep {
-  readonly entry: PlanEntry;
+  entry: PlanEntry;
   readonly ordinal: number;
   readonly row: KindRow;
   /** How many matching notes it still waits for; 0: it has no pattern. */
@@ -31,6 +32,8 @@ class PlanStep {
   isRefused = false;
   undo: (() => void) | null = null;
   hindrance: Hindrance | null = null;
+  /** Null until its time is known. */
+  striking: Later | null = null;
 
   constructor(entry: PlanEntry, ordinal: number, row: KindRow) {
     this.entry = entry;
@@ -42,7 +45,7 @@ class PlanStep {
 
 export class PlanRunner {
   private readonly parts: WorldParts;
-  private readonly steps: readonly PlanStep[];
+  private readonly steps: PlanStep[];
   private waiting: PlanStep[];
 
   /** Throws `ScenarioError` with all that is impossible. */
@@ -53,11 +56,35 @@ export class PlanRunner {
     problems.throwAll();
     this.steps = plan.map((entry, ordinal) => new PlanStep(entry, ordinal, rows[ordinal] as KindRow));
     this.waiting = this.steps.filter((step) => step.awaited > 0);
-    for (const step of this.steps) {
-      const { when } = step.entry;
-      if ('atMs' in when) this.schedule(step, micros(Math.floor(when.atMs * MICROS_PER_MS)));
-      else if ('atMicros' in when) this.schedule(step, micros(when.atMicros));
-    }
+    for (const step of this.steps) this.scheduleIfTimed(step);
+  }
+
+  /**
+   * Appends a step with a time in the future. It has the same effect as if the plan had always ended with it. Throws
+   * `ScenarioError` if it is impossible.
+   */
+  add(entry: PlanEntry, place: string): void {
+    const problems = new Problems();
+    const row = this.check(entry, place, problems);
+    problems.throwAll();
+    const step = new PlanStep(entry, this.steps.length, row as KindRow);
+    this.steps.push(step);
+    this.scheduleIfTimed(step);
+  }
+
+  /** Marks the last step, which has matched nothing, as one that may miss. */
+  excuseLast(): void {
+    const step = this.steps.at(-1);
+    if (step !== undefined) step.entry = { ...step.entry, mayMiss: true };
+  }
+
+  get length(): number {
+    return this.steps.length;
+  }
+
+  /** The steps that have not been taken yet never will be. */
+  cancel(): void {
+    for (const { striking } of this.steps) if (striking !== null) this.parts.kernel.cancel(striking);
   }
 
   /** What is wrong with an entry in this world, whether it is in the plan or not. */
@@ -91,6 +118,11 @@ export class PlanRunner {
       ({ atMicros, undo, row, hindrance }) =>
         atMicros !== null && undo === null && (row.isFault || hindrance?.reach.stands?.() !== true),
     );
+  }
+
+  /** For each step, whether it is a fault that has not ended. */
+  active(): readonly boolean[] {
+    return this.steps.map(({ undo }) => undo !== null);
   }
 
   /** When a fault or an action last began or ended, in simulated microseconds. */
@@ -144,10 +176,22 @@ export class PlanRunner {
       );
     }
     if (step.row.name === HEAL) for (const other of this.steps) if (other.row.isHealed) this.end(other);
+    if (step.row.name === REPAIR) this.repair(step.entry.target);
     if (step.entry.forMs !== undefined && step.undo !== null) {
       const undoing = new Later(KIND.plan, 0, step.ordinal, 1, () => this.end(step));
       kernel.schedule(undoing, micros(kernel.now + Math.floor(step.entry.forMs * MICROS_PER_MS)));
     }
+  }
+
+  private repair(target: string | undefined): void {
+    const { parts } = this;
+    const processes = target === undefined ? [...parts.processes.values()] : resolveProcesses(parts, target);
+    const names = new Set(processes.flatMap(({ name, machine }) => [name, machine.name]));
+    const isRepaired = ({ row, resolved }: PlanStep): boolean =>
+      target === undefined || (!row.isHealed && (resolved ?? '').split(' ').some((name) => names.has(name)));
+    for (const step of this.steps) if (step.row.isFault && isRepaired(step)) this.end(step);
+    parts.restart(processes);
+    parts.pods.noticeNodes();
   }
 
   private end(step: PlanStep): void {
@@ -167,8 +211,14 @@ export class PlanRunner {
     this.parts.pods.noticeNodes();
   }
 
+  private scheduleIfTimed(step: PlanStep): void {
+    const { when } = step.entry;
+    if ('atMs' in when) this.schedule(step, micros(Math.floor(when.atMs * MICROS_PER_MS)));
+    else if ('atMicros' in when) this.schedule(step, micros(when.atMicros));
+  }
+
   private schedule(step: PlanStep, at: Micros): void {
-    const striking = new Later(KIND.plan, 0, step.ordinal, 0, () => this.strike(step));
-    this.parts.kernel.schedulePlan(striking, at, step.ordinal);
+    step.striking = new Later(KIND.plan, 0, step.ordinal, 0, () => this.strike(step));
+    this.parts.kernel.schedulePlan(step.striking, at, step.ordinal);
   }
 }

@@ -300,6 +300,10 @@ export class Pods {
       .map(({ machine }) => machine);
   }
 
+  isSpare(machine: Machine): boolean {
+    return this.memberOf(machine)?.isSpare === true;
+  }
+
   isPod(machine: Machine): boolean {
     return this.memberOf(machine)?.spec.pod !== undefined;
   }

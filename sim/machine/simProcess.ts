@@ -318,6 +318,12 @@ export class SimProcess {
     this.kernel.schedule(new Callback(KIND.action, this.running, this.starts, call), this.kernel.now);
   }
 
+  /** The same within the current event. Returns false if the process is down. */
+  submitNow(call: () => void): boolean {
+    this.running?.submit(new Callback(KIND.action, this.running, this.starts, call));
+    return this.running !== null;
+  }
+
   /** Called by the machine when it loses power. */
   losePower(): void {
     if (this.running !== null) this.end({ kind: 'power' });

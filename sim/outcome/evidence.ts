@@ -272,10 +272,19 @@ const whyUnmeasured = (
   { outages }: Service,
   stoppedMs: number | null,
 ): Phrase | null => {
-  const { lastServedMs, lastFailedMs, isListening } = app.activity();
+  const { lastServedMs, lastFailedMs, isListening, gap } = app.activity();
+  const { untrackedFromMs } = world.applications;
+  if (app.isOutside && untrackedFromMs !== null)
+    return phrase('unmeasured.untracked', { at: instant(untrackedFromMs) });
   if (lastServedMs === null)
     return phrase(isListening ? 'unmeasured.appListens' : 'unmeasured.appIdle', { app: app.name });
   if (outages.at(-1)?.toMs === null) return null;
+  if (gap !== undefined)
+    return phrase('unmeasured.shardUnused', {
+      app: app.name,
+      node: gap.server,
+      at: instant(gap.fromMicros / MICROS_PER_MS),
+    });
   const unfinished = outages.find(
     ({ fromMs, toMs }) => stoppedMs !== null && fromMs < stoppedMs && stoppedMs <= (toMs ?? 0),
   );

@@ -132,6 +132,8 @@ export interface Scope {
   readonly zones: number;
   /** The request rate of the built-in clients. Applications add their own load. */
   readonly operationsPerSecond: number;
+  /** Set if the only clients were outside the simulation. */
+  readonly isOutsideOnly?: true;
   readonly omissions: readonly Omission[];
   /**
    * Behaviour of these versions, and settings, that the result depends on and that are not modelled, by their names in

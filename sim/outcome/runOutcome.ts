@@ -7,12 +7,22 @@ import { type RunOutcome, notMeasured } from './outcome.ts';
 import { type Events, summarise } from './runSummary.ts';
 import { scopeOf } from './scope.ts';
 import { unmodelledIn } from './unmodelled.ts';
+import { phrase } from '../text/phrase.ts';
+import { instant } from '../text/wording.ts';
 
 /** How a run ended. */
 export interface RunEnd {
   readonly apps: readonly AppService[];
   readonly restarted: readonly string[];
 }
+
+const untracked = (
+  untrackedFromMs: number | null,
+  { acknowledged, lost }: Events['ledger'],
+): RunOutcome['data'] | null =>
+  untrackedFromMs === null
+    ? null
+    : notMeasured(phrase('unmeasured.untrackedWrites', { at: instant(untrackedFromMs), acknowledged, lost }));
 
 export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Events): RunOutcome => {
   const { world, serving, partitions, endMs } = ended;
@@ -26,20 +36,22 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
     ...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client)),
   ].sort();
   // An update that replaced nothing is no evidence of availability.
-  const idle = done.every(({ phrase }) => phrase?.code === 'strike.notUpdated') ? done[0]?.phrase : undefined;
+  const idle = done.every((step) => step.phrase?.code === 'strike.notUpdated') ? done[0]?.phrase : undefined;
   const unmodelled = unmodelledIn(world, events, ended.firstStepMs);
   const upgrades = done.flatMap(({ entry }) => (entry.do === 'upgrade' ? [String(entry.with?.['to'])] : []));
   const size = world.sized?.outcome();
   const facts = {
-    data: dataLossOf({
-      ledger,
-      writes: acknowledgedWrites(ended, ledger),
-      probed: ledger.lost === 0 ? [] : probedWrites(ended),
-      crashed: world.nodeLog.crashed,
-      unfollowed,
-      partitions,
-      topology: scenario.topology,
-    }),
+    data:
+      untracked(world.applications.untrackedFromMs, ledger) ??
+      dataLossOf({
+        ledger,
+        writes: acknowledgedWrites(ended, ledger),
+        probed: ledger.lost === 0 ? [] : probedWrites(ended),
+        crashed: world.nodeLog.crashed,
+        unfollowed,
+        partitions,
+        topology: scenario.topology,
+      }),
     availability: availabilityOf({
       // A probe that never ran, as in a cluster that was never created, has seen no service.
       probes: world.probes

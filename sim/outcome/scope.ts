@@ -25,6 +25,7 @@ export const scopeOf = (
     machines: new Set(used.map(({ name, host = name }) => host)).size,
     zones: new Set(used.map(({ zone }) => zone)).size,
     operationsPerSecond: workload.clients.reduce((sum, client) => sum + rateRange(client)[1], 0),
+    ...(workload.outside !== undefined && workload.clients.length === 0 ? { isOutsideOnly: true } : {}),
     omissions,
     ...(model === null
       ? {}

@@ -38,7 +38,8 @@ const pairsOf = (words: Words): readonly Words[] =>
 
 /** `firstStepMs`: Infinity if the plan did nothing. */
 export const unmodelledIn = (world: World, { strikes, failovers = [] }: Events, firstStepMs: number): Words => {
-  const { scenario, views, sentinels, observers, apps } = world;
+  const { scenario, views, sentinels, observers, applications } = world;
+  const { apps } = applications;
   const { processes } = scenario.topology;
   const steps = strikes.filter(({ resolved }) => resolved !== null).map(({ entry }) => entry);
   const commands = steps

@@ -13,7 +13,8 @@ export const appReports = (
   report: LedgerReport,
   services: readonly AppService[],
 ): readonly AppReport[] => {
-  const { apps, told, observers } = ended.world;
+  const { observers, applications } = ended.world;
+  const { apps, told } = applications;
   const { ledger } = observers;
   const survivors = new Set(apps.length === 0 ? [] : ledger.surviving(state).map(({ operation }) => operation));
   const precedes = (earlier: Operation, later: Operation): boolean => {

@@ -5,6 +5,7 @@ import type { ExpandedScenario } from '../scenario.ts';
 const INEXACT: readonly unknown[] = VERSION_NAMES.filter((name) => !replicatesAbsoluteExpiry(name));
 
 /** Whether a key must have the same expiry time on all nodes, whichever versions they have during the run. */
-export const hasExactExpiry = ({ topology, plan }: ExpandedScenario): boolean =>
+export const hasExactExpiry = ({ topology, plan, workload }: ExpandedScenario): boolean =>
+  workload.outside === undefined &&
   !topology.processes.some(({ version }) => INEXACT.includes(version)) &&
   !plan.some((entry) => entry.do === 'upgrade' && INEXACT.includes(entry.with?.['to']));

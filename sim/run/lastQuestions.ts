@@ -18,6 +18,7 @@ import { clusterPassword } from '../topology/clusterSetup.ts';
 import { serviceWay } from '../topology/serviceWay.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { probeKey } from '../client/probe.ts';
 
 /** Time limits for answers and for nodes to agree, and the interval of looks. */
 const FINAL_READ_MS = 10_000;
@@ -56,9 +57,11 @@ export const readBack = (world: World): FinalReadResult => {
   const way = clients[0] ?? world.scenario.workload.probes[0] ?? serviceWay(world.scenario.topology);
   if (way instanceof ScenarioError) return result;
   const believed =
-    world.observers.watch.primary((way.sentinel ?? way.sentinelOnce)?.name) ?? world.proxies.primaryBehind(way.server);
+    world.observers.watch.primary((way.sentinel ?? way.sentinelOnce)?.name) ??
+    world.proxies.primaryBehind(way.server) ??
+    primaryOfOutside(world, way);
   const locator = believed === null ? way : directLocator(believed, way);
-  const keys = [...world.ownKeys.values(), ...keptKeys(clients), ...placesOfOthers(world)];
+  const keys = [...world.applications.ownKeys.values(), ...keptKeys(clients), ...placesOfOthers(world)];
   const {
     kernel,
     observers: { ledger },
@@ -77,13 +80,28 @@ export const readBack = (world: World): FinalReadResult => {
 };
 
 /**
+ * Outside clients may have followed a manual promotion that no name reflects. Returns the `address:port` of the node
+ * that executed the last write if it is a running primary, or else of the only such primary.
+ */
+const primaryOfOutside = ({ applications, history, observers, views }: World, { server }: Locator): string | null => {
+  if (applications.outside.length === 0 || server === undefined) return null;
+  const last = history.operations.at(-1);
+  const writer = last === undefined ? undefined : observers.ledger.write(last)?.executedBy;
+  const primaries = views.filter(({ isAlive, role }) => isAlive && role === 'primary');
+  const primary = primaries.find((view) => view === writer || primaries.length === 1);
+  return primary === undefined ? null : `${primary.process.machine.address}:${primary.port}`;
+};
+
+/**
  * In a cluster, a key of each slot with writes that are not read back (of applications, and those that expire): they
  * are looked for where it is served.
  */
 const placesOfOthers = ({ history, scenario: { topology, workload } }: World): readonly WantedKey[] => {
   if (topology.cluster === undefined) return [];
   const read = new Set(keptKeys(workload.clients).map(({ key }) => key));
-  const keys = history.operations.flatMap(({ key }) => (read.has(key) ? [] : [key]));
+  // Outside clients may have written nothing.
+  const probed = workload.outside === undefined ? [] : workload.probes.map(probeKey);
+  const keys = [...probed, ...history.operations.flatMap(({ key }) => (read.has(key) ? [] : [key]))];
   return [...new Map(keys.map((key) => [keySlot(key), key] as const)).values()].map((key) => ({
     key,
     isSet: false,

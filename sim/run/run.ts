@@ -72,13 +72,19 @@ export function* runInSteps(
 ): Generator<number, RunReport> {
   const scenario = expandScenario(resolved, seed);
   const world = new World(scenario, seed, plantedBugs(options.bugs ?? []), sinkOf(scenario, seed, options), options);
-  const { kernel, scenario: phases } = world;
   world.start();
+  return yield* finishInSteps(world, options);
+}
+
+/** Runs a started world to the end of its plan, through the recovery phase, and reads the data back. */
+export function* finishInSteps(world: World, options: RunOptions): Generator<number, RunReport> {
+  const { kernel, scenario } = world;
+  const { seed } = kernel;
   const isSteady = options.endsEarly === true ? steadyState(world) : (): boolean => false;
-  let isOver = yield* advance(world, () => phases.durationMs, isSteady);
+  let isOver = yield* advance(world, () => scenario.durationMs, isSteady);
   const settledFrom = kernel.now;
-  world.plan.settle();
-  isOver ||= yield* advance(world, () => phases.durationMs + phases.settlingMs, isSteady);
+  world.settle();
+  isOver ||= yield* advance(world, () => scenario.durationMs + scenario.settlingMs, isSteady);
   if (isOver) world.stopClients();
   const outageEnd = kernel.now;
   let read = readBack(world);
@@ -180,18 +186,12 @@ const plantedBugs = (names: readonly string[]): Bugs => {
 };
 
 /** Returns true if it stopped early, because `isSteady` held. */
-function* advance(
-  { kernel, nodeLog, proxies }: World,
-  untilMs: () => number,
-  isSteady: () => boolean,
-): Generator<number, boolean> {
+function* advance(world: World, untilMs: () => number, isSteady: () => boolean): Generator<number, boolean> {
+  const { kernel } = world;
   const until = (): number => untilMs() * MICROS_PER_MS;
   while (kernel.now < until()) {
     const stepEnd = Math.min(until(), kernel.now + PROGRESS_STEP_MS * MICROS_PER_MS);
-    kernel.runSampled(micros(stepEnd), micros(SAMPLE_MS * MICROS_PER_MS), () => {
-      nodeLog.sample(kernel.now / MICROS_PER_MS);
-      proxies.sample(kernel.now / MICROS_PER_MS);
-    });
+    kernel.runSampled(micros(stepEnd), micros(SAMPLE_MS * MICROS_PER_MS), () => world.sample());
     yield Math.floor(kernel.now / MICROS_PER_MS);
     if (kernel.now < until() && isSteady()) return true;
   }

@@ -79,7 +79,7 @@ export const reportOf = (
   const clients = clientReports(world.history, scenario);
   const endMs = outageEnd / MICROS_PER_MS;
   const ended = endedOf(world, state.serving, strikes, endMs);
-  const services = world.apps.map((app) => appService(ended, app));
+  const services = world.applications.apps.map((app) => appService(ended, app));
   const apps = appReports(ended, state, ledger, services);
   const outcome = outcomeOf(
     ended,

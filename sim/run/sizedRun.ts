@@ -114,11 +114,14 @@ export class SizedRun {
     const { phases } = this;
     const { now } = this.world.kernel;
     const nowMs = now / MICROS_PER_MS;
+    // An interactive run lasts as long as its user wants.
+    const isPlanned = this.world.scenario.workload.outside === undefined;
     this.isBusy = this.syncs.sample(nowMs) && this.extendedMs < EXTENSION_MS_MAX;
     if (this.isBusy) {
       this.extendedMs += SAMPLE_MS;
-      if (nowMs < phases.durationMs) phases.durationMs += SAMPLE_MS;
-      else if (now < probesEndMicros(phases)) phases.settlingMs += SAMPLE_MS;
+      if (nowMs > phases.durationMs || (nowMs === phases.durationMs && isPlanned)) {
+        if (now < probesEndMicros(phases)) phases.settlingMs += SAMPLE_MS;
+      } else if (isPlanned) phases.durationMs += SAMPLE_MS;
     }
     this.at(now + SAMPLE_MS * MICROS_PER_MS, () => this.sample());
   }

@@ -50,8 +50,8 @@ export const steadyState = (world: World): (() => boolean) => {
  * Applications have timers of their own; memory fills up, large snapshots fork and certificates expire without a
  * fault.
  */
-const isPredictable = ({ scenario: { topology }, apps, told }: World): boolean =>
-  apps.length + told.length === 0 &&
+const isPredictable = ({ scenario: { topology }, applications: { apps, told, outside } }: World): boolean =>
+  apps.length + told.length + outside.length === 0 &&
   topology.size === undefined &&
   topology.tlsExpiresMs === undefined &&
   topology.processes.every((process) =>

@@ -57,6 +57,8 @@ export const verdictsOf = (
           ledger.moves.moved,
         );
   const account = ledger.report(state, doubtsOf([...checked, agreement]));
+  // An outside client may stop whenever it likes.
+  const apps = world.applications.apps.filter(({ isOutside }) => !isOutside);
   const isProbed = probes.some(({ write }) => write.successes > 0);
   const judged: NamedResult[] = [
     {
@@ -64,9 +66,9 @@ export const verdictsOf = (
       isSafety: true,
       ...clientsServed(history, firstFaultMs(strikes), isProbed, () => whyUnserved(world, read)),
     },
-    ...(world.apps.length === 0
+    ...(apps.length === 0
       ? []
-      : [{ name: APPS_CHECK, isSafety: true, ...appsServed(world.apps, state.now / MICROS_PER_MS) }]),
+      : [{ name: APPS_CHECK, isSafety: true, ...appsServed(apps, state.now / MICROS_PER_MS) }]),
     ...checked,
     { name: 'ledger-no-bugs', isSafety: true, ...noBugs(account) },
     agreement,

@@ -45,7 +45,7 @@ export class Visit {
 
   /** Runs until everything at `atMicros` has happened, or to the end of settling; never back. */
   advance(atMicros: number): void {
-    const { kernel, plan } = this.world;
+    const { kernel } = this.world;
     const runTo = (limit: () => number): void => {
       do kernel.runUntil(micros(Math.min(atMicros, limit())));
       while (this.at < Math.min(atMicros, limit()));
@@ -54,7 +54,7 @@ export class Visit {
     if (!this.hasSettled) {
       runTo(() => this.settledFrom);
       if (atMicros < this.settledFrom) return;
-      plan.settle();
+      this.world.settle();
       this.hasSettled = true;
     }
     runTo(() => this.end);

@@ -2,14 +2,8 @@
  * A world: one scenario, set up with one seed. It has the machines, data nodes, clients, operator and plan;
  * `observers.ts` has everything that observes them. `runScenario` (in `run.ts`) runs it and makes the report.
  */
-import { type Bytes, type Host, type Note, ScenarioError, bytes } from '../../engine/index.ts';
+import { type Bytes, type Note, ScenarioError, bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { AppRun } from '../app/appRun.ts';
-import { ClientSecrets } from '../app/clientSecrets.ts';
-import { Uses } from '../app/uses/uses.ts';
-import { translatingHost } from '../app/redactingHost.ts';
-import type { AppTape } from '../app/tape.ts';
-import type { Tapes } from '../app/tapeRecorder.ts';
 import { EventOrder } from '../check/evidence/eventOrder.ts';
 import { StatementBook } from '../check/statements.ts';
 import { NodeView } from '../check/views/nodeView.ts';
@@ -18,10 +12,8 @@ import { checkExpected } from './checkExpected.ts';
 import { type AdminTask, adminProgram } from '../client/cluster/clusterAdmin.ts';
 import { History } from '../client/history.ts';
 import { Operator } from '../client/operator.ts';
-import { every, ownClient } from '../client/ownClient.ts';
 import { type ProbeRecord, newProbeRecord } from '../client/probe.ts';
-import { type User, creatorOf, recorderOf, usersOf } from '../client/users.ts';
-import type { Recorder } from '../client/work/work.ts';
+import { type User, creatorOf, usersOf } from '../client/users.ts';
 import { isMeant } from '../fault/eventPatterns.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
 import { Hindrances } from '../fault/hindrances.ts';
@@ -40,17 +32,16 @@ import { KUBERNETES_DELAYS } from '../topology/platform.ts';
 import { Observers } from './observers.ts';
 import { NodeLog } from '../outcome/nodeLog.ts';
 import { ProbeWrites } from '../outcome/probeWrites.ts';
-import type { AppWorkload, OwnKey, OwnParts, OwnWorkload, WorkloadFactory } from './own.ts';
+import type { OwnParts } from './own.ts';
+import { Applications } from './applications.ts';
 import type { Phrase } from '../text/phrase.ts';
 import { SizedRun, runSizeOf } from './sizedRun.ts';
 import type { RunOptions } from './run.ts';
 import { nameServer } from './serverNames.ts';
-import type { AppReport } from '../report.ts';
-import type { ExpandedScenario, LogExpectation, ResolvedScenario, WriteKind } from '../scenario.ts';
+import type { ExpandedScenario, LogExpectation, ResolvedScenario } from '../scenario.ts';
 import { Kernel } from '../time/kernel.ts';
 import { isAddress } from '../topology/addresses.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
-import { serviceWay } from '../topology/serviceWay.ts';
 import { type ProcessSpec, type RestartPolicy, passwordOf } from '../topology/topology.ts';
 import { traceAnswers } from '../trace/answers.ts';
 import type { TraceSink } from '../trace/traceEvent.ts';
@@ -89,26 +80,16 @@ export class World {
   readonly proxies: Proxies = new Proxies(this);
   /** The Kubernetes operator; null: the deployment has none. */
   readonly reconciler: Reconciler | null;
-  /** Keys of the user's own workloads. */
-  readonly ownKeys: Map<Bytes, OwnKey> = new Map();
-  /** Applications among the workloads, and what other workloads tell of themselves. */
-  readonly apps: AppRun[] = [];
-  readonly told: (() => AppReport)[] = [];
-  private readonly onAppLine: RunOptions['onAppLine'];
+  readonly applications: Applications;
+  /** Receives every instrumentation event of the servers. */
+  onNote: ((process: SimProcess, note: Note) => void) | null = null;
   /** Lines that the scenario expects something of. */
   readonly logged: Map<LogExpectation, number> = new Map();
   /** Null: the scenario expects none. */
   readonly order: EventOrder | null;
-  private readonly tapes: Tapes | null;
-  private readonly uses: Uses = new Uses((server, unixMs) => {
-    const { now } = this.kernel;
-    const clock = this.processes.get(server ?? '')?.machine.clock;
-    return clock === undefined ? now : now + unixMs * MICROS_PER_MS - clock.wallMicros(now);
-  });
   private readonly machines: Map<string, Machine> = new Map();
   private readonly processes: Map<string, SimProcess> = new Map();
   private readonly viewOf: Map<SimProcess, NodeView | SentinelView> = new Map();
-  private clientSecrets: ClientSecrets | null = null;
   private clientMachines = 0;
   /** The number of programs that actions of the plan have started. */
   toolsStarted = 0;
@@ -132,13 +113,11 @@ export class World {
     const scenario = { ...expandScenario(resolved, seed) };
     const size = runSizeOf(scenario);
     checkExpected(scenario);
-    const kernel = new Kernel(seed);
+    const kernel = new Kernel(seed, scenario.startUnixSeconds);
     const hindrances = new Hindrances();
     this.scenario = scenario;
     this.kernel = kernel;
     this.statements = new StatementBook(kernel);
-    this.tapes = own.tapes ?? null;
-    this.onAppLine = own.onAppLine;
     this.order = scenario.expects.order === undefined ? null : new EventOrder(scenario.expects.order);
     kernel.attach(sink);
     this.network = new Network(kernel, scenario.topology, size);
@@ -175,15 +154,13 @@ export class World {
       silenced: (client, invokedAt) => this.observers.silenced(client, invokedAt),
     });
     if (scenario.expects.logs !== undefined)
-      for (const process of [...this.viewOf.keys(), ...this.proxies.processes])
-        this.watchLog(process, scenario.expects.logs);
+      for (const process of this.servers) this.watchLog(process, scenario.expects.logs);
     this.probes = scenario.workload.probes.map((spec) => newProbeRecord(spec));
     if (scenario.topology.cluster !== undefined) this.addCreator();
     this.addUsers();
     this.sized = size === undefined ? null : new SizedRun(this, size, scenario);
     if (this.sized !== null) this.addUser(this.sized.client);
-    for (const make of own.workloads ?? []) this.addOwn(make);
-    for (const tape of scenario.workload.apps ?? []) this.addApp(tape);
+    this.applications = new Applications(this, own);
     this.reconciler = this.addReconciler();
     this.plan = new PlanRunner(this.partsFor(hindrances), scenario.plan);
   }
@@ -213,8 +190,9 @@ export class World {
       hindrances,
       sentinelLeader: () => observers.watch.leader,
       cluster: observers.clusterWatch,
-      clients: new Set([...workload.clients, ...workload.probes].map(({ name }) => name)),
+      clients: new Set([...workload.clients, ...workload.probes, ...this.applications.outside].map(({ name }) => name)),
       bootedByItself: (machine) => this.restarts.booted(machine),
+      restart: (processes) => this.restartServers(this.servers.filter((server) => processes.includes(server))),
       pods: this.pods,
       passwordOf: ({ name }) => passwords.get(name) ?? null,
       startTool: (task) => this.startTool(task),
@@ -233,12 +211,31 @@ export class World {
       if (!this.waiting.includes(process) && process.machine.isUp) process.start();
   }
 
+  /** The processes of the deployment: data nodes, sentinels and proxies. */
+  get servers(): readonly SimProcess[] {
+    return [...this.viewOf.keys(), ...this.proxies.processes];
+  }
+
+  /** Records the states of the servers. To be called every `SAMPLE_MS`. */
+  sample(): void {
+    this.nodeLog.sample(this.kernel.now / MICROS_PER_MS);
+    this.proxies.sample(this.kernel.now / MICROS_PER_MS);
+  }
+
+  /** Begins the recovery phase: faults end, and in an interactive run the plan and the outside clients stop. */
+  settle(): void {
+    const { outside } = this.applications;
+    if (outside.length > 0) this.plan.cancel();
+    for (const client of outside) client.leave();
+    this.plan.settle();
+  }
+
   /**
    * Starts the servers that are down, as an operator would, and returns their names. Pods that were scaled away stay
    * away.
    */
-  restartServers(): readonly string[] {
-    const down = [...this.viewOf.keys()].filter(
+  restartServers(servers: readonly SimProcess[] = [...this.viewOf.keys()]): readonly string[] {
+    const down = servers.filter(
       (process) => process.state === 'dead' && (process.machine.isUp || !this.pods.isPod(process.machine)),
     );
     for (const process of down) {
@@ -254,6 +251,16 @@ export class World {
     const { state, machine, isStoppedByHand } = process;
     if (state === 'dead') return machine.isUp && !isStoppedByHand && this.restarts.stateOf(process).policy === 'no';
     return state === 'running' && !process.isSuspected && (!this.pods.isPod(machine) || this.pods.isReady(machine));
+  }
+
+  /** The server, proxy or client with this name. */
+  process(name: string): SimProcess | undefined {
+    return this.processes.get(name);
+  }
+
+  /** Whether the machine is a pod that its set does not need now. */
+  isSpare(machine: Machine): boolean {
+    return this.pods.isSpare(machine);
   }
 
   /** Stops the built-in clients and availability probes before their planned end. */
@@ -364,6 +371,7 @@ export class World {
   /** For all that may wait for it. */
   private happened(process: SimProcess, note: Note): void {
     this.plan.note(process, note);
+    this.onNote?.(process, note);
     this.order?.happened(this.kernel.now / MICROS_PER_MS, (pattern) => isMeant(pattern, process.name, note));
   }
 
@@ -429,70 +437,6 @@ export class World {
     }
   }
 
-  private get recorder(): Recorder {
-    return recorderOf(this.scenario, { history: this.history, now: () => this.kernel.now });
-  }
-
-  /** Made only for runs with the user's code. */
-  private get secrets(): ClientSecrets {
-    this.clientSecrets ??= new ClientSecrets(this.scenario);
-    return this.clientSecrets;
-  }
-
-  private addOwn(make: WorkloadFactory): void {
-    const {
-      scenario,
-      recorder,
-      statements: { always, sometimes },
-    } = this;
-    const wrote = (key: Bytes, kind: WriteKind): void => void this.ownKeys.set(key, { key, isSet: kind === 'setAdd' });
-    const made: OwnWorkload | AppWorkload = make({
-      scenario,
-      recorder,
-      always,
-      sometimes,
-      every: (host, periodMs, tick) => every(host, recorder, periodMs, tick),
-      connect: (host, { to = serviceWay(scenario.topology), timeoutMs } = {}) => {
-        if (to instanceof ScenarioError) throw to;
-        return ownClient(host, { name: made.name, recorder, wrote }, to, timeoutMs);
-      },
-    });
-    if ('start' in made) {
-      this.kernel.guard = made.guard?.(this.kernel.guard) ?? this.kernel.guard;
-      this.addApp(made);
-      return;
-    }
-    const { program: own } = made;
-    const program = (host: Host): void =>
-      own(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets));
-    this.addRestarted({ name: made.name, zone: made.zone, program }, made.restart);
-    if (made.report !== undefined) this.told.push(made.report);
-    for (const one of made.keys ?? []) this.ownKeys.set(one.key, one);
-  }
-
-  private addApp(app: AppWorkload | AppTape): void {
-    const sentinels = new Set(this.sentinels.map(({ process, port }) => `${process.machine.address}:${port}`));
-    const run = new AppRun(app, this.recorder, {
-      sentinels,
-      uses: this.uses,
-      serverAt: (place) => this.observers.places.node(place)?.name ?? null,
-      tapes: this.tapes,
-      secrets: this.secrets,
-      changedAt: () => this.plan.changedAt,
-      onLine: (line) => this.onAppLine?.(app.name, line),
-    });
-    this.apps.push(run);
-    const process: SimProcess = this.addRestarted(
-      { name: app.name, zone: app.zone, program: (host) => run.start(host, (handler) => process.onTerminate(handler)) },
-      app.restart,
-    );
-    const { onExit } = process;
-    process.onExit = (ended, end) => {
-      run.exited();
-      onExit?.(ended, end);
-    };
-  }
-
   private addReconciler(): Reconciler | null {
     const { operator, ...topology } = this.scenario.topology;
     if (operator === undefined) return null;
@@ -503,7 +447,8 @@ export class World {
     return reconciler;
   }
 
-  private addRestarted(user: User, restart: RestartPolicy = 'no'): SimProcess {
+  /** Adds a client whose process has a restart policy. */
+  addRestarted(user: User, restart: RestartPolicy = 'no'): SimProcess {
     const process = this.addUser(user);
     process.onExit = (ended, end) => this.restarts.ended(ended, end);
     this.restarts.set(process, restart);

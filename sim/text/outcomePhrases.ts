@@ -94,6 +94,7 @@ export const OUTCOME = {
 
   scope:
     '{software}; {placement}; {rate,} {rate|operation|operations} per second on a tiny dataset (set yours with --data)',
+  'scope.outside': '{software}; {placement}; the data and load of the outside clients',
   'scope.chart': 'chart {chart}',
   'scope.chartAssumed': 'chart {chart} {version} (assumed; --chart selects another)',
   'scope.chartVersionAssumed': 'chart {chart} (version {version} assumed)',
@@ -121,6 +122,10 @@ export const OUTCOME = {
   'unmeasured.appStopped': '{app} completed no command after a failure at {at}',
   'unmeasured.appGaveUp': '{app} stopped sending commands at {at}, during an outage that began at {since}',
   'unmeasured.appOnlyReads': '{app} completed no write after a failure at {at}',
+  'unmeasured.shardUnused': '{app} completed no command on the slots of {node} after losing it at {at}',
+  'unmeasured.untracked': 'commands after {at} were not tracked, because the recording had reached its limit',
+  'unmeasured.untrackedWrites':
+    'writes after {at} were not tracked, because the recording had reached its limit; of the {acknowledged,} before, {lost,} were lost',
   'unmeasured.older': 'the report is from an earlier version',
 
   'app.served': 'each application completed commands',

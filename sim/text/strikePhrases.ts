@@ -16,6 +16,7 @@ export const STRIKE_OUTCOMES = {
   'strike.noPower': 'its machine has no power',
   'strike.runsAlready': 'already running',
   'strike.started': 'started',
+  'strike.repaired': 'faults cleared and servers started',
   'strike.healed': 'partitions and link faults cleared',
   'strike.unanswered': '{command}: no reply yet',
   'strike.noAnswer': 'no reply',

@@ -98,10 +98,11 @@ const chartPhrases = ({
 
 /** `placement` replaces the count of machines and zones. */
 export const scopePhrase = (
-  { versions, machines, zones, operationsPerSecond, size, ...chart }: Scope,
+  { versions, machines, zones, operationsPerSecond, isOutsideOnly, size, ...chart }: Scope,
   placement: Phrase = phrase('scope.placement', { machines, zones }),
 ): Phrase => {
   const software = allOf([...versions, ...chartPhrases(chart)], 'list');
+  if (size === undefined && isOutsideOnly === true) return phrase('scope.outside', { software, placement });
   if (size === undefined) return phrase('scope', { software, placement, rate: operationsPerSecond });
   const { data, keys, writeRate } = size;
   return phrase('scope.sized', { software, placement, data: amountText(data), keys, rate: rateText(writeRate) });

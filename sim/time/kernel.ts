@@ -30,8 +30,8 @@ import type { SimEvent } from './simEvent.ts';
 /** Entries of the plan have sequence numbers from here on, and so come before all other events of the same time. */
 const PLAN_SEQUENCE_BASE = -0x40000000;
 const PLAN_ENTRIES_MAX = 0x3fffffff;
-/** The wall clock at the start of every world, plus a drawn part of a second: 2023-11-14 22:13:20 UTC. */
-const START_UNIX_MICROS = 1_700_000_000_000_000;
+/** The default wall clock at the start, plus a random part of a second: 2023-11-14 22:13:20 UTC. */
+const START_UNIX_SECONDS = 1_700_000_000;
 
 /**
  * Fires events. It asks `pauses` after each, and returns `false` if it has paused; the next call continues from there.
@@ -72,10 +72,10 @@ export class Kernel {
   private readonly nodeNames: string[] = ['world'];
   private readonly lanes: Lanes = { lo: 0x6a09e667, hi: 0x3c6ef372 };
 
-  constructor(seed: number) {
+  constructor(seed: number, startUnixSeconds: number = START_UNIX_SECONDS) {
     this.seed = seed;
     this.streams = new Streams(seed);
-    this.startMicros = START_UNIX_MICROS + this.streams.named('wall clock').below(MICROS_PER_SECOND);
+    this.startMicros = startUnixSeconds * MICROS_PER_SECOND + this.streams.named('wall clock').below(MICROS_PER_SECOND);
     this.seedLanes = { lo: mix32(seed | 0), hi: mix32(Math.floor(seed / 0x100000000) ^ 0x27d4eb2f) };
   }
 

@@ -26,7 +26,7 @@ import {
 import { TEXT, listOf, record } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
 
-const PLAN_ENTRIES_MAX = 1000;
+export const PLAN_ENTRIES_MAX = 1000;
 /** One virtual day. */
 export const DURATION_MS_MAX = 86_400_000;
 const PARAMETERS_MAX = 16;

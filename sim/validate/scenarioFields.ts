@@ -45,5 +45,8 @@ export const SCENARIO: ObjectField = object<WrittenScenario>('Scenario', 'a scen
     whole('ms', 'the length of the fault-free recovery phase that follows', { max: DURATION_MS_MAX }),
   ),
   restartsIfDown: flag('if some data cannot be read back at the end, start the servers that are down first'),
+  startUnixSeconds: whole('s', "the Unix time on the servers' clocks at the start (default: 1700000000)", {
+    max: 0xffff_ffff,
+  }),
   expects: EXPECTS,
 });

@@ -98,7 +98,7 @@ const read = (value: unknown, reading: Reading, deployed: Topology | null = null
 
 /** With what goes without saying where the topology is known; undefined: something is wrong. */
 const workloadOf = (
-  { clients, probes, apps = [] }: WrittenWorkload,
+  { clients, probes, apps = [], outside }: WrittenWorkload,
   topology: Topology | null,
   problems: Problems,
 ): WorkloadSpec | undefined => {
@@ -124,6 +124,7 @@ const workloadOf = (
     clients: clients === undefined ? (usual?.clients ?? []) : whole<ClientSpec>(clients, 'clients'),
     probes: probes === undefined ? (usual?.probes ?? []) : whole<ProbeSpec>(probes, 'probes'),
     ...(apps.length === 0 ? {} : { apps }),
+    ...(outside === undefined ? {} : { outside }),
   };
   return problems.count > before ? undefined : workload;
 };
@@ -159,14 +160,15 @@ const wayOf = (client: WrittenWay, topology: Topology | null, path: string, prob
 };
 
 /** What all clients ask for is bounded. */
-const checkAmount = ({ clients }: WorkloadSpec, durationMs: number, problems: Problems): void => {
+const checkAmount = ({ clients, outside }: WorkloadSpec, durationMs: number, problems: Problems): void => {
   for (const [index, { fromMs = 0, rates = [] }] of clients.entries()) {
     const times = [
       ['fromMs', fromMs] as const,
       ...rates.map(({ atMs }, place) => [`rates[${place}].atMs`, atMs] as const),
     ];
     for (const [field, ms] of times) {
-      if (ms >= durationMs)
+      // An interactive run ends when its user says so.
+      if (ms >= durationMs && outside === undefined)
         problems.add(
           `workload.clients[${index}].${field}`,
           said`must be before the end of the run, which lasts ${durationMs} ms`,

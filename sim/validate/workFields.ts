@@ -2,6 +2,7 @@
  * The description of what clients do: the kinds of workloads, the fields of each, and where a client connects.
  */
 import { said } from '../../engine/core/said.ts';
+import { OUTSIDE, OUTSIDE_CLIENTS_MAX } from '../app/outside/arrivals.ts';
 import { TAPE } from '../app/readTape.ts';
 import { readableKeys } from '../client/work/keys.ts';
 import { CLIENT_DEFAULTS } from '../client/usualClients.ts';
@@ -300,6 +301,7 @@ const PROBE: ObjectField = object<Written<ProbeSpec>>(
     zone: name('its zone (default: the zone of the first machine)'),
     ...LOCATOR,
     key: oneByteText('the key that it writes and reads; in a cluster, the key represents its slot range'),
+    leavesNoKey: flag('write with `SET … XX`, which stores nothing'),
   },
   (probe, at) => {
     checkWay(probe, at);
@@ -320,11 +322,14 @@ export const WORKLOAD: ObjectField = object<WrittenWorkload>(
     apps: made('recordings of the applications in a saved run', (value, path) =>
       readAs(listOf(TAPE, APPS_MAX), value, path),
     ),
+    outside: made('recordings of the outside clients of an interactive run', (value, path) =>
+      readAs(listOf(OUTSIDE, OUTSIDE_CLIENTS_MAX), value, path),
+    ),
   },
   (workload, { wrong }) => {
-    const { clients = [], probes = [], apps = [] } = workload;
+    const { clients = [], probes = [], apps = [], outside = [] } = workload;
     const seen = new Set<string>();
-    for (const [part, all] of Object.entries({ clients, probes, apps })) {
+    for (const [part, all] of Object.entries({ clients, probes, apps, outside })) {
       for (const [index, one] of all.entries()) {
         if (seen.has(one.name)) wrong(`${part}[${index}].name`, said`'${one.name}' is specified twice`);
         seen.add(one.name);

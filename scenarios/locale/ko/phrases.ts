@@ -119,6 +119,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'strike.noPower': '서버의 전원이 꺼져 있음',
   'strike.runsAlready': '이미 실행 중',
   'strike.started': '시작됨',
+  'strike.repaired': '장애를 끝내고 서버를 시작함',
   'strike.healed': '네트워크 단절과 링크 장애가 끝남',
   'strike.unanswered': '{command}: 아직 응답 없음',
   'strike.noAnswer': '응답 없음',

@@ -99,6 +99,17 @@ export class ClusterWatch {
     return this.claims.owner(slot);
   }
 
+  /** Who serves which slots, by the names of the nodes. */
+  get shards(): { slotOf(server: string): number | null; ownerOf(slot: number): string | null } {
+    return {
+      slotOf: (server) => {
+        const view = this.views.find(({ name }) => name === server);
+        return view?.ownsSlots === true ? view.owners.indexOf(view.id) : null;
+      },
+      ownerOf: (slot) => this.owner(slot)?.name ?? null,
+    };
+  }
+
   /** Returns all nodes that own slots according to `owner`, sorted by name. */
   owners(): readonly ClusterView[] {
     return this.claims.owners();

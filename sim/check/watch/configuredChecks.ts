@@ -41,7 +41,7 @@ export const configuredChecks = (world: ConfiguredWorld): readonly Check[] => {
   const { scenario, views, history, ledger, tree, now } = world;
   const plan = JSON.stringify([scenario.plan, scenario.topology.operator?.directives]);
   const isFixed = (...directives: readonly string[]): boolean =>
-    directives.every((directive) => !plan.includes(directive));
+    scenario.workload.outside === undefined && directives.every((directive) => !plan.includes(directive));
   const nodes = views.flatMap((view) => {
     const spec = scenario.topology.processes.find(({ name }) => name === view.name);
     return spec === undefined ? [] : [{ view, spec }];

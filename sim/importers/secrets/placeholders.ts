@@ -92,7 +92,7 @@ export const redactTopology = (topology: Topology): Topology =>
  * recordings replay only with their original passwords.
  */
 export const redactSecrets = <Kind extends ResolvedScenario>(scenario: Kind): Kind => {
-  if (scenario.workload.apps !== undefined) return scenario;
+  if (scenario.workload.apps !== undefined || scenario.workload.outside !== undefined) return scenario;
   // The topology is numbered first, whatever the order of the fields.
   const topology = redactTopology(scenario.topology);
   return redact({ ...scenario, topology }, topology, (replaced, redacted) => ({

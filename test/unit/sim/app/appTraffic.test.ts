@@ -16,6 +16,7 @@ const traffic = () => {
     uses: new Uses(() => now),
     calls: new AppCalls(() => now),
     serverAt: () => null,
+    gaps: null,
     now: () => now,
     cause: () => NO_CAUSE,
   });

@@ -1,0 +1,178 @@
+/**
+ * The process through which an outside client takes part in a run. It performs each arrival on a simulated connection,
+ * and passes the replies to whoever listens.
+ *
+ * Always holds: an arrival happens after the plan's steps and before all other events of its microsecond, whether it
+ * came during the run or from a recording. Listeners cannot affect the run.
+ */
+import {
+  type Bytes,
+  type Connection,
+  type ConnectionHandlers,
+  type NetError,
+  micros,
+  ms,
+} from '../../../engine/index.ts';
+import { hashText } from '../../../engine/core/hash.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
+import { KIND } from '../../time/kinds.ts';
+import { Later } from '../../time/simEvent.ts';
+import type { AppHost } from '../appHost.ts';
+import { ARRIVALS_MAX, type Arrival, type OutsideSpec } from './arrivals.ts';
+
+/** The outer end of a connection. */
+export interface OutsideListener extends ConnectionHandlers {
+  /** If the connection cannot be opened, `onClose` is called instead. */
+  onOpened(connection: Connection): void;
+  /** A chunk of this length was passed on. `hasRoom` is false until the next `onWritable`. */
+  onWritten(length: number, hasRoom: boolean): void;
+}
+
+interface Link {
+  readonly attempt: { cancel(): void };
+  connection: Connection | null;
+}
+
+export class OutsideClient {
+  readonly name: string;
+  readonly zone: string;
+  /** By the number of the connection. */
+  readonly listeners: Map<number, OutsideListener> = new Map();
+  /** The numbers of connections and of arrivals so far. */
+  connections = 0;
+  arrived = 0;
+  private readonly spec: OutsideSpec;
+  private readonly place: number;
+  private readonly links: Map<number, Link> = new Map();
+  /** Null once the recording was given up. */
+  private recorded: { readonly arrivals: Arrival[]; readonly heard: number[] } | null = { arrivals: [], heard: [] };
+  private process: SimProcess | null = null;
+  private host: AppHost | null = null;
+  private strayed: (() => void) | null = null;
+  private isSilent = false;
+  private hash = 0;
+  private lastAt = 0;
+
+  /** `place`: its index among the outside clients. */
+  constructor(spec: OutsideSpec, place: number) {
+    this.name = spec.name;
+    this.zone = spec.zone;
+    this.spec = spec;
+    this.place = place;
+  }
+
+  /** Gives it its process, before the run starts. */
+  enter(process: SimProcess): void {
+    this.process = process;
+    for (const arrival of this.spec.arrivals) this.arrive(arrival);
+  }
+
+  /** The program of its process. `strayed` is called if it receives something else than its recording did. */
+  start(host: AppHost, strayed: () => void): void {
+    this.host = host;
+    this.strayed = strayed;
+  }
+
+  /** The earliest time of a further arrival. */
+  get nextMicros(): number {
+    return Math.max(this.lastAt, this.running.kernel.now) + 1;
+  }
+
+  get running(): SimProcess {
+    return this.process as SimProcess;
+  }
+
+  /** Schedules an arrival, which must be later than the current time and no earlier than the previous one. */
+  arrive(arrival: Arrival): void {
+    const { running } = this;
+    const index = this.arrived++;
+    [this.lastAt] = arrival;
+    if (arrival[1] === 'connect') this.connections = Math.max(this.connections, arrival[2] + 1);
+    this.recorded?.arrivals.push(arrival);
+    this.recorded?.heard.push(this.hash);
+    const event = new Later(KIND.action, running.node, arrival[2], 0, () => {
+      if (!running.submitNow(() => this.take(arrival, index))) this.ended(arrival[2], 'reset');
+    });
+    const ordinal = (this.place + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
+    running.kernel.schedulePlan(event, micros(arrival[0]), ordinal);
+  }
+
+  /** What it has done so far; null after `forget`. */
+  recording(): OutsideSpec | null {
+    const { recorded, name, zone, spec } = this;
+    if (recorded === null) return null;
+    const heard = spec.heard === undefined ? {} : { heard: [...recorded.heard] };
+    return { name, zone, arrivals: [...recorded.arrivals], ...heard };
+  }
+
+  /** Frees the recording, and records nothing more. */
+  forget(): void {
+    this.recorded = null;
+  }
+
+  /** Closes its connections, because the recovery phase begins. */
+  leave(): void {
+    this.running.submit(() => {
+      for (const number of [...this.links.keys()]) this.drop(number, 'close');
+      this.isSilent = true;
+    });
+  }
+
+  /** Its process has ended. */
+  exited(): void {
+    this.links.clear();
+    for (const number of [...this.listeners.keys()]) this.ended(number, 'reset');
+  }
+
+  private take(arrival: Arrival, index: number): void {
+    if (this.isSilent) return;
+    if ((this.spec.heard?.[index] ?? this.hash) !== this.hash) {
+      this.isSilent = true;
+      this.strayed?.();
+      return;
+    }
+    if (this.recorded !== null) this.recorded.heard[index] = this.hash;
+    const number = arrival[2];
+    const connection = this.links.get(number)?.connection;
+    if (arrival[1] === 'connect') this.connect(number, arrival[3], arrival[4]);
+    else if (arrival[1] === 'write') {
+      const hasRoom = connection?.write(arrival[3]) ?? true;
+      this.listeners.get(number)?.onWritten(arrival[3].length, hasRoom);
+    } else if (arrival[1] === 'pause' || arrival[1] === 'resume') connection?.[arrival[1]]();
+    else this.drop(number, arrival[1]);
+  }
+
+  private connect(number: number, host: Bytes, port: number): void {
+    const { listeners, links } = this;
+    const handlers: ConnectionHandlers = {
+      onData: (chunk) => {
+        this.hash = hashText(chunk, this.hash ^ number) >>> 0;
+        listeners.get(number)?.onData(chunk);
+      },
+      onWritable: () => listeners.get(number)?.onWritable(),
+      onClose: (problem) => this.ended(number, problem),
+    };
+    const attempt = this.host?.connect(host, port, ms(0), handlers, (result) => {
+      const link = links.get(number);
+      if (typeof result === 'string') return this.ended(number, result);
+      if (link !== undefined) link.connection = result;
+      listeners.get(number)?.onOpened(result);
+    });
+    if (attempt !== undefined) links.set(number, { attempt, connection: null });
+  }
+
+  private drop(number: number, how: 'close' | 'reset'): void {
+    const link = this.links.get(number);
+    this.links.delete(number);
+    if (link?.connection === null) link.attempt.cancel();
+    else link?.connection[how]();
+  }
+
+  private ended(number: number, problem: NetError | null): void {
+    const listener = this.listeners.get(number);
+    this.hash = hashText(problem ?? '', this.hash ^ number) >>> 0;
+    this.links.delete(number);
+    this.listeners.delete(number);
+    listener?.onClose(problem);
+  }
+}

@@ -1,0 +1,50 @@
+/**
+ * The periods in which an outside client had lost one shard of a cluster. The operating system refuses its attempts to
+ * reconnect, so the simulation never sees them, and replies from the other shards would hide the outage.
+ *
+ * A gap lasts from the loss of a connection to a primary that the client has used, to its next successful command on
+ * that primary's slots.
+ */
+
+/** Who serves which slots now. */
+export interface Shards {
+  /** A slot that this node serves; null if it serves none. */
+  slotOf(server: string): number | null;
+  ownerOf(slot: number): string | null;
+}
+
+export interface Gap {
+  readonly server: string;
+  readonly fromMicros: number;
+}
+
+export class ShardGaps {
+  private readonly shards: Shards;
+  /** For each primary that has served the client, a slot that stands for its shard. */
+  private readonly slots: Map<string, number> = new Map();
+  private readonly gaps: Map<number, Gap> = new Map();
+
+  constructor(shards: Shards) {
+    this.shards = shards;
+  }
+
+  /** The oldest gap that has not ended. */
+  get open(): Gap | undefined {
+    return this.gaps.values().next().value;
+  }
+
+  lost(server: string, fromMicros: number): void {
+    const slot = this.slots.get(server);
+    if (slot !== undefined && !this.gaps.has(slot)) this.gaps.set(slot, { server, fromMicros });
+    this.slots.delete(server);
+  }
+
+  /** Returns the gaps that end with this reply. */
+  served(server: string): readonly Gap[] {
+    const slot = this.slots.has(server) ? null : this.shards.slotOf(server);
+    if (slot !== null) this.slots.set(server, slot);
+    const ended = [...this.gaps].filter(([lost]) => this.shards.ownerOf(lost) === server);
+    for (const [lost] of ended) this.gaps.delete(lost);
+    return ended.map(([, gap]) => gap);
+  }
+}

@@ -1,0 +1,224 @@
+/**
+ * A run that is driven from outside: advance it, inject a fault now, connect to its servers, and finish it with the
+ * usual report. It has no clock of its own, so the caller sets the pace.
+ *
+ *     const run = new InteractiveRun(openScenario(scenario), 1);
+ *     run.warmUp();
+ *     run.inject({ do: 'kill', target: 'primary' });
+ *     run.advance(run.nowMicros + 10_000_000);
+ *     const report = run.finish();
+ *
+ * Always holds: `runScenario(run.recording(), seed)` has the trace and the report that `finish` would have now, however
+ * the time was divided into steps.
+ */
+import { type Connection, type ConnectionHandlers, ScenarioError, assert, bytes, micros } from '../../engine/index.ts';
+import { said } from '../../engine/core/said.ts';
+import { BYTES_PER_MIB, MICROS_PER_MS } from '../../engine/core/units.ts';
+import { ARRIVALS_MAX } from '../app/outside/arrivals.ts';
+import type { OutsideClient } from '../app/outside/outsideClient.ts';
+import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
+import { isAddress } from '../net/netStack.ts';
+import { SAMPLE_MS } from '../outcome/nodeLog.ts';
+import type { RunReport, StrikeReport } from '../report.ts';
+import { finishInSteps } from '../run/run.ts';
+import { World } from '../run/world.ts';
+import type { ExpandedScenario, PlanEntry, ResolvedScenario } from '../scenario.ts';
+import { unknownName } from '../text/nearest.ts';
+import type { TraceSink } from '../trace/traceEvent.ts';
+import { DURATION_MS_MAX, PLAN_ENTRIES_MAX } from '../validate/planFields.ts';
+import { LiveEvents } from './liveEvents.ts';
+import { type LiveState, isHealthy, liveState } from './liveState.ts';
+import { connectOutside } from './outsideConnection.ts';
+import { type Step, entryOf } from './steps.ts';
+
+export interface InteractiveOptions {
+  /** Receives the trace records. */
+  readonly sink?: TraceSink;
+  /** The memory for the recording and the write ledger. Beyond it, the run continues without them. Default: 256 MiB. */
+  readonly recordingBytesMax?: number;
+}
+
+/** What happens to an attempt to connect: it is accepted, refused, or gets no reply. */
+export type Reach = 'open' | 'refused' | 'silent';
+
+const RECORDING_BYTES_MAX = 256 * BYTES_PER_MIB;
+/** What is kept of an arrival and of a command, besides their text; measured with `SET` on 64-bit V8. */
+const ARRIVAL_BYTES = 200;
+const COMMAND_BYTES = 700;
+/** The recording has each byte, and the ledger a description of it. */
+const TEXT_COPIES = 2;
+
+/** By then, sentinels have learned of all replicas from INFO, and a declared dataset is stored. */
+export const WARM_UP_MS = 15_000;
+const WARM_UP_MS_MAX = 180_000;
+const SAMPLE_MICROS = SAMPLE_MS * MICROS_PER_MS;
+
+export class InteractiveRun {
+  readonly world: World;
+  readonly events: LiveEvents;
+  private readonly recordingBytesMax: number;
+  private arrivalBytes = 0;
+  private isFinished = false;
+
+  /**
+   * `scenario` comes from `openScenario`. It may also be a recording, which then continues after its last step and
+   * arrival. Throws `ScenarioError` if it cannot be set up.
+   */
+  constructor(scenario: ResolvedScenario, seed: number, options: InteractiveOptions = {}) {
+    assert(scenario.workload.outside !== undefined, 'an interactive run needs an open scenario');
+    this.world = new World({ ...scenario, durationMs: DURATION_MS_MAX }, seed, NO_ENGINE_BUGS, options.sink ?? null);
+    this.recordingBytesMax = options.recordingBytesMax ?? RECORDING_BYTES_MAX;
+    this.events = new LiveEvents(this.world);
+    this.world.start();
+  }
+
+  /** Everything up to and including this simulated time has happened. */
+  get nowMicros(): number {
+    return this.world.kernel.now;
+  }
+
+  /** The servers and faults as they are now. */
+  state(): LiveState {
+    return liveState(this.world);
+  }
+
+  /** Runs until everything at `untilMicros` has happened. An earlier time has no effect. */
+  advance(untilMicros: number): void {
+    assert(!this.isFinished, 'a finished run cannot continue');
+    const { world } = this;
+    while (this.nowMicros < untilMicros) {
+      const sampleAt = this.nextSampleMicros;
+      world.kernel.runUntil(micros(Math.min(Math.ceil(untilMicros), sampleAt)));
+      if (this.nowMicros < sampleAt) return;
+      world.sample();
+      this.events.look();
+      if (this.isOverLimit) world.applications.untrack();
+    }
+  }
+
+  /**
+   * Advances until the deployment is ready for a failover, or to `limitMs`, and returns whether it is ready. A real
+   * deployment needs this time too.
+   */
+  warmUp(limitMs: number = WARM_UP_MS_MAX): boolean {
+    this.advance(Math.min(limitMs, WARM_UP_MS) * MICROS_PER_MS);
+    const limitMicros = Math.min(limitMs, WARM_UP_MS_MAX) * MICROS_PER_MS;
+    while (!isHealthy(this.world) && this.nowMicros < limitMicros) this.advance(this.nextSampleMicros);
+    return isHealthy(this.world);
+  }
+
+  /**
+   * Injects a fault or an action in the next microsecond, and advances to it. `resolved` is null in the result if the
+   * target matched nothing. Throws `ScenarioError` if the step is invalid.
+   */
+  inject(step: Step): StrikeReport {
+    const { world } = this;
+    const atMicros = this.nowMicros + 1;
+    world.plan.add(entryOf(world, step, atMicros), 'inject');
+    this.advance(atMicros);
+    this.events.look();
+    const report = world.plan.reports().at(-1) as StrikeReport;
+    // The caller learns of it, so it does not fail the run.
+    if (report.resolved === null) world.plan.excuseLast();
+    return report;
+  }
+
+  /**
+   * Opens a connection from an outside client to a name or address of the deployment. `opened` gets it; if it cannot be
+   * opened, `handlers.onClose` gets the reason. Callbacks happen during `advance`, and must not call it. Passwords
+   * are replaced before they enter the run.
+   */
+  connect(
+    client: string,
+    { host, port }: { readonly host: string; readonly port: number },
+    handlers: ConnectionHandlers,
+    opened: (connection: Connection) => void,
+  ): { cancel(): void } {
+    return connectOutside(
+      this.client(client),
+      this.world.applications.secrets,
+      [bytes(host), port],
+      handlers,
+      opened,
+      (length) => {
+        this.arrivalBytes += ARRIVAL_BYTES + TEXT_COPIES * length;
+      },
+    );
+  }
+
+  /** What would happen now if the client connected to this name or address. */
+  reach(client: string, { host, port }: { readonly host: string; readonly port: number }): Reach {
+    const { machine, state } = this.client(client).running;
+    const { network } = this.world;
+    const address = isAddress(bytes(host)) ? bytes(host) : network.names.answer(bytes(host))?.addresses[0];
+    if (address === undefined || state === 'dead') return 'refused';
+    const stack = network.stackAt(machine.stack, address);
+    if (stack === null || !stack.isUp || stack.isCutFrom(machine.stack)) return 'silent';
+    return stack.listenerAt(address, port) === null ? 'refused' : 'open';
+  }
+
+  /** The run so far as a scenario that needs no outside client. Null if the recording has reached its limit. */
+  recording(): ExpandedScenario | null {
+    const { scenario, applications } = this.world;
+    const { outside, untrackedFromMs } = applications;
+    if (untrackedFromMs !== null) return null;
+    const recordings = outside.flatMap((client) => client.recording() ?? []);
+    return { ...scenario, ...this.ending, workload: { ...scenario.workload, outside: recordings } };
+  }
+
+  /** Ends the faults, lets the deployment recover, and reads the data back. Nothing can be done with the run afterwards. */
+  finish(): RunReport {
+    const steps = this.finishInSteps();
+    let step = steps.next();
+    while (step.done !== true) step = steps.next();
+    return step.value;
+  }
+
+  /** The same in steps of about one simulated second. */
+  finishInSteps(): Generator<number, RunReport> {
+    const { world, ending } = this;
+    Object.assign(world.scenario, ending);
+    this.advance(ending.durationMs * MICROS_PER_MS);
+    this.isFinished = true;
+    world.onNote = null;
+    return finishInSteps(world, {});
+  }
+
+  private get nextSampleMicros(): number {
+    return (Math.floor(this.nowMicros / SAMPLE_MICROS) + 1) * SAMPLE_MICROS;
+  }
+
+  /** The plan and duration if the run ended at the next sample after all arrivals. */
+  private get ending(): { readonly plan: readonly PlanEntry[]; readonly durationMs: number } {
+    const {
+      plan,
+      applications: { outside },
+    } = this.world;
+    const lastMicros = Math.max(this.nowMicros + 1, ...outside.map(({ nextMicros }) => nextMicros));
+    return {
+      plan: plan.reports().map(({ entry }) => entry),
+      durationMs: Math.ceil(lastMicros / SAMPLE_MICROS) * SAMPLE_MS,
+    };
+  }
+
+  private get isOverLimit(): boolean {
+    const { plan, applications } = this.world;
+    const { apps, outside, untrackedFromMs } = applications;
+    if (untrackedFromMs !== null) return false;
+    const commands = apps.reduce((sum, app) => sum + app.commands, 0);
+    return (
+      this.arrivalBytes + commands * COMMAND_BYTES > this.recordingBytesMax ||
+      outside.some(({ arrived }) => arrived > ARRIVALS_MAX / 2) ||
+      plan.length > PLAN_ENTRIES_MAX ||
+      this.nowMicros >= DURATION_MS_MAX * MICROS_PER_MS
+    );
+  }
+
+  private client(name: string): OutsideClient {
+    const { outside } = this.world.applications;
+    const client = outside.find((one) => one.name === name);
+    if (client !== undefined) return client;
+    const names = outside.map((one) => one.name);
+    throw new ScenarioError(unknownName(said`client`, name, names));
+  }
+}

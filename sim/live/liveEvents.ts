@@ -1,0 +1,171 @@
+/** The events of an interactive run that people watch and tests wait for. It only reads. */
+import { type Bytes, INSTANCE_WORD, type Note, SENTINEL_EVENT } from '../../engine/index.ts';
+import { said } from '../../engine/core/said.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { NodeView } from '../check/views/nodeView.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import type { World } from '../run/world.ts';
+import { type Phrase, inWords } from '../text/phrase.ts';
+import { type ServerState, serverStates } from './liveState.ts';
+
+/** The kinds of events, with their meaning. */
+export const LIVE_EVENTS = {
+  fault: 'a fault or an action was injected',
+  down: 'a server exited or lost power',
+  up: 'a server started',
+  sdown: 'a sentinel marked a primary SDOWN',
+  odown: 'a sentinel marked a primary ODOWN',
+  fail: 'a cluster node marked another one FAIL',
+  elected: 'a sentinel or a cluster replica won an election',
+  aborted: 'a sentinel gave up a failover',
+  promoted: 'a replica became a primary',
+  failover: 'every running sentinel or cluster node that can reach the promoted replica reports it as the primary',
+  demoted: 'a primary became a replica',
+  synced: 'a replica connected to its primary and finished syncing',
+  untracked: 'the recording reached its limit',
+} as const;
+
+export type LiveEventType = keyof typeof LIVE_EVENTS;
+
+export interface LiveEvent {
+  /** Increases by one with each event, from 1. */
+  readonly id: number;
+  readonly atMs: number;
+  readonly type: LiveEventType;
+  /** The server that it is about, or null. */
+  readonly node: string | null;
+  readonly text: string;
+  /** `text` in localisable form. */
+  readonly phrase: Phrase;
+}
+
+/** Older ones are dropped. */
+const EVENTS_MAX = 1000;
+
+export class LiveEvents {
+  /** The latest events, oldest first. */
+  readonly all: LiveEvent[] = [];
+  lastId = 0;
+  /** Called during `advance`, which it must not call. */
+  onEvent: ((event: LiveEvent) => void) | null = null;
+  private readonly world: World;
+  /** Of each server: its starts, and whether it ran at the last look. */
+  private readonly runs: Map<string, { readonly starts: number; readonly isUp: boolean }> = new Map();
+  /** Of each data node: the start in which it last had a role, and the primary that it then replicated from. */
+  private readonly roles: Map<SimProcess, { readonly starts: number; readonly primary: Bytes | null }> = new Map();
+  /** Promoted replicas that not everyone knows of yet, with their former primaries. */
+  private readonly promoted: Map<NodeView, NodeView | null> = new Map();
+  private readonly told: Set<number> = new Set();
+  private isUntracked = false;
+
+  constructor(world: World) {
+    this.world = world;
+    world.onNote = (process, note) => this.note(process, note);
+  }
+
+  /** Looks for the events that no server announces. */
+  look(): void {
+    const { world } = this;
+    this.lookAtPlan();
+    for (const server of serverStates(world)) this.lookAt(server);
+    for (const [view, former] of this.promoted) {
+      const isOver = view.role === 'primary' && this.isKnown(view, former);
+      if (isOver) this.add('failover', view.name, said`failover complete: ${view.name} is the primary`);
+      if (isOver || view.role !== 'primary') this.promoted.delete(view);
+    }
+    if (world.applications.untrackedFromMs === null || this.isUntracked) return;
+    this.isUntracked = true;
+    this.add('untracked', null, said`the recording has reached its limit; further commands are served but not tracked`);
+  }
+
+  private lookAtPlan(): void {
+    const { plan } = this.world;
+    if (this.told.size === plan.length) return;
+    for (const [index, { entry, atMs, resolved, phrase, outcome }] of plan.reports().entries()) {
+      if (atMs === null || this.told.has(index)) continue;
+      this.told.add(index);
+      const text = said`${entry.do} ${resolved ?? entry.target ?? ''}: ${phrase ?? outcome}`;
+      this.add('fault', resolved, text, atMs);
+    }
+  }
+
+  private lookAt({ name, state }: ServerState): void {
+    const starts = this.world.process(name)?.starts ?? 0;
+    const isUp = state === 'running' || state === 'paused';
+    const before = this.runs.get(name) ?? { starts, isUp };
+    this.runs.set(name, { starts, isUp });
+    if (before.isUp && (!isUp || starts > before.starts)) this.add('down', name, said`${name} is down`);
+    if (isUp && starts > before.starts) this.add('up', name, said`${name} started`);
+  }
+
+  private isKnown(view: NodeView, former: NodeView | null): boolean {
+    const { sentinels, observers } = this.world;
+    const { places, clusterWatch } = observers;
+    const isAsked = ({ state, machine }: SimProcess): boolean =>
+      state === 'running' && !machine.stack.isCutFrom(view.process.machine.stack);
+    const id = clusterWatch.nameOf(view.process);
+    if (id !== null)
+      return clusterWatch.views.every(
+        ({ node, slotOwners }) => !isAsked(node.process) || slotOwners.size === 0 || slotOwners.has(id),
+      );
+    return sentinels.every(({ process, watched }) => {
+      const nodes = [...watched.values()].map(({ primary }) => (primary === null ? null : places.node(primary)));
+      return !isAsked(process) || (nodes.includes(view) && (former === null || !nodes.includes(former)));
+    });
+  }
+
+  private note(process: SimProcess, note: Note): void {
+    const { name } = process;
+    if (note.kind === 'stream' || note.kind === 'write') return;
+    if (note.kind === 'role') this.noteRole(process, note.primary);
+    else if (note.kind === 'sync' && note.state === 'connected') this.add('synced', name, said`${name} is in sync`);
+    else if (note.kind === 'leader') this.add('elected', name, said`${name} was elected in epoch ${note.epoch}`);
+    else if (note.kind === 'sentinel') this.noteSentinel(name, note);
+    else if (note.kind === 'cluster' && note.event === 'fail') {
+      const failed = this.world.observers.clusterWatch.processCalled(note.node)?.name ?? note.node;
+      this.add('fail', failed, said`${name} marked ${failed} FAIL`);
+    }
+  }
+
+  private noteRole(process: SimProcess, primary: Bytes | null): void {
+    const { name, starts } = process;
+    const before = this.roles.get(process);
+    this.roles.set(process, { starts, primary });
+    if (before?.starts !== starts) return;
+    const view = this.world.views.find((one) => one.process === process);
+    if (primary === null && before.primary !== null && view !== undefined) {
+      this.promoted.set(view, this.world.observers.places.node(before.primary));
+      this.add('promoted', name, said`${name} was promoted to primary`);
+    } else if (primary !== null && before.primary === null)
+      this.add('demoted', name, said`${name} became a replica of ${this.nameAt(primary)}`);
+  }
+
+  private noteSentinel(name: string, { event, instance, detail }: Extract<Note, { kind: 'sentinel' }>): void {
+    if (instance === null || !detail.startsWith(INSTANCE_WORD.primary)) return;
+    const node = this.nameAt(instance);
+    if (event === SENTINEL_EVENT.sdown) this.add('sdown', node, said`${name} marked ${node} SDOWN`);
+    else if (event === SENTINEL_EVENT.odown) this.add('odown', node, said`${name} marked ${node} ODOWN`);
+    else if (event.startsWith('-failover-abort'))
+      this.add('aborted', node, said`${name} gave up the failover: ${event}`);
+  }
+
+  private nameAt(place: Bytes): string {
+    return this.world.observers.places.node(place)?.name ?? place;
+  }
+
+  private add(type: LiveEventType, node: string | null, { code, values }: Phrase, atMs?: number): void {
+    // A step of the plan is reported before its effects.
+    if (type !== 'fault') this.lookAtPlan();
+    const phrase = { code, values };
+    const event: LiveEvent = {
+      id: ++this.lastId,
+      atMs: Math.floor(atMs ?? this.world.kernel.now / MICROS_PER_MS),
+      type,
+      node,
+      text: inWords(phrase),
+      phrase,
+    };
+    if (this.all.push(event) > EVENTS_MAX) this.all.shift();
+    this.onEvent?.(event);
+  }
+}

@@ -1,0 +1,76 @@
+/** Prepares scenarios and deployments for interactive runs. */
+import { ScenarioError } from '../../engine/core/errors.ts';
+import { said } from '../../engine/core/said.ts';
+import { OUTSIDE_CLIENTS_MAX } from '../app/outside/arrivals.ts';
+import { clientsFor, zonesOf } from '../client/usualClients.ts';
+import { SERVED_CHECK, SERVICE_CHECK } from '../run/judge.ts';
+import type { ResolvedScenario } from '../scenario.ts';
+import { PATTERNS } from '../schema/parameters.ts';
+import { unknownName } from '../text/nearest.ts';
+import type { Topology } from '../topology/topology.ts';
+
+/** The name of the outside client if none is given. */
+export const OUTSIDE_DEFAULT = 'outside';
+
+export interface OpenOptions {
+  /** The outside clients, each as `NAME` or `NAME@ZONE`. Default: `outside`, in the first zone. */
+  readonly clients?: readonly string[];
+  /** Whether the clients send the same commands whatever the replies are, as somebody at a console does. */
+  readonly isScripted?: boolean;
+}
+
+const SETTLING_MS = 60_000;
+
+/**
+ * A scenario without a plan or built-in clients. Its availability probes leave no keys, so the databases are empty.
+ * Throws `ScenarioError` if it is unclear which server clients should use.
+ */
+export const idleScenario = (topology: Topology): ResolvedScenario => ({
+  name: topology.name,
+  teaches: '',
+  topology,
+  workload: {
+    clients: [],
+    probes: clientsFor(topology, zonesOf(topology)).probes.map((probe) => ({ ...probe, leavesNoKey: true })),
+  },
+  plan: [],
+  durationMs: SETTLING_MS,
+  settlingMs: SETTLING_MS,
+  expects: { verdicts: {} },
+});
+
+/**
+ * Adds outside clients to a scenario, in place of any recordings. Its expectations are dropped, because its user changes
+ * what happens. Throws `ScenarioError` for an invalid client.
+ */
+export const openScenario = (
+  scenario: ResolvedScenario,
+  { clients = [OUTSIDE_DEFAULT], isScripted = false }: OpenOptions = {},
+): ResolvedScenario => {
+  const { topology, workload, durationMs, expects } = scenario;
+  if (clients.length === 0 || clients.length > OUTSIDE_CLIENTS_MAX)
+    throw new ScenarioError(said`expected 1 to ${OUTSIDE_CLIENTS_MAX} outside clients, got ${clients.length}`);
+  const zones = [...new Set([...zonesOf(topology), ...workload.clients.map(({ zone }) => zone)])];
+  const outside = clients.map((client) => {
+    const [name = '', zone = zones[0] ?? '', ...rest] = client.split('@');
+    if (!PATTERNS.name.test(name) || rest.length > 0)
+      throw new ScenarioError(said`outside client '${client}': expected NAME or NAME@ZONE`);
+    if (!zones.includes(zone)) throw new ScenarioError(unknownName(said`zone`, zone, zones));
+    return { name, zone, arrivals: [], ...(isScripted ? {} : { heard: [] }) };
+  });
+  const tolerated = Object.entries(expects.verdicts).flatMap(([name, verdict]) => (verdict === 'holds' ? [] : [name]));
+  return {
+    ...scenario,
+    workload: {
+      clients: workload.clients.map((client) => ({ ...client, untilMs: client.untilMs ?? durationMs })),
+      probes: workload.probes,
+      outside,
+    },
+    restartsIfDown: true,
+    expects: {
+      verdicts: Object.fromEntries([...tolerated, SERVED_CHECK, SERVICE_CHECK].map((name) => [name, 'any'])),
+      failovers: { min: 0 },
+      refused: { min: 0 },
+    },
+  };
+};

@@ -1,0 +1,66 @@
+/** The outer end of an outside client's connection. Everything that is done to it becomes an arrival. */
+import type { Bytes, Connection, ConnectionHandlers } from '../../engine/index.ts';
+import { endsOf } from '../app/appHost.ts';
+import type { ClientSecrets } from '../app/clientSecrets.ts';
+import type { OutsideClient } from '../app/outside/outsideClient.ts';
+import { redactingConnection, restoring } from '../app/redactingHost.ts';
+
+/** Bytes that were written and have not entered the run yet, at which the writer must wait. */
+const QUEUED_BYTES_MAX = 256 * 1024;
+
+/** `arrived` is called for each arrival, with the length of its text. */
+export const connectOutside = (
+  client: OutsideClient,
+  secrets: ClientSecrets,
+  [host, port]: readonly [host: Bytes, port: number],
+  handlers: ConnectionHandlers,
+  opened: (connection: Connection) => void,
+  arrived: (length: number) => void,
+): { cancel(): void } => {
+  const number = client.connections;
+  const inData = secrets.guardsData;
+  let queued = 0;
+  let hasRoom = true;
+  let isWaiting = false;
+  const isWritable = (): boolean => hasRoom && queued < QUEUED_BYTES_MAX;
+  const wake = (): void => {
+    if (!isWaiting || !isWritable()) return;
+    isWaiting = false;
+    handlers.onWritable();
+  };
+  const act = (what: 'close' | 'reset' | 'pause' | 'resume') => (): void => {
+    if (!client.listeners.has(number)) return;
+    if (what === 'close' || what === 'reset') client.listeners.delete(number);
+    client.arrive([client.nextMicros, what, number]);
+    arrived(0);
+  };
+  const write = (chunk: Bytes): boolean => {
+    if (!client.listeners.has(number)) return true;
+    queued += chunk.length;
+    client.arrive([client.nextMicros, 'write', number, chunk]);
+    arrived(chunk.length);
+    isWaiting ||= !isWritable();
+    return !isWaiting;
+  };
+  const onData = (chunk: Bytes): void => handlers.onData(chunk);
+  client.listeners.set(number, {
+    onOpened: (inner) => {
+      const acts = { close: act('close'), reset: act('reset'), pause: act('pause'), resume: act('resume') };
+      opened(redactingConnection({ ...endsOf(inner), ...acts, write }, secrets, inData));
+    },
+    onData: inData ? restoring(onData, secrets) : onData,
+    onWritten: (length, isFree) => {
+      queued -= length;
+      hasRoom = isFree;
+      wake();
+    },
+    onWritable: () => {
+      hasRoom = true;
+      wake();
+    },
+    onClose: (problem) => handlers.onClose(problem),
+  });
+  client.arrive([client.nextMicros, 'connect', number, host, port]);
+  arrived(0);
+  return { cancel: act('reset') };
+};

@@ -1,0 +1,143 @@
+/** The clients of a world that are not built in: custom workloads, applications, their recordings, and outside clients. */
+import { type Bytes, type Host, ScenarioError } from '../../engine/index.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { AppRun } from '../app/appRun.ts';
+import { ClientSecrets } from '../app/clientSecrets.ts';
+import { OutsideClient } from '../app/outside/outsideClient.ts';
+import { translatingHost } from '../app/redactingHost.ts';
+import type { AppTape } from '../app/tape.ts';
+import { Uses } from '../app/uses/uses.ts';
+import { every, ownClient } from '../client/ownClient.ts';
+import { recorderOf } from '../client/users.ts';
+import type { Recorder } from '../client/work/work.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import { QuantileTable } from '../random/quantiles.ts';
+import type { AppReport } from '../report.ts';
+import type { WriteKind } from '../scenario.ts';
+import { serviceWay } from '../topology/serviceWay.ts';
+import type { AppWorkload, OwnKey, OwnWorkload, WorkloadFactory } from './own.ts';
+import type { RunOptions } from './run.ts';
+import type { World } from './world.ts';
+
+/** In microseconds. The real connection of an outside client has its own latency already. */
+const OUTSIDE_LATENCY = new QuantileTable([2, 2, 2]);
+
+type Options = Pick<RunOptions, 'workloads' | 'tapes' | 'onAppLine'>;
+
+export class Applications {
+  /** Keys of custom workloads. */
+  readonly ownKeys: Map<Bytes, OwnKey> = new Map();
+  /** What custom workloads report of themselves. */
+  readonly told: (() => AppReport)[] = [];
+  /** The clients outside the simulation. Only an interactive run has any. */
+  readonly outside: OutsideClient[] = [];
+  /** From when their commands were no longer tracked, to save memory; null if all were. */
+  untrackedFromMs: number | null = null;
+  private readonly world: World;
+  private readonly options: Options;
+  private readonly runs: AppRun[] = [];
+  private readonly uses: Uses = new Uses((server, unixMs) => {
+    const { now } = this.world.kernel;
+    const clock = this.world.process(server ?? '')?.machine.clock;
+    return clock === undefined ? now : now + unixMs * MICROS_PER_MS - clock.wallMicros(now);
+  });
+  private clientSecrets: ClientSecrets | null = null;
+
+  /** Adds their processes to the world, which must have its servers and observers. */
+  constructor(world: World, options: Options) {
+    this.world = world;
+    this.options = options;
+    const { apps = [], outside = [] } = world.scenario.workload;
+    for (const make of options.workloads ?? []) this.addOwn(make);
+    for (const tape of apps) this.addApp(tape);
+    for (const [place, spec] of outside.entries()) this.addOutside(new OutsideClient(spec, place));
+  }
+
+  /** The applications, and those outside clients that have used Redis. */
+  get apps(): readonly AppRun[] {
+    return this.runs.filter(({ isOutside, hasAsked }) => !isOutside || hasAsked);
+  }
+
+  /** Made only for runs with the user's code. */
+  get secrets(): ClientSecrets {
+    this.clientSecrets ??= new ClientSecrets(this.world.scenario);
+    return this.clientSecrets;
+  }
+
+  /** From now on, the ledger ignores the commands of outside clients, and nothing is recorded of them. */
+  untrack(): void {
+    this.untrackedFromMs ??= this.world.kernel.now / MICROS_PER_MS;
+    for (const client of this.outside) client.forget();
+    for (const run of this.runs) if (run.isOutside) run.untrack();
+  }
+
+  private get recorder(): Recorder {
+    const { scenario, history, kernel } = this.world;
+    return recorderOf(scenario, { history, now: () => kernel.now });
+  }
+
+  private addOwn(make: WorkloadFactory): void {
+    const { world, recorder } = this;
+    const { scenario, kernel } = world;
+    const { always, sometimes } = world.statements;
+    const wrote = (key: Bytes, kind: WriteKind): void => void this.ownKeys.set(key, { key, isSet: kind === 'setAdd' });
+    const made: OwnWorkload | AppWorkload = make({
+      scenario,
+      recorder,
+      always,
+      sometimes,
+      every: (host, periodMs, tick) => every(host, recorder, periodMs, tick),
+      connect: (host, { to = serviceWay(scenario.topology), timeoutMs } = {}) => {
+        if (to instanceof ScenarioError) throw to;
+        return ownClient(host, { name: made.name, recorder, wrote }, to, timeoutMs);
+      },
+    });
+    if ('start' in made) {
+      kernel.guard = made.guard?.(kernel.guard) ?? kernel.guard;
+      this.addApp(made);
+      return;
+    }
+    const { program: own } = made;
+    const program = (host: Host): void =>
+      own(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets));
+    world.addRestarted({ name: made.name, zone: made.zone, program }, made.restart);
+    if (made.report !== undefined) this.told.push(made.report);
+    for (const one of made.keys ?? []) this.ownKeys.set(one.key, one);
+  }
+
+  private addOutside(client: OutsideClient): void {
+    const { network, servers } = this.world;
+    const process = this.addApp(client);
+    const [own, others] = [[process.machine.stack], [...new Set(servers.map(({ machine }) => machine.stack))]];
+    network.changeLinks(own, others, { latency: OUTSIDE_LATENCY });
+    network.changeLinks(others, own, { latency: OUTSIDE_LATENCY });
+    this.outside.push(client);
+    client.enter(process);
+  }
+
+  private addApp(app: AppWorkload | AppTape | OutsideClient): SimProcess {
+    const { world, options } = this;
+    const sentinels = new Set(world.sentinels.map(({ process, port }) => `${process.machine.address}:${port}`));
+    const run = new AppRun(app, this.recorder, {
+      sentinels,
+      uses: this.uses,
+      serverAt: (place) => world.observers.places.node(place)?.name ?? null,
+      shards: world.observers.clusterWatch.shards,
+      tapes: options.tapes ?? null,
+      secrets: this.secrets,
+      changedAt: () => world.plan.changedAt,
+      onLine: (line) => options.onAppLine?.(app.name, line),
+    });
+    this.runs.push(run);
+    const process: SimProcess = world.addRestarted(
+      { name: app.name, zone: app.zone, program: (host) => run.start(host, (handler) => process.onTerminate(handler)) },
+      'restart' in app ? app.restart : undefined,
+    );
+    const { onExit } = process;
+    process.onExit = (ended, end) => {
+      run.exited();
+      onExit?.(ended, end);
+    };
+    return process;
+  }
+}
