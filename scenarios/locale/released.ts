@@ -271,6 +271,12 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     '{0}: nothing keeps the pods of {1} apart: two may share a node and lose power together; taken to have one each, and check --place shows the other case',
   '{0}: only prefers a separate node for each pod of {1}: if nodes are scarce, two share one and lose power together; assuming one node per pod (use check --place to test a shared node)':
     '{0}: only prefers a node for each pod of {1}: where nodes are few, two share one and lose power together; taken to have one each, and check --place shows the other case',
+  "OT-CONTAINER-KIT's redis-operator re-adds nodes that the cluster has lost: this is not modelled":
+    'the redis-operator of OT-CONTAINER-KIT joins nodes anew that the cluster has lost: that is not modelled',
+  "spotahome's redis-operator reconciles every 30 s and promotes the oldest pod when the sentinels cannot elect a primary: this is not modelled, nor is the failover that it triggers before a pod terminates":
+    'the redis-operator of spotahome looks every 30 s, and makes the oldest pod the primary where the sentinels cannot: that is not modelled, nor is its order to fail over before a pod ends',
+  "OT-CONTAINER-KIT's redis-operator reconciles every 30 s, reattaches nodes that have lost their primary, and resets the sentinels when pods change: this is not modelled":
+    'the redis-operator of OT-CONTAINER-KIT looks every 30 s, links nodes that have lost their primary, and resets the sentinels when pods change: that is not modelled',
   'is not true, so nodes.conf is lost with its pod: the cluster does not recognise a recreated pod':
     'is not true, so nodes.conf ends with its pod: one that is made anew is a stranger to its cluster',
   '{0}: {1} {2} is not in these files, so its values are missing; pass its file too':

@@ -108,19 +108,8 @@ export const setupDigest = (setup: CampaignSetup, more: readonly string[]): stri
 const textWithout = (setup: unknown, fields: readonly string[]): string =>
   JSON.stringify(setup, (name, value: unknown) => (fields.includes(name) ? undefined : value));
 
-/**
- * Fields of a topology that describe the scope of a result or an application's `localhost`, and change no other run; and
- * `dockerDns`, which released searches lack.
- */
-const OF_SCOPE: readonly string[] = [
-  'omissions',
-  'chart',
-  'chartVersion',
-  'chartAssumed',
-  'unplaced',
-  'published',
-  'dockerDns',
-];
+/** Fields of a topology that describe the scope of a result or an application's `localhost`, and change no other run. */
+const OF_SCOPE: readonly string[] = ['omissions', 'chart', 'chartVersion', 'chartAssumed', 'unplaced', 'published'];
 
 /** What importers of deployment files did not tell at first. */
 const TOLD_LATER: readonly string[] = ['isContainer', 'phrases'];

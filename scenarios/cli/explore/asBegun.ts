@@ -10,9 +10,12 @@ import type { DeploymentFlags } from '../options/deploymentFlags.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import { isOfSearch, setupOf } from './exploreRun.ts';
 import { readTextFile } from '../../node/io/files.ts';
-import { type Input } from '../options/inputs.ts';
+import { type Input, isDeploymentFile } from '../options/inputs.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
 import { readCampaignFile } from '../../../sim/explore/campaignFile.ts';
+import { withoutWarnings } from '../../../sim/importers/warnings.ts';
+import { scenarioFor } from '../../check/importedScenario.ts';
+import { withoutOperator } from './withoutOperator.ts';
 import { withoutProxies } from './withoutProxies.ts';
 
 const without = ['redis-6.2', 'valkey-8.1'] as const;
@@ -22,23 +25,28 @@ const EARLIER: readonly DeploymentFlags[] = [
   { without, as: VERSION_DEFAULT },
 ];
 
-/** `load`: the same inputs with other versions. Rejects with what is wrong with the file of the state. */
+/** `load`: the same inputs with other versions. `as`: the value of `--as`. Rejects with what is wrong with the file of the state. */
 export const asBegun = async (
   inputs: readonly Input[],
   search: Search,
   load: (choice: DeploymentFlags) => Promise<readonly Input[]>,
+  as?: string,
 ): Promise<readonly Input[]> => {
   const { resume } = search;
   if (resume === null || !existsSync(resume)) return inputs;
   const saved = readCampaignFile(parseJson(readTextFile(resume), resume), resume);
   const isBegun = (input: Input): boolean => isOf(saved, input, search);
   if (inputs.every(isBegun)) return inputs;
-  const earlier = await Promise.all(EARLIER.map(load));
+  const earlier = await Promise.all((as === undefined ? EARLIER : [{ without, as }]).map(load));
   return inputs.map(
     (input, place) =>
       [input, ...earlier.map((those) => those[place] ?? input)]
+        .flatMap(withoutOperator)
         .flatMap(withoutProxies)
+        .flatMap(withoutDockerDns)
+        .flatMap(withManualStart)
         .flatMap((one) => [one, withoutEviction(one)])
+        .flatMap(withoutUpdates)
         .flatMap(withoutStorage)
         .flatMap((one) => [one, withoutLimits(one)])
         .find(isBegun) ?? input,
@@ -56,12 +64,8 @@ const isOf = ({ campaigns }: CampaignFile, { scenario }: Input, search: Search):
  */
 const withoutStorage = (input: Input): readonly Input[] => {
   const { topology } = input.scenario;
-  const newer = (topology.omissions ?? [])
-    .map(({ text }) => text)
-    .filter((text) => text.includes(': the data directory is '));
-  if (newer.length === 0) return [input];
-  const phrases = Object.fromEntries(Object.entries(topology.phrases ?? {}).filter(([text]) => !newer.includes(text)));
-  const silent = { ...topology, warnings: topology.warnings.filter((text) => !newer.includes(text)), phrases };
+  const silent = withoutWarnings(topology, (text) => text.includes(': the data directory is '));
+  if (silent === topology) return [input];
   const kept = {
     ...silent,
     processes: topology.processes.map((process) =>
@@ -74,6 +78,29 @@ const withoutStorage = (input: Input): readonly Input[] => {
   ];
 };
 
+/**
+ * The input itself, and as importers had it that did not model Docker's DNS. Only importers write notes: in another
+ * topology, the user has added `dockerDns`, which makes it a different search.
+ */
+export const withoutDockerDns = (input: Input): readonly Input[] => {
+  const { topology } = input.scenario;
+  if (topology.notes === undefined || topology.processes.every(({ dockerDns }) => dockerDns === undefined))
+    return [input];
+  const processes = topology.processes.map(({ dockerDns: _dockerDns, ...process }) => process);
+  return [input, { ...input, scenario: { ...input.scenario, topology: { ...topology, processes } } }];
+};
+
+/** The input itself, and with the default plan of releases in which `restart: on-failure` did not survive a reboot. */
+const withManualStart = (input: Input): readonly Input[] => {
+  const { topology } = input.scenario;
+  if (!isDeploymentFile(input.argument) || topology.processes.every(({ restart }) => restart !== 'on-failure'))
+    return [input];
+  const processes = topology.processes.map((process): ProcessSpec =>
+    process.restart === 'on-failure' ? { ...process, restart: 'no' } : process,
+  );
+  return [input, { ...input, scenario: { ...input.scenario, plan: scenarioFor({ ...topology, processes }).plan } }];
+};
+
 /** As importers had it that told neither the pods of a Deployment nor their tolerations. */
 const withoutEviction = (input: Input): Input => {
   const { topology } = input.scenario;
@@ -83,6 +110,22 @@ const withoutEviction = (input: Input): Input => {
     return { ...machine, pod };
   });
   return { ...input, scenario: { ...input.scenario, topology: { ...topology, machines } } };
+};
+
+/** The keys in the place of a warning about how pods are replaced. */
+const OF_UPDATES = /(?:strategy[\w.]*|minReadySeconds|partition): /i;
+
+/** The input itself, and as importers had it that did not read update strategies. */
+const withoutUpdates = (input: Input): readonly Input[] => {
+  const { topology } = input.scenario;
+  const silent = withoutWarnings(topology, (text) => OF_UPDATES.test(text));
+  if (silent === topology && topology.machines.every(({ pod }) => pod?.update === undefined)) return [input];
+  const machines = topology.machines.map((machine) => {
+    if (machine.pod === undefined) return machine;
+    const { update: _update, ...pod } = machine.pod;
+    return { ...machine, pod };
+  });
+  return [input, { ...input, scenario: { ...input.scenario, topology: { ...silent, machines } } }];
 };
 
 const withoutLimits = (input: Input): Input => {

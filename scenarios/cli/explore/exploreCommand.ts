@@ -50,7 +50,7 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
       ),
     },
   };
-  const inputs = flags.as === undefined ? await asBegun(loaded, search, load) : loaded;
+  const inputs = await asBegun(loaded, search, load, flags.as);
   const queue =
     options.queue === null
       ? null

@@ -267,11 +267,8 @@ export class Exploration {
       );
     }
     if (!isOfSearch(saved.digest, setup, this.options)) {
-      const changed = said`--resume: ${this.options.resume ?? ''} was saved by a different search of ${name}: the scenario, --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property or --app has changed`;
       throw new ConfigError(
-        setup.scenario.topology.operator === undefined
-          ? changed
-          : said`${changed}, or a version that did not model the operator saved it; begin a new search with another file`,
+        said`--resume: ${this.options.resume ?? ''} was saved by a different search of ${name}: the scenario, --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property or --app has changed`,
       );
     }
     return saved;

@@ -101,8 +101,6 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '--html: this run uses injected bugs ({0}), which HTML reports do not support':
     '--html: 이 실행에는 심어 둔 버그({0})가 있는데, 페이지에는 없습니다',
   '--resume: {0} was saved for {1}, not for {2}': '--resume: {0:은} {2:이} 아니라 {1}의 탐색입니다',
-  '{0}, or a version that did not model the operator saved it; begin a new search with another file':
-    '{0}. 또는 오퍼레이터를 모델링하지 않던 버전이 저장한 파일입니다. 다른 파일로 새 탐색을 시작하세요',
   '--resume: {0} was saved by a different search of {1}: the scenario, --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property or --app has changed':
     '--resume: {0:은} {1}의 다른 탐색입니다. 시나리오, --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app 중 다른 것이 있습니다',
   '--seed: {0} is a saved run and already has seed {1}':

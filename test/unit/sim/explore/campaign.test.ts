@@ -22,6 +22,7 @@ import type { Scenario } from '../../../../sim/index.ts';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 import { entry, scenarioWith, summaryWith } from './reports.ts';
 import { readCampaignFile } from '../../../../sim/explore/campaignFile.ts';
+import { withoutDockerDns } from '../../../../scenarios/cli/explore/asBegun.ts';
 import { withReleasedProse } from '../../../../scenarios/cli/explore/releasedProse.ts';
 
 const PLAN = [
@@ -230,6 +231,10 @@ describe('a state file', () => {
     expect(setupDigest(setupOf(), ['bug'])).not.toBe(digest);
   });
 
+  /** As `asBegun` offers it to a search that predates Docker's DNS. */
+  const asReleased = (scenario: CampaignSetup['scenario']): CampaignSetup['scenario'] =>
+    withoutDockerDns({ scenario, argument: '', seed: null, planted: [], failure: null }).at(-1)?.scenario ?? scenario;
+
   // By the scenario: what version 1 wrote for `explore FILE --seeds 1`.
   test.each([
     ['by-hand', '44cfb4f0b61682b0'],
@@ -243,7 +248,7 @@ describe('a state file', () => {
   ])('one of version 1 still belongs to its search: %s', (name, digest) => {
     const readText = (file: string): string =>
       readFileSync(new URL(`../../../compat/v1/scenarios/${file}`, import.meta.url), 'utf8');
-    const scenario = resolve(validateScenario(JSON.parse(readText(`${name}.json`)), name), readText);
+    const scenario = asReleased(resolve(validateScenario(JSON.parse(readText(`${name}.json`)), name), readText));
     const setup: CampaignSetup = { scenario, firstSeed: 1, shard: 0, shards: 1, objective: null, mutates: true };
     expect(isOfSetup(digest, setup, [])).toBe(true);
     expect(isOfSetup(digest, { ...setup, firstSeed: 2 }, [])).toBe(false);
@@ -251,7 +256,7 @@ describe('a state file', () => {
 
   test('one that was begun when importers used other words still belongs to its search', () => {
     const setup: CampaignSetup = {
-      scenario: resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null)),
+      scenario: asReleased(resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null))),
       firstSeed: 1,
       shard: 0,
       shards: 1,

@@ -1,0 +1,3 @@
+services:
+  a: { image: 'redis:7.4' }
+  b: { image: 'redis:7.4', command: redis-server --replicaof a 6379 }

@@ -1,0 +1,2 @@
+services:
+  a: { image: 'redis:7.4', restart: on-failure }
