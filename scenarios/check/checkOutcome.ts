@@ -106,7 +106,7 @@ const namesOf = (rows: readonly CheckRow[]): Wording => listed(rows.map(({ cell 
 export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
   const { topology, rows, coverage, unserved } = facts;
   const hosts = sharedHosts(topology);
-  const separate = scopeOf(wholeScenario(topology));
+  const { containers: _containers, ...separate } = scopeOf(wholeScenario(topology));
   const scope = {
     ...separate,
     machines: hosts.reduce((count, { machines }) => count - machines.length + 1, separate.machines),

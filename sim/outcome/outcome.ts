@@ -129,6 +129,11 @@ export interface Scope {
   /** The Kubernetes operator and the version whose source was modelled. Absent if there is none. */
   readonly operator?: string;
   readonly machines: number;
+  /**
+   * In a run: how many of `machines` are containers whose host is not specified, if several are. A check counts their
+   * shared Docker host instead.
+   */
+  readonly containers?: number;
   readonly zones: number;
   /** The request rate of the built-in clients. Applications add their own load. */
   readonly operationsPerSecond: number;

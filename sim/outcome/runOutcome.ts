@@ -65,5 +65,9 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   const unrestarted = [...world.views, ...world.sentinels]
     .filter(({ process }) => world.restarts.isLeftDown(process))
     .map(({ name }) => name);
-  return { ...known, summary: summarise(known, events, unrestarted) };
+  const { processes, proxies = [] } = scenario.topology;
+  const ofProxies = proxies.flatMap(({ name, machine }) =>
+    processes.some((server) => server.machine === machine) ? [name] : [name, machine],
+  );
+  return { ...known, summary: summarise(known, events, unrestarted, ofProxies) };
 };

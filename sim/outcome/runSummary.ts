@@ -45,10 +45,18 @@ const GROUPS_MAX = 3;
 
 const line = (topic: RunTopic, tone: Line['tone'], message: Phrase): Line => ({ topic, tone, ...statement(message) });
 
-/** `unrestarted`: the servers that are down at the end only because they have no restart policy. */
-export const summarise = (facts: Facts, events: Events, unrestarted: readonly string[] = []): readonly Line[] => {
+/**
+ * `unrestarted`: the servers that are down at the end only because they have no restart policy. `proxies`: the names of
+ * the proxies, and of the machines that run nothing else.
+ */
+export const summarise = (
+  facts: Facts,
+  events: Events,
+  unrestarted: readonly string[] = [],
+  proxies: readonly string[] = [],
+): readonly Line[] => {
   const { redundancy, scope } = facts;
-  const cause = causeOf(facts, events);
+  const cause = causeOf(facts, events, proxies);
   const omitted = [...new Set(scope.omissions.map(({ name }) => name))];
   return [
     line('faults', 'neutral', faultsOf(events)),
@@ -208,7 +216,8 @@ const isSimilar = (left: ClientGroup, right: ClientGroup): boolean => {
  */
 const causeOf = (
   { availability }: Facts,
-  { ledger, failovers = [], verdicts, addresses = {}, clients = [] }: Events,
+  { ledger, failovers = [], verdicts, addresses = {}, clients = [], strikes }: Events,
+  proxies: readonly string[],
 ): Wording | null => {
   const [[lost] = [], ...others] = [...groupBy(ledger.lostWrites, ({ cause }) => cause)].sort(
     (left, right) => right.length - left.length,
@@ -239,7 +248,8 @@ const causeOf = (
   const failover = switched.find(({ switchedMs }) =>
     outages.some((span) => covers({ ...span, toMs: span.toMs === null ? null : span.toMs + LATE_MS }, switchedMs ?? 0)),
   );
-  if (failover === undefined) return outages.length === 0 || switched.length > 0 ? null : phrase('why.noFailover');
+  if (failover === undefined)
+    return outages.length === 0 || switched.length > 0 ? null : whyWithoutFailover(strikes, proxies);
   const promoted =
     'replica' in failover ? failover.replica : (addresses[failover.chosen ?? ''] ?? failover.chosen ?? '?');
   return phrase('why.failover', {
@@ -247,4 +257,22 @@ const causeOf = (
     node: promoted,
     at: instant(failover.switchedMs ?? 0),
   });
+};
+
+/** A failover does not repair a proxy. Null: faults affected both a proxy and something else, so either may be the cause. */
+const whyWithoutFailover = (strikes: Events['strikes'], proxies: readonly string[]): Wording | null => {
+  // A partition resolves to its sides: `a b | c`.
+  const affected = strikes.flatMap(({ resolved }) =>
+    resolved === null
+      ? []
+      : [
+          resolved
+            .split(' | ')
+            .map((side) => side.split(' '))
+            .find((side) => side.every((name) => proxies.includes(name))) ?? [],
+        ],
+  );
+  if (affected.every((names) => names.length === 0)) return phrase('why.noFailover');
+  if (affected.some((names) => names.length === 0)) return null;
+  return phrase('why.proxy', { proxies: listed([...new Set(affected.flat())]) });
 };

@@ -9,12 +9,13 @@ import type { Scope } from './outcome.ts';
 /** `upgrades`: the versions that steps of the plan have introduced. */
 export const scopeOf = (
   {
-    topology: { processes, machines, chart, chartVersion, chartAssumed, operator, omissions = [], size },
+    topology: { processes, machines, chart, chartVersion, chartAssumed, operator, omissions = [], size, unplaced = [] },
     workload,
   }: Pick<ResolvedScenario, 'topology' | 'workload'>,
   upgrades: readonly string[] = [],
 ): Scope => {
   const used = machines.filter(({ pod }) => pod?.isSpare !== true);
+  const containers = used.filter(({ name }) => unplaced.includes(name)).length;
   const model = size === undefined ? null : sizeModelOf(size, 1);
   return {
     versions: [...new Set([...processes.map(({ version = VERSION_DEFAULT }) => version), ...upgrades])].sort(),
@@ -23,6 +24,7 @@ export const scopeOf = (
     ...(chartAssumed === undefined ? {} : { chartAssumed }),
     ...(operator === undefined ? {} : { operator: operatorSoftware(operator) }),
     machines: new Set(used.map(({ name, host = name }) => host)).size,
+    ...(containers < 2 ? {} : { containers }),
     zones: new Set(used.map(({ zone }) => zone)).size,
     operationsPerSecond: workload.clients.reduce((sum, client) => sum + rateRange(client)[1], 0),
     omissions,

@@ -97,6 +97,9 @@ export const OUTCOME = {
   'scope.chart': 'chart {chart}',
   'scope.chartAssumed': 'chart {chart} {version} (assumed; --chart selects another)',
   'scope.chartVersionAssumed': 'chart {chart} (version {version} assumed)',
+  'scope.containers': '{containers} containers in {zones} {zones|zone|zones}',
+  'scope.mixed':
+    '{containers} containers and {machines} other {machines|machine|machines} in {zones} {zones|zone|zones}',
   'scope.placement': '{machines} {machines|machine|machines} in {zones} {zones|zone|zones}',
 
   'why.lost': 'each lost write was {cause}',
@@ -104,6 +107,7 @@ export const OUTCOME = {
   'why.violated': '{check} is violated: {detail}',
   'why.failover': 'a failover started at {began} and promoted {node} at {at}',
   'why.clientFails': '{client} failed while other clients were served, mostly with {error}',
+  'why.proxy': 'the fault affected the proxy through which clients connect ({proxies})',
   'why.noFailover': 'no automatic failover was completed',
 
   unmeasured: 'not measured: {reason}',

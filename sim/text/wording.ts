@@ -96,12 +96,19 @@ const chartPhrases = ({
   ];
 };
 
+const placementPhrase = ({ machines, containers, zones }: Pick<Scope, 'machines' | 'containers' | 'zones'>): Phrase => {
+  if (containers === undefined) return phrase('scope.placement', { machines, zones });
+  return machines > containers
+    ? phrase('scope.mixed', { containers, machines: machines - containers, zones })
+    : phrase('scope.containers', { containers, zones });
+};
+
 /** `placement` replaces the count of machines and zones. */
 export const scopePhrase = (
-  { versions, machines, zones, operationsPerSecond, size, ...chart }: Scope,
-  placement: Phrase = phrase('scope.placement', { machines, zones }),
+  { versions, operationsPerSecond, size, ...scope }: Scope,
+  placement: Phrase = placementPhrase(scope),
 ): Phrase => {
-  const software = allOf([...versions, ...chartPhrases(chart)], 'list');
+  const software = allOf([...versions, ...chartPhrases(scope)], 'list');
   if (size === undefined) return phrase('scope', { software, placement, rate: operationsPerSecond });
   const { data, keys, writeRate } = size;
   return phrase('scope.sized', { software, placement, data: amountText(data), keys, rate: rateText(writeRate) });

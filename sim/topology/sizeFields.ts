@@ -13,13 +13,15 @@ export interface WrittenSize {
   readonly data: Amount;
   /** Default: 0. */
   readonly writeRate?: Amount;
-  readonly keys?: number;
+  /** A count, or a text such as `20M`. */
+  readonly keys?: number | string;
   readonly writesPerSecond?: number;
   readonly speeds?: Readonly<Partial<Record<SpeedName, Amount>>>;
 }
 
 const AMOUNT = /^(\d{1,15}(?:\.\d{1,9})?) ?([kmgt]?)(bit|bps|i?b?)(\/s)?$/i;
 const AMOUNT_MAX = 1024 * 1024 * 1024 * BYTES_PER_MIB;
+const KEYS_MAX = 1e12;
 const SPEED_MIN = BYTES_PER_MIB;
 /** A key takes at least this much memory, and a command this much of the stream. */
 const ITEM_BYTES_MIN = 16;
@@ -37,6 +39,13 @@ export const parseAmount = (amount: Amount, isRate: boolean): number | null => {
   return size > AMOUNT_MAX ? null : Math.floor(size);
 };
 
+/** A count such as `500000`, `500,000` or `20M`; null if the text is none. */
+const parseKeys = (written: string): number | null => {
+  const [, digits, unit = ''] = /^(\d{1,13}(?:\.\d{1,6})?)([km]?)$/i.exec(written.replace(/[,_]/g, '')) ?? [];
+  const keys = Math.floor(Number(digits) * ({ k: 1e3, m: 1e6 }[unit.toLowerCase()] ?? 1));
+  return keys >= 1 && keys <= KEYS_MAX ? keys : null;
+};
+
 /** `wrong` gets the name of the field. The result is meaningless if it was called. */
 export const readSize = (written: WrittenSize, wrong: (name: string, what: Sentence) => void): DatasetSize => {
   const read = (name: string, amount: Amount, isRate: boolean, min: number): number => {
@@ -47,7 +56,10 @@ export const readSize = (written: WrittenSize, wrong: (name: string, what: Sente
     else wrong(name, said`expected a size such as 500MB or 20GB, got '${amount}'`);
     return Infinity;
   };
-  const { keys, writesPerSecond, speeds } = written;
+  const { writesPerSecond, speeds } = written;
+  const keys = typeof written.keys === 'string' ? (parseKeys(written.keys) ?? undefined) : written.keys;
+  if (keys === undefined && written.keys !== undefined)
+    wrong('keys', said`expected a count such as 500000 or 20M, got '${written.keys}'`);
   const data = read('data', written.data, false, BYTES_PER_MIB);
   const writeRate = read('writeRate', written.writeRate ?? 0, true, 0);
   if (keys !== undefined && data / keys < ITEM_BYTES_MIN) wrong('keys', said`is too many for this dataset size`);
@@ -71,6 +83,11 @@ const amount = (says: string): Field => {
   return either(says, [inBytes, withUnit], (value) => (typeof value === 'number' ? inBytes : withUnit));
 };
 
+const count = (says: string): Field => {
+  const [plain, withUnit] = [whole('', says, { min: 1, max: KEYS_MAX }), text(says)];
+  return either(says, [plain, withUnit], (value) => (typeof value === 'string' ? withUnit : plain));
+};
+
 const SPEEDS: Described<NonNullable<WrittenSize['speeds']>> = {
   network: amount('what each server can send (default: 10Gbit/s)'),
   disk: amount('the throughput of its disk (default: 250MB/s)'),
@@ -86,7 +103,7 @@ const DATA: Field = amount('the memory that all keys use, such as 20GB');
 const SIZE_FIELDS: Described<WrittenSize> = {
   data: needed(DATA),
   writeRate: amount('the growth of the replication stream, such as 30MB/s (default: 0)'),
-  keys: whole('', 'the number of keys (default: one for each KB)', { min: 1, max: 1e12 }),
+  keys: count('the number of keys, such as 20M (default: one for each KB)'),
   writesPerSecond: whole('', 'the number of writes a second (default: each has the size of a key)', {
     min: 1,
     max: 1e9,

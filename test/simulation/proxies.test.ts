@@ -245,3 +245,26 @@ describe('the chart redis-ha', () => {
     expect(sent.map((line) => Math.round((JSON.parse(line) as { at: number }).at / 1e7))).toEqual([8, 8, 8]);
   });
 });
+
+describe('the summary of a run', () => {
+  const lineOf = (topic: string, plan: readonly PlanEntry[], topology: Topology = compose()): string | undefined =>
+    run(scenarioOf(topology, plan, 20_000)).outcome?.summary.find((line) => line.topic === topic)?.text;
+  const pause = (target: string): PlanEntry => ({ when: at(10_000), do: 'pause', target, forMs: 2500 });
+
+  test('blames a fault of the proxy on the proxy, not on a missing failover', () => {
+    const cut: PlanEntry = { when: at(10_000), do: 'partition', with: { groups: [['main'], ['lb']] }, forMs: 2500 };
+    for (const fault of [pause('lb'), cut])
+      expect(lineOf('cause', [fault])).toBe('Cause: the fault affected the proxy through which clients connect (lb)');
+    expect(lineOf('cause', [pause('main')])).toBe('Cause: no automatic failover was completed');
+    expect(lineOf('cause', [pause('lb'), pause('copy')])).toBeUndefined();
+  });
+
+  test('does not call containers machines, unless they have hosts of their own', () => {
+    const { unplaced = [], ...spread } = compose();
+    expect(lineOf('scope', [])).toContain(`; ${spread.machines.length} containers in 1 zone;`);
+    expect(lineOf('scope', [], { ...spread, unplaced: unplaced.slice(0, -1) })).toContain(
+      ' containers and 1 other machine in',
+    );
+    expect(lineOf('scope', [], spread)).toContain(`; ${spread.machines.length} machines in 1 zone;`);
+  });
+});

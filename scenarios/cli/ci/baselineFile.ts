@@ -13,6 +13,7 @@ import { readingFile } from '../../../sim/schema/problems.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { FREE_TEXT, count, like, listOf } from '../../../sim/schema/stored.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
+import { SPEED_NAMES } from '../../../sim/topology/size.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
 import type { Finding } from '../../check/findings/finding.ts';
@@ -123,7 +124,10 @@ const documentOf = (isOlder: boolean): Field => {
     { app: like({}, { lostShare: SPREAD }) },
   );
   const coverage = like({}, { only: orNull(FREE_TEXT), notRun: NAMES, unfinishedFindings: NAMES });
-  const scope = like({}, { omissions: listOf(like({ name: '' })) });
+  const bytes = number('bytes', '', { max: Number.MAX_SAFE_INTEGER });
+  const speeds = like({}, Object.fromEntries(SPEED_NAMES.map((name) => [name, bytes])));
+  const size = like({}, { data: bytes, writeRate: bytes, keys: count(), speeds });
+  const scope = like({}, { omissions: listOf(like({ name: '' })) }, { size });
   return like(
     { seeds: { singles: 0, pairs: 0 } },
     {

@@ -6,9 +6,10 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
-import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
+import { type Scope, type Statement, statement } from '../../../sim/outcome/outcome.ts';
 import { compareSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
-import { duration, listed } from '../../../sim/text/wording.ts';
+import { amountText, duration, listed, rateText } from '../../../sim/text/wording.ts';
+import { SPEED_NAMES } from '../../../sim/topology/size.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import type { Finding } from '../../check/findings/finding.ts';
 import { type Requirements, judgeRequirements, parseRequirements } from '../../check/requirements.ts';
@@ -34,6 +35,7 @@ export interface Gap extends Statement {
     | 'unknown'
     | 'findings'
     | 'sampling'
+    | 'size'
     | 'rollout';
   readonly names: readonly string[];
 }
@@ -183,6 +185,7 @@ const compareFaults = ({ report: then, isOlder }: Baseline, now: CheckReport): P
       ),
       ...gap('removed', namesOf(missingFor(null)), said`No longer in the deployment`),
       ...(then.withinMs === now.withinMs ? [] : [lengthGap(then, now)]),
+      ...sizeGaps(isOlder ? undefined : then.outcome.scope.size, now.outcome.scope.size),
     ],
   };
 };
@@ -192,6 +195,21 @@ const lengthGap = (then: CheckReport, now: CheckReport): Gap => ({
   names: [],
   ...statement(said`Faults last ${duration(now.withinMs)} now, and lasted ${duration(then.withinMs)} in the baseline`),
 });
+
+const sizeText = (size: Scope['size']): Said =>
+  size === undefined
+    ? said`a tiny dataset`
+    : said`${amountText(size.data)} in ${size.keys} keys at ${rateText(size.writeRate)}`;
+
+/** Results at different sizes differ even if the deployment does not. */
+const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly Gap[] => {
+  if (then?.data !== now?.data || then?.keys !== now?.keys || then?.writeRate !== now?.writeRate) {
+    const why = said`The declared size differs, which can change results: ${sizeText(now)} now, and ${sizeText(then)} in the baseline`;
+    return [{ kind: 'size', names: [], ...statement(why) }];
+  }
+  const speeds = SPEED_NAMES.filter((name) => then?.speeds[name] !== now?.speeds[name]);
+  return gap('size', speeds, said`These speeds differ from those of the baseline, which can change results`);
+};
 
 const byHarm = (left: CheckRow, right: CheckRow): number =>
   compareSeverity(lossSeverity(right.outcome.data), lossSeverity(left.outcome.data)) ||

@@ -24,13 +24,6 @@ const sizeFlagOf = (field: string): string => {
   return [Object.entries(FLAGS).find(([known]) => known === name)?.[1] ?? name, ...rest].join(' ');
 };
 
-const parseKeys = (text: string): number => {
-  const [, digits, unit = ''] = /^(\d{1,12}(?:\.\d{1,6})?)([km]?)$/i.exec(text.replace(/[,_]/g, '')) ?? [];
-  const keys = Math.floor(Number(digits) * ({ k: 1e3, m: 1e6 }[unit.toLowerCase()] ?? 1));
-  if (keys >= 1) return keys;
-  throw new ConfigError(said`--keys: expected a count such as 500000 or 20M, got '${text}'`);
-};
-
 const parseSpeeds = (text: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     text.split(',').map((part) => {
@@ -48,7 +41,7 @@ export const sizeChoiceOf = ({ data, writeRate, keys, speeds, info }: SizeFlags)
   size: {
     ...(data === undefined ? {} : { data }),
     ...(writeRate === undefined ? {} : { writeRate }),
-    ...(keys === undefined ? {} : { keys: parseKeys(keys) }),
+    ...(keys === undefined ? {} : { keys }),
     ...(speeds === undefined ? {} : { speeds: parseSpeeds(speeds) }),
   },
   sizeNames: sizeFlagOf,

@@ -28,6 +28,12 @@ export const ciKorean: Readonly<Record<string, string>> = {
     '기준 보고서에 데이터 유실이나 중단 시간이 없어 일부만 비교함',
   'New, and compared with the worst earlier fault of their kind': '새 장애이며, 같은 종류의 이전 장애 중 최악과 비교함',
   'No longer in the deployment': '이제 배포에 없음',
+  'a tiny dataset': '아주 작은 데이터셋',
+  '{0} in {1} keys at {2}': '{0}(키 {1}개, 쓰기 {2})',
+  'The declared size differs, which can change results: {0} now, and {1} in the baseline':
+    '선언한 크기가 달라 결과가 달라질 수 있습니다: 지금은 {0}, 기준 보고서에서는 {1}',
+  'These speeds differ from those of the baseline, which can change results':
+    '다음 속도가 기준 보고서와 달라 결과가 달라질 수 있습니다',
   'Faults last {0} now, and lasted {1} in the baseline': '장애 지속 시간이 지금은 {0}, 기준 보고서에서는 {1}',
   'Findings are not compared, because this check did not look for them':
     '이번 검사에서 문제점을 찾지 않았으므로 문제점은 비교하지 않음',

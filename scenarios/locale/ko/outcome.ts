@@ -95,6 +95,8 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'scope.chart': '{chart} 차트',
   'scope.chartAssumed': '{chart} {version} 차트(가정, --chart로 변경 가능)',
   'scope.chartVersionAssumed': '{chart} 차트(버전 {version} 가정)',
+  'scope.containers': '존 {zones}개에 컨테이너 {containers}개',
+  'scope.mixed': '존 {zones}개에 컨테이너 {containers}개와 그 밖의 서버 {machines}대',
   'scope.placement': '존 {zones}개에 서버 {machines}대',
 
   'why.lost': '{cause}',
@@ -102,6 +104,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'why.violated': '{check} 위반: {detail}',
   'why.failover': '{began}에 페일오버가 시작되어 {at}에 {node:이} 승격됨',
   'why.clientFails': '다른 클라이언트는 정상인데 {client}만 실패함. 주된 오류: {error}',
+  'why.proxy': '클라이언트가 거쳐 접속하는 프록시({proxies})에 장애가 발생함',
   'why.noFailover': '완료된 자동 페일오버가 없음',
 
   unmeasured: '측정하지 못함: {reason}',

@@ -61,8 +61,7 @@ export const sizesKorean: Readonly<Record<string, string>> = {
     '{0}의 전체 동기화는 {1}시간 넘게 걸려 시뮬레이션할 수 없습니다',
   'a declared size is supported only in the simulation': '데이터 크기 지정은 시뮬레이션에서만 지원합니다',
   '{0} is a saved run, so its size cannot be changed': '{0:은} 저장된 실행이어서 크기를 바꿀 수 없습니다',
-  "--keys: expected a count such as 500000 or 20M, got '{0}'":
-    "--keys: 500000이나 20M 같은 개수여야 합니다. 입력값: '{0}'",
+  "expected a count such as 500000 or 20M, got '{0}'": "500000이나 20M 같은 개수여야 합니다. 입력값: '{0}'",
   "--speeds: expected NAME=RATE, such as network=1Gbit/s,disk=125MB/s, got '{0}'":
     "--speeds: network=1Gbit/s,disk=125MB/s처럼 NAME=RATE 형식이어야 합니다. 입력값: '{0}'",
   '--speeds: {0}': '--speeds: {0}',

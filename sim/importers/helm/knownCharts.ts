@@ -152,7 +152,7 @@ export const differsFromModelled = ({ modelled }: KnownChart, version: string): 
 };
 
 /** Kinds whose image is known without a pinned version. The other charts follow the newest release. */
-const WITH_OWN_IMAGE: readonly ChartKind[] = ['older', 'cloudPirates', 'valkey1'];
+const WITH_OWN_IMAGE: readonly ChartKind[] = ['older', 'ha', 'cloudPirates', 'valkey', 'valkey1'];
 
 /** Of charts that share their importer with another, by kind and product. */
 const OWN_DEFAULTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {

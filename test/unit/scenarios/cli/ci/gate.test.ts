@@ -6,6 +6,8 @@ import { parseBaseline } from '../../../../../scenarios/cli/ci/baselineFile.ts';
 import type { Gate, GateRules } from '../../../../../scenarios/cli/ci/gate.ts';
 import { gateText } from '../../../../../scenarios/cli/ci/gateText.ts';
 import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
+import { applySize } from '../../../../../sim/importers/deployment/applySize.ts';
+import type { WrittenSize } from '../../../../../sim/topology/sizeFields.ts';
 import { type Harm, type Made, baselineOf, finding, jsonOf, judged, row, topologyOf } from './handBuilt.ts';
 
 const NO_VOLUME = finding('no-volume', 'critical');
@@ -244,4 +246,18 @@ describe('the baseline file', () => {
       /^base\.json: faults\[0\]\.outcome\.downtime\.value\.totalMs: /,
     ],
   ])('is refused: %#', (json, message) => expect(() => read(json)).toThrow(message));
+});
+
+test('a baseline of another declared size is compared, with a warning', () => {
+  const at = (size: Partial<WrittenSize>): Made => ({ topology: applySize(topologyOf(), { size }) });
+  const warnings = (then: Made, now: Made): readonly string[] => texts(against(then, now).comparison?.gaps);
+  const small = { data: '1GB', keys: 1000, writeRate: '1MB/s' };
+  expect(warnings(at(small), at(small))).toEqual([]);
+  expect(warnings(at(small), {})).toEqual([
+    'The declared size differs, which can change results: a tiny dataset now, and 1 GB in 1000 keys at 1 MB/s in the baseline',
+  ]);
+  for (const then of [{}, at({ ...small, data: '2GB' }), at({ ...small, keys: 2000 }), at({ ...small, writeRate: 0 })])
+    expect(gapsOf(against(then, at(small)))).toEqual({ size: [] });
+  expect(gapsOf(against(at(small), at({ ...small, speeds: { disk: '50MB/s' } })))).toEqual({ size: ['disk'] });
+  expect(against(at(small), { rows: [row('main/kill', { down: 'never' })] }).ok).toBe(false);
 });

@@ -11,6 +11,8 @@ import { readConfig } from '../../../../../scenarios/cli/ci/configFile.ts';
 import { findDeployment, pathWords } from '../../../../../scenarios/cli/ci/findDeployment.ts';
 import { configText } from '../../../../../scenarios/cli/ci/initTexts.ts';
 import { readStandardInput } from '../../../../../scenarios/cli/ci/standardInput.ts';
+import { sizeChoiceOf } from '../../../../../scenarios/cli/options/sizeFlags.ts';
+import { applySize } from '../../../../../sim/importers/deployment/applySize.ts';
 import { applyPlacement } from '../../../../../sim/importers/deployment/placement.ts';
 import { COMPOSE, topologyOf } from './handBuilt.ts';
 
@@ -174,4 +176,17 @@ describe('standard input', () => {
     await expect(readStandardInput(Readable.from(endless()))).rejects.toThrow(/larger than/);
     await expect(readStandardInput(Object.assign(Readable.from([]), { isTTY: true }))).rejects.toThrow(/is a terminal/);
   });
+});
+
+test('size.keys takes the counts that --keys takes', () => {
+  const textOf = (keys: string): string => `size:\n  data: 1GB\n  keys: ${keys}\n`;
+  const keysOf = (keys: string): unknown =>
+    applySize(topologyOf(), { size: readConfig('f.yaml', textOf(keys)).values.size ?? {} }).size?.keys;
+  expect(['2M', '1.5k', '500,000', '42'].map(keysOf)).toEqual([2_000_000, 1500, 500_000, 42]);
+  for (const wrong of ['many', '0k', '2G', '9999999M'])
+    expect(() => keysOf(wrong)).toThrow(`f.yaml:3: size.keys: expected a count such as 500000 or 20M, got '${wrong}'`);
+  expect(() => keysOf('200M')).toThrow('size.keys: is too many for this dataset size');
+  expect(() => applySize(topologyOf(), sizeChoiceOf({ data: '1GB', keys: 'many' }))).toThrow(
+    /^--keys: expected a count/,
+  );
 });

@@ -185,3 +185,13 @@ describe("Bitnami's chart before version 14", () => {
     });
   });
 });
+
+test.each([
+  ['dandydev/redis-ha', 'Redis 8.8'],
+  ['valkey/valkey', 'Valkey 9'],
+])('values of %s without an image get the default of the assumed chart version', (chart, title) => {
+  const notesOf = (text: string): unknown =>
+    importDeployment([{ file: 'values.yaml', text }], noOtherFiles, [], { chart }).notes;
+  expect(notesOf('resources: {}\n')).toEqual([`runs as ${title}, based on the images`]);
+  expect(notesOf('image: { tag: latest }\n')).toContainEqual(expect.stringContaining(':latest does not identify'));
+});
