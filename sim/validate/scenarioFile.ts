@@ -490,8 +490,8 @@ interface Size {
   readonly data: number | string;
   /** The growth of the replication stream, such as 30MB/s (default: 0). */
   readonly writeRate?: number | string;
-  /** The number of keys (default: one for each KB). */
-  readonly keys?: number;
+  /** The number of keys, such as 20M (default: one for each KB). */
+  readonly keys?: number | string;
   /** The number of writes a second (default: each has the size of a key). */
   readonly writesPerSecond?: number;
   /** The speeds of each server, such as 200MB/s. */
