@@ -112,6 +112,14 @@ export class Pods {
         },
       ];
     });
+    for (const { machine, spec } of this.members)
+      if (spec.pod !== undefined) kernel.offer({ kind: 'pod', name: spec.name, read: () => this.wordFor(machine) });
+  }
+
+  private wordFor(machine: Machine): string {
+    const status = this.statusOf(machine);
+    if (status === null) return 'absent';
+    return status.phase === 'running' ? (status.isReady ? 'ready' : 'notReady') : status.phase;
   }
 
   /** Called when the deployment starts. From then on, services track their pods. */

@@ -25,6 +25,8 @@ import type { SimTimer } from './simTimer.ts';
 
 /** The queue is compacted when it has so many empty places at its head. */
 const EMPTY_PLACES_MAX = 256;
+/** A turn of at least this length blocks the process noticeably. */
+const LONG_TURN_MICROS = 100_000;
 
 export class Running implements Owner {
   readonly process: SimProcess;
@@ -47,6 +49,7 @@ export class Running implements Owner {
   private isInTurn = false;
   private isResumeArmed = false;
   private costNanos = 0;
+  private turnAt: Micros = micros(0);
   private busyUntil: Micros = micros(0);
   private waiting: Work[] = [];
   private waitingHead = 0;
@@ -83,6 +86,12 @@ export class Running implements Owner {
     } else {
       this.runTurn(work);
     }
+  }
+
+  /** Whether the process is in a long turn, such as a slow command or a wait for the disk. */
+  get isBlocked(): boolean {
+    const { now } = this.kernel;
+    return (this.isHeld || now < this.busyUntil) && Math.max(now, this.busyUntil) - this.turnAt >= LONG_TURN_MICROS;
   }
 
   touch(socket: SimSocket): void {
@@ -183,6 +192,7 @@ export class Running implements Owner {
 
   private runTurn(work: Work): void {
     this.isInTurn = true;
+    this.turnAt = this.kernel.now;
     this.costNanos = 0;
     this.cost(TURN_NANOS);
     work.runTurn();

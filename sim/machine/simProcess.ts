@@ -150,6 +150,11 @@ export class SimProcess {
     this.notes = options.notes ?? null;
     if (options.isAgent === true) machine.agent = this;
     else machine.processes.push(this);
+    this.kernel.offer({
+      kind: 'blocked',
+      name: this.name,
+      read: () => (this.running?.isBlocked === true ? 'yes' : ''),
+    });
   }
 
   get state(): 'running' | 'paused' | 'dead' {

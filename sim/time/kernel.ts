@@ -22,7 +22,7 @@ import { assert } from '../../engine/core/errors.ts';
 import { type Lanes, lanesHex, mix32, rollText } from '../../engine/core/hash.ts';
 import { type CauseId, type Micros, NO_CAUSE, causeId, micros, MICROS_PER_SECOND } from '../../engine/core/units.ts';
 import { Streams } from '../random/streams.ts';
-import type { TraceDetail, TraceSink } from '../trace/traceEvent.ts';
+import type { Gauge, TraceDetail, TraceSink } from '../trace/traceEvent.ts';
 import { EventQueue } from './eventQueue.ts';
 import { KIND_COUNT, KIND_NAMES, type KindName } from './kinds.ts';
 import type { SimEvent } from './simEvent.ts';
@@ -195,6 +195,11 @@ export class Kernel {
   attach(sink: TraceSink | null): void {
     this.sink = sink;
     this.tracing = sink !== null;
+  }
+
+  /** Lets the sink, if any, sample a state that is not part of the trace. */
+  offer(gauge: Gauge): void {
+    this.sink?.watch?.(gauge);
   }
 
   /** Returns the non-zero counts of `eventsByKind`, keyed by name, for reports. */

@@ -35,7 +35,17 @@ export interface TraceRecord {
   readonly detail: TraceDetail | null;
 }
 
+/** A state that no record reports. Reading it does not affect the simulation. */
+export interface Gauge {
+  /** `pod`: the status of the pod `name`. `blocked`: non-empty while the process `name` is in one long turn. */
+  readonly kind: 'pod' | 'blocked';
+  readonly name: string;
+  readonly read: () => string;
+}
+
 /** Receives every trace record, in ID order. Must not modify the simulation. */
 export interface TraceSink {
   record(record: TraceRecord): void;
+  /** Receives each gauge that is created while the sink is attached. */
+  watch?(gauge: Gauge): void;
 }

@@ -6,7 +6,9 @@ import { type BoardClient, type BoardSource, type BoardState, Board as Times } f
 import type { FaultSpan } from '../model/faults.ts';
 import { text } from '../texts/text.ts';
 import { type BoardLayout, type Place, type Side, layOutBoard, partitionAt } from './boardLayout.ts';
-import { askedBy, dotsAt, linksOf, pathOf } from './boardLinks.ts';
+import { askedBy, dotsAt, linksOf, middleOf, pathOf } from './boardLinks.ts';
+import { newTally, talliesOf, updateTally } from './boardTallies.ts';
+import { Labels, boxAround, widthOf } from './labels.ts';
 import { BETWEEN, callIt, newServer, updateEye, updateServer } from './boardServers.ts';
 import { shortNames } from '../ui/shortNames.ts';
 import { flightText } from '../ui/signs.ts';
@@ -21,14 +23,14 @@ export interface BoardEvents {
 
 const TOOTH = 11;
 const CLIENT_HEIGHT = 26;
-/** Words beside an eye need so much. */
-const SEES_WIDTH = 84;
-const SEES_ALONE_WIDTH = 118;
 
 export class BoardView {
   private readonly root: SVGSVGElement;
   private readonly layers: Readonly<
-    Record<'sides' | 'tears' | 'links' | 'dots' | 'servers' | 'eyes' | 'proxies' | 'clients', SVGGElement>
+    Record<
+      'sides' | 'tears' | 'links' | 'breaks' | 'tallies' | 'dots' | 'servers' | 'eyes' | 'proxies' | 'clients',
+      SVGGElement
+    >
   >;
   private readonly keyed;
   private source: BoardSource | null = null;
@@ -49,19 +51,23 @@ export class BoardView {
       sides: layer('sides'),
       tears: layer('tears'),
       links: layer('links'),
+      breaks: layer('breaks'),
+      tallies: layer('tallies'),
       dots: layer('dots'),
       clients: layer('clients'),
       servers: layer('servers'),
       eyes: layer('eyes'),
       proxies: layer('proxies'),
     };
-    const { sides, tears, links, dots, clients, servers, eyes, proxies } = this.layers;
+    const { sides, tears, links, breaks, tallies, dots, clients, servers, eyes, proxies } = this.layers;
     this.root = svg(
       'svg',
       { class: 'board', role: 'group', 'aria-label': text('board.label') },
       sides,
       tears,
       links,
+      breaks,
+      tallies,
       dots,
       clients,
       proxies,
@@ -77,9 +83,11 @@ export class BoardView {
         return made;
       };
     this.keyed = {
-      sides: new Keyed(sides, () => svg('g', {}, svg('rect', { rx: 14 }), svg('text', { y: 20 }))),
+      sides: new Keyed(sides, () => svg('g', {}, svg('rect', { rx: 14 }), svg('text'))),
       tears: new Keyed(tears, () => svg('path', { class: 'tear' }, svg('title', {}, text('sign.tear')))),
       links: new Keyed(links, () => svg('path')),
+      breaks: new Keyed(breaks, () => svg('path', { class: 'tear' }, svg('title', {}, text('sign.break')))),
+      tallies: new Keyed(tallies, newTally),
       dots: new Keyed(dots, () => svg('circle', { r: 4 }, svg('title'))),
       clients: new Keyed(
         clients,
@@ -113,7 +121,11 @@ export class BoardView {
     this.source = source;
     this.times = source === null ? null : new Times(source);
     this.machineOf = new Map(source?.lanes.map(({ name, machine }) => [name, machine]) ?? []);
-    this.names = shortNames(source?.lanes.filter(({ kind }) => kind === 'data').map(({ name }) => name) ?? []);
+    this.names = new Map(
+      ['data', 'sentinel'].flatMap((wanted) => [
+        ...shortNames(source?.lanes.filter(({ kind }) => kind === wanted).map(({ name }) => name) ?? []),
+      ]),
+    );
     this.clientNames = shortNames(source?.lanes.filter(({ kind }) => kind === 'client').map(({ name }) => name) ?? []);
     this.layout = null;
   }
@@ -131,9 +143,11 @@ export class BoardView {
     }
     const { layout } = this;
     const state = times.stateAt(now, this.isCovered);
-    this.drawSides(layout, state);
+    const labels = new Labels();
+    const links = [...linksOf(state, layout, this.machineOf), ...askedBy(source, state, layout, now)];
+    this.drawSides(layout, state, labels);
     keyed.links.sync(
-      [...linksOf(state, layout, this.machineOf), ...askedBy(source, state, layout, now)],
+      links,
       ({ key }) => key,
       (path, link) => set(path, { d: pathOf(link, layout.radius), class: `${link.kind}${link.isCut ? ' cut' : ''}` }),
     );
@@ -145,32 +159,50 @@ export class BoardView {
         say(dot.firstElementChild as SVGElement, text(flightText(kind)));
       },
     );
-    keyed.servers.sync(
-      state.servers.filter(({ kind }) => kind === 'data'),
-      ({ name }) => name,
-      (group, server) =>
-        updateServer(
-          group,
-          server,
-          layout,
-          server.name.length * LETTER < layout.cell ? server.name : (this.names.get(server.name) ?? server.name),
-        ),
+    keyed.breaks.sync(
+      links.filter(({ isCut, kind }) => isCut && !kind.startsWith('asks') && layout.sides.length === 1),
+      ({ key }) => key,
+      (cross, link) => {
+        const { x, y } = middleOf(link, layout.radius);
+        set(cross, { d: `M${(x - 5).toFixed(1)} ${(y - 5).toFixed(1)}l10 10m0 -10l-10 10` });
+      },
     );
-    this.drawProxies(layout, state);
-    const hasRoom = this.roomForWords(layout, state);
-    keyed.eyes.sync(
-      state.servers.filter(({ kind }) => kind === 'sentinel'),
-      ({ name }) => name,
-      (group, eye) => updateEye(group, eye, layout, hasRoom),
-    );
+    this.drawServers(layout, state, labels);
+    this.drawProxies(layout, state, labels);
     keyed.clients.sync(
       state.clients,
       ({ name }) => name,
-      (group, client) => this.drawClient(group, client, layout),
+      (group, client) => this.drawClient(group, client, layout, labels),
+    );
+    labels.place(layout.width, layout.height);
+  }
+
+  private drawServers(layout: BoardLayout, { servers }: BoardState, labels: Labels): void {
+    const { keyed, machineOf } = this;
+    const shortOf = (name: string): string => this.names.get(name) ?? name;
+    const withEyes = new Set([...layout.beside].map((name) => machineOf.get(name)));
+    keyed.servers.sync(
+      servers.filter(({ kind }) => kind === 'data'),
+      ({ name }) => name,
+      (group, server) =>
+        updateServer(group, server, layout, labels, {
+          short: shortOf(server.name),
+          hasEye: withEyes.has(machineOf.get(server.name)),
+        }),
+    );
+    keyed.eyes.sync(
+      servers.filter(({ kind }) => kind === 'sentinel'),
+      ({ name }) => name,
+      (group, eye) => updateEye(group, eye, layout, labels, shortOf),
+    );
+    keyed.tallies.sync(
+      talliesOf(layout.sides, servers),
+      ({ side }) => String(side.left),
+      (group, { side, tally }) => updateTally(group, side, tally, shortOf(tally.name), labels),
     );
   }
 
-  private drawProxies({ servers, sides }: BoardLayout, state: BoardState): void {
+  private drawProxies({ servers, sides }: BoardLayout, state: BoardState, labels: Labels): void {
     const proxies = state.servers.filter(({ kind }) => kind === 'proxy');
     const short = shortNames(proxies.map(({ name }) => name));
     const room = Math.min(
@@ -180,11 +212,13 @@ export class BoardView {
       proxies,
       ({ name }) => name,
       (group, proxy) =>
-        updateProxy(group, proxy, servers.get(proxy.name) as Place, Math.max(6, room), short.get(proxy.name) ?? ''),
+        labels.reserve(
+          updateProxy(group, proxy, servers.get(proxy.name) as Place, Math.max(6, room), short.get(proxy.name) ?? ''),
+        ),
     );
   }
 
-  private drawSides(layout: BoardLayout, { cuts }: BoardState): void {
+  private drawSides(layout: BoardLayout, { cuts }: BoardState, labels: Labels): void {
     const { partition, keyed } = this;
     const isTorn = partition !== null && cuts.includes(partition) && layout.sides.length > 1;
     const all = layout.sides.reduce((sum, { machines }) => sum + machines, 0);
@@ -198,8 +232,14 @@ export class BoardView {
           class: isTorn ? `side torn ${isMinor ? 'minor' : 'major'}` : 'side',
         });
         set(group.querySelector('rect') as SVGElement, { width: side.width, height: layout.height });
-        set(group.querySelector('text') as SVGElement, { x: 14 });
-        say(group.querySelector('text') as SVGElement, isTorn ? sideText(side, isMinor, all) : '');
+        labels.add({
+          element: group.querySelector('text') as SVGElement,
+          origin: { x: side.left, y: 0 },
+          wordings: isTorn ? [sideText(side, isMinor, all)] : [],
+          spots: () => [{ x: 10, y: 16, anchor: 'start' }],
+          rank: 1,
+          isBold: true,
+        });
       },
     );
     keyed.tears.sync(
@@ -212,10 +252,10 @@ export class BoardView {
   private drawClient(
     group: SVGGElement,
     { name, told, server, app }: BoardClient,
-    { clients, clientWidth, height }: BoardLayout,
+    { clients, clientWidth, clientRoom }: BoardLayout,
+    labels: Labels,
   ): void {
     const place = clients.get(name) as Place;
-    const isNarrow = clientWidth < 22;
     const said = text(app === 'dead' ? 'board.dead' : app === 'silent' ? 'board.tape' : `board.${told ?? 'silent'}`);
     set(group, {
       transform: `translate(${place.x.toFixed(1)},${place.y.toFixed(1)})`,
@@ -235,26 +275,20 @@ export class BoardView {
       width: wide,
       height: CLIENT_HEIGHT,
     });
-    const shown = name.length * 8 > clientWidth ? (this.clientNames.get(name) ?? name) : name;
-    say(
-      group.querySelector('.name') as SVGElement,
-      isNarrow ? '' : shown.length * 8 > clientWidth ? shown.slice(-Math.floor(clientWidth / 8)) : shown,
-    );
-    set(group.querySelector('.told') as SVGElement, { y: Math.min(30, height - place.y - 4) });
-    say(group.querySelector('.told') as SVGElement, clientWidth < TOLD_WIDTH ? '' : said);
-  }
-
-  private roomForWords({ servers, beside, width }: BoardLayout, { servers: all }: BoardState): boolean {
-    const eyes = all.filter(({ kind }) => kind === 'sentinel').map(({ name }) => servers.get(name) as Place);
-    if (beside.size === 0)
-      return eyes.every(({ x }, place) => place === 0 || Math.abs(x - (eyes[place - 1] as Place).x) > SEES_ALONE_WIDTH);
-    return eyes.every(
-      ({ x, y }) =>
-        x + SEES_WIDTH / 2 < width + 12 &&
-        ![...servers.values()].some(
-          (other) => Math.abs(other.y - y) < SEES_HEIGHT && other.x > x && other.x - x < SEES_WIDTH,
-        ),
-    );
+    labels.reserve(boxAround(place, wide / 2, CLIENT_HEIGHT / 2));
+    const short = this.clientNames.get(name) ?? name;
+    const names = [name, short, ...Array.from(short, (_, from) => short.slice(from))];
+    say(group.querySelector('.name') as SVGElement, names.find((one) => widthOf(one, true) <= wide - 2) ?? '');
+    labels.add({
+      element: group.querySelector('.told') as SVGElement,
+      origin: place,
+      wordings: [said, ...(told === 'lost' ? [text('board.lostShort')] : [])].filter(
+        (words) => widthOf(words, true) <= clientRoom,
+      ),
+      spots: () => [{ x: 0, y: 27 }],
+      rank: 0,
+      isBold: true,
+    });
   }
 
   private measure(parent: HTMLElement): void {
@@ -290,11 +324,9 @@ export class BoardView {
   }
 }
 
-const TOLD_WIDTH = 30;
 /** Of one with a short name. */
 const CLIENT_WIDTH = 46;
 const LETTER = 9;
-const SEES_HEIGHT = 46;
 
 const sideText = ({ machines }: Side, isMinor: boolean, all: number): string =>
   text(isMinor ? 'board.minor' : machines * 2 > all ? 'board.major' : 'board.half', { count: machines });

@@ -24,43 +24,45 @@ export interface BoardLayout {
   readonly servers: ReadonlyMap<string, Place>;
   /** Sentinels that share a machine with a data node stand beside it. */
   readonly beside: ReadonlySet<string>;
-  /** Nodes that have no room for words below them. */
-  readonly cramped: ReadonlySet<string>;
   readonly clients: ReadonlyMap<string, Place>;
   readonly radius: number;
-  /** Room for the words below a node. */
-  readonly cell: number;
+  /** Of the strip of writes below a node. */
+  readonly stripWidth: number;
+  /** There is room for only one line below a node. */
+  readonly isLow: boolean;
   readonly clientWidth: number;
+  /** The width that the words below a client may take. */
+  readonly clientRoom: number;
   readonly width: number;
   readonly height: number;
 }
 
 const GAP = 44;
-const EYES_HEIGHT = 62;
+const EYES_HEIGHT = 52;
 /** What an eye beside a node sees is written above it. */
-const SEES_HEIGHT = 24;
+const SEES_HEIGHT = 14;
 /** Without words below the eyes. */
 const EYES_HEIGHT_LOW = 32;
-const CLIENTS_HEIGHT = 66;
-const CLIENTS_HEIGHT_LOW = 52;
+const CLIENTS_HEIGHT = 54;
+const CLIENTS_HEIGHT_LOW = 46;
 /** The row of proxies, and how far their centres are below the data nodes. */
 const PROXIES_HEIGHT = 46;
 const PROXIES_HEIGHT_LOW = 30;
 const PROXY_BELOW = 14;
 /** A board that is lower than this, on a phone, has names but no roles: how a node is drawn says them too. */
 const LOW = 262;
-/** What a side is called stands above. */
-const TOP = 26;
-const TOP_LOW = 18;
-/** Name and role below a node; in a cluster, where nodes stand closer, its slots or its role. */
-const WORDS_HEIGHT = 40;
-const WORDS_HEIGHT_CLUSTER = 28;
-const WORDS_HEIGHT_LOW = 18;
+/** The row for a side's name and the tally of its sentinels. */
+const TOP = 22;
+/** The strip, the role and the writes below a node; on a low board, the strip and one line. */
+const WORDS_HEIGHT = 52;
+const WORDS_HEIGHT_LOW = 36;
+const NAME_HEIGHT = 15;
+const STRIP_WIDTH_MAX = 110;
 /** An eye beside a node needs room to its right. */
 const EYE_ROOM = 30;
 /** Words below a node that stands at the edge. */
 const EDGE = 34;
-const RADIUS_MAX = 34;
+const RADIUS_MAX = 30;
 const RADIUS_MIN = 7;
 const CLIENT_WIDTH_MIN = 46;
 const CLIENT_WIDTH_MAX = 120;
@@ -111,33 +113,29 @@ export const layOutBoard = (
   const room = width - GAP * (sides.length - 1);
   const hasEyes = lanes.some((lane) => lane.kind === 'sentinel' && !isBeside(lane, lanes));
   const isLow = height < LOW;
-  const above = partition === null ? 0 : isLow ? TOP_LOW : TOP;
-  const top =
-    above +
-    (hasEyes
-      ? isLow
-        ? EYES_HEIGHT_LOW
-        : EYES_HEIGHT
-      : lanes.some(({ kind }) => kind === 'sentinel') && !isLow
-        ? SEES_HEIGHT
-        : 8);
+  const hasSentinels = lanes.some(({ kind }) => kind === 'sentinel');
+  const above = partition === null && !hasSentinels ? 0 : TOP;
+  const top = above + (hasEyes ? (isLow ? EYES_HEIGHT_LOW : EYES_HEIGHT) : hasSentinels ? SEES_HEIGHT : 8);
   const proxyRow = proxiesIn(lanes).length === 0 ? 0 : isLow ? PROXIES_HEIGHT_LOW : PROXIES_HEIGHT;
   const bottom = height - proxyRow - clientsHeight(lanes, isLow);
   const rows = Math.max(...sides.map((side) => rowsOf(side, families)), 1);
   const wideOf = (index: number): number =>
     (room * (weights[index] as number)) / total / columnsOf(sides[index] as readonly Lane[], families);
-  const words = isLow ? WORDS_HEIGHT_LOW : families.count === 1 ? WORDS_HEIGHT : WORDS_HEIGHT_CLUSTER;
+  const isZigzag = families.count === 1 && rows === 2;
+  const hasNames = !isLow && lanes.some(({ kind, name }) => kind === 'data' && name.length > 3);
+  const words =
+    (bottom - top) / (isZigzag ? 1 : rows) < WORDS_HEIGHT + 36
+      ? WORDS_HEIGHT_LOW
+      : WORDS_HEIGHT + (hasNames ? NAME_HEIGHT : 0);
+  const eyeRoom = hasSentinels && !hasEyes ? EYE_ROOM + 4 : 0;
   const radius = Math.max(
     RADIUS_MIN,
     Math.min(
       RADIUS_MAX,
-      ((bottom - top) / (families.count === 1 && rows === 2 ? ZIGZAG_ROWS : rows) - words) / 2,
-      ...sides.map((_, index) => wideOf(index) / 2.7),
+      isZigzag ? (bottom - top - words) / 2 / ZIGZAG_ROWS : ((bottom - top) / rows - words) / 2,
+      ...sides.map((_, index) => Math.min(wideOf(index) / 2.7, (wideOf(index) - eyeRoom) / 2)),
     ),
   );
-  const cell =
-    Math.min(...sides.map((_, index) => wideOf(index))) *
-    (families.count === 1 && rows === 2 && !isLow ? ZIGZAG_ROOM : 1);
   const made = {
     sides: [] as Side[],
     servers: new Map<string, Place>(),
@@ -145,7 +143,7 @@ export const layOutBoard = (
     clients: new Map<string, Place>(),
   };
   const longest = Math.max(0, ...lanes.filter(({ kind }) => kind === 'client').map(({ name }) => name.length));
-  let clientWidth = Math.min(CLIENT_WIDTH_MAX, Math.max(CLIENT_WIDTH_MIN, longest * LETTER + 14));
+  let clientRoom = width;
   let left = 0;
   sides.forEach((side, index) => {
     const wide = (room * (weights[index] as number)) / total;
@@ -155,9 +153,9 @@ export const layOutBoard = (
       made.servers.set(name, { x: left + (wide * (place + 0.5)) / length, y: bottom + PROXY_BELOW }),
     );
     clients.forEach(({ name }, place) =>
-      made.clients.set(name, { x: left + (wide * (place + 0.5)) / clients.length, y: height - (isLow ? 36 : 44) }),
+      made.clients.set(name, { x: left + (wide * (place + 0.5)) / clients.length, y: height - (isLow ? 31 : 35) }),
     );
-    clientWidth = Math.min(clientWidth, wide / Math.max(1, clients.length) - 4);
+    clientRoom = Math.min(clientRoom, wide / Math.max(1, clients.length) - 4);
     made.sides.push({
       names: side.map(({ name }) => name),
       left,
@@ -169,10 +167,11 @@ export const layOutBoard = (
   });
   return {
     ...made,
-    cramped: isLow ? new Set(made.servers.keys()) : crampedOf(made, radius),
     radius,
-    cell,
-    clientWidth: Math.max(6, clientWidth),
+    isLow: isLow || words === WORDS_HEIGHT_LOW,
+    stripWidth: Math.min(STRIP_WIDTH_MAX, ...sides.map((_, index) => wideOf(index) * 0.7)),
+    clientWidth: Math.max(6, Math.min(clientRoom, CLIENT_WIDTH_MAX, Math.max(CLIENT_WIDTH_MIN, longest * LETTER + 14))),
+    clientRoom,
     width,
     height,
   };
@@ -182,24 +181,6 @@ const proxiesIn = (lanes: readonly Lane[]): readonly Lane[] => lanes.filter(({ k
 
 const clientsHeight = (lanes: readonly Lane[], isLow: boolean): number =>
   lanes.some(({ kind }) => kind === 'client') ? (isLow ? CLIENTS_HEIGHT_LOW : CLIENTS_HEIGHT) : 10;
-
-/** Somebody else stands where the words would. */
-const crampedOf = (
-  { servers }: { readonly servers: ReadonlyMap<string, Place> },
-  radius: number,
-): ReadonlySet<string> =>
-  new Set(
-    [...servers]
-      .filter(([, { x, y }]) =>
-        [...servers.values()].some(
-          (other) => other.y > y && Math.abs(other.x - x) < radius + HALF_WORD && other.y - radius < y + radius + LINE,
-        ),
-      )
-      .map(([name]) => name),
-  );
-
-const HALF_WORD = 16;
-const LINE = 18;
 
 interface Room {
   readonly left: number;
@@ -221,7 +202,7 @@ const placeServers = (
 ): void => {
   const lone = side.filter((lane) => lane.kind === 'sentinel' && !isBeside(lane, all));
   lone.forEach(({ name }, index) =>
-    servers.set(name, { x: left + (wide * (index + 0.5)) / lone.length, y: above + 18 }),
+    servers.set(name, { x: left + (wide * (index + 0.5)) / lone.length, y: above + 16 }),
   );
   const columns = gridOf(side, families);
   const zigzags = families.count === 1 && columns.length > 1 && columns.every((column) => column.length === 1);
@@ -229,17 +210,23 @@ const placeServers = (
     column.forEach(({ name, machine }, row) => {
       const share = zigzags
         ? place % 2 === 0
-          ? 0.94
-          : 0.06
+          ? 1
+          : 0
         : columns.length === 1 && column.length === 1
           ? 0.5
           : (row + 0.5) / Math.max(...columns.map(({ length }) => length));
       const [first, last] = [top + radius, bottom - radius - words];
       const hasEye = all.some((lane) => lane.kind === 'sentinel' && lane.machine === machine);
-      const [from, to] = [left + EDGE, left + wide - (hasEye ? EDGE + EYE_ROOM : EDGE)];
+      const [from, to] = [left + EDGE, left + wide - radius - (hasEye ? EYE_ROOM + 2 : 2)];
       servers.set(name, {
-        x: Math.min(to, Math.max(from, left + (wide * (place + 0.5)) / columns.length - (hasEye ? EYE_ROOM / 2 : 0))),
-        y: zigzags ? first + share * Math.max(0, last - first) : top + share * (bottom - top) - words / 2 + 4,
+        x: Math.min(
+          to,
+          Math.max(
+            Math.min(from, left + wide / columns.length / 2),
+            left + (wide * (place + 0.5)) / columns.length - (hasEye ? EYE_ROOM / 2 : 0),
+          ),
+        ),
+        y: zigzags ? first + share * Math.max(0, last - first) : top + share * (bottom - top) - words / 2,
       });
     }),
   );
@@ -247,7 +234,8 @@ const placeServers = (
     if (lane.kind !== 'sentinel' || !isBeside(lane, all)) continue;
     const host = all.find(({ kind, machine }) => kind === 'data' && machine === lane.machine);
     const place = servers.get(host?.name ?? '');
-    if (place !== undefined) servers.set(lane.name, { x: place.x + radius * 0.95 + 14, y: place.y - radius * 0.8 });
+    if (place !== undefined)
+      servers.set(lane.name, { x: place.x + radius + 14, y: place.y - Math.max(0, radius - 12) });
     beside.add(lane.name);
   }
 };
@@ -261,8 +249,9 @@ interface Families {
   readonly count: number;
 }
 
-const familiesOf = ({ beliefs, names, board }: BoardSource, lanes: readonly Lane[]): Families => {
-  const at = board.story[0]?.at ?? 0;
+const familiesOf = ({ beliefs, names, board, faults }: BoardSource, lanes: readonly Lane[]): Families => {
+  // Just before the first fault, when a cluster has assigned its replicas.
+  const at = faults.length === 0 ? (board.story[0]?.at ?? 0) : Math.min(...faults.map(({ from }) => from)) - 1;
   const known = new Map(names);
   const of = new Map(
     lanes
@@ -279,8 +268,6 @@ const familiesOf = ({ beliefs, names, board }: BoardSource, lanes: readonly Lane
 
 /** They stand side by side as well, so they need less than two rows. */
 const ZIGZAG_ROWS = 1.35;
-/** Neighbours that stand higher and lower may have longer words. */
-const ZIGZAG_ROOM = 1.7;
 /** Above so many nodes in one family they stand in rows. */
 const ROW_MAX = 7;
 

@@ -128,6 +128,8 @@ const onLine = (from: Place, to: Place, radius: number, share: number): Place =>
   return { x: at(from.x, bow.x, to.x), y: at(from.y, bow.y, to.y) };
 };
 
+export const middleOf = ({ from, to }: Link, radius: number): Place => onLine(from, to, radius, 0.5);
+
 /** From edge to edge of the circles. */
 export const pathOf = ({ from, to, endsAtBar }: Link, radius: number): string => {
   const [dx, dy] = [to.x - from.x, to.y - from.y];

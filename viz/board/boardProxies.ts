@@ -4,10 +4,10 @@ import { text } from '../texts/text.ts';
 import { say, set, svg } from '../ui/svg.ts';
 import type { Place } from './boardLayout.ts';
 import { callIt } from './boardServers.ts';
+import { type Box, boxAround, widthOf } from './labels.ts';
 
 const PROXY_HEIGHT = 24;
 const WIDTH_MAX = 190;
-const LETTER = 7.8;
 const PADDING = 14;
 
 export const newProxy = (): SVGGElement =>
@@ -19,23 +19,18 @@ export const newProxy = (): SVGGElement =>
     svg('text', { class: 'name', y: 4.5 }),
   );
 
-/** `room`: the width that it may take. `short`: its name where the whole does not fit. */
-export const updateProxy = (
-  group: SVGGElement,
-  proxy: BoardServer,
-  place: Place,
-  room: number,
-  short: string,
-): void => {
-  const { name, state, routes = [] } = proxy;
+/** `room`: the width that it may take. `short`: its name where the whole does not fit. Returns its outline. */
+export const updateProxy = (group: SVGGElement, proxy: BoardServer, place: Place, room: number, short: string): Box => {
+  const { name, state, pod, routes = [] } = proxy;
   const isIdle = state === 'proxy' && routes.length === 0;
-  const status = isIdle ? text('board.noServer') : text(`state.${state}`);
+  const isUnready = pod !== undefined && pod !== 'ready';
+  const status = isUnready ? text(`pod.${pod}`) : isIdle ? text('board.noServer') : text(`state.${state}`);
   const fitting = [
-    ...(state === 'proxy' && !isIdle ? [] : [`${name}: ${status}`, `${short}: ${status}`]),
+    ...(state === 'proxy' && !isIdle && !isUnready ? [] : [`${name}: ${status}`, `${short}: ${status}`]),
     name,
     short,
-  ].find((words) => words.length * LETTER + PADDING <= Math.min(room, WIDTH_MAX));
-  const width = Math.min(room, Math.max(2 * PROXY_HEIGHT, (fitting ?? '').length * LETTER + PADDING));
+  ].find((words) => widthOf(words, true) + PADDING <= Math.min(room, WIDTH_MAX));
+  const width = Math.min(room, Math.max(2 * PROXY_HEIGHT, widthOf(fitting ?? '', true) + PADDING));
   set(group, {
     transform: `translate(${place.x.toFixed(1)},${place.y.toFixed(1)})`,
     class: `proxy ${isIdle ? 'unserved' : state === 'proxy' ? 'running' : state}`,
@@ -44,4 +39,5 @@ export const updateProxy = (
   callIt(group, text('board.server', { name, said }));
   set(group.querySelector('rect') as SVGElement, { x: -width / 2, width });
   say(group.querySelector('.name') as SVGElement, fitting ?? '');
+  return boxAround(place, width / 2, PROXY_HEIGHT / 2);
 };

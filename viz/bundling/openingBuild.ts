@@ -5,11 +5,15 @@
 import type { Plugin } from 'vite';
 import { findScenario } from '../../scenarios/index.ts';
 import type { RunReport } from '../../sim/report.ts';
+import { thinned } from '../model/mechanism/writeTree.ts';
 import { Theatre } from '../model/theatre.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** The same as in opening.ts, which this replaces. */
 const OPENING = { scenario: 'sentinel/minority-primary', seed: 1 } as const;
+
+/** The write strips of the recording advance in steps of this length. */
+const WRITES_STEP_MICROS = 500_000;
 
 const MODULE = /\/viz\/app\/opening\.ts$/;
 
@@ -53,7 +57,7 @@ const record = (): string => {
     names,
     nodes,
     endAt,
-    board: { ...board, flights, told },
+    board: { ...board, flights, told, writes: thinned(board.writes, WRITES_STEP_MICROS) },
   });
 };
 

@@ -9,7 +9,14 @@ import { withoutAnsi } from '../../sim/text/withoutAnsi.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { KIND, KIND_NAMES, type KindName } from '../../sim/time/kinds.ts';
-import { SHOWN_EVENTS_MAX, type TraceDetail, type TraceRecord, type TraceSink } from '../../sim/trace/traceEvent.ts';
+import { Gauges } from './mechanism/gauges.ts';
+import {
+  type Gauge,
+  SHOWN_EVENTS_MAX,
+  type TraceDetail,
+  type TraceRecord,
+  type TraceSink,
+} from '../../sim/trace/traceEvent.ts';
 
 const ROWS_FIRST = 1 << 16;
 const MESSAGES_FIRST = 1 << 14;
@@ -74,6 +81,7 @@ export class Recording implements TraceSink {
     bytes: new Int32Array(MESSAGES_FIRST),
     connection: new Int32Array(MESSAGES_FIRST),
   };
+  readonly gauges: Gauges = new Gauges();
   readonly nodes: string[] = [];
   readonly words: string[] = [''];
   private readonly nodeIndex: Map<string, number> = new Map();
@@ -87,6 +95,7 @@ export class Recording implements TraceSink {
       throw new ScenarioError(said`the run has more than ${RECORDS_MAX} events: too many for the web UI`);
     if (row === this.rows.at.length) this.rows = grown(this.rows);
     this.count++;
+    this.gauges.sample(at);
     const { rows } = this;
     rows.at[row] = at;
     rows.parent[row] = parent;
@@ -103,6 +112,10 @@ export class Recording implements TraceSink {
       else if (!isPlain(kind, word)) this.details.set(row, detail);
     }
     rows.word[row] = this.indexOfWord(word);
+  }
+
+  watch(gauge: Gauge): void {
+    this.gauges.add(gauge);
   }
 
   /** What the trace said beyond the columns; null where that was nothing or is not kept. */

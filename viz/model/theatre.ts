@@ -356,7 +356,7 @@ export class Theatre {
       words: recording.words,
       records: recording.count,
       steps: stepsOf(recording),
-      board: buildBoard(recording, operations.columns, told),
+      board: buildBoard(played, operations.columns, told),
     };
   }
 

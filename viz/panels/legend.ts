@@ -5,8 +5,9 @@
 import type { BoardServer } from '../model/story/boardState.ts';
 import { element } from '../ui/dom.ts';
 import { type TextKey, text } from '../texts/text.ts';
-import type { BoardLayout } from '../board/boardLayout.ts';
-import { newServer, updateEye, updateServer } from '../board/boardServers.ts';
+import type { Holding } from '../model/mechanism/holdings.ts';
+import { Labels } from '../board/labels.ts';
+import { type ServerRoom, newServer, updateEye, updateServer } from '../board/boardServers.ts';
 import { SIGNS, type Sign, type SignGroup } from '../ui/signs.ts';
 import { svg } from '../ui/svg.ts';
 
@@ -59,12 +60,45 @@ const picture = (sign: Sign): Element => {
 
 const SIDE = 34;
 const CENTRE = SIDE / 2;
+const RADIUS = 10;
+
+const HOLDING: Holding = {
+  parts: [
+    { from: 0, to: 2, term: 0 },
+    { from: 2, to: 4, term: 1 },
+  ],
+  count: 4,
+  onDisk: 0,
+  newest: null,
+  diverged: 0,
+  behind: 0,
+  isEmpty: false,
+  isPartlyUnknown: false,
+  scale: 5,
+};
+const SUSPICION = { suspect: '', isOdown: false, quorum: 0, needed: 0, election: 'none', votes: 0 } as const;
+
+/** A server that shows the sign, for signs that are not named after a state. */
+const SAMPLES: Readonly<Record<string, Partial<BoardServer>>> = {
+  timer: { state: 'replica', timeLeft: 0.6 },
+  loading: { state: 'starting', condition: 'loading' },
+  blocked: { state: 'primary', condition: 'blocked' },
+  empty: { state: 'replica', holding: { ...HOLDING, parts: [], count: 0, isEmpty: true } },
+  writes: { state: 'replica', holding: HOLDING },
+  disk: { state: 'replica', holding: { ...HOLDING, onDisk: 3 } },
+  diverged: { state: 'replica', holding: { ...HOLDING, diverged: 2 } },
+  suspects: { state: 'sentinel', suspicion: SUSPICION },
+  odown: { state: 'sentinel', suspicion: { ...SUSPICION, isOdown: true } },
+  ready: { state: 'replica', pod: 'ready' },
+  notReady: { state: 'replica', pod: 'notReady' },
+};
 
 /** Drawn by what draws the whiteboard itself. */
 const boardIcon = ({ group: place, name, drawn }: Sign): SVGSVGElement => {
   const icon = svg('svg', { class: 'board icon', width: SIDE, height: SIDE, 'aria-hidden': 'true' });
   if (place === 'dots')
     icon.append(svg('g', { class: 'dots' }, svg('circle', { class: drawn, cx: CENTRE, cy: CENTRE, r: 5 })));
+  else if (name === 'break') icon.append(svg('path', { class: 'tear', d: 'M12 12l10 10m0 -10l-10 10' }));
   else if (name === 'tear')
     icon.append(
       svg('path', {
@@ -76,31 +110,27 @@ const boardIcon = ({ group: place, name, drawn }: Sign): SVGSVGElement => {
     const isEye = drawn.startsWith('eye');
     const made = newServer(isEye ? 'sentinel' : 'data');
     for (const attribute of ['tabindex', 'role']) made.removeAttribute(attribute);
-    const state = name === 'timer' ? 'replica' : (name as BoardServer['state']);
     const server: BoardServer = {
       name: '',
       kind: isEye ? 'sentinel' : 'data',
-      state,
+      state: name as BoardServer['state'],
       holds: null,
       slots: '',
       troubles: [],
-      timeLeft: name === 'timer' ? 0.6 : null,
+      timeLeft: null,
+      ...SAMPLES[name],
     };
-    const here = new Map([['', { x: CENTRE, y: CENTRE }]]);
-    const layout: BoardLayout = {
-      sides: [],
-      servers: here,
+    const isStrip = drawn.startsWith('strip');
+    const room: ServerRoom = {
+      servers: new Map([['', { x: CENTRE, y: isStrip ? -4 : CENTRE }]]),
       beside: new Set(),
-      cramped: new Set(['']),
-      clients: new Map(),
-      radius: 11,
-      cell: SIDE,
-      clientWidth: 0,
-      width: SIDE,
-      height: SIDE,
+      radius: RADIUS,
+      stripWidth: SIDE - 2,
+      isLow: true,
     };
-    if (isEye) updateEye(made, server, layout, false);
-    else updateServer(made, server, layout, '');
+    if (isStrip) icon.classList.add('strip-only');
+    if (isEye) updateEye(made, server, room, new Labels(), String);
+    else updateServer(made, server, room, new Labels(), { short: '', hasEye: false });
     made.removeAttribute('aria-label');
     icon.append(made);
   }

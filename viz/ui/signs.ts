@@ -22,19 +22,28 @@ export interface Sign {
 type Table<Name extends string, Drawn extends string = string> = Readonly<Record<Name, readonly [Drawn, TextKey]>>;
 
 /** On the whiteboard: how nodes and sentinels look. */
-const STAGE: Table<
-  'primary' | 'replica' | 'waiting' | 'syncing' | 'paused' | 'dead' | 'sentinel' | 'leader' | 'timer' | 'tear'
-> = {
+const STAGE: Table<string> = {
   primary: ['server primary', 'state.primary'],
   replica: ['server replica', 'state.replica'],
   waiting: ['server waiting', 'state.waiting'],
   syncing: ['server syncing', 'state.syncing'],
+  loading: ['server loading', 'sign.loading'],
+  blocked: ['server blocked', 'sign.blocked'],
+  empty: ['server empty', 'sign.empty'],
   paused: ['server paused', 'state.paused'],
   dead: ['server dead', 'state.dead'],
+  writes: ['strip', 'sign.writes'],
+  disk: ['strip disk', 'sign.disk'],
+  diverged: ['strip diverged', 'sign.diverged'],
+  ready: ['pod ready', 'sign.ready'],
+  notReady: ['pod', 'sign.notReady'],
   sentinel: ['eye sentinel', 'sign.eye'],
+  suspects: ['eye suspects', 'sign.sdown'],
+  odown: ['eye odown', 'sign.odown'],
   leader: ['eye leader', 'state.leader'],
   timer: ['timer', 'sign.timer'],
   tear: ['tear', 'sign.tear'],
+  break: ['tear break', 'sign.break'],
 };
 
 const DOTS: Table<FlightKind> = {

@@ -5,7 +5,10 @@
 import { type Flights, buildFlights } from './flights.ts';
 import type { OperationColumns } from '../operations.ts';
 import { type OwnedSlots, buildOwnedSlots } from './ownedSlots.ts';
-import type { Recording } from '../recording.ts';
+import type { Played } from '../play.ts';
+import { type Conditions, buildConditions } from '../mechanism/conditions.ts';
+import { type Suspicions, buildSuspicions } from '../mechanism/suspicions.ts';
+import { type WriteTree, buildWriteTree } from '../mechanism/writeTree.ts';
 import { buildStory } from './story.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
 import { type Told, buildTold, toldApp } from './told.ts';
@@ -21,6 +24,9 @@ export interface BoardFacts {
   readonly story: readonly StoryMoment[];
   readonly told: readonly Told[];
   readonly flights: Flights;
+  readonly writes: WriteTree;
+  readonly suspicions: readonly Suspicions[];
+  readonly conditions: readonly Conditions[];
   /** Of a cluster; empty for all others. */
   readonly slots: readonly OwnedSlots[];
   /** Instances of applications that took part. */
@@ -33,7 +39,11 @@ const appsOf = ({ report: { apps = [] } }: StorySource): readonly BoardApp[] =>
 
 const CLUSTER_ID = /^[0-9a-f]{40}$/;
 
-export const buildBoard = (recording: Recording, columns: OperationColumns, source: StorySource): BoardFacts => {
+export const buildBoard = (
+  { recording, scenario }: Pick<Played, 'recording' | 'scenario'>,
+  columns: OperationColumns,
+  source: StorySource,
+): BoardFacts => {
   const told = buildTold(recording, columns);
   const apps = appsOf(source);
   // The history knows of some what became of each command; of the others the wire does.
@@ -46,6 +56,9 @@ export const buildBoard = (recording: Recording, columns: OperationColumns, sour
     told: [...told, ...further],
     apps,
     flights: buildFlights(recording, source.lanes),
+    writes: buildWriteTree(recording, source.lanes),
+    suspicions: buildSuspicions(recording, scenario),
+    conditions: buildConditions(recording, scenario, source.faults),
     slots: buildOwnedSlots(
       recording,
       new Map(source.names.filter(([place]) => CLUSTER_ID.test(place)).map(([id, node]) => [node, id])),

@@ -5,6 +5,10 @@
 import type { Belief } from '../beliefs.ts';
 import type { FaultSpan } from '../faults.ts';
 import { type Lane, type LaneState, isDeployed } from '../lanes.ts';
+import type { PodState } from '../mechanism/conditions.ts';
+import { valueAt } from '../mechanism/gauges.ts';
+import { type Holding, holdingsAt } from '../mechanism/holdings.ts';
+import type { Suspicion } from '../mechanism/suspicions.ts';
 import { FATES, type Fate } from '../operations.ts';
 import { firstNot } from '../sorted.ts';
 import type { TimerSpan } from '../timers.ts';
@@ -32,6 +36,15 @@ export interface BoardServer {
   readonly troubles: readonly string[];
   /** A timeout that runs at it: how much of it is left, 1 to 0. */
   readonly timeLeft: number | null;
+  /** Of a data node: the writes that it has. */
+  readonly holding?: Holding;
+  /** Of a running sentinel; its `suspect` is the name of a node. */
+  readonly suspicion?: Suspicion;
+  /** Why a running process does not reply. */
+  readonly condition?: 'loading' | 'blocked';
+  readonly pod?: PodState;
+  /** Its `replica-priority`, unless that is the default. */
+  readonly priority?: number;
 }
 
 export interface BoardClient {
@@ -52,6 +65,7 @@ export interface BoardState {
 
 /** What a client heard within this counts as its last answer. */
 const HEARD_MICROS = 2_500_000;
+const PRIORITY_DEFAULT = 100;
 
 interface Spanned {
   readonly from: number;
@@ -84,8 +98,16 @@ export class Board {
   stateAt(time: number, isCovered = false): BoardState {
     const { lanes, faults } = this.source;
     const standing = faults.filter(({ from, to, isAction }) => !isAction && from <= time && time < to);
+    const servers = lanes.filter(isDeployed).map((lane) => this.server(lane, time, standing));
+    const holders = servers
+      .filter(({ kind }) => kind === 'data')
+      .map((server) => ({ ...server, since: at(this.beliefs.get(server.name)?.spans ?? [], time)?.from ?? 0 }));
+    const holdings = holdingsAt(this.source.board.writes, holders, time);
     return {
-      servers: lanes.filter(isDeployed).map((lane) => this.server(lane, time, standing)),
+      servers: servers.map((server) => {
+        const holding = holdings.get(server.name);
+        return holding === undefined ? server : { ...server, holding };
+      }),
       clients: lanes.filter(({ kind }) => kind === 'client').map((lane) => this.client(lane, time, isCovered)),
       cuts: standing.filter(({ groups }) => groups.length > 1),
     };
@@ -118,6 +140,25 @@ export class Board {
         ),
       ],
       timeLeft: timer === undefined ? null : (timer.to - time) / (timer.to - this.beginOf(timer)),
+      ...this.conditionsOf(name, state, holds, time),
+    };
+  }
+
+  private conditionsOf(name: string, state: LaneState, holds: string | null, time: number): Partial<BoardServer> {
+    const { conditions, suspicions } = this.source.board;
+    const own = conditions.find(({ node }) => node === name);
+    const [pod, priority] = [valueAt(own?.pod, time), valueAt(own?.priority, time)];
+    const isLoading = valueAt(own?.loading, time) === true;
+    const isBusy = state !== 'dead' && state !== 'paused' && (isLoading || valueAt(own?.blocked, time) === true);
+    const suspicion = valueAt(suspicions.find(({ node }) => node === name)?.changes, time);
+    const suspect = suspicion?.suspect ?? null;
+    return {
+      ...(pod === undefined ? {} : { pod }),
+      ...(priority === undefined || priority === PRIORITY_DEFAULT ? {} : { priority }),
+      ...(isBusy ? { condition: isLoading ? 'loading' : 'blocked' } : {}),
+      ...(suspicion === undefined || holds === null
+        ? {}
+        : { suspicion: { ...suspicion, suspect: this.names.get(suspect ?? '') ?? suspect } }),
     };
   }
 

@@ -1,0 +1,98 @@
+/** Finds text that overlaps other text or is cut off, in a page as the browser has laid it out. */
+import type { Page } from 'playwright-core';
+
+/** A desktop, a projector or tablet, and a phone. */
+export const VIEWPORTS: readonly { readonly width: number; readonly height: number }[] = [
+  { width: 1440, height: 900 },
+  { width: 1024, height: 768 },
+  { width: 375, height: 812 },
+];
+
+/**
+ * Runs in the page. Text is clipped if an ancestor that the user cannot scroll, or the window, cuts it. An ellipsis or a
+ * line clamp is allowed only where a `title` has the whole text. While a modal dialog is open, only it is examined.
+ */
+const FIND = `(selector) => {
+  const SLACK = 1.5;
+  const root = document.querySelector('dialog:modal') ?? document.querySelector(selector);
+  const problems = new Set();
+  const seen = [];
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+    const words = node.data.trim();
+    const parent = node.parentElement;
+    if (words === '' || parent.closest('title, option, textarea, style, script, .unseen') !== null) continue;
+    if (!parent.checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
+    const range = document.createRange();
+    range.selectNodeContents(node);
+    const lines = parent instanceof SVGElement ? [parent.getBoundingClientRect()] : [...range.getClientRects()];
+    for (const line of lines) {
+      if (line.width === 0) continue;
+      // The glyphs take less than the height of their line.
+      const box = { left: line.left, right: line.right, top: line.top + line.height * 0.2, bottom: line.bottom - line.height * 0.2 };
+      const scrolls = { x: false, y: false };
+      const cut = (edge, axis, isAllowed) => {
+        const [low, high] = axis === 'x' ? ['left', 'right'] : ['top', 'bottom'];
+        const isCut = box[low] < edge[low] - SLACK || box[high] > edge[high] + SLACK;
+        if (isCut && !isAllowed && !scrolls[axis]) problems.add('clipped: ' + words);
+        box[low] = Math.max(box[low], edge[low]);
+        box[high] = Math.min(box[high], edge[high]);
+      };
+      for (let outer = parent; outer !== null; outer = outer.parentElement) {
+        if (outer instanceof SVGElement && !(outer instanceof SVGSVGElement)) continue;
+        const style = getComputedStyle(outer);
+        const isShortened = (style.textOverflow === 'ellipsis' || style.webkitLineClamp !== 'none') && outer.closest('[title]') !== null;
+        for (const [axis, overflow] of [['x', style.overflowX], ['y', style.overflowY]]) {
+          if (overflow === 'visible' || style.display === 'contents') continue;
+          // Scrolling sideways is for tables and code alone.
+          if ((overflow === 'auto' || overflow === 'scroll') && (axis === 'y' || parent.closest('table, pre, code') !== null)) scrolls[axis] = true;
+          cut(outer.getBoundingClientRect(), axis, isShortened);
+        }
+        if (style.position === 'fixed') break;
+      }
+      for (const axis of ['x', 'y']) cut({ left: 0, top: 0, right: innerWidth, bottom: innerHeight }, axis, false);
+      if (box.right <= box.left || box.bottom <= box.top) continue;
+      // Text that has scrolled under a pinned bar is hidden by it.
+      const cover = document.elementFromPoint((box.left + box.right) / 2, (box.top + box.bottom) / 2);
+      const pinned = (element) => element === null ? null : getComputedStyle(element).position === 'sticky' ? element : pinned(element.parentElement);
+      seen.push({ node, words, box, bar: pinned(parent), isCovered: pinned(cover) !== null && pinned(cover) !== pinned(parent) });
+    }
+  }
+  const shown = seen.filter(({ isCovered }) => !isCovered);
+  shown.forEach((one, index) => {
+    for (const other of shown.slice(index + 1)) {
+      const wide = Math.min(one.box.right, other.box.right) - Math.max(one.box.left, other.box.left);
+      const high = Math.min(one.box.bottom, other.box.bottom) - Math.max(one.box.top, other.box.top);
+      if (one.node !== other.node && one.bar === other.bar && wide > SLACK && high > SLACK) problems.add('overlap: ' + one.words + ' | ' + other.words);
+    }
+  });
+  // On the whiteboard, no label may cover a node other than the one that it is inside of.
+  for (const body of root.querySelectorAll('.board:not(.icon) .body')) {
+    const { left, top, width, height } = body.getBoundingClientRect();
+    const [x, y] = [left + width / 2, top + height / 2];
+    for (const { node, words, box } of shown) {
+      const away = Math.hypot(Math.max(box.left - x, 0, x - box.right), Math.max(box.top - y, 0, y - box.bottom));
+      if (!body.parentElement.contains(node) && node.parentElement.closest('.board') === body.closest('.board') && away < width / 2 - SLACK)
+        problems.add('covers ' + body.parentElement.dataset.name + ': ' + words);
+    }
+  }
+  return [...problems];
+}`;
+
+/** One line for each label inside `selector` that overlaps another or is clipped; empty if there is none. */
+export const labelProblems = (page: Page, selector: string = 'body'): Promise<readonly string[]> =>
+  page.evaluate<string[]>(`(${FIND})(${JSON.stringify(selector)})`);
+
+/** The same at each of `VIEWPORTS`, each line prefixed with the size. The page keeps its size. */
+export const labelProblemsAtAllSizes = async (page: Page, selector: string = 'body'): Promise<readonly string[]> => {
+  const before = page.viewportSize();
+  const found: string[] = [];
+  for (const size of VIEWPORTS) {
+    await page.setViewportSize(size);
+    // Pictures are redrawn in the frame after a resize.
+    await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+    found.push(...(await labelProblems(page, selector)).map((problem) => `${size.width}×${size.height} ${problem}`));
+  }
+  if (before !== null) await page.setViewportSize(before);
+  return found;
+};

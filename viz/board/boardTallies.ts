@@ -1,0 +1,71 @@
+/** The top row of each side of the whiteboard: the side's name, and the tally of its sentinels. */
+import { type Tally, tallyOf } from '../model/mechanism/tallies.ts';
+import type { BoardServer } from '../model/story/boardState.ts';
+import { text } from '../texts/text.ts';
+import { say, set, svg } from '../ui/svg.ts';
+import type { Side } from './boardLayout.ts';
+import { type Labels, widthOf } from './labels.ts';
+
+const HEIGHT = 19;
+const PADDING = 7;
+const PIP = 11;
+const PIPS_MAX = 9;
+
+export const newTally = (): SVGGElement =>
+  svg(
+    'g',
+    { class: 'tally' },
+    svg('title'),
+    svg('rect', { rx: HEIGHT / 2, y: 1, height: HEIGHT }),
+    svg('path', { class: 'pips needed' }),
+    svg('path', { class: 'pips' }),
+    svg('text', { y: 15 }),
+  );
+
+export const talliesOf = (
+  sides: readonly Side[],
+  servers: readonly BoardServer[],
+): readonly { readonly side: Side; readonly tally: Tally }[] =>
+  sides.flatMap((side) => {
+    const tally = tallyOf(servers.filter(({ name }) => side.names.includes(name)));
+    return tally === null ? [] : [{ side, tally }];
+  });
+
+/** `short`: a shorter name for the node that the tally is about. */
+export const updateTally = (group: SVGGElement, side: Side, tally: Tally, short: string, labels: Labels): void => {
+  const { stage, name, count, needed } = tally;
+  const full = text(`tally.${stage}`, { name, count, needed });
+  const pips = stage === 'forced' ? 0 : Math.min(PIPS_MAX, Math.max(count, needed));
+  const options = [
+    [full, pips],
+    [text(`tally.${stage}`, { name: short, count, needed }), pips],
+    [text(`tally.${stage}`, { name: short, count, needed }), 0],
+    [text(`tally.${stage}.short`, { count, needed }), 0],
+  ] as const;
+  const wide = ([words, shown]: readonly [string, number]): number => widthOf(words, true) + shown * PIP + 2 * PADDING;
+  const chosen = options.find((option) => wide(option) <= side.width) ?? [
+    stage === 'forced' ? '!' : `${count}/${needed}`,
+    0,
+  ];
+  const [words, shown] = chosen;
+  const width = wide(chosen);
+  const isCentred = side.width > width + 220;
+  const left = side.left + (isCentred ? (side.width - width) / 2 : Math.max(0, side.width - width));
+  const circles = (number: number): string =>
+    Array.from({ length: number }, (_, pip) => `M${PADDING + pip * PIP} 10.5a4 4 0 1 0 8 0a4 4 0 1 0-8 0`).join('');
+  const [title, rect, empty, filled, label] = group.children as unknown as readonly [
+    Element,
+    Element,
+    Element,
+    Element,
+    Element,
+  ];
+  set(group, { class: `tally ${stage}`, transform: `translate(${left.toFixed(1)},0)` });
+  say(title, full);
+  set(rect, { width });
+  set(empty, { d: circles(shown) });
+  set(filled, { d: circles(Math.min(shown, count)) });
+  set(label, { x: (width + shown * PIP) / 2 });
+  say(label, words);
+  labels.reserve({ left, right: left + width, top: 0, bottom: HEIGHT + 1 });
+};

@@ -1,0 +1,74 @@
+/**
+ * The strip under a data node: its writes from left to right, in the colour of the primary that executed them. A line
+ * under it marks the writes that are on disk. Writes that the newest primary lacks are striped, after a tick.
+ */
+import type { Holding } from '../model/mechanism/holdings.ts';
+import { number, text } from '../texts/text.ts';
+import { set, svg } from '../ui/svg.ts';
+
+/** Including the line for the disk. */
+export const STRIP_HEIGHT = 13;
+const BAR = 8;
+/** Up to so many writes are drawn as separate cells. */
+const CELLS_MAX = 12;
+const CELLS_MIN = 4;
+const COLOURS = 5;
+/** A few diverged writes stay visible among thousands. */
+const DIVERGED_WIDTH_MIN = 4;
+/** A replica that lacks at most this many writes may have them on their way. */
+const IN_FLIGHT_MAX = 5;
+
+export const newStrip = (): SVGGElement =>
+  svg(
+    'g',
+    { class: 'holding' },
+    svg('rect', { class: 'track', height: BAR, rx: 1.5 }),
+    ...Array.from({ length: COLOURS }, (_, term) => svg('path', { class: `term-${term}` })),
+    ...['cells', 'diverged', 'fork', 'disk'].map((name) => svg('path', { class: name })),
+  );
+
+export const updateStrip = (strip: SVGElement, holding: Holding, width: number, top: number): void => {
+  const { parts, count, onDisk, diverged, scale } = holding;
+  const part = (name: string): Element => strip.querySelector(`.${name}`) as Element;
+  const xOf = (writes: number): number => Math.round((10 * width * writes) / Math.max(CELLS_MIN, scale)) / 10;
+  const bar = (from: number, to: number): string => `M${from} 0H${to}V${BAR}H${from}Z`;
+  set(strip, { transform: `translate(${(-width / 2).toFixed(1)},${top.toFixed(1)})` });
+  set(part('track'), { width });
+  for (let colour = 0; colour < COLOURS; colour++) {
+    const own = parts.filter(({ term }) => term % COLOURS === colour);
+    set(part(`term-${colour}`), { d: own.map(({ from, to }) => bar(xOf(from), xOf(to))).join('') });
+  }
+  const cells = Array.from({ length: scale <= CELLS_MAX ? count : 0 }, (_, cell) => `M${xOf(cell + 1)} 0V${BAR}`);
+  set(part('cells'), { d: cells.join('') });
+  const fork = Math.max(0, Math.min(xOf(count - diverged), xOf(count) - DIVERGED_WIDTH_MIN));
+  set(part('diverged'), { d: diverged === 0 ? '' : `M${fork} ${BAR / 2}H${xOf(count)}` });
+  set(part('fork'), { d: diverged === 0 ? '' : `M${fork} -3V${BAR + 1}` });
+  set(part('disk'), { d: onDisk === 0 ? '' : `M0 ${BAR + 3.5}H${xOf(onDisk)}` });
+};
+
+/** The label of a strip, from the longest wording to the shortest. */
+export const stripWordings = (holding: Holding, isDead: boolean): readonly string[] => {
+  const { count, onDisk, diverged, behind, isEmpty, isPartlyUnknown, scale } = holding;
+  if (scale === 0) return [];
+  if (isDead) return onDisk === 0 ? [] : [text('strip.onDisk', { count: number(onDisk) })];
+  if (isEmpty) return [text('strip.empty')];
+  const counted = `${isPartlyUnknown ? '≥' : ''}${number(count)}`;
+  const writes = text(count === 1 ? 'strip.write' : 'strip.writes', { count: counted });
+  const note =
+    diverged > 0
+      ? text('strip.diverged', { count: number(diverged) })
+      : behind > (scale <= CELLS_MAX ? 0 : IN_FLIGHT_MAX)
+        ? text('strip.behind', { count: number(behind) })
+        : '';
+  return note === '' ? [writes, counted] : [`${writes}, ${note}`, note, counted];
+};
+
+/** All that a strip shows, for the tooltip and for screen readers. */
+export const stripText = (holding: Holding, isDead: boolean): string => {
+  const { onDisk, diverged, newest, isEmpty, scale } = holding;
+  return [
+    ...stripWordings(holding, isDead).slice(0, 1),
+    ...(diverged > 0 && newest !== null ? [text('strip.notOn', { primary: newest })] : []),
+    ...(isDead || isEmpty || scale === 0 ? [] : [text('strip.onDisk', { count: number(onDisk) })]),
+  ].join(', ');
+};

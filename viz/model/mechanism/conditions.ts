@@ -1,0 +1,77 @@
+/** What a process's role does not tell: whether it is loading or blocked, its pod's status, and its priority. */
+import type { Note } from '../../../engine/core/notes.ts';
+import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import { KIND } from '../../../sim/time/kinds.ts';
+import { allProcesses } from '../../../sim/topology/proxies.ts';
+import type { FaultSpan } from '../faults.ts';
+import type { Recording } from '../recording.ts';
+import type { Change } from './gauges.ts';
+
+/** As `kubectl get pods` shows it. `absent`: the pod does not exist at this time. */
+export type PodState = 'ready' | 'notReady' | 'pending' | 'terminating' | 'absent';
+
+export interface Conditions {
+  readonly node: string;
+  readonly loading: readonly Change<boolean>[];
+  /** Its main thread is in one long command or disk operation. */
+  readonly blocked: readonly Change<boolean>[];
+  /** Empty if it does not run in a pod. */
+  readonly pod: readonly Change<PodState>[];
+  /** `replica-priority`; empty while it is the default. */
+  readonly priority: readonly Change<number>[];
+}
+
+const PRIORITY = /^(?:replica|slave)-priority$/i;
+
+export const buildConditions = (
+  recording: Recording,
+  scenario: ExpandedScenario,
+  faults: readonly FaultSpan[],
+): readonly Conditions[] => {
+  const loading = loadingOf(recording);
+  return allProcesses(scenario.topology).map(({ name, machine, kind }) => ({
+    node: name,
+    loading: kind === 'redis' ? (loading.get(name) ?? []) : [],
+    blocked: recording.gauges.changesOf('blocked', name).map(({ at, value }) => ({ at, value: value !== '' })),
+    pod: recording.gauges.changesOf('pod', machine) as readonly Change<PodState>[],
+    priority: prioritiesOf(name, scenario, faults),
+  }));
+};
+
+/** A node loads from its start, or from dropping its data for a full sync, until it reports its new history. */
+const loadingOf = (recording: Recording): ReadonlyMap<string, readonly Change<boolean>[]> => {
+  const found = new Map<string, Change<boolean>[]>();
+  for (let row = 0; row < recording.count; row++) {
+    const kind = recording.rows.kind[row];
+    const note = kind === KIND.note ? (recording.detail(row)?.['note'] as Note | undefined) : undefined;
+    let value: boolean;
+    if (kind === KIND.start) value = true;
+    else if (note?.kind === 'history') value = note.reason === 'emptied';
+    else if (note?.kind === 'sync' && note.state !== 'transfer') value = false;
+    else continue;
+    const node = recording.nodeName(row);
+    const changes = found.get(node) ?? [];
+    found.set(node, changes);
+    if (value !== changes.at(-1)?.value) changes.push({ at: recording.rows.at[row] as number, value });
+  }
+  return found;
+};
+
+/** From its configuration, and from each CONFIG SET of the plan. */
+const prioritiesOf = (
+  name: string,
+  { topology, plan }: ExpandedScenario,
+  faults: readonly FaultSpan[],
+): readonly Change<number>[] => {
+  const directives = topology.processes.find((process) => process.name === name)?.directives ?? [];
+  const commands = faults
+    .filter(({ kind, names }) => kind === 'command' && names.includes(name))
+    .flatMap(({ ordinal, from }) => {
+      const argv = plan[ordinal]?.with?.['argv'];
+      const words = Array.isArray(argv) ? argv.map(String) : [];
+      return /^config set$/i.test(words.slice(0, 2).join(' ')) ? [{ at: from, words: words.slice(2) }] : [];
+    });
+  return [...directives.map((words) => ({ at: 0, words })), ...commands]
+    .filter(({ words: [directive = '', value = ''] }) => PRIORITY.test(directive) && /^\d+$/.test(value))
+    .map(({ at, words }) => ({ at, value: Number(words[1]) }));
+};

@@ -1,0 +1,206 @@
+/**
+ * Which writes each data node has, in memory and on disk.
+ *
+ * The writes of a run form a tree: each follows the last write that its primary had. A branch is a sequence of writes
+ * that one primary executed under one replication ID. A node's data is a position in the tree, and it has exactly the
+ * writes on the path from the root to that position.
+ */
+import { hashText } from '../../../engine/core/hash.ts';
+import type { HistoryNote, Note } from '../../../engine/core/notes.ts';
+import { KIND } from '../../../sim/time/kinds.ts';
+import type { Lane } from '../lanes.ts';
+import type { Recording } from '../recording.ts';
+import { firstAtLeast } from '../sorted.ts';
+
+export interface Branch {
+  /** The primary that executed its writes; `''`: this is a file of unknown origin, without writes of its own. */
+  readonly author: string;
+  /** The branch that it continues; `ROOT`: none. */
+  readonly parent: number;
+  /** The number of writes before its first. */
+  readonly base: number;
+}
+
+export interface Position {
+  readonly branch: number;
+  /** The number of writes from the root. */
+  readonly count: number;
+}
+
+export const ROOT = -1;
+export const NO_WRITES: Position = { branch: ROOT, count: 0 };
+
+/** Positions over time, in columns. */
+export interface Track {
+  /** Simulated microseconds, ascending. */
+  readonly at: readonly number[];
+  readonly branch: readonly number[];
+  readonly count: readonly number[];
+}
+
+export interface WriteTree {
+  readonly branches: readonly Branch[];
+  /** The most writes that any node has had so far. */
+  readonly longest: Track;
+  /** `disk`: what is in its RDB file or fsynced to its AOF. */
+  readonly nodes: readonly { readonly node: string; readonly memory: Track; readonly disk: Track }[];
+}
+
+export const positionAt = ({ at, branch, count }: Track, time: number): Position => {
+  const place = firstAtLeast(at, Math.floor(time) + 1, 0, at.length) - 1;
+  return place < 0 ? NO_WRITES : { branch: branch[place] as number, count: count[place] as number };
+};
+
+/** The last position in each branch on the way to `position`, from the root on. */
+export const pathTo = (branches: readonly Branch[], position: Position): readonly Position[] => {
+  const path: Position[] = [];
+  for (let step = position; step.branch !== ROOT;) {
+    path.unshift(step);
+    const { parent, base } = branches[step.branch] as Branch;
+    step = { branch: parent, count: base };
+  }
+  return path;
+};
+
+/** The number of writes that two positions have in common. */
+export const sharedWrites = (branches: readonly Branch[], one: Position, other: Position): number => {
+  const others = pathTo(branches, other);
+  return pathTo(branches, one).reduce((shared, { branch, count }, place) => {
+    const beside = others[place];
+    return beside?.branch === branch ? Math.min(count, beside.count) : shared;
+  }, 0);
+};
+
+class OpenTrack implements Track {
+  readonly at: number[] = [];
+  readonly branch: number[] = [];
+  readonly count: number[] = [];
+  last: Position = NO_WRITES;
+
+  move(at: number, position: Position): void {
+    if (position.branch === this.last.branch && position.count === this.last.count) return;
+    this.last = position;
+    this.at.push(at);
+    this.branch.push(position.branch);
+    this.count.push(position.count);
+  }
+}
+
+const closed = ({ at, branch, count }: OpenTrack): Track => ({ at, branch, count });
+
+/** The stream under one replication ID. */
+interface History {
+  readonly parent: History | null;
+  /** The offset at which it begins, and the data there. */
+  readonly from: number;
+  readonly start: Position;
+  /** The end offsets of its own writes, and their branch. */
+  readonly offsets: number[];
+  branch: number;
+}
+
+const resolve = (history: History | null | undefined, offset: number): Position => {
+  let own = history ?? null;
+  while (own !== null && own.parent !== null && offset < own.from) own = own.parent;
+  if (own === null) return NO_WRITES;
+  const writes = firstAtLeast(own.offsets, offset + 1, 0, own.offsets.length);
+  return writes === 0 ? own.start : { branch: own.branch, count: own.start.count + writes };
+};
+
+class OpenNode {
+  readonly memory: OpenTrack = new OpenTrack();
+  readonly disk: OpenTrack = new OpenTrack();
+  history: History | null = null;
+  isReplica = false;
+  rdb: Position = NO_WRITES;
+  aof: Position = NO_WRITES;
+}
+
+const SYNCED = hashText('synced');
+
+class Builder {
+  readonly branches: Branch[] = [];
+  readonly longest: OpenTrack = new OpenTrack();
+  private readonly histories: Map<string, History> = new Map();
+
+  /** The recording keeps only the offset of frequent notes: their replication ID is the node's current one. */
+  apply(node: OpenNode, recording: Recording, row: number): void {
+    const [at, offset] = [recording.rows.at[row] as number, recording.rows.a[row] as number];
+    const word = recording.word(row);
+    if (word === 'write') this.write(node, recording.nodeName(row), at, offset);
+    else if (word === 'stream' && node.isReplica) node.memory.move(at, resolve(node.history, offset));
+    else if (word === 'logged' && recording.rows.b[row] === SYNCED) node.aof = resolve(node.history, offset);
+    const note = recording.detail(row)?.['note'] as Note | undefined;
+    if (note?.kind === 'role') node.isReplica = note.role === 'replica';
+    else if (note?.kind === 'saved') node.rdb = resolve(this.histories.get(note.id), note.offset);
+    else if (note?.kind === 'history') this.adopt(node, at, note);
+    // Branches are numbered in the order of their creation, so the later file has the larger number.
+    const { rdb, aof } = node;
+    node.disk.move(at, (rdb.branch - aof.branch || rdb.count - aof.count) > 0 ? rdb : aof);
+  }
+
+  private write({ history, isReplica, memory }: OpenNode, author: string, at: number, offset: number): void {
+    // What a writable replica executes is not part of the stream.
+    if (history === null || isReplica) return;
+    if (history.offsets.length === 0)
+      history.branch = this.branches.push({ author, parent: history.start.branch, base: history.start.count }) - 1;
+    const position = { branch: history.branch, count: history.start.count + history.offsets.push(offset) };
+    memory.move(at, position);
+    if (position.count > this.longest.last.count) this.longest.move(at, position);
+  }
+
+  private adopt(node: OpenNode, at: number, { reason, id, offset, parent, parentOffset }: HistoryNote): void {
+    if (reason === 'emptied') node.history = null;
+    else {
+      const before = this.histories.get(parent ?? '') ?? null;
+      const start =
+        reason === 'load' && before === null
+          ? { branch: this.branches.push({ author: '', parent: ROOT, base: 0 }) - 1, count: 0 }
+          : resolve(before, parentOffset);
+      node.history = this.histories.get(id) ?? { parent: before, from: offset, start, offsets: [], branch: ROOT };
+      this.histories.set(id, node.history);
+    }
+    const position = resolve(node.history, offset);
+    node.memory.move(at, position);
+    // A start shows what the files really held.
+    if (reason !== 'start' && reason !== 'load') return;
+    for (const file of ['rdb', 'aof'] as const)
+      if (sharedWrites(this.branches, node[file], position) < node[file].count) node[file] = position;
+  }
+}
+
+export const buildWriteTree = (recording: Recording, lanes: readonly Lane[]): WriteTree => {
+  const nodes = new Map(lanes.filter(({ kind }) => kind === 'data').map(({ name }) => [name, new OpenNode()]));
+  const byIndex = recording.nodes.map((name) => nodes.get(name));
+  const builder = new Builder();
+  const { rows, count } = recording;
+  for (let row = 0; row < count; row++) {
+    const node = byIndex[rows.node[row] as number];
+    if (node === undefined) continue;
+    if (rows.kind[row] === KIND.note) builder.apply(node, recording, row);
+    else if (rows.kind[row] === KIND.start) {
+      node.history = null;
+      node.isReplica = false;
+      node.memory.move(rows.at[row] as number, NO_WRITES);
+    }
+  }
+  return {
+    branches: builder.branches,
+    longest: closed(builder.longest),
+    nodes: [...nodes].map(([node, { memory, disk }]) => ({ node, memory: closed(memory), disk: closed(disk) })),
+  };
+};
+
+/** The same tree with positions only at multiples of `stepMicros`, for a recording that must be small. */
+export const thinned = (tree: WriteTree, stepMicros: number): WriteTree => {
+  const thin = (track: Track): Track => {
+    const made = new OpenTrack();
+    for (let at = 0; at < (track.at.at(-1) ?? 0) + stepMicros; at += stepMicros) made.move(at, positionAt(track, at));
+    return closed(made);
+  };
+  return {
+    branches: tree.branches,
+    longest: thin(tree.longest),
+    nodes: tree.nodes.map(({ node, memory, disk }) => ({ node, memory: thin(memory), disk: thin(disk) })),
+  };
+};
