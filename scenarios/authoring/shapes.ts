@@ -10,26 +10,34 @@ export type Shape = (typeof SHAPES)[number];
 const DETECTION_MS = 2000;
 const FAILOVER_TIMEOUT_MS = 5000;
 /** Redis would wait 5 s for further replicas before each full sync. */
-const directives = [['repl-diskless-sync-delay', '0']];
+const DIRECTIVES = [['repl-diskless-sync-delay', '0']];
 
 export const isShape = (name: string): name is Shape => SHAPES.some((shape) => shape === name);
 
+/** Changes to a shape. Those that do not apply to it are ignored. */
+export interface ShapeOptions {
+  readonly primaries?: number;
+  /** Of each primary. */
+  readonly replicas?: number;
+  readonly sentinels?: number;
+  readonly quorum?: number;
+  /** `down-after-milliseconds` or `cluster-node-timeout`. */
+  readonly detectionMs?: number;
+  /** Further directives of every data node. */
+  readonly directives?: readonly (readonly string[])[];
+}
+
 /** Data nodes are named `n1`, `n2`, …, and sentinels `s1`, `s2`, …. Nothing is persisted or restarted. */
-export const shapeTopology = (shape: Shape): Topology => {
+export const shapeTopology = (shape: Shape, options: ShapeOptions = {}): Topology => {
+  const { primaries = 3, replicas = shape === 'cluster' ? 1 : 2, sentinels = 3, quorum = 2 } = options;
+  const { detectionMs = DETECTION_MS } = options;
+  const directives = [...DIRECTIVES, ...(options.directives ?? [])];
   if (shape === 'sentinel') {
-    const timeouts = { downAfterMs: DETECTION_MS, failoverTimeoutMs: FAILOVER_TIMEOUT_MS };
-    return sentinelTopology({
-      name: shape,
-      replicas: 2,
-      sentinels: 3,
-      quorum: 2,
-      placement: 'apart',
-      directives,
-      ...timeouts,
-    });
+    const timeouts = { downAfterMs: detectionMs, failoverTimeoutMs: FAILOVER_TIMEOUT_MS };
+    return sentinelTopology({ name: shape, replicas, sentinels, quorum, placement: 'apart', directives, ...timeouts });
   }
   if (shape === 'cluster')
-    return clusterTopology({ name: shape, primaries: 3, replicasEach: 1, nodeTimeoutMs: DETECTION_MS, directives });
-  const replicas = shape === 'standalone' ? [] : ['n2', 'n3'].map((name) => ({ name, follows: 'n1', directives }));
-  return topologyOf(shape, [{ name: 'n1', directives }, ...replicas]);
+    return clusterTopology({ name: shape, primaries, replicasEach: replicas, nodeTimeoutMs: detectionMs, directives });
+  const others = Array.from({ length: shape === 'standalone' ? 0 : replicas }, (_, index) => `n${index + 2}`);
+  return topologyOf(shape, [{ name: 'n1', directives }, ...others.map((name) => ({ name, follows: 'n1', directives }))]);
 };

@@ -249,9 +249,9 @@ interface Families {
   readonly count: number;
 }
 
-const familiesOf = ({ beliefs, names, board, faults }: BoardSource, lanes: readonly Lane[]): Families => {
+const familiesOf = ({ beliefs, names, board, faults, endAt }: BoardSource, lanes: readonly Lane[]): Families => {
   // Just before the first fault, when a cluster has assigned its replicas.
-  const at = faults.length === 0 ? (board.story[0]?.at ?? 0) : Math.min(...faults.map(({ from }) => from)) - 1;
+  const at = faults.length === 0 ? (board.story[0]?.at ?? endAt - 1) : Math.min(...faults.map(({ from }) => from)) - 1;
   const known = new Map(names);
   const of = new Map(
     lanes

@@ -29,7 +29,7 @@ const ENDED = 2;
 
 export const buildFaults = (
   recording: Recording,
-  { strikes }: RunReport,
+  { strikes }: Pick<RunReport, 'strikes'>,
   lanes: readonly Lane[],
 ): readonly FaultSpan[] => {
   const begun = new Map<number, number>();

@@ -112,7 +112,7 @@ export const buildLanes = (recording: Recording, scenario: ExpandedScenario): re
   const { topology, workload } = scenario;
   const zoneOf = new Map(topology.machines.map(({ name, zone }) => [name, zone]));
   const open = [
-    ...[...workload.clients, ...(workload.apps ?? [])].map(
+    ...[...workload.clients, ...(workload.apps ?? []), ...(workload.outside ?? [])].map(
       ({ name, zone }) => new OpenLane(name, 'client', name, zone),
     ),
     ...workload.probes.map(({ name, zone }) => new OpenLane(name, 'probe', name, zone)),

@@ -9,21 +9,25 @@ import {
   SetReply,
   Status,
   VerbatimReply,
+  quote,
 } from '../../engine/index.ts';
 
 /** Texts with line feeds (INFO) come as they are; lists are numbered, nested ones indented. */
 export const replyText = (reply: Reply, indent: string = ''): string => {
   if (reply === null) return '(nil)';
   if (typeof reply === 'number' || typeof reply === 'bigint') return `(integer) ${reply}`;
-  if (typeof reply === 'string') return reply.includes('\n') ? reply.replace(/\r/g, '') : JSON.stringify(reply);
+  if (typeof reply === 'string') return isReport(reply) ? reply.replace(/\r/g, '') : quote(reply);
   if (reply instanceof Status) return reply.text;
   if (reply instanceof ErrorReply) return `(error) ${reply.text}`;
   if (reply instanceof MapReply) return listText(reply.entries.flat(), indent);
   if (reply instanceof SetReply || reply instanceof PushReply) return listText(reply.items, indent);
-  if (reply instanceof DoubleReply || reply instanceof BooleanReply || reply instanceof VerbatimReply)
-    return JSON.stringify(reply);
+  if (reply instanceof DoubleReply) return `(double) ${String(reply.value).replace('Infinity', 'inf')}`;
+  if (reply instanceof BooleanReply) return `(${reply.value})`;
+  if (reply instanceof VerbatimReply) return reply.text.replace(/\r/g, '');
   return Array.isArray(reply) ? listText(reply as readonly Reply[], indent) : '(nil)';
 };
+
+const isReport = (text: string): boolean => text.includes('\n') && !/[^\r\n -~]/.test(text);
 
 const listText = (items: readonly Reply[], indent: string): string => {
   if (items.length === 0) return '(empty array)';

@@ -387,7 +387,7 @@ const stepsOf = ({ rows, count }: Recording): Float64Array => {
   );
 };
 
-const beliefsOf = ({ recording, scenario: { topology } }: Played, slot: number): readonly Belief[] =>
+export const beliefsOf = ({ recording, scenario: { topology } }: Pick<Played, 'scenario' | 'recording'>, slot: number): readonly Belief[] =>
   buildBeliefs(
     recording,
     slot,

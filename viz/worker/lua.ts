@@ -20,7 +20,7 @@ export const createLuaEngine: CreateScriptEngine = (services) => {
 
 type Maybe<Made> = Made | Promise<Made>;
 
-const load = async (): Promise<void> => {
+export const loadLua = async (): Promise<void> => {
   loaded = (await import('../../engine/scripting/luaEngine.ts')).createLuaEngine;
 };
 
@@ -28,7 +28,7 @@ const load = async (): Promise<void> => {
 export const withLua = <Made>(work: () => Maybe<Made>): Maybe<Made> => {
   const again = (error: unknown): Promise<Made> => {
     if (!(error instanceof LuaNotLoaded)) throw error;
-    return load().then(work);
+    return loadLua().then(work);
   };
   try {
     const made = work();
@@ -40,4 +40,4 @@ export const withLua = <Made>(work: () => Maybe<Made>): Maybe<Made> => {
 
 /** `again` begins anew what `error` stopped; null: it was stopped by something else. */
 export const afterLua = <Made>(error: unknown, again: () => Maybe<Made>): Promise<Made> | null =>
-  error instanceof LuaNotLoaded ? load().then(again) : null;
+  error instanceof LuaNotLoaded ? loadLua().then(again) : null;

@@ -312,7 +312,8 @@ export class Ledger {
     return members;
   }
 
-  private holds(view: NodeView, write: WriteRecord): boolean {
+  /** Whether the node has the write in memory now. */
+  holds(view: NodeView, write: WriteRecord): boolean {
     return view.id !== null && view.leftOut(write) === null && this.moves.holds(view.id, view.offset, write);
   }
 }

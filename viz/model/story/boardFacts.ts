@@ -39,6 +39,9 @@ const appsOf = ({ report: { apps = [] } }: StorySource): readonly BoardApp[] =>
 
 const CLUSTER_ID = /^[0-9a-f]{40}$/;
 
+export const slotsOf = (recording: Played['recording'], names: StorySource['names']): readonly OwnedSlots[] =>
+  buildOwnedSlots(recording, new Map(names.filter(([place]) => CLUSTER_ID.test(place)).map(([id, node]) => [node, id])));
+
 export const buildBoard = (
   { recording, scenario }: Pick<Played, 'recording' | 'scenario'>,
   columns: OperationColumns,
@@ -59,9 +62,6 @@ export const buildBoard = (
     writes: buildWriteTree(recording, source.lanes),
     suspicions: buildSuspicions(recording, scenario),
     conditions: buildConditions(recording, scenario, source.faults),
-    slots: buildOwnedSlots(
-      recording,
-      new Map(source.names.filter(([place]) => CLUSTER_ID.test(place)).map(([id, node]) => [node, id])),
-    ),
+    slots: slotsOf(recording, source.names),
   };
 };

@@ -42,7 +42,8 @@ const NOT_COPIED = /^(?:|PING|\+\w+|REPLCONF.*|PSYNC|SELECT|:|bytes|MASTER|ROLE|
 /** What a proxy sends of its own. */
 const OF_CHECKS: readonly string[] = ['', 'bytes', 'PING'];
 
-const kindOf = (word: string, from: LaneKind, to: LaneKind): FlightKind | null => {
+/** Null: such a message is not drawn. */
+export const flightKindOf = (word: string, from: LaneKind, to: LaneKind): FlightKind | null => {
   if (word === VOTE) return 'vote';
   if (from === 'client' && to === 'proxy') return word === '' ? null : 'ask';
   if (to !== 'data') return null;
@@ -63,7 +64,7 @@ export const buildFlights = (recording: Recording, lanes: readonly Lane[]): Flig
     const row = messages.row[message] as number;
     const from = messages.from[message] as number;
     const to = rows.node[row] as number;
-    const kind = kindOf(
+    const kind = flightKindOf(
       words[rows.word[row] as number] as string,
       kindOfNode[from] as LaneKind,
       kindOfNode[to] as LaneKind,

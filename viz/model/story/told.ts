@@ -45,7 +45,7 @@ export const toldApp = ({ nodes, endAt, rows, messages, messageCount, words }: R
 /** Places in `FATES`, and one more. */
 const [OK, FAILED, UNANSWERED] = [1, 2, 3];
 
-const columnAt = (at: number, endAt: number): number =>
+export const columnAt = (at: number, endAt: number): number =>
   Math.min(TOLD_COLUMNS - 1, Math.max(0, Math.floor((at / (endAt + 1)) * TOLD_COLUMNS)));
 
 /** Place in `FATES` and one more of what it heard last, from one time to another, virtual microseconds; 0: nothing. */

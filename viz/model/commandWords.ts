@@ -1,0 +1,40 @@
+/** What a console knows of Redis's commands: their names for completion, and whether they change anything. */
+import { SENTINEL_COMMANDS } from '../../engine/protocol/sentinelNames.ts';
+import { COMMAND_FACTS } from '../../engine/server/catalogue/commandFacts.ts';
+
+/** ACL categories by name, such as `config|set`. */
+const CATEGORIES: ReadonlyMap<string, readonly string[]> = new Map(
+  COMMAND_FACTS.map((fact) => {
+    const [name = '', categories = ''] = fact.split(';');
+    return [name, categories.trim().split(' ')];
+  }),
+);
+
+/** Administrative commands that only report. */
+const REPORTS =
+  /^(?:role|lastsave|(?:slowlog|latency)\|(?!reset).*|.*\|(?:get.*|list|help|info.*|log|users|ckquorum|myid|masters?|replicas|slaves|sentinels|count-failure-reports))$/;
+
+/** `write`: it may change data. `control`: it may change a server's configuration, role or process. */
+export const categoriesOf = (argv: readonly string[]): readonly ('write' | 'control')[] => {
+  const [first = '', second = ''] = argv.map((word) => word.toLowerCase());
+  const name = first === 'sentinel' || CATEGORIES.has(`${first}|${second}`) ? `${first}|${second}` : first;
+  const categories = first === 'sentinel' ? ['admin'] : (CATEGORIES.get(name) ?? []);
+  return [
+    ...(categories.includes('write') || categories.includes('scripting') ? (['write'] as const) : []),
+    ...(categories.includes('admin') && !REPORTS.test(name) ? (['control'] as const) : []),
+  ];
+};
+
+/** Offered first. */
+const COMMON: readonly string[] = ['set', 'get', 'del', 'incr', 'info', 'role', 'wait', 'keys', 'sentinel', 'cluster'];
+
+/** The lines that complete the command or subcommand at the end of `line`. */
+export const completionsOf = (line: string, isSentinel: boolean): readonly string[] => {
+  const typed = line.trimStart().toLowerCase().replace(/ +/, '|');
+  if (typed === '') return [];
+  const names = isSentinel ? SENTINEL_COMMANDS : [...CATEGORIES.keys()];
+  const found = names.filter((name) => name.startsWith(typed) && name.includes('|') === typed.includes('|'));
+  return [...COMMON.filter((name) => found.includes(name)), ...found.filter((name) => !COMMON.includes(name))].map(
+    (name) => `${name.replace('|', ' ').toUpperCase()} `,
+  );
+};

@@ -1,0 +1,18 @@
+/** The challenges of the sandbox, from easy to hard. `grade.ts` has their conditions. */
+import { STARTS, type Setup } from './setup.ts';
+
+export interface Challenge {
+  readonly name: 'failover' | 'lose' | 'wipe' | 'stall' | 'fence' | 'survive';
+  /** `play`: the user's moves on this deployment are graded. `build`: the user's deployment is tried with fixed faults. */
+  readonly kind: 'play' | 'build';
+  readonly setup: Setup;
+}
+
+export const CHALLENGES: readonly Challenge[] = [
+  { name: 'failover', kind: 'play', setup: STARTS.sentinel },
+  { name: 'lose', kind: 'play', setup: STARTS.sentinel },
+  { name: 'wipe', kind: 'play', setup: STARTS.sentinel },
+  { name: 'stall', kind: 'play', setup: STARTS.cluster },
+  { name: 'fence', kind: 'build', setup: { ...STARTS.sentinel, replicas: 1 } },
+  { name: 'survive', kind: 'build', setup: { ...STARTS.replication, replicas: 1 } },
+];

@@ -1,0 +1,92 @@
+/** What the page shows of an interactive run at one instant. */
+import type { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
+import type { LiveEvent } from '../../../sim/live/liveEvents.ts';
+import { serverStates } from '../../../sim/live/liveState.ts';
+import type { StrikeReport } from '../../../sim/report.ts';
+import type { BoardSource } from '../story/boardState.ts';
+import type { Exchange } from './consoles.ts';
+import { type Copies, copiesOf, operationsOf } from './copies.ts';
+import { type BoardRecording, liveBoard } from './liveBoard.ts';
+
+export interface Server {
+  readonly name: string;
+  readonly kind: 'redis' | 'sentinel' | 'proxy';
+  readonly state: 'running' | 'paused' | 'down' | 'off';
+  readonly role: 'primary' | 'replica' | null;
+  /** The outside clients that no partition separates from it. */
+  readonly reachedBy: readonly string[];
+}
+
+export interface Shown extends Exchange {
+  /** Null: it is not a write, or no node has executed it. */
+  readonly copies: Copies | null;
+}
+
+export interface Scene {
+  readonly board: BoardSource;
+  readonly servers: readonly Server[];
+  readonly hasPods: boolean;
+  readonly exchanges: readonly Shown[];
+  readonly events: readonly LiveEvent[];
+  readonly strikes: readonly (StrikeReport & { readonly isActive: boolean })[];
+}
+
+export interface Frame {
+  /** Simulated microseconds. */
+  readonly now: number;
+  readonly traceHash: string;
+  /** Null: it is the same as in the last frame. */
+  readonly scene: Scene | null;
+}
+
+/** A scene is rebuilt at least this often, in simulated microseconds. */
+const SCENE_MICROS = 250_000;
+const EVENTS_SHOWN = 100;
+
+export class Frames {
+  private readonly run: InteractiveRun;
+  private readonly recording: BoardRecording;
+  private readonly exchanges: readonly Exchange[] | null;
+  private shown = '';
+
+  constructor(run: InteractiveRun, recording: BoardRecording, exchanges: readonly Exchange[] | null) {
+    this.run = run;
+    this.recording = recording;
+    this.exchanges = exchanges;
+  }
+
+  next(): Frame {
+    const { nowMicros: now, world, events } = this.run;
+    const states = this.exchanges?.map(({ state }) => state);
+    const key = [Math.floor(now / SCENE_MICROS), this.recording.count, events.lastId, states].join();
+    const scene = key === this.shown ? null : this.scene();
+    this.shown = key;
+    return { now, traceHash: world.kernel.hash, scene };
+  }
+
+  scene(): Scene {
+    const { run, recording, exchanges } = this;
+    const { world } = run;
+    const operations = exchanges === null ? null : operationsOf(world, exchanges);
+    const active = world.plan.active();
+    return {
+      board: liveBoard(run, recording, exchanges),
+      servers: serverStates(world).map(({ name, kind, state, role }) => ({
+        name,
+        kind,
+        state,
+        role,
+        reachedBy: world.applications.outside
+          .filter(({ running }) => world.process(name)?.machine.stack.isCutFrom(running.machine.stack) === false)
+          .map((client) => client.name),
+      })),
+      hasPods: world.scenario.topology.machines.some(({ name }) => recording.gauges.changesOf('pod', name).length > 0),
+      exchanges: (exchanges ?? []).map((exchange) => {
+        const operation = operations?.get(exchange);
+        return { ...exchange, copies: operation === undefined ? null : copiesOf(world, operation) };
+      }),
+      events: run.events.all.filter(({ type }) => type !== 'fault').slice(-EVENTS_SHOWN),
+      strikes: world.plan.reports().map((strike, index) => ({ ...strike, isActive: active[index] === true })),
+    };
+  }
+}

@@ -1,0 +1,187 @@
+/** Grades a challenge by simulation: it replays the user's moves, or tries the user's deployment with fixed faults. */
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { describeOperation } from '../../../sim/client/history.ts';
+import type { Step } from '../../../sim/live/steps.ts';
+import { categoriesOf } from '../commandWords.ts';
+import type { Challenge } from './challenges.ts';
+import { copiesOf } from './copies.ts';
+import type { Shown } from './frame.ts';
+import { Sandbox } from './sandbox.ts';
+import { END_MICROS, type Script, newScript } from './script.ts';
+import { CONSOLES, type Setup, isSameSetup } from './setup.ts';
+
+export type ConditionName =
+  | 'sameSetup'
+  | 'noAdmin'
+  | 'wroteFirst'
+  | 'elected'
+  | 'wroteAfter'
+  | 'noneLost'
+  | 'networkOnly'
+  | 'oneLost'
+  | 'oneNode'
+  | 'everywhereLost'
+  | 'twoKills'
+  | 'staysDown'
+  | 'noCluster'
+  | 'fenced'
+  | 'majorityWrites'
+  | 'replicaDown'
+  | 'primaryKilled'
+  | 'sentinelAndPrimary'
+  | 'primaryRestarted';
+
+export interface Condition {
+  readonly name: ConditionName;
+  readonly isMet: boolean;
+  /** The session that decided it, if that is not the user's own. */
+  readonly trial?: Script;
+}
+
+const SECOND = 1_000_000;
+/** How long a deployment may take to accept writes again, and how long an outage must last. */
+const RECOVERY_SECONDS = 15;
+const FENCE_SECONDS = 5;
+const NETWORK: readonly string[] = ['partition', 'heal', 'repair', 'clog', 'jitter', 'lossy', 'bandwidth', 'reset'];
+const [CLI1, CLI2] = CONSOLES;
+
+const pass = (sandbox: Sandbox, seconds: number): void => sandbox.goTo(sandbox.run.nowMicros + seconds * SECOND);
+
+const isAcknowledged = ({ state, copies }: Shown): boolean => state === 'ok' && copies !== null;
+
+const write = (sandbox: Sandbox, client: string, node: string): Shown => {
+  sandbox.act({ client, node, argv: ['SET', `key:${sandbox.script.moves.length}`, 'value'] });
+  pass(sandbox, 0.1);
+  return sandbox.frames.scene().exchanges.at(-1) as Shown;
+};
+
+/** Whether any running primary that the client can reach acknowledges a write. */
+const canWrite = (sandbox: Sandbox, client: string): boolean =>
+  sandbox.frames
+    .scene()
+    .servers.filter(({ role, reachedBy }) => role === 'primary' && reachedBy.includes(client))
+    .some(({ name }) => isAcknowledged(write(sandbox, client, name)));
+
+const stepsOf = ({ moves }: Script): readonly (Step & { readonly at: number })[] =>
+  moves.flatMap((move) => ('step' in move ? [{ ...move.step, at: move.at }] : []));
+
+/** Commands such as REPLICAOF, SHUTDOWN and DEBUG would be faults by other means. */
+const usesAdmin = (script: Script): boolean =>
+  script.moves.some((move) => 'argv' in move && categoriesOf(move.argv).includes('control')) ||
+  stepsOf(script).some((step) => ['command', 'promote', 'follow'].includes(step.do));
+
+const failover = (script: Script): readonly Condition[] => {
+  const sandbox = new Sandbox(script);
+  const { events, exchanges } = sandbox.frames.scene();
+  const promoted = events.find(({ type }) => type === 'promoted');
+  const at = (promoted?.atMs ?? Infinity) * MICROS_PER_MS;
+  const written = exchanges.filter(isAcknowledged);
+  const { ledger } = sandbox.run.finish();
+  return [
+    { name: 'wroteFirst', isMet: written.some((one) => one.at < at) },
+    { name: 'elected', isMet: promoted !== undefined && events.some(({ type }) => type === 'elected') },
+    { name: 'wroteAfter', isMet: written.some((one) => one.at >= at && one.node === promoted?.node) },
+    { name: 'noneLost', isMet: ledger.lost + ledger.unknown === 0 },
+  ];
+};
+
+const lose = (script: Script): readonly Condition[] => [
+  { name: 'networkOnly', isMet: stepsOf(script).every((step) => NETWORK.includes(step.do)) },
+  { name: 'oneLost', isMet: new Sandbox(script).run.finish().ledger.lost > 0 },
+];
+
+const wipe = (script: Script): readonly Condition[] => {
+  const steps = stepsOf(script).filter((step) => step.do !== 'repair' || step.target !== undefined);
+  const { world } = new Sandbox({ ...script, now: steps[0]?.at ?? script.now }).run;
+  const everywhere = world.history.operations
+    .filter((operation) => copiesOf(world, operation)?.holders.length === world.views.length)
+    .map((operation) => `${operation.client} ${describeOperation(operation)}`);
+  const { lostWrites } = new Sandbox(script).run.finish().ledger;
+  return [
+    {
+      name: 'oneNode',
+      isMet: steps.length > 0 && steps.every(({ target }) => target !== undefined && target === steps[0]?.target),
+    },
+    { name: 'everywhereLost', isMet: lostWrites.some((one) => everywhere.includes(`${one.client} ${one.operation}`)) },
+  ];
+};
+
+const stall = (script: Script): readonly Condition[] => {
+  const steps = stepsOf(script);
+  const sandbox = new Sandbox({ ...script, now: Math.min(script.now, END_MICROS - 2 * RECOVERY_SECONDS * SECOND) });
+  // One move, so that later ones are not replayed.
+  sandbox.act({ client: CLI1, node: 'n1', argv: [] });
+  pass(sandbox, RECOVERY_SECONDS);
+  const running = sandbox.frames.scene().servers.filter(({ state }) => state === 'running');
+  const replies = running.map(({ name }) => {
+    sandbox.act({ client: CLI1, node: name, argv: [] });
+    return write(sandbox, CLI1, name).reply;
+  });
+  return [
+    { name: 'twoKills', isMet: steps.length <= 2 && steps.every((step) => step.do === 'kill') },
+    {
+      name: 'staysDown',
+      isMet: replies.every((reply) => reply.startsWith('(error) CLUSTERDOWN')),
+      trial: sandbox.script,
+    },
+  ];
+};
+
+/** Writes once, injects the steps, waits, and asks `isMet`, which may finish the run. */
+const trial = (
+  name: ConditionName,
+  setup: Setup,
+  steps: readonly Step[],
+  seconds: number,
+  isMet: (sandbox: Sandbox) => boolean,
+): Condition => {
+  const sandbox = new Sandbox(newScript(setup));
+  const hasWritten = isAcknowledged(write(sandbox, CLI1, 'n1'));
+  pass(sandbox, 2);
+  for (const step of steps) sandbox.act({ step });
+  pass(sandbox, seconds);
+  return { name, isMet: isMet(sandbox) && hasWritten, trial: sandbox.script };
+};
+
+/** Some primary acknowledges a write, and has the one from before the fault. */
+const survives = (sandbox: Sandbox): boolean => {
+  if (!canWrite(sandbox, CLI2)) return false;
+  const { exchanges } = sandbox.frames.scene();
+  return exchanges[0]?.copies?.holders.includes(exchanges.at(-1)?.node ?? '') === true;
+};
+
+const kill = (target: string): Step => ({ do: 'kill', target });
+
+const fence = ({ setup }: Script): readonly Condition[] => {
+  const isolate: Step = { do: 'partition', with: { groups: [['n1', CLI1]] } };
+  return [
+    trial('fenced', setup, [isolate], FENCE_SECONDS, (sandbox) => !canWrite(sandbox, CLI1)),
+    trial('majorityWrites', setup, [isolate], RECOVERY_SECONDS, survives),
+    setup.replicas === 0
+      ? { name: 'replicaDown', isMet: false }
+      : trial('replicaDown', setup, [kill('n2')], RECOVERY_SECONDS, survives),
+  ];
+};
+
+const survive = ({ setup }: Script): readonly Condition[] => [
+  trial('primaryKilled', setup, [kill('n1')], RECOVERY_SECONDS, survives),
+  trial('sentinelAndPrimary', setup, [...(setup.sentinels > 0 ? [kill('s1')] : []), kill('n1')], RECOVERY_SECONDS, survives),
+  trial('primaryRestarted', setup, [{ ...kill('n1'), forMs: 100 }], RECOVERY_SECONDS, survives),
+];
+
+const GRADERS: Readonly<Record<Challenge['name'], (script: Script) => readonly Condition[]>> = {
+  failover,
+  lose,
+  wipe,
+  stall,
+  fence,
+  survive,
+};
+
+/** The challenge is solved if all conditions are met. Moves after the time that is shown do not count. */
+export const grade = ({ name, kind, setup }: Challenge, whole: Script): readonly Condition[] => {
+  const script = { ...whole, moves: whole.moves.filter(({ at }) => at < whole.now) };
+  if (kind === 'build') return script.setup.isCluster ? [{ name: 'noCluster', isMet: false }] : GRADERS[name](script);
+  if (!isSameSetup(setup, script.setup)) return [{ name: 'sameSetup', isMet: false }];
+  return [...GRADERS[name](script), { name: 'noAdmin', isMet: !usesAdmin(script) }];
+};

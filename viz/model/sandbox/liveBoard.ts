@@ -1,0 +1,119 @@
+/** What the board draws of a run that is still going. */
+import type { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { TraceRecord } from '../../../sim/trace/traceEvent.ts';
+import { allProcesses } from '../../../sim/topology/proxies.ts';
+import type { Belief } from '../beliefs.ts';
+import { buildFaults } from '../faults.ts';
+import { type LaneKind, buildLanes } from '../lanes.ts';
+import { buildConditions } from '../mechanism/conditions.ts';
+import { buildSuspicions } from '../mechanism/suspicions.ts';
+import { buildWriteTree } from '../mechanism/writeTree.ts';
+import { FATES } from '../operations.ts';
+import { namesOf } from '../processNames.ts';
+import { Recording } from '../recording.ts';
+import { slotsOf } from '../story/boardFacts.ts';
+import type { BoardSource } from '../story/boardState.ts';
+import { buildFlights, flightKindOf } from '../story/flights.ts';
+import { TOLD_COLUMNS, type Told, columnAt, toldApp } from '../story/told.ts';
+import { beliefsOf } from '../theatre.ts';
+import type { Exchange } from './consoles.ts';
+
+const DRAWN: ReadonlySet<string> = new Set(['start', 'kill', 'exit', 'power', 'pause', 'unpause', 'fault', 'action', 'note']);
+
+/**
+ * Keeps only the records that the board draws: it is rebuilt several times a second, and nearly all records are timers
+ * and pings. Rows are renumbered, so causes cannot be followed.
+ */
+export class BoardRecording extends Recording {
+  /** States that have not ended are drawn until this time. */
+  horizon = 0;
+  private readonly kinds: ReadonlyMap<string, LaneKind>;
+
+  constructor({ topology, workload }: ResolvedScenario) {
+    super();
+    this.kinds = new Map<string, LaneKind>([
+      ...allProcesses(topology).map(({ name, kind }) => [name, kind === 'redis' ? 'data' : kind] as const),
+      ...[...workload.clients, ...(workload.outside ?? [])].map(({ name }) => [name, 'client'] as const),
+    ]);
+  }
+
+  override get endAt(): number {
+    return this.horizon;
+  }
+
+  override record(record: TraceRecord): void {
+    if (this.isDrawn(record)) super.record({ ...record, id: this.count + 1, parent: 0 });
+    else this.gauges.sample(record.at);
+  }
+
+  private isDrawn({ kind, node, detail }: TraceRecord): boolean {
+    if (kind !== 'segment') return DRAWN.has(kind);
+    const [from = 'other', to = 'other'] = [this.kinds.get(String(detail?.['from'])), this.kinds.get(node)];
+    return to === 'client' || flightKindOf(String(detail?.['message']), from, to) !== null;
+  }
+}
+
+/** How long a board stays right if nothing happens, in simulated microseconds. */
+const AHEAD_MICROS = 1_000_000;
+
+/** `exchanges`: of the consoles; null if the clients are not consoles. */
+export const liveBoard = (
+  { world, nowMicros }: InteractiveRun,
+  recording: BoardRecording,
+  exchanges: readonly Exchange[] | null,
+): BoardSource => {
+  const { scenario } = world;
+  const endAt = (recording.horizon = nowMicros + AHEAD_MICROS);
+  const strikes = world.plan.reports();
+  const played = { recording, scenario: { ...scenario, plan: strikes.map(({ entry }) => entry) } };
+  const lanes = buildLanes(recording, scenario);
+  const faults = buildFaults(recording, { strikes }, lanes);
+  const names = namesOf(played);
+  const clients = lanes.filter(({ kind }) => kind === 'client').map(({ name }) => name);
+  const own = (client: string): readonly Exchange[] => exchanges?.filter((one) => one.client === client) ?? [];
+  return {
+    lanes,
+    faults,
+    names: [...names, ...lanes.map(({ name }) => [name, name] as const)],
+    endAt,
+    nodes: recording.nodes,
+    // A timeout is only known when it has expired.
+    timers: [],
+    beliefs: [...beliefsOf(played, 0), ...(exchanges === null ? [] : clients).map((name) => usedBy(name, own(name), endAt))],
+    board: {
+      story: [],
+      apps: [],
+      outageMs: 0,
+      told: clients.map((name) => (exchanges === null ? toldApp(recording, name) : toldTo(name, own(name), endAt))),
+      flights: buildFlights(recording, lanes),
+      writes: buildWriteTree(recording, lanes),
+      suspicions: buildSuspicions(recording, scenario),
+      conditions: buildConditions(recording, played.scenario, faults),
+      slots: slotsOf(recording, names),
+    },
+  };
+};
+
+/** A console is drawn connected to the node of its last command. */
+const usedBy = (believer: string, exchanges: readonly Exchange[], endAt: number): Belief => ({
+  believer,
+  spans: exchanges.map(({ node, redirects, at }, index) => ({
+    primary: redirects.at(-1) ?? node,
+    from: at,
+    to: exchanges[index + 1]?.at ?? endAt,
+    row: 0,
+  })),
+});
+
+const FATE_OF = { ok: 'acknowledged', error: 'failed', closed: 'failed', waiting: 'unknown' } as const;
+
+const toldTo = (client: string, exchanges: readonly Exchange[], endAt: number): Told => {
+  const strip = new Uint8Array(TOLD_COLUMNS);
+  for (const { at, endedAt, state } of exchanges) {
+    const last = columnAt(endedAt ?? endAt, endAt);
+    strip.fill(FATES.indexOf('unknown') + 1, columnAt(at, endAt), last);
+    strip[last] = FATES.indexOf(FATE_OF[state]) + 1;
+  }
+  return { client, strip };
+};

@@ -1,0 +1,102 @@
+/**
+ * Everything that was done in a sandbox. It reproduces the session, and is what a share link holds.
+ *
+ * Always holds: a script that `readScript` returns is bounded in time, in size and in its deployment.
+ */
+import { isBytes } from '../../../engine/core/bytes.ts';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import type { Step } from '../../../sim/live/steps.ts';
+import { ANYTHING, TEXT, count, listOf, record } from '../../../sim/schema/stored.ts';
+import { readAs } from '../../../sim/schema/readField.ts';
+import { CONSOLES, type Count, PERSISTENCES, type Setup, boundsOf, serversOf } from './setup.ts';
+
+/** A command at a console. Without words, the console closes its connection to the node. */
+export interface Typed {
+  readonly client: string;
+  readonly node: string;
+  readonly argv: readonly string[];
+}
+
+export type Deed = { readonly step: Step } | Typed;
+
+/** `at`: simulated microseconds. */
+export type Move = Deed & { readonly at: number };
+
+export interface Script {
+  readonly setup: Setup;
+  /** In chronological order. */
+  readonly moves: readonly Move[];
+  /** The simulated time that is shown, in microseconds. */
+  readonly now: number;
+}
+
+export const SEED = 1;
+/** A session begins when the deployment has had time to form. */
+export const START_MICROS = 15_000_000;
+export const END_MICROS = 600_000_000;
+export const MOVES_MAX = 500;
+export const COMMAND_LENGTH_MAX = 2000;
+
+export const newScript = (setup: Setup): Script => ({ setup, moves: [], now: START_MICROS });
+
+const TIME = count(START_MICROS, END_MICROS);
+const SCRIPT = record({ setup: ANYTHING, moves: listOf(ANYTHING, MOVES_MAX), now: TIME });
+const STEP = record({ at: TIME, step: ANYTHING });
+const TYPED = record({ at: TIME, client: TEXT, node: TEXT, argv: listOf(ANYTHING, COMMAND_LENGTH_MAX) });
+
+const invalid = (place: string): ScenarioError => new ScenarioError(said`${place}: is not valid in a sandbox`);
+
+const readSetup = (value: unknown): Setup => {
+  const isCluster = (value as Partial<Setup> | null)?.isCluster === true;
+  const counts = Object.entries(boundsOf(isCluster)).map(([name, [min, max]]) => [name as Count, count(min, max)]);
+  const setup = readAs<Setup>(
+    record({ ...Object.fromEntries(counts), isCluster: ANYTHING, persistence: TEXT }),
+    value,
+    'link.setup',
+  );
+  if (!PERSISTENCES.includes(setup.persistence)) throw invalid('link.setup.persistence');
+  return { ...setup, isCluster };
+};
+
+/** Throws `ScenarioError` unless a console of this setup could have sent it. */
+export const checkTyped = ({ client, node, argv }: Typed, setup: Setup, place: string): void => {
+  if (!CONSOLES.some((name) => name === client)) throw invalid(`${place}.client`);
+  if (!serversOf(setup).includes(node)) throw invalid(`${place}.node`);
+  if (!argv.every((word) => typeof word === 'string' && isBytes(word))) throw invalid(`${place}.argv`);
+  if (argv.join(' ').length > COMMAND_LENGTH_MAX)
+    throw new ScenarioError(said`${place}: exceeds ${COMMAND_LENGTH_MAX} characters`);
+};
+
+/** Steps are validated when they are injected. Throws `ScenarioError`. */
+export const readScript = (value: unknown): Script => {
+  const script = readAs<Script>(SCRIPT, value, 'link');
+  const setup = readSetup(script.setup);
+  let lastAt = 0;
+  const moves = script.moves.map((given: unknown, index) => {
+    const place = `link.moves[${index}]`;
+    const isStep = typeof given === 'object' && given !== null && 'step' in given;
+    const move = readAs<Move>(isStep ? STEP : TYPED, given, place);
+    if (move.at <= lastAt) throw invalid(`${place}.at`);
+    lastAt = move.at;
+    if (!('step' in move)) checkTyped(move, setup, place);
+    return move;
+  });
+  return { setup, moves, now: script.now };
+};
+
+/** The same session on another deployment. Moves lose the servers that it lacks, or are dropped with them. */
+export const onSetup = (script: Script, setup: Setup): Script => {
+  const kept = serversOf(setup);
+  const gone = new Set<unknown>(serversOf(script.setup).filter((name) => !kept.includes(name)));
+  const moves = script.moves.flatMap((move): readonly Move[] => {
+    if (!('step' in move)) return gone.has(move.node) ? [] : [move];
+    const { target, with: given = {} } = move.step;
+    if ([target, ...Object.values(given)].some((name) => gone.has(name))) return [];
+    if (!Array.isArray(given['groups'])) return [move];
+    const groups = (given['groups'] as string[][]).map((group) => group.filter((name) => !gone.has(name)));
+    if (groups.some(({ length }) => length === 0)) return [];
+    return [{ ...move, step: { ...move.step, with: { ...given, groups } } }];
+  });
+  return { ...script, setup, moves };
+};

@@ -1,0 +1,72 @@
+/** The deployment of a sandbox, as the few numbers and choices that its user can change. */
+
+export const PERSISTENCES = ['none', 'everysec', 'always'] as const;
+
+export interface Setup {
+  readonly isCluster: boolean;
+  /** Only a cluster has several. */
+  readonly primaries: number;
+  /** Of each primary. */
+  readonly replicas: number;
+  readonly sentinels: number;
+  readonly quorum: number;
+  /** `down-after-milliseconds`, or `cluster-node-timeout`. */
+  readonly timeoutMs: number;
+  /** `min-replicas-to-write` and `min-replicas-max-lag`. */
+  readonly minReplicas: number;
+  readonly maxLagSeconds: number;
+  /** `appendfsync` of the AOF; `none`: there is no AOF. */
+  readonly persistence: (typeof PERSISTENCES)[number];
+}
+
+export type Count = Exclude<keyof Setup, 'isCluster' | 'persistence'>;
+
+const STANDALONE: Setup = {
+  isCluster: false,
+  primaries: 1,
+  replicas: 0,
+  sentinels: 0,
+  quorum: 2,
+  timeoutMs: 2000,
+  minReplicas: 0,
+  maxLagSeconds: 10,
+  persistence: 'none',
+};
+
+export type Start = 'standalone' | 'replication' | 'sentinel' | 'cluster';
+
+/** The deployments of `shapeTopology`. */
+export const STARTS: Readonly<Record<Start, Setup>> = {
+  standalone: STANDALONE,
+  replication: { ...STANDALONE, replicas: 2 },
+  sentinel: { ...STANDALONE, replicas: 2, sentinels: 3 },
+  cluster: { ...STANDALONE, isCluster: true, primaries: 3, replicas: 1 },
+};
+
+export const startOf = ({ isCluster, sentinels, replicas }: Setup): Start =>
+  isCluster ? 'cluster' : sentinels > 0 ? 'sentinel' : replicas > 0 ? 'replication' : 'standalone';
+
+/** Small enough for a phone's stage, and for a browser to simulate faster than real time. */
+export const boundsOf = (isCluster: boolean): Readonly<Record<Count, readonly [min: number, max: number]>> => ({
+  primaries: isCluster ? [3, 4] : [1, 1],
+  replicas: isCluster ? [0, 2] : [0, 4],
+  sentinels: isCluster ? [0, 0] : [0, 5],
+  quorum: [1, 5],
+  timeoutMs: [500, 60_000],
+  minReplicas: [0, 4],
+  maxLagSeconds: [1, 60],
+});
+
+/** The two consoles are clients on machines of their own, so each side of a partition can have one. */
+export const CONSOLES = ['cli1', 'cli2'] as const;
+
+const numbered = (letter: string, count: number): readonly string[] =>
+  Array.from({ length: count }, (_, index) => `${letter}${index + 1}`);
+
+export const serversOf = ({ primaries, replicas, sentinels }: Setup): readonly string[] => [
+  ...numbered('n', primaries * (1 + replicas)),
+  ...numbered('s', sentinels),
+];
+
+export const isSameSetup = (one: Setup, other: Setup): boolean =>
+  (Object.keys(STANDALONE) as (keyof Setup)[]).every((name) => one[name] === other[name]);
