@@ -25,6 +25,7 @@ const ENTRIES: Readonly<Record<string, string>> = {
   fidelityMain: 'scenarios/tools/fidelity/fidelityMain',
   seedWorker: 'scenarios/node/runner/seedWorker',
   samplerWorker: 'scenarios/node/app/watchdog/samplerWorker',
+  silenceWorker: 'scenarios/node/live/silenceWorker',
   claimsWorker: 'scenarios/cli/catalog/claimsWorker',
   clientsMain: 'scenarios/tools/clients/clientsMain',
   clientsWorker: 'scenarios/tools/clients/clientsWorker',

@@ -1,10 +1,11 @@
 /**
- * What `import 'faultline'` gives on Node.js. `docs/library.md` is the manual. Most tests need only seven functions:
+ * What `import 'faultline'` gives on Node.js. `docs/library.md` is the manual. Most tests need only these functions:
  *
  * - `explore` runs a scenario with many seeds, and `expectHolds` throws if one of them failed.
  * - `runScenario` runs it once.
  * - `app` adds your application to the runs.
  * - `deployment` loads your Compose file, Helm values or redis.conf, and `checkDeployment` injects every fault into it.
+ * - `up` serves a deployment on real ports, for tests that make their own connections.
  * - `defineScenario` describes a scenario of your own.
  *
  * `faultline/vitest` and `faultline/matchers` have matchers for their results.
@@ -14,6 +15,7 @@ export { runScenario } from './runScenario.ts';
 export { app } from './app.ts';
 export { deployment } from './deployment.ts';
 export { checkDeployment } from './libraryCheck.ts';
+export { up } from './up.ts';
 export { defineScenario } from '../index.ts';
 
 // Their options and results.
@@ -26,6 +28,13 @@ export type { FailedRun } from './libraryFailure.ts';
 export type { Headroom } from '../check/headroom.ts';
 export type { DatasetSize, Speeds } from '../../sim/topology/size.ts';
 export type { WrittenSize } from '../../sim/topology/sizeFields.ts';
+export type { UpTarget } from './up.ts';
+export type { Shape } from '../authoring/shapes.ts';
+export type { ClientAccess, DeploymentState, LiveDeployment } from '../node/live/liveDeployment.ts';
+export type { LiveResult } from '../node/live/liveResults.ts';
+export type { TlsFiles } from '../node/live/serverTls.ts';
+export type { UpOptions } from '../node/live/upOptions.ts';
+export type { WaitOptions, WaitedFor } from '../node/live/waits.ts';
 export type { FilePath } from './paths.ts';
 export type { SingleRunOptions } from './runScenario.ts';
 export type { ScenarioSource } from './scenarioOf.ts';

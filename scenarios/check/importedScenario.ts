@@ -52,7 +52,7 @@ export const scenarioFor = (deployment: Topology): ResolvedScenario => {
 type Job = Pick<ResolvedScenario, 'teaches' | 'plan' | 'durationMs' | 'settlingMs' | 'expects'>;
 
 /** The first of those that have most processes: what stands beside it has clients of its own. */
-const largestService = (deployment: Topology): Topology => {
+export const largestService = (deployment: Topology): Topology => {
   const services = servicesOf(deployment);
   const largest = services.reduce((most, service) =>
     service.processes.length > most.processes.length ? service : most,

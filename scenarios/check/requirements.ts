@@ -10,16 +10,16 @@
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { groupBy } from '../../sim/groupBy.ts';
-import { type Statement, statement } from '../../sim/outcome/outcome.ts';
+import { type DataLoss, type Measurement, type Statement, statement } from '../../sim/outcome/outcome.ts';
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
 import { extentPhrase, listed } from '../../sim/text/wording.ts';
 import { type Phrase, inWords, phrase } from '../../sim/text/phrase.ts';
-import type { OmissionName } from '../../sim/topology/topology.ts';
+import type { Omission, OmissionName } from '../../sim/topology/topology.ts';
 import { COMPONENT_KINDS, type ComponentKind } from './components.ts';
 import type { Cell } from './failures.ts';
 import { type CheckReport, type CheckRow, isSurvived, lostOf } from './table.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../engine/core/units.ts';
-import { HARM_NAMES, type HarmName } from '../../sim/outcome/appFigures.ts';
+import { HARM_NAMES, type HarmName, type Harms } from '../../sim/outcome/appFigures.ts';
 
 export interface Requirements {
   readonly text: string;
@@ -115,8 +115,7 @@ export const judgeRequirements = (
   const breaches = rows
     .flatMap((row) => breachesOf(requirements, row))
     .sort((left, right) => compareSeverity(right.severity, left.severity));
-  const boundsLoss = requirements.lostMax !== null || requirements.rpoMsMax !== null;
-  const omitted = [...new Set(omissions.map(({ name }) => name))].filter((name) => name !== 'storage' || boundsLoss);
+  const omitted = unaccepted(requirements, omissions);
   const reasons =
     unserved !== undefined
       ? [phrase('require.unserved')]
@@ -157,7 +156,7 @@ const breachesOf = (requirements: Requirements, row: CheckRow): readonly Breach[
     cell,
     outcome: { data, downtime },
   } = row;
-  const [loss, outage] = [lossBreach(requirements, row), downtimeBreach(requirements, row)];
+  const [loss, outage] = [lossBreach(requirements, data, lostOf(row)), downtimeBreach(requirements, row)];
   return [
     ...(loss === null ? [] : [{ cell, reason: loss, severity: lossSeverity(data) }]),
     ...(outage === null ? [] : [{ cell, reason: outage, severity: downtimeSeverity(downtime) }]),
@@ -165,16 +164,35 @@ const breachesOf = (requirements: Requirements, row: CheckRow): readonly Breach[
   ];
 };
 
-const harmBreaches = ({ harmsMax }: Requirements, { cell, app }: CheckRow): readonly Breach[] =>
+/** Why the count of this harm breaks the requirements; null if it does not. */
+export const harmBreach = ({ harmsMax }: Requirements, name: HarmName, harms: Harms = {}): Phrase | null => {
+  const [limit, count = null] = [harmsMax[name], harms[name]];
+  if (limit === undefined || (count !== null && count <= limit)) return null;
+  return count === null ? phrase('require.harmUnknown', { name }) : phrase(`harm.${name}`, { count });
+};
+
+const harmBreaches = (requirements: Requirements, { cell, app }: CheckRow): readonly Breach[] =>
   HARM_NAMES.flatMap((name): readonly Breach[] => {
-    const [limit, count = null] = [harmsMax[name], app?.harms?.[name]];
-    if (limit === undefined || (count !== null && count <= limit)) return [];
-    const reason = count === null ? phrase('require.harmUnknown', { name }) : phrase(`harm.${name}`, { count });
-    return [{ cell, reason, severity: [0, count ?? 0] }];
+    const reason = harmBreach(requirements, name, app?.harms);
+    return reason === null ? [] : [{ cell, reason, severity: [0, app?.harms?.[name] ?? 0] }];
   });
 
-const lossBreach = ({ lostMax, rpoMsMax }: Requirements, row: CheckRow): Phrase | null => {
-  const { data } = row.outcome;
+/** The kinds of omissions that keep the requirements from being met. Storage matters only for loss. */
+export const unaccepted = (
+  { lostMax, rpoMsMax }: Requirements,
+  omissions: readonly Omission[],
+  accepted: readonly OmissionName[] = [],
+): readonly OmissionName[] =>
+  [...new Set(omissions.map(({ name }) => name))].filter(
+    (name) => !accepted.includes(name) && (name !== 'storage' || lostMax !== null || rpoMsMax !== null),
+  );
+
+/** Why this loss, with this share of the writes, breaks the requirements; null if it does not. */
+export const lossBreach = (
+  { lostMax, rpoMsMax }: Requirements,
+  data: Measurement<DataLoss>,
+  share: number,
+): Phrase | null => {
   if (lostMax === null && rpoMsMax === null) return null;
   if (!data.measured) return phrase('require.lossUnknown', { why: data.reason.phrase });
   const { rpoMs } = data.value;
@@ -182,8 +200,8 @@ const lossBreach = ({ lostMax, rpoMsMax }: Requirements, row: CheckRow): Phrase 
   if (rpoMsMax !== null && rpoMs === null) return phrase('require.rpoUnbounded', { extent });
   if (rpoMsMax !== null && rpoMs !== null && rpoMs > rpoMsMax)
     return phrase('require.rpo', { extent, seconds: rpoMs / MS_PER_SECOND });
-  return lostMax !== null && lostOf(row) > lostMax
-    ? phrase('require.lost', { extent, percent: (lostOf(row) * PER_CENT).toFixed(2) })
+  return lostMax !== null && share > lostMax
+    ? phrase('require.lost', { extent, percent: (share * PER_CENT).toFixed(2) })
     : null;
 };
 

@@ -14,6 +14,7 @@ export const EXAMPLES = (): string =>
       ['npx faultline run replication/link-cut --verify', say`Rerun twice and compare every event`],
       ['npx faultline explore sentinel/chaos --budget 60s', say`Search for failures and shrink them`],
       ['npx faultline replay faultline-failures/FILE.json', say`Replay a saved failure exactly`],
+      ['npx faultline up sentinel -- pytest', say`Run tests that inject faults through FAULTLINE_URL`],
       ['npx faultline quorum', say`Test which faults each quorum survives`],
       ['npx faultline claims', say`Test common claims about Redis`],
       ['npx faultline run sentinel/primary-killed --html run.html', say`Write an HTML report to view or share`],
@@ -126,4 +127,32 @@ export const CLAIMS_EXAMPLES = (): string =>
       ['npx faultline claims --check claims.md', say`Verify that the file is up to date`],
     ],
     say`Exit status: 0 all verdicts are as recorded and the file is up to date; 1 a verdict or the file differs; 2 invalid usage or unreadable input.`,
+  );
+
+export const UP_EXAMPLES = (): string =>
+  examples(
+    [
+      ['npx faultline up sentinel', say`Serve a primary, two replicas and three sentinels until Ctrl-C`],
+      ['npx faultline up compose.yaml', say`Serve your own deployment`],
+      ['npx faultline up sentinel -- pytest', say`Run tests that inject faults through FAULTLINE_URL`],
+      ["npx faultline up cluster --require 'lost<=0%' -- go test ./...", say`Fail if an acknowledged write is lost`],
+      [
+        'npx faultline up sentinel/primary-killed --html run.html -- ./worker',
+        say`Run a program through a scenario's plan`,
+      ],
+    ],
+    say`Exit status: the command's if it failed; 1 if it never connected or --require is not met; 2 invalid usage or unreadable input.`,
+  );
+
+export const INJECT_EXAMPLES = (): string =>
+  examples(
+    [
+      ['npx faultline inject kill primary --wait failover', say`Kill the primary, and wait for its successor`],
+      ['npx faultline inject pause n2 --for 5s', say`Pause a server for five seconds`],
+      ['npx faultline inject partition primary,outside', say`Separate the primary and your client from all others`],
+      ['npx faultline inject clog replica delayMs=200', say`Add latency to the links of a replica`],
+      ['npx faultline inject command sentinel SENTINEL FAILOVER mymain', say`Send a command as an operator`],
+      ['npx faultline inject repair --wait healthy', say`End all faults, and restart the servers`],
+    ],
+    say`Exit status: 0 injected; 1 no match, refused or timed out; 2 invalid usage or no deployment.`,
   );

@@ -35,6 +35,21 @@ import {
   RUN_EXAMPLES,
   SHRINK_EXAMPLES,
 } from './helpExamples.ts';
+import { addInject, addUp } from './liveCommands.ts';
+import {
+  APP,
+  APP_LOG,
+  AS,
+  CHART,
+  ENV,
+  FILE,
+  INSTANCES,
+  MOCKS,
+  PROFILE,
+  WATCHDOG,
+  WATCHDOG_MEMORY,
+  collect,
+} from './sharedFlags.ts';
 
 const BUILT: readonly string[] = [
   'run',
@@ -53,6 +68,8 @@ const BUILT: readonly string[] = [
   'claims',
   'server',
   'view',
+  'up',
+  'inject',
   'help',
 ];
 
@@ -67,7 +84,7 @@ export const runProgram = async (argv: readonly string[]): Promise<number> => {
   let status = 0;
   const program = buildProgram((result) => {
     status = result;
-  });
+  }, argv);
   await program.parseAsync([...argv], { from: 'user' });
   return status;
 };
@@ -81,7 +98,7 @@ const unknownCommand = (name: string): ConfigError => {
   );
 };
 
-const buildProgram = (finish: (status: number) => void): Command => {
+const buildProgram = (finish: (status: number) => void, argv: readonly string[]): Command => {
   const program = new Command('npx faultline');
   program
     .description(
@@ -110,6 +127,9 @@ const buildProgram = (finish: (status: number) => void): Command => {
     .action(async (file: string | undefined, flags: ViewFlags) =>
       finish(await (await import('./view/viewCommand.ts')).viewCommand(file, flags)),
     );
+  program.commandsGroup(say`Test an application in any language:`);
+  addUp(program, finish, argv);
+  addInject(program, finish);
   program.commandsGroup(say`Find and reproduce failures:`);
   addExplore(program, finish);
   addReplay(program, finish);
@@ -207,59 +227,6 @@ const addQuorum = (program: Command, finish: (status: number) => void): void => 
       finish(await (await import('./catalog/quorumCommand.ts')).quorumCommand(flags)),
     );
 };
-
-/** Of a flag that may be given several times. */
-const collect = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
-
-/** The flags of applications, wherever these take part. */
-const APP = () =>
-  [
-    '--app <file>',
-    say`Run your application, with its own packages, in the simulation; SERVICE=FILE runs it as that service of the deployment file`,
-    collect,
-  ] as const;
-const INSTANCES = () => ['--instances <count>', say`Run this many instances of --app (default: 1)`] as const;
-const ENV = () =>
-  [
-    '--env <name=value>',
-    say`Set a variable for --app and deployment files; NAME alone takes its value from the shell (repeatable)`,
-    collect,
-  ] as const;
-/** A deployment, as its own tools take it. */
-const FILE = () =>
-  [
-    '-f, --file <file>',
-    say`Merge these files into one deployment, as docker compose and helm do: later files override earlier ones`,
-    collect,
-  ] as const;
-const PROFILE = () => ['--profile <name>', say`Also start the services in this Compose profile`, collect] as const;
-const CHART = () =>
-  [
-    '--chart <name>',
-    say`Read Helm values as those of this chart, optionally with @VERSION: bitnami/redis, bitnami/valkey, bitnami/redis-cluster, bitnami/valkey-cluster, dandydev/redis-ha, valkey/valkey, cloudpirates/redis or cloudpirates/valkey (default: from the files)`,
-  ] as const;
-const AS = () =>
-  [
-    '--as <version>',
-    say`Run all servers as this version: redis-6.2, redis-7.0, redis-7.2, redis-7.4, redis-8.2, redis-8.8, valkey-8, valkey-8.1 or valkey-9 (default: from the images)`,
-  ] as const;
-const MOCKS = () =>
-  ['--mocks <file>', say`Load mocks for what --app needs and the simulation lacks; see docs/applications.md`] as const;
-const APP_LOG = () =>
-  [
-    '--app-log <file>',
-    say`Write all output of the application in a single run, with virtual times and instance names`,
-  ] as const;
-const WATCHDOG = () =>
-  [
-    '--watchdog <duration>',
-    say`Stop if --app uses this much CPU time without yielding, or off (default: 10s)`,
-  ] as const;
-const WATCHDOG_MEMORY = () =>
-  [
-    '--watchdog-memory <MB>',
-    say`Stop if memory grows by this much in a run with --app (default: half the heap limit)`,
-  ] as const;
 
 const addRun = (program: Command, finish: (status: number) => void): void => {
   program

@@ -110,9 +110,6 @@ const named = (argument: string, check: () => void): void => {
   }
 };
 
-/** By its name. */
-export const isDeploymentFile = (path: string): boolean => /\.(?:ya?ml|conf)$/i.test(path);
-
 /** `given`: the modules that the command was given. Throws `ScenarioError` or `ConfigError`. */
 export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, flags: DeploymentFlags = {}): Input => {
   const scenario = findScenario(argument);
@@ -180,7 +177,7 @@ const asWanted = (input: Input, { as }: DeploymentFlags): Input =>
       };
 
 /** Files of `-f`, which are one deployment. */
-const loadTogether = (files: readonly string[], given: OwnModules, flags: DeploymentFlags): Input => {
+export const loadTogether = (files: readonly string[], given: OwnModules, flags: DeploymentFlags): Input => {
   const topology = importDeployment(
     deploymentFiles([], flags),
     readerBeside('.'),

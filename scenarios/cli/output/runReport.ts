@@ -65,7 +65,7 @@ const lead = (style: Style, report: RunReport, hasTables: boolean): string => {
     `${colours.bold(shown(report.scenario))}  ${say`seed ${report.seed}`}`,
     ...linesOf(style, report, ['faults', 'data', 'downtime', 'applications', ...(report.ok ? ['cause' as const] : [])]),
     ...(failed === null ? [] : [colours.red(failed.replaceAll('\n', ' '))]),
-    ...(report.outcome === undefined
+    ...(report.outcome === undefined || report.replay === ''
       ? []
       : [hasTables ? say`Next: ${report.replay} --html run.html` : say`Next: ${report.replay} --verbose`]),
   ].join('\n');
@@ -163,16 +163,21 @@ const verdictText = (style: Style, { ok, outcome, ledger: { lost }, verdicts, ap
 
 const footer = (style: Style, scenario: ResolvedScenario, report: RunReport, hasTables: boolean): string => {
   const { warnings: imported, phrases = {} } = scenario.topology;
+  // An interactive run has no expectations, and can be reproduced only if it was saved.
+  const isInteractive = scenario.workload.outside !== undefined;
   const warnings = report.warnings.filter((warning) => !imported.includes(warning));
   const run = say`trace hash ${report.traceHash}, ${plural(report.events, 'event')}, ${seconds(report.virtualMs)} simulated in ${seconds(report.wallMs)}`;
+  const untimed = isInteractive ? say`trace hash ${report.traceHash}, ${plural(report.events, 'event')}` : run;
   return [
     ...(hasTables ? [] : [invariantsText(style, report)]),
-    verdictText(style, report),
+    ...(isInteractive && report.ok ? [] : [verdictText(style, report)]),
     ...report.failures.map((failure, index) =>
       indent(style.colours.red(wrap(style, worded(report.failurePhrases?.[index], failure), 2))),
     ),
     ...warnings.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
-    report.wallMs === 0 ? run : say`${run} (${grouped(Math.round(report.virtualMs / report.wallMs))} times real time)`,
-    say`reproduce: ${report.replay}`,
+    report.wallMs === 0
+      ? untimed
+      : say`${run} (${grouped(Math.round(report.virtualMs / report.wallMs))} times real time)`,
+    ...(report.replay === '' ? [] : [say`reproduce: ${report.replay}`]),
   ].join('\n');
 };

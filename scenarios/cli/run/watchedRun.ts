@@ -2,21 +2,17 @@
  * One run as the command line makes it: with its progress where it takes long, and an end in words where memory does
  * not hold it.
  */
-import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import { type RunOptions, runInSteps } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
-import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { fullHeapMb } from '../../node/io/heap.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 /** Shorter runs show nothing. */
 const SHOWN_AFTER_MS = 2000;
-/** Behind this share of the heap V8 ends the process by itself, with pages of figures. */
-const HEAP_SHARE_MAX = 0.9;
-/** Of the limit, what V8 keeps for things that have just been made. */
-const YOUNG_BYTES = 48 * BYTES_PER_MIB;
 
 /** Throws `ScenarioError` if the input is invalid. */
 export const runWatched = (
@@ -44,13 +40,9 @@ export const runWatched = (
 };
 
 const checkMemory = (reachedMs: number, wholeMs: number): void => {
-  const limit = getHeapStatistics().heap_size_limit - YOUNG_BYTES;
-  const used = getHeapSpaceStatistics().reduce(
-    (sum, { space_name: name, space_used_size: bytes }) => sum + (name.startsWith('new') ? 0 : bytes),
-    0,
-  );
-  if (used < limit * HEAP_SHARE_MAX) return;
+  const limitMb = fullHeapMb();
+  if (limitMb === null) return;
   throw new ScenarioError(
-    said`the run needs more than the Node.js heap limit of ${Math.round(limit / BYTES_PER_MIB)} MB and stopped at ${Math.floor(reachedMs / MS_PER_SECOND)} s of ${Math.ceil(wholeMs / MS_PER_SECOND)} s; shorten the run, use fewer or slower clients, or raise the limit: NODE_OPTIONS=--max-old-space-size=${2 * Math.round(limit / BYTES_PER_MIB)}`,
+    said`the run needs more than the Node.js heap limit of ${limitMb} MB and stopped at ${Math.floor(reachedMs / MS_PER_SECOND)} s of ${Math.ceil(wholeMs / MS_PER_SECOND)} s; shorten the run, use fewer or slower clients, or raise the limit: NODE_OPTIONS=--max-old-space-size=${2 * limitMb}`,
   );
 };

@@ -8,7 +8,10 @@ import { encodingOf } from '../../../sim/importers/textEncoding.ts';
 import { type ReadText, UnreadableFileError } from '../../../sim/topology/topology.ts';
 
 /** Largest file that is read, where nobody says otherwise. */
-const FILE_BYTES_MAX = 64 * 1024 * 1024;
+export const FILE_BYTES_MAX: number = 64 * 1024 * 1024;
+
+/** Judged by its name. */
+export const isDeploymentFile = (path: string): boolean => /\.(?:ya?ml|conf)$/i.test(path);
 
 /** A path as somebody in this directory writes it, with slashes. */
 export const shownPath = (path: string): string => pathFrom('.', path);

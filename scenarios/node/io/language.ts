@@ -27,13 +27,13 @@ export const speak = async (language: Language): Promise<void> => {
 
 /**
  * Speaks the language that the arguments or the environment ask for, and answers with the other arguments. What stands
- * behind `server` is the server's. Rejects with `ConfigError` for a language that is not spoken.
+ * behind `server` or `--` belongs to another program. Rejects with `ConfigError` for a language that is not spoken.
  */
 export const settleLanguage = async (
   argv: readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
 ): Promise<readonly string[]> => {
-  const end = argv.indexOf('server');
+  const end = argv.findIndex((argument) => argument === 'server' || argument === '--');
   const place = argv.findIndex((argument) => argument === LANGUAGE_FLAG || argument.startsWith(`${LANGUAGE_FLAG}=`));
   const isGiven = place >= 0 && (end < 0 || place < end);
   const variable = environment[VARIABLE] ?? '';

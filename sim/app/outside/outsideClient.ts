@@ -9,6 +9,7 @@ import {
   type Bytes,
   type Connection,
   type ConnectionHandlers,
+  NO_CAUSE,
   type NetError,
   micros,
   ms,
@@ -95,6 +96,8 @@ export class OutsideClient {
     });
     const ordinal = (this.place + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
     running.kernel.schedulePlan(event, micros(arrival[0]), ordinal);
+    // It has no cause within the run, even if a listener has made it during an event.
+    event.parent = NO_CAUSE;
   }
 
   /** What it has done so far; null after `forget`. */

@@ -1,0 +1,53 @@
+/** A deployment on real ports, for tests that use their own connections. */
+import { said } from '../../engine/core/said.ts';
+import { OMISSION_NAMES, type ResolvedScenario, type Topology, idleScenario, redactSecrets } from '../../sim/index.ts';
+import { type Described, hasField, needed } from '../../sim/schema/field.ts';
+import { FREE_TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
+import { FLAG, checkOptions, integer, isObject, named } from '../authoring/checkOptions.ts';
+import { type Shape, isShape, shapeTopology } from '../authoring/shapes.ts';
+import { largestService } from '../check/importedScenario.ts';
+import { isDeploymentFile } from '../node/io/files.ts';
+import { LiveDeployment } from '../node/live/liveDeployment.ts';
+import type { UpOptions } from '../node/live/upOptions.ts';
+import { deployment } from './deployment.ts';
+import { isPath, pathOf } from './paths.ts';
+import { type ScenarioSource, scenarioOf } from './scenarioOf.ts';
+
+/** `standalone`, `replication`, `sentinel` or `cluster`; a topology or the path of a deployment file; or a scenario. */
+export type UpTarget = Shape | Topology | ScenarioSource;
+
+const PORT_MAX = 65_535;
+
+const OPTIONS: Described<UpOptions> = {
+  seed: integer(0),
+  clients: listOf(FREE_TEXT),
+  port: count(0, PORT_MAX),
+  tls: record({}, { cert: needed(FREE_TEXT), key: needed(FREE_TEXT), ca: FREE_TEXT }),
+  require: FREE_TEXT,
+  accept: listOf(named(said`omission`, OMISSION_NAMES)),
+  recordingBytesMax: integer(1),
+  holdsPlan: FLAG,
+};
+
+const scenarioAt = (target: UpTarget): ResolvedScenario => {
+  if (typeof target === 'string' && isShape(target)) return idleScenario(shapeTopology(target));
+  if (isPath(target) && isDeploymentFile(pathOf(target))) return scenarioAt(deployment(target));
+  if (isObject(target) && hasField(target, 'processes')) return idleScenario(largestService(target as Topology));
+  return scenarioOf('up', target as ScenarioSource, false);
+};
+
+/**
+ * Starts a simulated deployment on free ports of 127.0.0.1, at the pace of the real clock, and resolves when it is ready
+ * for a failover. It runs on this thread, so it serves only while the event loop turns. End it with `stop` or `close`.
+ * Rejects with `ScenarioError` or `ConfigError` if the input is invalid.
+ *
+ *     const redis = await up('sentinel');
+ *     // connect with redis.env.REDIS_SENTINELS and redis.env.REDIS_SENTINEL_NAME
+ *     await redis.inject({ do: 'kill', target: 'primary' });
+ *     await redis.wait('failover');
+ *     const { report } = await redis.stop();
+ */
+export const up = async (target: UpTarget, options: UpOptions = {}): Promise<LiveDeployment> => {
+  checkOptions('up', options, OPTIONS);
+  return LiveDeployment.start(redactSecrets(scenarioAt(target)), options);
+};

@@ -1,0 +1,75 @@
+/** The flags of `up` and `inject`. */
+import type { Command } from 'commander';
+import { ConfigError } from '../../engine/core/errors.ts';
+import { said } from '../../engine/core/said.ts';
+import { OMISSION_NAMES } from '../../sim/topology/topology.ts';
+import { say } from '../node/io/language.ts';
+import { INJECT_EXAMPLES, UP_EXAMPLES } from './helpExamples.ts';
+import { AS, CHART, FILE, PROFILE, collect } from './sharedFlags.ts';
+import type { InjectFlags } from './up/injectCommand.ts';
+import type { UpFlags } from './up/upFlags.ts';
+
+/** `argv`: the whole command line, since commander drops the `--` that begins the command. */
+export const addUp = (program: Command, finish: (status: number) => void, argv: readonly string[]): void => {
+  program
+    .command('up')
+    .description(say`Serve a simulated deployment on real ports, for tests in any language`)
+    .usage('[options] [target] [-- command...]')
+    .argument('[target]', say`standalone, replication, sentinel, cluster, a scenario or a deployment file`)
+    .argument('[command...]', say`Run this command with REDIS_* variables and FAULTLINE_URL, and stop when it exits`)
+    .option('--require <what>', say`Set the exit status from requirements: 'lost<=0%,rto<=10s'`)
+    .option(
+      '--accept <name>',
+      say`Evaluate --require even though this is not modelled: ${OMISSION_NAMES.join(', ')}`,
+      collect,
+    )
+    .option(
+      '--client <name[@zone]>',
+      say`Add an outside client with its own ports, which partitions can name (repeatable; default: outside)`,
+      collect,
+    )
+    .option('--port <port>', say`Use consecutive ports from this one (default: free ports)`)
+    .option('--tls-cert <file>', say`Serve TLS with this certificate; required if the deployment uses TLS`)
+    .option('--tls-key <file>', say`Read the certificate's private key from this file`)
+    .option('--tls-ca <file>', say`Require client certificates from this authority (default: none are requested)`)
+    .option('--max-recording <size>', say`Stop recording and tracking writes beyond this much memory (default: 256MiB)`)
+    .option('--seed <seed>', say`Use this seed for the simulation (default: 1)`)
+    .option(...FILE())
+    .option(...PROFILE())
+    .option(...CHART())
+    .option(...AS())
+    .option('--env <name=value>', say`Set a variable for deployment files (repeatable)`, collect)
+    .option('--save <file>', say`Save the run for \`npx faultline replay\``)
+    .option('--html <file>', say`Write a self-contained HTML report of the run`)
+    .option('--json', say`Print JSON lines: the addresses, each event, and the result`)
+    .option('--verbose', say`Print all report tables`)
+    .option('--quiet', say`Print no events and no report, only the verdict`)
+    .addHelpText('after', UP_EXAMPLES())
+    .action(async (_target: unknown, _command: unknown, flags: UpFlags, { args }: Command) => {
+      const command = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
+      const [target, surplus] = args.slice(0, args.length - command.length);
+      if (surplus !== undefined)
+        throw new ConfigError(
+          said`up: unexpected argument '${surplus}'; put a command after --, and several files after -f`,
+        );
+      if (argv.includes('--') && command.length === 0) throw new ConfigError(said`up: expected a command after --`);
+      finish(await (await import('./up/upCommand.ts')).upCommand(target, command, flags));
+    });
+};
+
+export const addInject = (program: Command, finish: (status: number) => void): void => {
+  program
+    .command('inject')
+    .description(say`Inject a fault into a running \`npx faultline up\``)
+    .argument('<fault>', say`Any fault or action of \`npx faultline list --faults\``)
+    .argument('[words...]', say`The target, as a name or a role such as primary; parameters as NAME=value`)
+    .option('--for <time>', say`End the fault after this time: 500ms, 5s`)
+    .option('--wait <event>', say`Then wait for an event, such as failover, or for healthy`)
+    .option('--timeout <time>', say`Fail if --wait takes longer (default: 60s)`)
+    .option('--url <url>', say`Use this control address (default: FAULTLINE_URL, or the only running deployment)`)
+    .option('--json', say`Print one JSON document to standard output`)
+    .addHelpText('after', INJECT_EXAMPLES())
+    .action(async (fault: string, words: string[], flags: InjectFlags) =>
+      finish(await (await import('./up/injectCommand.ts')).injectCommand(fault, words, flags)),
+    );
+};

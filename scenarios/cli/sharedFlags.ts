@@ -1,0 +1,56 @@
+/** Flags that several commands have. They are functions, because their texts depend on the language. */
+import { say } from '../node/io/language.ts';
+
+type Flag = readonly [flags: string, description: string];
+type RepeatedFlag = readonly [...Flag, collect: typeof collect];
+
+/** Of a flag that may be given several times. */
+export const collect = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
+
+/** The flags of applications, wherever these take part. */
+export const APP = (): RepeatedFlag => [
+  '--app <file>',
+  say`Run your application, with its own packages, in the simulation; SERVICE=FILE runs it as that service of the deployment file`,
+  collect,
+];
+export const INSTANCES = (): Flag => ['--instances <count>', say`Run this many instances of --app (default: 1)`];
+export const ENV = (): RepeatedFlag => [
+  '--env <name=value>',
+  say`Set a variable for --app and deployment files; NAME alone takes its value from the shell (repeatable)`,
+  collect,
+];
+/** A deployment, as its own tools take it. */
+export const FILE = (): RepeatedFlag => [
+  '-f, --file <file>',
+  say`Merge these files into one deployment, as docker compose and helm do: later files override earlier ones`,
+  collect,
+];
+export const PROFILE = (): RepeatedFlag => [
+  '--profile <name>',
+  say`Also start the services in this Compose profile`,
+  collect,
+];
+export const CHART = (): Flag => [
+  '--chart <name>',
+  say`Read Helm values as those of this chart, optionally with @VERSION: bitnami/redis, bitnami/valkey, bitnami/redis-cluster, bitnami/valkey-cluster, dandydev/redis-ha, valkey/valkey, cloudpirates/redis or cloudpirates/valkey (default: from the files)`,
+];
+export const AS = (): Flag => [
+  '--as <version>',
+  say`Run all servers as this version: redis-6.2, redis-7.0, redis-7.2, redis-7.4, redis-8.2, redis-8.8, valkey-8, valkey-8.1 or valkey-9 (default: from the images)`,
+];
+export const MOCKS = (): Flag => [
+  '--mocks <file>',
+  say`Load mocks for what --app needs and the simulation lacks; see docs/applications.md`,
+];
+export const APP_LOG = (): Flag => [
+  '--app-log <file>',
+  say`Write all output of the application in a single run, with virtual times and instance names`,
+];
+export const WATCHDOG = (): Flag => [
+  '--watchdog <duration>',
+  say`Stop if --app uses this much CPU time without yielding, or off (default: 10s)`,
+];
+export const WATCHDOG_MEMORY = (): Flag => [
+  '--watchdog-memory <MB>',
+  say`Stop if memory grows by this much in a run with --app (default: half the heap limit)`,
+];

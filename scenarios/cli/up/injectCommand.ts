@@ -1,0 +1,131 @@
+/** `faultline inject`: sends one step to the control API of a running `faultline up`. */
+import { request } from 'node:http';
+import { text as readText } from 'node:stream/consumers';
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { Said, said } from '../../../engine/core/said.ts';
+import { findKind } from '../../../sim/fault/kinds.ts';
+import type { LiveEvent, PlanValue, Step, StrikeReport } from '../../../sim/index.ts';
+import { unknownName } from '../../../sim/text/nearest.ts';
+import type { Phrase } from '../../../sim/text/phrase.ts';
+import { say, shown, worded } from '../../node/io/language.ts';
+import { AWAITED } from '../../node/live/waits.ts';
+import { durationMsOf } from '../options/options.ts';
+import { seconds } from '../output/tables.ts';
+import { registered } from './registry.ts';
+
+export interface InjectFlags {
+  readonly url?: string;
+  readonly for?: string;
+  readonly wait?: string;
+  readonly timeout?: string;
+  readonly json?: boolean;
+}
+
+const CONTROL_URL = /^http:\/\/(?:127\.0\.0\.1|localhost):\d{1,5}\/\w+\/?$/;
+const CONFLICT = 409;
+
+/** A request that was valid and could not be fulfilled. */
+class Unfulfilled extends ConfigError {}
+
+const durationOf = (flag: string, text: string): number => {
+  const ms = durationMsOf(text);
+  if (ms === 0) throw new ConfigError(said`${flag}: expected a duration such as 500ms, 5s or 2m, got '${text}'`);
+  return ms;
+};
+
+const valueOf = (type: string | undefined, text: string): PlanValue => {
+  if (type === 'flag' && (text === 'true' || text === 'false')) return text === 'true';
+  if (type === 'groups') return text.split('/').map((group) => group.split(','));
+  return (type === 'number' || type === 'slots') && text !== '' && Number.isFinite(Number(text)) ? Number(text) : text;
+};
+
+/**
+ * Words of the form `NAME=value` are parameters. The others are the groups of a partition, the target and arguments of
+ * `command`, or else the words of the target.
+ */
+export const stepOf = (kind: string, words: readonly string[], forMs?: number): Step => {
+  const takes = findKind(kind)?.takes ?? {};
+  const isParameter = (word: string): boolean => kind !== 'command' && /^\w+=/.test(word);
+  const given = words.filter(isParameter).map((word) => {
+    const [name, value] = [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)];
+    return [name, valueOf(Object.hasOwn(takes, name) ? takes[name]?.type : undefined, value)] as const;
+  });
+  const rest = words.filter((word) => !isParameter(word));
+  const target = kind === 'partition' ? [] : kind === 'command' ? rest.slice(0, 1) : rest;
+  const parameters = {
+    ...(kind === 'partition' && rest.length > 0 ? { groups: rest.map((group) => group.split(',')) } : {}),
+    ...(kind === 'command' && rest.length > 1 ? { argv: rest.slice(1) } : {}),
+    ...Object.fromEntries(given),
+  };
+  return {
+    do: kind,
+    ...(target.length === 0 ? {} : { target: target.join(' ') }),
+    ...(forMs === undefined ? {} : { forMs }),
+    ...(Object.keys(parameters).length === 0 ? {} : { with: parameters }),
+  };
+};
+
+const controlUrl = (given: string | undefined = process.env['FAULTLINE_URL']): string => {
+  const found = given === undefined || given === '' ? registered() : [given];
+  const [url] = found;
+  if (url === undefined)
+    throw new ConfigError(said`no deployment is running; start one with 'npx faultline up sentinel'`);
+  if (found.length > 1)
+    throw new ConfigError(
+      said`${found.length} deployments are running; set FAULTLINE_URL or --url to the one that you mean`,
+    );
+  if (!CONTROL_URL.test(url))
+    throw new ConfigError(said`FAULTLINE_URL: expected http://127.0.0.1:PORT/TOKEN, as 'npx faultline up' prints it`);
+  return url.replace(/\/$/, '');
+};
+
+const post = async <Reply>(url: string, path: string, body: object): Promise<Reply> => {
+  const unreachable = (): ConfigError =>
+    new ConfigError(said`no deployment answers at ${url.replace(/\/\w+$/, '')}; is 'npx faultline up' still running?`);
+  const [status, reply] = await new Promise<[number | undefined, Reply & { phrase?: Phrase | string; error?: string }]>(
+    (resolve, reject) => {
+      const sent = request(url + path, { method: 'POST', agent: false }, (response) => {
+        readText(response)
+          .then((text) => resolve([response.statusCode, JSON.parse(text) as Reply & object]))
+          .catch(reject);
+      });
+      sent.on('error', reject).end(JSON.stringify(body));
+    },
+  ).catch(() => Promise.reject(unreachable()));
+  if (status === 200) return reply;
+  const { phrase, error = '' } = reply;
+  const message = typeof phrase === 'object' ? new Said(phrase.code, phrase.values) : error;
+  throw status === CONFLICT ? new Unfulfilled(message) : new ConfigError(message);
+};
+
+/** Returns 1 if the target matched nothing, the step was refused, or the wait timed out. */
+export const injectCommand = async (kind: string, words: readonly string[], flags: InjectFlags): Promise<number> => {
+  const { wait, timeout, json = false } = flags;
+  const step = stepOf(kind, words, flags.for === undefined ? undefined : durationOf('--for', flags.for));
+  if (wait !== undefined && !AWAITED.includes(wait))
+    throw new ConfigError(said`--wait: ${unknownName(said`event`, wait, AWAITED)}`);
+  const limit = timeout === undefined ? {} : { timeoutMs: durationOf('--timeout', timeout) };
+  const url = controlUrl(flags.url);
+  const print = (text: string): void => void (json || process.stdout.write(`${text}\n`));
+  try {
+    const injected = await post<StrikeReport>(url, '/inject', step);
+    const { atMs, resolved, phrase, outcome, refused } = injected;
+    print(`${seconds(atMs ?? 0)}  ${kind} ${shown(resolved ?? '')}: ${worded(phrase, outcome)}`);
+    const waited =
+      wait === undefined || refused === true
+        ? null
+        : await post<{ event: LiveEvent | null }>(url, '/wait', { event: wait, ...limit });
+    if (waited !== null)
+      print(
+        waited.event === null
+          ? say`the deployment is healthy`
+          : `${seconds(waited.event.atMs)}  ${worded(waited.event.phrase)}`,
+      );
+    if (json) process.stdout.write(`${JSON.stringify({ ...injected, ...waited }, null, 2)}\n`);
+    return refused === true ? 1 : 0;
+  } catch (error) {
+    if (!(error instanceof Unfulfilled)) throw error;
+    process.stderr.write(`faultline: ${worded(error.said)}\n`);
+    return 1;
+  }
+};

@@ -1,0 +1,69 @@
+/** Runs the command of `faultline up … -- COMMAND`. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { constants } from 'node:os';
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
+import type { Display } from './upDisplay.ts';
+
+/** A shell reports a process that a signal ended with this status plus the signal's number. */
+const SIGNALLED = 128;
+/** After a signal, the command has this long before it is killed. */
+const GRACE_MS = 5000;
+/** Variables that would lead the command to another Redis than the simulated one. */
+const LOCATING = /^REDIS_(?:URL|HOST|PORT|NODES|SENTINELS|SENTINEL_NAME|PASSWORD)$/;
+
+/**
+ * Returns the command's exit status. `signals` are passed on to it. Rejects with `ConfigError` if it cannot be started.
+ *
+ * It gets a process group of its own, so that what it leaves running can be ended. That is not done at a terminal,
+ * which the command could then not read, and which sends Ctrl-C to all its processes anyway.
+ */
+export const runChild = async (
+  live: LiveDeployment,
+  [program = '', ...args]: readonly string[],
+  signals: readonly NodeJS.Signals[],
+  display: Display,
+): Promise<number> => {
+  const isGroup = !process.stdin.isTTY && process.platform !== 'win32';
+  const inherited = Object.entries(process.env).filter(([name]) => !LOCATING.test(name));
+  display.begin();
+  const child = spawn(program, args, {
+    env: { ...Object.fromEntries(inherited), ...live.env },
+    stdio: ['inherit', display.ownsStdout ? process.stderr : 'inherit', 'inherit'],
+    detached: isGroup,
+  });
+  const send = (signal: NodeJS.Signals): void => {
+    try {
+      if (isGroup && child.pid !== undefined) process.kill(-child.pid, signal);
+      else child.kill(signal);
+    } catch {
+      // Nothing of it is left.
+    }
+  };
+  let killing: NodeJS.Timeout | undefined;
+  const interrupt = (signal: NodeJS.Signals): void => {
+    if (!isGroup && signal === 'SIGINT') return;
+    send(signal);
+    killing ??= setTimeout(() => send('SIGKILL'), GRACE_MS).unref();
+  };
+  const kill = (): void => send('SIGKILL');
+  for (const signal of signals) process.on(signal, interrupt);
+  process.on('exit', kill);
+  void live.ended.then((error) => error === null || interrupt('SIGTERM'));
+  try {
+    const [status, signal] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
+    return status ?? SIGNALLED + constants.signals[signal];
+  } catch (error) {
+    const { code = String(error) } = error as NodeJS.ErrnoException;
+    throw new ConfigError(
+      code === 'ENOENT' ? said`${program}: command not found` : said`${program}: cannot be started (${code})`,
+    );
+  } finally {
+    kill();
+    clearTimeout(killing);
+    process.off('exit', kill);
+    for (const signal of signals) process.off(signal, interrupt);
+  }
+};

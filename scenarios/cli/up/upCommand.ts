@@ -1,0 +1,93 @@
+/**
+ * `faultline up`: serves a deployment on real ports until Ctrl-C, or for as long as a command runs, and then reports.
+ * Bad input throws before anything is served.
+ */
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { SHOWN_EVENTS_MAX } from '../../../sim/trace/traceEvent.ts';
+import { savedRunText } from '../../index.ts';
+import { FILE_BYTES_MAX } from '../../node/io/files.ts';
+import { Outputs, checkOutput } from '../../node/io/outputs.ts';
+import { quoteArgument } from '../../node/io/replayLine.ts';
+import { LiveDeployment } from '../../node/live/liveDeployment.ts';
+import type { LiveResult } from '../../node/live/liveResults.ts';
+import { readSinglePage, withRun } from '../output/singlePage.ts';
+import { register } from './registry.ts';
+import { runChild } from './runChild.ts';
+import { type UpFlags, parseUpFlags, upScenario } from './upFlags.ts';
+import { displayFor } from './upDisplay.ts';
+
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** `command`: what follows `--`. Returns the command's status if that failed, and otherwise 1 if the run does not pass. */
+export const upCommand = async (
+  target: string | undefined,
+  command: readonly string[],
+  flags: UpFlags,
+): Promise<number> => {
+  const hasCommand = command.length > 0;
+  const options = { ...parseUpFlags(flags), holdsPlan: hasCommand };
+  checkOutput('--save', flags.save);
+  checkOutput('--html', flags.html);
+  const page = flags.html === undefined ? null : readSinglePage();
+  const live = await LiveDeployment.start(upScenario(target, flags), options);
+  const display = displayFor(live, flags, hasCommand);
+  let status = 0;
+  try {
+    status = hasCommand ? await runChild(live, command, SIGNALS, display) : await serve(live, display.begin);
+  } catch (error) {
+    await live.close();
+    throw error;
+  } finally {
+    display.end();
+  }
+  const result = await live.stop();
+  const outputs = new Outputs();
+  const { save, html } = flags;
+  if (save !== undefined) outputs.write(save, () => savedText(save, result));
+  if (html !== undefined && page !== null) outputs.write(html, () => htmlText(html, page, result));
+  const replay = save === undefined || result.saved === null ? '' : `npx faultline run ${quoteArgument(save)}`;
+  const isOk = hasCommand ? result.ok : result.requirement?.ok !== false;
+  display.result({ ...result, ok: isOk && status === 0, report: { ...result.report, replay } }, status);
+  const own = outputs.finish(isOk ? 0 : 1);
+  return status === 0 ? own : status;
+};
+
+/** Until a signal. A second one ends the process as usual. */
+const serve = async (live: LiveDeployment, begin: () => void): Promise<number> => {
+  const close = (): void => void live.close();
+  for (const signal of SIGNALS) process.on(signal, close);
+  const unregister = register(live.url);
+  try {
+    begin();
+    await live.ended;
+  } finally {
+    unregister();
+    // A terminal and `npx` each send the same Ctrl-C.
+    setTimeout(() => SIGNALS.forEach((signal) => process.off(signal, close)), REPEAT_MS).unref();
+  }
+  return 0;
+};
+
+const REPEAT_MS = 1000;
+
+const savedOf = (path: string, { saved }: LiveResult): NonNullable<LiveResult['saved']> => {
+  if (saved !== null) return saved;
+  throw new ConfigError(
+    said`${path}: not written, because the recording reached its limit; raise it with --max-recording`,
+  );
+};
+
+const savedText = (path: string, result: LiveResult): string => {
+  const text = savedRunText(savedOf(path, result));
+  if (Buffer.byteLength(text) <= FILE_BYTES_MAX) return text;
+  throw new ConfigError(said`${path}: not written, because a saved run can have at most ${FILE_BYTES_MAX} bytes`);
+};
+
+const htmlText = (path: string, page: string, result: LiveResult): string => {
+  const { events } = result.report;
+  if (events <= SHOWN_EVENTS_MAX) return withRun(page, savedOf(path, result));
+  throw new ScenarioError(
+    said`${path}: an HTML report can show up to ${SHOWN_EVENTS_MAX} events, but this run has ${events}; shorten the run, or use fewer or slower clients`,
+  );
+};

@@ -1,0 +1,202 @@
+/** What `faultline up` prints: the addresses, then roles and events as they change, and the report. */
+import type { LiveEvent, ServerState } from '../../../sim/index.ts';
+import { wrongWay } from '../../../sim/topology/serviceWay.ts';
+import { passwordOf } from '../../../sim/topology/topology.ts';
+import { inTheirWords, say, shown, worded } from '../../node/io/language.ts';
+import { quoteArgument } from '../../node/io/replayLine.ts';
+import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
+import type { LiveResult } from '../../node/live/liveResults.ts';
+import { runReportText } from '../output/runReport.ts';
+import { type Style, grouped, indent, seconds, styleFor, table, wrap } from '../output/tables.ts';
+import type { UpFlags } from './upFlags.ts';
+
+export interface Display {
+  /** Whether standard output is for JSON alone. */
+  readonly ownsStdout: boolean;
+  readonly begin: () => void;
+  end(): void;
+  /** `status`: that of the command, or 0. */
+  result(result: LiveResult, status: number): void;
+}
+
+const REDRAW_MS = 250;
+/** The events that are shown between the lines of a command. */
+const MAIN_EVENTS: readonly LiveEvent['type'][] = ['fault', 'failover', 'aborted', 'untracked'];
+
+const print = (text: string): void => void process.stdout.write(`${text}\n`);
+
+export const displayFor = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean): Display =>
+  flags.json === true ? jsonDisplay(live) : textDisplay(live, flags, hasCommand);
+
+/** One JSON document per line. */
+const jsonDisplay = (live: LiveDeployment): Display => ({
+  ownsStdout: true,
+  begin: () => {
+    print(JSON.stringify({ ready: { url: live.url, env: live.env, ...live.state() } }));
+    live.onEvent = (event) => print(JSON.stringify({ event }));
+  },
+  end: () => undefined,
+  result: ({ ok, usedRuns, requirement, report }, status) =>
+    print(JSON.stringify({ result: { ok, commandStatus: status, usedRuns, requirement, report } })),
+});
+
+const textDisplay = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean): Display => {
+  const style = styleFor(process.stdout);
+  const tell = (text: string): void => void process.stderr.write(`faultline: ${text}\n`);
+  const board = new Board(live, style);
+  return {
+    ownsStdout: false,
+    begin: () => {
+      for (const warning of warningsOf(live)) tell(warning);
+      if (!hasCommand) print(bannerText(live, flags, style));
+      if (flags.quiet === true) return;
+      if (hasCommand) live.onEvent = (event) => void (MAIN_EVENTS.includes(event.type) && tell(eventText(event)));
+      else board.start();
+    },
+    end: () => board.stop(),
+    result: (result, status) => print(resultText(style, result, { ...flags, hasCommand, status })),
+  };
+};
+
+const eventText = ({ atMs, phrase }: LiveEvent): string => `${seconds(atMs)}  ${worded(phrase)}`;
+
+const warningsOf = (live: LiveDeployment): readonly string[] => {
+  const { scenario, plan } = live.run.world;
+  const { omissions = [], phrases = {} } = scenario.topology;
+  const wrong = scenario.workload.probes.map((probe) => wrongWay(scenario.topology, probe)).find((why) => why !== null);
+  const { isHealthy, nowMs } = live.state();
+  const unready =
+    wrong === undefined
+      ? say`the deployment is not healthy after ${seconds(nowMs)}; run 'npx faultline check' on it to see why`
+      : say`the deployment is not healthy: ${wrong}`;
+  return [
+    ...omissions.map(({ text }) => inTheirWords(text, phrases)),
+    ...(isHealthy || plan.length > 0 ? [] : [unready]),
+  ];
+};
+
+/** A redis-cli for the data of the first outside client. */
+const cliLine = (live: LiveDeployment, { tlsCert = '', tlsKey = '', tlsCa }: UpFlags): string => {
+  const { servers, clients } = live.state();
+  const { env = {}, addresses = {} } = clients[0] ?? {};
+  const primary = servers.find(({ role }) => role === 'primary')?.name ?? servers[0]?.name ?? '';
+  const spec = live.run.world.scenario.topology.processes.find(({ name }) => name === primary);
+  const password = spec === undefined ? null : passwordOf(spec);
+  const own = tlsCa === undefined ? [] : ['--cert', tlsCert, '--key', tlsKey];
+  return [
+    'redis-cli',
+    ...('REDIS_NODES' in env ? ['-c'] : []),
+    '-p',
+    env['REDIS_PORT'] ?? addresses[primary]?.split(':')[1] ?? '',
+    ...(password === null ? [] : ['-a', password]),
+    ...(live.isTls ? ['--tls', '--cacert', tlsCa ?? tlsCert, ...own] : []),
+  ]
+    .map(quoteArgument)
+    .join(' ');
+};
+
+const bannerText = (live: LiveDeployment, flags: UpFlags, { colours }: Style): string => {
+  const variables = (env: Readonly<Record<string, string>>): string =>
+    indent(
+      Object.entries(env)
+        .map(([name, value]) => `export ${name}=${shown(quoteArgument(value))}`)
+        .join('\n'),
+    );
+  return [
+    colours.bold(
+      say`${shown(live.run.world.scenario.name)} is up on 127.0.0.1. Press Ctrl-C to stop it and get the report.`,
+    ),
+    variables(live.env),
+    ...live.clients.slice(1).map(({ name, env }) => `${say`For the client ${name}:`}\n${variables(env)}`),
+    indent(`${shown(cliLine(live, flags))}\nnpx faultline inject kill primary`),
+    '',
+  ].join('\n\n');
+};
+
+const roleText = ({ kind, state, role, primary, isInSync }: ServerState): string => {
+  if (state === 'down') return say`down`;
+  if (state === 'off') return say`no power`;
+  const replica = isInSync === true ? say`replica of ${primary ?? ''}` : say`replica of ${primary ?? ''}, out of sync`;
+  const ofNode = role === null ? say`starting` : role === 'primary' ? say`primary` : replica;
+  const text = kind === 'redis' ? ofNode : kind === 'proxy' ? say`proxy` : say`sentinel, reports ${primary ?? '?'}`;
+  return shown(state === 'paused' ? say`${text} (paused)` : text);
+};
+
+/** The table of servers below the events. A terminal redraws it; elsewhere it is printed again when a role changes. */
+class Board {
+  private readonly live: LiveDeployment;
+  private readonly style: Style;
+  private timer: NodeJS.Timeout | undefined;
+  private drawn = '';
+  private roles = '';
+
+  constructor(live: LiveDeployment, style: Style) {
+    this.live = live;
+    this.style = style;
+  }
+
+  start(): void {
+    this.live.onEvent = (event) => {
+      this.erase();
+      print(eventText(event));
+    };
+    this.timer = setInterval(() => this.draw(), REDRAW_MS);
+    this.draw();
+  }
+
+  stop(): void {
+    clearInterval(this.timer);
+    this.live.onEvent = null;
+  }
+
+  private draw(): void {
+    const { live, style } = this;
+    const { servers } = live.run.state();
+    const roles = servers.map(roleText);
+    const { isTTY, rows } = process.stdout;
+    const isRedrawn = isTTY && servers.length + 3 < rows;
+    const signature = [...roles, ...(isRedrawn ? servers.map(({ offset }) => offset) : [])].join();
+    if (signature === this.roles && (!isRedrawn || this.drawn !== '')) return;
+    this.roles = signature;
+    const addresses = live.clients[0]?.addresses ?? {};
+    const cells = servers.map(({ name, offset }, index) => [
+      shown(name),
+      addresses[name] ?? '',
+      offset === null ? '' : grouped(offset),
+      roles[index] ?? '',
+    ]);
+    const text = `\n${table(style, ['server', 'address', 'offset', 'role'], cells)}\n`;
+    this.erase();
+    print(text);
+    if (isRedrawn) this.drawn = text;
+  }
+
+  private erase(): void {
+    if (this.drawn === '') return;
+    process.stdout.moveCursor(0, -this.drawn.split('\n').length);
+    process.stdout.clearScreenDown();
+    this.drawn = '';
+  }
+}
+
+const resultText = (
+  style: Style,
+  { report, scenario, usedRuns, requirement }: LiveResult,
+  { quiet, verbose = false, hasCommand, status }: UpFlags & { readonly hasCommand: boolean; readonly status: number },
+): string => {
+  const { colours } = style;
+  const unused = hasCommand
+    ? colours.red(
+        say`FAILED: the command never connected to the deployment; it must use REDIS_URL, REDIS_SENTINELS or REDIS_NODES`,
+      )
+    : colours.yellow(say`No client connected.`);
+  const verdict = requirement?.ok === true ? colours.green : colours.red;
+  return [
+    ...(quiet === true || (usedRuns === 0 && hasCommand) ? [] : ['', runReportText(style, scenario, report, verbose)]),
+    ...(usedRuns > 1 && quiet !== true ? [say`This report is about the last of ${usedRuns} runs between resets.`] : []),
+    ...(usedRuns === 0 ? [unused] : []),
+    ...(requirement === null ? [] : [verdict(worded(requirement.phrase))]),
+    ...(requirement?.reasons ?? []).map(({ phrase }) => indent(wrap(style, worded(phrase), 2))),
+    ...(status === 0 ? [] : [colours.red(say`FAILED: the command exited with status ${status}`)]),
+  ].join('\n');
+};

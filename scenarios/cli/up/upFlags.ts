@@ -1,0 +1,76 @@
+/** The target and flags of `faultline up`. */
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { OMISSION_NAMES, type OmissionName, type ResolvedScenario, idleScenario } from '../../../sim/index.ts';
+import { nearest, unknownName } from '../../../sim/text/nearest.ts';
+import { parseAmount } from '../../../sim/topology/sizeFields.ts';
+import { SHAPES, isShape, shapeTopology } from '../../authoring/shapes.ts';
+import { withVersions } from '../../authoring/topologies.ts';
+import type { UpOptions } from '../../node/live/upOptions.ts';
+import { type DeploymentFlags, versionChoice } from '../options/deploymentFlags.ts';
+import { loadInput, loadTogether } from '../options/inputs.ts';
+import { parseSeed } from '../options/options.ts';
+import { parsePort } from '../view/viewCommand.ts';
+import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
+import { existsSync } from 'node:fs';
+
+/** As commander hands them over. */
+export interface UpFlags extends DeploymentFlags {
+  readonly seed?: string;
+  readonly client?: readonly string[];
+  readonly port?: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  readonly tlsCa?: string;
+  readonly require?: string;
+  readonly accept?: readonly string[];
+  readonly maxRecording?: string;
+  readonly save?: string;
+  readonly html?: string;
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+  readonly verbose?: boolean;
+}
+
+const omissionNamed = (text: string): OmissionName => {
+  const found = OMISSION_NAMES.find((name) => name === text.trim());
+  if (found === undefined) throw new ConfigError(said`--accept: ${unknownName(said`omission`, text, OMISSION_NAMES)}`);
+  return found;
+};
+
+/** Throws `ConfigError` that names the flag. */
+export const parseUpFlags = (flags: UpFlags): UpOptions => {
+  const { seed, client, port, tlsCert: cert, tlsKey: key, tlsCa: ca, require, accept = [], maxRecording } = flags;
+  if ((cert ?? key ?? ca) !== undefined && (cert === undefined || key === undefined))
+    throw new ConfigError(said`TLS requires both --tls-cert and --tls-key`);
+  const recordingBytesMax = maxRecording === undefined ? undefined : parseAmount(maxRecording, false);
+  if (recordingBytesMax === null)
+    throw new ConfigError(said`--max-recording: expected a size such as 512MB, got '${maxRecording ?? ''}'`);
+  return {
+    accept: accept.flatMap((names) => names.split(',')).map(omissionNamed),
+    ...(seed === undefined ? {} : { seed: parseSeed(seed) }),
+    ...(client === undefined ? {} : { clients: client }),
+    ...(port === undefined ? {} : { port: parsePort(port) }),
+    ...(cert === undefined || key === undefined ? {} : { tls: { cert, key, ...(ca === undefined ? {} : { ca }) } }),
+    ...(require === undefined ? {} : { require }),
+    ...(recordingBytesMax === undefined ? {} : { recordingBytesMax }),
+  };
+};
+
+/** A scenario keeps its plan and its clients; a deployment has neither. Throws `ScenarioError` or `ConfigError`. */
+export const upScenario = (target: string | undefined, flags: UpFlags): ResolvedScenario => {
+  const { file } = flags;
+  if ((target === undefined) === (file === undefined))
+    throw new ConfigError(
+      said`up: specify one of ${SHAPES.join(', ')}, a scenario or a deployment file, or else use -f`,
+    );
+  if (target === undefined) return idleScenario(loadTogether(file ?? [], NOTHING_OWN, flags).scenario.topology);
+  if (isShape(target)) {
+    const { as } = versionChoice(flags);
+    return idleScenario(as === undefined ? shapeTopology(target) : withVersions(shapeTopology(target), as));
+  }
+  if (/^\w+$/.test(target) && !existsSync(target) && nearest(target, SHAPES).length > 0)
+    throw new ScenarioError(unknownName(said`deployment`, target, SHAPES));
+  const { scenario } = loadInput(target, NOTHING_OWN, flags);
+  return existsSync(target) && !/\.json$/i.test(target) ? idleScenario(scenario.topology) : scenario;
+};

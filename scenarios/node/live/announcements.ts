@@ -1,0 +1,130 @@
+/**
+ * Replaces the simulated addresses in replies that announce servers with the ports of 127.0.0.1 that lead to them. The
+ * deployment itself keeps its addresses and names, so it behaves as it would in production.
+ */
+import { INSTANCE_WORD } from '../../../engine/index.ts';
+import type { Frame } from './frames.ts';
+import { LOOPBACK } from './realPort.ts';
+
+/** The real port for a simulated address. An empty host is that of the server that replies. */
+export type PortOf = (host: string, port: number) => number;
+
+const { primary: PRIMARY, replica: REPLICA } = INSTANCE_WORD;
+const HOST = String.raw`[^\s,@]*`;
+const REDIRECTION = new RegExp(String.raw`^((?:MOVED|ASK) \d+ |REDIRECT )(${HOST}):(\d+)$`);
+const NODE_LINE = new RegExp(String.raw`^((?:txt:)?[0-9a-f]{40} )(${HOST}):([1-9]\d*)(@\d+)\S*`, 'gm');
+const INFO_REPLICA = new RegExp(String.raw`^(${REPLICA}\d+:ip=)(${HOST})(,port=)(\d+)`, 'gm');
+const INFO_PRIMARY = new RegExp(String.raw`^(${PRIMARY}_host:)(${HOST})(\r\n${PRIMARY}_port:)(\d+)`, 'gm');
+const INFO_WATCHED = new RegExp(String.raw`^(${PRIMARY}\d+:.*?,address=)(${HOST})(:)(\d+)`, 'gm');
+/** The addresses in a sentinel's event follow a name, and the second of `+switch-master` follows the first. */
+const EVENT_PLACE = /(?<=\S )([^\s@]+) (\d+)(?= |$)/g;
+
+const isPort = (frame: Frame | undefined): frame is Frame => /^[1-9]\d*$/.test(frame?.text ?? '');
+
+/** Changes a host and a port that are separate elements. */
+const translatePair = (host: Frame | undefined, port: Frame | undefined, portOf: PortOf): void => {
+  if (host === undefined || host.items !== undefined || !isPort(port)) return;
+  port.text = String(portOf(host.text, Number(port.text)));
+  // A null means "the host that you are talking to".
+  if (host.type === '$') host.text = LOOPBACK;
+};
+
+export const translateRedirection = (frame: Frame, portOf: PortOf): void => {
+  frame.text = frame.text.replace(
+    REDIRECTION,
+    (_, before: string, host: string, port: string) => `${before}${LOOPBACK}:${portOf(host, Number(port))}`,
+  );
+};
+
+const translateInfo = (frame: Frame, portOf: PortOf): void => {
+  const place = (_: string, before: string, host: string, between: string, port: string): string =>
+    `${before}${LOOPBACK}${between}${portOf(host, Number(port))}`;
+  frame.text = [INFO_REPLICA, INFO_PRIMARY, INFO_WATCHED]
+    .reduce((text, pattern) => text.replace(pattern, place), frame.text)
+    .replace(/^(tcp_port:)([1-9]\d*)/m, (_, before: string, port: string) => `${before}${portOf('', Number(port))}`);
+};
+
+/** Announced host names are dropped, because libraries would prefer them. */
+const translateNodes = (frame: Frame, portOf: PortOf): void => {
+  for (const item of frame.items ?? []) translateNodes(item, portOf);
+  frame.text = frame.text.replace(
+    NODE_LINE,
+    (line, id: string, host: string, port: string, bus: string) =>
+      `${id}${LOOPBACK}:${portOf(host, Number(port))}${bus}${line.includes(',') ? ',' : ''}`,
+  );
+};
+
+const translateRole = ({ items = [] }: Frame, portOf: PortOf): void => {
+  const [role, second, third] = items;
+  if (role?.text === REPLICA) translatePair(second, third, portOf);
+  for (const { items: [host, port] = [] } of role?.text === PRIMARY ? (third?.items ?? []) : [])
+    translatePair(host, port, portOf);
+};
+
+/** The names and values of a map, in RESP2 or RESP3. */
+const fieldsOf = ({ items = [] }: Frame): ReadonlyMap<string, Frame> =>
+  new Map(items.flatMap((name, index) => (index % 2 === 1 ? [] : [[name.text, items[index + 1] ?? name] as const])));
+
+const renameHosts = (fields: ReadonlyMap<string, Frame>): void => {
+  for (const name of ['ip', 'endpoint', 'hostname']) {
+    const field = fields.get(name);
+    if (field?.type === '$' && field.text !== '') field.text = LOOPBACK;
+  }
+};
+
+const translateSlots = ({ items: ranges = [] }: Frame, portOf: PortOf): void => {
+  for (const { items: [host, port, , extra] = [] } of ranges.flatMap(({ items = [] }) => items.slice(2))) {
+    const fields = extra === undefined ? new Map<string, Frame>() : fieldsOf(extra);
+    if (isPort(port)) port.text = String(portOf(fields.get('ip')?.text ?? host?.text ?? '', Number(port.text)));
+    if (host?.type === '$') host.text = LOOPBACK;
+    renameHosts(fields);
+  }
+};
+
+/** Descriptions of servers at any depth: those of CLUSTER SHARDS, and of SENTINEL for its instances. */
+const translateDescriptions = (frame: Frame, portOf: PortOf): void => {
+  for (const item of frame.items ?? []) if (item.items !== undefined) translateDescriptions(item, portOf);
+  const fields = fieldsOf(frame);
+  const [host, name] = [fields.get('ip')?.text, fields.get('name')];
+  if (host === undefined) return;
+  for (const port of [fields.get('port'), fields.get('tls-port')].filter(isPort)) {
+    const real = portOf(host, Number(port.text));
+    if (name?.text === `${host}:${port.text}`) name.text = `${LOOPBACK}:${real}`;
+    port.text = String(real);
+  }
+  renameHosts(fields);
+  translatePair(fields.get(`${PRIMARY}-host`), fields.get(`${PRIMARY}-port`), portOf);
+};
+
+/** The payload of an event that a sentinel publishes. */
+export const translateEvent = ({ items = [] }: Frame, portOf: PortOf): void => {
+  const [payload, channel] = [items.at(-1), items.at(-2)];
+  if (payload === undefined || /^[+-](?:vote-for-leader|new-epoch|set|tilt|script)/.test(channel?.text ?? '')) return;
+  const [event = '', quorum] = payload.text.split(/(?= #?quorum )/);
+  const names = new Map<string, string>();
+  const translated = event.replace(EVENT_PLACE, (_, host: string, port: string) => {
+    const real = portOf(host, Number(port));
+    names.set(`${host}:${port}`, `${LOOPBACK}:${real}`);
+    return `${LOOPBACK} ${real}`;
+  });
+  payload.text = translated.replace(/\S+/g, (word) => names.get(word) ?? word) + (quorum ?? '');
+};
+
+export type Translation = (frame: Frame, portOf: PortOf) => void;
+
+const translateAddress: Translation = ({ items: [host, port] = [] }, portOf) => translatePair(host, port, portOf);
+
+const OF_CLUSTER: ReadonlyMap<string, Translation> = new Map([
+  ...['nodes', 'replicas', `${REPLICA}s`].map((name) => [name, translateNodes] as const),
+  ['slots', translateSlots],
+  ['shards', translateDescriptions],
+]);
+
+/** How to translate the reply to this command, given in lower case; null if it announces nothing. */
+export const translationOf = (name: string, subcommand: string): Translation | null => {
+  if (name === 'info') return translateInfo;
+  if (name === 'role') return translateRole;
+  if (name === 'cluster') return OF_CLUSTER.get(subcommand.toLowerCase()) ?? null;
+  if (name !== 'sentinel') return null;
+  return /-addr-by-name$/i.test(subcommand) ? translateAddress : translateDescriptions;
+};

@@ -1,0 +1,123 @@
+/**
+ * The HTTP API of a live deployment.
+ *
+ * Always holds: a request needs the token, which is the first segment of its path. One with a foreign `Host` or `Origin`
+ * is refused, because a web page can make a browser send requests to 127.0.0.1.
+ */
+import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { type IncomingMessage, type Server, type ServerResponse, createServer } from 'node:http';
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { readAs } from '../../../sim/schema/readField.ts';
+import { record } from '../../../sim/schema/stored.ts';
+import { inWords } from '../../../sim/text/phrase.ts';
+import { parseJson } from '../io/parseJson.ts';
+import type { LiveDeployment } from './liveDeployment.ts';
+import { openApi } from './openApi.ts';
+import { LOOPBACK, listenOn } from './realPort.ts';
+import { ROUTES, type Route } from './routes.ts';
+import { LiveError } from './waits.ts';
+
+const TOKEN_BYTES = 16;
+const BODY_BYTES_MAX = 64 * 1024;
+
+class Refusal extends ScenarioError {
+  readonly status: number;
+
+  constructor(status: number, message: Sentence) {
+    super(message);
+    this.status = status;
+  }
+}
+
+const statusOf = (error: unknown): number => {
+  if (error instanceof Refusal) return error.status;
+  if (error instanceof LiveError) return 409;
+  return error instanceof ScenarioError || error instanceof ConfigError ? 400 : 500;
+};
+
+const bodyOf = async (request: IncomingMessage): Promise<unknown> => {
+  const chunks: Buffer[] = [];
+  let length = 0;
+  for await (const chunk of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
+    length += chunk.length;
+    if (length > BODY_BYTES_MAX) throw new Refusal(413, said`the body is larger than ${BODY_BYTES_MAX} bytes`);
+    chunks.push(chunk);
+  }
+  const text = Buffer.concat(chunks).toString();
+  return text.trim() === '' ? {} : parseJson(text, 'body');
+};
+
+const givenTo = async ({ method, takes }: Route, request: IncomingMessage, query: string): Promise<unknown> => {
+  const given =
+    method === 'POST'
+      ? await bodyOf(request)
+      : Object.fromEntries(
+          [...new URLSearchParams(query)].map(([name, value]) => [name, /^\d+$/.test(value) ? Number(value) : value]),
+        );
+  return takes === 'step' ? given : readAs(record({}, takes), given, method === 'POST' ? 'body' : 'query');
+};
+
+export class ControlServer {
+  private readonly live: LiveDeployment;
+  private readonly token: string = randomBytes(TOKEN_BYTES).toString('hex');
+  private readonly server: Server = createServer((request, response) => void this.serve(request, response));
+  private port = 0;
+
+  constructor(live: LiveDeployment) {
+    this.live = live;
+  }
+
+  get url(): string {
+    return `http://${LOOPBACK}:${this.port}/${this.token}`;
+  }
+
+  async open(): Promise<void> {
+    this.port = await listenOn(this.server, 0);
+  }
+
+  close(): Promise<void> {
+    return new Promise((resolve) => {
+      this.server.close(() => resolve());
+      // Waits that were just cancelled get their replies first.
+      setImmediate(() => this.server.closeAllConnections());
+    });
+  }
+
+  private async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const reply = (status: number, value: unknown): void => {
+      const body = `${JSON.stringify(value)}\n`;
+      response.writeHead(status, {
+        'content-type': 'application/json',
+        'content-length': Buffer.byteLength(body),
+        'cache-control': 'no-store',
+        'x-content-type-options': 'nosniff',
+        ...(request.complete ? {} : { connection: 'close' }),
+      });
+      response.end(body);
+    };
+    try {
+      reply(200, await this.answer(request));
+    } catch (error) {
+      const isKnown = error instanceof ScenarioError || error instanceof ConfigError;
+      reply(statusOf(error), isKnown ? { error: inWords(error.said), phrase: error.said } : { error: String(error) });
+    }
+  }
+
+  private async answer(request: IncomingMessage): Promise<unknown> {
+    const { host = '', origin } = request.headers;
+    const hosts = [LOOPBACK, 'localhost'].map((name) => `${name}:${this.port}`);
+    if (!hosts.includes(host.toLowerCase()) || (origin !== undefined && origin !== `http://${host}`))
+      throw new Refusal(403, said`requests from other hosts or origins are not accepted`);
+    const [, token = '', path = '', query = ''] = /^\/([^/?]*)([^?]*)\??(.*)$/s.exec(request.url ?? '') ?? [];
+    const [given, expected] = [Buffer.from(token), Buffer.from(this.token)];
+    if (given.length !== expected.length || !timingSafeEqual(given, expected))
+      throw new Refusal(401, said`the token is missing or wrong; append the path to FAULTLINE_URL`);
+    if (path === '/openapi.json' && request.method === 'GET') return openApi();
+    const route = ROUTES.find((one) => one.path === (path.replace(/\/$/, '') || '/state'));
+    if (route === undefined)
+      throw new Refusal(404, said`unknown path; the paths are ${ROUTES.map((one) => one.path).join(', ')}`);
+    if (route.method !== request.method) throw new Refusal(405, said`${route.path} requires ${route.method}`);
+    return route.handle(this.live, (await givenTo(route, request, query)) as never);
+  }
+}

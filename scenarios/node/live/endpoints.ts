@@ -1,0 +1,73 @@
+/** What outside clients can connect to in a deployment, and which endpoint an announced address means. */
+import { type Bytes, ScenarioError, bytes } from '../../../engine/index.ts';
+import { parseServerName } from '../../../sim/client/redisClient.ts';
+import type { World } from '../../../sim/run/world.ts';
+import { isLoopback } from '../../../sim/topology/addresses.ts';
+import { allProcesses, portsOf } from '../../../sim/topology/proxies.ts';
+import { serviceWay } from '../../../sim/topology/serviceWay.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
+
+export interface Endpoint {
+  /**
+   * `server`: a port of one process, wherever it runs. `name`: a DNS name or Service that clients are configured with.
+   * `nowhere`: all addresses at which there is no server, such as that of a deleted pod.
+   */
+  readonly kind: 'server' | 'name' | 'nowhere';
+  readonly name: string;
+  readonly port: number;
+  readonly isTls: boolean;
+  readonly isSentinel: boolean;
+}
+
+/** Reserved for documentation (RFC 5737), so no machine has it. */
+const NOWHERE: Endpoint = { kind: 'nowhere', name: '192.0.2.1', port: 1, isTls: false, isSentinel: false };
+
+const speaksTls = (spec: ProcessSpec, port: number): boolean => directiveOf(spec, 'tls-port')?.[0] === String(port);
+
+/** Servers first, in the order of the topology. */
+export const endpointsOf = (topology: Topology): readonly Endpoint[] => {
+  const servers = allProcesses(topology).flatMap((spec) =>
+    [...new Set([spec.port, ...(spec.kind === 'proxy' ? portsOf(spec) : [])])].map((port): Endpoint => ({
+      kind: 'server',
+      name: spec.name,
+      port,
+      isTls: speaksTls(spec, port),
+      isSentinel: spec.kind === 'sentinel',
+    })),
+  );
+  const way = serviceWay(topology);
+  const isAlone = servers.length === 1 && topology.machines.every(({ pod }) => pod === undefined);
+  if (way instanceof ScenarioError || way.server === undefined || isAlone) return [...servers, NOWHERE];
+  const { host, port } = parseServerName(bytes(way.server));
+  const isTls = topology.proxies === undefined && topology.processes.some((spec) => speaksTls(spec, port));
+  return [...servers, { kind: 'name', name: host, port, isTls, isSentinel: false }, NOWHERE];
+};
+
+/** Where a connection to the endpoint goes now. */
+export const placeOf = (world: World, { kind, name, port }: Endpoint): { host: string; port: number } => ({
+  host: kind === 'server' ? (world.process(name)?.machine.address ?? name) : name,
+  port,
+});
+
+/**
+ * The endpoint for an address that `speaker` has announced. A loopback address means the speaker's machine, or else a
+ * published port. It never stays as it is, because a real server may listen there.
+ */
+export const endpointAt = (
+  world: World,
+  endpoints: readonly Endpoint[],
+  speaker: Endpoint | null,
+  { host, port }: { readonly host: string; readonly port: number },
+): Endpoint => {
+  const { names } = world.network;
+  const addressesOf = (name: string): readonly string[] => names.find(name as Bytes)?.addresses ?? [name];
+  const isOwn = host === '' || host === '?' || isLoopback(host);
+  const addresses = addressesOf(isOwn && speaker !== null ? placeOf(world, speaker).host : host);
+  const servers = endpoints.filter(({ kind }) => kind === 'server');
+  const publisher = world.scenario.topology.published?.find((one) => one.port === port)?.process;
+  return (
+    servers.find((one) => one.port === port && addresses.includes(placeOf(world, one).host)) ??
+    servers.find(({ name }) => name === publisher && (isOwn || host === 'host.docker.internal')) ??
+    NOWHERE
+  );
+};

@@ -1,0 +1,85 @@
+/** RESP replies as they are on the wire, so that parts can be changed and the rest stays byte for byte. */
+
+/** A reply or an element of one. Aggregates have `items`; the keys and values of a map alternate. */
+export interface Frame {
+  readonly type: string;
+  text: string;
+  readonly items?: Frame[];
+}
+
+const CRLF = '\r\n';
+const BULKS = '$=!';
+const LISTS = '*~>';
+const MAPS = '%|';
+const ATTRIBUTE = '|';
+
+/** The number of elements that follow this header. An attribute is followed by the value that it describes. */
+const countOf = (type: string, line: string): number => {
+  if (LISTS.includes(type)) return Math.max(0, Number(line));
+  return MAPS.includes(type) ? 2 * Number(line) + Number(type === ATTRIBUTE) : 0;
+};
+
+/** Finds where replies end, without keeping their contents. */
+export class FrameScanner {
+  /** Elements that the current reply still lacks; 0 between replies. */
+  private missing = 0;
+  private bulkBytes = 0;
+  private line = '';
+
+  get isBetweenFrames(): boolean {
+    return this.missing === 0;
+  }
+
+  /** Returns the index after the end of the current reply, or -1 if it continues beyond the chunk. */
+  scan(chunk: string, from: number): number {
+    this.missing ||= 1;
+    for (let at = from; at < chunk.length;) {
+      if (this.bulkBytes > 0) {
+        const taken = Math.min(this.bulkBytes, chunk.length - at);
+        at += taken;
+        this.bulkBytes -= taken;
+        if (this.bulkBytes === 0) this.missing--;
+      } else {
+        const end = chunk.indexOf('\n', at);
+        if (end < 0) {
+          this.line += chunk.slice(at);
+          return -1;
+        }
+        this.header(this.line + chunk.slice(at, end));
+        at = end + 1;
+      }
+      if (this.missing === 0) return at;
+    }
+    return -1;
+  }
+
+  private header(line: string): void {
+    const [type, rest] = [line.charAt(0), line.slice(1, -1)];
+    this.line = '';
+    if (BULKS.includes(type) && Number(rest) >= 0) this.bulkBytes = Number(rest) + CRLF.length;
+    else this.missing += countOf(type, rest) - 1;
+  }
+}
+
+/** `text` must be one complete reply. A null of RESP2 has its whole header as its type. */
+export const parseFrame = (text: string): Frame => {
+  let at = 0;
+  const next = (): Frame => {
+    const end = text.indexOf(CRLF, at);
+    const [type, line] = [text.charAt(at), text.slice(at + 1, end)];
+    at = end + CRLF.length;
+    if (line === '-1' && (BULKS + LISTS).includes(type)) return { type: `${type}-1`, text: '' };
+    if ((LISTS + MAPS).includes(type))
+      return { type, text: line, items: Array.from({ length: countOf(type, line) }, next) };
+    if (!BULKS.includes(type)) return { type, text: line };
+    const start = at;
+    at += Number(line) + CRLF.length;
+    return { type, text: text.slice(start, at - CRLF.length) };
+  };
+  return next();
+};
+
+export const encodeFrame = ({ type, text, items = [] }: Frame): string =>
+  BULKS.includes(type)
+    ? `${type}${text.length}${CRLF}${text}${CRLF}`
+    : `${type}${text}${CRLF}${items.map(encodeFrame).join('')}`;

@@ -1,0 +1,118 @@
+/**
+ * The real ports of a deployment. Each outside client has one for each endpoint, so the port says who is connecting, and
+ * a partition can cut one client off and not another. The ports outlive a reset of the run.
+ */
+import type { Socket } from 'node:net';
+import { bytes } from '../../../engine/index.ts';
+import { parseServerName } from '../../../sim/client/redisClient.ts';
+import type { InteractiveRun } from '../../../sim/index.ts';
+import { type Endpoint, endpointAt, placeOf } from './endpoints.ts';
+import { LOOPBACK, RealPort } from './realPort.ts';
+import { Relay } from './relay.ts';
+import type { ServerTls } from './serverTls.ts';
+import { Silence } from './silence.ts';
+import { Translator } from './translator.ts';
+
+/** What the gateway needs of its deployment. */
+export interface GatewayHost {
+  readonly run: InteractiveRun;
+  act(change: () => void): void;
+}
+
+export interface Gate {
+  readonly client: string;
+  readonly endpoint: Endpoint;
+  readonly port: RealPort;
+}
+
+export class Gateway {
+  readonly gates: readonly Gate[];
+  private readonly host: GatewayHost;
+  private readonly endpoints: readonly Endpoint[];
+  private readonly tls: ServerTls | null;
+  private readonly silence: Silence = new Silence();
+  private readonly relays: Set<Relay> = new Set();
+  private isOpen = false;
+
+  /** `tls` is needed if an endpoint speaks it. */
+  constructor(host: GatewayHost, clients: readonly string[], endpoints: readonly Endpoint[], tls: ServerTls | null) {
+    this.host = host;
+    this.endpoints = endpoints;
+    this.tls = tls;
+    this.gates = clients.flatMap((client) =>
+      endpoints.map((endpoint) => ({
+        client,
+        endpoint,
+        port: new RealPort(this.silence, (socket) => this.accept(client, endpoint, socket)),
+      })),
+    );
+  }
+
+  /** `firstPort`: consecutive ports from this one; 0: any free ones. Rejects with `ConfigError`. */
+  async open(firstPort: number): Promise<void> {
+    for (const [index, { port }] of this.gates.entries()) await port.open(firstPort === 0 ? 0 : firstPort + index);
+    this.isOpen = true;
+  }
+
+  /** Makes each port behave as its server does now. Rejects with `ConfigError` if one cannot listen again. */
+  async follow(): Promise<void> {
+    if (!this.isOpen) return;
+    const { run } = this.host;
+    await Promise.all(
+      this.gates.map(({ client, endpoint, port }) =>
+        port.become(endpoint.kind === 'nowhere' ? 'open' : run.reach(client, placeOf(run.world, endpoint))),
+      ),
+    );
+  }
+
+  /** The real `host:port` for one that clients of the deployment are configured with. */
+  addressOf(client: string, place: string): string {
+    const wanted = parseServerName(bytes(place));
+    const named = this.endpoints.find(({ kind, name }) => kind === 'name' && name === wanted.host);
+    return `${LOOPBACK}:${this.portOf(client, named ?? endpointAt(this.host.run.world, this.endpoints, null, wanted))}`;
+  }
+
+  /** Closes the connections of all clients, without telling the run. */
+  disconnect(): void {
+    for (const relay of this.relays) relay.destroy();
+    this.relays.clear();
+  }
+
+  async close(): Promise<void> {
+    this.isOpen = false;
+    this.disconnect();
+    await Promise.all(this.gates.map(({ port }) => port.close()));
+    await this.silence.close();
+  }
+
+  private portOf(client: string, endpoint: Endpoint): number {
+    return this.gates.find((gate) => gate.client === client && gate.endpoint === endpoint)?.port.number ?? 0;
+  }
+
+  private accept(client: string, endpoint: Endpoint, socket: Socket): void {
+    if (!this.isOpen) return void socket.destroy();
+    const { host, endpoints, tls, relays } = this;
+    const { run } = host;
+    const translator = new Translator(
+      {
+        portOf: (name, port) => this.portOf(client, endpointAt(run.world, endpoints, endpoint, { host: name, port })),
+        placeAt: (number) => {
+          const gate = this.gates.find(({ port }) => port.number === number);
+          return gate === undefined ? null : placeOf(run.world, gate.endpoint);
+        },
+      },
+      endpoint.isSentinel,
+    );
+    const relay = new Relay(
+      {
+        relays,
+        act: (change) => host.act(change),
+        connect: (handlers, opened) => run.connect(client, placeOf(run.world, endpoint), handlers, opened),
+        secure: (plain, ready) => (endpoint.isTls && tls !== null ? tls.secure(plain, ready) : ready(plain)),
+      },
+      socket,
+      translator,
+    );
+    relays.add(relay);
+  }
+}

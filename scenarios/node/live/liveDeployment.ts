@@ -1,0 +1,300 @@
+/**
+ * A simulated deployment on real ports, at the pace of the real clock: what `faultline up` and `up()` run.
+ *
+ * Always holds: it listens only on 127.0.0.1, and nothing that a client sends reaches the real network or disk. After
+ * `stop` or `close`, no port, thread or timer is left.
+ */
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { MICROS_PER_MS, MICROS_PER_SECOND } from '../../../engine/core/units.ts';
+import {
+  type InteractiveRun,
+  type LiveEvent,
+  type LiveState,
+  type ResolvedScenario,
+  type RunReport,
+  type Step,
+  type StrikeReport,
+  openScenario,
+} from '../../../sim/index.ts';
+import { runInSteps } from '../../../sim/run/run.ts';
+import { serviceEnv } from '../app/serviceEnv.ts';
+import { fullHeapMb } from '../io/heap.ts';
+import { ControlServer } from './controlServer.ts';
+import { endpointsOf } from './endpoints.ts';
+import { Gateway } from './gateway.ts';
+import { type LiveResult, LiveResults, completed } from './liveResults.ts';
+import type { UpOptions } from './upOptions.ts';
+import { Pacer } from './pacer.ts';
+import { LOOPBACK } from './realPort.ts';
+import { ServerTls } from './serverTls.ts';
+import { LiveError, type WaitOptions, type WaitedFor, Waits } from './waits.ts';
+import { warmRun } from './warmRun.ts';
+
+/** An outside client's way to the deployment. */
+export interface ClientAccess {
+  readonly name: string;
+  /** The variables that locate Redis, such as `REDIS_SENTINELS`. A password is a placeholder that the servers accept. */
+  readonly env: Readonly<Record<string, string>>;
+  /** The `127.0.0.1:port` of each server, by its name. */
+  readonly addresses: Readonly<Record<string, string>>;
+}
+
+export interface DeploymentState extends LiveState {
+  readonly clients: readonly ClientAccess[];
+  /** The `id` of the latest event. */
+  readonly lastEvent: number;
+}
+
+/** Between two looks at the ports and waits, in simulated time. */
+const LOOK_MICROS = 1000;
+const HEAP_MICROS = 200_000;
+/** An operator's command has its reply by then, unless its server is stuck. */
+const REPLY_MICROS = 5000;
+
+/** One run and what belongs to it. */
+interface Current {
+  readonly run: InteractiveRun;
+  readonly pacer: Pacer;
+  readonly waits: Waits;
+  lookedAt: number;
+  heapCheckedAt: number;
+  /** The plan waits for the first client. */
+  isHeld: boolean;
+}
+
+export class LiveDeployment {
+  /** Called for each event. It must not call the deployment. */
+  onEvent: ((event: LiveEvent) => void) | null = null;
+  /** Resolves when the deployment no longer serves: to null after `stop` or `close`, or else to the error that ended it. */
+  readonly ended: Promise<Error | null>;
+  private readonly scenario: ResolvedScenario;
+  private readonly options: UpOptions;
+  private readonly gateway: Gateway;
+  private readonly control: ControlServer = new ControlServer(this);
+  private readonly results: LiveResults;
+  private current: Current;
+  private end: (error: Error | null) => void = () => undefined;
+  private closing: Promise<void> | null = null;
+  private stopping: Promise<LiveResult> | null = null;
+  private failure: Error | null = null;
+
+  private constructor(scenario: ResolvedScenario, options: UpOptions) {
+    this.options = options;
+    this.scenario = openScenario(scenario, options);
+    this.results = new LiveResults(options);
+    this.ended = new Promise((resolve) => {
+      this.end = resolve;
+    });
+    if (options.tls === undefined && endpointsOf(scenario.topology).some(({ isTls }) => isTls))
+      throw new ConfigError(
+        said`${scenario.topology.name} uses TLS, so it needs a certificate for 127.0.0.1: pass --tls-cert and --tls-key, or the option tls`,
+      );
+    const tls = options.tls === undefined ? null : new ServerTls(options.tls);
+    this.current = this.begin();
+    const { scenario: expanded, applications } = this.run.world;
+    const clients = applications.outside.map(({ name }) => name);
+    this.gateway = new Gateway(this, clients, endpointsOf(expanded.topology), tls);
+  }
+
+  /** Rejects with `ScenarioError` or `ConfigError`, and then leaves nothing open. */
+  static async start(scenario: ResolvedScenario, options: UpOptions): Promise<LiveDeployment> {
+    const live = new LiveDeployment(scenario, options);
+    try {
+      await live.gateway.open(options.port ?? 0);
+      await live.gateway.follow();
+      await live.control.open();
+    } catch (error) {
+      await live.close();
+      throw error;
+    }
+    return live;
+  }
+
+  /** The present run. A reset replaces it. */
+  get run(): InteractiveRun {
+    return this.current.run;
+  }
+
+  /** The address of the control API, with its token. */
+  get url(): string {
+    return this.control.url;
+  }
+
+  /** The variables for the first outside client: those that locate Redis, and `FAULTLINE_URL`. */
+  get env(): Readonly<Record<string, string>> {
+    return { ...this.clients[0]?.env, FAULTLINE_URL: this.url };
+  }
+
+  /** Whether clients must use TLS. */
+  get isTls(): boolean {
+    return this.gateway.gates.some(({ endpoint }) => endpoint.isTls);
+  }
+
+  /** Each outside client has its own ports. They stay the same after a reset. */
+  get clients(): readonly ClientAccess[] {
+    const { gateway, isTls } = this;
+    const { scenario, applications } = this.run.world;
+    return applications.outside.map(({ name }) => ({
+      name,
+      env: serviceEnv(scenario.topology, (place) => gateway.addressOf(name, place), isTls),
+      addresses: Object.fromEntries(
+        gateway.gates
+          .filter(({ client, endpoint }) => client === name && endpoint.kind === 'server')
+          .map(({ endpoint, port }) => [endpoint.name, `${LOOPBACK}:${port.number}`] as const)
+          // The first port of a proxy is the one for writes.
+          .filter(([server], index, all) => all.findIndex(([other]) => other === server) === index),
+      ),
+    }));
+  }
+
+  /** The servers, their roles and the active faults. */
+  state(): DeploymentState {
+    return { ...this.run.state(), clients: this.clients, lastEvent: this.run.events.lastId };
+  }
+
+  /** The latest thousand events whose `id` is greater than `after`. */
+  events(after: number = 0): readonly LiveEvent[] {
+    return this.run.events.all.filter(({ id }) => id > after);
+  }
+
+  /**
+   * Injects a fault or an action now, and resolves when the ports show it. Rejects with `ScenarioError` if the step is
+   * invalid or its target matches nothing.
+   */
+  async inject(step: Step): Promise<StrikeReport> {
+    const { run, waits } = this.serving();
+    this.act(() => undefined);
+    waits.mark();
+    const { resolved, entry } = run.inject(step);
+    const index = run.world.plan.length - 1;
+    if (resolved === null) throw new LiveError(said`${entry.do}: nothing matches '${entry.target ?? ''}' now`);
+    run.advance(run.nowMicros + REPLY_MICROS);
+    await this.gateway.follow();
+    return run.world.plan.reports()[index] as StrikeReport;
+  }
+
+  /** Ends all faults and starts the servers that are down. With a target, only those of its processes and machines. */
+  heal(target?: string): Promise<StrikeReport> {
+    return this.inject({ do: 'repair', ...(target === undefined ? {} : { target }) });
+  }
+
+  /** Resolves to the event, or to null for `healthy`. Rejects with `ScenarioError` after the timeout. */
+  async wait(event: WaitedFor, options: WaitOptions = {}): Promise<LiveEvent | null> {
+    const { waits } = this.serving();
+    this.act(() => undefined);
+    const found = await waits.wait(event, options);
+    await this.gateway.follow();
+    return found;
+  }
+
+  /** Runs this much simulated time at full speed. The servers' clocks are then ahead of the real one. */
+  async skip(ms: number): Promise<void> {
+    const current = this.serving();
+    const { run, pacer } = current;
+    this.act(() => undefined);
+    for (let leftMicros = ms * MICROS_PER_MS; leftMicros > 0 && this.serving() === current;) {
+      const stepMicros = Math.min(leftMicros, MICROS_PER_SECOND);
+      leftMicros -= stepMicros;
+      run.advance(run.nowMicros + stepMicros);
+      pacer.start();
+      this.look(current);
+      await nextTurn();
+    }
+    await this.gateway.follow();
+  }
+
+  /** Closes all connections, and starts again with an empty, healthy deployment on the same ports. */
+  async reset(): Promise<void> {
+    const previous = this.serving();
+    this.retire(previous);
+    this.current = this.begin();
+    await Promise.all([this.gateway.follow(), this.results.add(previous.run)]);
+  }
+
+  /**
+   * The report that the run would have if it ended now. It comes from a replay, so the deployment continues. Rejects
+   * with `ScenarioError` once the recording has reached its limit.
+   */
+  async report(): Promise<RunReport> {
+    const { run } = this.serving();
+    const recording = run.recording();
+    if (recording === null)
+      throw new LiveError(
+        said`the recording has reached its limit, so there is a report only when the deployment stops`,
+      );
+    return completed(runInSteps(recording, run.world.kernel.seed));
+  }
+
+  /** Closes the ports, lets the deployment recover at full speed, reads the data back, and judges the requirement. */
+  stop(): Promise<LiveResult> {
+    this.stopping ??= this.close().then(() => {
+      if (this.failure !== null) throw this.failure;
+      return this.results.finish(this.run);
+    });
+    return this.stopping;
+  }
+
+  /** Closes the ports without making a report. */
+  close(): Promise<void> {
+    if (this.closing !== null) return this.closing;
+    this.retire(this.current);
+    this.closing = Promise.all([this.gateway.close(), this.control.close()]).then(() => this.end(this.failure));
+    return this.closing;
+  }
+
+  /** For the gateway: changes the run at the present time. */
+  act(change: () => void): void {
+    const { current } = this;
+    if (this.closing !== null) return;
+    if (current.isHeld) current.pacer.start();
+    current.isHeld = false;
+    current.pacer.act(change);
+  }
+
+  private serving(): Current {
+    if (this.closing !== null) throw this.failure ?? new LiveError(said`the deployment has stopped`);
+    return this.current;
+  }
+
+  private begin(): Current {
+    const { seed = 1, holdsPlan = false } = this.options;
+    const { run, atMicros } = warmRun(this.scenario, seed, this.options);
+    const pacer = new Pacer(run, { advanced: () => this.look(current), failed: (error) => this.fail(error) });
+    const isHeld = holdsPlan && run.world.plan.length > 0;
+    const current: Current = { run, pacer, waits: new Waits(run), lookedAt: 0, heapCheckedAt: 0, isHeld };
+    run.events.onEvent = (event) => this.onEvent?.(event);
+    if (!isHeld) pacer.start(atMicros);
+    return current;
+  }
+
+  private retire({ run, pacer, waits }: Current): void {
+    pacer.stop();
+    waits.cancel();
+    run.events.onEvent = null;
+    this.gateway.disconnect();
+  }
+
+  private look(current: Current): void {
+    const { nowMicros } = current.run;
+    if (nowMicros - current.lookedAt < LOOK_MICROS) return;
+    current.lookedAt = nowMicros;
+    current.waits.look();
+    this.gateway.follow().catch((error: unknown) => this.fail(error));
+    if (nowMicros - current.heapCheckedAt < HEAP_MICROS) return;
+    current.heapCheckedAt = nowMicros;
+    const limitMb = fullHeapMb();
+    if (limitMb === null) return;
+    this.fail(
+      new ConfigError(
+        said`the servers' data needs more than the Node.js heap limit of ${limitMb} MB; set maxmemory, or raise the limit: NODE_OPTIONS=--max-old-space-size=${2 * limitMb}`,
+      ),
+    );
+  }
+
+  private fail(error: unknown): void {
+    this.failure ??= error instanceof Error ? error : new Error(String(error));
+    void this.close();
+  }
+}

@@ -1,0 +1,86 @@
+/** The result of a live deployment, over all its runs. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { ExpandedScenario, InteractiveRun, RunReport } from '../../../sim/index.ts';
+import type { Judgement, Requirements } from '../../check/requirements.ts';
+import { type RunEvidence, evidenceOf, judgeRuns, parseRunRequirements } from '../../check/runRequirements.ts';
+import { type SavedRun, saveRun } from '../../index.ts';
+import type { UpOptions } from './upOptions.ts';
+
+export interface LiveResult {
+  /** Whether a client connected, and the requirement, if any, is met. */
+  readonly ok: boolean;
+  /** The number of runs in which a client connected. Each reset begins a run. */
+  readonly usedRuns: number;
+  /** The report of the last of these runs, or of the last run if there is none. */
+  readonly report: RunReport;
+  /** The scenario of that run. */
+  readonly scenario: ExpandedScenario;
+  /** That run as `faultline replay` reads it. Null if its recording had reached the limit. */
+  readonly saved: SavedRun | null;
+  /** The verdict on `require` over all runs; null if there is none. */
+  readonly requirement: Judgement | null;
+}
+
+/** Completes a run in steps, between which connections are served. */
+export const completed = async (steps: Generator<number, RunReport>): Promise<RunReport> => {
+  let step = steps.next();
+  for (; step.done !== true; step = steps.next()) await nextTurn();
+  return step.value;
+};
+
+const isUsed = ({ world }: InteractiveRun): boolean =>
+  world.applications.outside.some(({ connections }) => connections > 0);
+
+export class LiveResults {
+  private readonly requirements: Requirements | null;
+  private readonly accepted: UpOptions['accept'];
+  private readonly evidence: RunEvidence[] = [];
+  private usedRuns = 0;
+  /** The latest run that had a client. It is kept unfinished, because the report may be about it. */
+  private latest: InteractiveRun | null = null;
+  /** At most one earlier run is being finished. */
+  private finishing: Promise<void> = Promise.resolve();
+
+  /** Throws `ConfigError` for an invalid requirement. */
+  constructor({ require, accept }: UpOptions) {
+    this.requirements = require === undefined ? null : parseRunRequirements(require);
+    this.accepted = accept;
+  }
+
+  /** Takes a run that has ended. Resolves when there is room for another. */
+  async add(run: InteractiveRun): Promise<void> {
+    if (!isUsed(run)) return;
+    const { latest, finishing } = this;
+    const number = this.usedRuns++;
+    this.latest = run;
+    if (latest === null || this.requirements === null) return;
+    this.finishing = finishing.then(async () => {
+      await nextTurn();
+      this.evidence.push(evidenceOf(number, await completed(latest.finishInSteps())));
+    });
+    // `finish` reports its error.
+    this.finishing.catch(() => undefined);
+    await finishing;
+  }
+
+  async finish(last: InteractiveRun): Promise<LiveResult> {
+    await this.add(last);
+    await this.finishing;
+    const { requirements, usedRuns } = this;
+    const run = this.latest ?? last;
+    const recording = run.recording();
+    const report = await completed(run.finishInSteps());
+    const requirement =
+      requirements === null
+        ? null
+        : judgeRuns(requirements, [...this.evidence, evidenceOf(usedRuns, report)], this.accepted);
+    return {
+      ok: usedRuns > 0 && requirement?.ok !== false,
+      usedRuns,
+      report,
+      scenario: run.world.scenario,
+      saved: recording === null ? null : saveRun(recording, report.seed, report.traceHash),
+      requirement,
+    };
+  }
+}

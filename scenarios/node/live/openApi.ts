@@ -1,0 +1,133 @@
+/** The OpenAPI description of the control API. `openapi.json` in the package is a copy of it. */
+import { LIVE_EVENTS } from '../../../sim/live/liveEvents.ts';
+import type { Fields, ObjectField } from '../../../sim/schema/field.ts';
+import { record } from '../../../sim/schema/stored.ts';
+import { type Schema, schemaOf } from '../../../sim/validate/jsonSchema.ts';
+import { ENTRY } from '../../../sim/validate/planFields.ts';
+import { ROUTES, type Route } from './routes.ts';
+
+const ref = (name: string): Schema => ({ $ref: `#/components/schemas/${name}` });
+const typed = (type: string | readonly string[], description: string): Schema => ({ type, description });
+const listOf = (items: Schema): Schema => ({ type: 'array', items });
+const texts = (description: string): Schema => ({
+  type: 'object',
+  additionalProperties: { type: 'string' },
+  description,
+});
+/** Later versions may add fields. */
+const having = (properties: Readonly<Record<string, Schema>>): Schema => ({
+  type: 'object',
+  required: Object.keys(properties),
+  properties,
+});
+const json = (description: string, schema: Schema): Schema => ({
+  description,
+  content: { 'application/json': { schema } },
+});
+
+const REPLIES: Readonly<Record<Route['returns'] | 'Event' | 'Server' | 'Error', Schema>> = {
+  State: having({
+    nowMs: typed('integer', 'simulated time since the servers first started'),
+    isHealthy: typed('boolean', 'whether all servers run, replicas are in sync, sentinels agree, and writes succeed'),
+    servers: listOf(ref('Server')),
+    clients: listOf(
+      having({
+        name: typed('string', 'the name of the outside client, for partitions'),
+        env: texts('the variables that locate Redis for this client'),
+        addresses: texts('the address of each server for this client, by name'),
+      }),
+    ),
+    faults: listOf(ref('Injection')),
+    lastEvent: typed('integer', 'the id of the latest event'),
+    untrackedFromMs: typed(['number', 'null'], 'when the recording reached its limit'),
+  }),
+  Server: having({
+    name: { type: 'string' },
+    kind: { enum: ['redis', 'sentinel', 'proxy'] },
+    zone: { type: 'string' },
+    state: { enum: ['running', 'paused', 'down', 'off'], description: '`off`: its machine has no power' },
+    role: { enum: ['primary', 'replica', null] },
+    primary: typed(['string', 'null'], 'the server that it replicates from, or that a sentinel reports'),
+    offset: typed(['integer', 'null'], 'its position in the replication stream'),
+    isInSync: typed(['boolean', 'null'], 'whether a replica is connected and at most a second behind'),
+  }),
+  Event: having({
+    id: { type: 'integer' },
+    atMs: typed('integer', 'simulated time'),
+    type: { oneOf: Object.entries(LIVE_EVENTS).map(([name, description]) => ({ const: name, description })) },
+    node: typed(['string', 'null'], 'the server that it is about'),
+    text: { type: 'string' },
+  }),
+  Events: having({ events: listOf(ref('Event')) }),
+  Waited: having({ event: { oneOf: [ref('Event'), typed('null', 'after waiting for `healthy`')] } }),
+  Injection: having({
+    entry: typed('object', 'the step as it stands in the plan'),
+    atMs: typed('number', 'simulated time'),
+    resolved: typed('string', 'the names that the target matched'),
+    outcome: typed('string', 'what happened'),
+  }),
+  Report: {
+    ...having({
+      outcome: typed('object', 'data loss, downtime and the summary'),
+      ledger: typed('object', 'the fate of each write'),
+    }),
+    description: 'The report of `faultline run --json`.',
+  },
+  Error: having({ error: { type: 'string' } }),
+};
+
+const { when: _when, mayMiss: _mayMiss, ...STEP_FIELDS } = ENTRY.fields;
+
+/** A schema with its definitions in place, since references would be relative to the whole document. */
+const inlined = (field: ObjectField): Schema => {
+  const { $schema: _dialect, title: _title, $defs, ...root } = schemaOf(field);
+  const resolve = (_: string, value: unknown): unknown => {
+    const { $ref, ...rest } = Object(value) as Schema;
+    return typeof $ref === 'string'
+      ? { ...(($defs as Schema)[$ref.replace('#/$defs/', '')] as Schema), ...rest }
+      : value;
+  };
+  return JSON.parse(JSON.stringify(root, resolve)) as Schema;
+};
+
+const requestOf = (method: Route['method'], takes: Fields | 'step'): Schema => {
+  const schema = inlined(takes === 'step' ? { ...ENTRY, fields: STEP_FIELDS } : record({}, takes));
+  const properties = Object.entries(schema['properties'] as Schema);
+  if (properties.length === 0) return {};
+  return method === 'GET'
+    ? { parameters: properties.map(([name, one]) => ({ name, in: 'query', schema: one })) }
+    : { requestBody: { required: 'required' in schema, content: { 'application/json': { schema } } } };
+};
+
+export const openApi = (): Schema => ({
+  openapi: '3.1.0',
+  info: {
+    title: 'Faultline control API',
+    version: '1',
+    description:
+      'Controls a deployment of `faultline up`. Append the paths to FAULTLINE_URL, which contains the token.',
+  },
+  servers: [
+    { url: 'http://127.0.0.1:{port}/{token}', variables: { port: { default: '0' }, token: { default: 'TOKEN' } } },
+  ],
+  paths: Object.fromEntries(
+    ROUTES.map(({ method, path, summary, takes, returns }) => [
+      path,
+      {
+        [method.toLowerCase()]: {
+          operationId: path.slice(1),
+          summary,
+          ...requestOf(method, takes),
+          responses: {
+            200: json('Done', ref(returns)),
+            400: json('The request is invalid', ref('Error')),
+            401: json('The token is missing or wrong', ref('Error')),
+            403: json('The Host or Origin header is foreign', ref('Error')),
+            409: json('The target matches nothing, the wait timed out, or there is no recording', ref('Error')),
+          },
+        },
+      },
+    ]),
+  ),
+  components: { schemas: REPLIES },
+});

@@ -1,0 +1,127 @@
+/**
+ * Carries one real connection into the simulation and back.
+ *
+ * Always holds: the real socket is not read while the simulated connection is full, or while the client is far behind
+ * with reading its replies.
+ */
+import type { Socket } from 'node:net';
+import { type Connection, type ConnectionHandlers, type NetError, bytes } from '../../../engine/index.ts';
+import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
+import type { Translator } from './translator.ts';
+
+/**
+ * Unread replies of all connections beyond which those with more than `OWN_BYTES` wait. Libraries write a whole
+ * pipeline before they read, so a small limit would deadlock them.
+ */
+const UNREAD_BYTES_MAX = 64 * BYTES_PER_MIB;
+const OWN_BYTES = 64 * 1024;
+
+export interface RelayHost {
+  /** All open relays. */
+  readonly relays: Set<Relay>;
+  /** Changes the run now. Must not be called from its callbacks. */
+  act(change: () => void): void;
+  connect(handlers: ConnectionHandlers, opened: (connection: Connection) => void): { cancel(): void };
+  /** Calls `ready` with the stream that carries plain RESP. */
+  secure(socket: Socket, ready: (stream: Socket) => void): void;
+}
+
+export class Relay {
+  private readonly host: RelayHost;
+  private readonly socket: Socket;
+  private readonly translator: Translator;
+  private attempt: { cancel(): void } | null = null;
+  private stream: Socket | null = null;
+  private connection: Connection | null = null;
+  private isServerFull = false;
+  private isClientFull = false;
+
+  /** `socket` must be paused. */
+  constructor(host: RelayHost, socket: Socket, translator: Translator) {
+    this.host = host;
+    this.socket = socket;
+    this.translator = translator;
+    socket.on('error', () => undefined).on('close', (hadError) => this.left(hadError));
+    const handlers: ConnectionHandlers = {
+      onData: (chunk) => this.send(translator.reply(chunk)),
+      onWritable: () => {
+        this.isServerFull = false;
+        this.flow();
+      },
+      onClose: (problem) => this.end(problem),
+    };
+    host.act(() => {
+      this.attempt = host.connect(handlers, (connection) => this.opened(connection));
+    });
+  }
+
+  /** Closes the real connection, after the replies so far unless there is a problem. The run is not told. */
+  end(problem: NetError | null): void {
+    const { socket, stream } = this;
+    [this.attempt, this.connection] = [null, null];
+    if (problem === null && stream !== null) stream.end().resume();
+    // A socket that TLS has taken over cannot be reset.
+    else if (stream !== null && stream !== socket) stream.destroy();
+    else if (!socket.destroyed) socket.resetAndDestroy();
+  }
+
+  /** Closes the real connection immediately. */
+  destroy(): void {
+    [this.attempt, this.connection] = [null, null];
+    this.stream?.destroy();
+    this.socket.destroy();
+  }
+
+  private opened(connection: Connection): void {
+    this.connection = connection;
+    this.host.secure(this.socket, (stream) => {
+      this.stream = stream;
+      stream.on('error', () => undefined).on('end', () => this.left(false));
+      stream.on('data', (chunk: Buffer) => this.received(chunk)).on('drain', () => this.drained());
+      stream.resume();
+    });
+  }
+
+  private received(chunk: Buffer): void {
+    if (this.connection === null) return;
+    const parts = this.translator.request(bytes(chunk.toString('latin1')));
+    this.host.act(() => {
+      for (const part of parts) if (this.connection?.write(part) === false) this.isServerFull = true;
+    });
+    this.flow();
+  }
+
+  private send(text: string): void {
+    const { stream } = this;
+    if (stream === null || text === '' || !stream.writable) return;
+    stream.write(text, 'latin1');
+    if (this.isClientFull || stream.writableLength <= OWN_BYTES) return;
+    let unread = 0;
+    for (const relay of this.host.relays) unread += relay.stream?.writableLength ?? 0;
+    if (unread <= UNREAD_BYTES_MAX) return;
+    this.isClientFull = true;
+    this.connection?.pause();
+    this.flow();
+  }
+
+  private drained(): void {
+    if (!this.isClientFull) return;
+    this.isClientFull = false;
+    this.host.act(() => this.connection?.resume());
+    this.flow();
+  }
+
+  private flow(): void {
+    if (this.isServerFull || this.isClientFull) this.stream?.pause();
+    else this.stream?.resume();
+  }
+
+  /** A client that has closed its side reads nothing more, so later replies must not count as acknowledged. */
+  private left(isAbrupt: boolean): void {
+    const { attempt, connection } = this;
+    [this.attempt, this.connection] = [null, null];
+    if (this.socket.destroyed) this.host.relays.delete(this);
+    if (attempt !== null)
+      this.host.act(() => (isAbrupt || connection === null ? attempt.cancel() : connection.close()));
+  }
+}

@@ -1,0 +1,98 @@
+/** The requests of the control API. The server and the OpenAPI description are both made from this table. */
+import { MS_PER_MINUTE } from '../../../engine/core/units.ts';
+import type { Step } from '../../../sim/index.ts';
+import { type Fields, needed } from '../../../sim/schema/field.ts';
+import { name, target, text, whole } from '../../../sim/schema/parameters.ts';
+import type { LiveDeployment } from './liveDeployment.ts';
+import { AWAITED, type WaitOptions, type WaitedFor } from './waits.ts';
+
+export interface Route {
+  readonly method: 'GET' | 'POST';
+  readonly path: string;
+  readonly summary: string;
+  /** The fields of a POST's JSON body or of a GET's query. `step`: a step, which the run validates. */
+  readonly takes: Fields | 'step';
+  /** The name of the reply's schema. */
+  readonly returns: 'State' | 'Events' | 'Injection' | 'Waited' | 'Report';
+  /** `given` fits `takes`. */
+  handle(live: LiveDeployment, given: never): unknown;
+}
+
+const HOUR_MS = 60 * MS_PER_MINUTE;
+const AFTER = whole('', 'only events with a greater id count', { max: Number.MAX_SAFE_INTEGER });
+
+export const WAIT_OPTIONS: Fields = {
+  node: name('only events about this server count'),
+  after: AFTER,
+  timeoutMs: whole('ms', 'the real time after which the request fails (default: 60000)', { max: HOUR_MS }),
+};
+export const SKIPPED: Fields[string] = whole('ms', 'the simulated time to skip', { max: HOUR_MS });
+
+export const ROUTES: readonly Route[] = [
+  {
+    method: 'GET',
+    path: '/state',
+    summary: 'Get the servers, their roles and addresses, and the active faults',
+    takes: {},
+    returns: 'State',
+    handle: (live) => live.state(),
+  },
+  {
+    method: 'GET',
+    path: '/events',
+    summary: 'Get the latest thousand events',
+    takes: { after: AFTER },
+    returns: 'Events',
+    handle: (live, { after }: { after?: number }) => ({ events: live.events(after) }),
+  },
+  {
+    method: 'POST',
+    path: '/inject',
+    summary: 'Inject a fault or an action now',
+    takes: 'step',
+    returns: 'Injection',
+    handle: (live, step: Step) => live.inject(step),
+  },
+  {
+    method: 'POST',
+    path: '/heal',
+    summary: 'End all faults, and start the servers that are down',
+    takes: { target: target('do so only for this server, and leave partitions') },
+    returns: 'Injection',
+    handle: (live, given: { target?: string }) => live.heal(given.target),
+  },
+  {
+    method: 'POST',
+    path: '/wait',
+    summary: 'Wait for an event since the last injected step, or for the deployment to be healthy',
+    takes: { event: needed({ ...text('what to wait for', AWAITED), isLookedUp: true }), ...WAIT_OPTIONS },
+    returns: 'Waited',
+    handle: async (live, { event, ...options }: WaitOptions & { event: WaitedFor }) => ({
+      event: await live.wait(event, options),
+    }),
+  },
+  {
+    method: 'POST',
+    path: '/skip',
+    summary: 'Run simulated time at full speed',
+    takes: { ms: needed(SKIPPED) },
+    returns: 'State',
+    handle: (live, { ms }: { ms: number }) => live.skip(ms).then(() => live.state()),
+  },
+  {
+    method: 'POST',
+    path: '/reset',
+    summary: 'Close all connections, and start again with an empty deployment on the same ports',
+    takes: {},
+    returns: 'State',
+    handle: (live) => live.reset().then(() => live.state()),
+  },
+  {
+    method: 'GET',
+    path: '/report',
+    summary: 'Get the report that the run would have if it ended now; the deployment continues',
+    takes: {},
+    returns: 'Report',
+    handle: (live) => live.report(),
+  },
+];

@@ -1,0 +1,75 @@
+/**
+ * Makes ports behave like those of a dead machine: attempts to connect get no reply. Linux drops them if a listener's
+ * accept queue is full, so a thread listens without accepting, and connections of our own fill its queue.
+ */
+import { once } from 'node:events';
+import { type Socket, connect } from 'node:net';
+import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
+import { builtProgram } from '../../../engine/node/packageRoot.ts';
+import type { SilenceData, SilenceOrder } from './silenceWorker.ts';
+
+/** Linux queues one more connection than the backlog. */
+const QUEUE_LENGTH = 2;
+/** If a client has taken a place in the queue, one of ours never connects. */
+const FILL_MS_MAX = 100;
+
+export class Silence {
+  /** Elsewhere, a full queue refuses connections or is not reliable. */
+  static readonly isSupported: boolean = process.platform === 'linux';
+  private readonly orders: Int32Array = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  private readonly fillers: Map<number, readonly Socket[]> = new Map();
+  private readonly waiting: ((isDone: boolean) => void)[] = [];
+  private thread: {
+    readonly worker: Worker;
+    readonly channel: MessagePort;
+    readonly started: Promise<boolean>;
+  } | null = null;
+  private hasFailed = false;
+
+  /** Starts the thread if necessary. Resolves to whether ports can be silenced. */
+  prepare(): Promise<boolean> {
+    if (!Silence.isSupported || this.hasFailed) return Promise.resolve(false);
+    if (this.thread !== null) return this.thread.started;
+    const { port1: channel, port2 } = new MessageChannel();
+    const workerData: SilenceData = { channel: port2, orders: this.orders };
+    const worker = new Worker(builtProgram('silenceWorker'), { workerData, transferList: [port2], execArgv: [] });
+    channel.on('message', (isDone: boolean) => this.waiting.shift()?.(isDone));
+    worker
+      .on('error', () => undefined)
+      .on('exit', () => {
+        this.hasFailed = true;
+        for (const settle of this.waiting.splice(0)) settle(false);
+      });
+    this.thread = { worker, channel, started: new Promise((resolve) => this.waiting.push(resolve)) };
+    return this.thread.started;
+  }
+
+  /** Nothing may listen on the port, and `prepare` must have succeeded. Resolves to whether the port is silent. */
+  async begin(port: number): Promise<boolean> {
+    if (!(await this.order({ port, listens: true }))) return false;
+    const fillers = Array.from({ length: QUEUE_LENGTH }, () => connect(port, '127.0.0.1').on('error', () => undefined));
+    this.fillers.set(port, fillers);
+    const signal = AbortSignal.timeout(FILL_MS_MAX);
+    await Promise.allSettled(fillers.map((filler) => once(filler, 'connect', { signal })));
+    return true;
+  }
+
+  async end(port: number): Promise<void> {
+    for (const filler of this.fillers.get(port) ?? []) filler.destroy();
+    if (this.fillers.delete(port)) await this.order({ port, listens: false });
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.fillers.keys()].map((port) => this.end(port)));
+    this.thread?.channel.close();
+    await this.thread?.worker.terminate();
+  }
+
+  private order(order: SilenceOrder): Promise<boolean> {
+    if (this.thread === null || this.hasFailed) return Promise.resolve(false);
+    this.thread.channel.postMessage(order);
+    Atomics.add(this.orders, 0, 1);
+    Atomics.notify(this.orders, 0);
+    return new Promise((resolve) => this.waiting.push(resolve));
+  }
+}

@@ -1,0 +1,114 @@
+/** Waiting for the events of a live run. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import type { InteractiveRun, LiveEvent, LiveEventType } from '../../../sim/index.ts';
+import { LIVE_EVENTS } from '../../../sim/live/liveEvents.ts';
+import { isHealthy } from '../../../sim/live/liveState.ts';
+import { unknownName } from '../../../sim/text/nearest.ts';
+
+/** An event, or `healthy`: the state in which all servers run and are in sync. */
+export type WaitedFor = LiveEventType | 'healthy';
+
+export const AWAITED: readonly string[] = [...Object.keys(LIVE_EVENTS), 'healthy'];
+
+export interface WaitOptions {
+  /** Only events about this server count. */
+  readonly node?: string;
+  /**
+   * Only events with a greater `id` count. Default: those since the last injected step that no earlier wait has
+   * returned, so it does not matter whether the event comes before or after the call.
+   */
+  readonly after?: number;
+  /** In real time. Default: 60 s. */
+  readonly timeoutMs?: number;
+}
+
+/** A request that was valid but could not be fulfilled, such as a wait that timed out. */
+export class LiveError extends ScenarioError {}
+
+const TIMEOUT_MS = 60_000;
+/** A fault takes this long to show in the state. */
+const SETTLED_MICROS = 300_000;
+const TOLD_EVENTS = 3;
+
+interface Waiter {
+  /** Ends the wait if its event has happened. */
+  look(): void;
+  fail(error: Error): void;
+}
+
+export class Waits {
+  private readonly run: InteractiveRun;
+  private readonly waiters: Set<Waiter> = new Set();
+  private readonly returned: Map<string, number> = new Map();
+  private since: { readonly id: number; readonly atMicros: number };
+
+  /** Earlier events do not count by default. */
+  constructor(run: InteractiveRun) {
+    this.run = run;
+    this.since = { id: run.events.lastId, atMicros: -Infinity };
+  }
+
+  /** Call it just before a step is injected. */
+  mark(): void {
+    this.since = { id: this.run.events.lastId, atMicros: this.run.nowMicros };
+  }
+
+  /** Resolves to the event, or to null for `healthy`. Rejects with `LiveError` after the timeout. */
+  wait(event: WaitedFor, { node, after, timeoutMs = TIMEOUT_MS }: WaitOptions): Promise<LiveEvent | null> {
+    const { run, returned } = this;
+    const servers = run.world.servers.map(({ name }) => name);
+    if (!AWAITED.includes(event)) throw new ScenarioError(unknownName(said`event`, event, AWAITED));
+    if (node !== undefined && !servers.includes(node))
+      throw new ScenarioError(unknownName(said`server`, node, servers));
+    const key = `${event} ${node}`;
+    const from = after ?? Math.max(this.since.id, returned.get(key) ?? 0);
+    const found = (): LiveEvent | null | undefined => {
+      if (event === 'healthy')
+        return run.nowMicros - this.since.atMicros >= SETTLED_MICROS && isHealthy(run.world) ? null : undefined;
+      return run.events.all.find((one) => one.id > from && one.type === event && (node ?? one.node) === one.node);
+    };
+    return new Promise((resolve, reject) => {
+      const timer = setTimeout(() => waiter.fail(this.timeout(event, timeoutMs)), timeoutMs);
+      const end = (): void => {
+        clearTimeout(timer);
+        this.waiters.delete(waiter);
+      };
+      const waiter: Waiter = {
+        look: () => {
+          const result = found();
+          if (result === undefined) return;
+          if (result !== null) returned.set(key, result.id);
+          end();
+          resolve(result);
+        },
+        fail: (error) => {
+          end();
+          reject(error);
+        },
+      };
+      this.waiters.add(waiter);
+      waiter.look();
+    });
+  }
+
+  /** Call it when the run has advanced. */
+  look(): void {
+    for (const waiter of this.waiters) waiter.look();
+  }
+
+  cancel(): void {
+    for (const waiter of this.waiters) waiter.fail(new LiveError(said`the deployment was reset or stopped`));
+  }
+
+  private timeout(event: WaitedFor, timeoutMs: number): LiveError {
+    const latest = this.run.events.all.filter(({ id }) => id > this.since.id).slice(-TOLD_EVENTS);
+    const seconds = timeoutMs / MS_PER_SECOND;
+    return new LiveError(
+      latest.length === 0
+        ? said`timed out after ${seconds} s waiting for '${event}'; nothing has happened`
+        : said`timed out after ${seconds} s waiting for '${event}'; the latest events were: ${latest.map(({ text }) => text).join('; ')}`,
+    );
+  }
+}

@@ -1,0 +1,35 @@
+/** Starts an interactive run that is ready for clients, and whose clocks show the real time. */
+import { MICROS_PER_MS, MICROS_PER_SECOND, MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { type InteractiveOptions, InteractiveRun, type ResolvedScenario, expandScenario } from '../../../sim/index.ts';
+import { WARM_UP_MS } from '../../../sim/live/interactiveRun.ts';
+
+/** Clients get this long before the first step of a scenario's plan. */
+const LEAD_MS = 5000;
+
+export interface Warm {
+  readonly run: InteractiveRun;
+  /** The simulated time at which the servers' clocks show the real time of now. */
+  readonly atMicros: number;
+}
+
+/**
+ * Runs the deployment's first seconds at full speed, with clocks that reach the real time when it is ready. Throws
+ * `ScenarioError` if it cannot be set up.
+ */
+export const warmRun = (scenario: ResolvedScenario, seed: number, options: InteractiveOptions): Warm => {
+  const times = expandScenario(scenario, seed).plan.map(({ when }) =>
+    'atMs' in when ? when.atMs : 'atMicros' in when ? when.atMicros / MICROS_PER_MS : Infinity,
+  );
+  const limitMs = Math.max(0, Math.min(...times) - LEAD_MS);
+  const attempt = (readyMs: number): Warm => {
+    // The simulation adds a random part of a second.
+    const startUnixSeconds = Math.floor((Date.now() - readyMs) / MS_PER_SECOND) - 1;
+    const run = new InteractiveRun({ ...scenario, startUnixSeconds }, seed, options);
+    run.warmUp(limitMs);
+    return { run, atMicros: Date.now() * MICROS_PER_MS - run.world.kernel.startMicros };
+  };
+  const first = attempt(Math.min(limitMs, WARM_UP_MS));
+  const isAhead = first.run.nowMicros > first.atMicros + MICROS_PER_SECOND / 2;
+  const { run, atMicros } = isAhead ? attempt(first.run.nowMicros / MICROS_PER_MS) : first;
+  return { run, atMicros: Math.max(run.nowMicros, atMicros) };
+};
