@@ -143,6 +143,11 @@ export class AppRun {
     return this.traffic.commands > 0 || this.traffic.hasSubscribed;
   }
 
+  /** See `AppTraffic.lookAtServers`. A scripted client makes all its attempts within the simulation. */
+  lookAtServers(isReachable: (server: string) => boolean): void {
+    if (this.app instanceof OutsideClient && !this.app.isScripted) this.traffic.lookAtServers(isReachable);
+  }
+
   /** Stops looking at its connections. */
   untrack(): void {
     this.traffic.isTracking = false;

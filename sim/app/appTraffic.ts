@@ -110,6 +110,8 @@ export class AppTraffic implements Requests {
   /** No command has failed, but a connection broke, and there is no other yet. */
   private isBroken = false;
   private isOfCluster = false;
+  /** The server or proxy of its last successful command, unless it has lost that since. */
+  private lastServer: string | null = null;
   /** When the last good answer came. */
   private workedAt = 0;
   private firstServedAt: number | null = null;
@@ -245,7 +247,7 @@ export class AppTraffic implements Requests {
     return sent;
   }
 
-  came(sent: Sent, reply: Reply, { isData, server }: AppConnectionTraffic): void {
+  came(sent: Sent, reply: Reply, { isData, server, proxy }: AppConnectionTraffic): void {
     const { sentAt, text, name, intent } = sent;
     const { now, gaps } = this.place;
     const error = reply instanceof ErrorReply ? reply.text : null;
@@ -277,6 +279,7 @@ export class AppTraffic implements Requests {
     if (sent.transaction === 'queued') return;
     this.noteIfLate(sent);
     this.served(sentAt);
+    this.lastServer = proxy ?? server;
     for (const { fromMicros } of gaps?.served(server ?? '') ?? []) this.late.push([fromMicros, now()]);
     // The library discards the reply to a call that has timed out.
     if (sent.call?.hasFailed === true) return;
@@ -334,6 +337,18 @@ export class AppTraffic implements Requests {
     this.place.gaps?.lost(server ?? '', this.place.now());
     this.isBroken = true;
     this.fails(this.place.now());
+  }
+
+  /**
+   * For a client whose refused attempts to connect cannot be seen: an outage begins when a server that it uses becomes
+   * unreachable, even if it has no connection at that time.
+   */
+  lookAtServers(isReachable: (server: string) => boolean): void {
+    const { gaps, now } = this.place;
+    for (const server of gaps?.servers ?? []) if (!isReachable(server)) gaps?.lost(server, now());
+    if (this.lastServer === null || isReachable(this.lastServer)) return;
+    this.lastServer = null;
+    this.fails(now());
   }
 
   /** The hash of the script that a command runs; null if it runs none. Learns the sources that are sent. */

@@ -71,6 +71,21 @@ export class Applications {
     for (const run of this.runs) if (run.isOutside) run.untrack();
   }
 
+  /** Notices the servers that outside clients can no longer connect to. */
+  sample(): void {
+    const { world } = this;
+    if (this.outside.length === 0 || world.kernel.now > world.scenario.durationMs * MICROS_PER_MS) return;
+    for (const run of this.runs) {
+      const own = world.process(run.name)?.machine.stack;
+      run.lookAtServers((name) => {
+        const server = world.process(name);
+        return (
+          server === undefined || own === undefined || (server.state !== 'dead' && !server.machine.stack.isCutFrom(own))
+        );
+      });
+    }
+  }
+
   private get recorder(): Recorder {
     const { scenario, history, kernel } = this.world;
     return recorderOf(scenario, { history, now: () => kernel.now });

@@ -220,6 +220,7 @@ export class World {
   sample(): void {
     this.nodeLog.sample(this.kernel.now / MICROS_PER_MS);
     this.proxies.sample(this.kernel.now / MICROS_PER_MS);
+    this.applications.sample();
   }
 
   /** Begins the recovery phase: faults end, and in an interactive run the plan and the outside clients stop. */

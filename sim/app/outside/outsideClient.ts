@@ -79,6 +79,10 @@ export class OutsideClient {
     return Math.max(this.lastAt, this.running.kernel.now) + 1;
   }
 
+  get isScripted(): boolean {
+    return this.spec.heard === undefined;
+  }
+
   get running(): SimProcess {
     return this.process as SimProcess;
   }

@@ -33,6 +33,11 @@ export class ShardGaps {
     return this.gaps.values().next().value;
   }
 
+  /** The primaries that it uses. */
+  get servers(): readonly string[] {
+    return [...this.slots.keys()];
+  }
+
   lost(server: string, fromMicros: number): void {
     const slot = this.slots.get(server);
     if (slot !== undefined && !this.gaps.has(slot)) this.gaps.set(slot, { server, fromMicros });

@@ -176,6 +176,19 @@ describe('an interactive run', () => {
     expect(outageOf(null)).toMatchObject({ measured: false, reason: { text: expect.stringContaining('slots of n1') } });
   });
 
+  test('counts the time in which a client could not connect, although it had no connection to lose', () => {
+    const run = started('standalone');
+    const once = dial(run, 'n1');
+    once('SET', 'a', '1');
+    run.inject({ do: 'power', target: 'n1' });
+    pass(run, 3);
+    run.inject({ do: 'repair' });
+    pass(run, 0.1);
+    dial(run, 'n1')('SET', 'a', '2');
+    const own = run.finish().outcome?.availability.groups.find(({ name }) => name === 'outside');
+    expect(own?.downtime).toMatchObject({ value: { totalMs: expect.closeTo(3050, -2.4) } });
+  });
+
   test('does not count a mistyped command as downtime', () => {
     const run = started('standalone');
     const send = dial(run, 'n1');
