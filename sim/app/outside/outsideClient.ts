@@ -9,6 +9,7 @@ import {
   type Bytes,
   type Connection,
   type ConnectionHandlers,
+  NO_CAUSE,
   type NetError,
   micros,
   ms,
@@ -78,6 +79,10 @@ export class OutsideClient {
     return Math.max(this.lastAt, this.running.kernel.now) + 1;
   }
 
+  get isScripted(): boolean {
+    return this.spec.heard === undefined;
+  }
+
   get running(): SimProcess {
     return this.process as SimProcess;
   }
@@ -95,6 +100,8 @@ export class OutsideClient {
     });
     const ordinal = (this.place + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
     running.kernel.schedulePlan(event, micros(arrival[0]), ordinal);
+    // It has no cause within the run, even if a listener has made it during an event.
+    event.parent = NO_CAUSE;
   }
 
   /** What it has done so far; null after `forget`. */
