@@ -27,6 +27,8 @@ import { prefersStillness } from './app/transport.ts';
 import { Use } from './app/use.ts';
 import { lessonList, lessonTitle } from './lessons/lessonList.ts';
 import { openSheet, prepareSheets, sheet } from './ui/sheet.ts';
+import { showAlert } from './ui/alert.ts';
+import { QuorumSheet } from './quorum/quorumSheet.ts';
 import { welcome } from './app/welcome.ts';
 
 declare global {
@@ -62,6 +64,7 @@ const greet = (recorded: Recorded): void => {
     welcome({
       lessons: () => openSheet('lessons'),
       explore: () => choice.open(),
+      quorum: () => quorum.open(),
       look: () => void look(),
       test: () => testing.ask(),
     }),
@@ -90,9 +93,10 @@ const run = async (scenario: string, seed: number): Promise<void> => {
 const testing = new Testing({
   open: (name, scenario, seed) => void use.openFile(name, scenario, seed),
   openFile: ({ file, text: content }) => void use.openFile(file, content),
-  say: (message) => stage.say(message),
 });
 use.testing = testing;
+const quorum = new QuorumSheet(client, (name, scenario, seed) => use.openFile(name, scenario, seed));
+use.quorum = quorum;
 
 /** A lesson that came with the link of its run: nothing of the run is to be seen before it is known what may be. */
 const teachOwn = async (): Promise<void> => {
@@ -118,7 +122,7 @@ const open = async (): Promise<void> => {
   }
   await use.start();
   const given = await givenRun(location.href);
-  if (given === null) return;
+  if (given === null) return testing.resume();
   if (isCheckDocument(given.text)) await testing.show(given.text);
   else await use.openFile(given.name, given.text);
 };
@@ -139,7 +143,7 @@ const teach = (name: string, progress: LessonProgress, done: () => void): void =
   );
 };
 
-find('tools', HTMLElement).prepend(testing.back);
+find('tools', HTMLElement).prepend(testing.back, quorum.back);
 find('tools', HTMLElement).append(languageSwitch());
 find('controls', HTMLElement).replaceChildren(...controls(stage, (by) => void use.step(by)));
 find('source', HTMLButtonElement).addEventListener('click', () => choice.open());
@@ -168,5 +172,6 @@ if (isEmpty) welcomeAll();
 open().catch(async (error: unknown) => {
   if (!isEmpty && stage.current() === null) welcomeAll();
   stage.say(await messageOf(error));
+  showAlert(await messageOf(error));
 });
 if (lessonName !== null) teach(lessonName, progress, () => lessons.fill());

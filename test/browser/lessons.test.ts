@@ -66,9 +66,13 @@ describeInChromium('lessons in the browser', () => {
     expect(await page.getAttribute('body', 'data-covered')).toBe('');
     expect(await page.locator('.places button:disabled').count()).toBeGreaterThan(1);
     expect(await page.isVisible('#ledger')).toBe(false);
-    await page.focus(`.prediction input[value="${prediction.options[0]}"]`);
+    const options = await page
+      .locator('.prediction input')
+      .evaluateAll((found) => found.map((one) => one.getAttribute('value')));
+    expect(new Set(options)).toEqual(new Set(prediction.options));
+    await page.focus('.prediction input');
     await page.keyboard.press(' ');
-    for (let down = prediction.options.indexOf(answer); down > 0; down--) await page.keyboard.press('ArrowDown');
+    for (let down = options.indexOf(answer); down > 0; down--) await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
     await page.waitForSelector('.verdict');
     expect(await page.getAttribute('body', 'data-covered')).toBeNull();
@@ -103,7 +107,7 @@ describeInChromium('lessons in the browser', () => {
     const wrong = lesson.prediction.options.find((option) => option !== lesson.prediction.answer) ?? '';
     while ((await place()) !== '?') await goOn();
     await page.check(`.prediction input[value="${wrong}"]`);
-    await page.click('.prediction button');
+    await page.click('.moves button.primary');
     expect(await page.textContent('.verdict')).toContain('정답');
     expect(await page.getAttribute('.lesson-list a >> nth=0', 'href')).toContain('lang=ko');
   });

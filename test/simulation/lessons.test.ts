@@ -12,8 +12,8 @@ import { resolvedScenario, safetyProblems } from './resolved.ts';
 import { finished } from '../support/finished.ts';
 import { claimHolds } from '../support/claimHolds.ts';
 
-test('there are thirteen, with names of their own, and each is listed', () => {
-  expect(new Set(lessons.map(({ name }) => name)).size).toBe(13);
+test('there are sixteen, with names of their own, and each is listed', () => {
+  expect(new Set(lessons.map(({ name }) => name)).size).toBe(16);
   for (const { name, scenario } of lessons) expect(scenario.name).toBe(`lessons/${name}`);
 });
 

@@ -20,6 +20,8 @@ const apply = (theme: Theme): void => {
 export const startTheme = (): void => {
   const theme = kept();
   if (theme !== null) apply(theme);
+  // A presenter goes from lesson to lesson without leaving projector mode.
+  if (new URLSearchParams(location.search).has('projector')) document.body.toggleAttribute('data-projector', true);
 };
 
 export const toggleTheme = (): void => {

@@ -20,7 +20,7 @@ import { type Stage, messageOf } from './stage.ts';
 import { storyWords } from '../texts/storyWords.ts';
 import { LANGUAGES, language, speak, text } from '../texts/text.ts';
 import type { Testing } from '../check/testing.ts';
-import type { TheatreClient } from '../worker/theatreClient.ts';
+import { StoppedError, type TheatreClient } from '../worker/theatreClient.ts';
 import { toggleTheme } from './theme.ts';
 import { EventListView } from '../panels/eventList.ts';
 import { type SaveFormat, acceptDrops, copyLink, filesPanel, saveFile } from '../panels/filesPanel.ts';
@@ -35,6 +35,8 @@ import type { Player } from '../timeline/player.ts';
 import { remedyBox } from '../panels/remedyBox.ts';
 import { type Scene, timeAt, xOf } from '../timeline/scene.ts';
 import { SearchPanel } from '../panels/searchPanel.ts';
+import type { QuorumSheet } from '../quorum/quorumSheet.ts';
+import { clearAlert, showAlert } from '../ui/alert.ts';
 import { openSheet } from '../ui/sheet.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 
@@ -67,6 +69,7 @@ export class Use {
   private hit: Hit | null = null;
   /** Takes what is dropped on the page. */
   testing: Testing | null = null;
+  quorum: QuorumSheet | null = null;
 
   constructor({ stage, session, choice }: UseParts) {
     const { client, timeline, player, dock } = stage;
@@ -133,6 +136,8 @@ export class Use {
 
   shown(run: RunView): void {
     this.session.note(run);
+    clearAlert();
+    this.testing?.conceal();
     this.choice.show(this.session.source?.kind === 'named' ? run.report.scenario : null, run.report.seed);
     this.opened = null;
     this.searching.forget();
@@ -206,6 +211,7 @@ export class Use {
       { name: 'explore', said: text('explore.title'), chosen: () => this.choice.open() },
       { name: 'lessons', said: text('lessons.title'), chosen: () => openSheet('lessons') },
       { name: 'test', said: text('test.title'), chosen: () => this.testing?.ask() },
+      { name: 'quorum', said: text('quorum.title'), chosen: () => this.quorum?.open() },
       { name: 'report', said: text('report.title'), chosen: () => openSheet('reports') },
       ...panels,
       { name: 'projector', said: text('tool.projector'), chosen: () => stage.project() },
@@ -271,7 +277,11 @@ export class Use {
         keys: ['ArrowLeft', 'ArrowRight'],
         shown: '← →',
         says: 'key.pan',
-        press: (key) => timeline.pan(key === 'ArrowLeft' ? -PAN_STEP : PAN_STEP),
+        // Some presentation remotes send arrows.
+        press: (key) =>
+          stage.isDetailed
+            ? timeline.pan(key === 'ArrowLeft' ? -PAN_STEP : PAN_STEP)
+            : stage.transport.step(key === 'ArrowLeft' ? -1 : 1),
       },
       {
         keys: ['+', '=', '-', '_'],
@@ -481,7 +491,10 @@ export class Use {
   }
 
   private sayError(error: unknown): void {
-    void messageOf(error).then((message) => this.stage.say(message));
+    void messageOf(error).then((message) => {
+      this.stage.say(message);
+      if (!(error instanceof StoppedError)) showAlert(message);
+    });
   }
 }
 

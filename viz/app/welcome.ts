@@ -7,13 +7,14 @@ export interface Ways {
   lessons(): void;
   test(): void;
   explore(): void;
+  quorum(): void;
   /** The run that plays, with everything that can be asked of it. */
   look(): void;
 }
 
 export const welcome = (ways: Ways): readonly HTMLElement[] => {
   const way = (
-    name: 'learn' | 'test' | 'explore' | 'look',
+    name: 'learn' | 'test' | 'explore' | 'quorum' | 'look',
     chosen: () => void,
     values: Readonly<Record<string, string>> = {},
   ): HTMLElement => {
@@ -32,6 +33,7 @@ export const welcome = (ways: Ways): readonly HTMLElement[] => {
     way('learn', () => ways.lessons(), { count: number(lessons.length) }),
     way('test', () => ways.test()),
     way('explore', () => ways.explore(), { count: number(scenarios.length) }),
+    way('quorum', () => ways.quorum()),
     way('look', () => ways.look()),
   ];
 };

@@ -242,6 +242,8 @@ export class BoardView {
         });
       },
     );
+    for (const { left } of isTorn ? layout.sides.slice(1) : [])
+      labels.reserve({ left: left - 22 - TOOTH / 2, right: left - 22 + TOOTH / 2, top: 0, bottom: layout.height });
     keyed.tears.sync(
       isTorn ? layout.sides.slice(1) : [],
       ({ left }) => String(left),

@@ -28,7 +28,7 @@ export interface BoardLayout {
   readonly radius: number;
   /** Of the strip of writes below a node. */
   readonly stripWidth: number;
-  /** There is room for only one line below a node. */
+  /** Room for words is scarce: those that repeat the drawing give way. */
   readonly isLow: boolean;
   readonly clientWidth: number;
   /** The width that the words below a client may take. */
@@ -51,6 +51,7 @@ const PROXIES_HEIGHT_LOW = 30;
 const PROXY_BELOW = 14;
 /** A board that is lower than this, on a phone, has names but no roles: how a node is drawn says them too. */
 const LOW = 262;
+const NARROW = 420;
 /** The row for a side's name and the tally of its sentinels. */
 const TOP = 22;
 /** The strip, the role and the writes below a node; on a low board, the strip and one line. */
@@ -168,7 +169,7 @@ export const layOutBoard = (
   return {
     ...made,
     radius,
-    isLow: isLow || words === WORDS_HEIGHT_LOW,
+    isLow: isLow || words === WORDS_HEIGHT_LOW || width < NARROW,
     stripWidth: Math.min(STRIP_WIDTH_MAX, ...sides.map((_, index) => wideOf(index) * 0.7)),
     clientWidth: Math.max(6, Math.min(clientRoom, CLIENT_WIDTH_MAX, Math.max(CLIENT_WIDTH_MIN, longest * LETTER + 14))),
     clientRoom,

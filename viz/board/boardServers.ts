@@ -158,10 +158,11 @@ const roleWordings = (server: BoardServer): readonly string[] => {
 export const updateServer = (
   group: SVGGElement,
   server: BoardServer,
-  { radius, servers, stripWidth, isLow }: ServerRoom,
+  room: ServerRoom,
   labels: Labels,
   { short, hasEye }: { readonly short: string; readonly hasEye: boolean },
 ): void => {
+  const { radius, servers, stripWidth, isLow } = room;
   const { name, state, troubles, holding, priority } = server;
   const origin = servers.get(name) as Place;
   const isDead = state === 'dead';
@@ -197,7 +198,7 @@ export const updateServer = (
       wordings,
       rank,
       isBold,
-      spots: () => [{ x: 0, y: below }, ...beside(radius + (server.pod === undefined ? 5 : 14))],
+      spots: () => [{ x: 0, y: below }, ...spotsBeside(origin, radius + (server.pod === undefined ? 5 : 14), room)],
       onPlaced: ({ y }) => {
         if (y === below) below += LINE;
       },
@@ -219,11 +220,18 @@ export const updateServer = (
 /** Faults that the node's own state shows. */
 const SHOWN_AS_STATE: readonly string[] = ['pause', 'power', 'kill'];
 
-const beside = (away: number): readonly Spot[] =>
-  [4, 4 + LINE, 4 - LINE].flatMap((y) => [
-    { x: away, y, anchor: 'start' },
-    { x: -away, y, anchor: 'end' },
-  ]);
+/** Words to the side of a node would seem to belong to another node within this distance. */
+const [NEIGHBOUR_X, NEIGHBOUR_Y] = [190, 100];
+
+/** Spots left and right of a node, on each side where no other data node is near. */
+const spotsBeside = ({ x, y }: Place, away: number, { servers, beside }: ServerRoom): readonly Spot[] => {
+  const near = [...servers].filter(([name, other]) => !beside.has(name) && Math.abs(other.y - y) < NEIGHBOUR_Y);
+  return ([1, -1] as const)
+    .filter((sign) => near.every(([, other]) => (other.x - x) * sign <= 0 || Math.abs(other.x - x) > NEIGHBOUR_X))
+    .flatMap((sign) =>
+      [4, 4 + LINE, 4 - LINE].map((down): Spot => ({ x: sign * away, y: down, anchor: sign > 0 ? 'start' : 'end' })),
+    );
+};
 
 const drawBody = (group: SVGGElement, radius: number, timeLeft: number | null): void => {
   set(part(group, 'body'), { r: radius });
@@ -256,7 +264,7 @@ const eyeWordings = (
 export const updateEye = (
   group: SVGGElement,
   server: BoardServer,
-  { servers, beside: besides, isLow }: ServerRoom,
+  { servers, beside, isLow }: ServerRoom,
   labels: Labels,
   shortOf: (name: string) => string,
 ): void => {
@@ -265,7 +273,7 @@ export const updateEye = (
   const seen = holds === null ? undefined : servers.get(holds);
   const wordings = eyeWordings(server, shortOf);
   const mark = (suspicion?.suspect ?? null) === null ? null : suspicion?.isOdown === true ? 'odown' : 'suspects';
-  const isBeside = besides.has(name);
+  const isBeside = beside.has(name);
   set(group, {
     transform: `translate(${origin.x.toFixed(1)},${origin.y.toFixed(1)})`,
     class: `eye ${state} ${mark ?? ''}`,
@@ -291,5 +299,6 @@ export const updateEye = (
   if (isBeside) label('name', [name], isLow ? 9 : 5, [right(-4), above, { x: 0, y: -18 - LINE }]);
   else label('name', [name, shortOf(name)], 1, [right(4), below, { x: -18, y: 4, anchor: 'end' }]);
   const spots = isBeside ? [right(11), above] : [below, { x: 0, y: 27 + LINE }];
-  label('sees', wordings, mark === null && state === 'sentinel' ? 8 : 3, spots);
+  const isCalm = mark === null && state === 'sentinel';
+  label('sees', isCalm && isLow && isBeside ? [] : wordings, isCalm ? 8 : 3, spots);
 };

@@ -6,7 +6,10 @@ import type { Sentence } from '../../engine/core/said.ts';
 import { cellScenario } from '../../scenarios/check/cellScenario.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
 import { type Cell, cellCalled } from '../../scenarios/check/failures.ts';
-import type { Finding } from '../../scenarios/check/findings/finding.ts';
+import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
+import { SLOWER } from '../../scenarios/check/marginal.ts';
+import type { Topology } from '../../sim/topology/topology.ts';
+import type { Finding, Rollout } from '../../scenarios/check/findings/finding.ts';
 import {
   NOTHING,
   SHOWN_VERDICTS,
@@ -25,7 +28,7 @@ import { text } from '../texts/text.ts';
 import { headroomView } from './headroomView.ts';
 import { summaryView } from '../panels/summary.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
-import { fixWords, severityLabel } from '../../scenarios/check/findings/fixWords.ts';
+import { type FixWords, fixWords, rolloutWords, severityLabel } from '../../scenarios/check/findings/fixWords.ts';
 
 /** Opens the run of a cell: its scenario as JSON. */
 export type OpenRun = (name: string, scenario: string, seed: number) => void;
@@ -46,11 +49,15 @@ const CLASS: Readonly<Record<ShownVerdict, string>> = {
   'loses data': 'loses',
 };
 
+/** An outage that ends only when the fault is repaired has no length of its own. */
+const downtimeText = (downtime: CheckRow['outcome']['downtime']): ReturnType<typeof downtimeLabel> =>
+  downtime.measured && downtime.value.recovery === 'afterRepair' ? text('test.untilActs') : downtimeLabel(downtime);
+
 /** What a cell shows, most important first. */
 const figures = ({ outcome: { data, downtime } }: CheckRow, speak: Speak): string =>
   [
     ...new Set(
-      [lossLabel(data), downtimeLabel(downtime)].filter((label) => label !== NOTHING).map((label) => speak(label)),
+      [lossLabel(data), downtimeText(downtime)].filter((label) => label !== NOTHING).map((label) => speak(label)),
     ),
   ].join(' · ');
 
@@ -61,20 +68,21 @@ const describe = (row: CheckRow, speak: Speak): string =>
     recovered: row.recovered,
     runs: row.runs,
     loss: described(row.outcome.data, extentPhrase),
-    downtime: speak(downtimeLabel(row.outcome.downtime)),
+    downtime: speak(downtimeText(row.outcome.downtime)),
     inSync: speak(redundancyLabel(row.outcome.redundancy)),
     seed: row.seed,
   });
 
 /**
  * `speak`: for the sentences of importers and findings. `cells`: failures that are still to be run, beside those whose
- * rows are there; none: the report is whole.
+ * rows are there; none: the report is whole. `rollout`: how to apply the corrected files.
  */
 export const checkView = (
   document: CheckDocument,
   open: OpenRun,
   speak: Speak,
   cells: readonly Cell[] = [],
+  rollout: Rollout | null = null,
 ): readonly Node[] => {
   const { report, mended, findings, topology } = document;
   const said = (english: string): string => speak((report.phrases?.[english] ?? english) as Sentence);
@@ -96,10 +104,15 @@ export const checkView = (
     );
     return made;
   };
+  const findingsView = (heading: string, some: readonly Finding[]): readonly Node[] =>
+    some.length === 0
+      ? []
+      : [element('h3', {}, heading), ...some.map((one) => findingView(one, speak, evidenceLink(one, topology, open)))];
   const pairs = report.faults.filter(({ kinds }) => kinds.length === 2);
   return [
     element('h2', {}, text('check.title', { topology: report.topology })),
     summaryView(report.outcome.summary, speak),
+    ...(rollout === null ? [] : [element('h3', {}, text('test.rollout')), ...fixView(rolloutWords(rollout), speak)]),
     element(
       'p',
       { class: 'quiet' },
@@ -119,9 +132,14 @@ export const checkView = (
     ...(report.headroom?.measured === true
       ? [element('h3', {}, text('headroom.title')), headroomView(report.headroom.value)]
       : []),
-    ...(findings.length === 0
-      ? []
-      : [element('h3', {}, text('check.findings')), ...findings.map((finding) => findingView(finding, speak))]),
+    ...findingsView(
+      text('check.findings'),
+      findings.filter(({ afterMends }) => afterMends !== true),
+    ),
+    ...findingsView(
+      text('test.afterFixes'),
+      findings.filter(({ afterMends }) => afterMends === true),
+    ),
     ...(report.warnings.length + report.notes.length === 0
       ? []
       : [
@@ -313,10 +331,28 @@ const pairsMap = (rows: readonly CheckRow[], cell: (row: CheckRow, isShort: bool
 const scrolled = (table: HTMLElement, label: string): HTMLElement =>
   element('div', { class: 'check-scroll', role: 'region', tabindex: '0', 'aria-label': label }, table);
 
-const findingView = (finding: Finding, speak: Speak): HTMLElement => {
+/** Opens the run that demonstrates a finding. Null: that run was of other files, or its rule no longer exists. */
+const evidenceLink = (
+  { id, proof, marginal, afterMends }: Finding,
+  topology: Topology,
+  open: OpenRun,
+): HTMLElement | null => {
+  const suspect = afterMends === true ? undefined : suspectsOf(topology).find((one) => one.id === id);
+  const scenario = (marginal === 'slower' ? suspect?.atSpeed?.(SLOWER) : suspect)?.proof.scenario;
+  if (scenario === undefined) return null;
+  const made = element('button', { type: 'button', class: 'link evidence-run' }, text('test.evidence'));
+  made.addEventListener('click', () => open(`${id}.json`, JSON.stringify(scenario), proof.seed));
+  return made;
+};
+
+const fixView = ({ paragraphs, steps }: FixWords, speak: Speak): readonly HTMLElement[] => [
+  ...paragraphs.map((paragraph) => element('p', {}, speak(paragraph))),
+  ...(steps.length === 0 ? [] : [element('ol', {}, ...steps.map((step) => element('li', {}, speak(step))))]),
+];
+
+const findingView = (finding: Finding, speak: Speak, link: HTMLElement | null): HTMLElement => {
   const { id, severity, says, where, proof, mend, phrases } = finding;
   const said = (english: string): string => speak((phrases?.[english] ?? english) as Sentence);
-  const { paragraphs, steps } = fixWords(finding);
   const title = severity === undefined ? id : `${id} (${speak(severityLabel(severity))})`;
   return element(
     'details',
@@ -327,9 +363,9 @@ const findingView = (finding: Finding, speak: Speak): HTMLElement => {
       'p',
       {},
       text('check.shown', { failure: said(proof.failure), seed: proof.seed, evidence: said(proof.evidence) }),
+      ...(link === null ? [] : [' ', link]),
     ),
-    ...paragraphs.map((paragraph) => element('p', {}, speak(paragraph))),
-    ...(steps.length === 0 ? [] : [element('ol', {}, ...steps.map((step) => element('li', {}, speak(step))))]),
+    ...fixView(fixWords(finding), speak),
     ...(mend?.verified === true ? [element('pre', { tabindex: '0' }, mend.diff ?? editsText(mend.edits))] : []),
   );
 };

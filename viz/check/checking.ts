@@ -4,6 +4,10 @@
  */
 import { type CheckDeploymentOptions, checkDeployment, loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { type CheckDocument, checkDocument } from '../../scenarios/check/checkDocument.ts';
+import type { CellOutcome } from '../../scenarios/check/cellRun.ts';
+import type { Rollout } from '../../scenarios/check/findings/finding.ts';
+import { changedFiles } from '../../scenarios/check/findings/fixes.ts';
+import type { ChangedFile } from '../../sim/importers/fix/unifiedDiff.ts';
 import type { Cell } from '../../scenarios/check/failures.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 import { describing, readerAmong } from './deploymentFiles.ts';
@@ -14,11 +18,17 @@ export interface CheckState {
   readonly document: CheckDocument;
   /** Faults that are still to be run, with those that have been. */
   readonly cells: readonly Cell[];
-  readonly phase: 'table' | 'findings' | 'done';
+  readonly phase: 'table' | 'findings' | 'fixing' | 'done';
   readonly runs: number;
   readonly wanted: number;
   /** Files that were taken for others. */
   readonly assumed: readonly (readonly [string, string])[];
+  /** The corrected files, once they have been asked for; none if no fix can be applied safely. */
+  readonly fixed?: {
+    readonly files: readonly ChangedFile[];
+    readonly included: readonly string[];
+    readonly rollout: Rollout | null;
+  };
 }
 
 /** The size to check at. */
@@ -28,7 +38,9 @@ export class Checking {
   private readonly sizing: Sizing;
   private readonly files: readonly DeploymentFile[];
   private readonly changed: (state: CheckState) => void;
-  private readonly pool: RunPool;
+  private pool: RunPool | null = null;
+  /** By job, as JSON. */
+  private readonly outcomes = new Map<string, CellOutcome>();
   private readonly assumed = new Map<string, string>();
   private readonly read;
   private last: CheckState | null = null;
@@ -40,7 +52,6 @@ export class Checking {
     this.read = readerAmong(files, (asked, taken) => this.assumed.set(asked, taken));
     this.files = describing(files);
     loadDeployment({ files: this.files, place: null }, { ...sizing, read: this.read });
-    this.pool = new RunPool();
     this.changed = changed;
   }
 
@@ -48,16 +59,22 @@ export class Checking {
   stop(): void {
     if (this.last !== null) this.show({ ...this.last, cells: [], phase: 'done' });
     this.isStopped = true;
-    this.pool.close();
+    this.pool?.close();
   }
 
-  async run(): Promise<void> {
-    const runner: CheckRunner = (jobs, _phase, done) => this.pool.run(jobs, done);
-    const { topology, report, findings } = await checkDeployment(this.files, {
+  /** With `fix`, it repeats a finished check from its remembered runs, and then builds and checks the corrected files. */
+  async run(fix: boolean = false): Promise<void> {
+    const pool = new RunPool();
+    this.pool = pool;
+    this.isStopped = false;
+    if (fix && this.last !== null) this.show({ ...this.last, phase: 'fixing' });
+    const { topology, report, findings, fixed } = await checkDeployment(this.files, {
       ...this.sizing,
+      fix,
       read: this.read,
-      runner,
-      onProgress: (progress) =>
+      runner: this.runnerOn(pool),
+      onProgress: (progress) => {
+        if (fix) return;
         this.show({
           document: checkDocument(progress.topology, progress.report(), [], null),
           cells: progress.cells,
@@ -65,10 +82,37 @@ export class Checking {
           runs: progress.runs,
           wanted: progress.planned,
           assumed: [...this.assumed],
-        }),
-    }).finally(() => this.pool.close());
-    if (this.last !== null)
-      this.show({ ...this.last, document: checkDocument(topology, report, findings, null), cells: [], phase: 'done' });
+        });
+      },
+    }).finally(() => pool.close());
+    if (this.last === null) return;
+    const files = fixed === null ? [] : changedFiles({ files: this.files, place: null }, fixed.deployment, null);
+    this.show({
+      ...this.last,
+      document: checkDocument(topology, report, findings, fixed?.report ?? null),
+      cells: [],
+      phase: 'done',
+      ...(fix ? { fixed: { files, included: fixed?.included ?? [], rollout: fixed?.rollout ?? null } } : {}),
+    });
+  }
+
+  private runnerOn(pool: RunPool): CheckRunner {
+    return async (jobs, _phase, done) => {
+      const all = jobs.map((job, index) => ({ job, index, key: JSON.stringify(job) }));
+      const fresh = all.filter(({ key }) => !this.outcomes.has(key));
+      for (const { index, key } of all) {
+        const known = this.outcomes.get(key);
+        if (known !== undefined) done(index, known);
+      }
+      await pool.run(
+        fresh.map(({ job }) => job),
+        (place, outcome) => {
+          const { index, key } = fresh[place] as (typeof fresh)[number];
+          this.outcomes.set(key, outcome);
+          done(index, outcome);
+        },
+      );
+    };
   }
 
   private show(state: CheckState): void {

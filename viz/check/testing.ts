@@ -7,17 +7,20 @@ import type { DeploymentFile } from '../../sim/importers/deployment/importDeploy
 import type { OpenRun, checkView } from './checkView.ts';
 import type { CheckState, Checking } from './checking.ts';
 import { SizeForm } from './sizeForm.ts';
-import { button, element, find } from '../ui/dom.ts';
+import { hasLesson } from '../app/link.ts';
+import { showAlert } from '../ui/alert.ts';
+import { earlierResults, forgetLink, keepResults, noteInView } from './keptResults.ts';
+import { resultsBar } from './resultsBar.ts';
+import { element, find } from '../ui/dom.ts';
 import { filesOfChoice, filesOfDrop } from './handedFiles.ts';
 import { type Speak, errorText, inEnglish, speaker } from '../texts/spoken.ts';
-import { language, number, text } from '../texts/text.ts';
+import { language, text } from '../texts/text.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
 
 export interface TestingEvents {
   readonly open: OpenRun;
   /** A file that describes no deployment: a saved run, a trace, a scenario. */
   openFile(file: DeploymentFile): void;
-  say(message: string): void;
 }
 
 /** Between two drawings of a table that fills. */
@@ -27,9 +30,14 @@ export class Testing {
   private readonly events: TestingEvents;
   private readonly section = find('check', HTMLElement);
   /** Back to the report, while one of its runs is shown. */
-  readonly back: HTMLButtonElement = element('button', { type: 'button', id: 'back', hidden: '' }, text('test.back'));
+  readonly back: HTMLButtonElement = element(
+    'button',
+    { type: 'button', id: 'back', class: 'back', hidden: '' },
+    text('test.back'),
+  );
   private readonly problem = element('p', { class: 'bad', role: 'alert' });
   private readonly size = new SizeForm();
+  private readonly earlier = earlierResults();
   private checking: Checking | null = null;
   private state: CheckState | null = null;
   private rest = 0;
@@ -41,6 +49,8 @@ export class Testing {
     this.events = events;
     this.back.addEventListener('click', () => this.reveal(true));
     sheet('test').append(this.choice());
+    // `resume` reports a damaged link.
+    this.earlier.catch(() => undefined);
   }
 
   ask(): void {
@@ -49,15 +59,31 @@ export class Testing {
   }
 
   /** Shows the document of a check that was made elsewhere. Rejects with `ScenarioError` if it is damaged. */
-  async show(json: string): Promise<void> {
+  async show(json: string, isInView: boolean = true): Promise<void> {
     const [{ readCheckDocument }, { checkView: view }] = await Promise.all([
       import('../../scenarios/check/checkDocument.ts'),
       import('./checkView.ts'),
     ]);
     const document = readCheckDocument(json);
     if (document === null) return;
-    this.section.replaceChildren(...view(document, this.open, await speaker(language)));
-    this.reveal(true);
+    this.checking?.stop();
+    this.checking = null;
+    this.view = view;
+    this.speak = await speaker(language);
+    this.state = null;
+    this.changed({ document, cells: [], phase: 'done', runs: 0, wanted: 0, assumed: [] });
+    this.reveal(isInView);
+  }
+
+  /** Brings back the results that a link names, or that this tab had before it was reloaded. */
+  async resume(): Promise<void> {
+    const earlier = await this.earlier;
+    if (earlier !== null && !hasLesson(location.href)) await this.show(earlier.json, earlier.isInView);
+  }
+
+  /** A run takes the place of the results. */
+  conceal(): void {
+    if (!this.section.hidden) this.reveal(false);
   }
 
   async drop(transfer: DataTransfer): Promise<void> {
@@ -86,12 +112,13 @@ export class Testing {
       this.speak = await speaker(language);
       this.checking = new Made(files, (state) => this.changed(state), this.size.sizing);
       sheet('test').close();
+      forgetLink();
       this.reveal(true);
       await this.checking.run();
     } catch (error) {
       const said = errorText(error, this.speak);
       if (sheet('test').open) this.problem.textContent = said;
-      else this.events.say(said);
+      else showAlert(said);
     }
   }
 
@@ -103,11 +130,13 @@ export class Testing {
   private reveal(isShown: boolean): void {
     this.section.hidden = !isShown;
     this.back.hidden = isShown;
+    noteInView(isShown);
   }
 
   private changed(state: CheckState): void {
     const isStep = state.phase !== this.state?.phase;
     this.state = state;
+    if (state.phase === 'done') keepResults(JSON.stringify(state.document));
     if (isStep) this.draw();
     else if (this.rest === 0) this.rest = window.setTimeout(() => this.draw(), REST_MS);
   }
@@ -118,37 +147,18 @@ export class Testing {
     const { state, section, view } = this;
     if (state === null || view === null) return;
     const top = section.scrollTop;
-    section.replaceChildren(this.progress(state), ...view(state.document, this.open, this.speak, state.cells));
-    section.scrollTop = top;
-  }
-
-  private progress({ phase, runs, wanted, assumed }: CheckState): HTMLElement {
-    const said =
-      phase === 'table'
-        ? text('test.running', { runs: number(runs), wanted: number(wanted) })
-        : text(phase === 'findings' ? 'test.findings' : 'test.done');
-    return element(
-      'div',
-      { class: 'check-progress' },
-      element('p', { role: 'status' }, said),
-      element('progress', {
-        max: String(wanted),
-        value: String(phase === 'table' ? runs : wanted),
-        'aria-label': said,
-      }),
-      ...(phase === 'done'
-        ? [button(text('test.again'), text('test.again'), () => this.ask())]
-        : [button(text('page.stop'), text('page.stop'), () => this.checking?.stop())]),
-      ...(assumed.length === 0
-        ? []
-        : [
-            element(
-              'ul',
-              { class: 'quiet' },
-              ...assumed.map(([asked, taken]) => element('li', {}, text('test.assumed', { asked, taken }))),
-            ),
-          ]),
+    const { checking } = this;
+    const bar = resultsBar(state, {
+      again: () => this.ask(),
+      stop: () => checking?.stop(),
+      fix:
+        checking && (() => void checking.run(true).catch((error: unknown) => showAlert(errorText(error, this.speak)))),
+    });
+    section.replaceChildren(
+      bar,
+      ...view(state.document, this.open, this.speak, state.cells, state.fixed?.rollout ?? null),
     );
+    section.scrollTop = top;
   }
 
   private choice(): HTMLElement {
@@ -158,7 +168,7 @@ export class Testing {
         const chosen = [...(made.files ?? [])];
         const files = filesOfChoice(chosen);
         made.value = '';
-        if (chosen.length > 0) void this.take(files);
+        if (chosen.length > 0) this.take(files).catch((error: unknown) => showAlert(errorText(error, this.speak)));
       });
       return element('label', { class: 'choose' }, said, made);
     };

@@ -5,6 +5,10 @@
  * Always holds: nothing behind the question's event is shown, played to or opened before there is an answer.
  */
 import type { Lesson } from '../../scenarios/catalog/lessons/lesson.ts';
+import { lessons } from '../../scenarios/catalog/lessons/index.ts';
+import { lessonAddress } from './lessonList.ts';
+import { listenToRemote, selectedAnswer } from './remote.ts';
+import { shuffled } from './shuffled.ts';
 import type { LessonProgress } from './lessonProgress.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { RunView } from '../model/theatre.ts';
@@ -45,6 +49,7 @@ export class LessonPlay {
   private readonly stage: LessonStage;
   private readonly progress: LessonProgress;
   private readonly places: readonly Place[];
+  private readonly options: readonly string[];
   private readonly finished: () => void;
   private a: RunView | null = null;
   private anchors: readonly (FoundAnchor | null)[] = [];
@@ -60,6 +65,7 @@ export class LessonPlay {
     this.progress = progress;
     this.finished = finished;
     this.places = placesOf(lesson);
+    this.options = shuffled(lesson.prediction.options);
   }
 
   /** Rejects with what the worker says went wrong. */
@@ -78,7 +84,26 @@ export class LessonPlay {
     this.cover();
     this.show(a);
     this.go(0);
+    listenToRemote((by) => this.step(by));
     document.body.dataset['lesson'] = 'open';
+  }
+
+  /** At the question, forward submits the selected answer or reveals the right one. At either end it changes lessons. */
+  private step(by: 1 | -1): void {
+    const { places, at } = this;
+    if (by === 1 && places[at]?.kind === 'question' && this.answer === null)
+      this.settle(selectedAnswer(this.root) ?? '');
+    else if (places[at + by] !== undefined) this.go(at + by);
+    else if (by === -1 || this.compared !== null) {
+      const other = lessons[lessons.indexOf(this.lesson) + by];
+      if (other !== undefined) location.assign(lessonAddress(other.name));
+    }
+  }
+
+  private settle(answer: string): void {
+    this.answer = answer;
+    this.cover();
+    this.draw();
   }
 
   private get furthest(): number {
@@ -154,17 +179,13 @@ export class LessonPlay {
   }
 
   private draw(): void {
-    const { a, lesson, places, at, furthest, answer, compared, root } = this;
+    const { a, lesson, options, places, at, furthest, answer, compared, root } = this;
     const place = places[at];
     const anchor = place?.kind === 'step' ? this.anchors[place.index] : null;
     const hadFocus = root.contains(document.activeElement);
     const events: PanelEvents = {
       go: (next) => this.go(next),
-      answered: (option) => {
-        this.answer = option;
-        this.cover();
-        this.draw();
-      },
+      answered: (option) => this.settle(option),
       look: (run) => {
         this.show(run);
         this.stage.timeline.look({ from: 0, to: 1 });
@@ -172,11 +193,17 @@ export class LessonPlay {
       open: () => this.open(true),
     };
     root.replaceChildren(
-      ...lessonPanel({ lesson, places, at, furthest, stepAt: anchor?.at ?? null, answer, a, compared }, events),
+      ...lessonPanel(
+        { lesson, options, places, at, furthest, stepAt: anchor?.at ?? null, answer, a, compared },
+        events,
+      ),
     );
     this.drawStrips();
     if (hadFocus)
-      root.querySelector<HTMLElement>('.prediction input, .moves button.primary:not([hidden]), .moves a, h2')?.focus();
+      root
+        .querySelector<HTMLElement>('.prediction input, .moves button.primary:not([hidden]), .moves a')
+        ?.focus({ preventScroll: true });
+    if (hadFocus && !root.contains(document.activeElement)) root.querySelector('h2')?.focus();
   }
 
   /** The whole of A above the whole of B. */

@@ -9,12 +9,13 @@ import { text, textOf } from '../texts/text.ts';
 
 export const lessonTitle = (name: string): string => textOf(`lesson.${name}.title`);
 
-/** The page with this lesson, in the language of now; null: without any. */
+/** The page with this lesson, in the current language and projector mode; null: without any. */
 export const lessonAddress = (name: string | null): string => {
   const lang = new URLSearchParams(location.search).get('lang');
   const query = new URLSearchParams({
     ...(name === null ? {} : { lesson: name }),
     ...(lang === null ? {} : { lang }),
+    ...(name !== null && document.body.hasAttribute('data-projector') ? { projector: '1' } : {}),
   }).toString();
   return query === '' ? location.pathname : `?${query}`;
 };

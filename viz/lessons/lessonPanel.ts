@@ -25,12 +25,15 @@ export interface Compared {
 
 export interface PanelState {
   readonly lesson: Lesson;
+  /** The answers, in the order in which they are shown. */
+  readonly options: readonly string[];
   readonly places: readonly Place[];
   readonly at: number;
   /** The last place that may be gone to. */
   readonly furthest: number;
   /** Virtual microseconds of the current step; null where there is none, or where it is not known yet. */
   readonly stepAt: number | null;
+  /** Null: the question is open. Empty: the answer was revealed without a prediction. */
   readonly answer: string | null;
   /** Null: it is still under way, and the introduction is all there is to see. */
   readonly a: RunView | null;
@@ -142,12 +145,12 @@ const questionBody = (state: PanelState, events: PanelEvents): readonly HTMLElem
   const problem = element('p', { role: 'alert', class: 'bad' });
   const form = element(
     'form',
-    { class: 'prediction' },
+    { class: 'prediction', id: 'prediction' },
     element(
       'fieldset',
       {},
       element('legend', {}, say(lesson, 'question')),
-      ...lesson.prediction.options.map((option) =>
+      ...state.options.map((option) =>
         element(
           'label',
           {},
@@ -156,9 +159,8 @@ const questionBody = (state: PanelState, events: PanelEvents): readonly HTMLElem
         ),
       ),
     ),
-    element('p', { class: 'quiet' }, text('lessons.covered')),
+    element('p', { class: 'quiet covered' }, text('lessons.covered')),
     problem,
-    element('button', { type: 'submit' }, text('lessons.answer')),
   );
   form.addEventListener('submit', (event) => {
     event.preventDefault();
@@ -172,15 +174,19 @@ const questionBody = (state: PanelState, events: PanelEvents): readonly HTMLElem
 const answeredBody = (lesson: Lesson, answer: string): readonly HTMLElement[] => {
   const { prediction } = lesson;
   const isRight = answer === prediction.answer;
+  const right = say(lesson, `option.${prediction.answer}`);
+  const [question, reveal] = [element('p', {}, say(lesson, 'question')), element('p', {}, say(lesson, 'reveal'))];
+  if (answer === '')
+    return [question, element('p', { class: 'verdict' }, text('lessons.shown', { answer: right })), reveal];
   return [
-    element('p', {}, say(lesson, 'question')),
+    question,
     element('p', { class: 'quiet' }, text('lessons.yours', { answer: say(lesson, `option.${answer}`) })),
     element(
       'p',
       { class: isRight ? 'good verdict' : 'bad verdict' },
-      isRight ? text('lessons.right') : text('lessons.wrong', { answer: say(lesson, `option.${prediction.answer}`) }),
+      isRight ? text('lessons.right') : text('lessons.wrong', { answer: right }),
     ),
-    element('p', {}, say(lesson, 'reveal')),
+    reveal,
   ];
 };
 
@@ -255,7 +261,9 @@ const movesBar = (state: PanelState, events: PanelEvents): HTMLElement => {
   const on = button(text('lessons.forward'), text('lessons.forward'), () => events.go(at + 1));
   on.classList.add('primary');
   on.disabled = at >= furthest;
-  on.hidden = at === places.length - 1 || (places[at]?.kind === 'question' && state.answer === null);
+  const isAsking = places[at]?.kind === 'question' && state.answer === null;
+  on.hidden = at === places.length - 1 || isAsking;
+  const submit = element('button', { type: 'submit', form: 'prediction', class: 'primary' }, text('lessons.answer'));
   const next = lessons[lessons.indexOf(lesson) + 1];
   const after =
     at < places.length - 1 || state.compared === null
@@ -269,5 +277,5 @@ const movesBar = (state: PanelState, events: PanelEvents): HTMLElement => {
                 text('lessons.next', { title: lessonTitle(next.name) }),
               ),
         ];
-  return element('p', { class: 'moves' }, back, on, ...after);
+  return element('p', { class: 'moves' }, back, isAsking ? submit : on, ...after);
 };

@@ -6,9 +6,11 @@ import { button, element } from '../ui/dom.ts';
 import type { OwnLesson } from '../model/ownLesson.ts';
 import type { Stage } from '../app/stage.ts';
 import { number, text } from '../texts/text.ts';
+import { listenToRemote, selectedAnswer } from './remote.ts';
 import { prefersStillness } from '../app/transport.ts';
 
 const PLAY_SECONDS = 2.5;
+const REVEALED = -1;
 
 type Place = { readonly kind: 'step'; readonly index: number } | { readonly kind: 'question' };
 
@@ -19,6 +21,7 @@ export class OwnLessonPlay {
   private readonly edit: () => void;
   private readonly places: readonly Place[];
   private at = 0;
+  /** Null: the question is open. `REVEALED`: the answer was shown without a prediction. */
   private answer: number | null = null;
 
   /** `edit` opens it for changes. */
@@ -37,6 +40,16 @@ export class OwnLessonPlay {
     this.root.hidden = false;
     this.cover();
     this.go(0);
+    listenToRemote((by) => {
+      if (by === 1 && this.places[this.at]?.kind === 'question' && this.answer === null) this.settle();
+      else this.go(this.at + by);
+    });
+  }
+
+  private settle(): void {
+    this.answer = Number(selectedAnswer(this.root) ?? REVEALED);
+    this.cover();
+    this.draw();
   }
 
   private get furthest(): number {
@@ -143,6 +156,14 @@ export class OwnLessonPlay {
     const { question } = this.lesson;
     if (question === null) return [];
     const { options, answer: right, reveal, text: asked } = question;
+    if (this.answer === REVEALED) {
+      const shown = text('lessons.shown', { answer: options[right] ?? '' });
+      return [
+        element('p', {}, asked),
+        element('p', { class: 'verdict' }, shown),
+        element('p', { class: 'own' }, reveal),
+      ];
+    }
     if (this.answer !== null) {
       const isRight = this.answer === right;
       return [
@@ -177,9 +198,7 @@ export class OwnLessonPlay {
     );
     form.addEventListener('submit', (event) => {
       event.preventDefault();
-      this.answer = Number(new FormData(form).get('own'));
-      this.cover();
-      this.draw();
+      this.settle();
     });
     return [form];
   }

@@ -36,9 +36,9 @@ const calls = (evidence: readonly EvidenceCall[], seek: (at: number) => void): r
       element(
         'small',
         {},
-        text('evidence.times', {
+        text(completedMs === null ? 'evidence.unanswered' : 'evidence.times', {
           asked: number(invokedMs / 1000, 3),
-          answered: completedMs === null ? text('evidence.never') : number(completedMs / 1000, 3),
+          answered: number(end / 1000, 3),
         }),
       ),
       element('i', {

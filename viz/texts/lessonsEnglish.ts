@@ -4,6 +4,66 @@
  * run; see `lesson.ts` there.
  */
 export const lessonsEnglish = {
+  'lesson.one-write.title': 'One write',
+  'lesson.one-write.intro':
+    'The circle is a Redis server, n1. The box is a client, C1: your application. The strip under n1 shows the writes that it has. It has none yet.',
+  'lesson.one-write.step.write':
+    'C1 sends one write, and n1 confirms it. The write is now a cell in the strip. A line under the cell would mean that it is on disk too; there is none.',
+  'lesson.one-write.step.kill': 'The Redis process is killed, as in a crash. It will be restarted in two seconds.',
+  'lesson.one-write.question': 'n1 confirmed the write. Where is it after the restart?',
+  'lesson.one-write.option.gone': 'Nowhere: it was only in memory.',
+  'lesson.one-write.option.kept': 'On n1: Redis confirms a write only after saving it.',
+  'lesson.one-write.option.resent': 'On n1: the client sends it again.',
+  'lesson.one-write.reveal':
+    'Redis keeps its data in memory, and this server has no persistence. The client has its confirmation, so it has no reason to retry.',
+  'lesson.one-write.step.restart':
+    'n1 is back, and it is empty. An acknowledged write is lost, and no client saw an error.',
+  'lesson.one-write.change': 'The same run with appendonly yes: n1 logs every write to its append-only file (AOF).',
+  'lesson.one-write.conclusion':
+    'With an AOF, the write survives the restart. But while n1 is down, no server can reply, and its disk holds the only copy. The next lesson adds a second server.',
+  'lesson.one-replica.title': 'One replica',
+  'lesson.one-replica.intro':
+    'The filled circle, n1, is the primary: it accepts writes. The ring, n2, is its replica: it receives a copy of each. C1 writes once a second.',
+  'lesson.one-replica.step.copy':
+    'n1 sends each write on to n2, which takes less than a millisecond here. The two strips grow together.',
+  'lesson.one-replica.step.cut':
+    'The network between n1 and n2 fails. This is a partition: both servers run, but cannot reach each other.',
+  'lesson.one-replica.question': 'C1 keeps writing, but n1 cannot reach its replica. What does C1 get?',
+  'lesson.one-replica.option.waits': 'No reply until n2 has the write.',
+  'lesson.one-replica.option.error': 'An error: the write cannot be replicated.',
+  'lesson.one-replica.option.ok': 'A confirmation, as fast as before.',
+  'lesson.one-replica.reveal': 'Replication is asynchronous: the primary replies without waiting for any replica.',
+  'lesson.one-replica.step.behind':
+    'n1 has nine writes and n2 has three. Six acknowledged writes exist only on n1: if it failed now, they would be lost.',
+  'lesson.one-replica.step.heals': 'The partition ends. The missing writes are still waiting to be delivered.',
+  'lesson.one-replica.step.caught-up': 'n2 has caught up, and the strips are equal again. Nothing was lost this time.',
+  'lesson.one-replica.change':
+    'The same run with min-replicas-to-write 1: n1 rejects writes once its replica has been silent for more than 2 s.',
+  'lesson.one-replica.conclusion':
+    'Fewer writes depend on one server, but the client gets errors instead. And if n1 dies, n2 remains a replica: something has to promote it. That is the next lesson.',
+  'lesson.one-failover.title': 'One successful failover',
+  'lesson.one-failover.intro':
+    'The three eyes are sentinels: processes that hold no data and PING the primary every second. Their quorum is 2. C1 asks them which server is the primary.',
+  'lesson.one-failover.step.kill':
+    'The primary, n1, is killed, and writes fail. The ring around each sentinel now counts down its timeout, down-after-milliseconds: 3 s here.',
+  'lesson.one-failover.step.sdown':
+    'The first timeout expires. That sentinel suspects n1: it marks it subjectively down (SDOWN). The tally at the top counts the sentinels that do.',
+  'lesson.one-failover.question': 'One sentinel suspects that n1 is down. How do writes resume?',
+  'lesson.one-failover.option.restarts': 'That sentinel restarts n1.',
+  'lesson.one-failover.option.itself': 'n2 notices too, and promotes itself.',
+  'lesson.one-failover.option.agree': 'The sentinels agree and elect a leader, which promotes n2.',
+  'lesson.one-failover.reveal':
+    'One sentinel may be wrong: its own network may have failed. So a quorum must agree that the primary is down, and a majority must elect the one that acts.',
+  'lesson.one-failover.step.odown':
+    'Enough sentinels agree to reach the quorum. n1 is now objectively down (ODOWN), and an election starts.',
+  'lesson.one-failover.step.leader': 'One sentinel has the votes of a majority. It is the leader of this failover.',
+  'lesson.one-failover.step.promoted':
+    'The leader promotes n2 with REPLICAOF NO ONE. C1 will learn of the new primary from the sentinels; its new writes get a new colour.',
+  'lesson.one-failover.step.rejoins':
+    'n1 was restarted. A sentinel has made it a replica, and it has copied the data from n2. No write was lost.',
+  'lesson.one-failover.change': 'The same run with down-after-milliseconds 1000 instead of 3000.',
+  'lesson.one-failover.conclusion':
+    'Most of the downtime is the timeout. A shorter one recovers sooner, but also mistakes shorter pauses for failures. The following lessons show what can go wrong at each of these steps.',
   'lesson.quorum-and-majority.title': 'Detection versus authorisation',
   'lesson.quorum-and-majority.intro':
     'A primary, two replicas, and five sentinels with quorum 4. The quorum sets how many sentinels must agree that the primary is down. Whether one of them may replace it is a separate question, decided by a majority.',

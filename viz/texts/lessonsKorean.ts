@@ -2,6 +2,68 @@
 import type { lessonsEnglish } from './lessonsEnglish.ts';
 
 export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>> = {
+  'lesson.one-write.title': '쓰기 하나',
+  'lesson.one-write.intro':
+    '원은 Redis 서버 n1이고, 상자는 클라이언트 C1, 즉 여러분의 애플리케이션입니다. n1 아래의 띠는 n1이 가진 쓰기를 보여 줍니다. 아직은 하나도 없습니다.',
+  'lesson.one-write.step.write':
+    'C1이 쓰기 하나를 보내고 n1이 성공을 응답합니다. 이 쓰기는 이제 띠의 한 칸입니다. 칸 아래에 밑줄이 있으면 디스크에도 있다는 뜻인데, 지금은 없습니다.',
+  'lesson.one-write.step.kill': 'Redis 프로세스가 크래시처럼 강제 종료됩니다. 2초 뒤에 재시작됩니다.',
+  'lesson.one-write.question': 'n1은 쓰기에 성공을 응답했습니다. 재시작 후 그 쓰기는 어디에 있을까요?',
+  'lesson.one-write.option.gone': '어디에도 없다. 메모리에만 있었다.',
+  'lesson.one-write.option.kept': 'n1에 있다. Redis는 저장한 뒤에만 응답한다.',
+  'lesson.one-write.option.resent': 'n1에 있다. 클라이언트가 다시 보낸다.',
+  'lesson.one-write.reveal':
+    'Redis는 데이터를 메모리에 두고, 이 서버에는 영속성 설정이 없습니다. 클라이언트는 이미 성공 응답을 받았으므로 재시도할 이유가 없습니다.',
+  'lesson.one-write.step.restart':
+    'n1이 돌아왔지만 비어 있습니다. 응답까지 받은 쓰기가 유실되었고, 어떤 클라이언트도 오류를 보지 못했습니다.',
+  'lesson.one-write.change':
+    '같은 실행에서 appendonly yes로 바꿉니다. n1은 모든 쓰기를 AOF(append-only file)에 기록합니다.',
+  'lesson.one-write.conclusion':
+    'AOF가 있으면 쓰기는 재시작 후에도 남습니다. 하지만 n1이 죽어 있는 동안에는 응답할 서버가 없고, 사본도 그 디스크에 하나뿐입니다. 다음 학습에서는 서버를 하나 더 둡니다.',
+  'lesson.one-replica.title': '복제본 하나',
+  'lesson.one-replica.intro':
+    '채워진 원 n1은 쓰기를 받는 프라이머리입니다. 고리 n2는 모든 쓰기의 사본을 받는 복제본입니다. C1은 1초에 한 번 씁니다.',
+  'lesson.one-replica.step.copy':
+    'n1은 쓰기마다 n2로 전달하며, 여기서는 1밀리초도 걸리지 않습니다. 두 띠가 함께 자랍니다.',
+  'lesson.one-replica.step.cut':
+    'n1과 n2 사이의 네트워크가 끊깁니다. 이것이 네트워크 단절(파티션)입니다. 두 서버 모두 살아 있지만 서로 닿지 않습니다.',
+  'lesson.one-replica.question': 'C1은 계속 쓰지만 n1은 복제본에 닿지 못합니다. C1은 무엇을 받을까요?',
+  'lesson.one-replica.option.waits': 'n2가 쓰기를 받을 때까지 응답이 없다.',
+  'lesson.one-replica.option.error': '오류. 쓰기를 복제할 수 없다.',
+  'lesson.one-replica.option.ok': '전과 똑같이 빠른 성공 응답.',
+  'lesson.one-replica.reveal': '복제는 비동기입니다. 프라이머리는 어떤 복제본도 기다리지 않고 응답합니다.',
+  'lesson.one-replica.step.behind':
+    'n1에는 쓰기가 아홉 건, n2에는 세 건 있습니다. 응답한 쓰기 여섯 건이 n1에만 있으므로, 지금 n1이 죽으면 유실됩니다.',
+  'lesson.one-replica.step.heals': '단절이 끝납니다. 빠진 쓰기는 아직 전달을 기다리고 있습니다.',
+  'lesson.one-replica.step.caught-up':
+    'n2가 따라잡아 두 띠가 다시 같아졌습니다. 이번에는 아무것도 유실되지 않았습니다.',
+  'lesson.one-replica.change':
+    '같은 실행에서 min-replicas-to-write 1로 바꿉니다. 복제본이 2초 넘게 응답하지 않으면 n1은 쓰기를 거부합니다.',
+  'lesson.one-replica.conclusion':
+    '서버 하나에만 있는 쓰기는 줄지만, 대신 클라이언트가 오류를 받습니다. 그리고 n1이 죽어도 n2는 복제본으로 남습니다. 누군가 승격해 주어야 합니다. 다음 학습의 주제입니다.',
+  'lesson.one-failover.title': '성공하는 페일오버 하나',
+  'lesson.one-failover.intro':
+    '세 개의 눈은 센티널입니다. 데이터 없이 1초마다 프라이머리에 PING을 보내는 프로세스입니다. 쿼럼은 2입니다. C1은 어느 서버가 프라이머리인지 센티널에게 묻습니다.',
+  'lesson.one-failover.step.kill':
+    '프라이머리 n1이 죽고 쓰기가 실패합니다. 각 센티널을 둘러싼 고리가 타임아웃(down-after-milliseconds, 여기서는 3초)을 세기 시작합니다.',
+  'lesson.one-failover.step.sdown':
+    '첫 타임아웃이 끝납니다. 그 센티널은 n1을 의심해 주관적 다운(SDOWN)으로 표시합니다. 위쪽 집계는 그렇게 보는 센티널의 수입니다.',
+  'lesson.one-failover.question': '센티널 하나가 n1의 다운을 의심합니다. 쓰기는 어떻게 재개될까요?',
+  'lesson.one-failover.option.restarts': '그 센티널이 n1을 재시작한다.',
+  'lesson.one-failover.option.itself': 'n2도 알아채고 스스로 승격한다.',
+  'lesson.one-failover.option.agree': '센티널들이 동의하고 리더를 선출하며, 리더가 n2를 승격한다.',
+  'lesson.one-failover.reveal':
+    '센티널 하나는 틀릴 수 있습니다. 자기 네트워크의 문제일 수도 있기 때문입니다. 그래서 쿼럼만큼이 다운에 동의하고, 과반수가 행동할 하나를 선출해야 합니다.',
+  'lesson.one-failover.step.odown':
+    '쿼럼을 채울 만큼의 센티널이 동의합니다. n1은 이제 객관적 다운(ODOWN)이고, 선거가 시작됩니다.',
+  'lesson.one-failover.step.leader': '한 센티널이 과반수의 표를 얻었습니다. 이 페일오버의 리더입니다.',
+  'lesson.one-failover.step.promoted':
+    '리더가 REPLICAOF NO ONE으로 n2를 승격합니다. C1은 센티널에게서 새 프라이머리를 알게 되고, 새 쓰기는 다른 색으로 그려집니다.',
+  'lesson.one-failover.step.rejoins':
+    'n1이 재시작되었습니다. 센티널이 n1을 복제본으로 만들었고, n1은 n2의 데이터를 복사했습니다. 유실된 쓰기는 없습니다.',
+  'lesson.one-failover.change': '같은 실행에서 down-after-milliseconds를 3000 대신 1000으로 바꿉니다.',
+  'lesson.one-failover.conclusion':
+    '중단 시간의 대부분은 타임아웃입니다. 짧게 하면 빨리 복구되지만, 짧은 멈춤도 장애로 오인합니다. 이어지는 학습에서는 이 각 단계에서 무엇이 잘못될 수 있는지 봅니다.',
   'lesson.quorum-and-majority.title': '감지와 승인: 쿼럼과 과반수',
   'lesson.quorum-and-majority.intro':
     '프라이머리(마스터) 하나, 복제본(레플리카) 둘, 그리고 쿼럼이 4인 센티널 다섯 대입니다. 쿼럼은 프라이머리가 죽었다는 데 센티널 몇 대가 동의해야 하는지를 정합니다. 그중 하나가 프라이머리를 교체해도 되는지는 별개의 문제이고, 그것은 과반수가 정합니다.',

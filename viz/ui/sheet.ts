@@ -5,7 +5,7 @@
 import { element, find } from './dom.ts';
 import { text } from '../texts/text.ts';
 
-export type SheetName = 'explore' | 'lessons' | 'test' | 'reports';
+export type SheetName = 'explore' | 'lessons' | 'test' | 'reports' | 'quorum';
 
 export const sheet = (name: SheetName): HTMLDialogElement => find(name, HTMLDialogElement);
 
@@ -16,6 +16,7 @@ export const prepareSheets = (): void => {
     ['lessons', 'lessons.title'],
     ['test', 'test.title'],
     ['reports', 'report.title'],
+    ['quorum', 'quorum.title'],
   ] as const) {
     const made = sheet(name);
     const close = element('button', { type: 'button', class: 'close', 'aria-label': text('tool.close') }, '✕');

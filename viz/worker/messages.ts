@@ -9,6 +9,7 @@ import type { Difference } from '../model/difference.ts';
 import type { Slice, SliceRequest } from '../model/slice.ts';
 import type { EventRequest, EventWindow, WordCount } from '../model/events.ts';
 import type { Preset } from '../model/settings.ts';
+import type { GridCell, GridResult } from './gridCell.ts';
 import type { Language } from '../texts/language.ts';
 import type { ExportFormat, ForkChange, RecordView, RunView, SearchView } from '../model/theatre.ts';
 
@@ -62,6 +63,9 @@ export interface Questions {
     readonly ask: { readonly scenario: ResolvedScenario; readonly seed: number; readonly endsEarly?: boolean };
     readonly answer: CellOutcome;
   };
+  /** A cell of the quorum grid: what its run shows, and a scenario in which to watch it. */
+  readonly quorumResult: { readonly ask: GridCell; readonly answer: GridResult };
+  readonly quorumScenario: { readonly ask: GridCell; readonly answer: ResolvedScenario };
   /** Ids of the runs that are still open. */
   readonly openRuns: { readonly ask: Readonly<Record<string, never>>; readonly answer: readonly number[] };
   readonly difference: {

@@ -4,6 +4,7 @@
  */
 import { unpersistedPrimary, waitIsNotConsensus } from './acknowledged.ts';
 import { quorumAndMajority, twoSentinels } from './authority.ts';
+import { oneFailover, oneReplica, oneWrite } from './basics.ts';
 import { coverageAndValidity, lostMajority } from './clusters.ts';
 import type { Lesson } from './lesson.ts';
 import { manualFailover, whichReplica } from './promotion.ts';
@@ -12,6 +13,9 @@ import { minReplicas, splitBrain } from './splitBrain.ts';
 import { failoverTimeout, slowCommand } from './timing.ts';
 
 export const lessons: readonly Lesson[] = [
+  oneWrite,
+  oneReplica,
+  oneFailover,
   quorumAndMajority,
   twoSentinels,
   splitBrain,

@@ -26,8 +26,14 @@ const STRIKE_MS_SPREAD = 10_000;
 /** Spreads neighbouring seeds: coprime to the spread. */
 const STRIKE_MS_STEP = 7919;
 
+const strikeMsOf = (seed: number): number => STRIKE_MS_MIN + ((seed * STRIKE_MS_STEP) % STRIKE_MS_SPREAD);
+
+/** The scenario that `runCell` runs with this seed. */
+export const scenarioOfCell = (cell: QuorumCell, seed: number): ResolvedScenario =>
+  cellScenario(cell, strikeMsOf(seed));
+
 export const runCell = (cell: QuorumCell, seed: number, timing: CellTiming = TABLE_TIMING): CellRun => {
-  const strikeMs = STRIKE_MS_MIN + ((seed * STRIKE_MS_STEP) % STRIKE_MS_SPREAD);
+  const strikeMs = strikeMsOf(seed);
   return {
     seed,
     ...observeFailover({ scenario: cellScenario(cell, strikeMs, timing), strikeMs, triesMax: TRIES_MAX }, seed),

@@ -21,12 +21,17 @@ const BETWEEN_MS = 40_000;
 /** Two votes that split are asked for again after four node timeouts; twice that is enough. */
 const HORIZON_MS = 60_000;
 
+const firstStrikeMsOf = (seed: number): number => STRIKE_MS_MIN + ((seed * STRIKE_MS_STEP) % STRIKE_MS_SPREAD);
+
+const timesOf = ({ failed, order }: ClusterCell, seed: number): readonly number[] =>
+  Array.from({ length: failed }, (_, index) => firstStrikeMsOf(seed) + (order === 'at once' ? 0 : index * BETWEEN_MS));
+
+/** The scenario that `runClusterCell` runs with this seed. */
+export const scenarioOfClusterCell = (cell: ClusterCell, seed: number): ResolvedScenario =>
+  clusterCellScenario(cell, timesOf(cell, seed));
+
 export const runClusterCell = (cell: ClusterCell, seed: number): ClusterCellRun => {
-  const firstStrikeMs = STRIKE_MS_MIN + ((seed * STRIKE_MS_STEP) % STRIKE_MS_SPREAD);
-  const times = Array.from(
-    { length: cell.failed },
-    (_, index) => firstStrikeMs + (cell.order === 'at once' ? 0 : index * BETWEEN_MS),
-  );
+  const [firstStrikeMs, times] = [firstStrikeMsOf(seed), timesOf(cell, seed)];
   const lastStrikeMs = times.at(-1) ?? firstStrikeMs;
   return {
     seed,

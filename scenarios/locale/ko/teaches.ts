@@ -205,6 +205,10 @@ export const teachesKorean: Readonly<Record<string, string>> = {
   'cluster/resharding-crash-mover-target':
     '대상만 자신이 슬롯의 소유자임을 압니다. 대상의 에포크로 다른 노드들도 알게 되고, fix는 원본에 열려 있던 슬롯을 정리합니다.',
   'cluster/resharding-crash-mover-source': '원본과 대상이 모두 새 소유자를 압니다. redis-cli는 더 필요하지 않습니다.',
+  'lessons/one-write': 'OK는 쓰기가 메모리에 있다는 뜻입니다. 영속성이 없으면 재시작할 때 사라집니다.',
+  'lessons/one-replica':
+    '프라이머리는 복제본을 기다리지 않고 OK를 응답합니다. 단절되었던 복제본은 나중에 따라잡습니다.',
+  'lessons/one-failover': '센티널은 프라이머리의 장애를 감지하고, 서로 동의하고, 리더를 선출한 뒤 복제본을 승격합니다.',
   'lessons/quorum-and-majority':
     '쿼럼이 살아 있는 센티널 수보다 큽니다. 센티널 다섯 중 셋이 프라이머리가 죽은 것을 보지만, 아무도 페일오버를 시작할 수 없습니다.',
   'lessons/two-sentinels': '센티널이 둘이면 하나만 남았을 때 투표를 요청해도 자기 표뿐입니다. 둘의 과반수는 둘입니다.',

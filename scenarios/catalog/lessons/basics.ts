@@ -1,0 +1,154 @@
+/** The first three lessons, for someone new to Redis: one write, one replica, and one successful failover. */
+import { sentinelsHold } from '../../authoring/expectations.ts';
+import { at, client, command, kill, partition, start } from '../../authoring/plan.ts';
+import { topologyOf } from '../../authoring/topologies.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { clientsOf, watched } from '../sentinel/deployment.ts';
+import { LESSON_SEED, type Lesson, onDown, onNote, onStrike } from './lesson.ts';
+
+/** Its data directory outlives the process, so that an AOF can help. */
+const withDisks = (topology: Topology): Topology => ({
+  ...topology,
+  processes: topology.processes.map((process) => ({ ...process, persistentData: true })),
+});
+
+const writer = (fromMs: number, untilMs: number): Lesson['scenario']['workload'] => ({
+  clients: [{ ...client('C1', 'setAdd', { server: 'n1:6379', operationsPerSecond: 1 }), fromMs, untilMs }],
+  probes: [],
+});
+
+const alone = withDisks(topologyOf('one server', [{ name: 'n1' }]));
+
+/** OK means that the write is in memory. */
+export const oneWrite: Lesson = {
+  name: 'one-write',
+  seed: LESSON_SEED,
+  scenario: {
+    name: 'lessons/one-write',
+    teaches: 'OK means that a write is in memory: without persistence, a restart loses it.',
+    topology: alone,
+    workload: writer(2000, 3000),
+    plan: [kill(at(5000), 'n1'), start(at(7000), 'n1')],
+    durationMs: 9000,
+    settlingMs: 3000,
+    expects: { verdicts: { 'ledger-no-bugs': 'holds' }, lost: { min: 1, max: 1 } },
+  },
+  steps: [
+    { key: 'write', when: { event: { kind: 'complete' } }, about: ['C1', 'n1'] },
+    { key: 'kill', when: onStrike(0), about: ['n1'] },
+    { key: 'restart', when: onNote('history', { reason: 'start' }, 2), about: ['n1'] },
+  ],
+  prediction: {
+    after: 'kill',
+    options: ['gone', 'kept', 'resent'],
+    answer: 'gone',
+    proof: [
+      { figure: 'acknowledged', min: 1, max: 1 },
+      { figure: 'lost', min: 1, max: 1 },
+    ],
+  },
+  change: { kind: 'setting', process: 'data', directive: 'appendonly', value: 'yes' },
+  comparisons: [
+    { figure: 'acknowledged', a: { min: 1, max: 1 }, b: { min: 1, max: 1 } },
+    { figure: 'lost', a: { min: 1, max: 1 }, b: { max: 0 } },
+  ],
+};
+
+const PAIR = [
+  ['repl-diskless-sync-delay', '0'],
+  ['min-replicas-max-lag', '2'],
+];
+const pair = topologyOf('a primary and a replica', [
+  { name: 'n1', directives: PAIR },
+  { name: 'n2', follows: 'n1', directives: PAIR },
+]);
+
+/** The primary does not wait for its replica. */
+export const oneReplica: Lesson = {
+  name: 'one-replica',
+  seed: LESSON_SEED,
+  scenario: {
+    name: 'lessons/one-replica',
+    teaches: 'A primary replies OK without waiting for its replica; a replica that was partitioned catches up later.',
+    topology: pair,
+    workload: writer(3000, 12_000),
+    plan: [partition(at(6000), [['n1', 'C1'], ['n2']], 7000), command(at(20_000), 'n2', 'ROLE')],
+    durationMs: 22_000,
+    settlingMs: 5000,
+    expects: { verdicts: { 'ledger-no-bugs': 'holds', convergence: 'holds' }, lost: { max: 0 } },
+  },
+  steps: [
+    { key: 'copy', when: { event: { kind: 'complete' }, nth: 2 }, about: ['n1', 'n2'] },
+    { key: 'cut', when: onStrike(0), about: ['n1', 'n2'] },
+    { key: 'behind', when: { event: { kind: 'complete' }, nth: 9 }, about: ['n1', 'n2'] },
+    { key: 'heals', when: { event: { kind: 'heal' } }, about: ['n1', 'n2'] },
+    { key: 'caught-up', when: onStrike(1), about: ['n2'] },
+  ],
+  prediction: {
+    after: 'cut',
+    options: ['waits', 'error', 'ok'],
+    answer: 'ok',
+    proof: [
+      { figure: 'acknowledged', min: 9, max: 9 },
+      { figure: 'lost', max: 0 },
+    ],
+  },
+  change: { kind: 'setting', process: 'n1', directive: 'min-replicas-to-write', value: '1' },
+  comparisons: [
+    { figure: 'acknowledged', a: { min: 9, max: 9 }, b: { max: 7 } },
+    { figure: 'lost', a: { max: 0 }, b: { max: 0 } },
+  ],
+};
+
+const guarded = watched({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart' });
+const { clients, probes } = clientsOf(guarded);
+
+/** Everything goes right. */
+export const oneFailover: Lesson = {
+  name: 'one-failover',
+  seed: LESSON_SEED,
+  scenario: {
+    name: 'lessons/one-failover',
+    teaches: 'Sentinels detect a dead primary, agree on it, elect a leader, and promote the replica.',
+    topology: guarded,
+    workload: { clients: clients.slice(0, 1), probes },
+    plan: [kill(at(8000), 'n1'), start(at(16_000), 'n1')],
+    durationMs: 32_000,
+    settlingMs: 15_000,
+    expects: {
+      verdicts: sentinelsHold,
+      failovers: { min: 1, max: 1 },
+      lost: { max: 0 },
+      unavailableMs: { min: 3000, max: 8000 },
+    },
+  },
+  steps: [
+    { key: 'kill', when: onStrike(0), about: ['n1'] },
+    { key: 'sdown', when: onDown() },
+    { key: 'odown', when: onNote('odown') },
+    { key: 'leader', when: onNote('leader') },
+    { key: 'promoted', when: onNote('role', { role: 'primary' }, 1, 'n2') },
+    { key: 'rejoins', when: onNote('history', { reason: 'full-sync' }, 1, 'n1') },
+  ],
+  prediction: {
+    after: 'sdown',
+    options: ['restarts', 'itself', 'agree'],
+    answer: 'agree',
+    proof: [
+      { figure: 'odown', min: 1 },
+      { figure: 'leaders', min: 1, max: 1 },
+      { figure: 'chosen', is: 'n2' },
+    ],
+  },
+  change: {
+    kind: 'setting',
+    process: 'sentinels',
+    directive: 'sentinel down-after-milliseconds mymain',
+    value: '1000',
+  },
+  comparisons: [
+    { figure: 'unavailable', a: { min: 3000 }, b: { max: 3000 } },
+    { figure: 'failovers', a: { min: 1, max: 1 }, b: { min: 1, max: 1 } },
+    { figure: 'lost', a: { max: 0 }, b: { max: 0 } },
+  ],
+};

@@ -1,0 +1,178 @@
+/**
+ * The ways into the web UI: the course by remote, Explore, the quorum grid, and the results of a check. Needs
+ * `dist/page` (npm run build) and chromium.
+ */
+import { readFileSync } from 'node:fs';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { saveRun } from '../../scenarios/index.ts';
+import { resolvedScenario } from '../simulation/resolved.ts';
+import { violations } from '../support/axe.ts';
+import { describeInChromium, launchChromium } from '../support/inChromium.ts';
+import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
+import { choose } from '../support/pagePanels.ts';
+import { type PageServer, servePage } from '../support/pageServer.ts';
+
+const COMPOSE = 'services:\n  redis:\n    image: redis:7.0\n    restart: always\n';
+
+describeInChromium('the ways in', () => {
+  let server: PageServer;
+  let browser: Browser;
+  let page: Page;
+  let errors: string[];
+
+  beforeAll(async () => {
+    server = await servePage();
+    browser = await launchChromium();
+  });
+
+  beforeEach(async () => {
+    page = await browser.newPage({ reducedMotion: 'reduce', locale: 'en-GB', hasTouch: true });
+    page.setDefaultTimeout(120_000);
+    errors = [];
+    page.on('pageerror', (error) => errors.push(error.message));
+  });
+
+  afterEach(async () => {
+    await page.close();
+    expect(errors).toEqual([]);
+  });
+
+  afterAll(async () => {
+    await browser.close();
+    server.close();
+  });
+
+  const lesson = async (name: string): Promise<void> => {
+    await page.goto(`${server.address}?lesson=${name}`);
+    await page.waitForSelector('body[data-lesson=open]');
+  };
+  const press = async (key: string, until: string): Promise<void> => {
+    while ((await page.locator(until).count()) === 0) await page.keyboard.press(key);
+  };
+  const handOver = async (name: string, content: string): Promise<void> => {
+    await page.click('[data-way=test]');
+    await page.setInputFiles('#deployment', { name, mimeType: 'text/plain', buffer: Buffer.from(content) });
+  };
+
+  test('a remote drives a lesson through its question and into the next, in projector mode', async () => {
+    await lesson('one-write');
+    await page.click('.more summary');
+    expect(await page.isVisible('[data-choice=report]')).toBe(false);
+    await page.click('[data-choice=projector]');
+    await page.keyboard.press('PageDown');
+    expect(await page.textContent('[data-name=n1] .writes')).toBe('1 write');
+    await press('ArrowRight', '.prediction');
+    await page.keyboard.press('PageDown');
+    expect(await page.textContent('.verdict')).toContain('Nowhere');
+    await page.keyboard.press('n');
+    expect(await page.textContent('[data-name=n1] .writes')).toBe('empty');
+    await page.keyboard.press('PageDown');
+    await page.waitForSelector('.conclusion');
+    await page.keyboard.press('PageDown');
+    await page.waitForURL(/lesson=one-replica/);
+    await page.waitForSelector('body[data-lesson=open][data-projector]');
+    await press('PageDown', '.prediction');
+    await page.check('.prediction [value=ok]');
+    await page.keyboard.press('PageDown');
+    expect(await page.textContent('.verdict')).toBe('Correct.');
+    await page.keyboard.press('PageDown');
+    expect(await page.getAttribute('[data-name=n2]', 'aria-label')).toContain('3 writes, 6 behind');
+    await press('PageDown', '.places li:nth-last-child(2) [aria-current]');
+    expect(await page.textContent('[data-name=n2] .writes')).toBe('9 writes');
+  });
+
+  test('answers are shuffled, and the sentinels show their suspicion and its tally', async () => {
+    const orders = new Set<string>();
+    // The same order twelve times has a probability of 1 in 360 million.
+    for (let load = 0; load < 12 && orders.size < 2; load++) {
+      await lesson('quorum-and-majority');
+      await press('PageDown', '.prediction');
+      orders.add((await page.textContent('.prediction fieldset')) ?? '');
+    }
+    expect(orders.size).toBe(2);
+    expect(await page.textContent('.tally text')).toBe('n1 down? 3 of 4 needed');
+    expect(await page.locator('.eye .name').allTextContents()).toEqual(['s1', 's2', 's3', 's4', 's5']);
+    expect(await page.locator('.eye .sees').allTextContents()).toEqual([
+      'n1 down?',
+      'n1 down?',
+      'n1 down?',
+      'dead',
+      'dead',
+    ]);
+  });
+
+  test('Explore starts with a few cards, finds Kubernetes, and shows the outcome that the run then has', async () => {
+    await page.goto(server.address);
+    await page.tap('[data-way=explore]');
+    await page.waitForSelector('#all-scenarios');
+    expect(await page.locator('#explore .card').count()).toBe(6);
+    await page.fill('#scenario', 'kubernetes');
+    await page.waitForSelector('[data-scenario="operator/promotes-empty-pod"]');
+    await page.tap('[data-tag=upgrade]');
+    const card = page.locator('[data-scenario="sentinel/helm-rolling-update"]');
+    await card.locator('.pill').first().waitFor();
+    expect(await card.locator('.thumbnail > *').count()).toBe(6);
+    expect(await violations(page)).toEqual([]);
+    const promised = await card.locator('.pill').allTextContents();
+    await card.tap();
+    await page.waitForSelector('body[data-shown=run]');
+    expect(await page.locator('#verdict .pill').allTextContents()).toEqual(promised);
+    expect(await page.locator('.server[data-pod=ready]').count()).toBe(3);
+  });
+
+  test('the quorum grid simulates its cells, and a cell opens as a run by keyboard', async () => {
+    await page.goto(server.address);
+    await page.click('[data-way=quorum]');
+    await page.selectOption('[name=quorum]', '1');
+    await page.locator('.quorum-grid .counted').first().waitFor({ state: 'detached' });
+    const row = page.locator('.quorum-grid [aria-current] button');
+    expect(await row.allTextContents()).toEqual(['● failover', '● failover', '▲ no leader', '■ no quorum']);
+    expect(await violations(page)).toEqual([]);
+    await row.nth(2).press('Enter');
+    await page.waitForSelector('body[data-shown=run]');
+    expect(await page.textContent('#source')).toContain('quorum/3-1-2');
+    await page.click('#tools .back:visible');
+    await page.selectOption('[name=mode]', 'cluster');
+    const first = page.locator('.quorum-grid tbody tr').first();
+    await first.locator('.counted').first().waitFor({ state: 'detached' });
+    expect(await first.locator('button').allTextContents()).toEqual(['● all slots', '■ down', '■ down']);
+  });
+
+  test('the results of a check link their evidence, export corrected files, and survive a change of language', async () => {
+    await page.goto(server.address);
+    await handOver('compose.yaml', COMPOSE);
+    await page.waitForSelector('.check-progress[data-phase=done]');
+    const cells = await page.locator('#check button.cell').count();
+    expect(await page.textContent('#check .check-map')).toContain('down until someone acts');
+    expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+    await page.click('text=Build corrected files');
+    const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Download compose.yaml')]);
+    const corrected = readFileSync(await download.path(), 'utf8');
+    expect(corrected).toContain('image: redis:7.0');
+    expect(corrected).not.toBe(COMPOSE);
+    await page.click('#check >> text=Copy link');
+    await page.waitForURL(/#check=/);
+    const other = await browser.newPage();
+    await other.goto(page.url());
+    await other.waitForSelector('#check .finding');
+    expect(await other.locator('#check button.cell').count()).toBe(cells);
+    await other.close();
+    await page.click('.finding summary');
+    await page.click('.evidence-run:visible');
+    await page.waitForURL(/#run=/);
+    await page.click('#back');
+    await choose(page, 'ko');
+    await page.waitForSelector('html[lang=ko] #check .finding');
+    expect(await page.locator('#check button.cell').count()).toBe(cells);
+  });
+
+  test('a file that cannot be opened gets an alert', async () => {
+    await page.goto(server.address);
+    const saved = saveRun(resolvedScenario('lessons/one-write'), 1, 'abc', { planted: ['votesTwice'] });
+    await handOver('failure.json', JSON.stringify(saved));
+    expect(await page.textContent('#alert p')).toContain('npx faultline replay');
+    await page.click('#alert button');
+    expect(await page.locator('#alert').count()).toBe(0);
+  });
+});

@@ -1,0 +1,113 @@
+/**
+ * No label overlaps another or is cut off, on a desktop, a projector and a phone, in both languages. Needs `dist/page`
+ * (npm run build) and chromium.
+ */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { lessons } from '../../scenarios/index.ts';
+import { describeInChromium, launchChromium } from '../support/inChromium.ts';
+import { VIEWPORTS, labelProblems, labelProblemsAtAllSizes } from '../support/labelProblems.ts';
+import { choose } from '../support/pagePanels.ts';
+import { type PageServer, servePage } from '../support/pageServer.ts';
+import { shareOf } from '../support/shares.ts';
+
+const SCENARIOS = shareOf(
+  [
+    'sentinel/lock-held-twice',
+    'sentinel/helm-three-pods',
+    'cluster/minority-partition',
+    'sentinel/haproxy-two-primaries',
+    'sentinel/helm-five-pods',
+    'sentinel/quorum-against-majority',
+    'operator/promotes-empty-pod',
+    'replication/chained-subtree',
+    'cluster/three-primaries-at-once',
+  ],
+  3,
+);
+const CROWDED = ['lost-majority', 'split-brain', 'which-replica'];
+const LESSONS = shareOf([...new Set([...CROWDED, ...lessons.map(({ name }) => name)])], CROWDED.length);
+
+describeInChromium('labels', () => {
+  let server: PageServer;
+  let browser: Browser;
+  let page: Page;
+
+  beforeAll(async () => {
+    server = await servePage();
+    browser = await launchChromium();
+    page = await browser.newPage({ reducedMotion: 'reduce' });
+  });
+
+  afterAll(async () => {
+    await browser.close();
+    server.close();
+  });
+
+  /** At each step of the remote, until `last` is on the page. */
+  const problemsUntil = async (last: string): Promise<readonly string[]> => {
+    const found = [...(await labelProblemsAtAllSizes(page))];
+    while ((await page.locator(last).count()) === 0) {
+      await page.keyboard.press('PageDown');
+      found.push(...(await labelProblemsAtAllSizes(page)));
+    }
+    return [...new Set(found)];
+  };
+
+  test('the check finds overlaps and clipping, and accepts what scrolls', async () => {
+    await page.setContent(`
+      <p style="position: absolute; top: 0">first</p><p style="position: absolute; top: 2px">second</p>
+      <p style="margin-top: 60px; width: 20px; overflow: hidden; white-space: nowrap">cut off</p>
+      <p style="height: 10px; width: 20px; overflow: hidden auto">a b c d e f</p>
+      <svg width="40" height="20"><text x="20" y="15">outside</text></svg>`);
+    expect(await labelProblems(page)).toEqual(['clipped: cut off', 'clipped: outside', 'overlap: first | second']);
+  });
+
+  describe.each(['en', 'ko'])('in %s', (language) => {
+    const open = async (query: string, ready: string): Promise<void> => {
+      await page.goto(`${server.address}?lang=${language}&${query}`);
+      await page.waitForSelector(ready);
+    };
+
+    test('the first screen, Explore and the quorum grid', async () => {
+      await open('', '.board .server');
+      expect(await problemsUntil('.moment.after:disabled')).toEqual([]);
+      await choose(page, 'explore');
+      await page.waitForSelector('.card .pill');
+      expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+      await page.keyboard.press('Escape');
+      await choose(page, 'quorum');
+      await page.selectOption('[name=sentinels]', '7');
+      expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+      await page.selectOption('[name=mode]', 'cluster');
+      await page.selectOption('[name=primaries]', '5');
+      expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+    });
+
+    test.each(SCENARIOS)('%s, at every moment and with a further tab', async (name) => {
+      await open(`scenario=${name}`, 'body[data-shown=run]');
+      expect(await problemsUntil('.moment.after:disabled')).toEqual([]);
+      await choose(page, 'own');
+      expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+    });
+
+    test.each(LESSONS)('lesson %s, at every step, with its answers and buttons in view', async (name) => {
+      await open(`lesson=${name}`, 'body[data-lesson=open]');
+      expect(await problemsUntil('.prediction')).toEqual([]);
+      for (const isProjected of [true, false]) {
+        await page.evaluate(`document.body.toggleAttribute('data-projector', ${isProjected})`);
+        for (const size of isProjected ? VIEWPORTS.slice(0, 2) : VIEWPORTS) {
+          await page.setViewportSize(size);
+          const parts = ['.prediction label >> nth=-1', '.moves .primary', '#dock'];
+          const [answer, submit, dock] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
+          const bottomOf = (box: typeof dock): number => (box?.y ?? NaN) + (box?.height ?? NaN);
+          expect(bottomOf(answer), `the last answer at ${size.width}`).toBeLessThanOrEqual(submit?.y ?? NaN);
+          expect(bottomOf(submit), `the button at ${size.width}`).toBeLessThanOrEqual(bottomOf(dock));
+        }
+      }
+      expect(await problemsUntil('.places li:last-child [aria-current]')).toEqual([]);
+      await page.waitForSelector('.conclusion');
+      expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+    });
+  });
+});

@@ -1,0 +1,85 @@
+/** The bar above the results of a check: its progress, and what can be done with them. */
+import type { CheckState } from './checking.ts';
+import { copyLink, saveFile } from '../panels/filesPanel.ts';
+import { number, text } from '../texts/text.ts';
+import { button, element } from '../ui/dom.ts';
+import { resultsAddress } from './keptResults.ts';
+
+export interface BarEvents {
+  again(): void;
+  stop(): void;
+  /** Null: the deployment's files are not here, as after a reload. */
+  readonly fix: (() => void) | null;
+}
+
+const action = (label: string, pressed: () => void): HTMLElement => button(label, label, pressed);
+
+export const resultsBar = (state: CheckState, events: BarEvents): HTMLElement => {
+  const { phase, runs, wanted, assumed } = state;
+  const said =
+    phase === 'table' ? text('test.running', { runs: number(runs), wanted: number(wanted) }) : text(`test.${phase}`);
+  const status = element('p', { role: 'status' }, said);
+  const progress = element('progress', {
+    max: String(wanted),
+    'aria-label': said,
+    ...(phase === 'table' ? { value: String(runs) } : {}),
+  });
+  return element(
+    'div',
+    { class: 'check-progress', 'data-phase': phase },
+    status,
+    ...(phase === 'done' ? actions(state, events, status) : [progress, action(text('page.stop'), events.stop)]),
+    ...(assumed.length === 0
+      ? []
+      : [
+          element(
+            'ul',
+            { class: 'quiet' },
+            ...assumed.map(([asked, taken]) => element('li', {}, text('test.assumed', { asked, taken }))),
+          ),
+        ]),
+  );
+};
+
+const actions = (
+  { document, fixed }: CheckState,
+  { again, fix }: BarEvents,
+  status: HTMLElement,
+): readonly HTMLElement[] => {
+  const say = (message: string): void => {
+    status.textContent = message;
+  };
+  const link = async (): Promise<string | null> => {
+    const address = await resultsAddress(JSON.stringify(document)).catch(() => null);
+    // If the clipboard is blocked, the link is copied from the address bar.
+    if (address !== null) history.replaceState(null, '', address);
+    return address;
+  };
+  const save = (name: string, content: string): void =>
+    saveFile(name, new Blob([content], { type: 'application/octet-stream' }));
+  const canFix = fixed === undefined && document.findings.some(({ mend }) => mend?.verified === true);
+  return [
+    action(text('files.copy'), () => void copyLink({ link, say })),
+    action(text('test.save'), () => save('faultline-check.json', JSON.stringify(document))),
+    ...(canFix ? [action(text('test.fix'), fix ?? (() => say(text('test.fixNeedsFiles'))))] : []),
+    action(text('test.again'), again),
+    ...(fixed === undefined
+      ? []
+      : [
+          element(
+            'div',
+            { class: 'fixed' },
+            ...fixed.files.map(({ file, after }) =>
+              action(text('test.download', { file }), () => save(file.replace(/^.*\//, ''), after)),
+            ),
+            element(
+              'p',
+              {},
+              fixed.files.length === 0
+                ? text('test.noFix')
+                : text('test.fixed', { findings: fixed.included.join(', ') }),
+            ),
+          ),
+        ]),
+  ];
+};

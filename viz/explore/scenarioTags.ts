@@ -1,0 +1,62 @@
+/** The tags of a built-in scenario, derived from its deployment, its faults and its lesson. */
+import type { Scenario } from '../../sim/scenario.ts';
+
+interface Facts {
+  readonly scenario: Scenario;
+  /** The name of its deployment file, or its topology as JSON. */
+  readonly deployed: string;
+  /** The kinds of its plan's steps. */
+  readonly does: readonly string[];
+}
+
+const doesAny =
+  (...kinds: readonly string[]) =>
+  ({ does }: Facts): boolean =>
+    does.some((kind) => kinds.includes(kind));
+
+const speaksOf =
+  (pattern: RegExp) =>
+  ({ scenario: { name, teaches } }: Facts): boolean =>
+    pattern.test(`${name} ${teaches}`);
+
+export type Tag =
+  | 'sentinel'
+  | 'cluster'
+  | 'kubernetes'
+  | 'haproxy'
+  | 'partition'
+  | 'crash'
+  | 'slowness'
+  | 'persistence'
+  | 'resharding'
+  | 'upgrade'
+  | 'incident'
+  | 'chaos';
+
+const RULES: Readonly<Record<Tag, (facts: Facts) => boolean>> = {
+  sentinel: ({ deployed }) => /"kind":"sentinel"|^sentinel\.|\.values\./.test(deployed),
+  cluster: ({ deployed }) => /"cluster":\{|^cluster\./.test(deployed),
+  kubernetes: (facts) => /"pod":\{|\.values\./.test(facts.deployed) || speaksOf(/\bpods?\b|charts-|liveness/)(facts),
+  haproxy: ({ deployed }) => deployed.includes('"proxies":['),
+  partition: doesAny('partition'),
+  crash: doesAny('kill', 'power'),
+  slowness: (facts) =>
+    doesAny('pause', 'slow', 'clog', 'bandwidth', 'slowDisk')(facts) || speaksOf(/runs longer/)(facts),
+  persistence: speaksOf(/persist|AOF|appendonly|appendfsync|snapshot|disk/),
+  resharding: doesAny('moveSlots', 'addNode', 'removeNode'),
+  upgrade: (facts) => doesAny('upgrade', 'rollingUpdate')(facts) || speaksOf(/^upgrade/)(facts),
+  incident: speaksOf(/^incidents/),
+  chaos: speaksOf(/\/chaos /),
+};
+
+export const TAGS: readonly Tag[] = Object.keys(RULES) as Tag[];
+
+export const tagsOf = (scenario: Scenario): readonly Tag[] => {
+  const { topology, plan } = scenario;
+  const facts: Facts = {
+    scenario,
+    deployed: 'file' in topology ? topology.file : JSON.stringify(topology),
+    does: 'length' in plan ? plan.map((step) => step.do) : [],
+  };
+  return TAGS.filter((tag) => RULES[tag](facts));
+};

@@ -1,0 +1,17 @@
+/** An error that must not be overlooked: a banner over the page, until it is dismissed or a run is shown. */
+import { text } from '../texts/text.ts';
+import { button, element } from './dom.ts';
+
+export const clearAlert = (): void => document.getElementById('alert')?.remove();
+
+export const showAlert = (message: string): void => {
+  clearAlert();
+  document.body.append(
+    element(
+      'div',
+      { id: 'alert', role: 'alert' },
+      element('p', {}, message),
+      button('✕', text('tool.close'), clearAlert),
+    ),
+  );
+};

@@ -1,0 +1,38 @@
+/** The runs of the quorum grid. Loaded when the grid asks for its first cell. */
+import { runCell, scenarioOfCell } from '../../scenarios/catalog/quorum/cellRun.ts';
+import { runClusterCell, scenarioOfClusterCell } from '../../scenarios/catalog/quorum/clusterCellRun.ts';
+import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
+import { SERVICE_CHECK } from '../../sim/run/judge.ts';
+import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { GRID_SEED, type GridCell, type GridResult, isOfSentinel } from './gridCell.ts';
+
+const SETTLING_MS = 30_000;
+
+/** The same run as `faultline quorum` makes of this cell and seed. */
+export const simulatedResult = (cell: GridCell): GridResult => {
+  if (!isOfSentinel(cell)) return runClusterCell(cell, GRID_SEED).served;
+  const { failoverMs, odown } = runCell(cell, GRID_SEED);
+  return failoverMs === null ? (odown ? 'noLeader' : 'noQuorum') : 'failover';
+};
+
+/**
+ * The cell as a run to watch: the same deployment and faults, with clients. The nodes have an AOF, so that restarting
+ * the dead ones at the end loses no data.
+ */
+export const watchedScenario = (cell: GridCell): ResolvedScenario => {
+  const scenario = isOfSentinel(cell) ? scenarioOfCell(cell, GRID_SEED) : scenarioOfClusterCell(cell, GRID_SEED);
+  const { topology } = scenario;
+  const processes = topology.processes.map((process) =>
+    process.kind === 'redis'
+      ? { ...process, persistentData: true, directives: [...process.directives, ['appendonly', 'yes']] }
+      : process,
+  );
+  return {
+    ...scenario,
+    topology: { ...topology, processes },
+    workload: clientsFor(topology, zonesOf(topology)),
+    settlingMs: SETTLING_MS,
+    restartsIfDown: true,
+    expects: { verdicts: { [SERVICE_CHECK]: 'any' }, failovers: { min: 0 } },
+  };
+};
