@@ -76,7 +76,7 @@ const greet = (recorded: Recorded): void => {
   if (!prefersStillness()) player.play();
 };
 
-const choice = new Choice();
+const choice = new Choice(client);
 const use = new Use({ stage, session, choice });
 stage.listener = use;
 

@@ -92,8 +92,8 @@ describeInChromium('the ways in', () => {
     }
     expect(orders.size).toBe(2);
     expect(await page.textContent('.tally text')).toBe('n1 down? 3 of 4 needed');
-    expect(await page.locator('.eye .name').allTextContents()).toEqual(['s1', 's2', 's3', 's4', 's5']);
-    expect(await page.locator('.eye .sees').allTextContents()).toEqual([
+    expect(await page.locator('#picture .eye .name').allTextContents()).toEqual(['s1', 's2', 's3', 's4', 's5']);
+    expect(await page.locator('#picture .eye .sees').allTextContents()).toEqual([
       'n1 down?',
       'n1 down?',
       'n1 down?',
@@ -118,7 +118,7 @@ describeInChromium('the ways in', () => {
     await card.tap();
     await page.waitForSelector('body[data-shown=run]');
     expect(await page.locator('#verdict .pill').allTextContents()).toEqual(promised);
-    expect(await page.locator('.server[data-pod=ready]').count()).toBe(3);
+    expect(await page.locator('#picture .server[data-pod=ready]').count()).toBe(3);
   });
 
   test('the quorum grid simulates its cells, and a cell opens as a run by keyboard', async () => {

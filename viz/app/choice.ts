@@ -3,6 +3,7 @@ import type { ScenarioCards } from '../explore/scenarioCards.ts';
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
+import type { TheatreClient } from '../worker/theatreClient.ts';
 
 export class Choice {
   private readonly search = element('input', {
@@ -20,11 +21,13 @@ export class Choice {
     required: '',
   });
   private readonly problem = element('p', { class: 'bad', role: 'alert' });
+  private readonly client: TheatreClient;
   private cards: Promise<ScenarioCards> | null = null;
   private shown: string | null = null;
   private run: (scenario: string, seed: number) => void = () => undefined;
 
-  constructor() {
+  constructor(client: TheatreClient) {
+    this.client = client;
     const form = element(
       'form',
       { id: 'choice' },
@@ -70,7 +73,7 @@ export class Choice {
   /** Loads the cards if necessary, and brings them up to date with the form. */
   private withCards(then: (cards: ScenarioCards) => void = () => undefined): void {
     this.cards ??= import('../explore/scenarioCards.ts').then(
-      ({ ScenarioCards: Cards }) => new Cards(sheet('explore'), (name) => this.choose(name)),
+      ({ ScenarioCards: Cards }) => new Cards(sheet('explore'), this.client, (name) => this.choose(name)),
     );
     this.cards.then(
       (cards) => {

@@ -191,6 +191,7 @@ export const updateServer = (
   if (holding !== undefined) updateStrip(part(group, 'holding'), holding, stripWidth, top);
   labels.reserve(boxAround({ x: origin.x, y: origin.y + top + STRIP_HEIGHT / 2 }, stripWidth / 2, STRIP_HEIGHT / 2));
   let below = top + STRIP_HEIGHT + 12;
+  const aside = spotsBeside(origin, radius + (server.pod === undefined ? 5 : 14), room);
   const line = (element: string, wordings: readonly string[], rank: number, isBold: boolean): void =>
     labels.add({
       element: part(group, element),
@@ -198,7 +199,7 @@ export const updateServer = (
       wordings,
       rank,
       isBold,
-      spots: () => [{ x: 0, y: below }, ...spotsBeside(origin, radius + (server.pod === undefined ? 5 : 14), room)],
+      spots: () => [{ x: 0, y: below }, ...aside],
       onPlaced: ({ y }) => {
         if (y === below) below += LINE;
       },

@@ -3,7 +3,7 @@
  * under it marks the writes that are on disk. Writes that the newest primary lacks are striped, after a tick.
  */
 import type { Holding } from '../model/mechanism/holdings.ts';
-import { number, text } from '../texts/text.ts';
+import { language, text } from '../texts/text.ts';
 import { set, svg } from '../ui/svg.ts';
 
 /** Including the line for the disk. */
@@ -17,6 +17,9 @@ const COLOURS = 5;
 const DIVERGED_WIDTH_MIN = 4;
 /** A replica that lacks at most this many writes may have them on their way. */
 const IN_FLIGHT_MAX = 5;
+
+/** Created once: every strip is labelled in every frame. */
+const { format: number } = new Intl.NumberFormat(language);
 
 export const newStrip = (): SVGGElement =>
   svg(

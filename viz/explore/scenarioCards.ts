@@ -7,6 +7,7 @@ import { verdictPills } from '../panels/verdict.ts';
 import { titlesOf } from '../texts/scenarioTitles.ts';
 import { TABLES, language, number, teachesOf, text, textOf } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
+import type { TheatreClient } from '../worker/theatreClient.ts';
 import { Outcomes } from './outcomes.ts';
 import { TAGS, type Tag, tagsOf } from './scenarioTags.ts';
 import { thumbnail } from './thumbnail.ts';
@@ -44,15 +45,15 @@ const ALSO: readonly (readonly [RegExp, string])[] = [
 
 const groupOf = (name: string): string => name.slice(0, name.indexOf('/'));
 
-/** Deployment files are imported once each, and only when a card needs one. */
-const imported = new Map<string, Promise<Topology>>();
-const topologyOf = ({ name, topology }: Scenario): Promise<Topology> => {
-  if (!('file' in topology)) return Promise.resolve(topology);
-  const known =
-    imported.get(topology.file) ??
-    import('../worker/files.ts').then(({ scenarioWithFile }) => scenarioWithFile(name).topology);
-  imported.set(topology.file, known);
-  return known;
+/** The worker imports each deployment file once. */
+const topologiesFrom = (client: TheatreClient): ((scenario: Scenario) => Promise<Topology>) => {
+  const imported = new Map<string, Promise<Topology>>();
+  return ({ name, topology }) => {
+    if (!('file' in topology)) return Promise.resolve(topology);
+    const known = imported.get(topology.file) ?? client.ask('topology', { scenario: name });
+    imported.set(topology.file, known);
+    return known;
+  };
 };
 
 export class ScenarioCards {
@@ -68,8 +69,9 @@ export class ScenarioCards {
   private tag: Tag | null = null;
   private showsAll = false;
 
-  constructor(sheet: HTMLDialogElement, choose: (name: string) => void) {
-    this.cards = scenarios.map((scenario) => cardOf(scenario, choose));
+  constructor(sheet: HTMLDialogElement, client: TheatreClient, choose: (name: string) => void) {
+    const topologyOf = topologiesFrom(client);
+    this.cards = scenarios.map((scenario) => cardOf(scenario, topologyOf(scenario), choose));
     this.chips = new Map(
       TAGS.map((tag) => [tag, element('button', { type: 'button', 'data-tag': tag }, text(`tag.${tag}`))]),
     );
@@ -151,7 +153,7 @@ export class ScenarioCards {
   }
 }
 
-const cardOf = (scenario: Scenario, choose: (name: string) => void): Card => {
+const cardOf = (scenario: Scenario, deployed: Promise<Topology>, choose: (name: string) => void): Card => {
   const { name, teaches } = scenario;
   const [tags, titles] = [tagsOf(scenario), titlesOf(name)];
   const [picture, outcome] = [element('span', { class: 'picture' }), element('span', { class: 'result' })];
@@ -166,7 +168,7 @@ const cardOf = (scenario: Scenario, choose: (name: string) => void): Card => {
   );
   made.addEventListener('click', () => choose(name));
   // A card is complete without its picture.
-  topologyOf(scenario).then(
+  deployed.then(
     (topology) => picture.append(thumbnail(topology)),
     () => picture.remove(),
   );

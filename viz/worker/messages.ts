@@ -63,6 +63,7 @@ export interface Questions {
     readonly ask: { readonly scenario: ResolvedScenario; readonly seed: number; readonly endsEarly?: boolean };
     readonly answer: CellOutcome;
   };
+  readonly topology: { readonly ask: { readonly scenario: string }; readonly answer: ResolvedScenario['topology'] };
   /** A cell of the quorum grid: what its run shows, and a scenario in which to watch it. */
   readonly quorumResult: { readonly ask: GridCell; readonly answer: GridResult };
   readonly quorumScenario: { readonly ask: GridCell; readonly answer: ResolvedScenario };

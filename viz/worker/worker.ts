@@ -66,6 +66,7 @@ const handlers: Handlers = {
   export: async ({ run, format, from, to }) =>
     (await import('../model/export/exports.ts')).exportText(theatre.played(run, format === 'run'), format, from, to),
   outcome: ({ scenario, seed, endsEarly }) => runCheckCell(scenario, seed, [], endsEarly),
+  topology: async ({ scenario }) => (await named(scenario)).topology,
   quorumResult: async (cell) => (await import('./quorumRuns.ts')).simulatedResult(cell),
   quorumScenario: async (cell) => (await import('./quorumRuns.ts')).watchedScenario(cell),
   openRuns: () => theatre.openRuns(),
