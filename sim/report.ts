@@ -1,4 +1,5 @@
 /** What a run says at its end: the JSON document of `faultline run`, with the names that others build on. */
+import type { RunExplanation } from './explain/step.ts';
 import type { NodeHistory, RunOutcome } from './outcome/outcome.ts';
 import type { Phrase, Wording } from './text/phrase.ts';
 import type { PlanEntry, Verdict } from './scenario.ts';
@@ -391,6 +392,8 @@ export interface RunReport {
   readonly ok: boolean;
   /** The data loss and downtime of the run. Absent in reports from real Redis and from earlier versions. */
   readonly outcome?: RunOutcome;
+  /** What happened and why, step by step. Absent in reports from real Redis and from earlier versions. */
+  readonly explanation?: RunExplanation;
   readonly traceHash: string;
   readonly virtualMs: number;
   readonly wallMs: number;

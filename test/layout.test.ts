@@ -48,6 +48,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/importers',
   'sim/app',
   'sim/outcome',
+  'sim/explain',
   'sim/run',
   'sim/validate',
   'sim/explore',

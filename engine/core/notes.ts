@@ -225,6 +225,18 @@ export interface SentinelNote {
   /** The `address:port` of the affected instance. */
   readonly instance: Bytes | null;
   readonly because: readonly CauseId[];
+  /** Present when the primary enters or leaves SDOWN, and when an election is lost. */
+  readonly tally?: SentinelTally;
+}
+
+/** The numbers on which a sentinel bases its decisions about a primary. */
+export interface SentinelTally {
+  readonly quorum: number;
+  /** Number of known sentinels, including this one. `votes` counts those known to vote for it in its last election. */
+  readonly known: number;
+  readonly votes: number;
+  /** down-after-milliseconds if there has been no valid reply for that long, otherwise `null`. */
+  readonly expiredMs: number | null;
 }
 
 /** A sentinel has voted in an epoch and persisted its vote. */

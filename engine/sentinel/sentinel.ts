@@ -28,6 +28,7 @@ import {
   primaryOf,
 } from './instance.ts';
 import { InstanceLink } from './instanceLink.ts';
+import { tallyOf } from './tally.ts';
 import { numericAddress } from '../core/numericAddress.ts';
 import { type Periods, newPeriods } from './periods.ts';
 import { ScriptQueue } from './scripts.ts';
@@ -239,6 +240,7 @@ export class Sentinel {
       name: primary?.name ?? null,
       instance: instance === null ? null : this.place(instance.address),
       because,
+      ...tallyOf(this, event, instance),
     });
     const script = primary?.options.notificationScript ?? null;
     if (level === 'warning' && script !== null) this.scripts.add(script, [bytes(event), message]);

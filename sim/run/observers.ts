@@ -26,6 +26,8 @@ import { type ConfiguredWorld, configuredChecks } from '../check/watch/configure
 import { SentinelWatch } from '../check/watch/sentinelWatch.ts';
 import { SyncCounts } from '../check/watch/syncCounts.ts';
 import type { History } from '../client/history.ts';
+import { Copies } from '../explain/copies.ts';
+import { MilestoneLog } from '../explain/milestones.ts';
 import type { Hindrances } from '../fault/hindrances.ts';
 import type { Names } from '../net/names.ts';
 import { type ProcessEnd, type SimProcess, endedByPlatform } from '../machine/simProcess.ts';
@@ -68,7 +70,11 @@ export class Observers {
   readonly clusterWatch: ClusterWatch;
   readonly places: Places;
   readonly chronicle: Chronicle;
+  readonly milestones: MilestoneLog = new MilestoneLog(
+    (name) => (name.includes(':') ? this.places.process(name) : this.clusterWatch.processCalled(name))?.name ?? null,
+  );
   readonly ledger: Ledger;
+  readonly copies: Copies;
   readonly loads: LoadsOwnPrefix;
   readonly checks: readonly Check[];
   readonly syncs: SyncCounts = new SyncCounts();
@@ -113,6 +119,7 @@ export class Observers {
       clusterName: (process) => this.clusterWatch.nameOf(process),
     });
     this.ledger = new Ledger(history, this.tree, views);
+    this.copies = new Copies(views, this.ledger.positions, this.tree);
     const equalData = new EqualOffsetEqualData();
     this.loads = new LoadsOwnPrefix(this.tree, equalData);
     const configured: ConfiguredWorld = { scenario, views, history, ledger: this.ledger, tree: this.tree, now };
@@ -166,6 +173,7 @@ export class Observers {
   /** Any note except those that come with every write. */
   private rareNote(view: NodeView, note: Note, event: CauseId, cause: CauseId): void {
     const { kind } = note;
+    this.milestones.dataNote(view.name, note, event, this.kernel.now / MICROS_PER_MS);
     if (kind === 'mark') {
       this.mark(note.name);
       view.marked(note.name);
@@ -190,6 +198,7 @@ export class Observers {
   }
 
   sentinelNote(view: SentinelView, note: Note, event: CauseId): void {
+    this.milestones.sentinelNote(view.name, note, event, this.kernel.now / MICROS_PER_MS);
     if (note.kind === 'mark') {
       this.mark(note.name);
       return;
@@ -208,6 +217,8 @@ export class Observers {
   clientNote({ name }: SimProcess, note: Note): void {
     if (note.kind === 'belief') this.beliefs.set(name, note.primary ?? '');
     else if (note.kind === 'mark') this.mark(note.name);
+    else if (note.kind === 'step')
+      this.milestones.toolNote(name, note, this.kernel.lastId, this.kernel.now / MICROS_PER_MS);
     else if (note.kind === 'redirect') this.clusterWatch.redirects.clientNote(note, name, this.kernel.cause());
   }
 
@@ -229,6 +240,7 @@ export class Observers {
       );
     this.chronicle.ended(process);
     if (view === undefined) return;
+    this.milestones.ended(process.name, end, kernel.lastId, kernel.now / MICROS_PER_MS);
     this.changedAt = kernel.now;
     this.endedAt = kernel.now;
     if ('watched' in view) {

@@ -16,6 +16,7 @@ import type { SentinelView } from '../check/views/sentinelView.ts';
 import { type Call, describeCall, describeResult } from '../client/call.ts';
 import type { History } from '../client/history.ts';
 import type { ProbeRecord } from '../client/probe.ts';
+import { withExplanation } from '../explain/explain.ts';
 import type { Measured } from '../outcome/figures.ts';
 import {
   boundFailures,
@@ -118,7 +119,7 @@ export const reportOf = (
     ...endingFailures(ending, scenario.expects),
   ];
   kernel.observe(KIND.verdict, 0, ledger.acknowledged, ledger.lost, null);
-  return {
+  return withExplanation(scenario, observers, {
     scenario: scenario.name,
     seed,
     ok: failures.length === 0,
@@ -150,7 +151,7 @@ export const reportOf = (
     ...otherPrograms(world, apps),
     ...(sentinels.length === 0 && observers.clusterWatch.views.length === 0 ? {} : { failovers }),
     ...(sentinels.length === 0 ? {} : { sentinels: sentinels.map(sentinelReport) }),
-  };
+  });
 };
 
 /** The reports of programs that only some runs have. */

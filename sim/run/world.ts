@@ -534,7 +534,7 @@ export class World {
 
   private clientNote(process: SimProcess, note: Note): void {
     if (note.kind === 'step') this.happened(process, note);
-    else this.observers.clientNote(process, note);
+    this.observers.clientNote(process, note);
   }
 
   private ended(process: SimProcess, end: ProcessEnd): void {

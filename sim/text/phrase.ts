@@ -12,6 +12,7 @@ import { LOSS_CAUSES, LOSS_RULES, LOSS_STEPS } from './lossPhrases.ts';
 import { MOMENTS } from './momentPhrases.ts';
 import { OUTCOME } from './outcomePhrases.ts';
 import { SIZE } from './sizePhrases.ts';
+import { STEPS } from './stepPhrases.ts';
 import { STRIKE_OUTCOMES } from './strikePhrases.ts';
 
 type Phrases = typeof LOSS_CAUSES &
@@ -26,6 +27,7 @@ type Phrases = typeof LOSS_CAUSES &
   typeof JOINED &
   typeof OUTCOME &
   typeof SIZE &
+  typeof STEPS &
   typeof GATE;
 
 const JOINED = { both: '{first}; {second}', list: '{first}, {second}' } as const;
@@ -43,6 +45,7 @@ export const ENGLISH: Phrases = {
   ...JOINED,
   ...OUTCOME,
   ...SIZE,
+  ...STEPS,
   ...GATE,
 };
 

@@ -12,6 +12,8 @@ import { type Side, comparePanel } from '../panels/comparePanel.ts';
 import { changeText, forkTree, letterOf } from '../panels/forkTree.ts';
 import { timeAt } from '../timeline/scene.ts';
 import { settingForm } from '../panels/settingForm.ts';
+import { type Staged, TwoStages } from '../panels/twoStages.ts';
+import { prefersStillness } from './transport.ts';
 import { isDeployed } from '../model/lanes.ts';
 
 export interface ForkingParts {
@@ -27,6 +29,7 @@ export interface ForkingParts {
 export class Forking {
   private readonly parts: ForkingParts;
   private readonly comparison: HTMLElement = element('div', { class: 'comparison', 'aria-live': 'polite' });
+  private stages: TwoStages | null = null;
 
   constructor(parts: ForkingParts) {
     this.parts = parts;
@@ -75,6 +78,24 @@ export class Forking {
     await this.compare(parent, branch);
   }
 
+  /** Forks, and plays both runs side by side. */
+  async forkAndWatch(change: ForkChange): Promise<void> {
+    await this.fork(change);
+    const branch = this.parts.session.current;
+    if (branch?.change === change && branch.parent !== null) this.watch(branch.parent, branch);
+  }
+
+  private watch(left: Branch, right: Branch): void {
+    const staged = (branch: Branch): Staged => ({
+      letter: letterOf(this.parts.session.branches.indexOf(branch)),
+      name: changeText(branch.change),
+      view: branch.view,
+    });
+    this.parts.stage.player.pause();
+    this.stages ??= new TwoStages(document.body);
+    this.stages.open(staged(left), staged(right), !prefersStillness());
+  }
+
   async showBranch(branch: Branch, at: number | null = null): Promise<void> {
     const { session, stage } = this.parts;
     const { timeline, player } = stage;
@@ -117,7 +138,7 @@ export class Forking {
       };
     };
     const sides = [await side(left), await side(right)] as const;
-    this.comparison.replaceChildren(...comparePanel(...sides, difference));
+    this.comparison.replaceChildren(...comparePanel(...sides, difference, () => this.watch(left, right)));
   }
 
   /** What goes wrong is said. */

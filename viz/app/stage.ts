@@ -25,6 +25,8 @@ import { timeAt } from '../timeline/scene.ts';
 import { markOf } from '../ui/signs.ts';
 import { SlotField } from '../panels/slotField.ts';
 import { StoryPanel } from '../panels/storyPanel.ts';
+import { WhyPanel } from '../panels/whyPanel.ts';
+import { forkTitle } from '../texts/storyWords.ts';
 import type { TimeMode } from '../timeline/timeMap.ts';
 import { Timeline } from '../timeline/timeline.ts';
 
@@ -79,6 +81,7 @@ export class Stage {
     'aria-live': 'polite',
     'aria-label': text('inspector.title'),
   });
+  private readonly why = new WhyPanel(this.inspector, (at) => this.player.playTo(at, 0, () => undefined));
   /** Calls that cannot all be right, where a check found some. */
   private readonly evidence = element('div', { id: 'evidence' });
   private readonly node = element('section', { id: 'node', 'aria-live': 'polite', 'aria-label': text('dock.node') });
@@ -92,7 +95,7 @@ export class Stage {
     this.client = client;
     this.session = session;
     this.dock = dock;
-    dock.panel('why').append(this.inspector, this.evidence);
+    dock.panel('why').append(this.why.root, this.evidence);
     dock.panel('node').append(this.node);
     dock.panel('ledger').append(this.ledger);
     this.player = new Player((at) => {
@@ -106,7 +109,11 @@ export class Stage {
     this.transport = new Transport(find('transport', HTMLElement), this.player);
     this.storyPanel = new StoryPanel(find('story', HTMLElement), {
       go: (moment) => this.transport.go(moment),
-      explain: (row) => void this.explain(row),
+      explain: ({ row, step }) => {
+        dock.show('why');
+        this.why.explain(step);
+        if (row >= 0) void this.openRecord(row).then(() => this.why.explain(step));
+      },
     });
     this.scenery = new Scenery({
       seek: (at) => {
@@ -167,6 +174,7 @@ export class Stage {
     if (this.slots.slot !== 0) void this.showBeliefs();
     this.overview.show(run);
     this.inspector.replaceChildren(element('p', { class: 'quiet' }, text('page.clickSomething')));
+    this.why.show(run);
     this.evidence.replaceChildren(...evidencePanel(run.report, (at) => this.player.seek(at)));
     this.node.replaceChildren(element('p', { class: 'quiet' }, text('node.choose')));
     this.ledger.replaceChildren(...ledgerPanel(run, (row) => void this.explain(row)));
@@ -176,6 +184,7 @@ export class Stage {
       report: run.report,
       file: source?.kind === 'text' ? source.name : null,
       changes: changesOf(branch),
+      forkTitle: forkTitle(run.board.story, changesOf(branch)),
     });
     showReport(this.report, run.report, branch?.parent === null && source?.kind === 'named');
     this.showViolation(run);
@@ -226,6 +235,7 @@ export class Stage {
   cover(from: number | null): void {
     this.timeline.coveredFrom = from;
     this.scenery.cover(from);
+    this.why.cover(from);
     this.timeline.draw();
     this.seen(this.player.now);
   }
@@ -263,6 +273,7 @@ export class Stage {
     this.player.pause();
     this.player.seek(record.at);
     this.listener.recordOpened(record);
+    this.why.explainRecord(row);
     const sign = markOf(run.moments.find((moment) => moment.row === row)?.kind ?? 'mark');
     this.inspector.replaceChildren(
       ...recordPanel(record, sign === null ? null : text(sign.says), (other) => void this.openRecord(other)),

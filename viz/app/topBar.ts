@@ -14,6 +14,8 @@ export interface ShownRun {
   readonly file: string | null;
   /** What a fork changed, in words; empty: nothing. */
   readonly changes: string;
+  /** Replaces the scenario's description if something was changed. */
+  readonly forkTitle?: string;
 }
 
 export class TopBar {
@@ -23,8 +25,8 @@ export class TopBar {
   /** What a lesson is called stands in the place of what its run teaches: that would be the answer. */
   title: string | null = null;
 
-  show({ report, file, changes }: ShownRun): void {
-    this.say(this.title ?? sentenceOf(report, file));
+  show({ report, file, changes, forkTitle = changes }: ShownRun): void {
+    this.say(this.title ?? (changes === '' ? sentenceOf(report, file) : forkTitle));
     const run = text('top.source', { name: file ?? report.scenario, seed: report.seed });
     this.source.textContent = changes === '' ? run : text('top.changed', { run, changes });
     this.source.title = this.source.textContent;

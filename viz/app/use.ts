@@ -4,6 +4,7 @@
  */
 import { KIND_NAMES } from '../../sim/time/kinds.ts';
 import { AddressBar } from './addressBar.ts';
+import { showAdvice } from './advising.ts';
 import type { Choice } from './choice.ts';
 import type { Dock, PanelName } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
@@ -11,7 +12,6 @@ import { Forking } from './forking.ts';
 import { addressOf, bareAddress, withLesson } from './link.ts';
 import type { Place } from '../model/actions.ts';
 import { type OwnLesson, ownLessonText, readOwnLessonFile } from '../model/ownLesson.ts';
-import { remedyFor } from '../model/remedy.ts';
 import { NONE } from '../model/recording.ts';
 import type { Origin, RecordView, RunView } from '../model/theatre.ts';
 import { OPENING, opening } from './opening.ts';
@@ -32,7 +32,6 @@ import { LessonEditor } from '../panels/lessonEditor.ts';
 import { Menu } from '../panels/menu.ts';
 import { moreMenu } from '../panels/more.ts';
 import type { Player } from '../timeline/player.ts';
-import { remedyBox } from '../panels/remedyBox.ts';
 import { type Scene, timeAt, xOf } from '../timeline/scene.ts';
 import { SearchPanel } from '../panels/searchPanel.ts';
 import { openSheet } from '../ui/sheet.ts';
@@ -227,18 +226,14 @@ export class Use {
     ]);
   }
 
-  /** Below the story: what may have helped. */
-  private async fillRemedy(run: RunView): Promise<void> {
-    if (run.origin.kind === 'traceAlone') return;
-    const presets = await this.session.ask((id) => this.client.ask('presets', { run: id })).catch(() => []);
-    if (this.stage.current() !== run) return;
-    this.stage.storyPanel.follow(
-      remedyBox(
-        remedyFor(run, presets),
-        ({ change }) => void this.forking.fork(change).catch((error: unknown) => this.sayError(error)),
-        () => this.openMenuByKey(),
-      ),
-    );
+  /** Below the story: what would have helped. */
+  private fillRemedy(run: RunView): Promise<void> {
+    return showAdvice(run, {
+      stage: this.stage,
+      session: this.session,
+      compare: ({ change }) => void this.forking.forkAndWatch(change).catch((error: unknown) => this.sayError(error)),
+      inject: () => this.openMenuByKey(),
+    });
   }
 
   private openMenuByKey(): void {

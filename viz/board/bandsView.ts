@@ -3,8 +3,7 @@
  * a drag goes to a time; a name asks that node.
  */
 import { element } from '../ui/dom.ts';
-import { type Band, type BandSpan, buildBands } from '../model/story/bands.ts';
-import type { BoardSource } from '../model/story/boardState.ts';
+import { type Band, type BandSpan, type BandsSource, buildBands } from '../model/story/bands.ts';
 import { storyWords } from '../texts/storyWords.ts';
 import { number, text, textOf } from '../texts/text.ts';
 import type { Pace } from '../timeline/pace.ts';
@@ -27,6 +26,9 @@ const TICK_WIDTH = 52;
 const LABEL_LETTER = 7.4;
 const NAMES_WIDTH = 135;
 const BAR_MIN = 0.8;
+/** They are drawn last, and wide enough to be seen: a single lost write takes a millisecond. */
+const HARMS: readonly string[] = ['down', 'lost'];
+const HARM_WIDTH_MIN = 3;
 const PRESENT = 26;
 /** Room for half a dot at both ends. */
 const MARGIN = 7;
@@ -42,7 +44,7 @@ export class BandsView {
     svg('circle', { r: 6, cy: AXIS - 6 }),
   );
   private readonly events: BandsEvents;
-  private source: BoardSource | null = null;
+  private source: BandsSource | null = null;
   private bands: readonly Band[] = [];
   private pace: Pace | null = null;
   private shown: ReadonlyMap<string, string> = new Map();
@@ -60,7 +62,7 @@ export class BandsView {
     this.listen();
   }
 
-  show(source: BoardSource, pace: Pace): void {
+  show(source: BandsSource, pace: Pace): void {
     this.source = source;
     this.pace = pace;
     const names = new Map(source.names);
@@ -127,7 +129,8 @@ export class BandsView {
       names.push(this.nameOf(band, high));
       rows.push(
         ...band.spans
-          .filter(({ from, to }) => this.rightOf(to) - this.xOf(from) > BAR_MIN)
+          .filter(({ what, from, to }) => HARMS.includes(what) || this.rightOf(to) - this.xOf(from) > BAR_MIN)
+          .sort((left, right) => HARMS.indexOf(left.what) - HARMS.indexOf(right.what))
           .map((span) => this.bar(band, span, top, high)),
       );
       top += high;
@@ -138,7 +141,7 @@ export class BandsView {
     this.seek(this.now);
   }
 
-  private nameOf({ kind, names }: Band, height: number): HTMLElement {
+  private nameOf({ kind, names, zone }: Band, height: number): HTMLElement {
     const { shown } = this;
     const whole = names.join(', ');
     const isAll = names.length > 1 && this.bands.filter((band) => band.kind === kind).length === 1;
@@ -158,7 +161,7 @@ export class BandsView {
     const made = element(
       'button',
       { type: 'button', class: 'band-name', title: names.join(', '), style: `height:${height}px` },
-      said,
+      zone === undefined ? said : text('bands.probes', { name: zone }),
     );
     const first = (names[0] ?? '').split(' ')[0] ?? '';
     made.addEventListener('click', () => this.events.chosen(first));
@@ -180,15 +183,26 @@ export class BandsView {
     const owner = this.owners.get(what);
     const bar = svg(
       'g',
-      { class: `band ${kind} ${kind !== 'beliefs' ? what : owner === undefined ? 'nobody' : `owner${owner + 1}`}` },
+      {
+        class: `band ${kind} ${what === 'down' ? 'failed' : kind !== 'beliefs' ? what : owner === undefined ? 'nobody' : `owner${owner + 1}`}`,
+      },
       svg('title', {}, said),
-      svg('rect', { x: left, y: top + 2, width: Math.max(1, right - left), height: height - 4, rx: 3 }),
+      svg('rect', {
+        x: left,
+        y: top + 2,
+        width: Math.max(HARMS.includes(what) ? HARM_WIDTH_MIN : 1, right - left),
+        height: height - 4,
+        rx: 3,
+      }),
     );
     const isWorthSaying =
       kind === 'beliefs' ||
-      (kind === 'nodes' ? what !== 'replica' && what !== 'behind' : what === 'lost' || what === 'failed');
-    if (isWorthSaying && said.length * LABEL_LETTER + 12 < right - left && height > ROW_MIN)
-      bar.append(svg('text', { x: left + 7, y: top + height / 2 + 4.6 }, said));
+      (kind === 'nodes' ? what !== 'replica' && what !== 'behind' : HARMS.includes(what) || what === 'failed');
+    const label = [said, ...(what === 'down' ? [text('bands.downShort')] : [])].find(
+      (words) => words.length * LABEL_LETTER + 12 < right - left,
+    );
+    if (isWorthSaying && label !== undefined && height > ROW_MIN)
+      bar.append(svg('text', { x: left + 7, y: top + height / 2 + 4.6 }, label));
     return bar;
   }
 
@@ -217,7 +231,7 @@ export class BandsView {
     let before = '';
     return (
       source?.board.story
-        .filter(({ at, code }) => coveredFrom === null || (at < coveredFrom && code !== 'doomed'))
+        .filter(({ at, code }) => coveredFrom === null || (at < coveredFrom && !code.startsWith('doomed')))
         .map(({ at, code, values, tone }) => {
           const x = this.xOf(at);
           const reach = Math.min(this.width - TICK_WIDTH / 2, Math.max(TICK_WIDTH / 2 - 6, x));

@@ -1,70 +1,174 @@
 /**
- * One setting that may have helped, from what went wrong and how the deployment is set. Only running it tells whether
- * it does.
+ * What would have helped: settings that fit what went wrong are each run with the same seed and plan.
+ *
+ * Always holds: a remedy is offered only after its run has shown a clear gain and no serious harm.
  */
+import { ScenarioError } from '../../engine/core/errors.ts';
 import { lossClass } from '../../sim/check/ledger/lossExplanation.ts';
-import type { BoardSource } from './story/boardState.ts';
-import { partitionSides } from './sides.ts';
-import type { Preset } from './settings.ts';
-import type { ForkChange, RunView } from './theatre.ts';
+import { downtimeMsOf } from '../../sim/outcome/figures.ts';
+import { downtimeSeverity } from '../../sim/outcome/severity.ts';
+import type { RunReport } from '../../sim/report.ts';
+import { runInSteps } from '../../sim/run/run.ts';
+import type { ExpandedScenario } from '../../sim/scenario.ts';
+import { presetsFor, withSetting } from './settings.ts';
+import { replicasBesidePrimary } from './sides.ts';
+import type { ForkChange } from './theatre.ts';
 
-export interface Remedy {
-  /** The text `remedy.CODE`. */
-  readonly code: 'minReplicas' | 'always' | 'downAfter' | 'nodeTimeout';
+/** Its texts are `remedy.CODE` and `remedy.CODE.cost`. */
+export type RemedyCode =
+  | 'minReplicas'
+  | 'maxLag'
+  | 'always'
+  | 'appendOnly'
+  | 'downAfter'
+  | 'patience'
+  | 'nodeTimeout'
+  | 'quorum'
+  | 'retry'
+  | 'validity';
+
+export interface Candidate {
+  readonly code: RemedyCode;
   readonly directive: string;
   readonly value: string;
-  readonly change: ForkChange;
+  readonly change: Extract<ForkChange, { readonly kind: 'setting' }>;
 }
 
-/** Causes of losses that a primary without enough replicas would not have had. */
-const ALONE: ReadonlySet<string> = new Set([
-  'cause.isolated',
-  'cause.replaced',
-  'cause.acceptedAfter',
-  'cause.acceptedAfterDied',
-]);
-const UNSAVED = 'cause.diedAlone';
-/** An outage that is worth a shorter timeout, and how short that may be. */
-const OUTAGE_MS = 3000;
+/** The metrics by which remedies are judged. `downtimeMs` is null if it was not measured. */
+export interface Harm {
+  readonly acknowledged: number;
+  readonly lost: number;
+  readonly downtimeMs: number | null;
+  readonly isDownAtEnd: boolean;
+}
+
+export interface Remedy extends Candidate {
+  readonly helps: 'loss' | 'downtime';
+  readonly before: Harm;
+  readonly after: Harm;
+}
+
+export interface Advice {
+  /** The best of the candidates that helped, or null. */
+  readonly remedy: Remedy | null;
+  /** Every candidate that was run. */
+  readonly tried: readonly Candidate[];
+}
+
+/** Causes of losses that only the disk could have prevented. */
+const UNSAVED: readonly string[] = ['cause.diedAlone', 'cause.discarded'];
+/** Downtime worth reducing, and the smallest difference that is not chance. */
+const DOWNTIME_MS_MIN = 3000;
+const NOTICEABLE_MS = 1000;
+/** A change of timing alone can move a metric a little, so a remedy must leave no more than this share. */
+const LOSS_LEFT_MAX = 0.5;
+const DOWNTIME_LEFT_MAX = 0.8;
+/** A remedy for data loss may cost downtime, but no more than this factor. */
+const DOWNTIME_FACTOR_MAX = 2;
 const TIMEOUT_MS_MIN = 1000;
 
-export const remedyFor = (
-  { report, ...source }: Pick<RunView, 'report'> & BoardSource,
-  presets: readonly Preset[],
-): Remedy | null => {
-  const { lostWrites } = report.ledger;
-  const preset = (label: string): Preset | undefined =>
-    presets.find((one) => one.label === label || one.label.startsWith(`${label} (`));
-  const set = (code: Remedy['code'], found: Preset | undefined, value: string): Remedy | null =>
-    found === undefined || found.value === value
-      ? null
-      : {
-          code,
-          directive: found.label,
-          value,
-          change: {
-            kind: 'setting',
-            process: found.process,
-            directive: found.directive,
-            value: `${found.lead}${value}`,
-          },
-        };
-  const isAbout = (codes: (code: string) => boolean): boolean =>
-    lostWrites.filter(({ phrase }) => phrase !== undefined && codes(lossClass(phrase).code)).length * 2 >
-    lostWrites.length;
-  if (isAbout((code) => ALONE.has(code))) {
-    const beside = Math.max(0, partitionSides(source).find((side) => side.hadPrimary)?.replicas ?? 0);
-    return set('minReplicas', preset('min-replicas-to-write'), String(beside + 1));
-  }
-  if (isAbout((code) => code === UNSAVED)) return set('always', preset('appendfsync'), 'always');
-  if (source.board.outageMs < OUTAGE_MS) return null;
-  for (const [code, label] of [
-    ['downAfter', 'down-after-milliseconds'],
-    ['nodeTimeout', 'cluster-node-timeout'],
-  ] as const) {
-    const found = preset(label);
-    const shorter = Math.max(TIMEOUT_MS_MIN, Math.round(Number(found?.value ?? 0) / 3 / 500) * 500);
-    if (found !== undefined && Number(found.value) > shorter) return set(code, found, String(shorter));
-  }
-  return null;
+export const harmOf = (report: RunReport): Harm => {
+  const downtime = report.outcome?.availability.downtime;
+  return {
+    acknowledged: report.ledger.acknowledged,
+    lost: report.ledger.lost,
+    downtimeMs: downtimeMsOf(report),
+    isDownAtEnd: downtime?.measured === true && downtime.value.recovery === 'never',
+  };
 };
+
+/** Settings that address the causes in the run's explanation. */
+export const candidatesFor = (scenario: ExpandedScenario, report: RunReport): readonly Candidate[] => {
+  const presets = presetsFor(scenario);
+  const set = (
+    applies: boolean,
+    code: RemedyCode,
+    name: string,
+    to: (now: number) => number | string,
+  ): readonly Candidate[] => {
+    const found = presets.find(({ label }) => label === name || label.startsWith(`${name} (`));
+    const value = String(to(Number(found?.value)));
+    if (!applies || found === undefined || found.value === value) return [];
+    const { process, directive, lead } = found;
+    return [
+      { code, directive: name, value, change: { kind: 'setting', process, directive, value: `${lead}${value}` } },
+    ];
+  };
+  const valueOf = (name: string): string | undefined => presets.find(({ label }) => label === name)?.value;
+  const has = (code: RegExp): boolean => report.explanation?.steps.some((step) => code.test(step.code)) === true;
+  const causes = report.ledger.lostWrites.map(({ phrase }) => (phrase === undefined ? '' : lossClass(phrase).code));
+  const isUnsaved = causes.some((code) => UNSAVED.includes(code));
+  const isUnreplicated = causes.some((code) => !UNSAVED.includes(code));
+  const isSlow = (downtimeMsOf(report) ?? 0) >= DOWNTIME_MS_MIN;
+  const needed = Number(valueOf('min-replicas-to-write'));
+  const shorter = (now: number): number => Math.min(now, Math.max(TIMEOUT_MS_MIN, Math.round(now / 3 / 500) * 500));
+  return [
+    ...set(isUnreplicated, 'minReplicas', 'min-replicas-to-write', (now) =>
+      Math.max(now, replicasBesidePrimary(report) + 1),
+    ),
+    ...set(isUnreplicated && needed > 0, 'maxLag', 'min-replicas-max-lag', (now) => Math.min(now, 2)),
+    ...set(isUnsaved && valueOf('appendonly') === 'yes', 'always', 'appendfsync', () => 'always'),
+    ...set(isUnsaved, 'appendOnly', 'appendonly', () => 'yes'),
+    ...set(
+      isUnreplicated && has(/^promoted\.(?:rival|paused)/) && has(/^(?:pause|command\.slow)$/),
+      'patience',
+      'down-after-milliseconds',
+      (now) => now * 5,
+    ),
+    ...set(isSlow && has(/^noQuorum$/), 'quorum', 'quorum', (now) => Math.max(1, now - 1)),
+    ...set(isSlow && has(/^(?:leaderLost|notElected$|timedOut)/), 'retry', 'failover-timeout', shorter),
+    ...set(isSlow && has(/^tooOld/), 'validity', 'cluster-replica-validity-factor', () => 0),
+    ...set(isSlow && has(/^agreed/), 'downAfter', 'down-after-milliseconds', shorter),
+    ...set((isSlow || isUnreplicated) && has(/^failed/), 'nodeTimeout', 'cluster-node-timeout', shorter),
+  ];
+};
+
+/** A run in which a fault missed, writes went unverified or a recorded application fell silent proves nothing. */
+const isComparable = (before: RunReport, after: RunReport): boolean => {
+  const hits = ({ strikes }: RunReport): number => strikes.filter(({ resolved }) => resolved !== null).length;
+  const silent = ({ apps = [] }: RunReport): number => apps.filter((app) => app.silentFromMs !== undefined).length;
+  const violated = ({ verdicts }: RunReport): readonly string[] =>
+    verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+  const rankOf = ({ outcome }: RunReport): number =>
+    outcome === undefined ? 0 : downtimeSeverity(outcome.availability.downtime)[0];
+  return (
+    hits(after) >= hits(before) &&
+    silent(after) <= silent(before) &&
+    after.ledger.unknown <= before.ledger.unknown &&
+    rankOf(after) <= rankOf(before) &&
+    violated(after).every((name) => violated(before).includes(name))
+  );
+};
+
+/** What the second run improves, or null if it is no clear improvement. */
+export const gainOf = (before: RunReport, after: RunReport): Remedy['helps'] | null => {
+  if (!isComparable(before, after)) return null;
+  const [was, is] = [harmOf(before), harmOf(after)];
+  const [wasMs, isMs] = [was.downtimeMs ?? 0, is.downtimeMs ?? 0];
+  if (was.lost > 0 && is.lost <= was.lost * LOSS_LEFT_MAX)
+    return isMs <= Math.max(wasMs * DOWNTIME_FACTOR_MAX, wasMs + NOTICEABLE_MS) ? 'loss' : null;
+  const isShorter = is.downtimeMs !== null && isMs <= Math.min(wasMs * DOWNTIME_LEFT_MAX, wasMs - NOTICEABLE_MS);
+  return isShorter && is.lost <= was.lost ? 'downtime' : null;
+};
+
+/** Runs each candidate, in steps of about one simulated second. Keeping data comes before keeping service. */
+export function* advise(scenario: ExpandedScenario, report: RunReport): Generator<number, Advice> {
+  const tried: Candidate[] = [];
+  const remedies: Remedy[] = [];
+  for (const candidate of candidatesFor(scenario, report)) {
+    if (remedies.some(({ helps }) => helps === 'loss')) break;
+    try {
+      const after = yield* runInSteps({ ...scenario, topology: withSetting(scenario, candidate.change) }, report.seed);
+      const helps = gainOf(report, after);
+      tried.push(candidate);
+      if (helps !== null) remedies.push({ ...candidate, helps, before: harmOf(report), after: harmOf(after) });
+    } catch (error) {
+      // This deployment does not accept the setting.
+      if (!(error instanceof ScenarioError)) throw error;
+    }
+  }
+  const [remedy = null] = remedies.sort(
+    (left, right) => left.after.lost - right.after.lost || (left.after.downtimeMs ?? 0) - (right.after.downtimeMs ?? 0),
+  );
+  return { remedy, tried };
+}

@@ -1,20 +1,15 @@
-/** The sides of the first partition of a run: who was on each when it struck. */
-import type { BoardSource } from './story/boardState.ts';
+/** The sides of the first partition of a run. */
+import type { RunReport } from '../../sim/report.ts';
 
-export interface PartitionSide {
-  /** The primary of that time stood here. */
-  readonly hadPrimary: boolean;
-  readonly replicas: number;
-}
-
-export const partitionSides = ({ faults, lanes }: Pick<BoardSource, 'faults' | 'lanes'>): readonly PartitionSide[] => {
-  const cut = faults.find(({ groups }) => groups.length > 1);
-  return (
-    cut?.groups.map((names) => {
-      const states = lanes
-        .filter(({ kind, name, machine }) => kind === 'data' && (names.includes(name) || names.includes(machine)))
-        .map(({ spans }) => spans.find(({ from, to }) => from < cut.from && cut.from <= to)?.state);
-      return { hadPrimary: states.includes('primary'), replicas: states.filter((state) => state === 'replica').length };
-    }) ?? []
-  );
+/** How many replicas were on the side of a primary when the partition began; 0 if there was no partition. */
+export const replicasBesidePrimary = ({ explanation, nodeHistories = [] }: RunReport): number => {
+  const partition = explanation?.steps.find(({ code }) => code.startsWith('partition'));
+  const cut = partition?.facts.find((fact) => fact.is === 'cut');
+  if (partition === undefined || cut?.is !== 'cut') return 0;
+  const statesOf = (side: readonly string[]): readonly (string | undefined)[] =>
+    nodeHistories
+      .filter(({ name }) => side.includes(name))
+      .map(({ states }) => states.findLast(({ fromMs }) => fromMs < partition.atMs)?.state);
+  const side = [cut.left, cut.right].map(statesOf).find((states) => states.includes('primary')) ?? [];
+  return side.filter((state) => state === 'replica').length;
 };

@@ -32,6 +32,7 @@ import { type Operations, type OperationsView, buildOperations } from './operati
 import { Parking } from './parking.ts';
 import { type Played, play } from './play.ts';
 import type { Recording } from './recording.ts';
+import { type Advice, advise } from './remedy.ts';
 import { replyText } from './replyText.ts';
 import { parseQuery, search } from './search.ts';
 import { namesOf } from './processNames.ts';
@@ -109,6 +110,8 @@ export interface RunView {
   /** Times of records at equal distances in their order, first and last included. */
   readonly steps: Float64Array;
   readonly board: BoardFacts;
+  /** How many steps at the end of the plan were added by forks. */
+  readonly injected: number;
 }
 
 /** One record, opened. */
@@ -137,6 +140,9 @@ interface Opened {
   decisions: CauseRecords | null;
   events: EventList | null;
   readonly isTraceAlone: boolean;
+  readonly injected: number;
+  /** The search for a remedy, or its result. */
+  advice: Generator<number, Advice> | Advice | null;
 }
 
 /** Matches that come as text at once. */
@@ -284,6 +290,15 @@ export class Theatre {
     return presetsFor(this.runnable(run).played.scenario);
   }
 
+  /** Does one step of the search for a remedy. Null: ask again. */
+  advice(id: number): Advice | null {
+    const run = this.runnable(id);
+    run.advice ??= advise(run.played.scenario, run.played.report);
+    if (!('next' in run.advice)) return run.advice;
+    const step = run.advice.next();
+    return step.done === true ? (run.advice = step.value) : null;
+  }
+
   /** What files are written from: see `exports.ts`. `mustRun`: it is to be run again from that file. */
   played(run: number, mustRun: boolean): Played {
     return (mustRun ? this.runnable(run) : this.run(run)).played;
@@ -321,7 +336,11 @@ export class Theatre {
   private add(source: ResolvedScenario, played: Played, fork: Fork | null, origin: Origin): RunView {
     const id = ++this.opened;
     const operations = buildOperations(played.recording, played.report);
+    const added = fork?.change.kind === 'plan' ? fork.change.entries.length : 0;
+    const injected = added + (this.runs.get(fork?.parent ?? 0)?.injected ?? 0);
     this.runs.set(id, {
+      injected,
+      advice: null,
       id,
       fork,
       source,
@@ -337,6 +356,7 @@ export class Theatre {
     const { scenario, recording, report } = played;
     const lanes = buildLanes(recording, scenario);
     const told = {
+      injected,
       report,
       lanes,
       moments: buildMoments(recording, report),

@@ -14,6 +14,7 @@ import type { ProcessSpec } from '../../sim/topology/topology.ts';
 import { TRACE_VERSION, type TraceRecord } from '../../sim/trace/traceEvent.ts';
 import type { Played } from './play.ts';
 import { Recording } from './recording.ts';
+import { explainedTrace } from './story/traced.ts';
 
 export interface TraceFile {
   readonly name: string;
@@ -67,7 +68,7 @@ export const playedFromTrace = (file: TraceFile): Played => {
   for (const record of recordsOf(file)) recording.record(record);
   if (recording.count === 0) throw new ScenarioError(said`${file.name}: the trace has no records`);
   const scenario = scenarioOf(file, recording);
-  return { scenario, seed: file.seed, recording, report: reportOf(file, recording) };
+  return explainedTrace({ scenario, seed: file.seed, recording, report: reportOf(file, recording) });
 };
 
 function* recordsOf({ text, name }: TraceFile): Generator<TraceRecord> {

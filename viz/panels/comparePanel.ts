@@ -1,10 +1,12 @@
 /** Two runs side by side: their figures, the verdicts that differ, and the first record in which they part. */
 import { element } from '../ui/dom.ts';
 import type { Difference } from '../model/difference.ts';
-import { type FigurePair, compareReports } from '../model/comparison.ts';
+import { type DowntimePair, type FigurePair, compareReports } from '../model/comparison.ts';
 import type { RecordView, RunView } from '../model/theatre.ts';
 import { figureText } from '../texts/figureTexts.ts';
-import { number, text, textOf } from '../texts/text.ts';
+import { downtimePhrase } from '../../sim/text/wording.ts';
+import { phrase } from '../../sim/text/phrase.ts';
+import { number, phrased, text, textOf } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface Side {
@@ -18,8 +20,16 @@ export interface Side {
   jump(): void;
 }
 
-export const comparePanel = (left: Side, right: Side, difference: Difference | null): readonly HTMLElement[] => {
-  const { figures, verdicts } = compareReports(left.view.report, right.view.report);
+/** `watch` plays both on two stages. */
+export const comparePanel = (
+  left: Side,
+  right: Side,
+  difference: Difference | null,
+  watch: () => void,
+): readonly HTMLElement[] => {
+  const both = element('button', { type: 'button', class: 'primary' }, text('stages.watch'));
+  both.addEventListener('click', watch);
+  const { downtimes, figures, verdicts } = compareReports(left.view.report, right.view.report);
   const head = (first: string): HTMLElement =>
     element(
       'thead',
@@ -46,6 +56,7 @@ export const comparePanel = (left: Side, right: Side, difference: Difference | n
       ),
   );
   return [
+    both,
     ...silent,
     element(
       'div',
@@ -54,7 +65,7 @@ export const comparePanel = (left: Side, right: Side, difference: Difference | n
         'table',
         { class: 'figures' },
         head(text('pair.figure')),
-        element('tbody', {}, ...figures.map(figureRow)),
+        element('tbody', {}, ...downtimes.map(downtimeRow), ...figures.map(figureRow)),
       ),
     ),
     ...(verdicts.length === 0
@@ -93,28 +104,37 @@ const verdictClass = (verdict: string): Readonly<Record<string, string>> =>
 /** A check that one of the two does not have is a dash. */
 const verdictText = (verdict: string): string => (/^[a-z ]+$/.test(verdict) ? textOf(`verdict.${verdict}`) : verdict);
 
-const figureRow = (pair: FigurePair): HTMLElement => {
-  const cell = (value: number | null, isBetter: boolean): HTMLElement => {
-    const shown =
-      value === null
-        ? text('pair.nothing')
-        : pair.isMs
-          ? text('report.seconds', { seconds: number(value / 1000, 3) })
-          : number(value);
-    return element(
+const pairRow = (name: string, left: string, right: string, better: FigurePair['better']): HTMLElement => {
+  const cell = (shown: string, isBetter: boolean): HTMLElement =>
+    element(
       'td',
       { class: isBetter ? 'number good' : 'number' },
       isBetter ? `${shown} ✓` : shown,
       ...(isBetter ? [element('span', { class: 'unseen' }, ` ${text('pair.better')}`)] : []),
     );
+  return element('tr', {}, element('td', {}, name), cell(left, better === 'left'), cell(right, better === 'right'));
+};
+
+const figureRow = (pair: FigurePair): HTMLElement => {
+  const shown = (value: number | null): string =>
+    value === null
+      ? text('pair.nothing')
+      : pair.isMs
+        ? text('report.seconds', { seconds: number(value / 1000, 3) })
+        : number(value);
+  return pairRow(figureText(pair), shown(pair.left), shown(pair.right), pair.better);
+};
+
+const downtimeRow = ({ group, left, right, better }: DowntimePair): HTMLElement => {
+  const shown = (downtime: DowntimePair['left']): string => {
+    if (downtime?.measured !== true) return text(downtime === null ? 'pair.nothing' : 'pair.unmeasured');
+    return downtime.value.recovery === 'never' ? text('pair.never') : phrased(downtimePhrase(downtime.value));
   };
-  return element(
-    'tr',
-    {},
-    element('td', {}, figureText(pair)),
-    cell(pair.left, pair.better === 'left'),
-    cell(pair.right, pair.better === 'right'),
-  );
+  const name =
+    group === null
+      ? text('bands.downShort')
+      : text('pair.groupDowntime', { group: group.kind === 'zone' ? phrase('group.zone', group) : group.name });
+  return pairRow(name, shown(left), shown(right), better);
 };
 
 const differenceRows = (left: Side, right: Side, difference: Difference | null): readonly HTMLElement[] => {
@@ -133,9 +153,7 @@ const differenceRows = (left: Side, right: Side, difference: Difference | null):
           ? text('fork.ended')
           : `${text('report.seconds', { seconds: microsAsSeconds(record.at, 6) })}  ${record.text}`,
       ),
-      ...(record === null
-        ? []
-        : [...(record.detail === 'null' ? [] : [element('pre', { tabindex: '0' }, record.detail)]), show]),
+      ...(record === null ? [] : [show]),
     );
   };
   return [

@@ -2,6 +2,7 @@
  * Calls that cannot all be right: what clients asked and were told, as bars on one clock, so that it is seen which came
  * behind which. A click goes to the time at which one was asked.
  */
+import { operationText } from '../../sim/explain/operationText.ts';
 import type { EvidenceCall, RunReport } from '../../sim/report.ts';
 import { element } from '../ui/dom.ts';
 import { number, phrased, text } from '../texts/text.ts';
@@ -31,14 +32,14 @@ const calls = (evidence: readonly EvidenceCall[], seek: (at: number) => void): r
       'button',
       { type: 'button' },
       element('b', {}, process === 0 ? client : `${client}/${process}`),
-      ` ${call} `,
+      ` ${operationText(call)} `,
       element('span', { class: 'result' }, `→ ${result ?? (completedMs === null ? text('evidence.nothing') : 'OK')}`),
       element(
         'small',
         {},
-        text('evidence.times', {
+        text(completedMs === null ? 'evidence.unanswered' : 'evidence.times', {
           asked: number(invokedMs / 1000, 3),
-          answered: completedMs === null ? text('evidence.never') : number(completedMs / 1000, 3),
+          answered: number(end / 1000, 3),
         }),
       ),
       element('i', {

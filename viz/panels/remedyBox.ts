@@ -1,38 +1,99 @@
-/** Below the story: a setting that may have helped, run side by side; or something else to break. */
-import { element } from '../ui/dom.ts';
-import type { Remedy } from '../model/remedy.ts';
+/** Below the story: a setting that was run and helped, with its cost; and where an incident was reported. */
+import { incidents } from '../../scenarios/catalog/incidents/index.ts';
+import { duration } from '../../sim/text/wording.ts';
+import type { Advice, Candidate, Harm, Remedy } from '../model/remedy.ts';
+import type { Phrase } from '../../sim/text/phrase.ts';
 import { text } from '../texts/text.ts';
+import { element } from '../ui/dom.ts';
 
-export const remedyBox = (
-  remedy: Remedy | null,
-  run: (remedy: Remedy) => void,
-  breakIt: () => void,
-): readonly HTMLElement[] => {
-  const other = element(
-    'button',
-    { type: 'button', class: 'link' },
-    text(remedy === null ? 'remedy.break' : 'remedy.other'),
-  );
-  other.addEventListener('click', breakIt);
+export interface RemedyEvents {
+  compare(remedy: Remedy): void;
+  /** Opens the menu of faults. */
+  inject(): void;
+  /** Starts a search that did not start by itself. */
+  search(): void;
+}
+
+/** `onRequest`: the run is so long that candidates are run only if the user asks. */
+export type AdviceState = Advice | 'searching' | 'onRequest';
+
+/** Smaller differences are no cost worth naming. */
+const COST_MS_MIN = 500;
+const COST_SHARE_MIN = 0.02;
+
+export const remedyBox = (state: AdviceState, events: RemedyEvents): HTMLElement => {
+  const action = (kind: string, label: string, pressed: () => void): HTMLElement => {
+    const made = element('button', { type: 'button', class: kind }, label);
+    made.addEventListener('click', pressed);
+    return made;
+  };
+  const box = (name: string, title: string, ...content: readonly HTMLElement[]): HTMLElement =>
+    element('div', { class: 'remedy', 'data-advice': name }, element('h3', {}, title), ...content);
+  const inject = action('link', text('remedy.break'), events.inject);
+  if (state === 'searching')
+    return box(state, text('remedy.title'), element('p', {}, text('remedy.searching')), inject);
+  if (state === 'onRequest')
+    return box(
+      state,
+      text('remedy.title'),
+      element('p', { class: 'row' }, action('', text('remedy.search'), events.search), inject),
+    );
+  const { remedy, tried } = state;
   if (remedy === null)
-    return [
-      element(
-        'div',
-        { class: 'remedy' },
-        element('h3', {}, text('remedy.what')),
-        element('p', {}, text('remedy.hint')),
-        other,
-      ),
-    ];
-  const side = element('button', { type: 'button', class: 'primary' }, text('remedy.run'));
-  side.addEventListener('click', () => run(remedy));
-  return [
+    return tried.length === 0
+      ? box('none', text('remedy.what'), element('p', {}, text('remedy.hint')), inject)
+      : box(
+          'none',
+          text('remedy.title'),
+          element('p', {}, text('remedy.none', { settings: tried.map(settingOf).join(', ') })),
+          inject,
+        );
+  return box(
+    'found',
+    text('remedy.title'),
+    element('p', {}, element('code', {}, settingOf(remedy)), ' ', text(`remedy.${remedy.code}`)),
+    element('p', { class: 'gain' }, gainText(remedy)),
+    element('p', { class: 'cost' }, [text(`remedy.${remedy.code}.cost`), ...measuredCosts(remedy)].join(' ')),
     element(
-      'div',
-      { class: 'remedy' },
-      element('h3', {}, text('remedy.title')),
-      element('p', {}, element('code', {}, `${remedy.directive} ${remedy.value}`), ' ', text(`remedy.${remedy.code}`)),
-      element('p', { class: 'row' }, side, other),
+      'p',
+      { class: 'row' },
+      action('primary', text('remedy.run'), () => events.compare(remedy)),
+      action('link', text('remedy.other'), events.inject),
     ),
-  ];
+  );
 };
+
+const settingOf = ({ directive, value }: Candidate): string => `${directive} ${value}`;
+
+const downtimeOf = ({ downtimeMs, isDownAtEnd }: Harm): Phrase =>
+  isDownAtEnd ? { code: 'remedy.endless', values: {} } : duration(downtimeMs ?? 0);
+
+const gainText = ({ helps, before, after }: Remedy): string =>
+  helps === 'loss'
+    ? text('remedy.lessLoss', { before: before.lost, after: after.lost })
+    : text('remedy.lessDowntime', { before: downtimeOf(before), after: downtimeOf(after) });
+
+const measuredCosts = ({ before, after }: Remedy): readonly string[] => [
+  ...((after.downtimeMs ?? 0) - (before.downtimeMs ?? 0) < COST_MS_MIN
+    ? []
+    : [text('remedy.moreDowntime', { before: downtimeOf(before), after: downtimeOf(after) })]),
+  ...(before.acknowledged - after.acknowledged <= before.acknowledged * COST_SHARE_MIN
+    ? []
+    : [text('remedy.fewerWrites', { count: before.acknowledged - after.acknowledged })]),
+];
+
+/** Links to the public reports of the incident that a scenario reproduces; nothing for other scenarios. */
+export const incidentSources = (name: string): readonly HTMLElement[] =>
+  incidents
+    .filter(({ scenario }) => scenario.name === name)
+    .map(({ reports }) =>
+      element(
+        'p',
+        { class: 'sources' },
+        text('story.sources'),
+        ...reports.flatMap((href) => [
+          ' ',
+          element('a', { href, target: '_blank', rel: 'noreferrer' }, href.replace(/^https?:\/\//, '')),
+        ]),
+      ),
+    );

@@ -4,15 +4,14 @@
  * sight.
  */
 import { element } from '../ui/dom.ts';
-import { NONE } from '../model/recording.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { storyWords } from '../texts/storyWords.ts';
 import { number, text } from '../texts/text.ts';
 
 export interface StoryEvents {
   go(moment: StoryMoment): void;
-  /** Opens its record. */
-  explain(row: number): void;
+  /** Shows the chain that led to it. */
+  explain(moment: StoryMoment): void;
 }
 
 export class StoryPanel {
@@ -69,31 +68,41 @@ export class StoryPanel {
   }
 
   private item(moment: StoryMoment, before: StoryMoment | undefined): HTMLElement {
-    const { title, why } = storyWords(moment);
-    const made = element('li', { class: moment.tone });
-    // Two at nearly the same time: it is written once.
     const isSame = before !== undefined && timeText(before) === timeText(moment);
-    const go = element(
-      'button',
-      { type: 'button', class: 'go' },
-      element('span', { class: isSame ? 'when same' : 'when' }, timeText(moment)),
-      element('span', { class: 'dot', 'aria-hidden': 'true' }),
-      element('span', { class: 'said' }, element('b', {}, title), ' ', element('span', { class: 'reason' }, why)),
-    );
-    go.addEventListener('click', () => this.events.go(moment));
-    made.append(go);
-    if (moment.row !== NONE) {
+    const made = momentItem(moment, isSame, () => this.events.go(moment));
+    if (moment.hasWhy) {
       const explain = element(
         'button',
-        { type: 'button', class: 'explain', 'aria-label': text('story.explain', { title }) },
+        { type: 'button', class: 'explain', 'aria-label': text('story.explain', { title: storyWords(moment).title }) },
         text('story.explainShort'),
       );
-      explain.addEventListener('click', () => this.events.explain(moment.row));
+      explain.addEventListener('click', () => this.events.explain(moment));
       made.append(explain);
     }
     return made;
   }
 }
+
+/** A moment as an item of a list. `isSameTime`: the item before it shows the same time. */
+export const momentItem = (moment: StoryMoment, isSameTime: boolean, pressed: () => void): HTMLElement => {
+  const { title, why } = storyWords(moment);
+  const mark = moment.isInjected ? [element('span', { class: 'injected' }, text('story.injected')), ' '] : [];
+  const go = element(
+    'button',
+    { type: 'button', class: 'go' },
+    element('span', { class: isSameTime ? 'when same' : 'when' }, timeText(moment)),
+    element('span', { class: 'dot', 'aria-hidden': 'true' }),
+    element(
+      'span',
+      { class: 'said' },
+      element('b', {}, ...mark, title),
+      ' ',
+      element('span', { class: 'reason' }, why),
+    ),
+  );
+  go.addEventListener('click', pressed);
+  return element('li', { class: moment.tone }, go);
+};
 
 const timeText = ({ at }: Pick<StoryMoment, 'at'>): string => text('report.seconds', { seconds: number(at / 1e6, 1) });
 

@@ -69,7 +69,6 @@ export const boardEnglish = {
   'story.explainShort': 'Why did this happen?',
   'evidence.title': 'Conflicting calls',
   'evidence.times': 'sent at {asked} s, reply at {answered} s',
-  'evidence.never': 'never',
   'evidence.nothing': 'no reply',
   'board.dead': 'dead',
   'board.tape': 'replay only',

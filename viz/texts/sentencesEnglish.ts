@@ -3,6 +3,7 @@ export const sentencesEnglish = {
   because: '{what}, because {cause} at {seconds} s (#{id})',
   first: '{what}; this is an initial event with no cause',
   message: '{word} from {from} reached {node} after {took} ms',
+  reply: 'a reply ({word}) from {from} reached {node} after {took} ms',
   emptyMessage: 'an empty segment from {from} reached {node} after {took} ms',
   segment: 'a segment reached {node}',
   timer: 'a timer fired on {node}',

@@ -8,6 +8,7 @@ import type { Belief } from '../model/beliefs.ts';
 import type { Difference } from '../model/difference.ts';
 import type { Slice, SliceRequest } from '../model/slice.ts';
 import type { EventRequest, EventWindow, WordCount } from '../model/events.ts';
+import type { Advice } from '../model/remedy.ts';
 import type { Preset } from '../model/settings.ts';
 import type { Language } from '../texts/language.ts';
 import type { ExportFormat, ForkChange, RecordView, RunView, SearchView } from '../model/theatre.ts';
@@ -50,6 +51,8 @@ export interface Questions {
   readonly search: { readonly ask: { readonly run: number; readonly text: string }; readonly answer: SearchView };
   readonly messageWords: { readonly ask: { readonly run: number }; readonly answer: readonly WordCount[] };
   readonly presets: { readonly ask: { readonly run: number }; readonly answer: readonly Preset[] };
+  /** One step of the search for a remedy; null until it is over. */
+  readonly advice: { readonly ask: { readonly run: number }; readonly answer: Advice | null };
   /** Text of a file; `from` and `to` are the window that is seen, virtual microseconds. */
   readonly export: {
     readonly ask: { readonly run: number; readonly format: ExportFormat; readonly from: number; readonly to: number };

@@ -63,6 +63,7 @@ const handlers: Handlers = {
   search: ({ run, text }) => theatre.search(run, text),
   messageWords: ({ run }) => theatre.messageWords(run),
   presets: ({ run }) => theatre.presets(run),
+  advice: ({ run }) => theatre.advice(run),
   export: async ({ run, format, from, to }) =>
     (await import('../model/export/exports.ts')).exportText(theatre.played(run, format === 'run'), format, from, to),
   outcome: ({ scenario, seed, endsEarly }) => runCheckCell(scenario, seed, [], endsEarly),

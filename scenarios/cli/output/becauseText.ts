@@ -1,45 +1,43 @@
-/** Why a failover began, a line for each link of the chain. */
-import type { Phrase } from '../../../sim/text/phrase.ts';
-import type { FailoverReport } from '../../../sim/report.ts';
+/** Why something happened: the chain of the run's explanation, a step on each line. The web UI shows the same chain. */
+import type { RunExplanation } from '../../../sim/explain/step.ts';
+import { stepPhrases } from '../../../sim/explain/stepWords.ts';
+import { whyOf } from '../../../sim/explain/why.ts';
+import type { ClusterFailoverReport, FailoverReport, RunReport } from '../../../sim/report.ts';
 import { say, worded } from '../../node/io/language.ts';
-import { type Style, indent, wrap } from './tables.ts';
+import { type Style, indent, seconds, wrap } from './tables.ts';
 
-type Chain = Pick<FailoverReport, 'because' | 'becausePhrases'>;
+const chainLines = (style: Style, { steps }: RunExplanation, chain: readonly number[]): readonly string[] =>
+  chain
+    .flatMap((index) => steps[index] ?? [])
+    .map((step) => {
+      const { title, reason } = stepPhrases(step);
+      return indent(
+        wrap({ ...style, width: style.width - 2 }, `${seconds(step.atMs)}  ${worded(title)} ${worded(reason)}`, 2),
+      );
+    });
 
-/** Nodes that may say the same, each on a line of its own. Of more only the first is shown. */
-const SAME_MAX = 2;
+/** What led to the outcome. Empty if nothing went wrong. */
+export const whyText = (style: Style, { explanation }: RunReport): string =>
+  explanation === undefined || explanation.why.length === 0
+    ? ''
+    : [style.colours.bold(say`Why`), ...chainLines(style, explanation, explanation.why)].join('\n');
 
-/** Without the first, which says what the line above them does. */
-export const becauseLines = (style: Style, { because, becausePhrases = [] }: Chain): readonly string[] => {
-  const reasons = because.map((_, index) => reasonOf(becausePhrases[index]));
-  return because.flatMap((line, index) => {
-    const reason = reasons[index] ?? null;
-    const same = reason === null ? 1 : reasons.filter((other) => other === reason).length;
-    if (index === 0 || (same > SAME_MAX && reasons.indexOf(reason) < index)) return [];
-    const words = worded(becausePhrases[index], line);
-    return [
-      indent(
-        indent(
-          wrap(
-            style,
-            same > SAME_MAX ? say`${words}; ${same - 1} more {1|node reports|nodes report} the same` : words,
-            2,
-          ),
-        ),
-      ),
-    ];
-  });
+/** What led to the result of one failover attempt: its promotion, or what stopped it. */
+export const becauseLines = (
+  style: Style,
+  { explanation, failovers = [] }: RunReport,
+  failover: FailoverReport | ClusterFailoverReport,
+): readonly string[] => {
+  if (explanation === undefined) return [];
+  const { steps } = explanation;
+  const leaderOf = (one: typeof failover): string => ('sentinel' in one ? one.sentinel : one.replica);
+  const next = failovers.find((other) => other.event > failover.event && leaderOf(other) === leaderOf(failover));
+  const own = steps.findLastIndex(
+    ({ code, about, atMs }) =>
+      RESULTS.test(code) && about[0] === leaderOf(failover) && atMs >= failover.atMs && atMs < (next?.atMs ?? Infinity),
+  );
+  const promotion = steps.findIndex(({ code, causes }) => code.startsWith('promoted') && causes.includes(own));
+  return own < 0 ? [] : chainLines(style, explanation, whyOf(steps, promotion < 0 ? own : promotion)).map(indent);
 };
 
-/** What a line says, whoever says it and when; null: nothing that several nodes could say. */
-const reasonOf = (line: Phrase | undefined): string | null => {
-  let said = line;
-  for (let inner = said; typeof inner === 'object';) {
-    said = inner;
-    const next: Phrase['values'][string] | undefined = inner.values['sentence'] ?? inner.values['what'];
-    inner = typeof next === 'object' ? next : undefined;
-  }
-  if (said?.values['node'] === undefined) return null;
-  const { node: _node, ...others } = said.values;
-  return JSON.stringify([said.code, others]);
-};
+const RESULTS = /^(?:elected|forced|notElected|noGoodReplica|timedOut|leaderLost)/;

@@ -1,11 +1,10 @@
 /**
- * What a run's report says of one failover of a cluster: whose slots went to whom, with whose votes, how long that
- * took, and why.
+ * What a run's report says of one failover of a cluster: whose slots went to whom, with whose votes, and how long
+ * that took.
  */
 import { phrase } from '../../../sim/text/phrase.ts';
 import type { ClusterFailoverReport } from '../../../sim/report.ts';
 import { say, worded } from '../../node/io/language.ts';
-import { becauseLines } from './becauseText.ts';
 import { type Style, indent, plural, seconds, wrap } from './tables.ts';
 
 /** More ranges than these are counted only. */
@@ -27,11 +26,7 @@ export const clusterFailoverText = (style: Style, failover: ClusterFailoverRepor
     switchedMs === null
       ? style.colours.yellow(worded(undefined, outcome))
       : style.colours.green(servesText(failover, switchedMs));
-  return [
-    indent(wrap(style, `${seconds(atMs)}  ${attempt}: ${done}`, 2)),
-    ...reuseLines(style, failover),
-    ...becauseLines(style, failover),
-  ].join('\n');
+  return [indent(wrap(style, `${seconds(atMs)}  ${attempt}: ${done}`, 2)), ...reuseLines(style, failover)].join('\n');
 };
 
 /** Why a failover without an election happened, and what came of it. */

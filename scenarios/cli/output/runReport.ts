@@ -10,6 +10,7 @@ import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topolog
 import { findScenario } from '../../index.ts';
 import { incidents } from '../../catalog/incidents/index.ts';
 import { appsText, toleratedText } from './appText.ts';
+import { whyText } from './becauseText.ts';
 import { inTheirWords, say, shown, teachesText, worded } from '../../node/io/language.ts';
 import { withNodeNames } from './nodeNames.ts';
 import { operatorText } from './operatorText.ts';
@@ -37,6 +38,7 @@ export const runReportText = (
     lead(style, report, hasTables),
     report.outcome === undefined ? '' : timelineText(style, report, steps),
     hasTables ? '' : stepsText(style, steps),
+    whyText(style, report),
     operatorText(style, report, hasTables),
     background(style, scenario, report, hasTables),
     ...(hasTables ? runTables(style, scenario, report) : [appsText(style, report), evidenceText(style, report)]),

@@ -16,15 +16,17 @@ export const watchText = ({ directives }: ProcessSpec): string => {
 };
 
 /** Those of sentinels and of clusters; empty in a world without either. */
-export const failoversText = (style: Style, { failovers }: RunReport): string => {
+export const failoversText = (style: Style, report: RunReport): string => {
+  const { failovers } = report;
   if (failovers === undefined) return '';
   const title = style.colours.bold(say`Failovers`);
   if (failovers.length === 0) return [title, indent(say`none started`)].join('\n');
   return [
     title,
-    ...failovers.map((failover) =>
+    ...failovers.flatMap((failover) => [
       'sentinel' in failover ? failoverText(style, failover) : clusterFailoverText(style, failover),
-    ),
+      ...becauseLines(style, report, failover),
+    ]),
   ].join('\n');
 };
 
@@ -39,7 +41,7 @@ const failoverText = (style: Style, failover: FailoverReport): string => {
     ...(epoch === null ? [] : [say`epoch ${epoch}`]),
     ...(chosen === null ? [] : [say`selected ${chosen}`]),
   ];
-  return [indent(`${seconds(atMs)}  ${attempt.join(', ')}: ${done}`), ...becauseLines(style, failover)].join('\n');
+  return indent(`${seconds(atMs)}  ${attempt.join(', ')}: ${done}`);
 };
 
 /** Empty in a world without sentinels. */

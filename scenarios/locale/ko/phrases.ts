@@ -7,11 +7,13 @@ import type { GATE } from '../../../sim/text/gatePhrases.ts';
 import type { PhraseCode } from '../../../sim/text/phrase.ts';
 import { outcomeKorean } from './outcome.ts';
 import { sizePhrasesKorean } from './sizes.ts';
+import { stepsKorean } from './steps.ts';
 
 /** Without those of `check`, which the web UI loads only for a check. */
 export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GATE>, string>> = {
   ...outcomeKorean,
   ...sizePhrasesKorean,
+  ...stepsKorean,
   'cause.died': '프라이머리가 죽을 때 아직 복제되지 않음',
   'cause.diedBack': '프라이머리가 죽을 때 아직 복제되지 않았고, 복제본으로 돌아오면서 버려짐',
   'cause.succeeded': '롤링 업데이트로 교체된 이전 파드에만 있었음',

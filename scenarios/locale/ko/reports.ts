@@ -47,7 +47,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   outcome: '결과',
   event: '이벤트',
   'what happened': '사본의 행방',
-  '{0}; {1} more {1|node reports|nodes report} the same': '{0}. 다른 노드 {1}개도 같음',
+  Why: '원인',
   'longest failover': '가장 긴 페일오버',
   'stalest read': '가장 오래된 값 읽기',
   'seed of max': '최댓값의 시드',

@@ -1,14 +1,19 @@
 /**
- * The run in a few rows: clients by what they were told, nodes by their role, beliefs by whom they are about. Who says
- * the same all along stands in one row.
+ * The run in a few rows: clients by their service, nodes by their role, beliefs by whom they are about. Those that fare
+ * alike share a row.
+ *
+ * Always holds: a group of clients in the run's outcome has one row, whose downtime is exactly that group's outages.
  */
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import type { ClientGroup, Span } from '../../../sim/outcome/outcome.ts';
+import type { RunReport } from '../../../sim/report.ts';
 import type { BoardSource } from './boardState.ts';
 import type { LaneState } from '../lanes.ts';
 import { FATES } from '../operations.ts';
 import { TOLD_COLUMNS, type Told } from './told.ts';
 
 export interface BandSpan {
-  /** Of a client a fate or `silent`, of a node a state or `behind`, of a belief the name of a primary; `''`: nobody. */
+  /** Of a client a fate, `down` or `silent`, of a node a state or `behind`, of a belief the name of a primary; `''`: nobody. */
   readonly what: string;
   readonly from: number;
   readonly to: number;
@@ -18,7 +23,12 @@ export interface Band {
   readonly kind: 'clients' | 'nodes' | 'beliefs';
   readonly names: readonly string[];
   readonly spans: readonly BandSpan[];
+  /** Set if the row shows a zone that has only availability probes. */
+  readonly zone?: string;
 }
+
+/** A run that has no outcome yet is drawn from the replies alone. */
+export type BandsSource = BoardSource & { readonly report?: Pick<RunReport, 'outcome'> };
 
 /** Changes that lie nearer than this count as one. */
 const SAME_SHARE = 1 / 60;
@@ -33,19 +43,13 @@ const SHORT_TOLD_SHARE = 1 / 90;
  * `until`: nothing behind this time is known yet, virtual microseconds; who will do what later must not part who is
  * alike so far.
  */
-export const buildBands = (source: BoardSource, until: number = Infinity): readonly Band[] => {
+export const buildBands = (source: BandsSource, until: number = Infinity): readonly Band[] => {
   const { lanes, board, endAt } = source;
   const names = new Map(source.names);
+  const groups = source.report?.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
   const clients = board.told
-    .filter(({ client }) => lanes.some(({ name, kind }) => name === client && kind === 'client'))
-    .map((told) => ({
-      name: told.client,
-      spans: untilSilent(
-        toldSpans(told, endAt),
-        board.apps.find(({ name }) => name === told.client)?.silentFrom ?? null,
-        endAt,
-      ),
-    }));
+    .filter(({ client }) => isClient(source, client) && !groups.some(({ members }) => members.includes(client)))
+    .map((told) => ({ name: told.client, spans: untilSilent(source, told.client, toldSpans(told, endAt)) }));
   const nodes = lanes
     .filter(({ kind }) => kind === 'data' || kind === 'proxy')
     .map(({ name, spans }) => ({
@@ -65,10 +69,55 @@ export const buildBands = (source: BoardSource, until: number = Infinity): reado
   const known = (rows: readonly Row[]): readonly Row[] =>
     until === Infinity ? rows : rows.map(({ name, spans }) => ({ name, spans: knownSpans(spans, until) }));
   return [
+    ...groupBands(source, groups, until),
     ...grouped('clients', known(clients), endAt),
     ...grouped('nodes', known(nodes), endAt),
     ...grouped('beliefs', known(believers), endAt),
   ];
+};
+
+const isClient = ({ lanes }: BoardSource, client: string): boolean =>
+  lanes.some(({ name, kind }) => name === client && kind === 'client');
+
+/** Under a cover, groups that have fared alike so far share a row. */
+const groupBands = (source: BandsSource, groups: readonly ClientGroup[], until: number): readonly Band[] => {
+  const bands = groups.map((group): Band => {
+    const names = group.members.filter((member) => isClient(source, member));
+    const spans = untilSilent(source, group.name, serviceSpans(source, group));
+    return names.length > 0
+      ? { kind: 'clients', names, spans }
+      : { kind: 'clients', names: group.members, spans, zone: group.name };
+  });
+  if (until === Infinity) return bands;
+  const rows = bands
+    .filter(({ zone }) => zone === undefined)
+    .flatMap(({ names, spans }) => names.map((name) => ({ name, spans: knownSpans(spans, until) })));
+  return grouped('clients', rows, source.endAt);
+};
+
+/** The outages and discarded writes of a group, and the writes that a crash destroyed, which are no downtime. */
+const serviceSpans = (
+  { board, endAt }: BoardSource,
+  { members, outages, discarded }: ClientGroup,
+): readonly BandSpan[] => {
+  const inMicros =
+    (what: string) =>
+    ({ fromMs, toMs }: Span): BandSpan => ({
+      what,
+      from: fromMs * MICROS_PER_MS,
+      to: toMs === null ? endAt : toMs * MICROS_PER_MS,
+    });
+  const lost = board.told
+    .filter(({ client }) => members.includes(client))
+    .flatMap((told) => toldSpans(told, endAt, 'silent').filter(({ what }) => what === 'lost'));
+  // Of spans that overlap, the first in this list is drawn.
+  const layers = [...discarded.map(inMicros('lost')), ...outages.map(inMicros('down')), ...lost];
+  const edges = [...new Set([0, endAt, ...layers.flatMap(({ from, to }) => [from, to])])].sort((a, b) => a - b);
+  const spans = edges.slice(1).map((to, index): BandSpan => {
+    const from = edges[index] as number;
+    return { what: layers.find((layer) => layer.from <= from && to <= layer.to)?.what ?? 'acknowledged', from, to };
+  });
+  return merged(spans, endAt, 0);
 };
 
 /** Sentinels and proxies where there are any, else nodes of a cluster about a slot, else clients. */
@@ -85,22 +134,27 @@ const believersOf = ({ lanes, beliefs }: BoardSource): BoardSource['beliefs'] =>
 const roleOf = (state: LaneState): string =>
   state === 'starting' || state === 'waiting' || state === 'candidate' || state === 'syncing' ? 'behind' : state;
 
-const toldSpans = ({ strip }: Told, endAt: number): readonly BandSpan[] => {
+/** Between two replies the last one holds, unless `between` is given. */
+const toldSpans = ({ strip }: Told, endAt: number, between?: string): readonly BandSpan[] => {
   const spans: BandSpan[] = [];
   let before = 'silent';
   for (let column = 0; column < TOLD_COLUMNS; column++) {
     const fate = FATES[(strip[column] as number) - 1];
-    // Between two answers the last one holds.
-    const what = fate === undefined ? before : fate === 'unknown' ? 'failed' : fate;
+    const what = fate === undefined ? (between ?? before) : fate === 'unknown' ? 'failed' : fate;
     before = what;
     spans.push({ what, from: (column * endAt) / TOLD_COLUMNS, to: ((column + 1) * endAt) / TOLD_COLUMNS });
   }
-  return merged(spans, endAt, SHORT_TOLD_SHARE);
+  return merged(spans, endAt, between === undefined ? SHORT_TOLD_SHARE : 0);
 };
 
 /** An application whose tape has ended hears nothing any more. */
-const untilSilent = (spans: readonly BandSpan[], silentFrom: number | null, endAt: number): readonly BandSpan[] =>
-  silentFrom === null
+const untilSilent = (
+  { board, endAt }: BoardSource,
+  client: string,
+  spans: readonly BandSpan[],
+): readonly BandSpan[] => {
+  const silentFrom = board.apps.find(({ name }) => name === client)?.silentFrom ?? null;
+  return silentFrom === null
     ? spans
     : [
         ...spans
@@ -108,6 +162,7 @@ const untilSilent = (spans: readonly BandSpan[], silentFrom: number | null, endA
           .map((span) => ({ ...span, to: Math.min(span.to, silentFrom) })),
         { what: 'silent', from: silentFrom, to: endAt },
       ];
+};
 
 /**
  * Neighbours that say the same are one span, and what is too short to be seen goes to the one before it; losses never

@@ -1,128 +1,68 @@
 /**
- * The story of a run: six to ten moments, chosen by their weight from what is known of it, in the order of time. A pure
- * function: the words are put to it where it is read.
+ * The story of a run: the most important steps of its explanation, in the order of time.
+ *
+ * Always holds: it has the beginning, the outcome, what triggered that outcome, whatever blocked recovery, and every
+ * action of the user. Other steps fill the room that is left.
  */
-import { faultCandidates } from './storyFaults.ts';
-import { type Candidate, type StoryMoment, type StorySource, stateOf } from './storyMoment.ts';
-import { turnCandidates } from './storyTurns.ts';
-import { writeCandidates } from './storyWrites.ts';
+import type { ExplanationStep } from '../../../sim/explain/step.ts';
+import { ancestorsOf, withoutRepeats } from '../../../sim/explain/why.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { NONE } from '../recording.ts';
-import { downtimeMsOf } from '../../../sim/outcome/figures.ts';
+import type { StoryMoment, StorySource } from './storyMoment.ts';
 
 export const MOMENTS_MAX = 10;
-/** What weighs less is told only where little happens. */
+/** Lighter steps are told only if the story would otherwise have fewer than `ENOUGH`, and those up to `MINOR` never. */
 const HEAVY = 60;
 const ENOUGH = 7;
-const ALWAYS = 1000;
-const VIOLATED = 120;
-/** How long before the first thing that happens the story begins. */
-const BEFORE_MICROS = 2_000_000;
-/** Of two that say nearly the same within this time the weightier is told. */
-const NEAR_MICROS = 1_200_000;
-/** What one of these says, the other needs not say again. */
-const SAYS_TOO: Readonly<Record<string, readonly string[]>> = {
-  discarded: ['demoted', 'back.primary'],
-  'discarded.one': ['demoted'],
-  'promoted.byHand': ['command'],
-  'promoted.byHand.lacking': ['command'],
-  power: ['outage'],
-  kill: ['outage'],
-  pause: ['outage'],
-  partition: ['outage'],
-  served: ['outage'],
-  resumed: ['demoted'],
-  promoted: ['elected.cluster'],
-  'promoted.lacking': ['elected.cluster'],
-  twoPrimaries: ['elected.cluster'],
-  'twoPrimaries.idle': ['elected.cluster'],
-};
+const MINOR = 20;
+/** Of the triggers of an outcome, and of its blockers, the story must have this many. */
+const CAUSES_MAX = 4;
 
 export const buildStory = (source: StorySource): readonly StoryMoment[] => {
-  const found = withoutEchoes([
-    ...faultCandidates(source),
-    ...turnCandidates(source),
-    ...writeCandidates(source),
-    ...violations(source),
+  const steps = source.report.explanation?.steps ?? [];
+  const all = [...steps.keys()];
+  const where = (indexes: readonly number[], isMeant: (step: ExplanationStep) => boolean): readonly number[] =>
+    indexes.filter((index) => isMeant(steps[index] as ExplanationStep));
+  const causes = withoutRepeats(steps, ancestorsOf(steps, steps.length - 1));
+  const chosen = new Set([
+    ...where(all, ({ code }) => /^(?:begins|ends)\b/.test(code)),
+    ...where(causes, ({ part }) => part === 'trigger').slice(0, CAUSES_MAX),
+    ...where(causes, ({ part }) => part === 'blocker').slice(0, CAUSES_MAX),
   ]);
-  const ends = [beginning(source, found), ending(source)];
-  const chosen = found
-    .sort((left, right) => right.weight - left.weight || left.at - right.at)
-    .filter(({ weight }, place) => place < (weight >= HEAVY ? MOMENTS_MAX : ENOUGH) - ends.length);
-  return [...ends, ...chosen]
-    .sort((left, right) => left.at - right.at || left.row - right.row)
-    .map(({ at, row, code, values, tone, about }) => ({ at, row, code, values, tone, about }));
+  const injected = where(all, (step) => isInjected(source, step));
+  const weightOf = (index: number): number => steps[index]?.weight ?? 0;
+  // The user's actions are told in addition, so that a fork does not lose the turns of its parent.
+  for (const index of injected) chosen.delete(index);
+  for (const index of all.filter((one) => !injected.includes(one)).sort((a, b) => weightOf(b) - weightOf(a) || a - b))
+    if (weightOf(index) > MINOR && chosen.size < (weightOf(index) >= HEAVY ? MOMENTS_MAX : ENOUGH)) chosen.add(index);
+  return [...chosen, ...injected]
+    .map((index) => momentOf(source, index))
+    .sort((left, right) => left.at - right.at || left.step - right.step);
 };
 
-const withoutEchoes = (found: readonly Candidate[]): Candidate[] =>
-  found.filter(
-    (one) =>
-      !found.some(
-        (other) =>
-          other !== one &&
-          SAYS_TOO[other.code]?.includes(one.code) === true &&
-          Math.abs(other.at - one.at) < NEAR_MICROS,
-      ),
-  );
+/** The page gives its actions a time in microseconds, which also marks them in a saved run. */
+const isInjected = ({ report: { plan }, injected }: StorySource, { planIndexes }: ExplanationStep): boolean =>
+  planIndexes.some((index) => {
+    const when = plan[index]?.when;
+    return when !== undefined && (index >= plan.length - injected || 'atMicros' in when);
+  });
 
-const violations = ({ moments, report }: StorySource): readonly Candidate[] =>
-  moments
-    .filter(({ kind }) => kind === 'violation')
-    .map(({ at, row, node, phrase, label }) => {
-      const check = String(phrase?.values['check'] ?? label);
-      const isExpected = report.verdicts.some(({ name, expected }) => name === check && expected === 'violated');
-      return {
-        at,
-        row,
-        about: [node],
-        tone: 'outage',
-        weight: isExpected ? VIOLATED - 40 : VIOLATED,
-        code: 'violated',
-        values: { check, detail: phrase?.values['detail'] ?? '' },
-      };
-    });
-
-/** How it stands before anything happens. */
-const beginning = (source: StorySource, found: readonly Candidate[]): Candidate => {
-  const first = Math.min(source.endAt, ...found.map(({ at }) => at));
-  const servers = source.lanes.filter(({ kind }) => kind === 'data');
-  const firstPrimary = Math.min(
-    ...servers.flatMap(({ spans }) => spans.filter(({ state }) => state === 'primary').map(({ from }) => from)),
-  );
-  // Soon enough to be before anything happens, and late enough for there to be something.
-  const at = Math.max(0, Math.min(first - BEFORE_MICROS, source.endAt / 2), firstPrimary < first ? firstPrimary : 0);
-  const primaries = servers.filter(({ name }) => stateOf(source, name, at) === 'primary').map(({ name }) => name);
-  const clients = source.lanes.filter(({ kind }) => kind === 'client').length;
-  const code =
-    primaries.length === 0
-      ? 'begins.none'
-      : servers.length === 1
-        ? 'begins.alone'
-        : primaries.length > 1
-          ? 'begins.cluster'
-          : 'begins';
-  return {
-    at,
-    row: NONE,
-    about: primaries,
-    tone: 'plain',
-    weight: ALWAYS,
-    code,
-    values: { primaries, replicas: servers.length - primaries.length, clients },
-  };
+/** Throws `RangeError` if the explanation has no such step. */
+export const momentOf = (source: StorySource, index: number): StoryMoment => {
+  const step = source.report.explanation?.steps[index];
+  if (step === undefined) throw new RangeError(`the explanation has no step ${index}`);
+  const { code, values, facts, tone, about, atMs, event, causes } = step;
+  const row = event > 0 ? event - 1 : rowOf(source, step);
+  // A report has the event of a violation, but not always its time.
+  const violation =
+    code === 'violated' ? source.moments.find((one) => one.kind === 'violation' && one.row === row) : undefined;
+  const at = violation !== undefined && tone !== 'loss' ? violation.at : Math.round(atMs * MICROS_PER_MS);
+  const hasWhy = causes.length > 0 || code.startsWith('doomed');
+  return { at, row, step: index, code, values, facts, tone, about, isInjected: isInjected(source, step), hasWhy };
 };
 
-const ending = ({ report, endAt }: StorySource): Candidate => {
-  const { ledger, verdicts } = report;
-  const outageMs = downtimeMsOf(report) ?? report.unavailableMs;
-  const isDown = verdicts.some(({ name, verdict }) => name === 'service-restored' && verdict === 'violated');
-  const code = isDown ? 'ends.down' : ledger.lost > 0 ? 'ends.lost' : outageMs >= 1000 ? 'ends.outage' : 'ends';
-  return {
-    at: endAt,
-    row: NONE,
-    about: [],
-    tone: isDown ? 'outage' : ledger.lost > 0 ? 'loss' : 'good',
-    weight: ALWAYS,
-    code,
-    values: { lost: ledger.lost, acknowledged: ledger.acknowledged, seconds: Math.round(outageMs / 100) / 10 },
-  };
-};
+const rowOf = ({ faults, operations }: StorySource, { planIndexes, code, atMs, about }: ExplanationStep): number =>
+  (code.startsWith('doomed')
+    ? operations.losses.find(({ write }) => write.acknowledgedMs === atMs && about.includes(write.client))
+    : faults.find(({ ordinal }) => planIndexes.includes(ordinal))
+  )?.row ?? NONE;

@@ -13,17 +13,30 @@ export interface Told {
 
 export const TOLD_COLUMNS = 1024;
 
-export const buildTold = ({ nodes, endAt }: Recording, columns: OperationColumns): readonly Told[] => {
+export const buildTold = (recording: Recording, columns: OperationColumns): readonly Told[] => {
+  const { nodes, endAt } = recording;
   const edges = Float64Array.from({ length: TOLD_COLUMNS + 1 }, (_, edge) => (edge * (endAt + 1)) / TOLD_COLUMNS);
   return nodes.flatMap((client, node) => {
-    if (columns.starts[node] === columns.starts[node + 1]) return [];
+    const [first = 0, end = 0] = [columns.starts[node], columns.starts[node + 1]];
+    if (first === end) return [];
     const strip = new Uint8Array(TOLD_COLUMNS);
     gravestByColumn(columns, node, edges, (operation, column) => {
       strip[column] = (columns.fate[operation] as number) + 1;
     });
+    // A client is without a reply from its request on, not only once it has timed out.
+    for (let operation = first; operation < end; operation++) {
+      const at = columns.at[operation] as number;
+      const sentAt = Number(recording.detail(columns.row[operation] as number)?.['invokedAt'] ?? at);
+      if (at - sentAt < WAITING_MICROS) continue;
+      for (let column = columnAt(sentAt, endAt); column < columnAt(at, endAt); column++)
+        if (strip[column] === 0) strip[column] = UNANSWERED;
+    }
     return [{ client, strip }];
   });
 };
+
+/** A request that takes this long is drawn as waiting. */
+const WAITING_MICROS = 400_000;
 
 /** Of an application only the wire tells: whether its commands had answers, and whether these were errors. */
 export const toldApp = ({ nodes, endAt, rows, messages, messageCount, words }: Recording, client: string): Told => {

@@ -1,11 +1,13 @@
 /**
- * Why did this happen? One sentence for any record, and the chain of decisions behind it where it is one: made from
- * parents, messages and `because`, never from the scenario's intentions. In the language of the given table.
+ * Records of a trace in words, each with its direct cause, in the language of the given table. Records that are steps of
+ * the run's explanation have a better answer to "Why?": see `chains.ts`.
  */
 import type { Note } from '../../../engine/core/notes.ts';
 import { type CauseRecords, recordsOfTrace } from '../../../sim/check/causes/causeRecord.ts';
 import { becauseOf } from '../../../sim/check/causes/explain.ts';
 import { noteDetail } from '../../../sim/check/causes/noteDetails.ts';
+import { operationText } from '../../../sim/explain/operationText.ts';
+import { CHAIN_MAX } from '../../../sim/explain/why.ts';
 import { type Phrase, type PhraseTable, inWords } from '../../../sim/text/phrase.ts';
 import type { TraceDetail, TraceRecord } from '../../../sim/trace/traceEvent.ts';
 import { SENTENCES, type SentenceKey } from '../../texts/sentences.ts';
@@ -45,7 +47,7 @@ export const why = (
   sentences: PhraseTable = ENGLISH,
 ): readonly string[] => {
   const chain = becauseOf(decisions, row + 1).becausePhrases.map((line) => inWords(line, sentences));
-  if (chain.length > 0) return chain;
+  if (chain.length > 0) return chain.slice(0, CHAIN_MAX);
   const parent = (recording.rows.parent[row] as number) - 1;
   const what = describe(recording, row, sentences);
   return [
@@ -94,7 +96,10 @@ export const describe = (recording: Recording, row: number, sentences: PhraseTab
         (words) => inWords(noteDetail(words), sentences),
       );
     case 'complete':
-      return said('complete', { operation: detail?.['operation'], outcome: detail?.['outcome'] });
+      return said('complete', {
+        operation: operationText(String(detail?.['operation'])),
+        outcome: detail?.['outcome'],
+      });
     case 'fault':
     case 'action':
       return describeStrike(recording.rows.b[row] === ENDED, detail, said);
@@ -119,6 +124,9 @@ const describeStrike = (hasEnded: boolean, detail: TraceDetail | null, said: Say
   return whom === undefined || whom === null ? said('struckNobody', { what }) : said('struck', { what, whom });
 };
 
+/** What the trace calls replies that have no name of their own. */
+const REPLIES: readonly string[] = ['integer', 'bulk', 'array', 'nil', 'error'];
+
 const describeSegment = (recording: Recording, row: number, said: Say): string => {
   const message = recording.rows.message[row] as number;
   if (message === NONE) return said('segment');
@@ -126,7 +134,7 @@ const describeSegment = (recording: Recording, row: number, said: Say): string =
   const from = recording.nodes[messages.from[message] as number];
   const word = recording.word(row);
   const took = ((recording.rows.at[row] as number) - (messages.sentAt[message] as number)) / 1000;
-  return said(word === '' ? 'emptyMessage' : 'message', { word, from, took });
+  return said(word === '' ? 'emptyMessage' : REPLIES.includes(word) ? 'reply' : 'message', { word, from, took });
 };
 
 const describeNote = (

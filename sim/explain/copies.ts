@@ -1,0 +1,47 @@
+/**
+ * Which lost writes a node had. The ledger explains only the copies that existed when a write was acknowledged; the
+ * positions of the nodes also show those that were made later.
+ */
+import type { Bytes } from '../../engine/index.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { PositionLog } from '../check/ledger/positionLog.ts';
+import type { HistoryTree } from '../check/views/historyTree.ts';
+import type { NodeView } from '../check/views/nodeView.ts';
+import type { LostWrite } from '../report.ts';
+
+export class Copies {
+  private readonly views: readonly NodeView[];
+  private readonly positions: PositionLog;
+  private readonly tree: HistoryTree;
+
+  constructor(views: readonly NodeView[], positions: PositionLog, tree: HistoryTree) {
+    this.views = views;
+    this.positions = positions;
+    this.tree = tree;
+  }
+
+  /** Tests whether a node had a write before a time, and no longer after its sync or restart at that time. */
+  droppedAt(node: string, atMs: number): (write: LostWrite) => boolean {
+    const view = this.views.find(({ name }) => name === node);
+    const changes = view === undefined ? [] : this.positions.changes(view);
+    const index = changes.findIndex(({ at }) => at / MICROS_PER_MS === atMs);
+    const before = changes[index];
+    const after = before?.what.kind === 'ended' ? changes[index + 1] : before;
+    return (write) =>
+      this.has(before?.fromId ?? null, before?.fromOffset ?? 0, write) &&
+      !this.has(after?.toId ?? null, after?.toOffset ?? 0, write);
+  }
+
+  /** Tests whether a node has a write at the end. */
+  keptBy(node: string): (write: LostWrite) => boolean {
+    const view = this.views.find(({ name }) => name === node);
+    return (write) => this.has(view?.id ?? null, view?.offset ?? 0, write);
+  }
+
+  private has(id: Bytes | null, offset: number, { position }: LostWrite): boolean {
+    const [writeId, writeOffset] = position?.split(':') ?? [];
+    return (
+      id !== null && writeId !== undefined && this.tree.contains(id, offset, writeId as Bytes, Number(writeOffset))
+    );
+  }
+}

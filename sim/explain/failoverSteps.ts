@@ -1,0 +1,341 @@
+/**
+ * How a failover came about (timeout, quorum, votes), and what kept one from happening.
+ *
+ * A step that says that something did not happen is made only from milestones that are complete.
+ */
+import { sentinelFailovers } from '../report.ts';
+import type { StepCode } from '../text/stepPhrases.ts';
+import type { Course } from './course.ts';
+import type { Milestone, MilestoneOf } from './milestones.ts';
+import { replacementOf } from './nodeSteps.ts';
+import { type Draft, type StepFact, type StepValue, draft, justBefore } from './step.ts';
+
+const WEIGHT = { blocked: 90, agreed: 74, forced: 68, stopped: 58, elected: 46, suspected: 40, repeated: 22 } as const;
+/** A failover that takes no longer than this for its next stage is not blocked. */
+const STAGE_MS = 3000;
+
+type Suspicion = MilestoneOf<'suspected'>;
+type Verdict = MilestoneOf<'agreed' | 'failed'>;
+
+export const addFailoverSteps = (course: Course): void => {
+  for (const election of course.all('elected')) course.add(elected(course, election));
+  for (const lost of course.all('notElected')) {
+    const { node, other, votes, known } = lost;
+    const tally = { votes, known, needed: neededOf(lost) };
+    const facts: readonly StepFact[] = [gaveUp(lost), { is: 'notElected', node, ...tally }];
+    // An attempt that another sentinel's failover has overtaken blocked nothing.
+    const isOvertaken = votes >= tally.needed || course.all('elected').some((won) => isDuring(course, won, lost));
+    if (!isOvertaken)
+      block(course, lost, 'notElected', { node, other, ...tally }, facts, verdictBefore(course, lost, node));
+  }
+  for (const code of ['noGoodReplica', 'timedOut'] as const)
+    for (const abort of course.all(code)) {
+      const { node, other, atMs } = abort;
+      const election = course.last(['elected', 'forced'], atMs, ({ about }) => about[0] === node);
+      block(course, abort, code, { node, other }, [gaveUp(abort)], election);
+    }
+  for (const { sentinel: node, epoch, outcome, atMs: beganMs } of sentinelFailovers(course.report)) {
+    const end = course.all('ended').find((one) => one.node === node && one.atMs >= beganMs);
+    if (outcome !== 'its sentinel ended' || epoch === null || end === undefined) continue;
+    const election = course.last(['elected', 'forced'], end.atMs, ({ about }) => about[0] === node);
+    const facts: readonly StepFact[] = [
+      { is: 'led', node },
+      { is: 'down', node },
+    ];
+    block(course, end, 'leaderLost', { node }, facts, election, course.triggerOf(node, end.atMs));
+  }
+};
+
+/** Needs the steps of promotions. */
+export const addStallSteps = (course: Course): void => {
+  for (const episode of episodesOf(course)) addStall(course, episode);
+  for (const tilt of course.all('tilt')) {
+    const { node, atMs } = tilt;
+    const step = block(course, tilt, 'tilt', { node }, [{ is: 'tilted', node }], course.triggerOf(node, atMs));
+    course.untilMs.set(step, atMs + TILT_MS);
+  }
+  for (const end of course.all('ended')) addUnwatched(course, end);
+  for (const down of course.all('clusterDown')) {
+    const { node, atMs } = down;
+    const suspicion = course.all('suspected').findLast((one) => one.node === node && one.atMs <= atMs);
+    const isCutOff =
+      suspicion !== undefined && atMs - suspicion.atMs < STAGE_MS && course.primariesAt(atMs).includes(node);
+    const hasVerdict = course.all('failed').some((one) => Math.abs(one.atMs - atMs) < STAGE_MS / 10);
+    if (!isCutOff || hasVerdict || course.last(['clusterDown'], atMs, ({ about }) => about.includes(node))) continue;
+    course.add(
+      draft(down, 'clusterDown', WEIGHT.stopped, {
+        tone: 'outage',
+        about: [node],
+        values: { node },
+        facts: [{ is: 'clusterDown', node }],
+        causes: [suspected(course, suspicion)],
+      }),
+    );
+  }
+};
+
+/** How long a sentinel stays in TILT mode. */
+const TILT_MS = 30_000;
+
+const neededOf = ({ known, quorum }: { readonly known: number; readonly quorum: number }): number =>
+  Math.max(quorum, Math.floor(known / 2) + 1);
+
+const gaveUp = ({ node, other }: { readonly node: string; readonly other: string }): StepFact => ({
+  is: 'gaveUp',
+  node,
+  other,
+});
+
+/** Whether an election was won since the loser found the primary to be down. */
+const isDuring = (course: Course, won: Milestone, lost: MilestoneOf<'notElected'>): boolean => {
+  const since = course.all('agreed').findLast(({ node, atMs }) => node === lost.node && atMs <= lost.atMs)?.atMs ?? 0;
+  return won.atMs >= Math.max(since, lost.atMs - ELECTION_MS) - STAGE_MS && won.atMs <= lost.atMs;
+};
+
+/** The longest that a sentinel waits for votes. */
+const ELECTION_MS = 11_000;
+
+const block = (
+  course: Course,
+  when: Pick<Milestone, 'atMs' | 'node'> & { readonly event?: number },
+  code: StepCode,
+  values: Readonly<Record<string, StepValue>>,
+  facts: readonly StepFact[],
+  ...causes: readonly (Draft | undefined)[]
+): Draft => {
+  const other = values['other'];
+  const isRepeated =
+    course.last([code], when.atMs, (step) => step.values['other'] === other || when.atMs - step.atMs < ELECTION_MS) !==
+    undefined;
+  return course.add(
+    draft(when, code, isRepeated ? WEIGHT.repeated : WEIGHT.blocked, {
+      part: 'blocker',
+      tone: 'outage',
+      about: typeof other === 'string' ? [when.node, other] : [when.node],
+      values,
+      facts,
+      causes,
+    }),
+  );
+};
+
+/** The step of a milestone is made when it is first needed. */
+const once = (course: Course, { event }: Milestone, code: StepCode, make: () => Draft): Draft =>
+  course.steps.find((step) => step.event === event && step.code.startsWith(code)) ?? course.add(make());
+
+const suspected = (course: Course, suspicion: Suspicion): Draft =>
+  once(course, suspicion, 'suspected', () => {
+    const { node, other, timeoutMs, atMs, event } = suspicion;
+    const code = course.isCluster ? 'suspected.pfail' : timeoutMs === undefined ? 'suspected.unfit' : 'suspected';
+    const timeout = timeoutMs === undefined ? {} : { timeoutMs };
+    // The chronicle knows what stopped the messages between the two.
+    const found = (course.chronicle.find(event)?.because ?? []).flatMap((id) => course.chronicle.find(id) ?? []);
+    const triggers = course.steps.filter(
+      (step) =>
+        step.part === 'trigger' &&
+        (step.about.includes(other) || step.about.includes(node)) &&
+        found.some(({ at, rank }) => rank === 0 && Math.abs(at / 1000 - step.atMs) < 0.0005),
+    );
+    return draft(suspicion, code, WEIGHT.suspected, {
+      about: [node, other],
+      values: { node, other, ...timeout },
+      facts: [{ is: 'suspects', node, other, ...timeout }],
+      causes: triggers.length > 0 ? triggers : [course.triggerOf(other, atMs)],
+    });
+  });
+
+const confirmed = (course: Course, verdict: Verdict): Draft =>
+  once(course, verdict, verdict.kind, () => {
+    const { kind, node, other, agreeing, of, atMs } = verdict;
+    const own = course.all('suspected').findLast((one) => one.node === node && one.other === other && one.atMs <= atMs);
+    const counts = agreeing === undefined || of === undefined ? null : { agreeing, of };
+    const code = counts === null ? 'failed.replaced' : kind === 'agreed' && agreeing === 1 ? 'agreed.alone' : kind;
+    const isRepeated = course.last([kind], atMs, (step) => step.about[1] === other && atMs - step.atMs < STAGE_MS);
+    return draft(verdict, code, isRepeated === undefined ? WEIGHT.agreed : WEIGHT.repeated, {
+      about: [node, other],
+      values: { node, other, ...counts },
+      facts: [{ is: 'confirmed', node, other, ...counts }],
+      causes: [own === undefined ? course.triggerOf(other, atMs) : suspected(course, own)],
+    });
+  });
+
+/** A sentinel acts on its own verdict. In a cluster, the first verdict is passed on to all nodes. */
+const verdictBefore = (
+  course: Course,
+  { other, atMs }: { readonly other: string; readonly atMs: number },
+  node: string,
+): Draft | undefined => {
+  const own = course.all('agreed').findLast((one) => one.node === node && one.other === other && one.atMs <= atMs);
+  const failures = course.all('failed').filter((one) => one.other === other && one.atMs <= atMs);
+  const verdict = own ?? failures.find((one) => (failures.at(-1)?.atMs ?? 0) - one.atMs < STAGE_MS);
+  return verdict === undefined ? undefined : confirmed(course, verdict);
+};
+
+const elected = (course: Course, election: MilestoneOf<'elected'>): Draft => {
+  const { node, other, votes, known, isForced, atMs } = election;
+  const order = course.last(
+    ['command'],
+    atMs,
+    (step) =>
+      step.about.includes(node) && /failover/i.test(String(step.values['command'])) && atMs - step.atMs < ELECTION_MS,
+  );
+  const trigger = order ?? course.triggerOf(other, atMs);
+  const about = [node, other];
+  if (isForced)
+    return draft(election, course.isCluster ? 'forced.takeover' : 'forced', WEIGHT.forced, {
+      about,
+      values: { node, other },
+      facts: [{ is: 'forced', node, other }],
+      causes: [
+        trigger,
+        course.isCluster ? course.triggersAt(atMs).find((step) => step.about.includes(other)) : undefined,
+      ],
+    });
+  const tally = { votes, known, needed: neededOf(election) };
+  return draft(election, course.isCluster ? 'elected.cluster' : 'elected', WEIGHT.elected, {
+    about,
+    values: { node, ...tally },
+    facts: [{ is: 'elected', node, ...tally }],
+    causes: [order ?? verdictBefore(course, election, node) ?? trigger],
+  });
+};
+
+/** A time in which at least one node suspected a primary. */
+interface Episode {
+  readonly other: string;
+  readonly suspicions: Suspicion[];
+  readonly suspecting: Map<string, Suspicion>;
+  toMs: number;
+}
+
+const episodesOf = (course: Course): readonly Episode[] => {
+  const episodes: Episode[] = [];
+  const open = new Map<string, Episode>();
+  const changes = [...course.all('suspected'), ...course.all('cleared'), ...course.all('ended')];
+  for (const change of changes.sort((left, right) => left.event - right.event)) {
+    if (change.kind === 'suspected') {
+      const { other } = change;
+      const episode = open.get(other) ?? { other, suspicions: [], suspecting: new Map(), toMs: course.knownMs };
+      if (!open.has(other)) episodes.push(episode);
+      open.set(other, episode);
+      episode.suspicions.push(change);
+      episode.suspecting.set(change.node, change);
+      continue;
+    }
+    for (const episode of [...open.values()]) {
+      if (change.kind === 'cleared' && change.other !== episode.other) continue;
+      if (!episode.suspecting.delete(change.node) || episode.suspecting.size > 0) continue;
+      episode.toMs = change.atMs;
+      open.delete(episode.other);
+    }
+  }
+  return episodes;
+};
+
+const addStall = (course: Course, { other, suspicions, toMs: lastMs }: Episode): void => {
+  const [first] = suspicions;
+  if (first === undefined) return;
+  const isWithin = (one: { readonly atMs: number }): boolean => one.atMs >= first.atMs && one.atMs <= lastMs;
+  const promotion = course.steps.find(
+    (step) => step.code.startsWith('promoted') && step.about[1] === other && isWithin(step),
+  );
+  const toMs = promotion?.atMs ?? lastMs;
+  if (replacementOf(course, other, first.atMs) !== undefined && course.isCluster) return;
+  const verdict = [...course.all('agreed'), ...course.all('failed')].find(
+    (one) => one.other === other && isWithin(one),
+  );
+  if (verdict === undefined || verdict.atMs > toMs) addUnconfirmed(course, first, toMs);
+  else if (course.isCluster && toMs - verdict.atMs >= STAGE_MS) addUnreplaced(course, verdict, toMs);
+  else if (toMs - verdict.atMs >= STAGE_MS) addDelayed(course, verdict, toMs);
+  else if (promotion === undefined) confirmed(course, verdict);
+};
+
+/** The sentinels agree, and nothing else explains why they do not act. */
+const addDelayed = (course: Course, verdict: Verdict, toMs: number): void => {
+  const { other, atMs } = verdict;
+  const cause = confirmed(course, verdict);
+  const delay = course
+    .all('delayed')
+    .find((one) => one.other === other && one.atMs >= atMs && one.atMs < toMs - STAGE_MS);
+  const isExplained = course.steps.some(
+    (step) => step.part === 'blocker' && step.atMs >= atMs && step.atMs <= toMs + ELECTION_MS,
+  );
+  const hasLeader = course.all('elected').some((one) => one.atMs >= atMs && one.atMs < atMs + STAGE_MS);
+  if (delay === undefined || isExplained || hasLeader) return;
+  const { node } = delay;
+  course.untilMs.set(block(course, delay, 'delayed', { node, other }, [{ is: 'delayed', node, other }], cause), toMs);
+};
+
+const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void => {
+  const { node, other, quorum } = first;
+  const atMs = first.atMs + STAGE_MS;
+  const isOver = [...course.all('cleared').filter((one) => one.other === other), ...course.all('ended')].some(
+    (one) => one.node === node && one.atMs >= first.atMs && one.atMs <= atMs,
+  );
+  // The minority of a cluster suspects healthy primaries. That blocks no failover that is needed.
+  const isNeeded = !course.isCluster || !course.isUp(other, atMs) || course.isPaused(other, atMs);
+  if (toMs <= atMs || isOver || !isNeeded) return void suspected(course, first);
+  const needs = quorum === undefined ? {} : { quorum };
+  const step = block(
+    course,
+    { atMs, node },
+    quorum === undefined ? 'noQuorum.cluster' : 'noQuorum',
+    { node, other, ...needs },
+    [
+      { is: 'suspects', node, other },
+      { is: 'unconfirmed', node, other, ...needs },
+    ],
+    suspected(course, first),
+    ...course.triggersAt(atMs).slice(0, 2),
+  );
+  course.untilMs.set(step, toMs);
+};
+
+/** A cluster has marked a primary as failed, and no replica takes over. */
+const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => {
+  const { other, atMs } = verdict;
+  const cause = confirmed(course, verdict);
+  const replicas = course.replicasOf(other, atMs);
+  const isOfReplica = (one: Milestone): boolean => replicas.includes(one.node) && one.atMs >= atMs && one.atMs < toMs;
+  const stale = course.all('tooOld').find(isOfReplica);
+  const candidate = course.all('candidate').find(isOfReplica);
+  const steps: Draft[] = [];
+  if (replicas.length === 0)
+    steps.push(block(course, { atMs, node: other }, 'noReplica', { other }, [{ is: 'noReplica', node: other }], cause));
+  if (stale !== undefined) {
+    const { node } = stale;
+    const facts: readonly StepFact[] = [
+      { is: 'tooOld', node },
+      { is: 'replica', node, of: other },
+    ];
+    const cut = course.triggerOf(node, atMs);
+    steps.push(block(course, stale, 'tooOld', { node, other }, facts, cause, cut));
+  }
+  if (candidate !== undefined && toMs - candidate.atMs >= STAGE_MS) {
+    const { node } = candidate;
+    const later = candidate.atMs + STAGE_MS / 2;
+    const facts: readonly StepFact[] = [
+      { is: 'candidate', node, other },
+      { is: 'replica', node, of: other, atMs: later },
+    ];
+    if (course.roleAt(node, later)?.primary === other)
+      steps.push(block(course, candidate, 'notElected.cluster', { node, other }, facts, cause));
+  }
+  for (const step of steps) course.untilMs.set(step, toMs);
+};
+
+/** A primary with replicas stays down, and there is nothing that could replace it. */
+const addUnwatched = (course: Course, { node, atMs }: MilestoneOf<'ended'>): void => {
+  if (course.isCluster || course.report.operator !== undefined) return;
+  const wasPrimary = course.roleAt(node, justBefore(atMs))?.isPrimary === true;
+  const isWatched = course.sentinels.some((sentinel) => course.isUp(sentinel, atMs));
+  const staysDown = atMs + STAGE_MS < course.knownMs && course.stateAt(node, atMs + STAGE_MS)?.atMs === atMs;
+  if (!wasPrimary || isWatched || !staysDown || course.replicasOf(node, atMs).length === 0) return;
+  const facts: readonly StepFact[] = [
+    { is: 'down', node },
+    { is: 'noSentinel', node },
+  ];
+  const step = block(course, { atMs, node }, 'noSentinel', { other: node }, facts, course.triggerOf(node, atMs));
+  const next = course.all('role').find((role) => role.isPrimary && role.atMs > atMs);
+  course.untilMs.set(step, next?.atMs ?? course.endMs);
+};

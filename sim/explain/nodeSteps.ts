@@ -1,0 +1,242 @@
+/** What nodes did: they exited and restarted, took a new role, synced, and redirected clients. */
+import { phrase } from '../text/phrase.ts';
+import type { StepCode } from '../text/stepPhrases.ts';
+import { loopPhrase } from '../text/wording.ts';
+import type { Course } from './course.ts';
+import type { MilestoneOf } from './milestones.ts';
+import { type Draft, type StepFact, draft, justBefore } from './step.ts';
+
+const WEIGHT = {
+  promoted: 92,
+  ended: 72,
+  emptyPrimary: 88,
+  back: 62,
+  operated: 60,
+  redirected: 55,
+  migrating: 50,
+  demoted: 38,
+  fullSync: 36,
+  partialSync: 24,
+  repeated: 20,
+} as const;
+/** An order takes effect within this time. */
+const ORDER_MS = 1000;
+/** A leader promotes its replica within this time. */
+const FAILOVER_MS = 60_000;
+
+type Role = MilestoneOf<'role'>;
+
+/** Processes that exited or that the platform ended, and what a Kubernetes operator did. */
+export const addPlatformSteps = (course: Course): void => {
+  for (const { atMs, kind, pod, phrase: action } of course.report.operator?.actions ?? []) {
+    if (pod === null || (kind !== 'promote' && kind !== 'delete' && kind !== 'reset')) continue;
+    const isRepeated = course.last(['operated'], atMs, ({ values }) => values['kind'] === kind) !== undefined;
+    course.add(
+      draft({ atMs }, 'operated', isRepeated ? WEIGHT.repeated : WEIGHT.operated, {
+        about: [pod],
+        values: { node: pod, action, kind },
+        facts: [{ is: 'operated', node: pod }],
+        causes: [course.triggersAt(atMs)[0]],
+      }),
+    );
+  }
+  for (const milestone of course.all('ended')) {
+    const { node, atMs, end } = milestone;
+    if (end.why === undefined && (end.kind !== 'exit' || !course.dataNodes.includes(node))) continue;
+    const code = end.why === undefined ? 'exited' : 'ended';
+    const isRepeated = course.last([code], atMs, ({ about }) => about.includes(node)) !== undefined;
+    const status = end.status ?? 0;
+    const isNotable = !isRepeated && (code === 'ended' || status !== 0);
+    course.add(
+      draft(milestone, code, isNotable ? WEIGHT.ended : WEIGHT.repeated, {
+        part: 'trigger',
+        about: [node],
+        values: end.why === undefined ? { node, status } : { node, why: end.why },
+        facts: [end.why === undefined ? { is: 'exited', node, status } : { is: 'down', node }],
+        causes: [course.latest(atMs, ({ planIndexes, about }) => planIndexes.length > 0 && about.includes(node))],
+      }),
+    );
+  }
+};
+
+/** Needs the steps of failovers. */
+export const addRoleSteps = (course: Course): void => {
+  for (const role of course.all('role')) {
+    const { node, atMs, isPrimary } = role;
+    const before = course.stateAt(node, justBefore(atMs));
+    // Of several changes at one instant, only the last is seen from outside.
+    if (before === undefined || course.stateAt(node, atMs) !== role) continue;
+    if (before.kind === 'ended') course.add(restarted(course, role, before.atMs));
+    else if (before.kind !== 'role' || before.isPrimary === isPrimary) continue;
+    else if (isPrimary) course.add(promoted(course, role, before.primary));
+    else if (course.latest(atMs, ({ part }) => part === 'trigger') !== undefined) course.add(demoted(course, role));
+  }
+};
+
+const roleFact = ({ node, isPrimary, primary }: Role): StepFact =>
+  isPrimary ? { is: 'primary', node } : { is: 'replica', node, of: primary };
+
+/** The promotion that replaced a node, unless that node has been promoted since. */
+export const replacementOf = (course: Course, node: string, atMs: number): Draft | undefined => {
+  const last = course.last(['promoted'], atMs, ({ about }) => about.includes(node));
+  return last?.about[0] === node ? undefined : last;
+};
+
+const restarted = (course: Course, role: Role, endedMs: number): Draft => {
+  const { node, atMs, isPrimary, primary, isEmpty } = role;
+  const successor = isPrimary && !course.isCluster ? replacementOf(course, node, atMs) : undefined;
+  const [rival = node] = successor?.about ?? [];
+  const hasRival = rival !== node && course.roleAt(rival, atMs)?.isPrimary === true;
+  const code = !isPrimary ? 'back.replica' : hasRival ? 'back.rival' : isEmpty ? 'back.empty' : 'back.primary';
+  const downMs = atMs - endedMs;
+  const isRepeated = course.last([code], atMs, ({ about }) => about.includes(node)) !== undefined;
+  return draft(role, code, isRepeated ? WEIGHT.repeated : code === 'back.empty' ? WEIGHT.emptyPrimary : WEIGHT.back, {
+    about: [node],
+    values: { node, downMs, ...(hasRival ? { other: rival } : {}), ...(primary === null ? {} : { other: primary }) },
+    facts: [
+      roleFact(role),
+      { is: 'restarted', node, downMs },
+      ...(hasRival ? [{ is: 'primary', node: rival } as const] : []),
+      ...(code === 'back.empty' ? [{ is: 'empty', node } as const] : []),
+    ],
+    causes: [course.triggerOf(node, endedMs)],
+  });
+};
+
+const promoted = (course: Course, role: Role, old: string | null): Draft => {
+  const { node, atMs } = role;
+  const isRecent = (step: Draft, withinMs: number): boolean => atMs - step.atMs <= withinMs;
+  const order = course.last(
+    ['promote', 'operated', 'command'],
+    atMs,
+    (step) => isRecent(step, ORDER_MS) && (step.about.includes(node) || step.about.includes(old ?? node)),
+  );
+  const election = course.last(
+    ['elected', 'forced'],
+    atMs,
+    (step) => isRecent(step, FAILOVER_MS) && (!course.isCluster || step.about[0] === node),
+  );
+  if (course.isCluster && election === undefined)
+    return draft(role, 'detached', WEIGHT.repeated, {
+      about: [node],
+      values: { node },
+      facts: [roleFact(role), { is: 'replica', node, of: old, atMs: justBefore(atMs) }],
+      causes: [order ?? course.triggerOf(node, atMs)],
+    });
+  const isOrdered = order !== undefined && order.atMs >= (election?.atMs ?? 0);
+  const causes = isOrdered
+    ? [
+        order,
+        old === null ? undefined : course.triggersAt(atMs).find((step) => step !== order && step.about.includes(old)),
+      ]
+    : [election ?? course.triggerOf(old ?? node, atMs)];
+  const { code, facts } = old === null ? { code: 'promoted.alone' as const, facts: [] } : succession(course, role, old);
+  return draft(role, code, WEIGHT.promoted, {
+    about: old === null ? [node] : [node, old],
+    values: old === null ? { node } : { node, other: old },
+    tone: code.startsWith('promoted.rival') ? 'outage' : 'plain',
+    facts: [roleFact(role), { is: 'replica', node, of: old, atMs: justBefore(atMs) }, ...facts],
+    causes,
+  });
+};
+
+/** The old primary may be down, paused, or unaware. One that steps down immediately is no rival. */
+const succession = (
+  course: Course,
+  { node, atMs }: Role,
+  old: string,
+): { readonly code: StepCode; readonly facts: readonly StepFact[] } => {
+  const isPrimaryAt = (ms: number): boolean => course.roleAt(old, ms)?.isPrimary === true;
+  if (!isPrimaryAt(atMs) || !isPrimaryAt(atMs + ORDER_MS)) return { code: 'promoted', facts: [] };
+  const rival: StepFact = { is: 'primary', node: old };
+  if (course.isPaused(old, atMs)) return { code: 'promoted.paused', facts: [rival, { is: 'paused', node: old }] };
+  if (course.isCluster) return { code: 'promoted.rival.slots', facts: [rival, { is: 'sameSlots', node, other: old }] };
+  const primaries = course.primariesAt(atMs);
+  return primaries.length === 2
+    ? { code: 'promoted.rival.two', facts: [rival, deployedAt(course, atMs)] }
+    : { code: 'promoted.rival', facts: [rival] };
+};
+
+export const deployedAt = (course: Course, atMs: number): StepFact & { readonly is: 'deployed' } => ({
+  is: 'deployed',
+  primaries: course.primariesAt(atMs),
+  replicas: course.dataNodes.filter((node) => course.roleAt(node, atMs)?.isPrimary === false).length,
+  sentinels: course.sentinels.filter((node) => course.isUp(node, atMs)).length,
+});
+
+const demoted = (course: Course, role: Role): Draft => {
+  const { node, atMs, primary } = role;
+  const promotion = replacementOf(course, node, atMs);
+  const since = promotion?.atMs ?? atMs - ORDER_MS;
+  const isAbout = (step: Draft): boolean => step.atMs >= since && step.about.includes(node);
+  return draft(role, 'demoted', WEIGHT.demoted, {
+    about: [node],
+    values: { node, other: primary ?? phrase('found.nobody') },
+    facts: [{ is: 'primary', node, atMs: justBefore(atMs) }, roleFact(role)],
+    causes: [
+      promotion,
+      course.last(['healed', 'resumed', 'back'], atMs, isAbout),
+      course.last(['follow', 'command'], atMs, (step) => isAbout(step) && atMs - step.atMs <= ORDER_MS),
+    ],
+  });
+};
+
+/** Syncs after the first trigger, and loops of syncs. */
+export const addSyncSteps = (course: Course): void => {
+  for (const milestone of course.all('synced')) {
+    const { node, atMs, isFull } = milestone;
+    const trigger = course.triggerOf(node, atMs) ?? course.latest(atMs, ({ part }) => part === 'trigger');
+    const code = isFull ? 'fullSync' : 'partialSync';
+    if (trigger === undefined) continue;
+    const isRepeated = course.last([code], atMs, ({ about }) => about.includes(node)) !== undefined;
+    course.add(
+      draft(milestone, code, isRepeated ? WEIGHT.repeated : WEIGHT[code], {
+        about: [node],
+        values: { node },
+        facts: [{ is: 'synced', node, isFull }],
+        causes: [trigger],
+      }),
+    );
+  }
+  const { loops = [], interruptions = [] } = course.report.outcome?.size ?? {};
+  for (const loop of loops) {
+    const { node } = loop;
+    const first = interruptions.find((one) => one.node === node);
+    course.add(
+      draft({ atMs: course.endMs }, 'loop', WEIGHT.promoted, {
+        part: 'blocker',
+        tone: 'outage',
+        about: [node],
+        values: { loop: loopPhrase(loop) },
+        facts: [{ is: 'unsynced', node }],
+        causes: [course.triggerOf(node, first?.atMs ?? course.endMs)],
+      }),
+    );
+  }
+};
+
+/** The first slot and the first redirections of each slot migration. */
+export const addMigrationSteps = (course: Course): void => {
+  for (const milestone of course.all('migrating')) {
+    const { node, slot, atMs } = milestone;
+    const isRepeated = course.last(['migrating'], atMs) !== undefined;
+    course.add(
+      draft(milestone, 'migrating', isRepeated ? WEIGHT.repeated : WEIGHT.migrating, {
+        about: [node],
+        values: { node, slot },
+        facts: [{ is: 'migrating', node, slot }],
+        causes: [course.last(['moveSlots', 'fixSlots'], atMs)],
+      }),
+    );
+  }
+  for (const move of course.steps.filter(({ code }) => code === 'moveSlots'))
+    for (const error of ['ASK', 'MOVED'] as const) {
+      const reply = course.all(error).find(({ node, atMs }) => atMs > move.atMs && move.about.includes(node));
+      if (reply === undefined || course.steps.some(({ event }) => event === reply.event)) continue;
+      const { node } = reply;
+      const facts: readonly StepFact[] = [{ is: 'replied', node, error }];
+      const code = error === 'ASK' ? 'ask' : 'moved';
+      const weight = course.last([code], reply.atMs) === undefined ? WEIGHT.redirected : WEIGHT.repeated;
+      course.add(draft(reply, code, weight, { about: [node], values: { node }, facts, causes: [move] }));
+    }
+};

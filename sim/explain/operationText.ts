@@ -1,0 +1,13 @@
+/** An operation of a built-in client as the Redis command that it sent. Reports and traces store the workload's name. */
+
+const COMMANDS: Readonly<Record<string, string>> = {
+  setAdd: 'SADD',
+  register: 'SET',
+  read: 'GET',
+  write: 'SET',
+  add: 'SADD',
+};
+
+/** `setAdd set:C1 C1:7` becomes `SADD set:C1 C1:7`. Anything else, such as an application's command, stays as it is. */
+export const operationText = (operation: string): string =>
+  operation.replace(/^\w+(?= )/, (name) => (Object.hasOwn(COMMANDS, name) ? (COMMANDS[name] ?? name) : name));

@@ -1,0 +1,175 @@
+/** How the deployment began, the outages of each group of clients, and how the run ended. All from the run's outcome. */
+import { worstGroup } from '../outcome/availability.ts';
+import type { ClientGroup, Span } from '../outcome/outcome.ts';
+import { LATE_MS, endOf } from '../outcome/spans.ts';
+import type { RunReport } from '../report.ts';
+import { type Phrase, phrase } from '../text/phrase.ts';
+import type { StepCode } from '../text/stepPhrases.ts';
+import { loopPhrase } from '../text/wording.ts';
+import { type Course, isOneOf } from './course.ts';
+import { anomaliesOf } from './dataSteps.ts';
+import { deployedAt } from './nodeSteps.ts';
+import { type Draft, type StepFact, draft } from './step.ts';
+
+const WEIGHT = { always: 100, stuck: 95, served: 78, further: 48, begun: 28 } as const;
+/** The story begins this long before its first step. */
+const LEAD_MS = 2000;
+/** Servers without data have started by then. */
+const STARTED_MS = 100;
+/** Steps of no more weight, such as those of the setup, may come before the beginning. */
+const MINOR = 20;
+/** Only the longest outages of a group become steps. */
+const OUTAGES_MAX = 6;
+/** Clients find a repaired deployment within this time. */
+const RECOVERY_MS = 15_000;
+/** They say only that there was no reply. */
+const SILENCES: readonly string[] = ['timeout', 'disconnected'];
+
+export const beginning = (course: Course): Draft => {
+  const firstMs = Math.min(
+    course.endMs,
+    ...course.steps.filter(({ weight }) => weight > MINOR).map(({ atMs }) => atMs),
+  );
+  const atMs = Math.min(Math.max(firstMs - LEAD_MS, firstMs / 2, STARTED_MS), course.endMs / 2);
+  const deployed = deployedAt(course, atMs);
+  const { primaries, replicas, sentinels } = deployed;
+  const codes: readonly (readonly [boolean, StepCode])[] = [
+    [primaries.length === 0, 'begins.none'],
+    [primaries.length > 1, 'begins.several'],
+    [sentinels > 0, 'begins.watched'],
+    [replicas === 0, 'begins.alone'],
+  ];
+  return draft({ atMs }, codes.find(([applies]) => applies)?.[1] ?? 'begins', WEIGHT.always, {
+    about: primaries,
+    values: { primaries, replicas, sentinels },
+    facts: [deployed],
+  });
+};
+
+/** The members of a group that are not availability probes. */
+const clientsOf = ({ clients = [], apps = [] }: RunReport, { members }: ClientGroup): readonly string[] =>
+  members.filter((member) => [...clients, ...apps].some(({ name }) => name === member));
+
+/** Returns the ends of outages. The first is the longest of the group that the deployment's downtime is taken from. */
+export const addOutageSteps = (course: Course): readonly Draft[] => {
+  const groups = course.report.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
+  const worst = worstGroup(groups);
+  const lengthOf = (span: Span): number => endOf(span) - span.fromMs;
+  const told: Span[] = [];
+  const isLike = (one: Span, other: Span): boolean =>
+    Math.abs(one.fromMs - other.fromMs) < LATE_MS &&
+    (one.toMs === other.toMs || Math.abs(endOf(one) - endOf(other)) < LATE_MS);
+  return [...groups]
+    .sort((left, right) => Number(right === worst) - Number(left === worst))
+    .flatMap((group) =>
+      group.outages
+        .filter((span) => lengthOf(span) >= LATE_MS && !told.some((other) => isLike(span, other)))
+        .sort((left, right) => Math.min(course.endMs, lengthOf(right)) - Math.min(course.endMs, lengthOf(left)))
+        .slice(0, OUTAGES_MAX)
+        .map((span, rank) => {
+          told.push(span);
+          return addOutage(course, group, span, rank === 0 && (group === worst || group.discarded.length === 0));
+        }),
+    );
+};
+
+const addOutage = (course: Course, group: ClientGroup, { fromMs, toMs }: Span, isMain: boolean): Draft => {
+  const clients = clientsOf(course.report, group);
+  const who = clients.length > 0 ? clients : phrase('group.zone', { name: group.name });
+  const outage: StepFact = { is: 'outage', group: group.name, clients, fromMs, toMs };
+  const atMs = toMs ?? course.endMs;
+  const blockers = course.steps.filter(
+    (step) =>
+      step.part === 'blocker' &&
+      step.atMs <= atMs &&
+      (step.code === 'expired' ? toMs === null : (course.untilMs.get(step) ?? step.atMs) >= fromMs),
+  );
+  // A client notices a fault with its next write, or has sent one just before it.
+  const triggers = course.triggersAt(fromMs + LATE_MS / 10).slice(0, 2);
+  const isWithin = (step: Draft): boolean => step.atMs >= fromMs - LATE_MS;
+  const repair = course.last(['back', 'healed', 'resumed', 'over', 'point', 'demoted', 'fixSlots'], atMs, isWithin);
+  const promotion = course.last(['promoted'], atMs, isWithin);
+  // After an unhindered failover, only a DNS record still has to change.
+  const isNeeded =
+    promotion === undefined || repair?.code === 'point' || (blockers.length > 0 && repair?.code !== 'over');
+  const isRepaired = isNeeded && repair !== undefined && atMs - repair.atMs <= RECOVERY_MS;
+  const causes = [...triggers, ...blockers, promotion, isRepaired ? repair : undefined];
+  const hasDiscards = group.discarded.some((span) => span.fromMs < atMs && endOf(span) > fromMs);
+  const error = frequentError(course.report, clients);
+  const facts = error === null ? [outage] : [outage, { is: 'frequentError', clients, error } as const];
+  const how = phrase(hasDiscards ? 'story.how.discarded' : 'story.how.failed');
+  const values = { who, how: error === null ? how : phrase('story.how.error', { how, error }) };
+  const common = { about: clients, facts, causes };
+  if (!hasDiscards)
+    course.add(
+      draft({ atMs: fromMs }, 'outage', WEIGHT.begun, { ...common, tone: 'outage', values, causes: triggers }),
+    );
+  if (toMs !== null)
+    return course.add(
+      draft({ atMs }, 'served', isMain ? WEIGHT.served : WEIGHT.further, {
+        ...common,
+        tone: 'good',
+        values: { ...values, forMs: toMs - fromMs },
+      }),
+    );
+  const verdict = course.report.verdicts.find(({ name }) => name === 'service-restored');
+  const [loop] = course.report.outcome?.size?.loops ?? [];
+  const excuse = verdict?.excusePhrase ?? verdict?.excuse ?? (loop === undefined ? undefined : loopPhrase(loop));
+  return course.add(
+    draft({ atMs }, excuse === undefined ? 'stuck' : 'stuck.excused', WEIGHT.stuck, {
+      ...common,
+      part: excuse === undefined ? 'event' : 'blocker',
+      tone: 'outage',
+      values: { ...values, fromMs, ...(excuse === undefined ? {} : { excuse }) },
+    }),
+  );
+};
+
+/** The error that these clients got most often, unless that is the lack of a reply. */
+const frequentError = ({ clients = [], apps = [] }: RunReport, names: readonly string[]): string | null => {
+  const counts = new Map<string, number>();
+  for (const { name, errors } of [...clients, ...apps])
+    if (names.includes(name))
+      for (const [error, count] of Object.entries(errors)) counts.set(error, (counts.get(error) ?? 0) + count);
+  const [[error] = []] = [...counts].sort(([, left], [, right]) => right - left);
+  return error === undefined || SILENCES.includes(error) ? null : error;
+};
+
+/** The results of a run, each list with the most important first. */
+export interface Results {
+  readonly losses: readonly Draft[];
+  readonly anomalies: readonly Draft[];
+  readonly outages: readonly Draft[];
+}
+
+export const ending = (course: Course, { losses: [loss], anomalies: [anomaly], outages: [outage] }: Results): Draft => {
+  const { outcome, ledger } = course.report;
+  const { acknowledged, lost } = ledger;
+  const lineOf = (topic: string): Phrase | string =>
+    outcome?.summary.find((line) => line.topic === topic)?.phrase ?? '';
+  const isMeasured = outcome?.data.measured === true;
+  const isDown = outage !== undefined && isOneOf(outage, ['stuck']);
+  const codes: readonly (readonly [boolean, StepCode])[] = [
+    [outcome === undefined, 'ends.unjudged'],
+    [isMeasured && lost > 0, acknowledged === 1 ? 'ends.lost.only' : 'ends.lost'],
+    [anomaly !== undefined, 'ends.violated'],
+    [!isMeasured, 'ends.unmeasured'],
+  ];
+  const code = codes.find(([applies]) => applies)?.[1] ?? 'ends';
+  const check = anomaliesOf(course.report.verdicts)[0]?.name ?? '';
+  const harm = loss ?? anomaly;
+  // Of an outage that comes with a loss, only what began and prolonged it adds to the explanation.
+  const service =
+    harm === undefined || isDown ? [outage] : (outage?.causes.filter(({ part }) => part !== 'event') ?? []);
+  const lastEvent =
+    course.last(['promoted', 'loop'], course.endMs) ?? course.latest(course.endMs, ({ part }) => part === 'blocker');
+  return draft({ atMs: course.endMs }, code, WEIGHT.always, {
+    tone: lost > 0 || anomaly !== undefined ? 'loss' : isDown ? 'outage' : code === 'ends' ? 'good' : 'plain',
+    values: { lost, acknowledged, check, data: lineOf('data'), downtime: lineOf('downtime') },
+    facts: [
+      ...(isMeasured ? [{ is: 'ledger', acknowledged, lost } as const] : []),
+      ...(code === 'ends.violated' ? [{ is: 'violated', check } as const] : []),
+    ],
+    causes: harm === undefined && outage === undefined ? [lastEvent] : [harm, ...service],
+  });
+};

@@ -1,0 +1,135 @@
+/**
+ * The explanation of a run: its steps, each a sentence about one instant, and what led to each.
+ *
+ * Always holds: steps are sorted by time, a step's causes come before it, and every name and number in a sentence is
+ * part of one of its facts. `test/support/stepFacts.ts` checks the facts against the nodes.
+ */
+import type { Phrase } from '../text/phrase.ts';
+import type { StepCode } from '../text/stepPhrases.ts';
+
+/** `loss` marks lost or damaged data, and `outage` lost service. */
+export type StepTone = 'plain' | 'outage' | 'loss' | 'good';
+
+/** A value in a sentence. A number whose name ends in `Ms` is a time, and a list holds names. */
+export type StepValue = string | number | Phrase | readonly string[];
+
+/** One thing that a sentence asserts, named by `is`. It holds at the time of its step, or at `atMs` if that is set. */
+export type StepFact = { readonly atMs?: number } & (
+  | {
+      readonly is: 'running' | 'paused' | 'down' | 'primary' | 'empty' | 'tilted' | 'tooOld' | 'led' | 'unsynced';
+      readonly node: string;
+    }
+  | { readonly is: 'replica'; readonly node: string; readonly of: string | null }
+  | {
+      readonly is: 'deployed';
+      readonly primaries: readonly string[];
+      readonly replicas: number;
+      readonly sentinels: number;
+    }
+  | { readonly is: 'cut' | 'connected'; readonly left: readonly string[]; readonly right: readonly string[] }
+  | { readonly is: 'injected' | 'missed'; readonly planIndex: number; readonly nodes: readonly string[] }
+  | { readonly is: 'lasted'; readonly planIndex: number; readonly forMs: number }
+  | { readonly is: 'restarted'; readonly node: string; readonly downMs: number }
+  | { readonly is: 'exited'; readonly node: string; readonly status: number }
+  | { readonly is: 'suspects'; readonly node: string; readonly other: string; readonly timeoutMs?: number }
+  | { readonly is: 'unconfirmed'; readonly node: string; readonly other: string; readonly quorum?: number }
+  | {
+      readonly is: 'confirmed';
+      readonly node: string;
+      readonly other: string;
+      readonly agreeing?: number;
+      readonly of?: number;
+    }
+  | {
+      readonly is: 'elected' | 'notElected';
+      readonly node: string;
+      readonly votes: number;
+      readonly known: number;
+      readonly needed: number;
+    }
+  | { readonly is: 'forced' | 'candidate' | 'gaveUp' | 'delayed'; readonly node: string; readonly other: string }
+  | { readonly is: 'sameSlots'; readonly node: string; readonly other: string }
+  | { readonly is: 'noReplica' | 'noSentinel' | 'clusterDown'; readonly node: string }
+  | { readonly is: 'migrating'; readonly node: string; readonly slot: number }
+  | { readonly is: 'synced'; readonly node: string; readonly isFull: boolean }
+  | { readonly is: 'replied'; readonly node: string; readonly error: string }
+  | { readonly is: 'acknowledged'; readonly client: string; readonly operation: string }
+  | { readonly is: 'holds' | 'lacks'; readonly node: string; readonly writes: number }
+  | { readonly is: 'dropped'; readonly node: string; readonly writes: number; readonly sinceMs: number }
+  | { readonly is: 'lockHeld'; readonly key: string; readonly clients: readonly string[]; readonly forMs: number }
+  | {
+      readonly is: 'outage';
+      readonly group: string;
+      readonly clients: readonly string[];
+      readonly fromMs: number;
+      readonly toMs: number | null;
+    }
+  | { readonly is: 'frequentError'; readonly clients: readonly string[]; readonly error: string }
+  | { readonly is: 'certificatesExpired' }
+  | { readonly is: 'operated'; readonly node: string }
+  | { readonly is: 'violated'; readonly check: string }
+  | { readonly is: 'ledger'; readonly acknowledged: number; readonly lost: number }
+);
+
+/** One sentence of an explanation. */
+export interface ExplanationStep {
+  /** The simulated time that the sentence is about. */
+  readonly atMs: number;
+  /** The ID of its trace event, or 0 if it has none. */
+  readonly event: number;
+  /** The kind of sentence. `values` fills it in. */
+  readonly code: string;
+  readonly values: Readonly<Record<string, StepValue>>;
+  /** The sentence and its reason, in English. */
+  readonly text: string;
+  /** What the sentence asserts. */
+  readonly facts: readonly StepFact[];
+  /** A `trigger` disturbed the deployment, and a `blocker` kept it from recovering. */
+  readonly part: 'trigger' | 'blocker' | 'event';
+  readonly tone: StepTone;
+  /** Its importance, from 0 to 100. A summary keeps the steps with the highest. */
+  readonly weight: number;
+  /** The nodes and clients that it is about. */
+  readonly about: readonly string[];
+  /** The steps of the plan that it reports, as indexes. */
+  readonly planIndexes: readonly number[];
+  /** The steps that led to it, as indexes. */
+  readonly causes: readonly number[];
+}
+
+/** What happened in a run, and why. */
+export interface RunExplanation {
+  /** Sorted by time. The last one states the outcome. */
+  readonly steps: readonly ExplanationStep[];
+  /** The chain of at most seven steps that led to the outcome, as indexes. */
+  readonly why: readonly number[];
+}
+
+/** A step before it has its place among the others. */
+export interface Draft extends Omit<ExplanationStep, 'code' | 'text' | 'causes'> {
+  readonly code: StepCode;
+  readonly causes: readonly Draft[];
+}
+
+export const draft = (
+  { atMs, event = 0 }: { readonly atMs: number; readonly event?: number },
+  code: StepCode,
+  weight: number,
+  rest: Partial<Omit<Draft, 'causes'>> & { readonly causes?: readonly (Draft | undefined)[] },
+): Draft => ({
+  atMs,
+  event,
+  code,
+  weight,
+  values: {},
+  facts: [],
+  part: 'event',
+  tone: 'plain',
+  about: [],
+  planIndexes: [],
+  ...rest,
+  causes: (rest.causes ?? []).filter((cause) => cause !== undefined),
+});
+
+/** The last microsecond before a time. */
+export const justBefore = (atMs: number): number => atMs - 0.001;

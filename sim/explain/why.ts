@@ -1,0 +1,45 @@
+/** Why a step happened: a short chain from the trigger to that step. The terminal and the web UI both show it. */
+import { groupBy } from '../groupBy.ts';
+import type { ExplanationStep } from './step.ts';
+
+export const CHAIN_MAX = 7;
+
+/** The indexes of all steps that led to one, in the order of time. */
+export const ancestorsOf = (steps: readonly ExplanationStep[], index: number): readonly number[] => {
+  const found = new Set(steps[index]?.causes);
+  for (const cause of found) for (const earlier of steps[cause]?.causes ?? []) found.add(earlier);
+  return [...found].sort((left, right) => left - right);
+};
+
+/** Only the first of several steps that say the same, such as one failed election after another. */
+export const withoutRepeats = (steps: readonly ExplanationStep[], indexes: readonly number[]): readonly number[] => {
+  const keyOf = (index: number): string => {
+    const { code, values, about, planIndexes, part } = steps[index] as ExplanationStep;
+    if (part === 'blocker') return code;
+    return planIndexes.length > 0 ? `#${index}` : `${code} ${String(values['other'] ?? about[0])}`;
+  };
+  return groupBy(indexes, keyOf).map(([first]) => first);
+};
+
+/** Triggers rank above all events, until a chain has this many. */
+const TRIGGERS_MAX = 2;
+
+/**
+ * The chain that ends with a step, as indexes. If there are too many causes, it keeps the first triggers, the blockers,
+ * and then the most important events. The last step of a run only sums up, so it is not part of its own chain.
+ */
+export const whyOf = (steps: readonly ExplanationStep[], index: number): readonly number[] => {
+  const own = index === steps.length - 1 ? [] : [index];
+  const direct = own.length === 0 ? (steps[index]?.causes ?? []) : [];
+  const causes = withoutRepeats(steps, ancestorsOf(steps, index));
+  const triggers = causes.filter((cause) => steps[cause]?.part === 'trigger').slice(0, TRIGGERS_MAX);
+  const rankOf = (cause: number): number => {
+    const { part, weight } = steps[cause] as ExplanationStep;
+    const isResult = direct.includes(cause) && part === 'event';
+    return weight + (triggers.includes(cause) || isResult ? 200 : part === 'blocker' ? 100 : 0);
+  };
+  const kept = [...causes]
+    .sort((left, right) => rankOf(right) - rankOf(left) || left - right)
+    .slice(0, CHAIN_MAX - own.length);
+  return [...kept.sort((left, right) => left - right), ...own];
+};

@@ -1,0 +1,302 @@
+/**
+ * Checks the facts of a run's explanation. The run is repeated, stopped at the instant of each fact, and its nodes and
+ * clients are inspected there.
+ */
+import type { ClusterNode } from '../../engine/cluster/clusterNode.ts';
+import { SetValue } from '../../engine/keyspace/setValue.ts';
+import { type Operation, describeOperation } from '../../sim/client/history.ts';
+import type { ExplanationStep, StepFact } from '../../sim/explain/step.ts';
+import { expandScenario } from '../../sim/fault/expandPlan.ts';
+import type { RunReport } from '../../sim/report.ts';
+import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { STEPS } from '../../sim/text/stepPhrases.ts';
+import { LiveNodes } from './liveNodes.ts';
+
+const micros = (ms: number): number => Math.round(ms * 1000);
+
+/** What was seen before the instant of a fact: one microsecond, unless the fact says when. */
+interface Before {
+  readonly held: readonly Operation[];
+  readonly errors: number;
+  readonly starts: number;
+}
+
+interface Seen {
+  readonly nodes: LiveNodes;
+  readonly report: RunReport;
+  readonly before: Before;
+  /** The lost writes among the operations so far. */
+  lost(): readonly Operation[];
+}
+
+type Checks = { readonly [Is in StepFact['is']]: (fact: StepFact & { readonly is: Is }, seen: Seen) => boolean };
+
+const isPrimary = (nodes: LiveNodes, node: string): boolean => {
+  const server = nodes.server(node);
+  return server !== null && (nodes.cluster(node)?.myself.isPrimary ?? server.replicaSide.primary === null);
+};
+
+const follows = (nodes: LiveNodes, node: string, other: string | null): boolean => {
+  const primary = nodes.server(node)?.replicaSide.primary ?? null;
+  if (primary === null || other === null) return nodes.server(node) !== null && !isPrimary(nodes, node);
+  return nodes.isAt(other, primary.host, primary.port);
+};
+
+const peerOf = (nodes: LiveNodes, node: string, other: string): readonly ClusterNode[] =>
+  [...(nodes.cluster(node)?.nodes.values() ?? [])].filter(
+    ({ ip, port, hasNoAddress, isMyself }) => !isMyself && (hasNoAddress || nodes.isAt(other, ip, port)),
+  );
+
+const has = (nodes: LiveNodes, node: string, { key, token }: Operation): boolean => {
+  const value = nodes.server(node)?.keyspace.database(0).peek(key)?.value;
+  return value instanceof SetValue ? value.has(token) : value === token;
+};
+
+/** Only a member of a set shows whether a node has a write: a later write replaces the value of a register. */
+const isCount = (writes: number, sure: readonly Operation[], lost: readonly Operation[]): boolean => {
+  const members = sure.filter(({ kind }) => kind === 'setAdd').length;
+  return writes > 0 && members <= writes && writes <= members + lost.filter(({ kind }) => kind !== 'setAdd').length;
+};
+
+/** The voters' own logs show the votes. A candidate may not have received them all. */
+const isTally = (
+  { is, node, votes, known, needed }: StepFact & { is: 'elected' | 'notElected' },
+  { nodes }: Seen,
+): boolean => {
+  const [cluster, watched] = [nodes.cluster(node), nodes.watched(node)];
+  const vote =
+    cluster === null
+      ? `+vote-for-leader ${nodes.sentinel(node)?.id} `
+      : `Failover auth granted to ${cluster.myself.name} for epoch`;
+  const voters = new Set(nodes.log.filter(({ text }) => text.includes(vote)).map((line) => line.node)).size;
+  // A plan can kill a node at the instant of its election. Then only the logs are left.
+  const isGone = nodes.process(node).state === 'dead';
+  if (isGone) return nodes.hasLogged(node, /\+elected-leader|election won/) && votes >= needed;
+  const all = cluster?.size ?? (watched?.sentinels.size ?? NaN) + 1;
+  return (
+    votes <= voters &&
+    known === all &&
+    needed === Math.max(Math.floor(all / 2) + 1, watched?.options.quorum ?? 0) &&
+    votes >= needed === (is === 'elected') &&
+    nodes.hasLogged(node, is === 'elected' ? /\+elected-leader|election won/ : /abort-not-elected/)
+  );
+};
+
+const isOutage = (
+  { group: name, clients, fromMs, toMs }: StepFact & { is: 'outage' },
+  { nodes, report }: Seen,
+): boolean => {
+  const group = report.outcome?.availability.groups.find((one) => one.name === name);
+  if (group?.outages.some((span) => span.fromMs === fromMs && span.toMs === toMs) !== true) return false;
+  const probes = nodes.world.probes.filter(({ spec }) => group.members.includes(spec.name));
+  const acknowledgements = probes.map(({ acknowledged }) => acknowledged.completedAt);
+  const isServed = (times: readonly number[]): boolean =>
+    times.some((at) => at > micros(fromMs + 100) && at < micros((toMs ?? Infinity) - 1000));
+  // The probes of a cluster, one for each shard, can fail in turns. A loop's next outage may lie beyond the run.
+  const isLoop = toMs === null && (report.outcome?.size?.loops.length ?? 0) > 0;
+  const isInterrupted = probes.length !== 1 || isLoop || group.discarded.length > 0 || !acknowledgements.some(isServed);
+  const isOver =
+    probes.length === 0 ||
+    nodes.now !== micros(toMs ?? -1) ||
+    acknowledgements.some((times) => times.includes(nodes.now));
+  return clients.every((client) => group.members.includes(client)) && isInterrupted && isOver;
+};
+
+const CHECKS: Checks = {
+  running: ({ node }, { nodes }) => nodes.process(node).state === 'running',
+  paused: ({ node }, { nodes }) => nodes.process(node).state === 'paused',
+  down: ({ node }, { nodes, before }) =>
+    nodes.process(node).state === 'dead' || nodes.process(node).starts > before.starts,
+  primary: ({ node }, { nodes }) => isPrimary(nodes, node),
+  replica: ({ node, of }, { nodes }) => follows(nodes, node, of),
+  empty: ({ node }, { nodes }) => nodes.server(node)?.keyspace.size === 0,
+  deployed: ({ primaries, replicas, sentinels }, { nodes }) => {
+    const servers = nodes.world.views.map(({ name }) => name).filter((name) => nodes.server(name) !== null);
+    return (
+      servers
+        .filter((name) => isPrimary(nodes, name))
+        .sort()
+        .join() === [...primaries].sort().join() &&
+      servers.length - primaries.length === replicas &&
+      nodes.world.sentinels.filter(({ name }) => nodes.sentinel(name) !== null).length === sentinels
+    );
+  },
+  cut: ({ left, right }, { nodes }) =>
+    left.every((one) => right.every((other) => nodes.machine(one).stack.isCutFrom(nodes.machine(other).stack))),
+  connected: ({ left, right }, { nodes }) =>
+    left.every((one) => right.every((other) => !nodes.machine(one).stack.isCutFrom(nodes.machine(other).stack))),
+  injected: ({ planIndex, nodes: names }, { nodes }) => {
+    const { atMs, resolved } = nodes.world.plan.reports()[planIndex] ?? {};
+    return micros(atMs ?? -1) === nodes.now && names.every((name) => resolved?.split(' ').includes(name));
+  },
+  missed: ({ planIndex }, { nodes }) => {
+    const { atMs, resolved } = nodes.world.plan.reports()[planIndex] ?? {};
+    return micros(atMs ?? -1) === nodes.now && resolved === null;
+  },
+  lasted: ({ planIndex, forMs }, { nodes }) => {
+    const step = (nodes.world.plan as unknown as { steps: { atMicros: number; undo: unknown }[] }).steps[planIndex];
+    return step?.undo === null && nodes.now - step.atMicros === micros(forMs);
+  },
+  restarted: ({ node, downMs }, { nodes }) => {
+    const { startedAt, starts } = nodes.process(node);
+    const from = nodes.now - micros(downMs);
+    const isQuiet = !nodes.log.some(
+      (line) => line.node === node && line.at > from && /Ready to accept/.test(line.text) && line.at < startedAt,
+    );
+    return starts > 1 && startedAt >= from && isQuiet;
+  },
+  exited: ({ node, status }, { nodes }) => {
+    const { lastEnd } = nodes.process(node);
+    return lastEnd?.kind === 'exit' && lastEnd.status === status;
+  },
+  suspects: ({ node, other, timeoutMs }, { nodes }) => {
+    const watched = nodes.watched(node, other);
+    if (watched === undefined) return peerOf(nodes, node, other).some(({ isPfail, isFail }) => isPfail || isFail);
+    return watched.isSdown && (timeoutMs === undefined || timeoutMs === watched.downAfterMs);
+  },
+  confirmed: ({ node, other, agreeing, of }, { nodes }) => {
+    const watched = nodes.watched(node, other);
+    if (watched !== undefined)
+      return watched.isOdown && nodes.hasLogged(node, new RegExp(`#quorum ${agreeing}/${of}$`));
+    const isMajority = of === undefined || (of === nodes.cluster(node)?.size && (agreeing ?? 0) * 2 > of);
+    return isMajority && peerOf(nodes, node, other).some(({ isFail }) => isFail);
+  },
+  unconfirmed: ({ node, other, quorum }, { nodes }) => {
+    const watched = nodes.watched(node, other);
+    if (watched === undefined) return peerOf(nodes, node, other).some(({ isFail }) => !isFail);
+    return !watched.isOdown && watched.options.quorum === quorum;
+  },
+  elected: isTally,
+  notElected: isTally,
+  forced: ({ node }, { nodes }) =>
+    nodes.watched(node)?.isForced === true || nodes.hasLogged(node, /Taking over|takeover/i),
+  candidate: ({ node }, { nodes }) => nodes.hasLogged(node, /Starting a failover election/),
+  gaveUp: ({ node, other }, { nodes }) =>
+    nodes.watched(node, other) !== undefined && nodes.hasLogged(node, /-failover-abort/),
+  led: ({ node }, { nodes }) =>
+    /elected-leader/.test(
+      nodes.log.findLast((line) => line.node === node && /elected-leader|failover-(?:end|abort)/.test(line.text))
+        ?.text ?? '',
+    ),
+  delayed: ({ node, other }, { nodes }) => {
+    const watched = nodes.watched(node, other);
+    const sinceMs = (nodes.sentinel(node)?.nowMs ?? NaN) - (watched?.failoverStartMs ?? NaN);
+    return watched?.isOdown === true && sinceMs < 2 * watched.options.failoverTimeoutMs;
+  },
+  tilted: ({ node }, { nodes }) => nodes.sentinel(node)?.isTilted === true,
+  tooOld: ({ node }, { nodes }) => {
+    const server = nodes.server(node);
+    const factor = server?.config.number('cluster-replica-validity-factor') ?? 0;
+    return factor > 0 && (server?.replicaSide.dataAgeMs ?? 0) > factor * (nodes.cluster(node)?.nodeTimeoutMs ?? 0);
+  },
+  sameSlots: ({ node, other }, { nodes }) =>
+    Array.from({ length: 16_384 }, (_, slot) => slot).some((slot) =>
+      [node, other].every((name) => nodes.cluster(name)?.myself.slots.has(slot)),
+    ),
+  noReplica: ({ node }, { nodes }) =>
+    nodes.world.views.every(
+      ({ name }) => nodes.server(name) === null || isPrimary(nodes, name) || !follows(nodes, name, node),
+    ),
+  noSentinel: (_, { nodes }) => nodes.world.sentinels.every(({ name }) => nodes.sentinel(name) === null),
+  clusterDown: ({ node }, { nodes }) => nodes.cluster(node)?.isOk === false,
+  migrating: ({ node, slot }, { nodes }) => nodes.cluster(node)?.migratingTo.has(slot) === true,
+  synced: ({ node, isFull }, { nodes }) =>
+    nodes.hasLogged(node, isFull ? /Finished with success/ : /Successful partial/),
+  unsynced: ({ node }, { nodes }) =>
+    nodes.process(node).starts > 2 ||
+    nodes.log.filter((line) => line.node === node && /Full resync/.test(line.text)).length > 2,
+  replied: ({ node, error }, { nodes, before }) =>
+    (nodes.server(node)?.state.errors.get(error as never) ?? 0) > before.errors,
+  acknowledged: ({ client, operation }, { nodes, lost }) =>
+    lost().some(
+      (one) => one.client === client && describeOperation(one) === operation && one.completedAt === nodes.now,
+    ),
+  holds: ({ node, writes }, { nodes, lost }) =>
+    isCount(
+      writes,
+      lost().filter((one) => has(nodes, node, one)),
+      lost(),
+    ),
+  lacks: ({ node, writes }, { nodes, lost }) => lost().filter((one) => !has(nodes, node, one)).length >= writes,
+  dropped: ({ node, writes }, { nodes, lost, before }) =>
+    isCount(
+      writes,
+      before.held.filter((one) => !has(nodes, node, one)),
+      lost(),
+    ),
+  lockHeld: ({ key, clients, forMs }, { nodes }) =>
+    new Set(clients).size === 2 &&
+    clients.every((client) => {
+      const last = nodes.world.history.calls.findLast(
+        (call) => call.client === client && call.key === key && call.what === 'acquire' && call.result !== null,
+      );
+      return last?.outcome === 'ok' && last.invokedAt + micros(last.leaseMs) >= nodes.now + micros(forMs);
+    }),
+  outage: isOutage,
+  frequentError: ({ clients, error }, { report }) =>
+    [...(report.clients ?? []), ...(report.apps ?? [])].some(
+      ({ name, errors }) => clients.includes(name) && error in errors,
+    ),
+  certificatesExpired: (_, { nodes }) => nodes.world.network.certificatesEndMicros === nodes.now,
+  operated: ({ node }, { nodes }) =>
+    nodes.world.reconciler
+      ?.report()
+      .actions.some(({ pod, atMs }) => pod === node && Math.abs(micros(atMs) - nodes.now) < 1000) === true,
+  violated: ({ check }, { report }) =>
+    report.verdicts.some(({ name, verdict }) => name === check && verdict === 'violated'),
+  ledger: ({ acknowledged, lost }, seen) =>
+    acknowledged === seen.report.ledger.acknowledged &&
+    lost === (seen.report.outcome?.data.measured === true ? seen.report.outcome.data.value.writes : NaN),
+};
+
+/** Values that quote the plan or the report, and assert nothing of their own. */
+const QUOTED: readonly string[] = ['what', 'outcome', 'command', 'detail', 'excuse', 'rule'];
+
+/** The names and numbers that a sentence shows, but that none of its facts has. */
+const unbacked = ({ code, values, facts }: ExplanationStep): readonly string[] => {
+  const templates: Readonly<Record<string, string>> = STEPS;
+  const template = `${templates[`story.${code}`]} ${templates[`story.${code}.why`]}`;
+  const known = new Set<unknown>(
+    facts.flatMap((fact) => [
+      ...Object.values(fact).flat(),
+      fact.is === 'outage' ? (fact.toMs ?? 0) - fact.fromMs : null,
+    ]),
+  );
+  return Object.entries(values)
+    .filter(([name]) => new RegExp(`\\{${name}[,}]`).test(template) && !QUOTED.includes(name))
+    .flatMap(([, value]) => [value].flat())
+    .filter((value) => typeof value !== 'object' && !known.has(value))
+    .map(String);
+};
+
+/** One line for each fact that does not hold, and for each value of a sentence that no fact backs. */
+export const falseSteps = (scenario: ResolvedScenario, report: RunReport): readonly string[] => {
+  const steps = report.explanation?.steps ?? [];
+  const nodes = new LiveNodes(expandScenario(scenario, report.seed), report.seed);
+  const keys = new Set(report.ledger.lostWrites.map(({ client, operation }) => `${client} ${operation}`));
+  const lost = (): readonly Operation[] =>
+    nodes.world.history.operations.filter((one) => keys.has(`${one.client} ${describeOperation(one)}`));
+  const problems = steps.flatMap((step) => unbacked(step).map((value) => `${step.text} No fact has ${value}.`));
+  const asserted = steps.flatMap((step) =>
+    step.facts.map((fact) => {
+      const at = micros(fact.atMs ?? step.atMs);
+      return { step, fact, at, since: fact.is === 'dropped' ? micros(fact.sinceMs) : at - 1 };
+    }),
+  );
+  const before = new Map<StepFact, Before>();
+  for (const at of [...new Set(asserted.flatMap((one) => [one.since, one.at]))].sort((left, right) => left - right)) {
+    nodes.advance(Math.max(0, at));
+    for (const { fact } of asserted.filter((one) => one.since === at))
+      before.set(fact, {
+        held: fact.is === 'dropped' ? lost().filter((one) => has(nodes, fact.node, one)) : [],
+        errors: fact.is === 'replied' ? (nodes.server(fact.node)?.state.errors.get(fact.error as never) ?? 0) : 0,
+        starts: fact.is === 'down' ? nodes.process(fact.node).starts : 0,
+      });
+    for (const { step, fact } of asserted.filter((one) => one.at === at)) {
+      const check = CHECKS[fact.is] as (fact: StepFact, seen: Seen) => boolean;
+      if (!check(fact, { nodes, report, lost, before: before.get(fact) as Before }))
+        problems.push(`${step.atMs} ms: ${step.text} False: ${JSON.stringify(fact)}`);
+    }
+  }
+  return problems;
+};

@@ -1,0 +1,61 @@
+/** The chain that answers "Why?" for a moment of the story, a record, or the run as a whole. */
+import { lastCopyOf } from '../../../sim/explain/dataSteps.ts';
+import type { ExplanationStep } from '../../../sim/explain/step.ts';
+import { whyOf } from '../../../sim/explain/why.ts';
+import type { LostWrite } from '../../../sim/report.ts';
+import type { MomentKind } from '../moments.ts';
+import { momentOf } from './story.ts';
+import type { StoryMoment, StorySource } from './storyMoment.ts';
+
+/** Several nodes make such a decision, and the explanation has a step for one of them. */
+const RELATED: Partial<Record<MomentKind, RegExp>> = {
+  odown: /^agreed/,
+  fail: /^failed/,
+  vote: /^(?:elected|notElected|forced)/,
+  election: /^(?:elected|notElected)/,
+  switch: /^promoted/,
+};
+const RELATED_MS = 12_000;
+
+const stepsOf = ({ report }: StorySource): readonly ExplanationStep[] => report.explanation?.steps ?? [];
+
+const nearest = (source: StorySource, atMs: number, isMeant: (step: ExplanationStep) => boolean): number | null => {
+  const distanceOf = (index: number): number => Math.abs((stepsOf(source)[index]?.atMs ?? 0) - atMs);
+  const meant = stepsOf(source).flatMap((step, index) => (isMeant(step) ? [index] : []));
+  return meant.sort((left, right) => distanceOf(left) - distanceOf(right))[0] ?? null;
+};
+
+/** The step in which the last copy of a write was lost, or another copy if that has no step. */
+const stepOfLoss = (source: StorySource, write: LostWrite): number | null => {
+  const copy = lastCopyOf(write);
+  const isLoss = ({ values }: ExplanationStep): boolean => 'writes' in values;
+  return copy === undefined
+    ? null
+    : (nearest(source, copy.atMs, (step) => isLoss(step) && step.about[0] === copy.node) ??
+        nearest(source, copy.atMs, isLoss));
+};
+
+/** The step that explains a record, or null if it is an ordinary event. */
+export const stepOfRecord = (source: StorySource, row: number): number | null => {
+  const loss = source.operations.losses.find((one) => one.row === row);
+  if (loss !== undefined) return stepOfLoss(source, loss.write);
+  const { ordinal = -1 } = source.faults.find((fault) => fault.row === row) ?? {};
+  const own = stepsOf(source).findLastIndex(
+    ({ event, planIndexes }) => event === row + 1 || planIndexes.includes(ordinal),
+  );
+  if (own >= 0) return own;
+  const moment = source.moments.find((one) => one.row === row);
+  const related = moment === undefined ? undefined : RELATED[moment.kind];
+  const atMs = (moment?.at ?? 0) / 1000;
+  return related === undefined
+    ? null
+    : nearest(source, atMs, (step) => related.test(step.code) && Math.abs(step.atMs - atMs) < RELATED_MS);
+};
+
+/** Without an index, the chain of the outcome. That of a doomed write leads to its loss. */
+export const chainOf = (source: StorySource, index: number = stepsOf(source).length - 1): readonly StoryMoment[] => {
+  if (index < 0) return [];
+  const { code, row } = momentOf(source, index);
+  const target = code.startsWith('doomed') ? (stepOfRecord(source, row) ?? index) : index;
+  return whyOf(stepsOf(source), target).map((step) => momentOf(source, step));
+};

@@ -1,0 +1,85 @@
+/** The outcome of a run in a few words. It computes nothing: each pill renders a value of the report. */
+import { anomaliesOf, lockConflictOf } from '../../../sim/explain/dataSteps.ts';
+import { harmPhrases, harmsOf } from '../../../sim/outcome/appFigures.ts';
+import type { ClientGroup, Downtime, RunOutcome } from '../../../sim/outcome/outcome.ts';
+import { compareSeverity, downtimeSeverity, worstOf } from '../../../sim/outcome/severity.ts';
+import type { RunReport } from '../../../sim/report.ts';
+import type { Phrase } from '../../../sim/text/phrase.ts';
+import { duration } from '../../../sim/text/wording.ts';
+import type { TextKey } from '../../texts/text.ts';
+
+export interface Pill {
+  /** Red is for lost or damaged data, amber for downtime and for what was not measured. */
+  readonly tone: 'good' | 'outage' | 'loss';
+  readonly phrase: Phrase;
+}
+
+export type Judged = Pick<RunReport, 'ok' | 'outcome' | 'failures' | 'failurePhrases' | 'verdicts' | 'apps'>;
+
+const pill = (tone: Pill['tone'], code: TextKey, values: Phrase['values'] = {}): Pill => ({
+  tone,
+  phrase: { code, values },
+});
+
+/** `isFork`: the expectations of its scenario do not apply to it. */
+export const verdictOf = (report: Judged, isFork: boolean): readonly Pill[] => {
+  const { ok, outcome, failures, failurePhrases } = report;
+  const [failure] = ok || isFork ? [] : failures;
+  const broken =
+    failure === undefined ? [] : [pill('outage', 'verdict.broken', { what: failurePhrases?.[0] ?? failure })];
+  if (outcome === undefined) return broken;
+  const damage = damageOf(report);
+  const data = [...lossOf(outcome, damage.length > 0), ...damage];
+  const service = downtimeOf(outcome);
+  const isIntact = data.length + broken.length === 0;
+  const intact = isIntact ? [pill('good', service.length === 0 ? 'verdict.well' : 'verdict.survived')] : [];
+  return [...intact, ...data, ...service, ...broken];
+};
+
+/** Where an invariant has found damage, it adds nothing that the ledger could not measure it. */
+const lossOf = ({ data }: RunOutcome, isDamaged: boolean): readonly Pill[] => {
+  if (!data.measured) return isDamaged ? [] : [pill('outage', 'verdict.lossUnknown')];
+  return data.value.writes === 0 ? [] : [pill('loss', 'verdict.lost', { count: data.value.writes })];
+};
+
+/** Harm that is no lost write: a lock with two holders, a lost job, an anomaly that clients saw. */
+const damageOf = ({ verdicts, apps = [] }: Judged): readonly Pill[] => {
+  const lock = lockConflictOf(verdicts);
+  if (lock !== null) return [pill('loss', 'verdict.lock', { time: duration(lock.forMs) })];
+  const [anomaly] = anomaliesOf(verdicts);
+  // Failed calls are downtime, which has its own pill.
+  const harm = harmPhrases(harmsOf(apps)).find(({ code }) => code !== 'harm.failed-calls');
+  return [
+    ...(anomaly === undefined ? [] : [pill('loss', 'verdict.violated', { check: anomaly.name })]),
+    ...(harm === undefined ? [] : [{ tone: 'loss', phrase: harm } as const]),
+  ];
+};
+
+const downtimeOf = ({ availability: { downtime, groups } }: RunOutcome): readonly Pill[] => {
+  if (!downtime.measured) return [pill('outage', 'verdict.downtimeUnknown')];
+  const stranded = groups.filter((group) => group.downtime.measured && group.downtime.value.recovery === 'never');
+  if (stranded.length === groups.length) return [pill('outage', 'verdict.down')];
+  const others =
+    stranded.length > 0
+      ? [pill('outage', 'verdict.stranded', { clients: stranded.map(({ name }) => name).join(', ') })]
+      : cutOff(groups, downtime.value);
+  const { value } = downtime;
+  if (value.recovery === 'recovered')
+    return [pill('outage', 'verdict.outage', { time: duration(value.totalMs) }), ...others];
+  return value.recovery === 'afterRepair' ? [pill('outage', 'verdict.untilRepaired'), ...others] : others;
+};
+
+/** Clients that a fault cut off do not count towards the deployment's downtime, but they may have waited far longer. */
+const cutOff = (groups: readonly ClientGroup[], own: Downtime): readonly Pill[] => {
+  const worst = worstOf(
+    groups.filter(({ isCutOff, downtime }) => isCutOff && downtime.measured),
+    ({ downtime }) => downtimeSeverity(downtime),
+  )?.downtime;
+  if (worst?.measured !== true) return [];
+  if (compareSeverity(downtimeSeverity(worst), downtimeSeverity({ measured: true, value: own })) <= 0) return [];
+  return [
+    'totalMs' in worst.value
+      ? pill('outage', 'verdict.cutOff', { time: duration(worst.value.totalMs) })
+      : pill('outage', 'verdict.cutOffUntilRepaired'),
+  ];
+};

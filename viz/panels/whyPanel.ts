@@ -1,0 +1,67 @@
+/**
+ * Why something happened: at most seven steps from the trigger on, each a button that goes to its time. The record that
+ * was chosen stays available below them.
+ */
+import { chainOf, stepOfRecord } from '../model/story/chains.ts';
+import type { StoryMoment, StorySource } from '../model/story/storyMoment.ts';
+import { text } from '../texts/text.ts';
+import { element } from '../ui/dom.ts';
+import { momentItem } from './storyPanel.ts';
+
+export class WhyPanel {
+  readonly root: HTMLElement = element('div', { id: 'why' });
+  private readonly title = element('h2');
+  private readonly list = element('ol', { class: 'story steps' });
+  private readonly record: HTMLDetailsElement;
+  private readonly seek: (at: number) => void;
+  private source: StorySource | null = null;
+  private chosen: number | null | undefined;
+  private coveredFrom: number | null = null;
+
+  /** `inspector` shows records. */
+  constructor(inspector: HTMLElement, seek: (at: number) => void) {
+    this.seek = seek;
+    this.record = element('details', { class: 'record' }, element('summary', {}, text('why.record')), inspector);
+    this.root.append(element('div', { 'aria-live': 'polite' }, this.title, this.list), this.record);
+  }
+
+  /** Begins with the chain of the run's outcome. */
+  show(source: StorySource): void {
+    this.source = source;
+    this.explain(undefined);
+  }
+
+  explainRecord(row: number): void {
+    this.explain(this.source === null ? null : stepOfRecord(this.source, row));
+  }
+
+  /** A lesson hides what follows its question. */
+  cover(from: number | null): void {
+    this.coveredFrom = from;
+    this.explain(this.chosen);
+  }
+
+  /** `step`: an index in the explanation; undefined for the outcome, null for nothing. */
+  explain(step: number | null | undefined): void {
+    const { source, coveredFrom } = this;
+    this.chosen = step;
+    const whole = source === null || step === null ? [] : chainOf(source, step);
+    const chain =
+      coveredFrom === null || (whole.every(({ at }) => at < coveredFrom) && step !== undefined) ? whole : [];
+    const isOutcome = step === undefined || step === (source?.report.explanation?.steps.length ?? 0) - 1;
+    this.title.textContent = text(isOutcome ? 'why.outcome' : 'why.step');
+    this.title.hidden = chain.length === 0;
+    this.list.replaceChildren(...chain.map((moment) => this.item(moment)));
+    this.record.open = chain.length === 0;
+    this.record.classList.toggle('alone', chain.length === 0);
+  }
+
+  private item(moment: StoryMoment): HTMLElement {
+    const made = momentItem(moment, false, () => {
+      for (const other of this.list.children) other.removeAttribute('aria-current');
+      made.setAttribute('aria-current', 'step');
+      this.seek(moment.at);
+    });
+    return made;
+  }
+}
