@@ -27,7 +27,7 @@ const LONG = [
     'simulation',
     `
     chaos clients clusterScenarios consistency crossedMoves determinism drawnSettings eviction explore findings incidents lessons memory
-    mutants plantedBugs quorum reshardingScenarios sentinelFailover sentinelScenarios size sizeFindings valkeyCluster`,
+    mutants plantedBugs quorum reshardingScenarios sentinelFailover sentinelScenarios size sizeFindings stories valkeyCluster`,
   ),
   ...named('property', 'appCounts linearizability'),
   ...named('unit/scenarios/node/app/js', 'appRuns tapes'),

@@ -17,6 +17,9 @@ export interface Witnesses {
   readonly copies?: Copies;
 }
 
+/** A code with all that extend it: `back` includes `back.empty`. */
+type Family = StepCode | 'back';
+
 /** A fault can still be the trigger of what happens this long after its end. */
 const AFTERMATH_MS = 2000;
 
@@ -102,7 +105,7 @@ export class Course {
   }
 
   /** The latest step up to a time with one of these codes, or with a code that extends one. */
-  last(codes: readonly StepCode[], atMs: number, isMeant: (step: Draft) => boolean = () => true): Draft | undefined {
+  last(codes: readonly Family[], atMs: number, isMeant: (step: Draft) => boolean = () => true): Draft | undefined {
     return this.latest(atMs, (step) => isOneOf(step, codes) && isMeant(step));
   }
 
@@ -131,5 +134,5 @@ export class Course {
   }
 }
 
-export const isOneOf = ({ code }: { readonly code: string }, codes: readonly StepCode[]): boolean =>
+export const isOneOf = ({ code }: { readonly code: string }, codes: readonly Family[]): boolean =>
   codes.some((one) => code === one || code.startsWith(`${one}.`));

@@ -211,11 +211,16 @@ interface Episode {
 const episodesOf = (course: Course): readonly Episode[] => {
   const episodes: Episode[] = [];
   const open = new Map<string, Episode>();
-  const changes = [...course.all('suspected'), ...course.all('cleared'), ...course.all('ended')];
+  const changes: Milestone[] = [...course.all('suspected'), ...course.all('cleared'), ...course.all('ended')];
   for (const change of changes.sort((left, right) => left.event - right.event)) {
     if (change.kind === 'suspected') {
       const { other } = change;
-      const episode = open.get(other) ?? { other, suspicions: [], suspecting: new Map(), toMs: course.knownMs };
+      const episode: Episode = open.get(other) ?? {
+        other,
+        suspicions: [],
+        suspecting: new Map(),
+        toMs: course.knownMs,
+      };
       if (!open.has(other)) episodes.push(episode);
       open.set(other, episode);
       episode.suspicions.push(change);

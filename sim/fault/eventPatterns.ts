@@ -11,7 +11,7 @@ import { unknownName } from '../text/nearest.ts';
 import type { EventPattern } from '../scenario.ts';
 
 type FieldsOf<Kind extends Note['kind']> = Readonly<
-  Record<Exclude<keyof Extract<Note, { readonly kind: Kind }>, 'kind'>, true>
+  Record<Exclude<keyof Extract<Note, { readonly kind: Kind }>, 'kind' | 'tally'>, true>
 >;
 
 interface EventRow<Fields> {

@@ -91,7 +91,7 @@ const isOutage = (
   const probes = nodes.world.probes.filter(({ spec }) => group.members.includes(spec.name));
   const acknowledgements = probes.map(({ acknowledged }) => acknowledged.completedAt);
   const isServed = (times: readonly number[]): boolean =>
-    times.some((at) => at > micros(fromMs + 100) && at < micros((toMs ?? Infinity) - 1000));
+    times.some((at) => at > micros(fromMs + 1000) && at < micros((toMs ?? Infinity) - 1000));
   // The probes of a cluster, one for each shard, can fail in turns. A loop's next outage may lie beyond the run.
   const isLoop = toMs === null && (report.outcome?.size?.loops.length ?? 0) > 0;
   const isInterrupted = probes.length !== 1 || isLoop || group.discarded.length > 0 || !acknowledgements.some(isServed);

@@ -60,11 +60,9 @@ const UNSAVED: readonly string[] = ['cause.diedAlone', 'cause.discarded'];
 /** Downtime worth reducing, and the smallest difference that is not chance. */
 const DOWNTIME_MS_MIN = 3000;
 const NOTICEABLE_MS = 1000;
-/** A change of timing alone can move a metric a little, so a remedy must leave no more than this share. */
-const LOSS_LEFT_MAX = 0.5;
+/** A change of timing alone can move a metric a little. A remedy must save half the writes, or a quarter of many. */
+const MANY_WRITES = 80;
 const DOWNTIME_LEFT_MAX = 0.8;
-/** A remedy for data loss may cost downtime, but no more than this factor. */
-const DOWNTIME_FACTOR_MAX = 2;
 const TIMEOUT_MS_MIN = 1000;
 
 export const harmOf = (report: RunReport): Harm => {
@@ -145,8 +143,13 @@ export const gainOf = (before: RunReport, after: RunReport): Remedy['helps'] | n
   if (!isComparable(before, after)) return null;
   const [was, is] = [harmOf(before), harmOf(after)];
   const [wasMs, isMs] = [was.downtimeMs ?? 0, is.downtimeMs ?? 0];
-  if (was.lost > 0 && is.lost <= was.lost * LOSS_LEFT_MAX)
-    return isMs <= Math.max(wasMs * DOWNTIME_FACTOR_MAX, wasMs + NOTICEABLE_MS) ? 'loss' : null;
+  const saved = was.lost === 0 ? 0 : 1 - is.lost / was.lost;
+  if (saved >= (was.lost < MANY_WRITES ? 0.5 : 0.25)) {
+    // Rejecting writes is better than losing them, but not for longer than the saved writes took.
+    const data = before.outcome?.data;
+    const savedMs = data?.measured === true ? data.value.spanMs * saved : 0;
+    return isMs - wasMs <= Math.max(savedMs, NOTICEABLE_MS) ? 'loss' : null;
+  }
   const isShorter = is.downtimeMs !== null && isMs <= Math.min(wasMs * DOWNTIME_LEFT_MAX, wasMs - NOTICEABLE_MS);
   return isShorter && is.lost <= was.lost ? 'downtime' : null;
 };

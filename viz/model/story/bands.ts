@@ -107,11 +107,13 @@ const serviceSpans = (
       from: fromMs * MICROS_PER_MS,
       to: toMs === null ? endAt : toMs * MICROS_PER_MS,
     });
+  const discards = discarded.map(inMicros('lost'));
   const lost = board.told
     .filter(({ client }) => members.includes(client))
-    .flatMap((told) => toldSpans(told, endAt, 'silent').filter(({ what }) => what === 'lost'));
+    .flatMap((told) => toldSpans(told, endAt, 'silent').filter(({ what }) => what === 'lost'))
+    .filter(({ from, to }) => !discards.some((span) => span.from <= to && from <= span.to));
   // Of spans that overlap, the first in this list is drawn.
-  const layers = [...discarded.map(inMicros('lost')), ...outages.map(inMicros('down')), ...lost];
+  const layers = [...discards, ...outages.map(inMicros('down')), ...lost];
   const edges = [...new Set([0, endAt, ...layers.flatMap(({ from, to }) => [from, to])])].sort((a, b) => a - b);
   const spans = edges.slice(1).map((to, index): BandSpan => {
     const from = edges[index] as number;

@@ -6,7 +6,6 @@ import { compareSeverity, downtimeSeverity, worstOf } from '../../../sim/outcome
 import type { RunReport } from '../../../sim/report.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
-import type { TextKey } from '../../texts/text.ts';
 
 export interface Pill {
   /** Red is for lost or damaged data, amber for downtime and for what was not measured. */
@@ -16,7 +15,7 @@ export interface Pill {
 
 export type Judged = Pick<RunReport, 'ok' | 'outcome' | 'failures' | 'failurePhrases' | 'verdicts' | 'apps'>;
 
-const pill = (tone: Pill['tone'], code: TextKey, values: Phrase['values'] = {}): Pill => ({
+const pill = (tone: Pill['tone'], code: `verdict.${string}`, values: Phrase['values'] = {}): Pill => ({
   tone,
   phrase: { code, values },
 });

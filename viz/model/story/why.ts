@@ -125,7 +125,7 @@ const describeStrike = (hasEnded: boolean, detail: TraceDetail | null, said: Say
 };
 
 /** What the trace calls replies that have no name of their own. */
-const REPLIES: readonly string[] = ['integer', 'bulk', 'array', 'nil', 'error'];
+const REPLIES: readonly string[] = ['integer', 'bulk', 'array', 'map', 'null'];
 
 const describeSegment = (recording: Recording, row: number, said: Say): string => {
   const message = recording.rows.message[row] as number;

@@ -17,7 +17,6 @@ describe('compareReports', () => {
     const { figures, verdicts } = compareReports(report, other);
     const pair = (name: string): unknown => figures.find((one) => one.name === name);
     expect(pair('fullSyncs')).toMatchObject({ left: report.syncs.full, better: 'left', isMs: false });
-    expect(pair('downtimeMs')).toMatchObject({ left: expect.any(Number), better: null, isMs: true });
     expect(pair('acknowledged')).toMatchObject({ better: 'right' });
     expect(pair('lost')).toMatchObject({ left: 0, right: 0, better: null });
     expect(pair('failoverMs')).toMatchObject({ left: expect.any(Number) });
@@ -26,6 +25,23 @@ describe('compareReports', () => {
     expect(verdicts).toEqual([
       { name: report.verdicts[0]?.name, left: report.verdicts[0]?.verdict, right: 'violated' },
     ]);
+  });
+
+  test('compares downtime for each group of clients, so that no group hides behind another', () => {
+    const [left, right] = [played('sentinel/minority-primary').report, played('sentinel/primary-isolated').report];
+    expect(compareReports(report, report).downtimes).toMatchObject([{ group: null, better: null }]);
+    expect(compareReports(left, right).downtimes.slice(0, 2)).toMatchObject([
+      { group: { name: 'minority' }, left: { value: { totalMs: expect.closeTo(70_300, -3) } } },
+      { group: { name: 'majority' }, left: { value: { totalMs: expect.closeTo(5500, -3) } } },
+    ]);
+  });
+
+  test('does not count writes that could not be read back as none lost', () => {
+    const { figures } = compareReports(
+      played('sentinel/two-sentinels').report,
+      played('sentinel/certificate-expires').report,
+    );
+    expect(figures.find(({ name }) => name === 'lost')).toMatchObject({ left: 6, right: null, better: null });
   });
 
   test('a run is as good as itself', () => {

@@ -1,94 +1,124 @@
-/**
- * The story that a run tells of itself, over what can befall a Redis: its turns in their order, never too many, each
- * with its words.
- */
+/** The story that the page tells of a run: its turns in their order, its verdict, and the chains behind it. */
 import { describe, expect, test } from 'vitest';
-import { MOMENTS_MAX, buildStory } from '../../../../viz/model/story/story.ts';
+import { at, command, kill } from '../../../../scenarios/authoring/plan.ts';
+import { chainOf, stepOfRecord } from '../../../../viz/model/story/chains.ts';
+import { MOMENTS_MAX } from '../../../../viz/model/story/story.ts';
 import type { StoryMoment } from '../../../../viz/model/story/storyMoment.ts';
+import { verdictOf } from '../../../../viz/model/story/verdict.ts';
 import { type RunView, Theatre } from '../../../../viz/model/theatre.ts';
-import { storyWords } from '../../../../viz/texts/storyWords.ts';
+import { forkTitle, storyWords } from '../../../../viz/texts/storyWords.ts';
+import { phrased } from '../../../../viz/texts/text.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { finished } from '../../../support/finished.ts';
 
-const runOf = (name: string): RunView => finished(new Theatre().open(scenarioWithFile(name), 1));
+const theatre = new Theatre();
+const runs = new Map<string, RunView>();
 
-/** What must be told of each, in this order; more may stand between. */
-const TOLD: Readonly<Record<string, readonly string[]>> = {
-  'sentinel/minority-primary': [
-    'begins',
-    'partition',
-    'doomed',
-    'agreed',
-    'twoPrimaries',
-    'served',
-    'healed',
-    'discarded',
-    'ends.lost',
-  ],
-  'sentinel/primary-killed': ['begins', 'kill', 'agreed', 'promoted', 'served', 'back.primary', 'ends.outage'],
-  'sentinel/two-sentinels': ['begins', 'power', 'agreed.alone', 'back', 'served', 'ends.lost'],
-  'replication/primary-power-loss': [
-    'begins',
-    'doomed',
-    'power',
-    'promoted.byHand.lacking',
-    'served',
-    'back.primary',
-    'discarded',
-    'ends.lost',
-  ],
-  'replication/slow-replica-dropped': ['begins', 'pause', 'resumed', 'resynced', 'ends'],
-  'cluster/minority-partition': [
-    'begins.cluster',
-    'partition',
-    'doomed',
-    'failed',
-    'twoPrimaries.idle',
-    'healed',
-    'discarded',
-    'ends.lost',
-  ],
-  'cluster/resharding': ['begins.cluster', 'moveSlots', 'ends'],
-  'persistence/power-loss-everysec': ['begins.alone', 'doomed', 'power', 'back', 'served', 'ends.lost'],
-  'persistence/full-disk-primary': ['begins', 'fullDisk', 'over', 'served', 'ends.outage'],
+const runOf = (name: string): RunView => {
+  const run = runs.get(name) ?? finished(theatre.open(scenarioWithFile(name), 1));
+  runs.set(name, run);
+  return run;
 };
 
-const isInOrder = (story: readonly StoryMoment[], codes: readonly string[]): boolean => {
-  let next = 0;
-  for (const { code } of story) if (code === codes[next]) next++;
-  return next === codes.length;
+const codesOf = (moments: readonly StoryMoment[]): string => moments.map(({ code }) => code).join(' ');
+
+/** What must be told of each, in this order; more may come between. */
+const TOLD: Readonly<Record<string, string>> = {
+  'sentinel/primary-killed': 'begins.watched kill agreed promoted served back.rival ends',
+  'sentinel/two-sentinels': 'begins.watched power agreed.alone notElected back.primary served ends.lost',
+  'sentinel/certificate-expires': 'expired kill noGoodReplica stuck ends.unmeasured',
+  'sentinel/helm-rolling-update': 'rollingUpdate forced served ends',
+  'sentinel/lock-held-twice': 'clog power promoted lockHeld ends.violated',
+  'incidents/charts-5418': 'newAddress promoted back.rival doomed stranded ends.lost',
+  'replication/primary-power-loss': 'begins doomed power noSentinel promoted discarded ends.lost',
+  'replication/slow-replica-dropped': 'begins pause resumed fullSync ends',
+  'cluster/resharding': 'begins.several moveSlots migrating moved ends',
+  'persistence/power-loss-everysec': 'begins.alone doomed power destroyed back.primary served ends.lost',
+  'sentinel/minority-primary':
+    'begins.watched partition doomed agreed promoted.rival.two served healed discarded ends.lost',
 };
 
-describe.each(Object.entries(TOLD))('%s', (name, codes) => {
-  const run = runOf(name);
-  const { story } = run.board;
+test.each(Object.entries(TOLD))('%s tells its turns in their order, and not too many', (name, codes) => {
+  const { story } = runOf(name).board;
+  expect(` ${codesOf(story)} `).toMatch(new RegExp(` ${codes.split(' ').join(' (?:\\S+ )*')} `));
+  expect(story.length).toBeLessThanOrEqual(MOMENTS_MAX);
+  expect(story.map((moment) => moment.at)).toEqual(
+    story.map((moment) => moment.at).sort((left, right) => left - right),
+  );
+});
 
-  test('tells its turns in their order, and not too many', () => {
-    expect(isInOrder(story, codes), story.map(({ code }) => code).join(' ')).toBe(true);
-    expect(story.length).toBeLessThanOrEqual(MOMENTS_MAX);
-    expect(story.map(({ at }) => at)).toEqual(story.map(({ at }) => at).sort((left, right) => left - right));
-    expect(buildStory(run)).toEqual(story);
+test('a redirection with ASK is told when there is one', () => {
+  const { story } = finished(new Theatre().open(scenarioWithFile('cluster/resharding'), 2)).board;
+  expect(story.map((moment) => storyWords(moment).title)).toContain('n1 replies with ASK.');
+});
+
+describe('the verdict', () => {
+  const pillsOf = (name: string): readonly string[] =>
+    verdictOf(runOf(name).report, false).map(({ tone, phrase }) => `${tone}: ${phrased(phrase)}`);
+
+  test('is red for a lock with two holders', () => {
+    expect(pillsOf('sentinel/lock-held-twice')).toEqual([
+      'loss: two clients held the lock for 3.8 s',
+      'outage: 6.2 s of downtime',
+    ]);
   });
 
-  test('every moment has its sentence and its reason, with all values filled in', () => {
-    for (const moment of story) {
-      const { title, why } = storyWords(moment);
-      for (const said of [title, why]) {
-        expect(said).not.toBe('');
-        expect(said).not.toMatch(/[{}|]|undefined|NaN|\[object/);
-      }
-    }
+  test('is not green where loss was not measured', () => {
+    expect(pillsOf('sentinel/certificate-expires')).toEqual([
+      'outage: data loss not measured',
+      'outage: down at the end',
+    ]);
   });
+
+  test('has the downtime that the story has, for each side of a partition', () => {
+    const name = 'sentinel/minority-primary';
+    expect(pillsOf(name).slice(1)).toEqual(['outage: 5.5 s of downtime', 'outage: 70.3 s for cut-off clients']);
+    expect(runOf(name).board.story.map((moment) => storyWords(moment).title)).toContain(
+      'Downtime ends for C3, C4 and C5 after 5.5 s.',
+    );
+  });
+});
+
+describe('Why', () => {
+  const FAILOVER = 'partition suspected agreed elected promoted.rival.two';
+
+  test('leads from the partition to the second primary', () => {
+    const run = runOf('sentinel/minority-primary');
+    const { step, row = -1 } = run.board.story.find(({ code }) => code === 'promoted.rival.two') ?? {};
+    expect(codesOf(chainOf(run, step))).toBe(FAILOVER);
+    expect(stepOfRecord(run, row)).toBe(step);
+  });
+
+  test('leads from the partition to the discard for any lost write, as it does for the run', () => {
+    const run = runOf('sentinel/minority-primary');
+    for (const { row } of run.operations.losses.filter((_, index) => index % 200 === 0))
+      expect(codesOf(chainOf(run, stepOfRecord(run, row) ?? -1))).toBe(`${FAILOVER} healed discarded`);
+    expect(chainOf(run).map(({ step }) => step)).toEqual(run.report.explanation?.why);
+  });
+});
+
+test("a fork tells each of the user's actions, even one without effect, and takes its title from the last", () => {
+  const forks = new Theatre();
+  const { id } = finished(forks.open(scenarioWithFile('lessons/split-brain'), 1));
+  const first = finished(forks.fork(id, { kind: 'plan', entries: [command(at(20_000), 'n1', 'GET', 'mine')] }));
+  const { story } = finished(
+    forks.fork(first.id, { kind: 'plan', entries: [kill(at(21_000), 'n3'), kill(at(21_001), 'n3')] }),
+  ).board;
+  expect(story.filter(({ isInjected }) => isInjected).map((moment) => storyWords(moment).title)).toEqual([
+    'An operator sends GET mine to n1.',
+    'n3 is killed.',
+    'The kill step has no effect.',
+  ]);
+  expect(forkTitle(first.board.story, '')).toBe('Your fork at 20.0 s: An operator sends GET mine to n1.');
 });
 
 test('red is for loss alone', () => {
-  const { story } = runOf('sentinel/primary-killed').board;
-  expect(story.filter(({ tone }) => tone === 'loss')).toEqual([]);
+  expect(runOf('sentinel/primary-killed').board.story.filter(({ tone }) => tone === 'loss')).toEqual([]);
 });
 
 test('English verbs go with the number of names, and many names are counted', () => {
-  const kill = (nodes: readonly string[]): string => storyWords({ code: 'kill', values: { nodes } }).title;
-  expect(kill(['n1'])).toBe('n1 is killed.');
-  expect(kill(['n2', 'n1'])).toBe('n1 and n2 are killed.');
-  expect(kill(Array.from({ length: 9 }, (_, index) => `n${index + 1}`))).toBe('n1, n2, n3 and 6 more are killed.');
+  const killed = (nodes: readonly string[]): string => storyWords({ code: 'kill', values: { nodes } }).title;
+  expect(killed(['n1'])).toBe('n1 is killed.');
+  expect(killed(['n1', 'n2'])).toBe('n1 and n2 are killed.');
+  expect(killed(Array.from({ length: 9 }, (_, index) => `n${index + 1}`))).toBe('n1, n2, n3 and 6 more are killed.');
 });

@@ -1,36 +1,30 @@
 import { expect, test } from 'vitest';
-import { becauseLines } from '../../../../../scenarios/cli/output/becauseText.ts';
+import { becauseLines, whyText } from '../../../../../scenarios/cli/output/becauseText.ts';
 import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
-import { causePhrase } from '../../../../../sim/text/causeWords.ts';
-import { type Phrase, inWords } from '../../../../../sim/text/phrase.ts';
+import { rememberedRuns } from '../../../../simulation/everyScenario.ts';
 
-const line = (what: Phrase, id: number): Phrase =>
-  causePhrase('because', { sentence: causePhrase('sentence', { seconds: `${id}.000`, what, id }) });
-const silent = (node: string, id: number, other: string = 'n1'): Phrase =>
-  line(causePhrase('sdown', { node, other }), id);
+const style = { ...styleFor({}), width: 400 };
+const run = rememberedRuns();
 
-const shown = (becausePhrases: readonly Phrase[]): readonly string[] =>
-  becauseLines(
-    { ...styleFor({}), width: 140 },
-    { because: becausePhrases.map((phrase) => inWords(phrase)), becausePhrases },
-  ).map((text) => text.trim());
+const attempts = (name: string): readonly (readonly string[])[] =>
+  run(name, 1).failovers?.map((failover) => becauseLines(style, run(name, 1), failover)) ?? [];
 
-const began = line(causePhrase('began', { node: 's1', name: 'main' }), 9);
-const killed = line(causePhrase('struck', { what: 'kill', whom: 'n1' }), 1);
-
-test('of many nodes that say the same, one is shown, with the causes behind it', () => {
-  expect(shown([began, silent('s1', 8), killed, silent('s2', 7), silent('s3', 6), silent('s4', 5, 'n2')])).toEqual([
-    'because at 8.000 s s1 marked n1 SDOWN: no valid reply within down-after-milliseconds (#8); 2 more nodes report the same',
-    'because at 1.000 s kill: n1 (#1)',
-    'because at 5.000 s s4 marked n2 SDOWN: no valid reply within down-after-milliseconds (#5)',
-  ]);
+test("Why has the steps of the report's chain, one on each line", () => {
+  const report = run('lessons/split-brain', 1);
+  const { steps = [], why = [] } = report.explanation ?? {};
+  const [, ...lines] = whyText(style, report).split('\n');
+  expect(lines.map((line) => line.replace(/^ *[\d.]+ s +/, ''))).toEqual(why.map((index) => steps[index]?.text));
+  expect(lines).toHaveLength(7);
 });
 
-test('two are both shown, and so are the lines of a report that has no phrases', () => {
-  expect(shown([began, silent('s1', 8), silent('s2', 7)]).length).toBe(2);
-  expect(becauseLines(styleFor({}), { because: ['a', 'b', 'b', 'b'] }).map((text) => text.trim())).toEqual([
-    'b',
-    'b',
-    'b',
-  ]);
+test('a run in which nothing went wrong has no Why, and neither has a report without an explanation', () => {
+  const { explanation: _explanation, ...real } = run('lessons/split-brain', 1);
+  expect(whyText(style, run('replication/stale-replica-reads', 1))).toBe('');
+  expect(whyText(style, real)).toBe('');
+});
+
+test('the chain of a failover ends with its promotion, or with what stopped it', () => {
+  expect(attempts('lessons/split-brain')[0]?.at(-1)).toContain('is promoted');
+  expect(attempts('lessons/two-sentinels')[0]?.at(-1)).toContain('The election fails');
+  expect(attempts('lessons/two-sentinels')[0]?.[0]).toContain('n1 loses power');
 });

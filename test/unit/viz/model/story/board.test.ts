@@ -6,8 +6,6 @@ import { describe, expect, test } from 'vitest';
 import { buildBands } from '../../../../../viz/model/story/bands.ts';
 import { Board, type BoardServer, type BoardState } from '../../../../../viz/model/story/boardState.ts';
 import { FLIGHT_KINDS } from '../../../../../viz/model/story/flights.ts';
-import { remedyFor } from '../../../../../viz/model/remedy.ts';
-import { partitionSides } from '../../../../../viz/model/sides.ts';
 import { type RunView, Theatre } from '../../../../../viz/model/theatre.ts';
 import { resolvedScenario } from '../../../../simulation/resolved.ts';
 import { finished } from '../../../../support/finished.ts';
@@ -77,11 +75,37 @@ describe('the run in a few bands', () => {
       ['beliefs', 3],
     ]);
     const [cut] = bands;
-    expect(cut?.spans.map(({ what }) => what)).toEqual(['acknowledged', 'lost', 'acknowledged']);
+    expect(cut?.spans.map(({ what }) => what)).toEqual(['acknowledged', 'lost', 'down', 'acknowledged']);
+  });
+
+  test.each([split, cluster, opened('cluster/minority-partition')])(
+    'the downtime in the row of each group is that of the outcome: $report.scenario',
+    (run) => {
+      const rows = buildBands(run).filter(({ kind }) => kind === 'clients');
+      const groups = run.report.outcome?.availability.groups ?? [];
+      expect(rows).toHaveLength(groups.length);
+      for (const [index, { members, downtime }] of groups.entries()) {
+        const { names = [], spans = [] } = rows[index] ?? {};
+        const drawn = spans
+          .filter(({ what }) => what !== 'acknowledged')
+          .reduce((sum, { from, to }) => sum + to - from, 0);
+        expect(members).toEqual(expect.arrayContaining([...names]));
+        expect(downtime).toMatchObject({ value: { totalMs: expect.closeTo(drawn / 1000, -2.5) as number } });
+      }
+    },
+  );
+
+  test('a client that waits for a reply is not shown as served', () => {
+    const told = new Board(split).stateAt(seconds(15.6)).clients.map((client) => `${client.name} ${client.told}`);
+    expect(told.sort()).toEqual(['C1 lost', 'C2 lost', 'C3 unknown', 'C4 unknown', 'C5 unknown']);
   });
 
   test('an application that can react no more is told nothing from then on', () => {
-    const bands = buildBands({ ...split, board: { ...split.board, apps: [{ name: 'C3', silentFrom: seconds(50) }] } });
+    const bands = buildBands({
+      ...split,
+      report: {},
+      board: { ...split.board, apps: [{ name: 'C3', silentFrom: seconds(50) }] },
+    });
     expect(bands.find(({ names }) => names.includes('C3'))).toMatchObject({ names: ['C3'] });
     expect(bands.find(({ names }) => names.includes('C3'))?.spans.at(-1)).toEqual({
       what: 'silent',
@@ -103,31 +127,6 @@ describe('the run in a few bands', () => {
       spans.slice(1).forEach(({ from }, place) => expect(from).toBeCloseTo(spans[place]?.to ?? NaN, 0));
       expect(spans[0]?.from).toBe(0);
     }
-  });
-});
-
-describe('a remedy', () => {
-  const presetsOf = ({ id }: RunView): ReturnType<Theatre['presets']> => theatre.presets(id);
-
-  test('for a primary that went on alone: it must have more replicas than it had beside it', () => {
-    expect(partitionSides(split)).toEqual([
-      { hadPrimary: true, replicas: 1 },
-      { hadPrimary: false, replicas: 3 },
-    ]);
-    const remedy = remedyFor(split, presetsOf(split));
-    expect(remedy).toMatchObject({ code: 'minReplicas', directive: 'min-replicas-to-write', value: '2' });
-    if (remedy === null) throw new Error('there is none');
-    expect(finished(theatre.fork(split.id, remedy.change)).report.ledger.lost).toBeLessThan(
-      split.report.ledger.lost / 2,
-    );
-  });
-
-  test('for an outage alone: to notice it sooner, and never at once', () => {
-    expect(remedyFor(cluster, presetsOf(cluster))).toMatchObject({
-      code: 'nodeTimeout',
-      directive: 'cluster-node-timeout',
-    });
-    expect(remedyFor({ ...cluster, board: { ...cluster.board, outageMs: 0 } }, presetsOf(cluster))).toBeNull();
   });
 });
 

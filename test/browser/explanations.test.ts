@@ -1,0 +1,77 @@
+/** Why, advice and two stages, as a user meets them. Needs `dist/page` (npm run build) and chromium. */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { describeInChromium, launchChromium } from '../support/inChromium.ts';
+import { openPanel } from '../support/pagePanels.ts';
+import { type PageServer, servePage } from '../support/pageServer.ts';
+
+describeInChromium('explanations', () => {
+  let server: PageServer;
+  let browser: Browser;
+  let page: Page;
+
+  beforeAll(async () => {
+    server = await servePage();
+    browser = await launchChromium();
+    const viewport = { width: 1440, height: 900 };
+    page = await (await browser.newContext({ locale: 'en-GB', reducedMotion: 'reduce', viewport })).newPage();
+    page.setDefaultTimeout(60_000);
+  });
+
+  afterAll(async () => {
+    await browser.close();
+    server.close();
+  });
+
+  const open = async (scenario: string): Promise<void> => {
+    await page.goto(`${server.address}?scenario=${scenario}&seed=1&lang=en`);
+    await page.waitForSelector('body[data-shown=run] #story li');
+  };
+
+  test('Why is a short chain, and each step goes to its time', async () => {
+    await open('sentinel/minority-primary');
+    await page
+      .getByRole('button', { name: /There are now two primaries/ })
+      .first()
+      .click();
+    await page.getByRole('button', { name: 'Why: There are now two primaries.' }).click();
+    await page.waitForSelector('#inspector h2', { state: 'attached' });
+    const steps = page.locator('#why .steps .go');
+    expect(await steps.locator('b').allTextContents()).toEqual([
+      'The network splits.',
+      'n3-sentinel marks n1 as down (SDOWN).',
+      'The sentinels agree: n1 is down (ODOWN).',
+      'n3-sentinel is elected to lead the failover.',
+      'There are now two primaries.',
+    ]);
+    expect(await page.isVisible('#inspector')).toBe(false);
+    await steps.first().click();
+    expect(await page.textContent('#clock')).toBe('15.0 s');
+  });
+
+  test('advice comes with its gain and cost, and plays on two stages with one clock', async () => {
+    await openPanel(page, 'story');
+    await page.waitForSelector('.remedy[data-advice=found]');
+    const [, after] = /from 1,405 to (\d+)/.exec((await page.textContent('.remedy .gain')) ?? '') ?? [];
+    expect(await page.textContent('.remedy .cost')).toMatch(/^Cost: .* Downtime rises from 5.5 s to 23.0 s/);
+    await page.getByRole('button', { name: 'Run side by side' }).click();
+    await page.waitForSelector('#stages[open] .one-stage:nth-child(2) .board [data-name=n1]');
+    expect(await page.locator('#stages .pill.loss').allTextContents()).toEqual([
+      '1,405 acknowledged writes lost',
+      `${after} acknowledged writes lost`,
+    ]);
+    await page.keyboard.press('PageDown');
+    expect(await page.textContent('#stages output')).toBe('15.0 s');
+    expect(await page.locator('#stages .tear').count()).toBe(2);
+    await page.keyboard.press('Escape');
+    expect(await page.textContent('#sentence')).toMatch(/^What if: min-replicas-to-write = 2/);
+    expect(await page.locator('.comparison pre').count()).toBe(0);
+  });
+
+  test('an incident links its source, and advice that does not help is not offered', async () => {
+    await open('incidents/redis-7753');
+    await page.waitForSelector('.remedy[data-advice=none]');
+    expect(await page.getAttribute('.sources a', 'href')).toContain('/7753');
+    expect(await page.getByRole('button', { name: 'Run side by side' }).count()).toBe(0);
+  });
+});

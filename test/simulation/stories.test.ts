@@ -1,0 +1,35 @@
+/** Every sentence of every explanation is true at its instant: for the whole catalogue, and for generated plans. */
+import { expect, test } from 'vitest';
+import { scenarios } from '../../scenarios/index.ts';
+import { korean } from '../../scenarios/locale/ko/index.ts';
+import { stepPhrases } from '../../sim/explain/stepWords.ts';
+import { CHAIN_MAX, whyOf } from '../../sim/explain/why.ts';
+import { runScenario } from '../../sim/index.ts';
+import { inWords } from '../../sim/text/phrase.ts';
+import { shareOf } from '../support/shares.ts';
+import { falseSteps } from '../support/stepFacts.ts';
+import { resolvedScenario } from './resolved.ts';
+
+const SEEDS = Array.from({ length: 50 }, (_, index) => index + 1);
+
+const CASES = scenarios.flatMap(({ name, plan }) =>
+  (Array.isArray(plan) ? shareOf(SEEDS.slice(0, 3)) : shareOf(SEEDS, 5)).map((seed) => [name, seed] as const),
+);
+
+test.each(CASES)('%s, seed %i', (name, seed) => {
+  const scenario = resolvedScenario(name);
+  const report = runScenario(scenario, seed);
+  const { steps = [], why = [] } = report.explanation ?? {};
+  expect(falseSteps(scenario, report)).toEqual([]);
+  expect(steps.map(({ atMs }) => atMs)).toEqual(steps.map(({ atMs }) => atMs).sort((left, right) => left - right));
+  for (const [index, step] of steps.entries()) {
+    const { title, reason } = stepPhrases(step);
+    expect(`${step.text} ${inWords(title, korean)} ${inWords(reason, korean)}`).not.toMatch(
+      /\{[a-z]\w*[,:|}]|undefined|NaN|Infinity|\[object|story\.|setAdd/,
+    );
+    expect(whyOf(steps, index).length).toBeLessThanOrEqual(CHAIN_MAX);
+  }
+  // Harm that a plan caused is traced back to that plan.
+  const isHarmed = report.ledger.lost > 0 || steps.some(({ code }) => /^(?:served|stuck)/.test(code));
+  if (isHarmed) expect(why.map((index) => steps[index]?.part)).toContain('trigger');
+});

@@ -1,0 +1,107 @@
+/** The explanations of runs whose causes are known. `test/simulation/stories.test.ts` checks those of all scenarios. */
+import { describe, expect, test } from 'vitest';
+import { at, kill } from '../../../../scenarios/authoring/plan.ts';
+import type { ExplanationStep } from '../../../../sim/explain/step.ts';
+import { type RunReport, runScenario } from '../../../../sim/index.ts';
+import { resolvedScenario, withPlan } from '../../../simulation/resolved.ts';
+import { rememberedRuns } from '../../../simulation/everyScenario.ts';
+import { falseSteps } from '../../../support/stepFacts.ts';
+
+const run = rememberedRuns();
+
+const whyOf = ({ explanation }: RunReport): readonly ExplanationStep[] =>
+  explanation?.why.flatMap((index) => explanation.steps[index] ?? []) ?? [];
+
+const textsOf = ({ explanation }: RunReport): string => explanation?.steps.map(({ text }) => text).join('\n') ?? '';
+
+const CHAINS: Readonly<Record<string, string>> = {
+  'lessons/split-brain': 'partition suspected agreed elected promoted.rival.two healed discarded',
+  'cluster/minority-partition':
+    'partition suspected.pfail failed elected.cluster promoted.rival.slots healed discarded',
+  'sentinel/two-sentinels': 'power suspected agreed.alone notElected back.primary discarded',
+  'sentinel/primary-paused': 'command.slow suspected agreed elected promoted.rival.two served',
+  'sentinel/manual-failover-under-load': 'command forced promoted.rival.two demoted discarded',
+  'sentinel/lock-held-twice': 'clog power suspected agreed elected promoted lockHeld',
+  'lessons/quorum-and-majority': 'kill kill suspected noQuorum back.primary served',
+};
+
+describe.each(Object.entries(CHAINS))('%s', (name, chain) => {
+  test('has the chain that an operator would give', () => {
+    expect(
+      whyOf(run(name, 1))
+        .map(({ code }) => code)
+        .join(' '),
+    ).toBe(chain);
+  });
+
+  test('asserts only what the nodes show', () => {
+    expect(falseSteps(resolvedScenario(name), run(name, 1))).toEqual([]);
+  });
+});
+
+test('a lost election has its numbers, and no primary is called new', () => {
+  const texts = textsOf(run('sentinel/two-sentinels', 1));
+  expect(texts).toContain('n2-sentinel has 1 vote and needs 2 of the 2 sentinels that it knows');
+  expect(texts).not.toMatch(/new primary|promoted/);
+});
+
+test('a forced failover is not explained by votes', () => {
+  expect(textsOf(run('sentinel/manual-failover-under-load', 1))).not.toMatch(/of 3 votes/);
+});
+
+describe('the check of facts', () => {
+  const name = 'lessons/split-brain';
+  const altered = (code: string, change: (step: ExplanationStep) => Partial<ExplanationStep>): readonly string[] => {
+    const report = run(name, 1);
+    const { steps = [], why = [] } = report.explanation ?? {};
+    const [step] = steps.filter((one) => one.code === code);
+    if (step === undefined) throw new Error(`no step is ${code}`);
+    return falseSteps(resolvedScenario(name), {
+      ...report,
+      explanation: { steps: [{ ...step, ...change(step) }], why },
+    });
+  };
+
+  test('rejects a sentence that comes too early', () => {
+    expect(altered('promoted.rival.two', ({ atMs }) => ({ atMs: atMs - 1 }))).not.toEqual([]);
+  });
+
+  test('rejects a wrong count', () => {
+    const facts = ({ facts: all }: ExplanationStep): ExplanationStep['facts'] =>
+      all.map((fact) => ({ ...fact, writes: 1 }));
+    expect(
+      altered('discarded', (step) => ({ facts: facts(step), values: { ...step.values, writes: 1 } })),
+    ).toHaveLength(1);
+  });
+
+  test('rejects a name that no fact has', () => {
+    expect(altered('agreed', ({ values }) => ({ values: { ...values, other: 'n9' } }))).toEqual([
+      expect.stringContaining('No fact has n9'),
+    ]);
+  });
+});
+
+describe('a run with little to measure', () => {
+  const failover = withPlan('lessons/two-sentinels', [kill(at(8000), 'n1')], 16_000, 2000);
+
+  test('without clients and probes, tells the failover and claims nothing about data or downtime', () => {
+    const scenario = { ...failover, workload: { clients: [], probes: [] } };
+    const report = runScenario(scenario, 1);
+    expect(whyOf(report).map(({ code }) => code)).toEqual(['kill', 'suspected', 'agreed.alone', 'elected', 'promoted']);
+    expect(report.explanation?.steps.at(-1)?.text).toMatch(/Data loss: not measured.*Downtime: not measured/);
+    expect(falseSteps(scenario, report)).toEqual([]);
+  });
+
+  test('with a single write, follows that write until it is discarded', () => {
+    const split = resolvedScenario('lessons/split-brain');
+    const clients = split.workload.clients
+      .slice(0, 1)
+      .map((client) => ({ ...client, operationsPerSecond: 1, fromMs: 16_000, untilMs: 17_000 }));
+    const scenario = { ...split, workload: { clients, probes: [] } };
+    const report = runScenario(scenario, 1);
+    expect(report.ledger).toMatchObject({ acknowledged: 1, lost: 1 });
+    expect(textsOf(report)).toMatch(/SADD \S+ \S+ is acknowledged, but will be lost/);
+    expect(whyOf(report).at(-1)?.text).toContain('n1 discards 1 acknowledged write.');
+    expect(falseSteps(scenario, report)).toEqual([]);
+  });
+});

@@ -1,0 +1,53 @@
+/** Advice is offered only if its run helps, and the fork that the user then opens is that run. */
+import { expect, test } from 'vitest';
+import { type Advice, advise, gainOf, harmOf } from '../../../../viz/model/remedy.ts';
+import { Theatre } from '../../../../viz/model/theatre.ts';
+import { resolvedScenario } from '../../../simulation/resolved.ts';
+import { finished } from '../../../support/finished.ts';
+import { played } from './played.ts';
+
+const adviceFor = (name: string): Advice => finished(advise(played(name).scenario, played(name).report));
+
+test('an isolated primary needs more replicas than it had on its side', () => {
+  const theatre = new Theatre();
+  const run = finished(theatre.open(resolvedScenario('sentinel/minority-primary'), 1));
+  let advice = theatre.advice(run.id);
+  while (advice === null) advice = theatre.advice(run.id);
+  const { remedy } = advice;
+  expect(remedy).toMatchObject({
+    directive: 'min-replicas-to-write',
+    value: '2',
+    helps: 'loss',
+    before: { lost: 1405 },
+  });
+  if (remedy === null) return;
+  expect(remedy.after.lost).toBeLessThan(300);
+  expect(harmOf(finished(theatre.fork(run.id, remedy.change)).report)).toEqual(remedy.after);
+});
+
+test('a setting that saves no write is run and dropped, for one that does', () => {
+  const { remedy, tried } = adviceFor('cluster/minority-partition');
+  expect(tried.map(({ directive }) => directive)).toEqual(['min-replicas-to-write', 'cluster-node-timeout']);
+  expect(remedy?.directive).toBe('cluster-node-timeout');
+  expect(remedy?.after.lost).toBeLessThan(43);
+  expect(remedy?.after.downtimeMs).toBeLessThan(9000);
+});
+
+test.each(['sentinel/certificate-expires', 'incidents/redis-7753'])('nothing is offered for %s', (name) => {
+  const { remedy, tried } = adviceFor(name);
+  expect(tried).not.toEqual([]);
+  expect(remedy).toBeNull();
+});
+
+test('nothing is tried for a run without harm', () => {
+  expect(adviceFor('cluster/resharding')).toEqual({ remedy: null, tried: [] });
+});
+
+test('fewer lost writes are no gain if writes went unverified or a fault missed', () => {
+  const { report } = played('sentinel/two-sentinels');
+  const better = { ...report, ledger: { ...report.ledger, lost: 0 } };
+  expect(gainOf(report, better)).toBe('loss');
+  expect(gainOf(report, report)).toBeNull();
+  expect(gainOf(report, { ...better, ledger: { ...better.ledger, unknown: 6 } })).toBeNull();
+  expect(gainOf(report, { ...better, strikes: [] })).toBeNull();
+});
