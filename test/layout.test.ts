@@ -90,6 +90,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'viz/app',
   'viz/check',
   'viz/lessons',
+  'viz/sandbox',
   'viz/main.ts',
   'viz/bundling',
 ];

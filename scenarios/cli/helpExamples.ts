@@ -14,6 +14,7 @@ export const EXAMPLES = (): string =>
       ['npx faultline run replication/link-cut --verify', say`Rerun twice and compare every event`],
       ['npx faultline explore sentinel/chaos --budget 60s', say`Search for failures and shrink them`],
       ['npx faultline replay faultline-failures/FILE.json', say`Replay a saved failure exactly`],
+      ['npx faultline up sentinel --view', say`Watch it in a browser, and inject faults there`],
       ['npx faultline up sentinel -- pytest', say`Run tests that inject faults through FAULTLINE_URL`],
       ['npx faultline quorum', say`Test which faults each quorum survives`],
       ['npx faultline claims', say`Test common claims about Redis`],

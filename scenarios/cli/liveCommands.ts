@@ -41,6 +41,7 @@ export const addUp = (program: Command, finish: (status: number) => void, argv: 
     .option('--env <name=value>', say`Set a variable for deployment files (repeatable)`, collect)
     .option('--save <file>', say`Save the run for \`npx faultline replay\``)
     .option('--html <file>', say`Write a self-contained HTML report of the run`)
+    .option('--view', say`Serve a web UI that shows the deployment and injects faults, and print its address`)
     .option('--json', say`Print JSON lines: the addresses, each event, and the result`)
     .option('--verbose', say`Print all report tables`)
     .option('--quiet', say`Print no events and no report, only the verdict`)

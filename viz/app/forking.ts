@@ -2,6 +2,7 @@
  * Forks of a run: made, shown where their parent was looked at, listed as a tree, and held against each other; by the
  * menu or by a changed setting.
  */
+import type { PlanEntry } from '../../sim/scenario.ts';
 import { element } from '../ui/dom.ts';
 import { NONE } from '../model/recording.ts';
 import type { ForkChange } from '../model/theatre.ts';
@@ -65,7 +66,7 @@ export class Forking {
   }
 
   /** The fork is shown where its parent was looked at, and compared with it. */
-  async fork(change: ForkChange): Promise<void> {
+  async fork(change: ForkChange, shown?: () => void): Promise<void> {
     const { session, reveal, stage } = this.parts;
     const parent = session.current;
     if (parent === null) return;
@@ -74,8 +75,18 @@ export class Forking {
       .fork(change, parent, (virtualMs) => stage.running(virtualMs))
       .finally(() => stage.say(''));
     await this.showBranch(branch);
+    shown?.();
     reveal();
     await this.compare(parent, branch);
+  }
+
+  /** Forks with these steps, and plays on from the moment after them. */
+  async inject(entries: readonly PlanEntry[]): Promise<void> {
+    const { player } = this.parts.stage;
+    await this.fork({ kind: 'plan', entries }, () => {
+      player.seek(Math.max(player.now, ...entries.map(({ when }) => ('atMicros' in when ? when.atMicros : 0))));
+      if (!prefersStillness()) player.play();
+    });
   }
 
   /** Forks, and plays both runs side by side. */

@@ -22,6 +22,7 @@ export const PACKED_LENGTH_MAX = 100_000;
 export const UNPACKED_LENGTH_MAX = 2_000_000;
 export const LINK_FORKS_MAX = 32;
 const TEXT_MAX = 400;
+const COMMAND_LENGTH_MAX = 2000;
 const NAME = /^[\w./-]{1,120}$/;
 const HASH = /^[0-9a-f]{1,64}$/;
 const MODES: readonly TimeMode[] = ['real', 'warped', 'steps'];
@@ -258,11 +259,19 @@ const readForks = (json: string): readonly LinkFork[] => {
   });
 };
 
+const isCommand = (argv: unknown): argv is readonly string[] =>
+  Array.isArray(argv) &&
+  argv.length > 0 &&
+  argv.every((word) => typeof word === 'string') &&
+  argv.join(' ').length <= COMMAND_LENGTH_MAX;
+
 const readChange = (value: unknown, index: number): ForkChange => {
-  const { kind, entries, process, directive, value: set } = (value ?? {}) as { readonly [name: string]: unknown };
+  const { kind, entries, process, directive, value: set, node, at, argv } = (value ?? {}) as { readonly [name: string]: unknown };
   const isText = (one: unknown): one is string => typeof one === 'string' && one.length <= TEXT_MAX;
   // The entries themselves are validated with the scenario that they make.
   if (kind === 'plan' && Array.isArray(entries)) return { kind, entries };
+  if (kind === 'console' && isText(node) && Number.isSafeInteger(at) && isCommand(argv))
+    return { kind, node, at: at as number, argv };
   if (kind === 'setting' && isText(process) && isText(directive) && isText(set))
     return { kind, process, directive, value: set };
   throw new ScenarioError(said`link: fork ${index + 1} must be a plan or a setting`);

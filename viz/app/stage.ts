@@ -6,6 +6,7 @@ import type { Dock } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
 import type { RecordView, RunView } from '../model/theatre.ts';
 import { showReport } from './reportView.ts';
+import { besideNode } from '../panels/menu.ts';
 import { Scenery, momentAt } from './scenery.ts';
 import type { Branch, Session } from './session.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
@@ -73,6 +74,8 @@ export class Stage {
   listener: StageListener = NOBODY;
   /** Somebody wants to know more of a run that is only a recording. */
   onRecordedAsked: () => void = () => undefined;
+  /** A lane is about to be shown in the node's panel. */
+  onInspected: (name: string) => void = () => undefined;
   private readonly session: Session;
   private readonly scenery: Scenery;
   private readonly overview: Overview;
@@ -120,7 +123,7 @@ export class Stage {
         this.player.pause();
         this.player.seek(at);
       },
-      chosen: (name) => (this.run === null ? this.onRecordedAsked() : void this.ask(name, this.player.now)),
+      chosen: (name) => (this.run === null ? this.onRecordedAsked() : this.offer(name)),
       menu: (lane, at, x, y) =>
         this.run === null
           ? this.onRecordedAsked()
@@ -291,6 +294,7 @@ export class Stage {
     const { run, node: panel } = this;
     const lane = run?.lanes.find((one) => one.name === name);
     if (run === null || lane === undefined) return;
+    this.onInspected(name);
     const commands = commandsFor(lane.kind, isCluster(run));
     this.player.pause();
     this.player.seek(at);
@@ -305,6 +309,13 @@ export class Stage {
     } catch (error) {
       panel.replaceChildren(element('p', { class: 'bad' }, await messageOf(error)));
     }
+  }
+
+  /** A node on the whiteboard was chosen: its panel opens, and its actions are offered. */
+  private offer(name: string): void {
+    const at = this.player.now;
+    void this.ask(name, at);
+    this.listener.openMenu({ row: null, lane: name, at, text: '' }, ...besideNode(name));
   }
 
   /** All that shows a time without the worker. */

@@ -10,7 +10,8 @@ import type { Dock, PanelName } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
 import { Forking } from './forking.ts';
 import { addressOf, bareAddress, withLesson } from './link.ts';
-import type { Place } from '../model/actions.ts';
+import { type Place, standingAt } from '../model/actions.ts';
+import { NodeConsole } from './nodeConsole.ts';
 import { type OwnLesson, ownLessonText, readOwnLessonFile } from '../model/ownLesson.ts';
 import { NONE } from '../model/recording.ts';
 import type { Origin, RecordView, RunView } from '../model/theatre.ts';
@@ -21,6 +22,7 @@ import { storyWords } from '../texts/storyWords.ts';
 import { LANGUAGES, language, speak, text } from '../texts/text.ts';
 import type { Testing } from '../check/testing.ts';
 import { StoppedError, type TheatreClient } from '../worker/theatreClient.ts';
+import { hasSandbox, openSandbox } from './sandboxLink.ts';
 import { toggleTheme } from './theme.ts';
 import { EventListView } from '../panels/eventList.ts';
 import { type SaveFormat, acceptDrops, copyLink, filesPanel, saveFile } from '../panels/filesPanel.ts';
@@ -61,6 +63,7 @@ export class Use {
   private readonly searching: SearchPanel;
   private readonly list: EventListView;
   private readonly forking: Forking;
+  private readonly console: NodeConsole;
   private readonly address: AddressBar;
   private readonly sheet: HTMLDialogElement;
   private filter: Filter = NO_FILTER;
@@ -89,12 +92,15 @@ export class Use {
     });
     this.menu = new Menu(document.body, {
       chosen: (entries) =>
-        void this.forking.fork({ kind: 'plan', entries }).catch((error: unknown) => this.sayError(error)),
+        void this.forking.inject(entries).catch((error: unknown) => this.sayError(error)),
       record: () => {
         const row = this.hit?.row ?? null;
         return row === null ? null : () => void stage.openRecord(row);
       },
-      inspect: (node, at) => void stage.ask(node, at),
+      inspect: (node, at) => {
+        void stage.ask(node, at);
+        this.console.prompt.focus();
+      },
       nodes: () => this.session.current?.view.lanes.map(({ name }) => name) ?? [],
     });
     const keys = this.keys();
@@ -121,6 +127,9 @@ export class Use {
     find('tools', HTMLElement).prepend(this.shareButton(), this.more());
     document.querySelector('.stage')?.setAttribute('aria-label', text('key.picture'));
     this.forking = new Forking({ stage, session, tree, setting: this.setting, reveal: () => dock.show('forks') });
+    this.console = new NodeConsole(stage, session, this.forking);
+    dock.panel('node').prepend(this.console.root);
+    stage.onInspected = (node) => this.console.use(node);
     this.address = new AddressBar({
       stage,
       session,
@@ -135,6 +144,7 @@ export class Use {
 
   shown(run: RunView): void {
     this.session.note(run);
+    if (this.session.branches.length === 1) this.console.clear();
     clearAlert();
     this.testing?.conceal();
     this.choice.show(this.session.source?.kind === 'named' ? run.report.scenario : null, run.report.seed);
@@ -207,6 +217,7 @@ export class Use {
       chosen: () => dock.show(name),
     }));
     return moreMenu([
+      ...(hasSandbox() ? [{ name: 'sandbox', said: text('welcome.sandbox'), chosen: openSandbox }] : []),
       { name: 'explore', said: text('explore.title'), chosen: () => this.choice.open() },
       { name: 'lessons', said: text('lessons.title'), chosen: () => openSheet('lessons') },
       { name: 'test', said: text('test.title'), chosen: () => this.testing?.ask() },
@@ -516,7 +527,8 @@ const placeOf = ({ row, lane, at }: Hit, { slice: seen, layout, run }: Scene): P
   const kind = run.lanes.find(({ name }) => name === lane)?.kind;
   const what =
     kind === undefined || kind === 'other' ? 'time' : kind === 'client' || kind === 'probe' ? 'client' : 'server';
-  return { at, what, node: what === 'time' ? '' : (lane ?? ''), from: '', to: '' };
+  const node = what === 'time' ? '' : (lane ?? '');
+  return { at, what, node, from: '', to: '', ...(what === 'server' ? { standing: standingAt(run, node, at) } : {}) };
 };
 
 const noticeOf = (origin: Origin, { report: { traceHash } }: RunView): string => {

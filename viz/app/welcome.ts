@@ -1,6 +1,7 @@
 /** The first screen: a line, and three ways on, beside the split brain that plays on the stage. */
 import { lessons, scenarios } from '../../scenarios/index.ts';
 import { element } from '../ui/dom.ts';
+import { hasSandbox, openSandbox } from './sandboxLink.ts';
 import { number, text } from '../texts/text.ts';
 
 export interface Ways {
@@ -14,7 +15,7 @@ export interface Ways {
 
 export const welcome = (ways: Ways): readonly HTMLElement[] => {
   const way = (
-    name: 'learn' | 'test' | 'explore' | 'quorum' | 'look',
+    name: 'learn' | 'sandbox' | 'test' | 'explore' | 'quorum' | 'look',
     chosen: () => void,
     values: Readonly<Record<string, string>> = {},
   ): HTMLElement => {
@@ -31,6 +32,7 @@ export const welcome = (ways: Ways): readonly HTMLElement[] => {
     element('h2', {}, text('welcome.line'), element('br'), element('span', { class: 'bad' }, text('welcome.punch'))),
     element('p', { class: 'quiet' }, text('welcome.about')),
     way('learn', () => ways.lessons(), { count: number(lessons.length) }),
+    ...(hasSandbox() ? [way('sandbox', openSandbox)] : []),
     way('test', () => ways.test()),
     way('explore', () => ways.explore(), { count: number(scenarios.length) }),
     way('quorum', () => ways.quorum()),

@@ -54,6 +54,7 @@ const withInlineWorker = (): Plugin => ({
 
 const config: UserConfig = {
   base: './',
+  define: { 'import.meta.env.IS_ONE_FILE': 'true' },
   build: {
     outDir: '../dist/single',
     emptyOutDir: true,

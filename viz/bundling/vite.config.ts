@@ -1,4 +1,5 @@
 /** The browser timeline's build: relative addresses, so that `dist/page` can be served from anywhere. */
+import { fileURLToPath } from 'node:url';
 import type { UserConfig } from 'vite';
 import { luaOnDemand, withoutNode } from './luaBuild.ts';
 import { recordedOpening } from './openingBuild.ts';
@@ -12,7 +13,10 @@ const config: UserConfig = {
     target: 'es2022',
     chunkSizeWarningLimit: 1200,
     license: { fileName: 'licenses.md' },
-    rolldownOptions: { checks: { pluginTimings: false } },
+    rolldownOptions: {
+      input: ['index', 'sandbox'].map((page) => fileURLToPath(new URL(`../${page}.html`, import.meta.url))),
+      checks: { pluginTimings: false },
+    },
   },
   worker: {
     format: 'es',

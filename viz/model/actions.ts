@@ -3,16 +3,17 @@
  * the plan entries that a choice becomes. The menu draws them; a fork takes the entries.
  *
  * Most come from the table of kinds itself (`sim/fault`): whatever has a label there is offered, with its parameters.
- * What stands here are the forms that one kind has for people: partitions, and commands as they are typed.
+ * What stands here are the forms that one kind has for people: partitions, restarting and resuming.
  *
  * Always holds: what is done at an event of time T strikes at T + 1 µs, so the event itself stays as it was.
  */
-import { utf8 } from '../../engine/core/bytes.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { splitArguments } from '../../engine/protocol/splitArguments.ts';
 import { KINDS, type KindRow } from '../../sim/fault/kinds.ts';
-import { THE_OTHERS } from '../../sim/fault/linkKinds.ts';
+import { LINK_KINDS, THE_OTHERS } from '../../sim/fault/linkKinds.ts';
+import { POD_KINDS } from '../../sim/fault/podKinds.ts';
+import { DISK_KINDS } from '../../sim/fault/diskKinds.ts';
+import { Board, type BoardSource } from './story/boardState.ts';
 import type { PlanEntry, PlanValue } from '../../sim/scenario.ts';
 import { MS_PER_DAY } from '../../engine/core/units.ts';
 
@@ -26,13 +27,35 @@ export interface Place {
   /** Of a link. */
   readonly from: string;
   readonly to: string;
+  /** Of a server. Without it, all actions are offered. */
+  readonly standing?: Standing;
+  /** A client that stays with the node when that is isolated. */
+  readonly companion?: string;
 }
+
+/** What decides which actions apply to a server. */
+export interface Standing {
+  readonly state: 'running' | 'paused' | 'down' | 'off';
+  readonly isReplica: boolean;
+  readonly isPod: boolean;
+}
+
+/** `at`: simulated microseconds. */
+export const standingAt = (source: BoardSource, node: string, at: number): Standing => {
+  const server = new Board(source).stateAt(at).servers.find(({ name }) => name === node);
+  const { state = 'dead', troubles = [], kind, holds = null, pod } = server ?? {};
+  return {
+    state: state === 'dead' ? (troubles.includes('power') ? 'off' : 'down') : state === 'paused' ? state : 'running',
+    isReplica: kind === 'data' && holds !== null && holds !== node,
+    isPod: pod !== undefined,
+  };
+};
 
 /**
  * `ms`: a length of time; empty where it may be: until settling. `node`: one of the others, or empty: all of them.
  * `nodes`: those of one side, the rest is the other.
  */
-export type FieldKind = 'ms' | 'number' | 'node' | 'nodes' | 'text';
+export type FieldKind = 'ms' | 'number' | 'node' | 'nodes';
 
 export interface ActionField {
   readonly name: string;
@@ -68,11 +91,14 @@ const field = (
   { isOptional = false, min = 1, max = MS_PER_DAY } = {},
 ): ActionField => ({ name, label, kind, initial, isOptional, min, max });
 
-const FOR_MS = field('forMs', 'duration in ms (empty: until recovery phase)', 'ms', '', { isOptional: true });
+const FOR_MS = field('forMs', 'duration in ms (optional)', 'ms', '', { isOptional: true });
 const TO = field('to', 'other endpoint', 'node', '', { isOptional: true });
 
 const lasting = (values: ActionValues): { readonly forMs?: number } =>
   (values['forMs'] ?? '').trim() === '' ? {} : { forMs: numberIn(values, FOR_MS) };
+
+/** How long a restarted process is down. */
+const RESTART_MS = 100;
 
 const SERVER = ['server'] as const;
 const LINKS = ['link', 'server', 'client'] as const;
@@ -103,7 +129,11 @@ const FORMS: readonly ActionRow[] = [
     label: 'Isolate from all others',
     on: ['server', 'client'],
     fields: [FOR_MS],
-    build: ({ node }, values) => ({ do: 'partition', with: { groups: [[node], [THE_OTHERS]] }, ...lasting(values) }),
+    build: ({ node, companion }, values) => ({
+      do: 'partition',
+      with: { groups: [companion === undefined ? [node] : [node, companion], [THE_OTHERS]] },
+      ...lasting(values),
+    }),
   },
   {
     name: 'split',
@@ -117,12 +147,13 @@ const FORMS: readonly ActionRow[] = [
     }),
   },
   {
-    name: 'command',
-    label: 'Run a command',
+    name: 'restart',
+    label: 'Restart',
     on: SERVER,
-    fields: [field('command', 'command', 'text', 'DEBUG SLEEP 5', { max: 400 })],
-    build: ({ node }, values) => ({ do: 'command', target: node, with: { argv: wordsOf(values) } }),
+    fields: [],
+    build: ({ node }) => ({ do: 'kill', target: node, forMs: RESTART_MS }),
   },
+  { name: 'resume', label: 'Resume', on: SERVER, fields: [], build: ({ node }) => ({ do: 'repair', target: node }) },
 ];
 
 /** The row of a kind that people can choose: it asks for the numbers that it needs, and for how long. */
@@ -163,12 +194,52 @@ const endsOf = ({ what, from, to }: Place, values: ActionValues): Readonly<Recor
 /** In the order of the menu. */
 export const ACTIONS: readonly ActionRow[] = [...KINDS.flatMap((kind) => rowOf(kind) ?? []), ...FORMS];
 
+/** The states in which an action has an effect. The others apply in all. */
+const STATES: Readonly<Record<string, readonly Standing['state'][]>> = {
+  ...Object.fromEntries(['kill', 'terminate', 'restart'].map((name) => [name, ['running', 'paused']])),
+  ...Object.fromEntries(['pause', 'slow', 'promote'].map((name) => [name, ['running']])),
+  resume: ['paused'],
+  start: ['down'],
+  boot: ['off'],
+  power: ['running', 'paused', 'down'],
+};
+
+export const GROUPS = ['process', 'network', 'machine', 'pod'] as const;
+
+const isIn = (kinds: readonly KindRow[], name: string): boolean => kinds.some((kind) => kind.name === name);
+
+export const groupOf = (name: string): (typeof GROUPS)[number] => {
+  if (isIn(POD_KINDS, name)) return 'pod';
+  if (isIn(DISK_KINDS, name) || ['power', 'boot', 'clockJump'].includes(name)) return 'machine';
+  return isIn(LINK_KINDS, name) || ['cutOneWay', 'cut', 'isolate', 'split', 'heal'].includes(name) ? 'network' : 'process';
+};
+
+const applies = (name: string, { standing }: Place): boolean =>
+  standing === undefined ||
+  ((STATES[name]?.includes(standing.state) ?? true) &&
+    (name !== 'promote' || standing.isReplica) &&
+    (groupOf(name) !== 'pod' || standing.isPod));
+
+export type QuickName = 'start' | 'boot' | 'resume' | 'kill' | 'pause' | 'restart' | 'isolate' | 'cut' | 'cutOneWay' | 'heal' | 'repair';
+
+const QUICK: Readonly<Record<Place['what'], readonly QuickName[]>> = {
+  server: ['start', 'boot', 'resume', 'kill', 'pause', 'restart', 'isolate'],
+  client: ['isolate'],
+  link: ['cut', 'cutOneWay'],
+  time: ['heal', 'repair'],
+};
+const QUICK_MAX = 4;
+
+/** The usual actions there. They need no values: a fault lasts until something ends it. */
+export const quickActionsAt = (place: Place): readonly QuickName[] =>
+  QUICK[place.what].filter((name) => applies(name, place)).slice(0, QUICK_MAX);
+
 /** What can be done there, with what each asks for. The ends of a link are known: it asks for no other. */
-export const actionsAt = ({ what }: Place): readonly Action[] =>
-  ACTIONS.filter(({ on }) => on.includes(what)).map(({ name, label, fields }) => ({
+export const actionsAt = (place: Place): readonly Action[] =>
+  ACTIONS.filter(({ name, on }) => on.includes(place.what) && applies(name, place)).map(({ name, label, fields }) => ({
     name,
     label,
-    fields: what === 'link' ? fields.filter(({ kind }) => kind !== 'node') : fields,
+    fields: place.what === 'link' ? fields.filter(({ kind }) => kind !== 'node') : fields,
   }));
 
 /** The entries that a choice becomes. Throws `ScenarioError`, one line, for what is filled in wrong. */
@@ -192,12 +263,4 @@ const sideOf = (values: ActionValues): readonly string[] => {
   const names = (values['side'] ?? '').split('\n').filter((name) => name !== '');
   if (names.length === 0) throw new ScenarioError(said`side: select at least one node`);
   return names;
-};
-
-const wordsOf = (values: ActionValues): readonly string[] => {
-  // What is typed is text, what a server reads is bytes.
-  const words = splitArguments(utf8(values['command'] ?? ''));
-  if (words === null) throw new ScenarioError(said`command: unbalanced quotes`);
-  if (words.length === 0) throw new ScenarioError(said`command: must not be empty`);
-  return words;
 };

@@ -13,6 +13,7 @@ import { validateScenario } from '../../sim/validate/validateScenario.ts';
 import { ask } from '../../sim/run/visit.ts';
 import { type Belief, buildBeliefs } from './beliefs.ts';
 import { type BoardFacts, buildBoard } from './story/boardFacts.ts';
+import { type ConsoleChange, type ConsoleResult, resultOf, withCommand } from './console/consoleFork.ts';
 import { type Difference, firstDifference } from './difference.ts';
 import {
   EventList,
@@ -51,6 +52,7 @@ export const RUNS_MAX = 12;
 
 /** What changed between a run and its parent. */
 export type ForkChange =
+  | ConsoleChange
   | { readonly kind: 'plan'; readonly entries: readonly PlanEntry[] }
   /**
    * A directive of a process, or of all of a kind: `min-replicas-to-write`, `sentinel down-after-milliseconds mymain`.
@@ -183,13 +185,14 @@ export class Theatre {
 
   /** A new run from `parent`: everything is as there, except for `change`. */
   *fork(parent: number, change: ForkChange): Opening {
-    const {
-      played: { scenario, seed },
-    } = this.runnable(parent);
+    const { played } = this.runnable(parent);
+    const { scenario, seed } = played;
     const source =
       change.kind === 'plan'
         ? { ...scenario, plan: [...scenario.plan, ...change.entries] }
-        : { ...scenario, topology: withSetting(scenario, change) };
+        : change.kind === 'console'
+          ? withCommand(played, change)
+          : { ...scenario, topology: withSetting(scenario, change) };
     // A change may come from a link: what it makes is as bounded as any scenario of a stranger.
     const checked = validateScenario(source, 'fork');
     return yield* this.keep({ ...source, plan: checked.plan }, seed, { parent, change });
@@ -239,6 +242,12 @@ export class Theatre {
       const reply = answers.replies[index];
       return reply === undefined ? `no reply: ${answers.failure ?? 'connection closed'}` : replyText(reply);
     });
+  }
+
+  /** What came of the command that `run` was forked with. */
+  consoleResult(run: number, change: ConsoleChange): ConsoleResult {
+    const opened = this.runnable(run);
+    return resultOf(opened.played, this.worldsOf(opened).take(change.at), change);
   }
 
   /** Whom everybody holds to own `slot`, in a cluster. */

@@ -6,6 +6,7 @@ import { element } from '../ui/dom.ts';
 import type { ForkChange } from '../model/theatre.ts';
 import type { Branch } from '../app/session.ts';
 import { targetText } from '../texts/actionTexts.ts';
+import { commandText } from './prompt.ts';
 import { number, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 
@@ -86,6 +87,8 @@ const OUTAGE_MS_MIN = 1000;
 export const changeText = (change: ForkChange | null): string => {
   if (change === null) return text('fork.original');
   if (change.kind === 'plan') return change.entries.map(entryText).join(', ');
+  if (change.kind === 'console')
+    return text('fork.at', { what: `${change.node}> ${commandText(change.argv)}`, seconds: microsAsSeconds(change.at, 3) });
   const process =
     change.process === 'data'
       ? text('setting.data')

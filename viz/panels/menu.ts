@@ -1,6 +1,6 @@
 /**
- * The menu of what can happen at a place and a time: by the right button or a key. A choice that needs to know more
- * asks for it in a small form; what comes of it are plan entries, which the page makes a fork of.
+ * The menu of what can happen at a place and a time: up to four immediate actions, and the others behind More. A choice
+ * that needs values asks for them in a small form. The result is plan entries, for a fork or for the sandbox.
  *
  * Keys: up, down, Home, End move; Enter chooses; Escape goes back to where the focus was.
  */
@@ -10,9 +10,12 @@ import {
   type Action,
   type ActionField,
   type ActionValues,
+  GROUPS,
   type Place,
   actionsAt,
   entriesFor,
+  groupOf,
+  quickActionsAt,
 } from '../model/actions.ts';
 import { actionText, fieldText } from '../texts/actionTexts.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
@@ -23,18 +26,27 @@ export interface MenuEvents {
   chosen(entries: readonly PlanEntry[]): void;
   /** The record that lies there; null: none. */
   record(): (() => void) | null;
-  /** A server is asked its own commands. */
-  inspect(node: string, at: number): void;
+  /** Opens the console of a server; null: there is none. */
+  readonly inspect: ((node: string, at: number) => void) | null;
   /** Names of all lanes, for forms that ask for another node. */
   nodes(): readonly string[];
+  /** Choices take effect now, and do not fork a run. */
+  readonly isLive?: boolean;
 }
 
 const EDGE = 8;
+
+/** Where the menu of a node or client on the whiteboard opens, in the window. */
+export const besideNode = (name: string): readonly [x: number, y: number] => {
+  const box = document.querySelector(`#whiteboard [data-name="${CSS.escape(name)}"]`)?.getBoundingClientRect();
+  return [box?.right ?? 0, box?.top ?? 0];
+};
 
 export class Menu {
   private readonly box: HTMLElement;
   private readonly events: MenuEvents;
   private back: Element | null = null;
+  private at = { x: 0, y: 0 };
 
   constructor(parent: HTMLElement, events: MenuEvents) {
     this.events = events;
@@ -50,78 +62,101 @@ export class Menu {
     return !this.box.hidden;
   }
 
-  /** `x` and `y`: in the window. */
-  open(place: Place, x: number, y: number): void {
+  /** `x` and `y`: in the window. With `name`, it opens the form of that action. */
+  open(place: Place, x: number, y: number, name?: string): void {
     if (this.box.hidden) this.back = document.activeElement;
-    this.list(place);
+    this.at = { x, y };
     this.box.hidden = false;
-    const { width, height } = this.box.getBoundingClientRect();
-    this.box.style.left = `${Math.max(EDGE, Math.min(x, innerWidth - width - EDGE))}px`;
-    this.box.style.top = `${Math.max(EDGE, Math.min(y, innerHeight - height - EDGE))}px`;
-    this.focus(0);
+    const action = actionsAt(place).find((one) => one.name === name);
+    if (action === undefined) this.list(place);
+    else this.form(place, action);
   }
 
   close(): void {
     this.box.hidden = true;
-    if (this.back instanceof HTMLElement) this.back.focus();
+    if (this.back instanceof HTMLElement || this.back instanceof SVGElement) this.back.focus({ preventScroll: true });
+  }
+
+  /** Keeps the box inside the window. */
+  private show(...content: readonly HTMLElement[]): void {
+    const { box, at } = this;
+    box.replaceChildren(...content);
+    box.style.left = '0';
+    const { width, height } = box.getBoundingClientRect();
+    box.style.left = `${Math.max(EDGE, Math.min(at.x, innerWidth - width - EDGE))}px`;
+    box.style.top = `${Math.max(EDGE, Math.min(at.y, innerHeight - height - EDGE))}px`;
+    box.scrollTo(0, 0);
+  }
+
+  private showItems(place: Place, groups: readonly HTMLElement[]): void {
+    const title = this.events.isLive === true && place.node !== '' ? place.node : titleOf(place);
+    this.show(
+      element('p', { class: 'title' }, title),
+      ...(this.events.isLive === true ? [] : [element('p', { class: 'quiet' }, text('menu.hint'))]),
+      element('div', { role: 'menu', 'aria-label': title }, ...groups),
+    );
+    this.focus(0);
   }
 
   private list(place: Place): void {
+    const { inspect } = this.events;
     const record = this.events.record();
-    const item = (name: string, pressed: () => void): HTMLElement => {
-      const made = element('button', { type: 'button', role: 'menuitem', tabindex: '-1' }, name);
-      made.addEventListener('click', pressed);
-      return made;
-    };
-    const close =
-      (then: () => void): (() => void) =>
-      () => {
+    const closing = (name: string, then: () => void): HTMLElement =>
+      item(name, () => {
         this.close();
         then();
-      };
-    const menu = element(
-      'div',
-      { role: 'menu', 'aria-label': titleOf(place) },
-      ...(record === null ? [] : [item(text('menu.record'), close(record))]),
-      ...(place.what === 'server'
-        ? [
-            item(
-              text('menu.inspect'),
-              close(() => this.events.inspect(place.node, place.at)),
-            ),
-          ]
-        : []),
-      ...actionsAt(place).map((action) =>
-        item(actionText(action), () => {
-          if (action.fields.length > 0) this.form(place, action);
-          else this.choose(place, action.name, {});
-        }),
+      });
+    const { companion } = place;
+    const quick = quickActionsAt(place).map((name) =>
+      item(
+        name === 'isolate' && companion !== undefined ? text('menu.isolateWith', { companion }) : text(`menu.${name}`),
+        () => void this.choose(place, name, {}),
       ),
     );
-    this.box.replaceChildren(
-      element('p', { class: 'title' }, titleOf(place)),
-      element('p', { class: 'quiet' }, text('menu.hint')),
-      menu,
-    );
+    this.showItems(place, [
+      element('div', { role: 'group' }, ...quick),
+      element(
+        'div',
+        { role: 'group' },
+        ...(record === null ? [] : [closing(text('menu.record'), record)]),
+        ...(place.what === 'server' && inspect !== null
+          ? [closing(text('menu.inspect'), () => inspect(place.node, place.at))]
+          : []),
+        item(text('menu.more'), () => this.more(place)),
+      ),
+    ]);
+  }
+
+  private more(place: Place): void {
+    const groups = GROUPS.flatMap((group) => {
+      const items = actionsAt(place)
+        .filter(({ name }) => groupOf(name) === group)
+        .map((action) =>
+          item(actionText(action), () => {
+            if (action.fields.length > 0) this.form(place, action);
+            else void this.choose(place, action.name, {});
+          }),
+        );
+      const name = text(`menu.${group}`);
+      const heading = element('span', { class: 'heading', 'aria-hidden': 'true' }, name);
+      return items.length === 0 ? [] : [element('div', { role: 'group', 'aria-label': name }, heading, ...items)];
+    });
+    this.showItems(place, [...groups, element('div', { role: 'group' }, item(text('menu.back'), () => this.list(place)))]);
   }
 
   private form(place: Place, action: Action): void {
-    const others = this.events.nodes().filter((node) => node !== place.node);
-    const inputs = action.fields.map((field) => ({ field, input: inputOf(field, others) }));
+    const inputs = action.fields.map((field) => ({ field, input: inputOf(field, this.events.nodes(), place.node) }));
     const error = element('p', { class: 'bad', role: 'alert' });
     const form = element(
       'form',
       { 'aria-label': actionText(action) },
-      ...inputs.map(({ field, input }) => element('label', {}, fieldText(field), input)),
+      ...inputs.map(({ field, input }) => input instanceof HTMLFieldSetElement ? input : element('label', {}, fieldText(field), input)),
       error,
       element(
         'div',
         { class: 'row' },
-        element('button', { type: 'submit' }, text('menu.fork')),
-        button(text('menu.back'), text('menu.back'), () => {
-          this.list(place);
-          this.focus(0);
-        }),
+        element('button', { type: 'submit' }, text(this.events.isLive === true ? 'menu.apply' : 'menu.fork')),
+        button(text('menu.back'), text('menu.back'), () => this.more(place)),
       ),
     );
     form.addEventListener('submit', (event) => {
@@ -131,8 +166,9 @@ export class Menu {
         error.textContent = wrong;
       });
     });
-    this.box.replaceChildren(element('p', { class: 'title' }, `${actionText(action)} ${titleOf(place)}`), form);
-    inputs[0]?.input.focus();
+    const where = this.events.isLive === true ? place.node : titleOf(place);
+    this.show(element('p', { class: 'title' }, `${actionText(action)} ${where}`), form);
+    form.querySelector<HTMLElement>('input, select')?.focus();
   }
 
   /** Returns what is wrong with what was filled in. */
@@ -186,28 +222,33 @@ const titleOf = (place: Place): string => {
   return place.what === 'time' ? text('menu.atTime', { seconds }) : text('menu.atNode', { node: place.node, seconds });
 };
 
-type Input = HTMLInputElement | HTMLSelectElement;
+const item = (name: string, pressed: () => void): HTMLElement => {
+  const made = element('button', { type: 'button', role: 'menuitem', tabindex: '-1' }, name);
+  made.addEventListener('click', pressed);
+  return made;
+};
 
-const inputOf = ({ kind, initial, min, max, isOptional }: ActionField, others: readonly string[]): Input => {
-  if (kind === 'node')
-    return element('select', {}, new Option(text('menu.everybody'), ''), ...others.map((name) => new Option(name)));
-  if (kind === 'nodes') {
-    const made = element(
-      'select',
-      { multiple: '', size: String(Math.min(10, others.length)) },
-      ...others.map((name) => new Option(name)),
-    );
-    made.required = true;
-    return made;
+type Input = HTMLInputElement | HTMLSelectElement | HTMLFieldSetElement;
+
+const inputOf = (field: ActionField, nodes: readonly string[], own: string): Input => {
+  const { kind, initial, min, max, isOptional } = field;
+  if (kind === 'node') {
+    const others = nodes.filter((name) => name !== own).map((name) => new Option(name));
+    return element('select', {}, new Option(text('menu.everybody'), ''), ...others);
   }
-  const made = element(
-    'input',
-    kind === 'text' ? { maxlength: String(max) } : { type: 'number', min: String(min), max: String(max), step: '1' },
-  );
+  if (kind === 'nodes') {
+    const box = (name: string): HTMLElement =>
+      element('input', { type: 'checkbox', value: name, ...(name === own ? { checked: '' } : {}) });
+    const boxes = nodes.map((name) => element('label', {}, box(name), name));
+    return element('fieldset', {}, element('legend', {}, fieldText(field)), ...boxes);
+  }
+  const made = element('input', { type: 'number', min: String(min), max: String(max), step: '1' });
   made.required = !isOptional;
   made.value = initial;
   return made;
 };
 
 const valueOf = (input: Input): string =>
-  input instanceof HTMLSelectElement ? [...input.selectedOptions].map(({ value }) => value).join('\n') : input.value;
+  input instanceof HTMLFieldSetElement
+    ? [...input.querySelectorAll<HTMLInputElement>(':checked')].map(({ value }) => value).join('\n')
+    : input.value;

@@ -32,14 +32,16 @@ const KOREAN_ACTIONS: Readonly<Record<string, string>> = {
   slowDisk: '느린 디스크',
   fullDisk: '가득 찬 디스크',
   promote: '수동 승격 (REPLICAOF NO ONE)',
-  command: '명령 실행',
+  restart: '재시작',
+  resume: '재개',
+  repair: '장애를 끝내고 재시작',
   heal: '네트워크 단절과 링크 장애 풀기',
   bandwidth: '대역폭 좁히기',
   stuckDisk: '멈춘 디스크',
 };
 
 const KOREAN_FIELDS: Readonly<Record<string, string>> = {
-  forMs: '지속 시간(ms, 비우면 안정화까지)',
+  forMs: '지속 시간(ms, 선택)',
   delayMs: '지연(ms)',
   upToMs: '최대 지연(ms)',
   percent: '퍼센트',
@@ -47,7 +49,6 @@ const KOREAN_FIELDS: Readonly<Record<string, string>> = {
   byMs: '밀리초',
   to: '상대',
   side: '한쪽 편(나머지는 다른 편)',
-  command: '명령',
   bytesPerSecond: '초당 바이트',
 };
 

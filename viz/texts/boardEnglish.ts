@@ -132,7 +132,6 @@ export const boardEnglish = {
   'story.explainShort': 'Why did this happen?',
   'evidence.title': 'Conflicting calls',
   'evidence.times': 'sent at {asked} s, reply at {answered} s',
-  'evidence.unanswered': 'sent at {asked} s, never answered',
   'evidence.nothing': 'no reply',
   'board.dead': 'dead',
   'board.tape': 'replay only',

@@ -134,7 +134,6 @@ export const boardKorean: Readonly<Record<keyof typeof boardEnglish, string>> = 
   'story.explainShort': '왜 이렇게 됐나요?',
   'evidence.title': '모두 옳을 수는 없는 호출',
   'evidence.times': '요청 {asked}초, 응답 {answered}초',
-  'evidence.unanswered': '{asked}초에 전송, 응답 없음',
   'evidence.nothing': '응답 없음',
   'board.dead': '죽음',
   'board.tape': '재생만 가능',

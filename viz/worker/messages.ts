@@ -5,6 +5,7 @@ import type { RunReport } from '../../sim/report.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { Belief } from '../model/beliefs.ts';
+import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';
 import type { Difference } from '../model/difference.ts';
 import type { Slice, SliceRequest } from '../model/slice.ts';
 import type { EventRequest, EventWindow, WordCount } from '../model/events.ts';
@@ -40,6 +41,10 @@ export interface Questions {
       readonly commands: readonly (readonly string[])[];
     };
     readonly answer: readonly string[];
+  };
+  readonly consoleResult: {
+    readonly ask: { readonly run: number; readonly change: ConsoleChange };
+    readonly answer: ConsoleResult;
   };
   readonly beliefs: {
     readonly ask: { readonly run: number; readonly slot: number };

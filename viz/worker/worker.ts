@@ -56,6 +56,7 @@ const handlers: Handlers = {
   slice: ({ run, request }) => theatre.slice(run, request),
   record: ({ run, row }) => theatre.record(run, row),
   console: ({ run, at, node, commands }) => theatre.ask(run, at, node, commands),
+  consoleResult: ({ run, change }) => theatre.consoleResult(run, change),
   beliefs: ({ run, slot }) => theatre.beliefs(run, slot),
   anchors: ({ run, anchors }) => findAnchors(theatre.recording(run), anchors),
   difference: ({ left, right }) => theatre.difference(left, right),

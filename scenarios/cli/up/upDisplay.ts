@@ -26,13 +26,13 @@ const MAIN_EVENTS: readonly LiveEvent['type'][] = ['fault', 'failover', 'aborted
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
 export const displayFor = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean): Display =>
-  flags.json === true ? jsonDisplay(live) : textDisplay(live, flags, hasCommand);
+  flags.json === true ? jsonDisplay(live, flags) : textDisplay(live, flags, hasCommand);
 
 /** One JSON document per line. */
-const jsonDisplay = (live: LiveDeployment): Display => ({
+const jsonDisplay = (live: LiveDeployment, { view }: UpFlags): Display => ({
   ownsStdout: true,
   begin: () => {
-    print(JSON.stringify({ ready: { url: live.url, env: live.env, ...live.state() } }));
+    print(JSON.stringify({ ready: { url: live.url, ...(view === true ? { view: live.view() } : {}), env: live.env, ...live.state() } }));
     live.onEvent = (event) => print(JSON.stringify({ event }));
   },
   end: () => undefined,
@@ -49,6 +49,7 @@ const textDisplay = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean):
     begin: () => {
       for (const warning of warningsOf(live)) tell(warning);
       if (!hasCommand) print(bannerText(live, flags, style));
+      if (flags.view === true) (hasCommand ? tell : print)(say`Web UI: ${shown(live.view())}`);
       if (flags.quiet === true) return;
       if (hasCommand) live.onEvent = (event) => void (MAIN_EVENTS.includes(event.type) && tell(eventText(event)));
       else board.start();

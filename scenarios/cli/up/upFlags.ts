@@ -27,6 +27,7 @@ export interface UpFlags extends DeploymentFlags {
   readonly maxRecording?: string;
   readonly save?: string;
   readonly html?: string;
+  readonly view?: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
   readonly verbose?: boolean;

@@ -11,6 +11,7 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { record } from '../../../sim/schema/stored.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
+import { PAGE_HEADERS, type Served, pageFiles } from '../io/pageFiles.ts';
 import { parseJson } from '../io/parseJson.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
 import { openApi } from './openApi.ts';
@@ -20,6 +21,8 @@ import { LiveError } from './waits.ts';
 
 const TOKEN_BYTES = 16;
 const BODY_BYTES_MAX = 64 * 1024;
+/** The files of the web UI are below this path. */
+const VIEW = '/view';
 
 class Refusal extends ScenarioError {
   readonly status: number;
@@ -63,6 +66,8 @@ export class ControlServer {
   private readonly token: string = randomBytes(TOKEN_BYTES).toString('hex');
   private readonly server: Server = createServer((request, response) => void this.serve(request, response));
   private port = 0;
+  /** Empty until the web UI is asked for. */
+  private files: ReadonlyMap<string, Served> = new Map();
 
   constructor(live: LiveDeployment) {
     this.live = live;
@@ -70,6 +75,12 @@ export class ControlServer {
 
   get url(): string {
     return `http://${LOOPBACK}:${this.port}/${this.token}`;
+  }
+
+  /** Serves the web UI from now on, and returns its address. Throws `ConfigError` if it is not built. */
+  view(): string {
+    this.files = pageFiles();
+    return `${this.url}${VIEW}/sandbox.html?live`;
   }
 
   async open(): Promise<void> {
@@ -97,14 +108,21 @@ export class ControlServer {
       response.end(body);
     };
     try {
-      reply(200, await this.answer(request));
+      const { path, query } = this.admit(request);
+      const file = request.method === 'GET' && path.startsWith(VIEW) ? this.files.get(path.slice(VIEW.length)) : undefined;
+      if (file === undefined) return reply(200, await this.answer(request, path, query));
+      const body = file.body();
+      // The address has the token.
+      response.writeHead(200, { ...PAGE_HEADERS, 'content-type': file.type, 'referrer-policy': 'no-referrer' });
+      response.end(body);
     } catch (error) {
       const isKnown = error instanceof ScenarioError || error instanceof ConfigError;
       reply(statusOf(error), isKnown ? { error: inWords(error.said), phrase: error.said } : { error: String(error) });
     }
   }
 
-  private async answer(request: IncomingMessage): Promise<unknown> {
+  /** Returns what follows the token. */
+  private admit(request: IncomingMessage): { readonly path: string; readonly query: string } {
     const { host = '', origin } = request.headers;
     const hosts = [LOOPBACK, 'localhost'].map((name) => `${name}:${this.port}`);
     if (!hosts.includes(host.toLowerCase()) || (origin !== undefined && origin !== `http://${host}`))
@@ -113,6 +131,10 @@ export class ControlServer {
     const [given, expected] = [Buffer.from(token), Buffer.from(this.token)];
     if (given.length !== expected.length || !timingSafeEqual(given, expected))
       throw new Refusal(401, said`the token is missing or wrong; append the path to FAULTLINE_URL`);
+    return { path, query };
+  }
+
+  private async answer(request: IncomingMessage, path: string, query: string): Promise<unknown> {
     if (path === '/openapi.json' && request.method === 'GET') return openApi();
     const route = ROUTES.find((one) => one.path === (path.replace(/\/$/, '') || '/state'));
     if (route === undefined)

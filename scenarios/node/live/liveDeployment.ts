@@ -18,6 +18,7 @@ import {
   type StrikeReport,
   openScenario,
 } from '../../../sim/index.ts';
+import { type RecordingPart, incrementAfter } from '../../../sim/live/increments.ts';
 import { runInSteps } from '../../../sim/run/run.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
 import { fullHeapMb } from '../io/heap.ts';
@@ -79,6 +80,7 @@ export class LiveDeployment {
   private closing: Promise<void> | null = null;
   private stopping: Promise<LiveResult> | null = null;
   private failure: Error | null = null;
+  private resets = 0;
 
   private constructor(scenario: ResolvedScenario, options: UpOptions) {
     this.options = options;
@@ -209,6 +211,7 @@ export class LiveDeployment {
   async reset(): Promise<void> {
     const previous = this.serving();
     this.retire(previous);
+    this.resets++;
     this.current = this.begin();
     await Promise.all([this.gateway.follow(), this.results.add(previous.run)]);
   }
@@ -225,6 +228,23 @@ export class LiveDeployment {
         said`the recording has reached its limit, so there is a report only when the deployment stops`,
       );
     return completed(runInSteps(recording, run.world.kernel.seed));
+  }
+
+  /** Serves the web UI for this deployment, and returns its address. Throws `ConfigError` if it is not built. */
+  view(): string {
+    return this.control.view();
+  }
+
+  /** What has entered the run numbered `known` after this simulated time; of any other run, its beginning. */
+  recordingAfter(known: number | undefined, afterMicros: number = 0): RecordingPart {
+    const { run } = this.serving();
+    const { scenario, kernel } = run.world;
+    const isKnown = known === this.resets;
+    return {
+      run: this.resets,
+      start: isKnown ? null : { scenario, seed: kernel.seed },
+      increment: incrementAfter(run, isKnown ? afterMicros : 0),
+    };
   }
 
   /** Closes the ports, lets the deployment recover at full speed, reads the data back, and judges the requirement. */

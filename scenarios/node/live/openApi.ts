@@ -73,6 +73,14 @@ const REPLIES: Readonly<Record<Route['returns'] | 'Event' | 'Server' | 'Error', 
     }),
     description: 'The report of `faultline run --json`.',
   },
+  Recording: having({
+    run: typed('integer', 'the number of resets so far'),
+    start: typed(['object', 'null'], 'the `scenario` and `seed` of the run; null if the request named this run'),
+    increment: typed(
+      ['object', 'null'],
+      'the `steps` and the `arrivals` of each client up to `untilMicros`, and the `traceHash` there if nothing more is waiting; null once the recording has reached its limit',
+    ),
+  }),
   Error: having({ error: { type: 'string' } }),
 };
 

@@ -13,7 +13,7 @@ export interface Route {
   /** The fields of a POST's JSON body or of a GET's query. `step`: a step, which the run validates. */
   readonly takes: Fields | 'step';
   /** The name of the reply's schema. */
-  readonly returns: 'State' | 'Events' | 'Injection' | 'Waited' | 'Report';
+  readonly returns: 'State' | 'Events' | 'Injection' | 'Waited' | 'Report' | 'Recording';
   /** `given` fits `takes`. */
   handle(live: LiveDeployment, given: never): unknown;
 }
@@ -94,5 +94,16 @@ export const ROUTES: readonly Route[] = [
     takes: {},
     returns: 'Report',
     handle: (live) => live.report(),
+  },
+  {
+    method: 'GET',
+    path: '/recording',
+    summary: 'Get the steps and client input since a time, from which the web UI mirrors the run',
+    takes: {
+      run: whole('', 'the `run` of the previous reply', { max: Number.MAX_SAFE_INTEGER }),
+      after: whole('', 'the `untilMicros` of the previous reply', { max: Number.MAX_SAFE_INTEGER }),
+    },
+    returns: 'Recording',
+    handle: (live, { run, after }: { run?: number; after?: number }) => live.recordingAfter(run, after),
   },
 ];

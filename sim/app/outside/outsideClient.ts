@@ -112,6 +112,13 @@ export class OutsideClient {
     return { name, zone, arrivals: [...recorded.arrivals], ...heard };
   }
 
+  /** The recorded arrivals after this time, at most `count`. */
+  arrivalsAfter(atMicros: number, count: number): readonly Arrival[] {
+    const arrivals = this.recorded?.arrivals ?? [];
+    const first = arrivals.findLastIndex(([at]) => at <= atMicros) + 1;
+    return arrivals.slice(first, first + count);
+  }
+
   /** Frees the recording, and records nothing more. */
   forget(): void {
     this.recorded = null;

@@ -1,5 +1,5 @@
 /** What the page shows of an interactive run at one instant. */
-import type { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
+import { type InteractiveRun, WARM_UP_MS } from '../../../sim/live/interactiveRun.ts';
 import type { LiveEvent } from '../../../sim/live/liveEvents.ts';
 import { serverStates } from '../../../sim/live/liveState.ts';
 import type { StrikeReport } from '../../../sim/report.ts';
@@ -25,7 +25,6 @@ export interface Shown extends Exchange {
 export interface Scene {
   readonly board: BoardSource;
   readonly servers: readonly Server[];
-  readonly hasPods: boolean;
   readonly exchanges: readonly Shown[];
   readonly events: readonly LiveEvent[];
   readonly strikes: readonly (StrikeReport & { readonly isActive: boolean })[];
@@ -69,6 +68,9 @@ export class Frames {
     const { world } = run;
     const operations = exchanges === null ? null : operationsOf(world, exchanges);
     const active = world.plan.active();
+    const strikes = world.plan.reports();
+    // The deployment's first syncs are of no interest.
+    const fromMs = Math.min(WARM_UP_MS, Math.floor(strikes[0]?.atMs ?? Infinity));
     return {
       board: liveBoard(run, recording, exchanges),
       servers: serverStates(world).map(({ name, kind, state, role }) => ({
@@ -80,13 +82,12 @@ export class Frames {
           .filter(({ running }) => world.process(name)?.machine.stack.isCutFrom(running.machine.stack) === false)
           .map((client) => client.name),
       })),
-      hasPods: world.scenario.topology.machines.some(({ name }) => recording.gauges.changesOf('pod', name).length > 0),
       exchanges: (exchanges ?? []).map((exchange) => {
         const operation = operations?.get(exchange);
         return { ...exchange, copies: operation === undefined ? null : copiesOf(world, operation) };
       }),
-      events: run.events.all.filter(({ type }) => type !== 'fault').slice(-EVENTS_SHOWN),
-      strikes: world.plan.reports().map((strike, index) => ({ ...strike, isActive: active[index] === true })),
+      events: run.events.all.filter(({ type, atMs }) => type !== 'fault' && atMs >= fromMs).slice(-EVENTS_SHOWN),
+      strikes: strikes.map((strike, index) => ({ ...strike, isActive: active[index] === true })),
     };
   }
 }

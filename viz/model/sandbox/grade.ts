@@ -2,7 +2,7 @@
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { describeOperation } from '../../../sim/client/history.ts';
 import type { Step } from '../../../sim/live/steps.ts';
-import { categoriesOf } from '../commandWords.ts';
+import { categoriesOf } from '../console/commandWords.ts';
 import type { Challenge } from './challenges.ts';
 import { copiesOf } from './copies.ts';
 import type { Shown } from './frame.ts';

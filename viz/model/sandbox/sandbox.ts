@@ -10,7 +10,8 @@ import { mapCommand, passwordsOf } from '../../../sim/importers/secrets/password
 import { Placeholders } from '../../../sim/importers/secrets/placeholders.ts';
 import { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
 import { idleScenario, openScenario } from '../../../sim/live/openScenario.ts';
-import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import { entryOf } from '../../../sim/live/steps.ts';
+import { Problems } from '../../../sim/schema/problems.ts';
 import { Consoles } from './consoles.ts';
 import { Frames } from './frame.ts';
 import { BoardRecording } from './liveBoard.ts';
@@ -52,6 +53,11 @@ export class Sandbox {
     this.moves = moves;
     this.placeholders = new Placeholders(new Map(), passwordsOf(moves));
     this.parts = begin(setup);
+    const { world } = this.run;
+    const problems = new Problems();
+    for (const [index, move] of moves.entries())
+      if ('step' in move) world.plan.check(entryOf(world, move.step, move.at), `moves[${index}]`, problems);
+    problems.throwAll();
     this.goTo(now);
   }
 
@@ -67,14 +73,6 @@ export class Sandbox {
     return { setup: this.setup, moves: this.moves, now: this.run.nowMicros };
   }
 
-  /** What has happened so far, as a scenario. Throws `ScenarioError` if it is too large. */
-  recording(): ExpandedScenario {
-    const recording = this.run.recording();
-    if (recording === null) throw new ScenarioError(said`the session is too large to be saved`);
-    return recording;
-  }
-
-  /** Throws `ScenarioError` if a step on the way is impossible. */
   goTo(micros: number): void {
     const until = Math.min(END_MICROS, Math.max(START_MICROS, Math.round(micros)));
     if (until < this.run.nowMicros) this.parts = begin(this.setup);

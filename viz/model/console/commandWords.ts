@@ -1,6 +1,6 @@
 /** What a console knows of Redis's commands: their names for completion, and whether they change anything. */
-import { SENTINEL_COMMANDS } from '../../engine/protocol/sentinelNames.ts';
-import { COMMAND_FACTS } from '../../engine/server/catalogue/commandFacts.ts';
+import { SENTINEL_COMMANDS } from '../../../engine/protocol/sentinelNames.ts';
+import { COMMAND_FACTS } from '../../../engine/server/catalogue/commandFacts.ts';
 
 /** ACL categories by name, such as `config|set`. */
 const CATEGORIES: ReadonlyMap<string, readonly string[]> = new Map(

@@ -1,0 +1,107 @@
+/**
+ * The console of "Ask a node". A command that only reads is answered by a copy of the run. Any other forks the run, and
+ * its write is followed to the end.
+ */
+import { mapCommand } from '../../sim/importers/secrets/passwordPlaces.ts';
+import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';
+import { NONE } from '../model/recording.ts';
+import { Prompt, commandText } from '../panels/prompt.ts';
+import { number, phrased, text } from '../texts/text.ts';
+import { button, element } from '../ui/dom.ts';
+import type { Forking } from './forking.ts';
+import type { Session } from './session.ts';
+import { type Stage, messageOf } from './stage.ts';
+
+/** After a command, the stage shows this much later, so that the next command sees its effect. */
+const AFTER_MICROS = 5000;
+const FOLLOW_SECONDS = 4;
+const EXCHANGES_MAX = 50;
+
+export class NodeConsole {
+  readonly root: HTMLElement;
+  readonly prompt: Prompt = new Prompt((argv) => this.type(argv));
+  private readonly log = element('div', { class: 'transcript', role: 'log', tabindex: '0' });
+  private readonly stage: Stage;
+  private readonly session: Session;
+  private readonly forking: Forking;
+  private node = '';
+  /** Commands run in the order in which they were typed. */
+  private last: Promise<void> = Promise.resolve();
+
+  constructor(stage: Stage, session: Session, forking: Forking) {
+    this.stage = stage;
+    this.session = session;
+    this.forking = forking;
+    this.log.setAttribute('aria-label', text('prompt.replies'));
+    const hint = element('p', { class: 'quiet' }, text('prompt.forks'));
+    this.root = element('section', { id: 'node-console', hidden: '' }, this.log, this.prompt.root, hint);
+  }
+
+  /** Commands go to this node from now on. */
+  use(node: string): void {
+    const kind = this.stage.current()?.lanes.find(({ name }) => name === node)?.kind;
+    this.node = node;
+    this.prompt.isSentinel = kind === 'sentinel';
+    this.root.hidden = (kind !== 'data' && kind !== 'sentinel') || this.stage.timeline.coveredFrom !== null;
+  }
+
+  /** Another scenario is shown. */
+  clear(): void {
+    this.log.replaceChildren();
+    this.root.hidden = true;
+  }
+
+  private type(typed: readonly string[]): void {
+    const { node, log } = this;
+    // Forks are saved in links and files.
+    const argv = mapCommand(typed, () => 'redacted');
+    const reply = element('pre', {}, '…');
+    const exchange = element('div', {}, element('p', { class: 'typed' }, `${node}> ${commandText(argv)}`), reply);
+    log.replaceChildren(...[...log.children].slice(1 - EXCHANGES_MAX), exchange);
+    this.last = this.last
+      .then(() => this.send(node, argv, reply))
+      .catch(async (error: unknown) => reply.replaceWith(element('p', { class: 'bad' }, await messageOf(error))))
+      .then(() => log.scrollTo(0, log.scrollHeight));
+  }
+
+  private async send(node: string, argv: readonly string[], reply: HTMLElement): Promise<void> {
+    const { stage, session } = this;
+    const { client, player } = stage;
+    player.pause();
+    const at = Math.floor(player.now);
+    const { categoriesOf } = await import('../model/console/commandWords.ts');
+    if (categoriesOf(argv).length === 0) {
+      const [answer = ''] = await session.ask((run) => client.ask('console', { run, at, node, commands: [argv] }));
+      reply.textContent = answer;
+      return;
+    }
+    const change: ConsoleChange = { kind: 'console', node, at, argv };
+    const branch = await session.fork(change, session.current, (ms) => stage.running(ms)).finally(() => stage.say(''));
+    await this.forking.showBranch(branch, at + AFTER_MICROS);
+    await stage.ask(node, at + AFTER_MICROS);
+    const result = await session.ask((run) => client.ask('consoleResult', { run, change }));
+    reply.textContent = result.reply ?? text('prompt.noReply');
+    reply.after(...this.fateOf(result));
+  }
+
+  private fateOf({ fate }: ConsoleResult): readonly HTMLElement[] {
+    const { stage, session, forking } = this;
+    if (fate === 'none') return [];
+    if (typeof fate === 'string')
+      return [element('p', { class: fate === 'kept' ? 'fate good' : 'fate warn' }, text(`prompt.${fate}`))];
+    const branch = session.current;
+    const loss = branch?.view.operations.losses[fate];
+    if (branch === null || loss === undefined) return [];
+    const { write, lostRow } = loss;
+    const lostAt = Math.max(write.acknowledgedMs, ...write.chain.map(({ atMs }) => atMs)) * 1000;
+    const follow = async (): Promise<void> => {
+      await forking.showBranch(branch, write.acknowledgedMs * 1000);
+      stage.player.playTo(lostAt, FOLLOW_SECONDS, () => void (lostRow === NONE ? null : stage.explain(lostRow)));
+    };
+    const values = { seconds: number(lostAt / 1e6, 1), cause: phrased(write.phrase, write.cause) };
+    return [
+      element('p', { class: 'fate bad' }, text('prompt.lost', values)),
+      button(text('prompt.follow'), text('prompt.follow'), () => void follow()),
+    ];
+  }
+}

@@ -1,0 +1,14 @@
+/** The way to the sandbox, which is a page of its own so that the first screen loads none of it. */
+
+/** An HTML report is one file, with nothing beside it. */
+export const hasSandbox = (): boolean => import.meta.env.IS_ONE_FILE !== true;
+
+/** The address of another page of the web UI, in the language that this address asks for. */
+export const pageAddress = (file: string): string => {
+  const address = new URL(file, location.href);
+  const language = new URLSearchParams(location.search).get('lang');
+  if (language !== null) address.searchParams.set('lang', language);
+  return address.href;
+};
+
+export const openSandbox = (): void => location.assign(pageAddress('./sandbox.html'));

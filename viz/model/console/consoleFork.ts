@@ -1,0 +1,113 @@
+/**
+ * A command that is typed into a finished run. The run forks, and a console beside the node sends the command as an
+ * outside client, so the write ledger follows it.
+ */
+import { type Reply, ReplyDecoder, ScenarioError, bytes, encodeCommand } from '../../../engine/index.ts';
+import { said } from '../../../engine/core/said.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import type { Arrival } from '../../../sim/app/outside/arrivals.ts';
+import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
+import type { Visit } from '../../../sim/run/visit.ts';
+import type { ExpandedScenario, PlanEntry } from '../../../sim/scenario.ts';
+import { unknownName } from '../../../sim/text/nearest.ts';
+import { passwordOf } from '../../../sim/topology/topology.ts';
+import type { Played } from '../play.ts';
+import { replyText } from '../replyText.ts';
+
+export interface ConsoleChange {
+  readonly kind: 'console';
+  readonly node: string;
+  /** Simulated microseconds. */
+  readonly at: number;
+  readonly argv: readonly string[];
+}
+
+/** What came of the command. */
+export interface ConsoleResult {
+  /** Null: none came within `REPLY_MICROS`. */
+  readonly reply: string | null;
+  /** `none`: it was not an acknowledged write. A number is its place among the run's lost writes. */
+  readonly fate: 'none' | 'kept' | 'unknown' | number;
+}
+
+/** From connecting to sending. */
+const CONNECT_MICROS = 1000;
+const REPLY_MICROS = 10_000_000;
+
+const consoleOf = (node: string): string => `cli-${node}`;
+
+/** Throws `ScenarioError` if there is no such node, or if clients have stopped by then. */
+export const withCommand = ({ scenario, report }: Played, { node, at, argv }: ConsoleChange): ExpandedScenario => {
+  const { topology, workload, durationMs } = scenario;
+  const spec = topology.processes.find(({ name }) => name === node);
+  const machine = topology.machines.find(({ name }) => name === spec?.machine);
+  if (spec === undefined || machine === undefined)
+    throw new ScenarioError(unknownName(said`server`, node, topology.processes.map(({ name }) => name)));
+  if (at + CONNECT_MICROS >= durationMs * MICROS_PER_MS)
+    throw new ScenarioError(said`clients stop at ${durationMs / 1000} s: choose an earlier time for this command`);
+  const name = consoleOf(node);
+  const others = workload.outside?.filter((client) => client.name !== name) ?? [];
+  const known = workload.outside?.find((client) => client.name === name);
+  const connection = known?.arrivals.filter(([, what]) => what === 'connect').length ?? 0;
+  const password = passwordOf(spec);
+  const commands = [...(password === null ? [] : [['AUTH', password]]), argv];
+  const chunk = commands.map((words) => encodeCommand(words.map((word) => bytes(word)))).join('');
+  const added: readonly Arrival[] = [
+    [at + 1, 'connect', connection, bytes(machine.address), spec.port],
+    [at + CONNECT_MICROS, 'write', connection, bytes(chunk)],
+  ];
+  const arrivals = [...(known?.arrivals ?? []), ...added].toSorted(([left], [right]) => left - right);
+  return {
+    ...scenario,
+    plan: scenario.plan.map((entry, index) => beside(entry, report.strikes[index]?.resolved ?? '', machine.name, name)),
+    workload: { ...workload, outside: [...others, { name, zone: machine.zone, arrivals }] },
+  };
+};
+
+/** Puts the console on the side of a partition that its node's machine was on. */
+const beside = (entry: PlanEntry, resolved: string, machine: string, name: string): PlanEntry => {
+  const groups = entry.with?.['groups'] as readonly (readonly string[])[] | undefined;
+  const side = resolved.split(' | ').findIndex((names) => names.split(' ').includes(machine));
+  const own = groups?.[side];
+  if (groups === undefined || own === undefined || own.includes(THE_OTHERS) || own.includes(name)) return entry;
+  return { ...entry, with: { ...entry.with, groups: groups.with(side, [...own, name]) } };
+};
+
+/** `visit`: the forked run, just before the command. */
+export const resultOf = ({ scenario, report }: Played, visit: Visit, { node, at }: ConsoleChange): ConsoleResult => {
+  const { applications, history } = visit.world;
+  const name = consoleOf(node);
+  const arrivals = scenario.workload.outside?.find((client) => client.name === name)?.arrivals ?? [];
+  const connection = arrivals.findLast(([time, what]) => time === at + 1 && what === 'connect')?.[2] ?? 0;
+  const hasPassword = scenario.topology.processes.some((spec) => spec.name === node && passwordOf(spec) !== null);
+  const decoder = new ReplyDecoder();
+  const replies: Reply[] = [];
+  const nothing = (): void => undefined;
+  applications.outside
+    .find((client) => client.name === name)
+    ?.listeners.set(connection, {
+      onData: (chunk) => {
+        decoder.push(chunk);
+        for (let reply = decoder.next(); reply !== undefined; reply = decoder.next()) replies.push(reply);
+      },
+      onOpened: nothing,
+      onWritten: nothing,
+      onWritable: nothing,
+      onClose: nothing,
+    });
+  const wanted = hasPassword ? 1 : 0;
+  for (let time = at; replies.length <= wanted && time < at + REPLY_MICROS; time += CONNECT_MICROS) visit.advance(time);
+  const reply = replies[wanted];
+  const sentAt = at + CONNECT_MICROS;
+  const operation = history.operations.find(
+    ({ client, invokedAt }) => client === name && invokedAt >= sentAt && invokedAt < sentAt + CONNECT_MICROS,
+  );
+  const { lostWrites, unknown } = report.ledger;
+  const lost = lostWrites.findIndex(
+    ({ client, invokedMs }) => client === name && invokedMs === (operation?.invokedAt ?? 0) / MICROS_PER_MS,
+  );
+  return {
+    reply: reply === undefined ? null : replyText(reply),
+    fate: operation?.outcome !== 'ok' ? 'none' : lost >= 0 ? lost : unknown > 0 ? 'unknown' : 'kept',
+  };
+};

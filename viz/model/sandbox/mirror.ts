@@ -1,0 +1,28 @@
+/** A copy of the run that `faultline up` serves, kept up to date from its recording. */
+import { type RecordingPart, applyIncrement } from '../../../sim/live/increments.ts';
+import { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
+import { Frames } from './frame.ts';
+import { BoardRecording } from './liveBoard.ts';
+
+/** `behind`: more is waiting. `limit`: the recording has ended. `diverged`: the copy differs from the original. */
+export type MirrorState = 'current' | 'behind' | 'limit' | 'diverged';
+
+export class Mirror {
+  readonly run: InteractiveRun;
+  readonly frames: Frames;
+  /** Which of the deployment's runs it copies. */
+  readonly number: number;
+
+  constructor(number: number, { scenario, seed }: NonNullable<RecordingPart['start']>) {
+    const recording = new BoardRecording(scenario);
+    this.number = number;
+    this.run = new InteractiveRun(scenario, seed, { sink: recording, recordingBytesMax: Infinity });
+    this.frames = new Frames(this.run, recording, null);
+  }
+
+  follow({ increment }: RecordingPart): MirrorState {
+    if (increment === null) return 'limit';
+    if (!applyIncrement(this.run, increment)) return 'diverged';
+    return increment.traceHash === null ? 'behind' : 'current';
+  }
+}

@@ -1,0 +1,124 @@
+/**
+ * A command line like that of redis-cli. Up and down go through the history. Tab completes a command, and moves the focus
+ * if there is nothing to complete. Buttons do the same for touch.
+ */
+import { utf8 } from '../../engine/core/bytes.ts';
+import { splitArguments } from '../../engine/protocol/splitArguments.ts';
+import type * as commandWords from '../model/console/commandWords.ts';
+import { text } from '../texts/text.ts';
+import { button, element } from '../ui/dom.ts';
+
+const LINE_LENGTH_MAX = 600;
+const HISTORY_MAX = 200;
+const OFFERED_MAX = 6;
+
+/** A command as it would be typed. */
+export const commandText = (argv: readonly string[]): string =>
+  argv
+    .map((word) => new TextDecoder().decode(Uint8Array.from(word, (letter) => letter.charCodeAt(0))))
+    .map((word) => (/^[^\s"'\\\p{C}]+$/u.test(word) ? word : JSON.stringify(word)))
+    .join(' ');
+
+export class Prompt {
+  readonly root: HTMLFormElement;
+  isSentinel = false;
+  private readonly input = element('input', {
+    type: 'text',
+    'aria-label': text('prompt.command'),
+    placeholder: text('prompt.example'),
+    maxlength: String(LINE_LENGTH_MAX),
+    autocomplete: 'off',
+    autocapitalize: 'off',
+    autocorrect: 'off',
+    spellcheck: 'false',
+    enterkeyhint: 'send',
+  });
+  private readonly offers = element('div', { class: 'offers' });
+  private readonly problem = element('p', { class: 'bad', role: 'alert' });
+  private words: typeof commandWords | null = null;
+  private history: readonly string[] = [];
+  /** How many lines back the history is shown; 0: the line that is being typed. */
+  private back = 0;
+  private draft = '';
+
+  /** `send` gets the words of a line, as bytes. */
+  constructor(send: (argv: readonly string[]) => void) {
+    const { input } = this;
+    this.root = element(
+      'form',
+      { class: 'prompt' },
+      this.offers,
+      element(
+        'div',
+        { class: 'line' },
+        input,
+        button('↑', text('prompt.previous'), () => this.recall(1)),
+        element('button', { type: 'submit' }, text('prompt.send')),
+      ),
+      this.problem,
+    );
+    this.root.addEventListener('submit', (event) => {
+      event.preventDefault();
+      const argv = splitArguments(utf8(input.value));
+      this.problem.textContent = argv === null ? text('prompt.quotes') : '';
+      if (argv === null || argv.length === 0) return;
+      this.remember([input.value]);
+      this.fill('');
+      send(argv);
+    });
+    input.addEventListener('focus', () => void this.load(), { once: true });
+    input.addEventListener('input', () => this.offer());
+    input.addEventListener('keydown', (event) => this.key(event));
+  }
+
+  focus(): void {
+    this.input.focus();
+  }
+
+  /** Adds lines to the history. */
+  remember(lines: readonly string[]): void {
+    this.history = [...this.history, ...lines].filter((line, at, all) => line !== all[at - 1]).slice(-HISTORY_MAX);
+    this.back = 0;
+  }
+
+  private async load(): Promise<void> {
+    this.words = await import('../model/console/commandWords.ts');
+    this.offer();
+  }
+
+  private get completions(): readonly string[] {
+    return this.words?.completionsOf(this.input.value, this.isSentinel) ?? [];
+  }
+
+  private fill(line: string): void {
+    this.input.value = line;
+    this.offer();
+  }
+
+  private offer(): void {
+    this.offers.replaceChildren(
+      ...this.completions.slice(0, OFFERED_MAX).map((line) =>
+        button(line.trim(), line.trim(), () => {
+          this.focus();
+          this.fill(line);
+        }),
+      ),
+    );
+  }
+
+  private recall(by: 1 | -1): void {
+    if (this.back === 0) this.draft = this.input.value;
+    this.back = Math.max(0, Math.min(this.history.length, this.back + by));
+    this.fill(this.back === 0 ? this.draft : (this.history.at(-this.back) ?? ''));
+  }
+
+  private key(event: KeyboardEvent): void {
+    if (event.isComposing) return;
+    const [first] = this.completions;
+    if (event.key === 'ArrowUp' || event.key === 'ArrowDown') this.recall(event.key === 'ArrowUp' ? 1 : -1);
+    else if (event.key === 'Tab' && !event.shiftKey && first !== undefined && !this.input.value.endsWith(' '))
+      this.fill(first);
+    else return;
+    event.preventDefault();
+  }
+}

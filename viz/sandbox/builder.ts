@@ -1,0 +1,110 @@
+/** Builds the deployment: its nodes in a bar above the stage, and its settings in a panel. */
+import { type Count, PERSISTENCES, STARTS, type Setup, type Start, boundsOf, startOf } from '../model/sandbox/setup.ts';
+import { button, element } from '../ui/dom.ts';
+import { words } from './words.ts';
+
+export interface BuilderEvents {
+  /** Another kind of deployment, with a new session. */
+  start(setup: Setup): void;
+  /** The same session on a changed deployment. */
+  change(setup: Setup): void;
+}
+
+type Shower = (setup: Setup) => void;
+
+export class Builder {
+  readonly bar: HTMLFieldSetElement = element('fieldset', { id: 'builder', 'aria-label': words('start') });
+  readonly settings: HTMLFieldSetElement = element('fieldset', { id: 'settings', 'aria-label': words('tab.settings') });
+  private readonly events: BuilderEvents;
+  private readonly note = element('p', { class: 'quiet' });
+  private readonly showers: Shower[] = [];
+  private setup: Setup = STARTS.sentinel;
+
+  constructor(events: BuilderEvents) {
+    this.events = events;
+    const starts = (Object.keys(STARTS) as Start[]).map((name) => new Option(words(`start.${name}`), name));
+    const start = element('select', { 'aria-label': words('start') }, ...starts);
+    start.addEventListener('change', () => {
+      this.show(STARTS[start.value as Start], false);
+      events.start(this.setup);
+    });
+    const syncs = PERSISTENCES.map((name) => new Option(name === 'none' ? words('noAof') : name, name));
+    const persistence = element('select', {}, ...syncs);
+    persistence.addEventListener('change', () => this.change({ persistence: persistence.value as Setup['persistence'] }));
+    this.showers.push((setup) => {
+      start.value = startOf(setup);
+      persistence.value = setup.persistence;
+    });
+    this.bar.append(start, this.stepper('primaries'), this.stepper('replicas'), this.stepper('sentinels'));
+    this.settings.append(
+      this.note,
+      this.number('quorum', ({ sentinels }) => (sentinels > 0 ? 'quorum' : null)),
+      this.number('timeoutMs', ({ sentinels, isCluster }) =>
+        isCluster ? 'cluster-node-timeout' : sentinels > 0 ? 'down-after-milliseconds' : null,
+      ),
+      this.number('minReplicas', () => 'min-replicas-to-write'),
+      this.number('maxLagSeconds', () => 'min-replicas-max-lag'),
+      this.field('persistence', persistence, () => 'appendfsync'),
+    );
+  }
+
+  show(setup: Setup, isFixed: boolean): void {
+    this.setup = setup;
+    this.bar.disabled = isFixed;
+    this.settings.disabled = isFixed;
+    this.note.textContent = words(isFixed ? 'fixed' : 'replayed');
+    for (const show of this.showers) show(setup);
+  }
+
+  private change(changed: Partial<Setup>): void {
+    // The next change may come before the worker has answered.
+    this.show({ ...this.setup, ...changed }, false);
+    this.events.change(this.setup);
+  }
+
+  private stepper(name: 'primaries' | 'replicas' | 'sentinels'): HTMLElement {
+    const [label, count] = [element('span'), element('b')];
+    const less = button('−', words(`remove.${name}`), () => this.change({ [name]: this.setup[name] - 1 }));
+    const more = button('+', words(`add.${name}`), () => this.change({ [name]: this.setup[name] + 1 }));
+    const root = element('div', { class: 'stepper' }, label, less, count, more);
+    this.showers.push((setup) => {
+      const [min, max] = boundsOf(setup.isCluster)[name];
+      root.hidden = min === max;
+      label.textContent = words(name === 'replicas' && setup.isCluster ? 'replicasEach' : name);
+      count.textContent = String(setup[name]);
+      less.disabled = setup[name] <= min;
+      more.disabled = setup[name] >= max;
+    });
+    return root;
+  }
+
+  private number(
+    name: Exclude<Count, 'primaries' | 'replicas' | 'sentinels'>,
+    directiveOf: (setup: Setup) => string | null,
+  ): HTMLElement {
+    const [min, max] = boundsOf(false)[name];
+    const input = element('input', { type: 'number', min: String(min), max: String(max), required: '' });
+    input.addEventListener('change', () => {
+      if (input.reportValidity()) this.change({ [name]: input.valueAsNumber });
+    });
+    this.showers.push((setup) => {
+      input.valueAsNumber = setup[name];
+    });
+    return this.field(name, input, directiveOf);
+  }
+
+  /** `directiveOf`: its name in Redis, or null if it does not apply. */
+  private field(
+    name: Exclude<keyof Setup, 'isCluster' | 'primaries' | 'replicas' | 'sentinels'>,
+    input: HTMLElement,
+    directiveOf: (setup: Setup) => string | null,
+  ): HTMLElement {
+    const directive = element('code');
+    const root = element('label', {}, directive, input, element('span', {}, words(`setting.${name}`)));
+    this.showers.push((setup) => {
+      directive.textContent = directiveOf(setup);
+      root.hidden = directiveOf(setup) === null;
+    });
+    return root;
+  }
+}

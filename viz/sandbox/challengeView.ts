@@ -1,0 +1,100 @@
+/** The list of challenges, and the card of the one that is being played, with its grade. */
+import { CHALLENGES, type Challenge } from '../model/sandbox/challenges.ts';
+import type { Condition } from '../model/sandbox/grade.ts';
+import type { Script } from '../model/sandbox/script.ts';
+import { element } from '../ui/dom.ts';
+import { action, words } from './words.ts';
+
+export interface ChallengeEvents {
+  /** Null: leave the present one. */
+  choose(challenge: Challenge | null): void;
+  check(challenge: Challenge): void;
+  /** Plays a trial of the grader. */
+  watch(trial: Script): void;
+}
+
+const REMEMBERED = 'faultline.challenges';
+
+const solvedNames = (): readonly string[] => {
+  try {
+    return localStorage.getItem(REMEMBERED)?.split(' ') ?? [];
+  } catch {
+    return [];
+  }
+};
+
+export class ChallengeView {
+  readonly list: HTMLElement = element('ol', { id: 'challenges' });
+  readonly card: HTMLElement = element('section', { id: 'challenge', hidden: '' });
+  private readonly events: ChallengeEvents;
+  private readonly result = element('div', { 'aria-live': 'polite' });
+  private readonly solved: Set<string> = new Set(solvedNames());
+
+  constructor(events: ChallengeEvents) {
+    this.events = events;
+    this.fill();
+  }
+
+  show(challenge: Challenge | null): void {
+    const { card, events, result } = this;
+    card.hidden = challenge === null;
+    result.replaceChildren();
+    if (challenge === null) return;
+    const { name } = challenge;
+    const check = action('check', () => {
+      result.replaceChildren(element('p', { class: 'quiet' }, words('loading')));
+      events.check(challenge);
+    });
+    check.className = 'primary';
+    card.replaceChildren(
+      element('h2', {}, words(`challenge.${name}`)),
+      element('p', {}, words(`challenge.${name}.goal`)),
+      element('details', {}, element('summary', {}, words('hint')), words(`challenge.${name}.hint`)),
+      element('div', { class: 'row' }, check, action('leave', () => events.choose(null))),
+      result,
+    );
+  }
+
+  showGrade({ name, kind }: Challenge, conditions: readonly Condition[]): void {
+    const isSolved = conditions.every(({ isMet }) => isMet);
+    const line = ({ name: condition, isMet, trial }: Condition): HTMLElement =>
+      element(
+        'li',
+        { class: isMet ? 'good' : 'warn' },
+        element('span', { role: 'img', 'aria-label': words(isMet ? 'met' : 'unmet') }, isMet ? '✓' : '✗'),
+        element('span', {}, words(`condition.${condition}`)),
+        ...(trial === undefined || kind === 'play' ? [] : [action('watch', () => this.events.watch(trial))]),
+      );
+    this.result.replaceChildren(
+      element('h3', { class: isSolved ? 'good' : 'warn' }, words(isSolved ? 'solved' : 'unsolved')),
+      element('ul', {}, ...conditions.map((condition) => line(condition))),
+    );
+    this.result.scrollIntoView({ block: 'nearest' });
+    if (isSolved) this.remember(name);
+  }
+
+  private remember(name: string): void {
+    this.solved.add(name);
+    this.fill();
+    try {
+      localStorage.setItem(REMEMBERED, [...this.solved].join(' '));
+    } catch {
+      // It lasts as long as the page.
+    }
+  }
+
+  private fill(): void {
+    const entry = (challenge: Challenge): HTMLElement => {
+      const { name } = challenge;
+      const made = element(
+        'button',
+        { type: 'button', class: 'way', 'data-challenge': name },
+        element('b', {}, words(`challenge.${name}`), this.solved.has(name) ? ` ✓ ${words('done')}` : ''),
+        element('span', {}, words(`challenge.${name}.goal`)),
+      );
+      made.addEventListener('click', () => this.events.choose(challenge));
+      return element('li', {}, made);
+    };
+    this.list.replaceChildren(...CHALLENGES.map((challenge) => entry(challenge)));
+  }
+}

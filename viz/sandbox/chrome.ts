@@ -1,0 +1,29 @@
+/** What the sandbox and the live view share around the stage: the title, the status line, errors and the More menu. */
+import { toggleTheme } from '../app/theme.ts';
+import { type Choice, moreMenu } from '../panels/more.ts';
+import { errorText, speaker } from '../texts/spoken.ts';
+import { LANGUAGES, language, speak, text } from '../texts/text.ts';
+import { showAlert } from '../ui/alert.ts';
+import { find } from '../ui/dom.ts';
+
+export const say = (message: string): void => {
+  const status = find('status', HTMLElement);
+  if (status.textContent !== message) status.textContent = message;
+};
+
+export const showError = async (error: unknown): Promise<void> => showAlert(errorText(error, await speaker(language)));
+
+/** Shows what goes wrong in it. */
+export const attempt = (work: Promise<unknown>): void => void work.catch(showError);
+
+export const fillTop = (title: string, choices: readonly Choice[]): void => {
+  document.title = `Faultline: ${title}`;
+  find('sentence', HTMLElement).textContent = title;
+  const languages = LANGUAGES.filter(([name]) => name !== language).map(([name, said]) => ({
+    name,
+    said,
+    chosen: () => speak(name),
+  }));
+  const theme = { name: 'theme', said: text('tool.theme'), chosen: toggleTheme };
+  find('tools', HTMLElement).append(moreMenu([...choices, ...languages, theme]));
+};

@@ -1,0 +1,37 @@
+/** The page's hold on the sandbox worker: one question, one promise. */
+import type { Speak } from '../texts/spoken.ts';
+import type { SandboxAnswer, SandboxQuestion, SandboxQuestions } from '../worker/sandboxMessages.ts';
+
+export class SandboxClient {
+  private readonly worker = new Worker(new URL('../worker/sandboxWorker.ts', import.meta.url), { type: 'module' });
+  private readonly waiting: Map<number, (answer: SandboxAnswer) => void> = new Map();
+  private readonly speak: Promise<Speak>;
+  private questions = 0;
+
+  constructor(speak: Promise<Speak>) {
+    this.speak = speak;
+    this.worker.addEventListener('message', ({ data }: MessageEvent<SandboxAnswer>) => this.waiting.get(data.id)?.(data));
+    this.worker.addEventListener('error', ({ message }) => {
+      for (const [id, answered] of this.waiting) answered({ id, failure: message });
+    });
+  }
+
+  get isBusy(): boolean {
+    return this.waiting.size > 0;
+  }
+
+  /** Rejects with one line in the language of the page. */
+  async ask<Name extends keyof SandboxQuestions>(
+    name: Name,
+    ask: Parameters<SandboxQuestions[Name]>[0],
+  ): Promise<ReturnType<SandboxQuestions[Name]>> {
+    const id = ++this.questions;
+    const answer = await new Promise<SandboxAnswer>((resolve) => {
+      this.waiting.set(id, resolve);
+      this.worker.postMessage({ id, name, ask } satisfies SandboxQuestion);
+    });
+    this.waiting.delete(id);
+    if ('failure' in answer) throw new Error((await this.speak)(answer.failure));
+    return answer.answer as ReturnType<SandboxQuestions[Name]>;
+  }
+}

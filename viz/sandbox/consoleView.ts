@@ -1,0 +1,128 @@
+/** The console of the sandbox: who talks to whom, the commands with their replies, and where each write is now. */
+import { isLost } from '../model/sandbox/copies.ts';
+import type { Scene, Shown } from '../model/sandbox/frame.ts';
+import type { Typed } from '../model/sandbox/script.ts';
+import { CONSOLES } from '../model/sandbox/setup.ts';
+import { Prompt, commandText } from '../panels/prompt.ts';
+import { text } from '../texts/text.ts';
+import { element } from '../ui/dom.ts';
+import { action, words } from './words.ts';
+
+/** Within this distance from its end, the transcript follows new lines. In pixels. */
+const FOLLOW_MARGIN = 40;
+
+export const isLostWrite = ({ state, copies }: Shown): boolean => state === 'ok' && copies !== null && isLost(copies);
+
+const replyOf = ({ state, reply, sentAt, problem }: Shown): string => {
+  if (state === 'waiting') return words(sentAt === null ? 'connecting' : 'waiting');
+  if (state !== 'closed') return reply;
+  const why = words(`problem.${problem === 'refused' || problem === 'timeout' || problem === 'reset' ? problem : 'other'}`);
+  return words(sentAt === null ? 'notSent' : 'closed', { problem: why });
+};
+
+const fateOf = ({ state, copies }: Shown): readonly [tone: string, said: string] | null => {
+  if (copies === null) return null;
+  const { rival } = copies;
+  const [holders, unknown] = [copies.holders.join(', '), copies.unknown.join(', ')];
+  if (isLost(copies)) return state === 'ok' ? ['bad', words('lost')] : ['quiet', words('gone')];
+  if (holders === '') return ['warn', words('missing', { unknown })];
+  return rival === null ? ['good', words('held', { holders })] : ['warn', words('doomed', { holders, rival })];
+};
+
+const linesOf = (exchange: Shown): readonly HTMLElement[] => {
+  const { client, node, argv, redirects, state } = exchange;
+  const fate = fateOf(exchange);
+  return [
+    element('p', { class: 'typed' }, `${client} → ${node}> ${commandText(argv)}`),
+    ...redirects.map((owner) => element('p', { class: 'quiet' }, words('redirected', { node: owner }))),
+    element('pre', { class: { ok: '', waiting: 'quiet', error: 'warn', closed: 'warn' }[state] }, replyOf(exchange)),
+    ...(fate === null ? [] : [element('p', { class: `fate ${fate[0]}` }, fate[1])]),
+  ];
+};
+
+export class ConsoleView {
+  readonly root: HTMLElement;
+  private readonly client = element('select', { id: 'client' }, ...CONSOLES.map((name) => new Option(name)));
+  private readonly node = element('select', { id: 'node' });
+  private readonly warning = element('p', { class: 'warn', role: 'status' });
+  private readonly help = element('p', { class: 'quiet' }, words('consoleHelp'));
+  private readonly log = element('div', { class: 'transcript', role: 'log', tabindex: '0' });
+  private readonly hangUp: HTMLButtonElement;
+  private readonly prompt: Prompt;
+  private scene: Scene | null = null;
+  /** Each exchange as it is displayed. */
+  private shown: readonly string[] = [];
+  private reach = '';
+
+  constructor(send: (typed: Typed) => void) {
+    this.prompt = new Prompt((argv) => {
+      this.log.scrollTo(0, this.log.scrollHeight);
+      send({ client: this.client.value, node: this.node.value, argv });
+    });
+    this.hangUp = action('hangUp', () => {
+      const { client, node, redirects } = this.waiting as Shown;
+      send({ client, node: redirects.at(-1) ?? node, argv: [] });
+      this.prompt.focus();
+    });
+    this.log.setAttribute('aria-label', text('prompt.replies'));
+    this.node.addEventListener('change', () => this.update());
+    this.client.addEventListener('change', () => this.update());
+    const ends = element(
+      'div',
+      { class: 'row' },
+      element('label', {}, words('from'), this.client),
+      element('label', {}, words('to'), this.node),
+      this.hangUp,
+    );
+    this.root = element('div', { id: 'console' }, this.help, this.log, this.warning, ends, this.prompt.root);
+  }
+
+  /** The commands of a session that was opened from a link. */
+  remember(commands: readonly (readonly string[])[]): void {
+    this.prompt.remember(commands.filter(({ length }) => length > 0).map((argv) => commandText(argv)));
+  }
+
+  talkTo(node: string): void {
+    this.node.value = node;
+    this.update();
+    this.prompt.focus();
+  }
+
+  show(scene: Scene): void {
+    const { node, log } = this;
+    this.scene = scene;
+    const names = scene.servers.map(({ name }) => name);
+    if (names.join() !== [...node.options].map(({ value }) => value).join()) {
+      const chosen = node.value;
+      node.replaceChildren(...names.map((name) => new Option(name, name, false, name === chosen)));
+    }
+    this.update();
+    const isFollowing = log.scrollHeight - log.scrollTop - log.clientHeight < FOLLOW_MARGIN;
+    const shown = scene.exchanges.map((exchange) => JSON.stringify(exchange));
+    for (const surplus of [...log.children].slice(shown.length)) surplus.remove();
+    for (const [index, exchange] of scene.exchanges.entries()) {
+      if (shown[index] === this.shown[index]) continue;
+      (log.children[index] ?? log.appendChild(element('div'))).replaceChildren(...linesOf(exchange));
+    }
+    if (isFollowing && shown.join() !== this.shown.join()) log.scrollTo(0, log.scrollHeight);
+    this.shown = shown;
+    this.help.hidden = shown.length > 0;
+  }
+
+  private get waiting(): Shown | undefined {
+    return this.scene?.exchanges.find(({ state }) => state === 'waiting');
+  }
+
+  /** When the node or its side changes, a console that can reach it is chosen. */
+  private update(): void {
+    const { client, node } = this;
+    const { kind, reachedBy = [] } = this.scene?.servers.find(({ name }) => name === node.value) ?? {};
+    const reach = [node.value, ...reachedBy].join();
+    if (reach !== this.reach && !reachedBy.includes(client.value)) client.value = reachedBy[0] ?? client.value;
+    this.reach = reach;
+    const warning = reachedBy.includes(client.value) ? '' : words('cutOff', { client: client.value, node: node.value });
+    if (this.warning.textContent !== warning) this.warning.textContent = warning;
+    this.prompt.isSentinel = kind === 'sentinel';
+    this.hangUp.hidden = this.waiting === undefined;
+  }
+}

@@ -1,0 +1,52 @@
+/** Dragging a line across the whiteboard, with a mouse or a finger, to divide what stands on it into two sides. */
+import type { Place } from '../board/boardLayout.ts';
+import { set, svg } from '../ui/svg.ts';
+
+/** A shorter drag is a click. In pixels. */
+const LENGTH_MIN = 30;
+
+/** The names on each side of the infinite line through two points. */
+const sidesOf = (room: HTMLElement, from: Place, to: Place): readonly (readonly string[])[] => {
+  const sides: [string[], string[]] = [[], []];
+  for (const item of room.querySelectorAll<SVGGraphicsElement>('[data-name]')) {
+    const { e: x = 0, f: y = 0 } = item.getScreenCTM() ?? {};
+    const isLeft = (to.x - from.x) * (y - from.y) > (to.y - from.y) * (x - from.x);
+    sides[isLeft ? 0 : 1].push(item.dataset['name'] ?? '');
+  }
+  return sides;
+};
+
+/** `cut` gets the smaller side, which may be empty. */
+export const listenForCuts = (room: HTMLElement, cut: (side: readonly string[]) => void): void => {
+  const line = svg('line');
+  const overlay = svg('svg', { class: 'cutting', 'aria-hidden': 'true' }, line);
+  let from: Place | null = null;
+  const isLong = ({ clientX, clientY }: PointerEvent): boolean =>
+    from !== null && Math.hypot(clientX - from.x, clientY - from.y) >= LENGTH_MIN;
+  const end = (): void => {
+    from = null;
+    overlay.remove();
+  };
+  room.addEventListener('pointerdown', ({ clientX: x, clientY: y, button, isPrimary }) => {
+    from = button === 0 && isPrimary ? { x, y } : null;
+  });
+  addEventListener('pointermove', (event) => {
+    if (from === null || !isLong(event)) return overlay.remove();
+    // Capturing keeps the release from being a click on a node.
+    room.setPointerCapture(event.pointerId);
+    const { left, top, width, height } = room.getBoundingClientRect();
+    const [dx, dy] = [event.clientX - from.x, event.clientY - from.y];
+    const reach = (width + height) / Math.hypot(dx, dy);
+    const [x, y] = [from.x - left, from.y - top];
+    set(line, { x1: x - dx * reach, y1: y - dy * reach, x2: x + dx * reach, y2: y + dy * reach });
+    room.append(overlay);
+  });
+  addEventListener('pointerup', (event) => {
+    const sides = from !== null && isLong(event) ? sidesOf(room, from, { x: event.clientX, y: event.clientY }) : [];
+    end();
+    const [smaller] = sides.toSorted((one, other) => one.length - other.length);
+    if (smaller !== undefined) cut(smaller);
+  });
+  addEventListener('pointercancel', end);
+  addEventListener('keydown', ({ key }) => void (key === 'Escape' && end()));
+};

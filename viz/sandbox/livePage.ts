@@ -1,0 +1,68 @@
+/** The view of `faultline up --view`: the stage shows a mirror of the deployment, and faults go to its control API. */
+import type { Step } from '../../sim/live/steps.ts';
+import type { Phrase } from '../../sim/text/phrase.ts';
+import { legend } from '../panels/legend.ts';
+import type { Speak } from '../texts/spoken.ts';
+import { showAlert } from '../ui/alert.ts';
+import { element, find } from '../ui/dom.ts';
+import { attempt, fillTop, say } from './chrome.ts';
+import { SandboxClient } from './client.ts';
+import { ReportPanel } from './reportPanel.ts';
+import { SceneView } from './sceneView.ts';
+import { Tabs } from './tabs.ts';
+import { clockText, words } from './words.ts';
+
+const POLL_MS = 40;
+/** A deployment whose recording has ended may be reset. */
+const STOPPED_POLL_MS = 1000;
+
+/** The page is served from the folder `view`, below the address of the control API. */
+const API = new URL('..', location.href).href;
+
+const inject = async (step: Step, speak: Speak): Promise<void> => {
+  const response = await fetch(`${API}inject`, { method: 'POST', body: JSON.stringify(step) });
+  if (response.ok) return;
+  const { error, phrase } = (await response.json()) as { readonly error: string; readonly phrase?: Phrase };
+  showAlert(speak(phrase ?? error));
+};
+
+export const showLive = async (speak: Promise<Speak>): Promise<void> => {
+  const client = new SandboxClient(speak);
+  let now = 0;
+  let injected: Promise<unknown> = Promise.resolve();
+  const scene = new SceneView({
+    // In order: a new partition follows the healing of the last.
+    inject: (step) => attempt((injected = injected.catch(() => null).then(async () => inject(step, await speak)))),
+    talk: null,
+    say,
+  });
+  const report = new ReportPanel({ client, speak, now: () => now, attempt });
+  const tabs = new Tabs(
+    [
+      ['report', report.root],
+      ['legend', ...legend()],
+    ],
+    (name) => void (name === 'report' && report.update()),
+  );
+  tabs.show('legend');
+  const clock = element('output', { id: 'clock', 'aria-live': 'off' });
+  find('transport', HTMLElement).prepend(clock);
+  fillTop(words('titleLive'), []);
+  scene.speak = await speak;
+  for (let before = 'current'; ; ) {
+    const followed = await client.ask('follow', API).catch(() => null);
+    if (followed === null) return showAlert(words('live.gone'));
+    const { frame, state } = followed;
+    if (state === 'diverged') return showAlert(words('live.diverged'));
+    if (state !== before) say(state === 'current' ? '' : words(`live.${state}`));
+    if (state !== before && state === 'limit') showAlert(words('live.limit'));
+    before = state;
+    ({ now } = frame);
+    clock.textContent = clockText(now);
+    scene.show(frame, 1);
+    if (state === 'behind') continue;
+    await new Promise((resolve) => {
+      setTimeout(resolve, state === 'limit' ? STOPPED_POLL_MS : POLL_MS);
+    });
+  }
+};

@@ -1,0 +1,12 @@
+/** The page of the sandbox. With `?live`, it shows the deployment of the `faultline up` that serves it. */
+import { startTheme } from '../app/theme.ts';
+import { speaker } from '../texts/spoken.ts';
+import { language, translatePage } from '../texts/text.ts';
+import { attempt } from './chrome.ts';
+import { showLive } from './livePage.ts';
+import { SandboxPage } from './sandboxPage.ts';
+
+startTheme();
+translatePage();
+if (new URLSearchParams(location.search).has('live')) attempt(showLive(speaker(language)));
+else new SandboxPage(speaker(language)).start();

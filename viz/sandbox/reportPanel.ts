@@ -1,0 +1,89 @@
+/** The report that an interactive run would have if it ended now, and the ways to take the run elsewhere. */
+import type { RunReport } from '../../sim/report.ts';
+import { addressOf } from '../app/link.ts';
+import { pageAddress } from '../app/sandboxLink.ts';
+import { saveFile } from '../panels/filesPanel.ts';
+import type { Speak } from '../texts/spoken.ts';
+import { number } from '../texts/text.ts';
+import { element } from '../ui/dom.ts';
+import type { SandboxClient } from './client.ts';
+import { action, words } from './words.ts';
+
+const LOST_SHOWN_MAX = 20;
+const TONES = { good: 'good', neutral: '', warning: 'warn', bad: 'bad' } as const;
+
+const linesOf = ({ outcome, ledger, traceHash }: RunReport, now: number, speak: Speak): readonly HTMLElement[] => {
+  const lost = ledger.lostWrites.slice(0, LOST_SHOWN_MAX).map(({ operation, client, acknowledgedMs, cause, phrase }) =>
+    words('reportLost', {
+      operation: operation.replace(/^\d+: /, ''),
+      client,
+      seconds: number(acknowledgedMs / 1000, 1),
+      cause: speak(phrase ?? cause),
+    }),
+  );
+  const more = ledger.lost > lost.length ? [words('reportMore', { count: number(ledger.lost - lost.length) })] : [];
+  // Nothing is known of the calls of an outside client's library.
+  const summary = outcome?.summary.filter(({ topic }) => topic !== 'applications') ?? [];
+  return [
+    element('p', { class: 'quiet' }, words('reportAbout', { seconds: number(now / 1e6, 1) })),
+    ...summary.flatMap(({ topic, tone, phrase }) => [
+      element('p', { class: TONES[tone] }, speak(phrase)),
+      ...(topic === 'data' && lost.length > 0
+        ? [element('ul', { class: 'bad' }, ...[...lost, ...more].map((line) => element('li', {}, line)))]
+        : []),
+    ]),
+    element('p', { class: 'quiet' }, words('reportHash', { hash: traceHash })),
+  ];
+};
+
+export interface ReportParts {
+  readonly client: SandboxClient;
+  readonly speak: Promise<Speak>;
+  /** The simulated time that is shown. */
+  now(): number;
+  /** Shows what goes wrong in it. */
+  attempt(work: Promise<unknown>): void;
+}
+
+export class ReportPanel {
+  readonly root: HTMLElement;
+  private readonly parts: ReportParts;
+  private readonly lines = element('div', { 'aria-live': 'polite' });
+
+  constructor(parts: ReportParts) {
+    this.parts = parts;
+    const again = action('reportAgain', () => this.update());
+    const story = action('story', () => this.openAsStory());
+    this.root = element('div', { id: 'outcome' }, this.lines, element('div', { class: 'row' }, again, story));
+  }
+
+  update(): void {
+    const { client, speak, now, attempt } = this.parts;
+    this.lines.replaceChildren(element('p', { class: 'quiet' }, words('loading')));
+    const report = client.ask('report', null);
+    report.catch(() => this.lines.replaceChildren());
+    attempt(report.then(async (made) => this.lines.replaceChildren(...linesOf(made, now(), await speak))));
+  }
+
+  /** It describes another session. */
+  clear(): void {
+    this.lines.replaceChildren();
+  }
+
+  save(): void {
+    const { client, attempt } = this.parts;
+    const saved = (text: string): void => saveFile('sandbox.json', new Blob([text], { type: 'application/json' }));
+    attempt(client.ask('scenario', null).then(({ text }) => saved(text)));
+  }
+
+  openAsStory(): void {
+    const { client, attempt } = this.parts;
+    const rest = { forks: [], shown: 0, traceHash: null, view: null };
+    attempt(
+      client
+        .ask('scenario', null)
+        .then(({ text, seed }) => addressOf({ source: { run: text }, seed, ...rest }, pageAddress('./index.html')))
+        .then((address) => location.assign(address)),
+    );
+  }
+}

@@ -1,0 +1,231 @@
+/** The sandbox: a session in the worker, its views, and the address that names it. */
+import type { Challenge } from '../model/sandbox/challenges.ts';
+import { type Deed, END_MICROS, START_MICROS, type Script, newScript, onSetup } from '../model/sandbox/script.ts';
+import { STARTS } from '../model/sandbox/setup.ts';
+import type { BoardSource } from '../model/story/boardState.ts';
+import { copyLink } from '../panels/filesPanel.ts';
+import { legend } from '../panels/legend.ts';
+import type { Speak } from '../texts/spoken.ts';
+import { text } from '../texts/text.ts';
+import { clearAlert, showAlert } from '../ui/alert.ts';
+import { button, element, find } from '../ui/dom.ts';
+import type { Shown } from '../worker/sandboxMessages.ts';
+import { sandboxAddress, sandboxLinkIn } from './address.ts';
+import { Builder } from './builder.ts';
+import { ChallengeView } from './challengeView.ts';
+import { attempt, fillTop, say, showError } from './chrome.ts';
+import { SandboxClient } from './client.ts';
+import { ClockBar } from './clockBar.ts';
+import { ConsoleView, isLostWrite } from './consoleView.ts';
+import { ReportPanel } from './reportPanel.ts';
+import { SceneView } from './sceneView.ts';
+import { Tabs } from './tabs.ts';
+import { words } from './words.ts';
+
+/** Real time between two frames. If the simulation cannot keep up, it runs slower. */
+const FRAME_MS_MIN = 30;
+const FRAME_MS_MAX = 200;
+const ADDRESS_MS = 500;
+
+export class SandboxPage {
+  private readonly client: SandboxClient;
+  private readonly speak: Promise<Speak>;
+  private readonly report: ReportPanel;
+  private readonly tabs: Tabs;
+  private readonly console = new ConsoleView((typed) => this.act(typed));
+  private readonly scene = new SceneView({
+    inject: (step) => this.act({ step }),
+    talk: (node) => {
+      this.tabs.show('console');
+      this.console.talkTo(node);
+    },
+    say,
+  });
+  private readonly clock = new ClockBar({
+    preview: (at) => void (this.furthest !== null && this.scene.draw(this.furthest.board, at, this.clock.speed)),
+    goTo: (at) => this.goTo(at),
+    pass: (micros) => attempt(this.client.ask('pass', micros).then((shown) => this.show(shown))),
+    toggled: () => (this.frameAt = performance.now()),
+  });
+  private readonly builder = new Builder({
+    start: (setup) => attempt(this.open((this.script = newScript(setup)), true)),
+    change: (setup) => attempt(this.open(onSetup(this.script, setup), this.clock.isPlaying)),
+  });
+  private readonly challenges = new ChallengeView({
+    choose: (challenge) => this.choose(challenge),
+    check: (challenge) =>
+      attempt(this.client.ask('grade', challenge).then((grade) => this.challenges.showGrade(challenge, grade))),
+    watch: (trial) => attempt(this.open({ ...trial, now: START_MICROS }, true)),
+  });
+  private script: Script = newScript(STARTS.sentinel);
+  private traceHash: string | null = null;
+  private challenge: Challenge | null = null;
+  /** The latest time that these moves have been run to, for the slider. */
+  private furthest: { readonly at: number; readonly board: BoardSource } | null = null;
+  private frameAt = 0;
+  /** Counts the sessions that were asked for; only the answer to the last one is shown. */
+  private opened = 0;
+  /** The time that is being gone to. */
+  private wanted: number | null = null;
+  private isAddressStale = false;
+
+  constructor(speak: Promise<Speak>) {
+    this.speak = speak;
+    this.client = new SandboxClient(speak);
+    this.report = new ReportPanel({ client: this.client, speak, now: () => this.script.now, attempt });
+    this.tabs = new Tabs(
+      [
+        ['console', this.console.root],
+        ['settings', this.builder.settings],
+        ['challenges', this.challenges.list],
+        ['report', this.report.root],
+        ['legend', ...legend()],
+      ],
+      (name) => void (name === 'report' && this.report.update()),
+    );
+    find('scene', HTMLElement).prepend(this.builder.bar);
+    find('side', HTMLElement).prepend(this.challenges.card);
+    const share = button(text('tool.share'), text('tool.share'), () =>
+      attempt(copyLink({ link: () => this.writeAddress(), say })),
+    );
+    share.id = 'share';
+    find('tools', HTMLElement).append(share);
+    fillTop(words('title'), [
+      { name: 'export', said: words('export'), chosen: () => this.report.save() },
+      { name: 'story', said: words('story'), chosen: () => this.report.openAsStory() },
+      { name: 'over', said: words('over'), chosen: () => attempt(this.open(newScript(this.script.setup), true)) },
+    ]);
+  }
+
+  start(): void {
+    addEventListener('hashchange', () => void this.follow());
+    addEventListener('keydown', (event) => {
+      if (event.key === ' ' && event.target === document.body) this.clock.play(!this.clock.isPlaying);
+    });
+    setInterval(() => void (this.isAddressStale && this.writeAddress()), ADDRESS_MS);
+    attempt(this.speak.then((speaker) => (this.scene.speak = speaker)).then(() => this.follow()));
+    this.tick();
+  }
+
+  /** Opens what the address names, paused; or else a new session. */
+  private async follow(): Promise<void> {
+    this.isAddressStale = false;
+    this.clock.play(false);
+    try {
+      const { script, traceHash, challenge } = await sandboxLinkIn(location.href);
+      this.showChallenge(challenge);
+      await this.open(script ?? newScript(challenge?.setup ?? STARTS.sentinel), script === null);
+      this.console.remember(this.script.moves.flatMap((move) => ('argv' in move ? [move.argv] : [])));
+      if (traceHash === this.traceHash) say(text('link.same'));
+      else if (traceHash !== null) showAlert(text('link.mismatch', { wanted: traceHash, got: this.traceHash ?? '' }));
+    } catch (error) {
+      this.showChallenge(null);
+      await this.open(newScript(STARTS.sentinel), true);
+      await showError(error);
+    }
+  }
+
+  /** `script` may come from a link: the worker validates it. */
+  private async open(script: unknown, isPlaying: boolean): Promise<void> {
+    const ordinal = ++this.opened;
+    say(words('loading'));
+    const shown = await this.client.ask('open', script).finally(() => say(''));
+    if (ordinal !== this.opened) return;
+    clearAlert();
+    this.furthest = null;
+    this.report.clear();
+    this.show(shown);
+    this.builder.show(shown.script.setup, this.challenge?.kind === 'play');
+    this.clock.play(isPlaying);
+  }
+
+  private choose(challenge: Challenge | null): void {
+    this.showChallenge(challenge);
+    if (challenge === null) return this.builder.show(this.script.setup, false);
+    this.tabs.show(challenge.kind === 'play' ? 'console' : 'settings');
+    this.challenges.card.scrollIntoView({ block: 'nearest' });
+    attempt(this.open(newScript(challenge.setup), true));
+  }
+
+  private showChallenge(challenge: Challenge | null): void {
+    this.challenge = challenge;
+    this.challenges.show(challenge);
+    this.isAddressStale = this.traceHash !== null;
+  }
+
+  private act(deed: Deed): void {
+    attempt(
+      this.client.ask('act', deed).then((shown) => {
+        this.furthest = null;
+        say('');
+        this.show(shown);
+      }),
+    );
+  }
+
+  /** Going back takes a new run, so jumps that are asked for meanwhile are merged into one. */
+  private goTo(at: number): void {
+    const isWaiting = this.wanted !== null;
+    this.wanted = at;
+    if (isWaiting) return;
+    const go = async (): Promise<void> => {
+      for (let target = null; target !== this.wanted && this.wanted !== null; ) {
+        target = this.wanted;
+        const shown = await this.client.ask('goTo', target);
+        if (target === this.wanted) this.show(shown);
+      }
+    };
+    attempt(go().finally(() => (this.wanted = null)));
+  }
+
+  private tick(): void {
+    requestAnimationFrame(() => this.tick());
+    const elapsedMs = performance.now() - this.frameAt;
+    if (!this.clock.isPlaying || this.client.isBusy || elapsedMs < FRAME_MS_MIN) return;
+    this.frameAt = performance.now();
+    this.client.ask('pass', Math.min(elapsedMs, FRAME_MS_MAX) * 1000 * this.clock.speed).then(
+      (shown) => this.show(shown),
+      (error: unknown) => {
+        this.clock.play(false);
+        return showError(error);
+      },
+    );
+  }
+
+  private show({ frame, script }: Shown): void {
+    const { now, scene, traceHash } = frame;
+    const hadLater = this.script.moves.some(({ at }) => at >= this.script.now);
+    this.script = script;
+    this.traceHash = traceHash;
+    this.isAddressStale = true;
+    const board = scene?.board ?? this.furthest?.board;
+    if (board !== undefined && now >= (this.furthest?.at ?? 0)) this.furthest = { at: now, board };
+    this.clock.show(now, [START_MICROS, this.furthest?.at ?? now]);
+    this.scene.show(frame, this.clock.speed);
+    const count = script.moves.filter(({ at }) => at >= now).length;
+    if (count > 0 || hadLater) say(count === 0 ? '' : words('ahead', { count }));
+    if (now >= END_MICROS) {
+      this.clock.play(false);
+      say(words('ended'));
+    }
+    if (scene === null) return;
+    this.console.show(scene);
+    this.showLosses(scene.exchanges.filter((exchange) => isLostWrite(exchange)).length);
+  }
+
+  private showLosses(count: number): void {
+    const verdict = find('verdict', HTMLElement);
+    const said = count === 0 ? '' : words('lostCount', { count });
+    if (verdict.textContent === said) return;
+    verdict.replaceChildren(...(count === 0 ? [] : [element('span', { class: 'pill loss' }, said)]));
+  }
+
+  /** Null: the session is too long for a link. */
+  private async writeAddress(): Promise<string | null> {
+    const { script, traceHash, challenge } = this;
+    this.isAddressStale = false;
+    const address = await sandboxAddress({ script, traceHash, challenge }, location.href).catch(() => null);
+    history.replaceState(null, '', address ?? location.pathname + location.search);
+    return address;
+  }
+}

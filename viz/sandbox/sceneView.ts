@@ -1,0 +1,125 @@
+/** The stage of an interactive run: the whiteboard, the ways to inject faults on it, and the list of events. */
+import { THE_OTHERS } from '../../sim/fault/linkKinds.ts';
+import type { Step } from '../../sim/live/steps.ts';
+import { BoardView } from '../board/board.ts';
+import { type Place, standingAt } from '../model/actions.ts';
+import type { Frame, Scene } from '../model/sandbox/frame.ts';
+import type { BoardSource } from '../model/story/boardState.ts';
+import { Menu, besideNode } from '../panels/menu.ts';
+import { type Speak, inEnglish } from '../texts/spoken.ts';
+import { element, find } from '../ui/dom.ts';
+import { listenForCuts } from './cutting.ts';
+import { type LogLine, logOf } from './eventLog.ts';
+import { action, clockText, words } from './words.ts';
+
+export interface SceneEvents {
+  inject(step: Step): void;
+  /** Opens a console on this server; null: there are no consoles. */
+  readonly talk: ((node: string) => void) | null;
+  say(message: string): void;
+}
+
+export class SceneView {
+  speak: Speak = inEnglish;
+  private readonly events: SceneEvents;
+  private readonly board: BoardView;
+  private readonly menu: Menu;
+  private readonly latest = element('p', { id: 'latest', 'aria-live': 'polite' }, words('loading'));
+  private readonly log = element('ol', { tabindex: '0', 'aria-label': words('events') });
+  private readonly heal = action('heal', () => this.events.inject({ do: 'heal' }));
+  private readonly repair = action('repair', () => this.events.inject({ do: 'repair' }));
+  private scene: Scene | null = null;
+  private drawn: BoardSource | null = null;
+  private now = 0;
+  private logged = '';
+
+  constructor(events: SceneEvents) {
+    this.events = events;
+    const room = element('div', { id: 'whiteboard' });
+    const partition = action('partition', () => {
+      const { left, bottom } = partition.getBoundingClientRect();
+      this.menu.open(this.placeOf(null), left, bottom, 'split');
+    });
+    const faults = element('div', { class: 'row faults' }, partition, this.heal, this.repair);
+    find('scene', HTMLElement).setAttribute('aria-label', words('stage'));
+    find('scene', HTMLElement).append(this.latest, room, faults);
+    find('events', HTMLElement).append(element('h2', {}, words('events')), this.log);
+    this.board = new BoardView(room, {
+      chosen: (name) => this.menu.open(this.placeOf(name), ...besideNode(name)),
+      menu: (name, x, y) => this.menu.open(this.placeOf(name), x, y),
+    });
+    this.menu = new Menu(document.body, {
+      isLive: true,
+      chosen: (entries) => entries.forEach(({ when: _when, ...step }) => this.inject(step)),
+      record: () => null,
+      inspect: events.talk,
+      nodes: () => this.names,
+    });
+    listenForCuts(room, (side) => {
+      if (side.length === 0) events.say(words('oneSide'));
+      else this.inject({ do: 'partition', with: { groups: [side, [THE_OTHERS]] } });
+    });
+  }
+
+  /** `speed`: simulated seconds per real second. */
+  show({ now, scene }: Frame, speed: number): void {
+    this.now = now;
+    if (scene !== null) {
+      this.scene = scene;
+      const isFaulty = scene.strikes.some(({ isActive }) => isActive);
+      this.heal.disabled = !isFaulty;
+      this.repair.disabled = !isFaulty && scene.servers.every(({ state }) => state === 'running');
+      this.showLog(logOf(scene, this.names, this.speak));
+    }
+    if (this.scene !== null) this.draw(this.scene.board, now, speed);
+  }
+
+  /** Draws the whiteboard alone, at any time that `source` covers. */
+  draw(source: BoardSource, at: number, speed: number): void {
+    if (source !== this.drawn) this.board.show(source);
+    this.drawn = source;
+    this.board.draw(at, speed);
+  }
+
+  private get names(): readonly string[] {
+    return this.scene?.board.lanes.filter(({ kind }) => kind !== 'probe').map(({ name }) => name) ?? [];
+  }
+
+  /** The whiteboard shows one partition, so a new one replaces the last. */
+  private inject(step: Step): void {
+    const isCut = this.scene?.strikes.some(({ entry, isActive }) => isActive && entry.do === 'partition') === true;
+    if (step.do === 'partition' && isCut) this.events.inject({ do: 'heal' });
+    this.events.inject(step);
+  }
+
+  private placeOf(name: string | null): Place {
+    const { scene, now } = this;
+    const place = { at: now, node: name ?? '', from: '', to: '' };
+    const server = scene?.servers.find((one) => one.name === name);
+    if (scene === null || server === undefined) return { ...place, what: name === null ? 'time' : 'client' };
+    const companion = scene.board.lanes.find(({ kind }) => kind === 'client')?.name;
+    return {
+      ...place,
+      what: 'server',
+      standing: { ...standingAt(scene.board, server.name, now), state: server.state },
+      ...(this.events.talk !== null && server.kind === 'redis' && companion !== undefined ? { companion } : {}),
+    };
+  }
+
+  private showLog(lines: readonly LogLine[]): void {
+    const logged = JSON.stringify(lines);
+    if (logged === this.logged) return;
+    this.logged = logged;
+    const parts = ({ at, said }: LogLine): readonly (HTMLElement | string)[] => [
+      element('b', {}, clockText(at)),
+      ' ',
+      element('span', {}, said),
+    ];
+    const last = lines.at(-1);
+    this.latest.replaceChildren(...(last === undefined ? [words('guide')] : parts(last)));
+    this.log.replaceChildren(
+      ...lines.toReversed().map((line) => element('li', { class: line.isStep ? 'step' : '' }, ...parts(line))),
+      ...(last === undefined ? [element('li', { class: 'quiet' }, words('noEvents'))] : []),
+    );
+  }
+}

@@ -1,0 +1,21 @@
+/** The texts of the sandbox in the language of the page. */
+import { type Phrase, inWords } from '../../sim/text/phrase.ts';
+import { language, number, text } from '../texts/text.ts';
+import { element } from '../ui/dom.ts';
+import { english } from './texts/english.ts';
+import { korean } from './texts/korean.ts';
+
+type WordsKey = keyof typeof english;
+
+export const words = (code: WordsKey, values: Phrase['values'] = {}): string =>
+  inWords({ code, values }, language === 'ko' ? korean : english);
+
+/** A simulated time. */
+export const clockText = (micros: number): string => text('report.seconds', { seconds: number(micros / 1e6, 1) });
+
+/** A button whose name is its text. */
+export const action = (code: WordsKey, pressed: () => void): HTMLButtonElement => {
+  const made = element('button', { type: 'button', 'data-action': code }, words(code));
+  made.addEventListener('click', pressed);
+  return made;
+};

@@ -1,0 +1,37 @@
+/** What the sandbox page and its worker say to each other. */
+import type { RunReport } from '../../sim/report.ts';
+import type { Wording } from '../../sim/text/phrase.ts';
+import type { Challenge } from '../model/sandbox/challenges.ts';
+import type { Frame } from '../model/sandbox/frame.ts';
+import type { Condition } from '../model/sandbox/grade.ts';
+import type { MirrorState } from '../model/sandbox/mirror.ts';
+import type { Deed, Script } from '../model/sandbox/script.ts';
+
+export interface Shown {
+  readonly frame: Frame;
+  readonly script: Script;
+}
+
+/** Times are simulated microseconds. */
+export interface SandboxQuestions {
+  /** Validates a script, and starts a session with it. */
+  open(script: unknown): Shown;
+  pass(micros: number): Shown;
+  goTo(micros: number): Shown;
+  act(deed: Deed): Shown;
+  grade(challenge: Challenge): readonly Condition[];
+  /** Catches up with the live deployment whose control API is at this address. */
+  follow(url: string): { readonly frame: Frame; readonly state: MirrorState };
+  /** The report that the run would have if it ended now. */
+  report(nothing: null): RunReport;
+  /** The run so far as a scenario file, and its seed. */
+  scenario(nothing: null): { readonly text: string; readonly seed: number };
+}
+
+export interface SandboxQuestion {
+  readonly id: number;
+  readonly name: keyof SandboxQuestions;
+  readonly ask: unknown;
+}
+
+export type SandboxAnswer = { readonly id: number } & ({ readonly answer: unknown } | { readonly failure: Wording });

@@ -1,0 +1,77 @@
+/** Runs a sandbox session, or the mirror of a live deployment. It answers in the order of the questions. */
+import { ScenarioError } from '../../engine/core/errors.ts';
+import { said } from '../../engine/core/said.ts';
+import type { RecordingPart } from '../../sim/live/increments.ts';
+import { runScenario } from '../../sim/run/run.ts';
+import type { ExpandedScenario } from '../../sim/scenario.ts';
+import { grade } from '../model/sandbox/grade.ts';
+import { Mirror } from '../model/sandbox/mirror.ts';
+import { Sandbox } from '../model/sandbox/sandbox.ts';
+import { readScript } from '../model/sandbox/script.ts';
+import { loadLua } from './lua.ts';
+import type { SandboxAnswer, SandboxQuestion, SandboxQuestions, Shown } from './sandboxMessages.ts';
+
+type Handlers = {
+  readonly [Name in keyof SandboxQuestions]: (
+    ask: Parameters<SandboxQuestions[Name]>[0],
+  ) => ReturnType<SandboxQuestions[Name]> | Promise<ReturnType<SandboxQuestions[Name]>>;
+};
+
+let current: Sandbox | Mirror | null = null;
+
+const sandbox = (): Sandbox => {
+  if (current instanceof Sandbox) return current;
+  throw new Error('no session is open');
+};
+
+const shownAfter = (change: (session: Sandbox) => void): Shown => {
+  change(sandbox());
+  return { frame: sandbox().frames.next(), script: sandbox().script };
+};
+
+const recorded = (): { readonly scenario: ExpandedScenario; readonly seed: number } => {
+  const scenario = current?.run.recording() ?? null;
+  if (current === null || scenario === null) throw new ScenarioError(said`the session is too large to be saved`);
+  return { scenario, seed: current.run.world.kernel.seed };
+};
+
+const handlers: Handlers = {
+  open: (script) => {
+    current = new Sandbox(readScript(script));
+    return shownAfter(() => undefined);
+  },
+  pass: (micros) => shownAfter((session) => session.goTo(session.run.nowMicros + micros)),
+  goTo: (micros) => shownAfter((session) => session.goTo(micros)),
+  act: (deed) => shownAfter((session) => session.act(deed)),
+  grade: (challenge) => grade(challenge, sandbox().script),
+  follow: async (url) => {
+    const query = current instanceof Mirror ? `?run=${current.number}&after=${current.run.nowMicros}` : '';
+    const part = (await (await fetch(`${url}recording${query}`)).json()) as RecordingPart;
+    if (part.start !== null) current = new Mirror(part.run, part.start);
+    const state = (current as Mirror).follow(part);
+    return { state, frame: (current as Mirror).frames.next() };
+  },
+  report: () => {
+    const { scenario, seed } = recorded();
+    return runScenario(scenario, seed);
+  },
+  scenario: () => {
+    const { scenario, seed } = recorded();
+    return { text: `${JSON.stringify(scenario, null, 1)}\n`, seed };
+  },
+};
+
+const answer = async ({ id, name, ask }: SandboxQuestion): Promise<SandboxAnswer> => {
+  try {
+    return { id, answer: await handlers[name](ask as never) };
+  } catch (error) {
+    return { id, failure: error instanceof ScenarioError ? error.said : String(error) };
+  }
+};
+
+/** A run cannot wait for Lua in the middle of a command, so it is loaded first. */
+let last: Promise<unknown> = loadLua().catch(() => undefined);
+
+addEventListener('message', ({ data }: MessageEvent<SandboxQuestion>) => {
+  last = last.then(async () => postMessage(await answer(data)));
+});
