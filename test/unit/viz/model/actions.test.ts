@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
-import { ACTIONS, type ActionValues, type Place, actionsAt, entriesFor } from '../../../../viz/model/actions.ts';
+import { ACTIONS, type ActionValues, type Place, actionsAt, entriesFor, quickActionsAt } from '../../../../viz/model/actions.ts';
 import { KINDS } from '../../../../sim/fault/kinds.ts';
 import { play } from '../../../../viz/model/play.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
@@ -28,7 +28,6 @@ const FILLED: ActionValues = {
   byMs: '-1',
   to: 'redis-replica-1',
   side: 'redis-main\nC1',
-  command: 'SET a "b c"',
 };
 
 describe('actions', () => {
@@ -78,8 +77,6 @@ describe('actions', () => {
       target: 'redis-main',
       with: { to: 'redis-replica-1', delayMs: 30 },
     });
-    expect(entriesFor('command', server, FILLED)[0]).toMatchObject({ with: { argv: ['SET', 'a', 'b c'] } });
-    expect(entriesFor('command', server, { command: 'SET é 1' })[0]?.with).toEqual({ argv: ['SET', 'Ã©', '1'] });
   });
 
   test.each([
@@ -87,8 +84,6 @@ describe('actions', () => {
     ['lossy', link, { percent: '101' }, 'percent: must be an integer from 0 to 100'],
     ['pause', server, { forMs: '1.5' }, 'forMs'],
     ['split', time, { side: '\n' }, 'side: select at least one node'],
-    ['command', server, { command: 'SET "a' }, 'command: unbalanced quotes'],
-    ['command', server, { command: ' ' }, 'command: must not be empty'],
     ['kill', time, {}, 'cannot be applied to a time'],
   ] as const)('%s says what is filled in wrong', (name, place, values, message) => {
     expect(() => entriesFor(name, place, values)).toThrow(message);
@@ -105,4 +100,17 @@ test('whatever kind has a label is offered, with the bounds of its own table', (
     min: 0,
     max: KINDS.find(({ name }) => name === 'bandwidth')?.takes['bytesPerSecond']?.max,
   });
+});
+
+test.each([
+  ['running', ['kill', 'pause', 'restart', 'isolate'], ['start', 'boot', 'resume']],
+  ['paused', ['resume', 'kill', 'restart', 'isolate'], ['start', 'boot', 'pause']],
+  ['down', ['start', 'isolate'], ['kill', 'boot', 'pause', 'restart']],
+  ['off', ['boot', 'isolate'], ['kill', 'start', 'power']],
+] as const)('a primary that is %s is offered what applies to it', (state, quick, absent) => {
+  const place = { ...server, standing: { state, isReplica: false, isPod: false } };
+  expect(quickActionsAt(place)).toEqual(quick);
+  for (const name of quick) expect(entriesFor(name, place, {})).toHaveLength(1);
+  const never: readonly string[] = [...absent, 'promote', 'deletePod', 'rollingUpdate'];
+  expect(actionsAt(place).filter(({ name }) => never.includes(name))).toEqual([]);
 });
