@@ -156,7 +156,8 @@ export class AppTraffic implements Requests {
 
   executed(port: number, request: number, argv: readonly Bytes[], cause: CauseId): Operation | null {
     const sent = this.connections.get(port)?.request(request) ?? null;
-    if (sent === null || sent.text === '') return null;
+    // The ledger follows the keys that MIGRATE moves; it writes nothing of its own.
+    if (sent === null || sent.text === '' || sent.name === 'migrate') return null;
     const { name, history, uses, now } = this.place;
     if (sent.operation === null) {
       const what = `${++this.writes}: ${describe(sent.name, argv)}`;

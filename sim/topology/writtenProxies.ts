@@ -15,13 +15,14 @@ import { freeAddress, portsOf, serversBehind } from './proxies.ts';
 import { type ProcessSpec, RESTART_POLICIES, type Topology, isClusterNode, passwordOf } from './topology.ts';
 import { inlineWord } from '../proxy/sentPasswords.ts';
 import { unknownName } from '../text/nearest.ts';
+import { DOCKER_DNS } from './dns.ts';
 
 type Directives = ProcessSpec['directives'];
 
 export interface WrittenProxy
   extends
     Pick<ProcessSpec, 'name' | 'aliases' | 'restart' | 'restartsMax' | 'restartDelays' | 'isContainer'>,
-    Pick<ProcessSpec, 'probes' | 'preStop' | 'graceMs' | 'services'>,
+    Pick<ProcessSpec, 'probes' | 'preStop' | 'graceMs' | 'services' | 'dockerDns'>,
     Partial<Pick<ProcessSpec, 'kind' | 'machine' | 'port' | 'directives' | 'origin' | 'persistentData'>> {
   readonly zone?: string;
   readonly config?: readonly string[];
@@ -50,6 +51,7 @@ export const PROXY: ObjectField = object<WrittenProxy>('Proxy', 'an HAProxy betw
   restartsMax: whole('times', 'the maximum number of restarts (default: unlimited)', { min: 1, max: RESTARTS_MAX }),
   restartDelays: RESTART_DELAYS,
   isContainer: flag("it runs in HAProxy's image, which lets connections finish when it is stopped"),
+  dockerDns: DOCKER_DNS,
   probes: PROBES,
   preStop: PRE_STOP,
   graceMs: whole('ms', 'the grace period of its container between SIGTERM and SIGKILL, outside a pod', { max: MS_MAX }),

@@ -46,6 +46,8 @@ export interface ScenarioFile {
   readonly settlingMs?: number;
   /** If some data cannot be read back at the end, start the servers that are down first. */
   readonly restartsIfDown?: boolean;
+  /** The Unix time on the servers' clocks at the start (default: 1700000000). */
+  readonly startUnixSeconds?: number;
   /** The expected results; safety invariants must hold even if they are not listed. */
   readonly expects?: Expectations;
 }
@@ -424,6 +426,8 @@ interface Proxy {
   readonly restartDelays?: RestartDelays;
   /** It runs in HAProxy's image, which lets connections finish when it is stopped. */
   readonly isContainer?: boolean;
+  /** It is a container in a Docker network, so its names resolve only while it runs. */
+  readonly dockerDns?: DockerDns;
   /** The container's startup, liveness and readiness probes. */
   readonly probes?: HealthProbes;
   /** The hook that runs before the container gets SIGTERM. */
@@ -722,6 +726,8 @@ interface Probe {
   readonly password?: string;
   /** The key that it writes and reads; in a cluster, the key represents its slot range. */
   readonly key?: string;
+  /** Write with `SET … XX`, which stores nothing. */
+  readonly leavesNoKey?: boolean;
 }
 
 /** A step of the plan: a fault or an action. */
@@ -769,7 +775,8 @@ export type Strike =
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'command'; readonly target: Target; readonly with: { readonly argv: readonly (string | { readonly idOf: Target })[]; readonly stranger?: boolean }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'promote'; readonly target: Target; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'follow'; readonly target: Target; readonly with: { readonly primary: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'heal'; readonly target?: Target; readonly mayMiss?: boolean };
+  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'heal'; readonly target?: Target; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'repair'; readonly target?: Target; readonly mayMiss?: boolean };
 
 /** A fixed time in the run. */
 interface AtMs {

@@ -8,6 +8,7 @@ import { bareHeapRate } from './bareHeap.ts';
 import { busMessageBench, clusterBench, hundredNodesBench } from './cluster.ts';
 import { eventQueueRate, kernelRate } from './eventQueue.ts';
 import { linearizabilityBench } from './linearizability.ts';
+import { liveBench } from './live.ts';
 import { memoryBench } from './memory.ts';
 import { measure as rdbBench } from './rdb.ts';
 import { type ScenarioRow, appsBench, replicationBench, sentinelBench } from './scenario.ts';
@@ -63,7 +64,7 @@ const main = async (): Promise<void> => {
   progress('server: redis-benchmark against both servers, in turn');
   const server = await serverBench();
   if (server === null) progress('server: skipped, redis-server is missing (apt-get install redis-server redis-tools)');
-  else rows.push(...server);
+  else rows.push(...server, ...(await liveBench(progress)));
   const memory = await memoryBench(progress);
   if (memory !== null) rows.push(memory);
   progress('snapshots: a million keys saved and loaded by both servers');

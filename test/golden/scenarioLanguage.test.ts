@@ -15,11 +15,13 @@ import { readerIn } from '../../scenarios/node/io/files.ts';
 import { readScenario } from '../../scenarios/index.ts';
 import { KINDS } from '../../sim/fault/kinds.ts';
 import { runScenario } from '../../sim/index.ts';
+import { openApi } from '../../scenarios/node/live/openApi.ts';
 
 test.each([
   ['docs/scenarios.md', scenarioPage],
   ['scenario.schema.json', schemaText],
   ['faultline.schema.json', configSchemaText],
+  ['openapi.json', () => `${JSON.stringify(openApi(), null, 2)}\n`],
   ['sim/validate/scenarioFile.ts', scenarioTypes],
 ])('%s is made of the description', (path, make) => {
   const file = new URL(`../../${path}`, import.meta.url);

@@ -12,7 +12,7 @@ const SIGNALLED = 128;
 /** After a signal, the command has this long before it is killed. */
 const GRACE_MS = 5000;
 /** Variables that would lead the command to another Redis than the simulated one. */
-const LOCATING = /^REDIS_(?:URL|HOST|PORT|NODES|SENTINELS|SENTINEL_NAME|PASSWORD)$/;
+const LOCATING = /^REDIS_(?:URL|HOST|PORT|NODES|SENTINELS|SENTINEL_NAME|(?:SENTINEL_)?PASSWORD)$/;
 
 /**
  * Returns the command's exit status. `signals` are passed on to it. Rejects with `ConfigError` if it cannot be started.

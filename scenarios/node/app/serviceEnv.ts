@@ -20,6 +20,7 @@ export const serviceEnv = (
     return {
       REDIS_SENTINELS: sentinel.sentinels.map(addressOf).join(','),
       REDIS_SENTINEL_NAME: sentinel.name,
+      ...(sentinel.password === undefined ? {} : { REDIS_SENTINEL_PASSWORD: sentinel.password }),
       ...secret,
     };
   if (cluster !== undefined) return { REDIS_NODES: cluster.nodes.map(addressOf).join(','), ...secret };

@@ -136,9 +136,12 @@ export class LiveDeployment {
   get clients(): readonly ClientAccess[] {
     const { gateway, isTls } = this;
     const { scenario, applications } = this.run.world;
+    const { machines, processes } = scenario.topology;
+    const spares = new Set(machines.filter(({ pod }) => pod?.isSpare === true).map(({ name }) => name));
+    const deployed = { ...scenario.topology, processes: processes.filter(({ machine }) => !spares.has(machine)) };
     return applications.outside.map(({ name }) => ({
       name,
-      env: serviceEnv(scenario.topology, (place) => gateway.addressOf(name, place), isTls),
+      env: serviceEnv(deployed, (place) => gateway.addressOf(name, place), isTls),
       addresses: Object.fromEntries(
         gateway.gates
           .filter(({ client, endpoint }) => client === name && endpoint.kind === 'server')
@@ -262,7 +265,8 @@ export class LiveDeployment {
     const { seed = 1, holdsPlan = false } = this.options;
     const { run, atMicros } = warmRun(this.scenario, seed, this.options);
     const pacer = new Pacer(run, { advanced: () => this.look(current), failed: (error) => this.fail(error) });
-    const isHeld = holdsPlan && run.world.plan.length > 0;
+    // While servers start or a cluster is created, no connection could release the plan.
+    const isHeld = holdsPlan && run.world.plan.length > 0 && run.world.probes.some(({ write }) => write.successes > 0);
     const current: Current = { run, pacer, waits: new Waits(run), lookedAt: 0, heapCheckedAt: 0, isHeld };
     run.events.onEvent = (event) => this.onEvent?.(event);
     if (!isHeld) pacer.start(atMicros);

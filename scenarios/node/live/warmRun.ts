@@ -20,7 +20,8 @@ export const warmRun = (scenario: ResolvedScenario, seed: number, options: Inter
   const times = expandScenario(scenario, seed).plan.map(({ when }) =>
     'atMs' in when ? when.atMs : 'atMicros' in when ? when.atMicros / MICROS_PER_MS : Infinity,
   );
-  const limitMs = Math.max(0, Math.min(...times) - LEAD_MS);
+  const firstMs = Math.min(...times);
+  const limitMs = Math.max(firstMs / 2, firstMs - LEAD_MS);
   const attempt = (readyMs: number): Warm => {
     // The simulation adds a random part of a second.
     const startUnixSeconds = Math.floor((Date.now() - readyMs) / MS_PER_SECOND) - 1;

@@ -177,7 +177,13 @@ export class Ledger {
       const removal = removed.get(operation);
       if (state.serving.of(operation.key) === null) counts.unknown++;
       else if (survives && (operation.kind !== 'register' || current.has(operation))) counts.survived++;
-      else if (survives || removal === 'replaced' || replaced.has(operation)) counts.superseded++;
+      else if (
+        survives ||
+        removal === 'replaced' ||
+        replaced.has(operation) ||
+        this.wasDeletedBeforeMove(operation, state)
+      )
+        counts.superseded++;
       else {
         const lost = this.lostWrite(operation, removal, state, doubts);
         counts.lost++;
@@ -188,6 +194,19 @@ export class Ledger {
       }
     }
     return { ...counts, waited, lostWrites };
+  }
+
+  /**
+   * Whether an application's write is in the history of a shard that gave its slot away, without sending or dropping
+   * the key. The key had then been deleted or had expired.
+   */
+  private wasDeletedBeforeMove(operation: Operation, { serving, clusterNodes }: FinalState): boolean {
+    const write = this.write(operation);
+    if (operation.kind !== 'command' || write === undefined) return false;
+    return clusterNodes.some(
+      ({ node, ownsSlots }) =>
+        ownsSlots && node !== serving.of(operation.key) && node.role === 'primary' && this.holds(node, write),
+    );
   }
 
   /** Writes to registers that a later one had replaced already when the key was evicted. */
