@@ -26,6 +26,8 @@ export interface Holder {
   readonly state: LaneState;
   /** The node that it replicates from; itself if it is a primary. */
   readonly holds: string | null;
+  /** Of a cluster's primary: the slots that it claims. */
+  readonly slots: string;
   /** When it took that role, in simulated microseconds. */
   readonly since: number;
 }
@@ -48,8 +50,10 @@ export const holdingsAt = (
   return new Map(
     all.map(({ name, state, holds, memory, disk, path }) => {
       const root = path[0]?.branch;
+      // A replica that was moved to another shard may be promoted with the history of its old one.
+      const slots = all.find((one) => one.name === holds)?.slots;
       const newest = primaries.find(
-        (one) => one.name === holds || (root !== undefined && one.path[0]?.branch === root),
+        (one) => one.name === holds || (root !== undefined && one.path[0]?.branch === root && one.slots === slots),
       );
       const shared = sharedWrites(branches, memory, newest?.memory ?? memory);
       const parts = path.map(({ branch, count }) => ({

@@ -84,6 +84,12 @@ describe('the strip of writes', () => {
     expect(replica?.diverged).toBe(replica?.count);
   });
 
+  test('primaries of different shards have not diverged, even if one was a replica of the other', () => {
+    const run = open('cluster/moved-replica-elected');
+    const primaries = serversAt(run, run.endAt / 1e6 - 0.001).filter(({ state }) => state === 'primary');
+    expect(primaries.map(({ holding }) => holding?.diverged)).toEqual([0, 0, 0]);
+  });
+
   test('a thinned tree is exact at its steps', () => {
     const { writes } = open('lessons/which-replica').board;
     const thin = thinned(writes, 500_000);

@@ -1,9 +1,9 @@
 /** The cells of the quorum grid: their runs agree with counting, and each opens as a run with the same result. */
 import { expect, test } from 'vitest';
-import { runScenario } from '../../../sim/run/run.ts';
-import { openedSource } from '../../../viz/worker/files.ts';
-import { GRID_SEED, type GridCell, type GridResult, countedResult } from '../../../viz/worker/gridCell.ts';
-import { simulatedResult, watchedScenario } from '../../../viz/worker/quorumRuns.ts';
+import { runScenario } from '../../../../sim/run/run.ts';
+import { openedSource } from '../../../../viz/worker/files.ts';
+import { GRID_SEED, type GridCell, type GridResult, countedResult } from '../../../../viz/worker/gridCell.ts';
+import { simulatedResult, watchedScenario } from '../../../../viz/worker/quorumRuns.ts';
 
 const cluster = { primaries: 3, replicas: 1, failed: 1, order: 'at once', fullCoverage: true } as const;
 

@@ -1,11 +1,11 @@
 /** What Explore says of each scenario, and the order of a lesson's answers. */
 import { expect, test } from 'vitest';
-import { scenarios } from '../../../scenarios/index.ts';
-import { TAGS, type Tag, tagsOf } from '../../../viz/explore/scenarioTags.ts';
-import { shuffled } from '../../../viz/lessons/shuffled.ts';
-import { titlesOf } from '../../../viz/texts/scenarioTitles.ts';
-import { TABLES } from '../../../viz/texts/text.ts';
-import { scenarioWithFile } from '../../../viz/worker/files.ts';
+import { scenarios } from '../../../../scenarios/index.ts';
+import { TAGS, type Tag, tagsOf } from '../../../../viz/explore/scenarioTags.ts';
+import { shuffled } from '../../../../viz/lessons/shuffled.ts';
+import { titlesOf } from '../../../../viz/texts/scenarioTitles.ts';
+import { TABLES } from '../../../../viz/texts/text.ts';
+import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 
 test('every scenario has a title of its own in each language, and a named group', () => {
   expect(scenarios.map(({ name }) => name).filter((name) => titlesOf(name) === null)).toEqual([]);
