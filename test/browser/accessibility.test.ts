@@ -111,7 +111,7 @@ describeInChromium('for everybody', () => {
     expect(await violations(page)).toEqual([]);
     await page.emulateMedia({ colorScheme: 'light' });
     await page.check('.prediction input >> nth=0');
-    await page.click('.prediction button');
+    await page.click('.moves button.primary');
     while ((await page.textContent('.places [aria-current]')) !== 'A | B') await page.click('.moves button.primary');
     await page.waitForSelector('.conclusion');
     expect(await violations(page)).toEqual([]);

@@ -21,7 +21,11 @@ export const startTheme = (): void => {
   const theme = kept();
   if (theme !== null) apply(theme);
   // A presenter goes from lesson to lesson without leaving projector mode.
-  if (new URLSearchParams(location.search).has('projector')) document.body.toggleAttribute('data-projector', true);
+  const address = new URL(location.href);
+  if (!address.searchParams.has('projector')) return;
+  document.body.toggleAttribute('data-projector', true);
+  address.searchParams.delete('projector');
+  history.replaceState(null, '', address);
 };
 
 export const toggleTheme = (): void => {

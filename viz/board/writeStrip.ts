@@ -27,7 +27,7 @@ export const newStrip = (): SVGGElement =>
     { class: 'holding' },
     svg('rect', { class: 'track', height: BAR, rx: 1.5 }),
     ...Array.from({ length: COLOURS }, (_, term) => svg('path', { class: `term-${term}` })),
-    ...['cells', 'diverged', 'fork', 'disk'].map((name) => svg('path', { class: name })),
+    ...['cells', 'diverged', 'divergence', 'disk'].map((name) => svg('path', { class: name })),
   );
 
 export const updateStrip = (strip: SVGElement, holding: Holding, width: number, top: number): void => {
@@ -45,7 +45,7 @@ export const updateStrip = (strip: SVGElement, holding: Holding, width: number, 
   set(part('cells'), { d: cells.join('') });
   const fork = Math.max(0, Math.min(xOf(count - diverged), xOf(count) - DIVERGED_WIDTH_MIN));
   set(part('diverged'), { d: diverged === 0 ? '' : `M${fork} ${BAR / 2}H${xOf(count)}` });
-  set(part('fork'), { d: diverged === 0 ? '' : `M${fork} -3V${BAR + 1}` });
+  set(part('divergence'), { d: diverged === 0 ? '' : `M${fork} -3V${BAR + 1}` });
   set(part('disk'), { d: onDisk === 0 ? '' : `M0 ${BAR + 3.5}H${xOf(onDisk)}` });
 };
 
