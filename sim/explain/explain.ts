@@ -7,7 +7,7 @@ import { addLossSteps, addViolationSteps } from './dataSteps.ts';
 import { addFailoverSteps, addStallSteps } from './failoverSteps.ts';
 import { addMigrationSteps, addPlatformSteps, addRoleSteps, addSyncSteps } from './nodeSteps.ts';
 import { addPlanSteps } from './planSteps.ts';
-import { addOutageSteps, beginning, ending } from './serviceSteps.ts';
+import { addOutageSteps, addRefusalSteps, beginning, ending } from './serviceSteps.ts';
 import type { ExplanationStep, RunExplanation } from './step.ts';
 import { stepPhrases } from './stepWords.ts';
 import { whyOf } from './why.ts';
@@ -23,6 +23,7 @@ const explain = (course: Course): RunExplanation => {
   for (const add of [addPlanSteps, addPlatformSteps, addFailoverSteps, addRoleSteps, addStallSteps, addSyncSteps])
     add(course);
   addMigrationSteps(course);
+  addRefusalSteps(course);
   const results = {
     losses: addLossSteps(course),
     anomalies: addViolationSteps(course),

@@ -104,11 +104,13 @@ const block = (
   ...causes: readonly (Draft | undefined)[]
 ): Draft => {
   const other = values['other'];
+  // It is no harm that a healthy primary is not replaced.
+  const weight = code === 'noQuorum' && !isGone(course, String(other), when.atMs) ? WEIGHT.stopped : WEIGHT.blocked;
   const isRepeated =
     course.last([code], when.atMs, (step) => step.values['other'] === other || when.atMs - step.atMs < ELECTION_MS) !==
     undefined;
   return course.add(
-    draft(when, code, isRepeated ? WEIGHT.repeated : WEIGHT.blocked, {
+    draft(when, code, isRepeated ? WEIGHT.repeated : weight, {
       part: 'blocker',
       tone: 'outage',
       about: typeof other === 'string' ? [when.node, other] : [when.node],
@@ -140,7 +142,14 @@ const suspected = (course: Course, suspicion: Suspicion): Draft =>
       about: [node, other],
       values: { node, other, ...timeout },
       facts: [{ is: 'suspects', node, other, ...timeout }],
-      causes: triggers.length > 0 ? triggers : [course.triggerOf(other, atMs)],
+      causes:
+        triggers.length > 0
+          ? triggers
+          : [
+              code === 'suspected.unfit'
+                ? course.latest(atMs, ({ part }) => part === 'trigger')
+                : course.triggerOf(other, atMs),
+            ],
     });
   });
 
@@ -249,8 +258,10 @@ const addStall = (course: Course, { other, suspicions, toMs: lastMs }: Episode):
   const verdict = [...course.all('agreed'), ...course.all('failed')].find(
     (one) => one.other === other && isWithin(one),
   );
-  if (verdict === undefined || verdict.atMs > toMs) addUnconfirmed(course, first, toMs);
-  else if (course.isCluster && toMs - verdict.atMs >= STAGE_MS) addUnreplaced(course, verdict, toMs);
+  if (verdict === undefined || verdict.atMs > toMs) return addUnconfirmed(course, first, toMs);
+  const waiting = suspicions.find(({ atMs }) => atMs + STAGE_MS < verdict.atMs && isGone(course, other, atMs));
+  if (waiting !== undefined) addUnconfirmed(course, waiting, verdict.atMs);
+  if (course.isCluster && toMs - verdict.atMs >= STAGE_MS) addUnreplaced(course, verdict, toMs);
   else if (toMs - verdict.atMs >= STAGE_MS) addDelayed(course, verdict, toMs);
   else if (promotion === undefined) confirmed(course, verdict);
 };
@@ -271,6 +282,9 @@ const addDelayed = (course: Course, verdict: Verdict, toMs: number): void => {
   course.untilMs.set(block(course, delay, 'delayed', { node, other }, [{ is: 'delayed', node, other }], cause), toMs);
 };
 
+const isGone = (course: Course, node: string, atMs: number): boolean =>
+  !course.isUp(node, atMs) || course.isPaused(node, atMs);
+
 const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void => {
   const { node, other, quorum } = first;
   const atMs = first.atMs + STAGE_MS;
@@ -278,7 +292,7 @@ const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void =>
     (one) => one.node === node && one.atMs >= first.atMs && one.atMs <= atMs,
   );
   // The minority of a cluster suspects healthy primaries. That blocks no failover that is needed.
-  const isNeeded = !course.isCluster || !course.isUp(other, atMs) || course.isPaused(other, atMs);
+  const isNeeded = !course.isCluster || isGone(course, other, atMs);
   if (toMs <= atMs || isOver || !isNeeded) return void suspected(course, first);
   const needs = quorum === undefined ? {} : { quorum };
   const step = block(

@@ -22,6 +22,11 @@ export interface Ending {
   readonly why?: Phrase | undefined;
 }
 
+/** Errors with which a running server rejects writes. */
+export const REFUSALS = ['NOREPLICAS', 'MISCONF', 'LOADING', 'READONLY'] as const;
+
+type Refusal = (typeof REFUSALS)[number];
+
 interface Votes {
   readonly votes: number;
   readonly known: number;
@@ -46,7 +51,7 @@ type Happening =
   | ({ readonly kind: 'notElected'; readonly other: string } & Votes)
   | { readonly kind: 'noGoodReplica' | 'timedOut' | 'delayed'; readonly other: string }
   | { readonly kind: 'migrating'; readonly slot: number }
-  | { readonly kind: 'sentinelUp' | 'tilt' | 'clusterDown' | 'tooOld' | 'ASK' | 'MOVED' };
+  | { readonly kind: 'sentinelUp' | 'tilt' | 'clusterDown' | 'tooOld' | 'ASK' | 'MOVED' | Refusal };
 
 export type Milestone = { readonly atMs: number; readonly event: number; readonly node: string } & Happening;
 
@@ -57,12 +62,16 @@ export type NameOf = (placeOrId: Bytes) => string | null;
 
 const MILESTONES_MAX = 20_000;
 /** Marks that come with every request or tick are logged once in this time. */
-const REPEAT_MS = 1000;
+export const REPEAT_MS = 1000;
 
-const MARKS: Readonly<Record<string, 'tooOld' | 'ASK' | 'MOVED'>> = {
+const MARKS: Readonly<Record<string, 'tooOld' | 'ASK' | 'MOVED' | Refusal>> = {
   clusterDataTooOld: 'tooOld',
   clusterAskAnswered: 'ASK',
   clusterMovedAnswered: 'MOVED',
+  minReplicasRefused: 'NOREPLICAS',
+  misconfRefused: 'MISCONF',
+  loadingRefused: 'LOADING',
+  readOnlyRefused: 'READONLY',
 };
 
 const SHARE = /^(\d+) of (\d+)/;

@@ -1,4 +1,5 @@
 /** How the deployment began, the outages of each group of clients, and how the run ended. All from the run's outcome. */
+import { groupBy } from '../groupBy.ts';
 import { worstGroup } from '../outcome/availability.ts';
 import type { ClientGroup, Span } from '../outcome/outcome.ts';
 import { LATE_MS, endOf } from '../outcome/spans.ts';
@@ -8,10 +9,11 @@ import type { StepCode } from '../text/stepPhrases.ts';
 import { loopPhrase } from '../text/wording.ts';
 import { type Course, isOneOf } from './course.ts';
 import { anomaliesOf } from './dataSteps.ts';
+import { type Milestone, REFUSALS, REPEAT_MS } from './milestones.ts';
 import { deployedAt } from './nodeSteps.ts';
 import { type Draft, type StepFact, draft } from './step.ts';
 
-const WEIGHT = { always: 100, stuck: 95, served: 78, further: 48, begun: 28 } as const;
+const WEIGHT = { always: 100, stuck: 95, served: 78, rejects: 59, further: 48, begun: 28 } as const;
 /** The story begins this long before its first step. */
 const LEAD_MS = 2000;
 /** Servers without data have started by then. */
@@ -44,6 +46,33 @@ export const beginning = (course: Course): Draft => {
     values: { primaries, replicas, sentinels },
     facts: [deployed],
   });
+};
+
+/** Servers that kept rejecting requests after a trigger. */
+export const addRefusalSteps = (course: Course): void => {
+  for (const error of REFUSALS)
+    for (const same of groupBy(course.all(error), ({ node }) => node)) {
+      const isFirst = (one: Milestone, index: number): boolean =>
+        one.atMs - (same[index - 1]?.atMs ?? -Infinity) > 2 * REPEAT_MS;
+      for (const [index, first] of same.entries()) {
+        if (!isFirst(first, index)) continue;
+        const next = same.findIndex((one, place) => place > index && isFirst(one, place));
+        const last = same[(next < 0 ? same.length : next) - 1] ?? first;
+        const { node, atMs } = first;
+        const trigger = course.triggerOf(node, atMs) ?? course.latest(atMs, ({ part }) => part === 'trigger');
+        if (last === first || trigger === undefined) continue;
+        const code = `rejects.${error}` as const;
+        const step = draft(first, code, course.last([code], atMs) === undefined ? WEIGHT.rejects : MINOR, {
+          part: 'blocker',
+          tone: 'outage',
+          about: [node],
+          values: { node },
+          facts: [{ is: 'replied', node, error }],
+          causes: [trigger],
+        });
+        course.untilMs.set(course.add(step), last.atMs);
+      }
+    }
 };
 
 /** The members of a group that are not availability probes. */
@@ -91,9 +120,12 @@ const addOutage = (course: Course, group: ClientGroup, { fromMs, toMs }: Span, i
   const promotion = course.last(['promoted'], atMs, isWithin);
   // After an unhindered failover, only a DNS record still has to change.
   const isNeeded =
-    promotion === undefined || repair?.code === 'point' || (blockers.length > 0 && repair?.code !== 'over');
+    promotion === undefined ||
+    repair?.code === 'point' ||
+    (blockers.some((step) => step.atMs < promotion.atMs) && repair?.code !== 'over');
   const isRepaired = isNeeded && repair !== undefined && atMs - repair.atMs <= RECOVERY_MS;
-  const causes = [...triggers, ...blockers, promotion, isRepaired ? repair : undefined];
+  const demotion = course.last(['demoted'], fromMs + LATE_MS / 10, isWithin);
+  const causes = [...triggers, demotion, ...blockers, promotion, isRepaired ? repair : undefined];
   const hasDiscards = group.discarded.some((span) => span.fromMs < atMs && endOf(span) > fromMs);
   const error = frequentError(course.report, clients);
   const facts = error === null ? [outage] : [outage, { is: 'frequentError', clients, error } as const];

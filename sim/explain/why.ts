@@ -23,6 +23,8 @@ export const withoutRepeats = (steps: readonly ExplanationStep[], indexes: reado
 
 /** Triggers rank above all events, until a chain has this many. */
 const TRIGGERS_MAX = 2;
+/** A lighter blocker only prolongs downtime, so it does not displace the steps that lead to a loss. */
+const MAJOR = 60;
 
 /**
  * The chain that ends with a step, as indexes. If there are too many causes, it keeps the first triggers, the blockers,
@@ -33,10 +35,13 @@ export const whyOf = (steps: readonly ExplanationStep[], index: number): readonl
   const direct = own.length === 0 ? (steps[index]?.causes ?? []) : [];
   const causes = withoutRepeats(steps, ancestorsOf(steps, index));
   const triggers = causes.filter((cause) => steps[cause]?.part === 'trigger').slice(0, TRIGGERS_MAX);
+  const isLoss = [index, ...direct].some((one) => steps[one]?.tone === 'loss' && one !== steps.length - 1);
   const rankOf = (cause: number): number => {
     const { part, weight } = steps[cause] as ExplanationStep;
     const isResult = direct.includes(cause) && part === 'event';
-    return weight + (triggers.includes(cause) || isResult ? 200 : part === 'blocker' ? 100 : 0);
+    if (triggers.includes(cause) || isResult) return weight + 200;
+    if (part !== 'blocker') return weight;
+    return weight > MAJOR || !isLoss ? weight + 100 : 0;
   };
   const kept = [...causes]
     .sort((left, right) => rankOf(right) - rankOf(left) || left - right)

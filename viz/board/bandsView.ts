@@ -178,7 +178,7 @@ export class BandsView {
       kind === 'beliefs'
         ? what
         : kind === 'clients' || what === 'behind'
-          ? textOf(`bands.${what}`)
+          ? textOf(`bands.${what === 'failed' ? 'unserved' : what}`)
           : textOf(`state.${what}`);
     const owner = this.owners.get(what);
     const bar = svg(

@@ -5,6 +5,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { lossClass } from '../../sim/check/ledger/lossExplanation.ts';
+import { anomaliesOf } from '../../sim/explain/dataSteps.ts';
 import { downtimeMsOf } from '../../sim/outcome/figures.ts';
 import { downtimeSeverity } from '../../sim/outcome/severity.ts';
 import type { RunReport } from '../../sim/report.ts';
@@ -43,7 +44,8 @@ export interface Harm {
 }
 
 export interface Remedy extends Candidate {
-  readonly helps: 'loss' | 'downtime';
+  /** `anomaly`: clients no longer see a broken guarantee, such as a lock with two holders. */
+  readonly helps: 'loss' | 'anomaly' | 'downtime';
   readonly before: Harm;
   readonly after: Harm;
 }
@@ -96,7 +98,8 @@ export const candidatesFor = (scenario: ExpandedScenario, report: RunReport): re
   const has = (code: RegExp): boolean => report.explanation?.steps.some((step) => code.test(step.code)) === true;
   const causes = report.ledger.lostWrites.map(({ phrase }) => (phrase === undefined ? '' : lossClass(phrase).code));
   const isUnsaved = causes.some((code) => UNSAVED.includes(code));
-  const isUnreplicated = causes.some((code) => !UNSAVED.includes(code));
+  const isUnreplicated =
+    causes.some((code) => !UNSAVED.includes(code)) || (anomaliesOf(report.verdicts).length > 0 && has(/^promoted/));
   const isSlow = (downtimeMsOf(report) ?? 0) >= DOWNTIME_MS_MIN;
   const needed = Number(valueOf('min-replicas-to-write'));
   const shorter = (now: number): number => Math.min(now, Math.max(TIMEOUT_MS_MIN, Math.round(now / 3 / 500) * 500));
@@ -150,6 +153,9 @@ export const gainOf = (before: RunReport, after: RunReport): Remedy['helps'] | n
     const savedMs = data?.measured === true ? data.value.spanMs * saved : 0;
     return isMs - wasMs <= Math.max(savedMs, NOTICEABLE_MS) ? 'loss' : null;
   }
+  // A faster failover can make an anomaly worse, and no metric would show it.
+  if (anomaliesOf(before.verdicts).length > 0)
+    return anomaliesOf(after.verdicts).length === 0 && is.lost <= was.lost ? 'anomaly' : null;
   const isShorter = is.downtimeMs !== null && isMs <= Math.min(wasMs * DOWNTIME_LEFT_MAX, wasMs - NOTICEABLE_MS);
   return isShorter && is.lost <= was.lost ? 'downtime' : null;
 };
@@ -159,7 +165,7 @@ export function* advise(scenario: ExpandedScenario, report: RunReport): Generato
   const tried: Candidate[] = [];
   const remedies: Remedy[] = [];
   for (const candidate of candidatesFor(scenario, report)) {
-    if (remedies.some(({ helps }) => helps === 'loss')) break;
+    if (remedies.some(({ helps }) => helps !== 'downtime')) break;
     try {
       const after = yield* runInSteps({ ...scenario, topology: withSetting(scenario, candidate.change) }, report.seed);
       const helps = gainOf(report, after);

@@ -3,10 +3,11 @@
  */
 import type { PlanEntry } from '../../sim/scenario.ts';
 import { element } from '../ui/dom.ts';
+import { verdictOf } from '../model/story/verdict.ts';
 import type { ForkChange } from '../model/theatre.ts';
 import type { Branch } from '../app/session.ts';
 import { targetText } from '../texts/actionTexts.ts';
-import { number, text } from '../texts/text.ts';
+import { phrased, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface ForkTreeEvents {
@@ -62,26 +63,10 @@ const entry = (branch: Branch, place: number, isShown: boolean, { show }: ForkTr
   return made;
 };
 
-/** Red for loss alone, amber for an outage, as everywhere. */
-const outcomeOf = ({
-  view: {
-    report: { ledger, verdicts },
-    board,
-  },
-}: Branch): readonly HTMLElement[] => {
-  const violated = verdicts.filter(({ verdict }) => verdict === 'violated').length;
-  return [
-    element('span', { class: ledger.lost > 0 ? 'bad' : 'good' }, text('fork.lost', { count: number(ledger.lost) })),
-    element(
-      'span',
-      { class: board.outageMs >= OUTAGE_MS_MIN ? 'warn' : 'good' },
-      text('fork.outage', { seconds: number(board.outageMs / 1000, 1) }),
-    ),
-    ...(violated === 0 ? [] : [element('span', { class: 'warn' }, text('fork.violated', { count: violated }))]),
-  ];
-};
+const TONES = { good: 'good', outage: 'warn', loss: 'bad' } as const;
 
-const OUTAGE_MS_MIN = 1000;
+const outcomeOf = ({ view: { report } }: Branch): readonly HTMLElement[] =>
+  verdictOf(report, true).map(({ tone, phrase }) => element('span', { class: TONES[tone] }, phrased(phrase)));
 
 export const changeText = (change: ForkChange | null): string => {
   if (change === null) return text('fork.original');

@@ -68,19 +68,19 @@ const settingOf = ({ directive, value }: Candidate): string => `${directive} ${v
 const downtimeOf = ({ downtimeMs, isDownAtEnd }: Harm): Phrase =>
   isDownAtEnd ? { code: 'remedy.endless', values: {} } : duration(downtimeMs ?? 0);
 
-const gainText = ({ helps, before, after }: Remedy): string =>
-  helps === 'loss'
+const gainText = ({ helps, before, after }: Remedy): string => {
+  if (helps === 'anomaly') return text('remedy.noAnomaly');
+  return helps === 'loss'
     ? text('remedy.lessLoss', { before: before.lost, after: after.lost })
     : text('remedy.lessDowntime', { before: downtimeOf(before), after: downtimeOf(after) });
+};
 
-const measuredCosts = ({ before, after }: Remedy): readonly string[] => [
-  ...((after.downtimeMs ?? 0) - (before.downtimeMs ?? 0) < COST_MS_MIN
-    ? []
-    : [text('remedy.moreDowntime', { before: downtimeOf(before), after: downtimeOf(after) })]),
-  ...(before.acknowledged - after.acknowledged <= before.acknowledged * COST_SHARE_MIN
-    ? []
-    : [text('remedy.fewerWrites', { count: before.acknowledged - after.acknowledged })]),
-];
+const measuredCosts = ({ before, after }: Remedy): readonly string[] => {
+  if ((after.downtimeMs ?? 0) - (before.downtimeMs ?? 0) >= COST_MS_MIN)
+    return [text('remedy.moreDowntime', { before: downtimeOf(before), after: downtimeOf(after) })];
+  const count = before.acknowledged - after.acknowledged;
+  return count > before.acknowledged * COST_SHARE_MIN ? [text('remedy.fewerWrites', { count })] : [];
+};
 
 /** Links to the public reports of the incident that a scenario reproduces; nothing for other scenarios. */
 export const incidentSources = (name: string): readonly HTMLElement[] =>

@@ -1,7 +1,6 @@
 /**
  * The story as a list: a click goes to a moment; below it what would have helped. Where there is no room for every
- * reason they are cut to one line, or only the moment that is shown keeps its own, so that the whole story stays in
- * sight.
+ * reason, only the moment that is shown keeps its own, so that the whole story stays in sight.
  */
 import { element } from '../ui/dom.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
@@ -48,7 +47,7 @@ export class StoryPanel {
   private fit(): void {
     const around = this.root.closest('.panels');
     if (around === null || around.clientHeight === 0) return;
-    for (const room of ['', 'tight', 'dense']) {
+    for (const room of ['', 'dense']) {
       this.list.className = `story ${room}`;
       if (around.scrollHeight <= around.clientHeight) return;
     }

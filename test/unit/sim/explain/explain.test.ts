@@ -1,6 +1,6 @@
 /** The explanations of runs whose causes are known. `test/simulation/stories.test.ts` checks those of all scenarios. */
 import { describe, expect, test } from 'vitest';
-import { at, kill } from '../../../../scenarios/authoring/plan.ts';
+import { at, kill, partition } from '../../../../scenarios/authoring/plan.ts';
 import type { ExplanationStep } from '../../../../sim/explain/step.ts';
 import { type RunReport, runScenario } from '../../../../sim/index.ts';
 import { resolvedScenario, withPlan } from '../../../simulation/resolved.ts';
@@ -94,10 +94,19 @@ describe('a run with little to measure', () => {
 
   test('with a single write, follows that write until it is discarded', () => {
     const split = resolvedScenario('lessons/split-brain');
-    const clients = split.workload.clients
-      .slice(0, 1)
-      .map((client) => ({ ...client, operationsPerSecond: 1, fromMs: 16_000, untilMs: 17_000 }));
-    const scenario = { ...split, workload: { clients, probes: [] } };
+    const client = { name: 'C1', zone: 'zone-a', kind: 'setAdd', server: 'n1:6379', timeoutMs: 1000 } as const;
+    const clients = [{ ...client, operationsPerSecond: 1, fromMs: 16_000, untilMs: 17_000 }];
+    const plan = [
+      partition(
+        at(10_000),
+        [
+          ['n1', 'C1'],
+          ['n2', 'n3', 's1', 's2', 's3'],
+        ],
+        10_000,
+      ),
+    ];
+    const scenario = { ...split, plan, workload: { clients, probes: [] } };
     const report = runScenario(scenario, 1);
     expect(report.ledger).toMatchObject({ acknowledged: 1, lost: 1 });
     expect(textsOf(report)).toMatch(/SADD \S+ \S+ is acknowledged, but will be lost/);

@@ -39,6 +39,13 @@ test.each(['sentinel/certificate-expires', 'incidents/redis-7753'])('nothing is 
   expect(remedy).toBeNull();
 });
 
+test('a faster failover is not offered for a lock with two holders', () => {
+  expect(adviceFor('sentinel/lock-held-twice').remedy).toMatchObject({
+    directive: 'min-replicas-to-write',
+    helps: 'anomaly',
+  });
+});
+
 test('nothing is tried for a run without harm', () => {
   expect(adviceFor('cluster/resharding')).toEqual({ remedy: null, tried: [] });
 });
