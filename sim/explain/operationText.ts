@@ -8,6 +8,11 @@ const COMMANDS: Readonly<Record<string, string>> = {
   add: 'SADD',
 };
 
-/** `setAdd set:C1 C1:7` becomes `SADD set:C1 C1:7`. Anything else, such as an application's command, stays as it is. */
+/**
+ * `setAdd set:C1 C1:7` becomes `SADD set:C1 C1:7`, and an application's numbered request `1: set a b` becomes `SET a b`.
+ * Anything else stays as it is.
+ */
 export const operationText = (operation: string): string =>
-  operation.replace(/^\w+(?= )/, (name) => (Object.hasOwn(COMMANDS, name) ? (COMMANDS[name] ?? name) : name));
+  /^\d+: /.test(operation)
+    ? operation.replace(/^\d+: (\S+)/, (_, name: string) => name.toUpperCase())
+    : operation.replace(/^\w+(?= )/, (name) => (Object.hasOwn(COMMANDS, name) ? (COMMANDS[name] ?? name) : name));

@@ -78,7 +78,7 @@ export const harmOf = (report: RunReport): Harm => {
 };
 
 /** Settings that address the causes in the run's explanation. */
-export const candidatesFor = (scenario: ExpandedScenario, report: RunReport): readonly Candidate[] => {
+const candidatesFor = (scenario: ExpandedScenario, report: RunReport): readonly Candidate[] => {
   const presets = presetsFor(scenario);
   const set = (
     applies: boolean,

@@ -293,10 +293,13 @@ export class Theatre {
   /** Does one step of the search for a remedy. Null: ask again. */
   advice(id: number): Advice | null {
     const run = this.runnable(id);
-    run.advice ??= advise(run.played.scenario, run.played.report);
-    if (!('next' in run.advice)) return run.advice;
-    const step = run.advice.next();
-    return step.done === true ? (run.advice = step.value) : null;
+    const search = run.advice ?? advise(run.played.scenario, run.played.report);
+    if (!('next' in search)) return search;
+    // A search that throws starts again next time.
+    run.advice = null;
+    const step = search.next();
+    run.advice = step.done === true ? step.value : search;
+    return step.done === true ? step.value : null;
   }
 
   /** What files are written from: see `exports.ts`. `mustRun`: it is to be run again from that file. */

@@ -2,6 +2,7 @@
  * The write ledger: the sums, and the lost writes by their causes, each with the moments at which it was doomed and
  * lost.
  */
+import { operationText } from '../../sim/explain/operationText.ts';
 import type { Loss } from '../model/operations.ts';
 import type { RunView } from '../model/theatre.ts';
 import { NONE } from '../model/recording.ts';
@@ -59,7 +60,7 @@ export const ledgerPanel = (
             'tr',
             {},
             element('td', {}, jump(row, text('report.seconds', { seconds: msAsSeconds(write.acknowledgedMs, 3) }))),
-            element('td', {}, `${write.client} ${write.operation}`),
+            element('td', {}, `${write.client} ${operationText(write.operation)}`),
             element('td', {}, jump(doomedRow, text('ledger.doomed'))),
             element('td', {}, jump(lostRow, text('ledger.lost'))),
           ),

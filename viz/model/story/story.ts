@@ -29,7 +29,7 @@ export const buildStory = (source: StorySource): readonly StoryMoment[] => {
     ...where(causes, ({ part }) => part === 'trigger').slice(0, CAUSES_MAX),
     ...where(causes, ({ part }) => part === 'blocker').slice(0, CAUSES_MAX),
   ]);
-  const injected = where(all, (step) => isInjected(source, step));
+  const injected = where(all, (step) => isInjected(source, step) || isPinned(source, step));
   const weightOf = (index: number): number => steps[index]?.weight ?? 0;
   // The user's actions are told in addition, so that a fork does not lose the turns of its parent.
   for (const index of injected) chosen.delete(index);
@@ -40,12 +40,12 @@ export const buildStory = (source: StorySource): readonly StoryMoment[] => {
     .sort((left, right) => left.at - right.at || left.step - right.step);
 };
 
-/** The page gives its actions a time in microseconds, which also marks them in a saved run. */
 const isInjected = ({ report: { plan }, injected }: StorySource, { planIndexes }: ExplanationStep): boolean =>
-  planIndexes.some((index) => {
-    const when = plan[index]?.when;
-    return when !== undefined && (index >= plan.length - injected || 'atMicros' in when);
-  });
+  planIndexes.some((index) => index >= plan.length - injected);
+
+/** The page gives the user's actions a time in microseconds, which still marks them once the run is saved as a file. */
+const isPinned = ({ report: { plan } }: StorySource, { planIndexes }: ExplanationStep): boolean =>
+  planIndexes.some((index) => 'atMicros' in (plan[index]?.when ?? {}));
 
 /** Throws `RangeError` if the explanation has no such step. */
 export const momentOf = (source: StorySource, index: number): StoryMoment => {

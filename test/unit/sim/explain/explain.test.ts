@@ -1,6 +1,7 @@
 /** The explanations of runs whose causes are known. `test/simulation/stories.test.ts` checks those of all scenarios. */
 import { describe, expect, test } from 'vitest';
 import { at, kill, partition } from '../../../../scenarios/authoring/plan.ts';
+import { operationText } from '../../../../sim/explain/operationText.ts';
 import type { ExplanationStep } from '../../../../sim/explain/step.ts';
 import { type RunReport, runScenario } from '../../../../sim/index.ts';
 import { resolvedScenario, withPlan } from '../../../simulation/resolved.ts';
@@ -47,6 +48,14 @@ test('a lost election has its numbers, and no primary is called new', () => {
 
 test('a forced failover is not explained by votes', () => {
   expect(textsOf(run('sentinel/manual-failover-under-load', 1))).not.toMatch(/of 3 votes/);
+});
+
+test('operations are shown as Redis commands', () => {
+  expect(['setAdd set:C1 C1:7', '12: set mine hello', 'acquire lock:0 C1:1'].map(operationText)).toEqual([
+    'SADD set:C1 C1:7',
+    'SET mine hello',
+    'acquire lock:0 C1:1',
+  ]);
 });
 
 describe('the check of facts', () => {

@@ -65,6 +65,7 @@ describe('traces', () => {
     expect(() => finished(theatre.fork(view.id, { kind: 'plan', entries: [] }))).toThrow(
       'only the trace of this run is available',
     );
+    expect(view.board.story.map(({ code }) => code).join(' ')).toMatch(/kill .*promoted .*ends\.unjudged$/);
     expect(theatre.record(view.id, 0).why).not.toHaveLength(0);
   });
 
