@@ -30,6 +30,7 @@ const LONG = [
     mutants plantedBugs quorum reshardingScenarios sentinelFailover sentinelScenarios size sizeFindings stories valkeyCluster`,
   ),
   ...named('property', 'appCounts linearizability'),
+  ...named('unit/viz/model/sandbox', 'console grade'),
   ...named('unit/scenarios/node/app/js', 'appRuns tapes'),
 ];
 

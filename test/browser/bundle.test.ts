@@ -15,6 +15,7 @@ const ON_DEMAND: readonly (readonly [string, string])[] = [
   ['luaEngine', 'attempt to yield'],
   ['exports', 'displayTimeUnit'],
   ['exportSvg', 'http://www.w3.org/2000/svg"'],
+  ['sandbox', 'Lose a write without killing anything'],
   ['exportPng', 'image/png'],
   ['checking', 'MULTILINE_IMPLICIT_KEY'],
   ['exportFilm', 'NETSCAPE2.0'],

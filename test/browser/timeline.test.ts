@@ -91,6 +91,8 @@ describeInChromium('the timeline in the browser', () => {
     expect(root).toBe(hashOnNode(NAME, 5));
     await page.locator('.names').getByRole('button', { name: 'redis-replica-1', exact: true }).focus();
     await page.keyboard.press('m');
+    await page.keyboard.press('End');
+    await page.keyboard.press('Enter');
     await page.getByRole('menuitem', { name: 'Pause the process…' }).focus();
     await page.keyboard.press('Enter');
     await page.keyboard.press('Control+A');
@@ -249,6 +251,7 @@ describeInChromium('the timeline in the browser', () => {
     await page.locator('h1').click();
     await page.keyboard.press('m');
     expect(await title()).toContain('→');
+    await page.getByRole('menuitem', { name: 'More…' }).click();
     await page.getByRole('menuitem', { name: 'Add latency…' }).click();
     await page.getByRole('button', { name: 'Fork', exact: true }).click();
     const delayed = await another(root);
@@ -258,21 +261,17 @@ describeInChromium('the timeline in the browser', () => {
     expect(await title()).toContain('redis-main at');
     // A script: Lua is loaded for it.
     await page.getByRole('menuitem', { name: 'Run a command…' }).click();
-    await page.keyboard.press('Control+A');
     await page.keyboard.type('EVAL "return redis.call(\'SET\', KEYS[1], 1)" 1 from-a-script');
     await page.keyboard.press('Enter');
     const commanded = await another(delayed);
-    await compared('until');
+    await page.waitForSelector('#node-console .fate');
+    expect(await page.textContent('#node-console pre')).toBe('OK');
+    await page.click('#tab-forks');
     expect(await page.locator('.fork').count()).toBe(3);
-    expect(
-      await page.evaluate(
-        () => (globalThis as unknown as PageGlobals).faultline.current?.report.strikes.at(-1)?.outcome,
-      ),
-    ).toBe('OK');
 
     await page.locator('#timeline .stage').click({ button: 'right', position: { x: 200, y: 4 } });
     expect(await title()).toMatch(/^At \d/);
-    await page.getByRole('menuitem', { name: 'Heal partitions and links' }).click();
+    await page.getByRole('menuitem', { name: 'Heal the network' }).click();
     await another(commanded);
     expect(await page.locator('.forks > li > ul > li > ul > li > ul > li').count()).toBe(1);
   });

@@ -1,5 +1,15 @@
 /** What the page says of links, files, lessons and searches that it cannot take, in Korean. */
 export const pagesKorean: Readonly<Record<string, string>> = {
+  // The sandbox and the consoles.
+  '{0}: is not valid in a sandbox': '{0}: 샌드박스에서는 쓸 수 없는 값입니다',
+  'the session has reached its limit: rewind it, or start over': '세션이 한도에 도달했습니다. 되감거나 처음부터 다시 시작하세요',
+  'the session is too large to be saved': '세션이 너무 커서 저장할 수 없습니다',
+  'clients stop at {0} s: choose an earlier time for this command':
+    '클라이언트는 {0}초에 멈춥니다. 이 명령은 더 이른 시점에 실행하세요',
+  'Serve a web UI that shows the deployment and injects faults, and print its address':
+    '배포를 보여 주고 장애를 주입하는 웹 UI를 제공하고 그 주소를 출력합니다',
+  'Watch it in a browser, and inject faults there': '브라우저에서 지켜보며 장애를 주입합니다',
+  'Web UI: {0}': '웹 UI: {0}',
   // Links.
   'the link is truncated: the run is stored after the #, and some applications strip that part; ask for the full link, or for the run as a file':
     '링크의 뒷부분이 잘렸습니다. 실행은 # 뒤에 들어 있는데, 이를 잘라 내는 프로그램이 있습니다. 링크 전체나 실행 파일을 다시 받으세요',
