@@ -73,7 +73,9 @@ const LETTER = 8.6;
  * The partition whose sides are drawn at a time: the one that stands, else the next, else the last. Null: none parts
  * all servers.
  */
-export const partitionAt = ({ faults, lanes }: BoardSource, at: number): FaultSpan | null => {
+export const partitionAt = ({ faults, lanes, isLive }: BoardSource, at: number): FaultSpan | null => {
+  // Its user must see each partition come and go, whoever is on its sides.
+  if (isLive === true) return faults.findLast(({ groups, from, to }) => groups.length > 1 && from <= at && at < to) ?? null;
   const servers = lanes.filter(({ kind }) => kind === 'data');
   const parting = faults.filter(
     ({ groups }) =>

@@ -33,8 +33,6 @@ export const pagesKorean: Readonly<Record<string, string>> = {
   '{0} cannot be applied to a {1}': '{0:은} 여기({1})에서 할 수 없습니다',
   '{0}: must be an integer from {1} to {2}': '{0}: {1}부터 {2}까지의 정수여야 합니다',
   'side: select at least one node': '한쪽 편에 노드를 하나 이상 고르세요',
-  'command: unbalanced quotes': '명령의 따옴표가 맞지 않습니다',
-  'command: must not be empty': '명령을 입력하세요',
   "unknown process '{0}'": "'{0}'{:이라}는 프로세스는 없습니다",
   'a search query must be at most {0} characters': '검색어는 {0}자까지입니다',
   'enter a search query': '찾을 것을 입력하세요',

@@ -73,6 +73,7 @@ export const liveBoard = (
   const clients = lanes.filter(({ kind }) => kind === 'client').map(({ name }) => name);
   const own = (client: string): readonly Exchange[] => exchanges?.filter((one) => one.client === client) ?? [];
   return {
+    isLive: true,
     lanes,
     faults,
     names: [...names, ...lanes.map(({ name }) => [name, name] as const)],

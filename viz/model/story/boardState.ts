@@ -20,7 +20,10 @@ import { BETWEEN_SERVERS } from '../../../sim/proxy/proxyConfig.ts';
 export type BoardSource = Pick<
   RunView,
   'lanes' | 'beliefs' | 'faults' | 'timers' | 'names' | 'nodes' | 'endAt' | 'board'
->;
+> & {
+  /** The run is still going, so nothing is known of what follows. */
+  readonly isLive?: true;
+};
 
 export interface BoardServer {
   readonly name: string;
