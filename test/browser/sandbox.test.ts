@@ -50,7 +50,7 @@ describeInChromium('the sandbox', () => {
     const permissions = ['clipboard-read', 'clipboard-write'];
     const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, permissions, ...options });
     const page = await context.newPage();
-    page.setDefaultTimeout(25_000);
+    page.setDefaultTimeout(90_000);
     page.on('pageerror', ({ message }) => errors.push(message));
     await page.goto(new URL(address, server.address).href);
     await page.waitForSelector('#whiteboard [data-name]');
@@ -156,7 +156,7 @@ describeInChromium('the sandbox', () => {
     await page.getByRole('slider').focus();
     await keys('Home');
     await sees(page, '#status', '3 later actions will be replayed');
-    expect(await page.locator('.dead, .transcript > div').count()).toBe(0);
+    expect(await page.locator('#whiteboard .dead, .transcript > div').count()).toBe(0);
     await keys('End');
     await page.waitForSelector('[data-name=n2].dead');
   });

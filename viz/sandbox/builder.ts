@@ -87,8 +87,11 @@ export class Builder {
     input.addEventListener('change', () => {
       if (input.reportValidity()) this.change({ [name]: input.valueAsNumber });
     });
+    let shown: number | null = null;
     this.showers.push((setup) => {
-      input.valueAsNumber = setup[name];
+      // What is being typed stays.
+      if (setup[name] !== shown || input !== document.activeElement) input.valueAsNumber = setup[name];
+      shown = setup[name];
     });
     return this.field(name, input, directiveOf);
   }
