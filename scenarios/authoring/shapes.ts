@@ -10,7 +10,7 @@ export type Shape = (typeof SHAPES)[number];
 const DETECTION_MS = 2000;
 const FAILOVER_TIMEOUT_MS = 5000;
 /** Redis would wait 5 s for further replicas before each full sync. */
-const directives = [['repl-diskless-sync-delay', '0']];
+const directives: readonly (readonly string[])[] = [['repl-diskless-sync-delay', '0']];
 
 export const isShape = (name: string): name is Shape => SHAPES.some((shape) => shape === name);
 

@@ -32,8 +32,9 @@ afterEach(() => Promise.all(running.splice(0).map((live) => live.close())));
 afterAll(() => rmSync(directory, { recursive: true }));
 
 const started = async (target: UpTarget, options?: UpOptions): Promise<LiveDeployment> => {
-  running.push(await up(target, options));
-  return running.at(-1)!;
+  const live = await up(target, options);
+  running.push(live);
+  return live;
 };
 const portIn = (address: string | undefined): number => Number(address?.split(':').at(-1));
 const portOf = (live: LiveDeployment, server: string, client = 0): number =>
@@ -55,7 +56,7 @@ const knock = async (port: number, withinMs = 10_000): Promise<string> => {
   const result = new Promise<string>((resolve) => {
     socket
       .on('data', (data) => resolve(String(data).trim()))
-      .on('error', ({ code }: NodeJS.ErrnoException) => resolve(code!));
+      .on('error', ({ code }: NodeJS.ErrnoException) => resolve(String(code)));
   });
   return Promise.race([result, sleep(withinMs, null, { ref: false }).then(() => seen)]).finally(() => socket.destroy());
 };
@@ -97,7 +98,7 @@ describe('a live deployment', { timeout: 90_000 }, () => {
       ['minority', 25],
       ['majority', 0],
     ]);
-    expect(runScenario(saved!.scenario, saved!.seed).traceHash).toBe(report.traceHash);
+    expect(saved && runScenario(saved.scenario, saved.seed).traceHash).toBe(report.traceHash);
   });
 
   test('measures the downtime of a cluster client as it does itself, although its refused attempts are not seen', async () => {
@@ -106,21 +107,21 @@ describe('a live deployment', { timeout: 90_000 }, () => {
       'error',
       () => {},
     );
-    const succeeded: number[] = [];
+    let outageMs = 0;
     await Promise.all(['b', 'c'].map((key) => client.set(key, 1)));
     await live.inject({ do: 'kill', target: 'primary of key b' });
     const killedAt = performance.now();
-    while (succeeded.length === 0) {
+    while (outageMs === 0) {
       await client.set('c', 1).catch(() => {});
       await client.set('b', 1).then(
-        () => succeeded.push(performance.now()),
+        () => (outageMs = performance.now() - killedAt),
         () => sleep(50),
       );
     }
     client.disconnect();
     const own = (await live.stop()).report.outcome?.availability.groups.find(({ name }) => name === 'outside');
-    expect(succeeded[0]! - killedAt).toBeGreaterThan(2000);
-    expect(own?.downtime).toMatchObject({ value: { totalMs: expect.closeTo(succeeded[0]! - killedAt, -3) } });
+    expect(outageMs).toBeGreaterThan(2000);
+    expect(own?.downtime).toMatchObject({ value: { totalMs: expect.closeTo(outageMs, -3) } });
   });
 
   test('has clocks that show the real time, and the same ports and no data after a reset', async () => {
@@ -132,7 +133,7 @@ describe('a live deployment', { timeout: 90_000 }, () => {
     await live.reset();
     const second = await RawClient.open(port);
     expect(await second.run('DBSIZE')).toBe(0);
-    const [seconds] = (await second.run('TIME')) as string[];
+    const [seconds] = String(await second.run('TIME')).split(',');
     expect(Math.abs(Number(seconds) - Date.now() / 1000)).toBeLessThan(3);
     await second.run('SET', 'a', '2');
     const { ok, usedRuns, report, requirement } = await live.stop();
@@ -258,7 +259,7 @@ describe('the control API', { timeout: 60_000 }, () => {
 requireRedis(() =>
   describe('redis-cli on a live deployment', { timeout: 90_000 }, () => {
     const masked = (text: string): string => text.replaceAll(/127\.0\.0\.1:\d+/g, 'ADDRESS');
-    const namesIn = (text: string): string[] => text.split('\n').map((line) => line.split(':')[0]!);
+    const namesIn = (text: string): string[] => text.split('\n').map((line) => line.replace(/:.*/, ''));
 
     test.each(['standalone', 'replication'])('writes to the %s seed', async (name) => {
       const { env } = await started(`scenarios/seeds/${name}.compose.yaml`);
@@ -271,7 +272,9 @@ requireRedis(() =>
       const port = portOf(live, 'redis-sentinel-1');
       const plan = { servers: ['redis', 'redis', 'redis'], sentinels: ['redis', 'redis', 'redis'], quorum: 2 } as const;
       await Deployment.with(plan, async ({ sentinels: [real] }) => {
-        expect(masked(await cli(port, 'INFO', 'sentinel'))).toBe(masked(await cli(real!.port, 'INFO', 'sentinel')));
+        expect(masked(await cli(port, 'INFO', 'sentinel'))).toBe(
+          masked(await cli(real?.port ?? 0, 'INFO', 'sentinel')),
+        );
       });
       const [, primary] = (await cli(port, 'SENTINEL', 'get-master-addr-by-name', 'mymain')).split('\n');
       expect(await cli(Number(primary), 'SET', 'a', '1')).toBe('OK');
@@ -282,7 +285,7 @@ requireRedis(() =>
       const port = portOf(live, 'redis-node-0');
       await withServers([startServerProcess('redis', ['--cluster-enabled', 'yes'])], async (real) => {
         const ours = await cli(port, 'CLUSTER', 'INFO');
-        expect(namesIn(ours)).toEqual(expect.arrayContaining(namesIn(await cli(real!.port, 'CLUSTER', 'INFO'))));
+        expect(namesIn(ours)).toEqual(expect.arrayContaining(namesIn(await cli(real?.port ?? 0, 'CLUSTER', 'INFO'))));
         expect(ours).toMatch(/cluster_state:ok[^]*cluster_known_nodes:6/);
       });
       const owner = portOf(live, 'redis-node-2');

@@ -71,7 +71,7 @@ const REPLIES: Readonly<Record<Route['returns'] | 'Event' | 'Server' | 'Error', 
       outcome: typed('object', 'data loss, downtime and the summary'),
       ledger: typed('object', 'the fate of each write'),
     }),
-    description: 'The report of `faultline run --json`.',
+    description: 'The report of `npx faultline run --json`.',
   },
   Error: having({ error: { type: 'string' } }),
 };
@@ -105,7 +105,7 @@ export const openApi = (): Schema => ({
     title: 'Faultline control API',
     version: '1',
     description:
-      'Controls a deployment of `faultline up`. Append the paths to FAULTLINE_URL, which contains the token.',
+      'Controls a deployment of `npx faultline up`. Append the paths to FAULTLINE_URL, which contains the token.',
   },
   servers: [
     { url: 'http://127.0.0.1:{port}/{token}', variables: { port: { default: '0' }, token: { default: 'TOKEN' } } },

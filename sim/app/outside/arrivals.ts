@@ -31,7 +31,7 @@ export interface OutsideSpec {
 
 export const OUTSIDE_CLIENTS_MAX = 16;
 /** Of one client. */
-export const ARRIVALS_MAX: number = 2 ** 22;
+export const ARRIVALS_MAX = 0x40_0000;
 const PORT_MAX = 65_535;
 
 const isCount = (value: unknown, max: number = Number.MAX_SAFE_INTEGER): value is number =>

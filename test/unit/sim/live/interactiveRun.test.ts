@@ -10,8 +10,7 @@ import {
 } from '../../../../engine/index.ts';
 import { readSavedRun, saveRun, savedRunText } from '../../../../scenarios/authoring/savedRun.ts';
 import { SHAPES, type Shape, shapeTopology } from '../../../../scenarios/authoring/shapes.ts';
-import { findScenario, resolve } from '../../../../scenarios/index.ts';
-import { readerIn } from '../../../../scenarios/node/io/files.ts';
+import { scenarioOf } from '../../../../scenarios/api/scenarioOf.ts';
 import {
   type ExpandedScenario,
   type InteractiveOptions,
@@ -133,7 +132,7 @@ describe('an interactive run', () => {
   test.each(['sentinel/primary-killed', 'sentinel/helm-rolling-update'])(
     'replays %s, ended early or late',
     (name) => {
-      const scenario = openScenario(resolve(findScenario(name)!, readerIn(null)));
+      const scenario = openScenario(scenarioOf('test', name));
       for (const seconds of [3, 33]) {
         const run = new InteractiveRun(scenario, 1);
         pass(run, seconds);
@@ -152,7 +151,7 @@ describe('an interactive run', () => {
       const send = dial(run, 'n1');
       for (let count = 0; count < 3; count++) send('INCR', 'n');
       const flush = { when: { atMicros: 15_015_000 }, do: 'command', target: 'n1', with: { argv: ['FLUSHALL'] } };
-      return runScenario({ ...run.recording()!, plan: [flush] }, 1).apps?.[0];
+      return runScenario({ ...(run.recording() as ExpandedScenario), plan: [flush] }, 1).apps?.[0];
     });
     expect([reactive?.commands, reactive?.silentFromMs !== undefined]).toEqual([2, true]);
     expect([scripted?.commands, scripted?.silentFromMs]).toEqual([3, undefined]);

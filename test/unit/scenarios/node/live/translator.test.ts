@@ -114,8 +114,8 @@ describe('address translation', () => {
   test.each(Object.entries(CONVERSATIONS))('handles %s, however the bytes are split', (_, exchanges) => {
     const split = (text: string, sizes: number[]): string[] => {
       const chunks: string[] = [];
-      for (let at = 0; at < text.length; at += chunks.at(-1)!.length)
-        chunks.push(text.slice(at, at + sizes[chunks.length % sizes.length]!));
+      for (let at = 0; at < text.length; at += chunks.at(-1)?.length ?? 0)
+        chunks.push(text.slice(at, at + (sizes[chunks.length % sizes.length] ?? 1)));
       return chunks;
     };
     fc.assert(

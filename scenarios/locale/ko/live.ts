@@ -1,0 +1,147 @@
+/** What is said about interactive runs, `up` and `inject`, in Korean. */
+export const liveKorean: Readonly<Record<string, string>> = {
+  "--require: 'survives' applies only to check, which runs every fault; use rpo, lost or rto":
+    "--require: 'survives'는 모든 장애를 실행하는 check에만 적용됩니다. rpo, lost, rto를 사용하세요",
+  'downtime: {0}': '중단 시간: {0}',
+  "the run ended before {0} {0|step|steps} of the scenario's plan": '시나리오 계획의 단계 {0}개가 실행되기 전에 끝남',
+  'no outside client read or wrote any data': '데이터를 읽거나 쓴 외부 클라이언트가 없음',
+  'run {0}: {1}': '실행 {0}: {1}',
+  'no fault was injected': '주입한 장애 없음',
+  'with {0} injected {0|step|steps}': '주입한 단계 {0}개',
+  'Run tests that inject faults through FAULTLINE_URL': 'FAULTLINE_URL로 장애를 주입하는 테스트 실행',
+  'Serve a primary, two replicas and three sentinels until Ctrl-C':
+    'Ctrl-C를 누를 때까지 프라이머리 1개, 복제본 2개, 센티널 3개 제공',
+  'Serve your own deployment': '내 배포 제공',
+  'Fail if an acknowledged write is lost': '확인된 쓰기가 유실되면 실패',
+  "Run a program through a scenario's plan": '시나리오의 계획 아래에서 프로그램 실행',
+  "Exit status: the command's if it failed; 1 if it never connected or --require is not met; 2 invalid usage or unreadable input.":
+    '종료 상태: 명령이 실패하면 그 상태, 연결한 적이 없거나 --require를 충족하지 못하면 1, 잘못된 사용법이나 읽을 수 없는 입력은 2.',
+  'Kill the primary, and wait for its successor': '프라이머리를 강제 종료하고 후임을 기다림',
+  'Pause a server for five seconds': '서버를 5초 동안 일시 정지',
+  'Separate the primary and your client from all others': '프라이머리와 내 클라이언트를 나머지 전체와 단절',
+  'Add latency to the links of a replica': '복제본의 링크에 지연 추가',
+  'Send a command as an operator': '운영자로서 명령 전송',
+  'End all faults, and restart the servers': '모든 장애를 끝내고 서버를 다시 시작',
+  'Exit status: 0 injected; 1 no match, refused or timed out; 2 invalid usage or no deployment.':
+    '종료 상태: 주입하면 0, 대상이 없거나 거부되거나 시간이 초과되면 1, 잘못된 사용법이거나 배포가 없으면 2.',
+  'Serve a simulated deployment on real ports, for tests in any language':
+    '어떤 언어의 테스트든 쓸 수 있도록 시뮬레이션한 배포를 실제 포트에서 제공',
+  'standalone, replication, sentinel, cluster, a scenario or a deployment file':
+    'standalone, replication, sentinel, cluster, 시나리오 또는 배포 파일',
+  'Run this command with REDIS_* variables and FAULTLINE_URL, and stop when it exits':
+    'REDIS_* 변수와 FAULTLINE_URL을 주고 이 명령을 실행하며, 명령이 끝나면 중지',
+  "Set the exit status from requirements: 'lost<=0%,rto<=10s'": "요구 사항으로 종료 상태 결정: 'lost<=0%,rto<=10s'",
+  'Add an outside client with its own ports, which partitions can name (repeatable; default: outside)':
+    '전용 포트가 있고 네트워크 단절에서 지정할 수 있는 외부 클라이언트 추가(반복 가능, 기본값: outside)',
+  'Use consecutive ports from this one (default: free ports)': '이 포트부터 연속된 포트 사용(기본값: 빈 포트)',
+  'Serve TLS with this certificate; required if the deployment uses TLS':
+    '이 인증서로 TLS 제공. 배포가 TLS를 쓰면 필수',
+  "Read the certificate's private key from this file": '이 파일에서 인증서의 개인 키를 읽음',
+  'Require client certificates from this authority (default: none are requested)':
+    '이 인증 기관의 클라이언트 인증서를 요구(기본값: 요구하지 않음)',
+  'Stop recording and tracking writes beyond this much memory (default: 256MiB)':
+    '메모리가 이 크기를 넘으면 기록과 쓰기 추적을 중단(기본값: 256MiB)',
+  'Use this seed for the simulation (default: 1)': '시뮬레이션에 이 시드 사용(기본값: 1)',
+  'Set a variable for deployment files (repeatable)': '배포 파일에 쓸 변수 설정(반복 가능)',
+  'Print JSON lines: the addresses, each event, and the result': '주소, 각 이벤트, 결과를 JSON 줄로 출력',
+  'Print no events and no report, only the verdict': '이벤트와 보고서 없이 판정만 출력',
+  "up: unexpected argument '{0}'; put a command after --, and several files after -f":
+    "up: 예상하지 못한 인자 '{0}'입니다. 명령은 -- 뒤에, 여러 파일은 -f 뒤에 쓰세요",
+  'up: expected a command after --': 'up: -- 뒤에 명령이 필요합니다',
+  'Inject a fault into a running `npx faultline up`': '실행 중인 `npx faultline up`에 장애 주입',
+  'Any fault or action of `npx faultline list --faults`': '`npx faultline list --faults`에 있는 장애나 조치',
+  'The target, as a name or a role such as primary; parameters as NAME=value':
+    '대상(이름 또는 primary 같은 역할)과 NAME=value 형식의 매개변수',
+  'End the fault after this time: 500ms, 5s': '이 시간이 지나면 장애 종료: 500ms, 5s',
+  'Then wait for an event, such as failover, or for healthy': '그다음 failover 같은 이벤트나 healthy 상태를 기다림',
+  'Fail if --wait takes longer (default: 60s)': '--wait가 이보다 오래 걸리면 실패(기본값: 60s)',
+  'Use this control address (default: FAULTLINE_URL, or the only running deployment)':
+    '이 제어 주소 사용(기본값: FAULTLINE_URL 또는 실행 중인 유일한 배포)',
+  'trace hash {0}, {1}': '트레이스 해시 {0}, {1}',
+  'Test an application in any language:': '어떤 언어의 애플리케이션이든 테스트:',
+  "{0}: expected a duration such as 500ms, 5s or 2m, got '{1}'":
+    "{0}: 500ms, 5s, 2m 같은 시간이 필요합니다. 받은 값: '{1}'",
+  "no deployment is running; start one with 'npx faultline up sentinel'":
+    "실행 중인 배포가 없습니다. 'npx faultline up sentinel'로 시작하세요",
+  '{0} deployments are running; set FAULTLINE_URL or --url to the one that you mean':
+    '배포 {0}개가 실행 중입니다. FAULTLINE_URL이나 --url로 하나를 지정하세요',
+  "FAULTLINE_URL: expected http://127.0.0.1:PORT/TOKEN, as 'npx faultline up' prints it":
+    "FAULTLINE_URL: 'npx faultline up'이 출력하는 http://127.0.0.1:PORT/TOKEN 형식이어야 합니다",
+  "no deployment answers at {0}; is 'npx faultline up' still running?":
+    "{0}에서 응답하는 배포가 없습니다. 'npx faultline up'이 아직 실행 중인가요?",
+  '--wait: {0}': '--wait: {0}',
+  'the deployment is healthy': '배포가 정상입니다',
+  '{0}: command not found': '{0}: 명령을 찾을 수 없습니다',
+  '{0}: cannot be started ({1})': '{0}: 시작할 수 없습니다({1})',
+  '{0}: not written, because the recording reached its limit; raise it with --max-recording':
+    '{0}: 기록이 한도에 도달하여 쓰지 않았습니다. --max-recording으로 한도를 높이세요',
+  '{0}: not written, because a saved run can have at most {1} bytes':
+    '{0}: 저장된 실행은 최대 {1}바이트이므로 쓰지 않았습니다',
+  "the deployment is not healthy after {0}; run 'npx faultline check' on it to see why":
+    "{0} 뒤에도 배포가 정상이 아닙니다. 이유는 'npx faultline check'로 확인하세요",
+  'the deployment is not healthy: {0}': '배포가 정상이 아닙니다: {0}',
+  '{0} is up on 127.0.0.1. Press Ctrl-C to stop it and get the report.':
+    '{0:이} 127.0.0.1에서 실행 중입니다. Ctrl-C를 누르면 중지하고 보고서를 출력합니다.',
+  'For the client {0}:': '클라이언트 {0}:',
+  'no power': '전원 없음',
+  'replica of {0}, out of sync': '{0}의 복제본, 동기화되지 않음',
+  starting: '시작 중',
+  proxy: '프록시',
+  'sentinel, reports {0}': '센티널, 프라이머리는 {0}',
+  '{0} (paused)': '{0} (일시 정지)',
+  'FAILED: the command never connected to the deployment; it must use REDIS_URL, REDIS_SENTINELS or REDIS_NODES':
+    '실패: 명령이 배포에 연결한 적이 없습니다. REDIS_URL, REDIS_SENTINELS 또는 REDIS_NODES를 사용해야 합니다',
+  'No client connected.': '연결한 클라이언트가 없습니다.',
+  'This report is about the last of {0} runs between resets.':
+    '이 보고서는 초기화 사이의 실행 {0}개 중 마지막 실행에 대한 것입니다.',
+  'FAILED: the command exited with status {0}': '실패: 명령의 종료 상태 {0}',
+  'TLS requires both --tls-cert and --tls-key': 'TLS에는 --tls-cert와 --tls-key가 모두 필요합니다',
+  "--max-recording: expected a size such as 512MB, got '{0}'":
+    "--max-recording: 512MB 같은 크기가 필요합니다. 받은 값: '{0}'",
+  'up: specify one of {0}, a scenario or a deployment file, or else use -f':
+    'up: {0} 중 하나, 시나리오 또는 배포 파일을 지정하거나, 대신 -f를 사용하세요',
+  deployment: '배포',
+  'the body is larger than {0} bytes': '본문이 {0}바이트보다 큽니다',
+  'requests from other hosts or origins are not accepted': '다른 호스트나 출처의 요청은 받지 않습니다',
+  'the token is missing or wrong; append the path to FAULTLINE_URL':
+    '토큰이 없거나 틀렸습니다. FAULTLINE_URL 뒤에 경로를 붙이세요',
+  'unknown path; the paths are {0}': '알 수 없는 경로입니다. 경로: {0}',
+  '{0} requires {1}': '{0}에는 {1} 메서드가 필요합니다',
+  '{0} uses TLS, so it needs a certificate for 127.0.0.1: pass --tls-cert and --tls-key, or the option tls':
+    '{0:은} TLS를 사용하므로 127.0.0.1용 인증서가 필요합니다. --tls-cert와 --tls-key 또는 tls 옵션을 지정하세요',
+  "{0}: nothing matches '{1}' now": "{0}: 지금 '{1}'에 해당하는 대상이 없습니다",
+  'the recording has reached its limit, so there is a report only when the deployment stops':
+    '기록이 한도에 도달하여 배포를 중지할 때만 보고서를 만들 수 있습니다',
+  'the deployment has stopped': '배포가 중지되었습니다',
+  "the servers' data needs more than the Node.js heap limit of {0} MB; set maxmemory, or raise the limit: NODE_OPTIONS=--max-old-space-size={1}":
+    '서버의 데이터가 Node.js 힙 한도 {0} MB를 넘습니다. maxmemory를 설정하거나 한도를 높이세요: NODE_OPTIONS=--max-old-space-size={1}',
+  'port {0} is already in use': '포트 {0:은} 이미 사용 중입니다',
+  'cannot listen on port {0} ({1})': '포트 {0}에서 수신할 수 없습니다({1})',
+  '{0}, {1}: not a certificate and its key in PEM form ({2})': '{0}, {1}: PEM 형식의 인증서와 그 키가 아닙니다({2})',
+  'the deployment was reset or stopped': '배포가 초기화되거나 중지되었습니다',
+  "timed out after {0} s waiting for '{1}'; nothing has happened":
+    "'{1}' 대기가 {0}초 뒤에 시간 초과되었습니다. 아무 이벤트도 없었습니다",
+  "timed out after {0} s waiting for '{1}'; the latest events were: {2}":
+    "'{1}' 대기가 {0}초 뒤에 시간 초과되었습니다. 최근 이벤트: {2}",
+  '{0}[{1}]: is not a valid arrival': '{0}[{1}]: 올바른 외부 입력이 아닙니다',
+  '{0}[{1}]: is earlier than the previous arrival': '{0}[{1}]: 이전 외부 입력보다 시각이 이릅니다',
+  'failover complete: {0} is the primary': '페일오버 완료: {0:이} 프라이머리임',
+  'the recording has reached its limit; further commands are served but not tracked':
+    '기록이 한도에 도달함. 이후의 명령은 처리하지만 추적하지 않음',
+  '{0} is down': '{0:이} 중단됨',
+  '{0} started': '{0:이} 시작됨',
+  '{0} is in sync': '{0:이} 동기화됨',
+  '{0} was elected in epoch {1}': '{0:이} 에포크 {1}에서 선출됨',
+  '{0} marked {1} FAIL': '{0:이} {1:을} FAIL로 표시함',
+  '{0} was promoted to primary': '{0:이} 프라이머리로 승격됨',
+  '{0} became a replica of {1}': '{0:이} {1}의 복제본이 됨',
+  '{0} marked {1} SDOWN': '{0:이} {1:을} SDOWN으로 표시함',
+  '{0} marked {1} ODOWN': '{0:이} {1:을} ODOWN으로 표시함',
+  '{0} gave up the failover: {1}': '{0:이} 페일오버를 포기함: {1}',
+  'expected 1 to {0} outside clients, got {1}': '외부 클라이언트는 1개에서 {0}개까지 가능합니다. 받은 수: {1}',
+  "outside client '{0}': expected NAME or NAME@ZONE": "외부 클라이언트 '{0}': NAME 또는 NAME@ZONE 형식이어야 합니다",
+  'inject: expected an object such as {"do": "kill", "target": "primary"}, without a time':
+    'inject: 시각이 없는 {"do": "kill", "target": "primary"} 같은 객체가 필요합니다',
+  "Ends all active faults and starts the servers that are down. With a target, it does so only for the target's processes and machines, and leaves partitions and link faults.":
+    '진행 중인 모든 장애를 끝내고 중단된 서버를 시작합니다. 대상이 있으면 그 프로세스와 머신에만 적용하며, 네트워크 단절과 링크 장애는 그대로 둡니다.',
+};
