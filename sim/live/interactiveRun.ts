@@ -53,6 +53,7 @@ export const WARM_UP_MS = 15_000;
 const WARM_UP_MS_MAX = 180_000;
 const SAMPLE_MICROS = SAMPLE_MS * MICROS_PER_MS;
 
+/** A run that the caller advances, injects faults into and connects to. `up` and the sandbox are built on it. */
 export class InteractiveRun {
   readonly world: World;
   readonly events: LiveEvents;

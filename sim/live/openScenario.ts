@@ -10,7 +10,7 @@ import { unknownName } from '../text/nearest.ts';
 import type { Topology } from '../topology/topology.ts';
 
 /** The name of the outside client if none is given. */
-export const OUTSIDE_DEFAULT = 'outside';
+const OUTSIDE_DEFAULT = 'outside';
 
 export interface OpenOptions {
   /** The outside clients, each as `NAME` or `NAME@ZONE`. Default: `outside`, in the first zone. */

@@ -95,4 +95,4 @@ export const liveBench = async (onProgress: Progress): Promise<readonly BenchRow
 };
 
 if (process.argv[1] === fileURLToPath(import.meta.url))
-  console.table(await liveBench((line) => process.stderr.write(`${line}\n`)));
+  process.stdout.write(`${JSON.stringify(await liveBench((line) => process.stderr.write(`${line}\n`)), null, 2)}\n`);

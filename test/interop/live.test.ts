@@ -113,10 +113,7 @@ describe('a live deployment', { timeout: 90_000 }, () => {
     const killedAt = performance.now();
     while (outageMs === 0) {
       await client.set('c', 1).catch(() => {});
-      await client.set('b', 1).then(
-        () => (outageMs = performance.now() - killedAt),
-        () => sleep(50),
-      );
+      if (await client.set('b', 1).catch(() => sleep(50))) outageMs = performance.now() - killedAt;
     }
     client.disconnect();
     const own = (await live.stop()).report.outcome?.availability.groups.find(({ name }) => name === 'outside');

@@ -43,7 +43,7 @@ const valueOf = (type: string | undefined, text: string): PlanValue => {
  * Words of the form `NAME=value` are parameters. The others are the groups of a partition, the target and arguments of
  * `command`, or else the words of the target.
  */
-export const stepOf = (kind: string, words: readonly string[], forMs?: number): Step => {
+const stepOf = (kind: string, words: readonly string[], forMs?: number): Step => {
   const takes = findKind(kind)?.takes ?? {};
   const isParameter = (word: string): boolean => kind !== 'command' && /^\w+=/.test(word);
   const given = words.filter(isParameter).map((word) => {

@@ -31,6 +31,8 @@ import { LOOPBACK } from './realPort.ts';
 import { ServerTls } from './serverTls.ts';
 import { LiveError, type WaitOptions, type WaitedFor, Waits } from './waits.ts';
 import { warmRun } from './warmRun.ts';
+import { SKIPPED, WAIT_OPTIONS } from './routes.ts';
+import { checkArgument, checkOptions } from '../../authoring/checkOptions.ts';
 
 /** An outside client's way to the deployment. */
 export interface ClientAccess {
@@ -64,6 +66,7 @@ interface Current {
   isHeld: boolean;
 }
 
+/** A running deployment, as `up` returns it. */
 export class LiveDeployment {
   /** Called for each event. It must not call the deployment. */
   onEvent: ((event: LiveEvent) => void) | null = null;
@@ -112,7 +115,7 @@ export class LiveDeployment {
     return live;
   }
 
-  /** The present run. A reset replaces it. */
+  /** The present run, for tools. A reset replaces it. */
   get run(): InteractiveRun {
     return this.current.run;
   }
@@ -185,6 +188,7 @@ export class LiveDeployment {
 
   /** Resolves to the event, or to null for `healthy`. Rejects with `ScenarioError` after the timeout. */
   async wait(event: WaitedFor, options: WaitOptions = {}): Promise<LiveEvent | null> {
+    checkOptions('wait', options, WAIT_OPTIONS);
     const { waits } = this.serving();
     this.act(() => undefined);
     const found = await waits.wait(event, options);
@@ -194,6 +198,7 @@ export class LiveDeployment {
 
   /** Runs this much simulated time at full speed. The servers' clocks are then ahead of the real one. */
   async skip(ms: number): Promise<void> {
+    checkArgument('skip', 'ms', ms, SKIPPED);
     const current = this.serving();
     const { run, pacer } = current;
     this.act(() => undefined);
@@ -247,7 +252,7 @@ export class LiveDeployment {
     return this.closing;
   }
 
-  /** For the gateway: changes the run at the present time. */
+  /** For tools: changes `run` at the present time. */
   act(change: () => void): void {
     const { current } = this;
     if (this.closing !== null) return;
