@@ -22,6 +22,14 @@ export const whyText = (style: Style, { explanation }: RunReport): string =>
     ? ''
     : [style.colours.bold(say`Why`), ...chainLines(style, explanation, explanation.why)].join('\n');
 
+/** The same chain for the short report: one paragraph, without times and reasons. */
+export const whyParagraph = (style: Style, { explanation }: RunReport): readonly string[] => {
+  const titles = (explanation?.why ?? [])
+    .flatMap((index) => explanation?.steps[index] ?? [])
+    .map((step) => worded(stepPhrases(step).title).replace(/\.$/, ''));
+  return titles.length === 0 ? [] : [wrap(style, `${say`Why`}: ${titles.join(' → ')}`, 2)];
+};
+
 /** What led to the result of one failover attempt: its promotion, or what stopped it. */
 export const becauseLines = (
   style: Style,

@@ -10,7 +10,7 @@ import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topolog
 import { findScenario } from '../../index.ts';
 import { incidents } from '../../catalog/incidents/index.ts';
 import { appsText, toleratedText } from './appText.ts';
-import { whyText } from './becauseText.ts';
+import { whyParagraph, whyText } from './becauseText.ts';
 import { inTheirWords, say, shown, teachesText, worded } from '../../node/io/language.ts';
 import { withNodeNames } from './nodeNames.ts';
 import { operatorText } from './operatorText.ts';
@@ -38,7 +38,7 @@ export const runReportText = (
     lead(style, report, hasTables),
     report.outcome === undefined ? '' : timelineText(style, report, steps),
     hasTables ? '' : stepsText(style, steps),
-    whyText(style, report),
+    hasTables ? whyText(style, report) : '',
     operatorText(style, report, hasTables),
     background(style, scenario, report, hasTables),
     ...(hasTables ? runTables(style, scenario, report) : [appsText(style, report), evidenceText(style, report)]),
@@ -107,6 +107,7 @@ const background = (style: Style, scenario: ResolvedScenario, report: RunReport,
   const { warnings, phrases = {} } = scenario.topology;
   const listed = hasTables ? [] : warnings.slice(0, WARNINGS_MAX);
   return [
+    ...(hasTables ? [] : whyParagraph(style, report)),
     ...(scenario.teaches === '' ? [] : [wrap(style, teachesText(scenario))]),
     ...otherVersionNote(scenario).map((line) => wrap(style, line)),
     ...incidents

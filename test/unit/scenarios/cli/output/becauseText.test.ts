@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { becauseLines, whyText } from '../../../../../scenarios/cli/output/becauseText.ts';
+import { becauseLines, whyParagraph, whyText } from '../../../../../scenarios/cli/output/becauseText.ts';
 import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
 import { rememberedRuns } from '../../../../simulation/everyScenario.ts';
 
@@ -15,6 +15,7 @@ test("Why has the steps of the report's chain, one on each line", () => {
   const [, ...lines] = whyText(style, report).split('\n');
   expect(lines.map((line) => line.replace(/^ *[\d.]+ s +/, ''))).toEqual(why.map((index) => steps[index]?.text));
   expect(lines).toHaveLength(7);
+  expect(whyParagraph(style, report)[0]?.split(' → ')).toHaveLength(7);
 });
 
 test('a run in which nothing went wrong has no Why, and neither has a report without an explanation', () => {
