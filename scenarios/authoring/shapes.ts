@@ -39,5 +39,8 @@ export const shapeTopology = (shape: Shape, options: ShapeOptions = {}): Topolog
   if (shape === 'cluster')
     return clusterTopology({ name: shape, primaries, replicasEach: replicas, nodeTimeoutMs: detectionMs, directives });
   const others = Array.from({ length: shape === 'standalone' ? 0 : replicas }, (_, index) => `n${index + 2}`);
-  return topologyOf(shape, [{ name: 'n1', directives }, ...others.map((name) => ({ name, follows: 'n1', directives }))]);
+  return topologyOf(shape, [
+    { name: 'n1', directives },
+    ...others.map((name) => ({ name, follows: 'n1', directives })),
+  ]);
 };

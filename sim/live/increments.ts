@@ -35,7 +35,8 @@ const MICROS_MAX = 30_000_000;
 const fitsUntil = (arrivals: readonly Arrival[]): number => {
   let length = 0;
   const last = arrivals.find(
-    (arrival, index) => (length += arrival[1] === 'write' ? arrival[3].length : 0) > BYTES_MAX || index === ARRIVALS_MAX - 1,
+    (arrival, index) =>
+      (length += arrival[1] === 'write' ? arrival[3].length : 0) > BYTES_MAX || index === ARRIVALS_MAX - 1,
   );
   return last?.[0] ?? Infinity;
 };
@@ -58,7 +59,10 @@ export const incrementAfter = ({ world, nowMicros }: InteractiveRun, afterMicros
 };
 
 /** Advances a mirror that is at the increment's beginning. Returns false if it then differs from the original. */
-export const applyIncrement = (mirror: InteractiveRun, { untilMicros, steps, arrivals, traceHash }: Increment): boolean => {
+export const applyIncrement = (
+  mirror: InteractiveRun,
+  { untilMicros, steps, arrivals, traceHash }: Increment,
+): boolean => {
   const { plan, applications, kernel } = mirror.world;
   for (const entry of steps) plan.add(entry, 'increment');
   for (const [place, client] of applications.outside.entries())

@@ -266,7 +266,16 @@ const isCommand = (argv: unknown): argv is readonly string[] =>
   argv.join(' ').length <= COMMAND_LENGTH_MAX;
 
 const readChange = (value: unknown, index: number): ForkChange => {
-  const { kind, entries, process, directive, value: set, node, at, argv } = (value ?? {}) as { readonly [name: string]: unknown };
+  const {
+    kind,
+    entries,
+    process,
+    directive,
+    value: set,
+    node,
+    at,
+    argv,
+  } = (value ?? {}) as { readonly [name: string]: unknown };
   const isText = (one: unknown): one is string => typeof one === 'string' && one.length <= TEXT_MAX;
   // The entries themselves are validated with the scenario that they make.
   if (kind === 'plan' && Array.isArray(entries)) return { kind, entries };

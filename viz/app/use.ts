@@ -91,8 +91,7 @@ export class Use {
       go: (row) => void stage.openRecord(row),
     });
     this.menu = new Menu(document.body, {
-      chosen: (entries) =>
-        void this.forking.inject(entries).catch((error: unknown) => this.sayError(error)),
+      chosen: (entries) => void this.forking.inject(entries).catch((error: unknown) => this.sayError(error)),
       record: () => {
         const row = this.hit?.row ?? null;
         return row === null ? null : () => void stage.openRecord(row);

@@ -75,7 +75,8 @@ const LETTER = 8.6;
  */
 export const partitionAt = ({ faults, lanes, isLive }: BoardSource, at: number): FaultSpan | null => {
   // Its user must see each partition come and go, whoever is on its sides.
-  if (isLive === true) return faults.findLast(({ groups, from, to }) => groups.length > 1 && from <= at && at < to) ?? null;
+  if (isLive === true)
+    return faults.findLast(({ groups, from, to }) => groups.length > 1 && from <= at && at < to) ?? null;
   const servers = lanes.filter(({ kind }) => kind === 'data');
   const parting = faults.filter(
     ({ groups }) =>

@@ -211,7 +211,9 @@ const isIn = (kinds: readonly KindRow[], name: string): boolean => kinds.some((k
 export const groupOf = (name: string): (typeof GROUPS)[number] => {
   if (isIn(POD_KINDS, name)) return 'pod';
   if (isIn(DISK_KINDS, name) || ['power', 'boot', 'clockJump'].includes(name)) return 'machine';
-  return isIn(LINK_KINDS, name) || ['cutOneWay', 'cut', 'isolate', 'split', 'heal'].includes(name) ? 'network' : 'process';
+  return isIn(LINK_KINDS, name) || ['cutOneWay', 'cut', 'isolate', 'split', 'heal'].includes(name)
+    ? 'network'
+    : 'process';
 };
 
 const applies = (name: string, { standing }: Place): boolean =>
@@ -220,7 +222,18 @@ const applies = (name: string, { standing }: Place): boolean =>
     (name !== 'promote' || standing.isReplica) &&
     (groupOf(name) !== 'pod' || standing.isPod));
 
-export type QuickName = 'start' | 'boot' | 'resume' | 'kill' | 'pause' | 'restart' | 'isolate' | 'cut' | 'cutOneWay' | 'heal' | 'repair';
+export type QuickName =
+  | 'start'
+  | 'boot'
+  | 'resume'
+  | 'kill'
+  | 'pause'
+  | 'restart'
+  | 'isolate'
+  | 'cut'
+  | 'cutOneWay'
+  | 'heal'
+  | 'repair';
 
 const QUICK: Readonly<Record<Place['what'], readonly QuickName[]>> = {
   server: ['start', 'boot', 'resume', 'kill', 'pause', 'restart', 'isolate'],

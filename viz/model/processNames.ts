@@ -8,7 +8,10 @@ import { allProcesses } from '../../sim/topology/proxies.ts';
 const CLUSTER_ID_LENGTH = 40;
 
 /** Everything that a belief may call a process. */
-export const namesOf = ({ scenario: { topology }, recording }: Pick<Played, 'scenario' | 'recording'>): readonly (readonly [string, string])[] => {
+export const namesOf = ({
+  scenario: { topology },
+  recording,
+}: Pick<Played, 'scenario' | 'recording'>): readonly (readonly [string, string])[] => {
   const places = allProcesses(topology).flatMap(({ name, machine, port, aliases }) => {
     const address = topology.machines.find((one) => one.name === machine)?.address;
     return [...aliases, name, ...(address === undefined ? [] : [address])].map(

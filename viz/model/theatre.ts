@@ -419,7 +419,10 @@ const stepsOf = ({ rows, count }: Recording): Float64Array => {
   );
 };
 
-export const beliefsOf = ({ recording, scenario: { topology } }: Pick<Played, 'scenario' | 'recording'>, slot: number): readonly Belief[] =>
+export const beliefsOf = (
+  { recording, scenario: { topology } }: Pick<Played, 'scenario' | 'recording'>,
+  slot: number,
+): readonly Belief[] =>
   buildBeliefs(
     recording,
     slot,

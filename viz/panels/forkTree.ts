@@ -73,7 +73,10 @@ export const changeText = (change: ForkChange | null): string => {
   if (change === null) return text('fork.original');
   if (change.kind === 'plan') return change.entries.map(entryText).join(', ');
   if (change.kind === 'console')
-    return text('fork.at', { what: `${change.node}> ${commandText(change.argv)}`, seconds: microsAsSeconds(change.at, 3) });
+    return text('fork.at', {
+      what: `${change.node}> ${commandText(change.argv)}`,
+      seconds: microsAsSeconds(change.at, 3),
+    });
   const process =
     change.process === 'data'
       ? text('setting.data')

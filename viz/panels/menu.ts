@@ -141,7 +141,14 @@ export class Menu {
       const heading = element('span', { class: 'heading', 'aria-hidden': 'true' }, name);
       return items.length === 0 ? [] : [element('div', { role: 'group', 'aria-label': name }, heading, ...items)];
     });
-    this.showItems(place, [...groups, element('div', { role: 'group' }, item(text('menu.back'), () => this.list(place)))]);
+    this.showItems(place, [
+      ...groups,
+      element(
+        'div',
+        { role: 'group' },
+        item(text('menu.back'), () => this.list(place)),
+      ),
+    ]);
   }
 
   private form(place: Place, action: Action): void {
@@ -150,7 +157,9 @@ export class Menu {
     const form = element(
       'form',
       { 'aria-label': actionText(action) },
-      ...inputs.map(({ field, input }) => input instanceof HTMLFieldSetElement ? input : element('label', {}, fieldText(field), input)),
+      ...inputs.map(({ field, input }) =>
+        input instanceof HTMLFieldSetElement ? input : element('label', {}, fieldText(field), input),
+      ),
       error,
       element(
         'div',

@@ -30,7 +30,9 @@ export class Builder {
     });
     const syncs = PERSISTENCES.map((name) => new Option(name === 'none' ? words('noAof') : name, name));
     const persistence = element('select', {}, ...syncs);
-    persistence.addEventListener('change', () => this.change({ persistence: persistence.value as Setup['persistence'] }));
+    persistence.addEventListener('change', () =>
+      this.change({ persistence: persistence.value as Setup['persistence'] }),
+    );
     this.showers.push((setup) => {
       start.value = startOf(setup);
       persistence.value = setup.persistence;

@@ -50,7 +50,12 @@ export class ChallengeView {
       element('h2', {}, words(`challenge.${name}`)),
       element('p', {}, words(`challenge.${name}.goal`)),
       element('details', {}, element('summary', {}, words('hint')), words(`challenge.${name}.hint`)),
-      element('div', { class: 'row' }, check, action('leave', () => events.choose(null))),
+      element(
+        'div',
+        { class: 'row' },
+        check,
+        action('leave', () => events.choose(null)),
+      ),
       result,
     );
   }

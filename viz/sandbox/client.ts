@@ -10,7 +10,9 @@ export class SandboxClient {
 
   constructor(speak: Promise<Speak>) {
     this.speak = speak;
-    this.worker.addEventListener('message', ({ data }: MessageEvent<SandboxAnswer>) => this.waiting.get(data.id)?.(data));
+    this.worker.addEventListener('message', ({ data }: MessageEvent<SandboxAnswer>) =>
+      this.waiting.get(data.id)?.(data),
+    );
     this.worker.addEventListener('error', ({ message }) => {
       for (const [id, answered] of this.waiting) answered({ id, failure: message });
     });

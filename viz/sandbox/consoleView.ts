@@ -16,7 +16,9 @@ export const isLostWrite = ({ state, copies }: Shown): boolean => state === 'ok'
 const replyOf = ({ state, reply, sentAt, problem }: Shown): string => {
   if (state === 'waiting') return words(sentAt === null ? 'connecting' : 'waiting');
   if (state !== 'closed') return reply;
-  const why = words(`problem.${problem === 'refused' || problem === 'timeout' || problem === 'reset' ? problem : 'other'}`);
+  const why = words(
+    `problem.${problem === 'refused' || problem === 'timeout' || problem === 'reset' ? problem : 'other'}`,
+  );
   return words(sentAt === null ? 'notSent' : 'closed', { problem: why });
 };
 

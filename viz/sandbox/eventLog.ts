@@ -15,10 +15,16 @@ export interface LogLine {
 const LINES_MAX = 100;
 
 /** `shown`: the names on the stage. A partition also has probes and the operator. */
-const stepText = ({ entry, resolved, phrase, outcome }: StrikeReport, shown: readonly string[], speak: Speak): string => {
+const stepText = (
+  { entry, resolved, phrase, outcome }: StrikeReport,
+  shown: readonly string[],
+  speak: Speak,
+): string => {
   const sides = (resolved ?? '').split(' | ').map((side) => side.split(' '));
   const visible = sides.map((side) => side.filter((name) => shown.includes(name)));
-  const names = (visible.every(({ length }) => length > 0) ? visible : sides).map((side) => side.join(', ')).join(' | ');
+  const names = (visible.every(({ length }) => length > 0) ? visible : sides)
+    .map((side) => side.join(', '))
+    .join(' | ');
   const { do: kind, forMs, target } = entry;
   if (resolved !== null) {
     if (kind === 'kill' && forMs !== undefined) return words('did.restart', { names, ms: forMs });

@@ -49,7 +49,7 @@ export const showLive = async (speak: Promise<Speak>): Promise<void> => {
   find('transport', HTMLElement).prepend(clock);
   fillTop(words('titleLive'), []);
   scene.speak = await speak;
-  for (let before = 'current'; ; ) {
+  for (let before = 'current'; ;) {
     const followed = await client.ask('follow', API).catch(() => null);
     if (followed === null) return showAlert(words('live.gone'));
     const { frame, state } = followed;

@@ -13,14 +13,16 @@ const LOST_SHOWN_MAX = 20;
 const TONES = { good: 'good', neutral: '', warning: 'warn', bad: 'bad' } as const;
 
 const linesOf = ({ outcome, ledger, traceHash }: RunReport, now: number, speak: Speak): readonly HTMLElement[] => {
-  const lost = ledger.lostWrites.slice(0, LOST_SHOWN_MAX).map(({ operation, client, acknowledgedMs, cause, phrase }) =>
-    words('reportLost', {
-      operation: operation.replace(/^\d+: /, ''),
-      client,
-      seconds: number(acknowledgedMs / 1000, 1),
-      cause: speak(phrase ?? cause),
-    }),
-  );
+  const lost = ledger.lostWrites
+    .slice(0, LOST_SHOWN_MAX)
+    .map(({ operation, client, acknowledgedMs, cause, phrase }) =>
+      words('reportLost', {
+        operation: operation.replace(/^\d+: /, ''),
+        client,
+        seconds: number(acknowledgedMs / 1000, 1),
+        cause: speak(phrase ?? cause),
+      }),
+    );
   const more = ledger.lost > lost.length ? [words('reportMore', { count: number(ledger.lost - lost.length) })] : [];
   // Nothing is known of the calls of an outside client's library.
   const summary = outcome?.summary.filter(({ topic }) => topic !== 'applications') ?? [];

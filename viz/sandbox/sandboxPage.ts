@@ -169,7 +169,7 @@ export class SandboxPage {
     this.wanted = at;
     if (isWaiting) return;
     const go = async (): Promise<void> => {
-      for (let target = null; target !== this.wanted && this.wanted !== null; ) {
+      for (let target = null; target !== this.wanted && this.wanted !== null;) {
         target = this.wanted;
         const shown = await this.client.ask('goTo', target);
         if (target === this.wanted) this.show(shown);

@@ -32,7 +32,11 @@ export const displayFor = (live: LiveDeployment, flags: UpFlags, hasCommand: boo
 const jsonDisplay = (live: LiveDeployment, { view }: UpFlags): Display => ({
   ownsStdout: true,
   begin: () => {
-    print(JSON.stringify({ ready: { url: live.url, ...(view === true ? { view: live.view() } : {}), env: live.env, ...live.state() } }));
+    print(
+      JSON.stringify({
+        ready: { url: live.url, ...(view === true ? { view: live.view() } : {}), env: live.env, ...live.state() },
+      }),
+    );
     live.onEvent = (event) => print(JSON.stringify({ event }));
   },
   end: () => undefined,

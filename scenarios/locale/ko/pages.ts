@@ -2,7 +2,8 @@
 export const pagesKorean: Readonly<Record<string, string>> = {
   // The sandbox and the consoles.
   '{0}: is not valid in a sandbox': '{0}: 샌드박스에서는 쓸 수 없는 값입니다',
-  'the session has reached its limit: rewind it, or start over': '세션이 한도에 도달했습니다. 되감거나 처음부터 다시 시작하세요',
+  'the session has reached its limit: rewind it, or start over':
+    '세션이 한도에 도달했습니다. 되감거나 처음부터 다시 시작하세요',
   'the session is too large to be saved': '세션이 너무 커서 저장할 수 없습니다',
   'clients stop at {0} s: choose an earlier time for this command':
     '클라이언트는 {0}초에 멈춥니다. 이 명령은 더 이른 시점에 실행하세요',

@@ -109,7 +109,8 @@ export class ControlServer {
     };
     try {
       const { path, query } = this.admit(request);
-      const file = request.method === 'GET' && path.startsWith(VIEW) ? this.files.get(path.slice(VIEW.length)) : undefined;
+      const file =
+        request.method === 'GET' && path.startsWith(VIEW) ? this.files.get(path.slice(VIEW.length)) : undefined;
       if (file === undefined) return reply(200, await this.answer(request, path, query));
       const body = file.body();
       // The address has the token.

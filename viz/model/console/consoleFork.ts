@@ -42,7 +42,13 @@ export const withCommand = ({ scenario, report }: Played, { node, at, argv }: Co
   const spec = topology.processes.find(({ name }) => name === node);
   const machine = topology.machines.find(({ name }) => name === spec?.machine);
   if (spec === undefined || machine === undefined)
-    throw new ScenarioError(unknownName(said`server`, node, topology.processes.map(({ name }) => name)));
+    throw new ScenarioError(
+      unknownName(
+        said`server`,
+        node,
+        topology.processes.map(({ name }) => name),
+      ),
+    );
   if (at + CONNECT_MICROS >= durationMs * MICROS_PER_MS)
     throw new ScenarioError(said`clients stop at ${durationMs / 1000} s: choose an earlier time for this command`);
   const name = consoleOf(node);

@@ -165,7 +165,13 @@ const fence = ({ setup }: Script): readonly Condition[] => {
 
 const survive = ({ setup }: Script): readonly Condition[] => [
   trial('primaryKilled', setup, [kill('n1')], RECOVERY_SECONDS, survives),
-  trial('sentinelAndPrimary', setup, [...(setup.sentinels > 0 ? [kill('s1')] : []), kill('n1')], RECOVERY_SECONDS, survives),
+  trial(
+    'sentinelAndPrimary',
+    setup,
+    [...(setup.sentinels > 0 ? [kill('s1')] : []), kill('n1')],
+    RECOVERY_SECONDS,
+    survives,
+  ),
   trial('primaryRestarted', setup, [{ ...kill('n1'), forMs: 100 }], RECOVERY_SECONDS, survives),
 ];
 

@@ -19,7 +19,17 @@ import { TOLD_COLUMNS, type Told, columnAt, toldApp } from '../story/told.ts';
 import { beliefsOf } from '../theatre.ts';
 import type { Exchange } from './consoles.ts';
 
-const DRAWN: ReadonlySet<string> = new Set(['start', 'kill', 'exit', 'power', 'pause', 'unpause', 'fault', 'action', 'note']);
+const DRAWN: ReadonlySet<string> = new Set([
+  'start',
+  'kill',
+  'exit',
+  'power',
+  'pause',
+  'unpause',
+  'fault',
+  'action',
+  'note',
+]);
 
 /**
  * Keeps only the records that the board draws: it is rebuilt several times a second, and nearly all records are timers
@@ -81,7 +91,10 @@ export const liveBoard = (
     nodes: recording.nodes,
     // A timeout is only known when it has expired.
     timers: [],
-    beliefs: [...beliefsOf(played, 0), ...(exchanges === null ? [] : clients).map((name) => usedBy(name, own(name), endAt))],
+    beliefs: [
+      ...beliefsOf(played, 0),
+      ...(exchanges === null ? [] : clients).map((name) => usedBy(name, own(name), endAt)),
+    ],
     board: {
       story: [],
       apps: [],

@@ -76,7 +76,7 @@ export class Sandbox {
   goTo(micros: number): void {
     const until = Math.min(END_MICROS, Math.max(START_MICROS, Math.round(micros)));
     if (until < this.run.nowMicros) this.parts = begin(this.setup);
-    for (let move = this.moves[this.parts.made]; move !== undefined && move.at < until; ) {
+    for (let move = this.moves[this.parts.made]; move !== undefined && move.at < until;) {
       this.run.advance(move.at);
       this.make(move);
       move = this.moves[this.parts.made];

@@ -40,7 +40,10 @@ const appsOf = ({ report: { apps = [] } }: StorySource): readonly BoardApp[] =>
 const CLUSTER_ID = /^[0-9a-f]{40}$/;
 
 export const slotsOf = (recording: Played['recording'], names: StorySource['names']): readonly OwnedSlots[] =>
-  buildOwnedSlots(recording, new Map(names.filter(([place]) => CLUSTER_ID.test(place)).map(([id, node]) => [node, id])));
+  buildOwnedSlots(
+    recording,
+    new Map(names.filter(([place]) => CLUSTER_ID.test(place)).map(([id, node]) => [node, id])),
+  );
 
 export const buildBoard = (
   { recording, scenario }: Pick<Played, 'recording' | 'scenario'>,

@@ -1,6 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
-import { ACTIONS, type ActionValues, type Place, actionsAt, entriesFor, quickActionsAt } from '../../../../viz/model/actions.ts';
+import {
+  ACTIONS,
+  type ActionValues,
+  type Place,
+  actionsAt,
+  entriesFor,
+  quickActionsAt,
+} from '../../../../viz/model/actions.ts';
 import { KINDS } from '../../../../sim/fault/kinds.ts';
 import { play } from '../../../../viz/model/play.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';

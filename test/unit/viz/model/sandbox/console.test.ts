@@ -19,7 +19,9 @@ describe('a command that is typed into a finished run', () => {
     const { view, reply, fate } = type(root.id, 'n1', 25, 'SET mine hello');
     expect([reply, view.report.ledger.lost]).toEqual(['OK', root.report.ledger.lost + 1]);
     expect(view.operations.losses[fate as number]?.write.operation).toBe('1: set mine hello');
-    expect(new Board(view).stateAt(25.1e6).clients).toContainEqual(expect.objectContaining({ name: 'cli-n1', told: 'lost' }));
+    expect(new Board(view).stateAt(25.1e6).clients).toContainEqual(
+      expect.objectContaining({ name: 'cli-n1', told: 'lost' }),
+    );
     const held = [25.1e6, view.endAt].map((at) => theatre.ask(view.id, at, 'n1', [['GET', 'mine']])[0]);
     expect(held).toEqual(['"hello"', '(nil)']);
     expect(type(view.id, 'n1', 26, 'APPEND mine !').reply).toBe('(integer) 6');
@@ -31,7 +33,10 @@ describe('a command that is typed into a finished run', () => {
   });
 
   test('is refused by a replica, after the clients have stopped, and for an unknown node', () => {
-    expect(type(root.id, 'n2', 5, 'SET a 1')).toMatchObject({ reply: expect.stringContaining('READONLY'), fate: 'none' });
+    expect(type(root.id, 'n2', 5, 'SET a 1')).toMatchObject({
+      reply: expect.stringContaining('READONLY'),
+      fate: 'none',
+    });
     expect(() => type(root.id, 'n1', 5000, 'SET a 1')).toThrow('choose an earlier time');
     expect(() => type(root.id, 'n99', 5, 'SET a 1')).toThrow('n99');
   });

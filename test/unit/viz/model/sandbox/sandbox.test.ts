@@ -60,7 +60,10 @@ describe('a console', () => {
   test('follows a write from its OK to its loss, as the report does', () => {
     const sandbox = played(STARTS.sentinel, ...SPLIT_BRAIN.slice(0, 3));
     const copies = () => sandbox.frames.scene().exchanges.map((exchange) => exchange.copies);
-    const [kept, mine] = [{ holders: ['n1', 'n2', 'n3'], rival: null }, { holders: ['n1'], rival: null }];
+    const [kept, mine] = [
+      { holders: ['n1', 'n2', 'n3'], rival: null },
+      { holders: ['n1'], rival: null },
+    ];
     expect([last(sandbox)?.reply, copies()]).toMatchObject(['OK', [kept, mine]]);
     playOn(sandbox, 6);
     const promoted = sandbox.run.events.all.find(({ type }) => type === 'promoted')?.node;
