@@ -37,8 +37,13 @@ const choose = async (page: Page, name: string, action: string): Promise<void> =
 };
 /** The ends of a vertical line that has s1, n1 and cli1 on its left. */
 const cutOf = async (page: Page) => {
-  const { x, y, width, height } = (await page.locator('#whiteboard').boundingBox())!;
-  return [y + 5, y + height - 5].map((end) => ({ x: x + width / 3, y: end }));
+  const { x, y, width, height } = await page
+    .locator('#whiteboard')
+    .evaluate((room) => room.getBoundingClientRect().toJSON() as DOMRect);
+  return [
+    { x: x + width / 3, y: y + 5 },
+    { x: x + width / 3, y: y + height - 5 },
+  ] as const;
 };
 
 describeInChromium('the sandbox', () => {
@@ -82,9 +87,9 @@ describeInChromium('the sandbox', () => {
     await sees(page, '.fate', 'This write is on n1, n2, n3.');
 
     const [from, to] = await cutOf(page);
-    await page.mouse.move(from!.x, from!.y);
+    await page.mouse.move(from.x, from.y);
     await page.mouse.down();
-    await page.mouse.move(to!.x, to!.y, { steps: 4 });
+    await page.mouse.move(to.x, to.y, { steps: 4 });
     await page.mouse.up();
     await sees(page, '#events li', /Partition: cli1, n1, s1 \| /);
     await page.selectOption('#speed', '5');
@@ -183,8 +188,8 @@ describeInChromium('the sandbox', () => {
     const page = await open('sandbox.html?lang=ko', { ...PHONE, colorScheme: 'dark' });
     const touch = await page.context().newCDPSession(page);
     const [from, to] = await cutOf(page);
-    await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from!] });
-    await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [to!] });
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [to] });
     await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     await sees(page, '#events', '네트워크 분할: cli1, n1, s1');
     await node(page, 'n3').locator('.body').tap({ force: true });

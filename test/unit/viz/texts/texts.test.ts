@@ -14,6 +14,8 @@ import { phrasesKorean } from '../../../../scenarios/locale/ko/phrases.ts';
 import { sentencesEnglish } from '../../../../viz/texts/sentencesEnglish.ts';
 import { sentencesKorean } from '../../../../viz/texts/sentencesKorean.ts';
 import { teachesKorean } from '../../../../scenarios/locale/ko/teaches.ts';
+import { english as sandboxEnglish } from '../../../../viz/sandbox/texts/english.ts';
+import { korean as sandboxKorean } from '../../../../viz/sandbox/texts/korean.ts';
 import { TABLES, textOf } from '../../../../viz/texts/text.ts';
 
 const placesOf = (template: string): readonly string[] =>
@@ -45,6 +47,7 @@ describe('the tables', () => {
 /** The tables that stand apart: sentences of the model, causes, phrases of reports; by name, English and Korean. */
 const APART: readonly (readonly [string, Readonly<Record<string, string>>, Readonly<Record<string, string>>])[] = [
   ['sentences', sentencesEnglish, sentencesKorean],
+  ['the sandbox', sandboxEnglish, sandboxKorean],
   ['causes', CAUSE_WORDS, causesKorean],
   ['phrases', ENGLISH, { ...phrasesKorean, ...gateKorean }],
 ];

@@ -6,7 +6,7 @@ import { type Script, newScript, readScript } from '../../../../../viz/model/san
 import { STARTS, type Setup } from '../../../../../viz/model/sandbox/setup.ts';
 import { HEAL, type Line, isolate, kill, played, restart } from './playing.ts';
 
-const named = (name: Challenge['name']): Challenge => CHALLENGES.find((one) => one.name === name)!;
+const named = (name: Challenge['name']): Challenge => CHALLENGES.find((one) => one.name === name) as Challenge;
 const unmet = (name: Challenge['name'], script: Script): readonly string[] =>
   grade(named(name), script).flatMap((condition) => (condition.isMet ? [] : [condition.name]));
 

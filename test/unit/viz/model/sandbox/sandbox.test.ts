@@ -141,7 +141,7 @@ describe('a session', () => {
     const { board, exchanges } = sandbox.frames.scene();
     const drawn = new Board(board).stateAt(sandbox.run.nowMicros).servers.filter(({ kind }) => kind === 'data');
     for (const { name, state, holding } of drawn) {
-      const [role, keys] = ask(sandbox.run.world, name, [['ROLE'], ['KEYS', '*']]).replies as string[][];
+      const [role, keys] = ask(sandbox.run.world, name, [['ROLE'], ['KEYS', '*']]).replies as unknown as string[][];
       const held = exchanges.filter(({ copies }) => copies?.holders.includes(name)).map(({ argv }) => argv[1]);
       expect([state === 'primary', holding?.count, held]).toEqual([role?.[0] === 'master', keys?.length, keys?.sort()]);
     }
