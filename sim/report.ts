@@ -343,6 +343,8 @@ export interface AppLocksReport {
 /** The results for one application instance. */
 export interface AppReport extends AppTrafficReport {
   readonly name: string;
+  /** Set for a client outside the simulation. Its calls to its client library cannot be seen. */
+  readonly isOutside?: true;
   /** Number of times the process was started. */
   readonly starts: number;
   /** Present if its downtime was not measured, as when it stopped sending commands. The outcome gives the reason. */

@@ -21,6 +21,7 @@ import {
   parseRequirements,
   unaccepted,
 } from './requirements.ts';
+import { LATE_MS } from '../../sim/outcome/spans.ts';
 
 /** What is kept of a run to judge it. */
 export interface RunEvidence {
@@ -39,6 +40,10 @@ export interface RunEvidence {
 /** Throws `ConfigError` that names the part. */
 export const parseRunRequirements = (text: string): Requirements => {
   const requirements = parseRequirements(text);
+  if ((requirements.outageMsMax ?? LATE_MS) < LATE_MS)
+    throw new ConfigError(
+      said`--require: rto must be at least 1s, because a reply that takes up to a second is not counted as downtime`,
+    );
   if (requirements.survives === null) return requirements;
   throw new ConfigError(
     said`--require: 'survives' applies only to check, which runs every fault; use rpo, lost or rto`,
@@ -77,9 +82,8 @@ export const judgeRuns = (
   const breachesOf = ({ outcome, acknowledged, lost, stepsLeft }: RunEvidence): readonly (Phrase | null)[] => {
     const { data } = outcome;
     const isReadOnly = hasWrites && !data.measured && data.reason.phrase.code === 'unmeasured.noWrites';
-    const share = data.measured && data.value.extent === 'dataset' ? 1 : lost / Math.max(1, acknowledged);
     return [
-      isReadOnly ? null : lossBreach(requirements, data, share),
+      isReadOnly ? null : lossBreach(requirements, data, lost / Math.max(1, acknowledged)),
       downtimeBreach(requirements, outcome),
       stepsLeft === 0 ? null : said`the run ended before ${stepsLeft} {0|step|steps} of the scenario's plan`,
     ];

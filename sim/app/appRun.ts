@@ -181,6 +181,7 @@ export class AppRun {
     ).length;
     return {
       name,
+      ...(this.isOutside ? { isOutside: true } : {}),
       starts: this.starts,
       ...this.traffic.report(),
       ...downtime,

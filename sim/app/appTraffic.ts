@@ -88,6 +88,8 @@ export interface AppActivity {
   readonly idleSinceMs: number | null;
   /** It has subscribed to something, or waits in a blocking command. */
   readonly isListening: boolean;
+  /** The data node of its last successful command. */
+  readonly lastNode?: string | null;
   /** A shard that it has lost and not used since. */
   readonly gap?: Gap | undefined;
 }
@@ -112,6 +114,8 @@ export class AppTraffic implements Requests {
   private isOfCluster = false;
   /** The server or proxy of its last successful command, unless it has lost that since. */
   private lastServer: string | null = null;
+  private lastNode: string | null = null;
+  private readonly writtenTo = new Set<string>();
   /** When the last good answer came. */
   private workedAt = 0;
   private firstServedAt: number | null = null;
@@ -208,6 +212,7 @@ export class AppTraffic implements Requests {
       waitingSinceMs: oldest === Infinity ? null : inMs(oldest),
       isListening: this.hasSubscribed || pending.some((sent) => sent.isBlocking),
       gap: this.place.gaps?.open,
+      lastNode: this.lastNode,
     };
   }
 
@@ -272,8 +277,7 @@ export class AppTraffic implements Requests {
     this.answered++;
     if (error !== null) {
       this.errors.add(error);
-      if (!sent.isBlocking && (gaps === null ? !ORDINARY_ERROR.test(error) : UNAVAILABLE.test(error)))
-        this.fails(sentAt);
+      if (!sent.isBlocking && this.isFailure(error, proxy === null ? server : null)) this.fails(sentAt);
       return;
     }
     // A server that will refuse the EXEC still queues its commands.
@@ -281,6 +285,8 @@ export class AppTraffic implements Requests {
     this.noteIfLate(sent);
     this.served(sentAt);
     this.lastServer = proxy ?? server;
+    this.lastNode = server;
+    if (sent.operation !== null && server !== null) this.writtenTo.add(server);
     for (const { fromMicros } of gaps?.served(server ?? '') ?? []) this.late.push([fromMicros, now()]);
     // The library discards the reply to a call that has timed out.
     if (sent.call?.hasFailed === true) return;
@@ -350,6 +356,13 @@ export class AppTraffic implements Requests {
     if (this.lastServer === null || isReachable(this.lastServer)) return;
     this.lastServer = null;
     this.fails(now());
+  }
+
+  /** `server`: the one that the application chose; null if a proxy did. */
+  private isFailure(error: string, server: string | null): boolean {
+    if (this.place.gaps === null) return !ORDINARY_ERROR.test(error);
+    // A write to a replica that was never its primary is the client's own choice.
+    return UNAVAILABLE.test(error) && (!error.startsWith('READONLY') || server === null || this.writtenTo.has(server));
   }
 
   /** The hash of the script that a command runs; null if it runs none. Learns the sources that are sent. */

@@ -129,13 +129,13 @@ export const KINDS: readonly KindRow[] = [
   fault(
     'kill',
     onProcess((process, { forMs, mayMiss }) => {
-      const { starts, isStoppedByHand: wasStopped } = process;
+      const { starts, state, isStoppedByHand: wasStopped } = process;
       // Chaos once drew kills with a duration that meant nothing, and saved runs have them still.
       const isLasting = forMs !== undefined && mayMiss !== true;
       if (isLasting) process.isStoppedByHand = true;
       process.kill();
       return {
-        outcome: phrase('strike.killed'),
+        outcome: phrase(state === 'dead' ? 'strike.wasDown' : 'strike.killed'),
         reach: { processes: [process], stands: () => process.starts === starts },
         ...(isLasting ? { undo: () => startAgain(process, wasStopped) } : {}),
       };
@@ -149,7 +149,8 @@ export const KINDS: readonly KindRow[] = [
     'pause',
     onProcess((process) => {
       process.pause();
-      return { outcome: phrase('strike.stopped'), undo: () => process.resume(), reach: { processes: [process] } };
+      const outcome = phrase(process.state === 'dead' ? 'strike.wasDown' : 'strike.stopped');
+      return { outcome, undo: () => process.resume(), reach: { processes: [process] } };
     }),
     {
       says: 'Pauses the process, like SIGSTOP. The kernel still accepts connections and input.',

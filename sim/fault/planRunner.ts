@@ -120,9 +120,15 @@ export class PlanRunner {
     );
   }
 
-  /** For each step, whether it is a fault that has not ended. */
+  /** For each step, whether it is a fault that still has an effect. */
   active(): readonly boolean[] {
-    return this.steps.map(({ undo }) => undo !== null);
+    return this.steps.map(({ row, undo, hindrance, resolved }) => {
+      if (row.name !== 'pause') return row.isFault && (hindrance?.reach.stands?.() ?? undo !== null);
+      // A pause ends with its process.
+      return (
+        undo !== null && (resolved ?? '').split(' ').some((name) => this.parts.processes.get(name)?.state === 'paused')
+      );
+    });
   }
 
   /** When a fault or an action last began or ended, in simulated microseconds. */

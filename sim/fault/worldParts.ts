@@ -50,6 +50,6 @@ export interface WorldParts {
   readonly beliefs: ReadonlyMap<string, string>;
   /** Called when a machine has powered on again without a plan action. Restart policies then start its processes. */
   bootedByItself(machine: Machine): void;
-  /** Starts those of these processes that are servers or proxies and are down. */
+  /** Starts those of these processes that are servers, proxies or outside clients and are down. */
   restart(processes: readonly SimProcess[]): void;
 }

@@ -84,7 +84,9 @@ export class LiveEvents {
     for (const [index, { entry, atMs, resolved, phrase, outcome }] of plan.reports().entries()) {
       if (atMs === null || this.told.has(index)) continue;
       this.told.add(index);
-      const text = said`${entry.do} ${resolved ?? entry.target ?? ''}: ${phrase ?? outcome}`;
+      // The reply to a command comes later.
+      const result = phrase?.code === 'strike.unanswered' ? said`sent` : (phrase ?? outcome);
+      const text = said`${entry.do} ${resolved ?? entry.target ?? ''}: ${result}`;
       this.add('fault', resolved, text, atMs);
     }
   }
@@ -159,7 +161,7 @@ export class LiveEvents {
     const phrase = { code, values };
     const event: LiveEvent = {
       id: ++this.lastId,
-      atMs: Math.floor(atMs ?? this.world.kernel.now / MICROS_PER_MS),
+      atMs: atMs ?? this.world.kernel.now / MICROS_PER_MS,
       type,
       node,
       text: inWords(phrase),

@@ -28,7 +28,7 @@ export interface LiveState {
   /** Whether all servers run, all replicas are in sync, the sentinels agree, and writes succeed. */
   readonly isHealthy: boolean;
   readonly servers: readonly ServerState[];
-  /** The faults that have begun and can be ended. */
+  /** The faults that still have an effect. */
   readonly faults: readonly StrikeReport[];
   /** From when commands were no longer recorded or tracked by the write ledger; null if all were. */
   readonly untrackedFromMs: number | null;

@@ -60,8 +60,12 @@ const figure = (
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /** A custom workload reports the errors that it got itself. */
-const failedCalls = ({ calls, errors, writes }: AppReport): AppValue =>
-  calls === undefined && writes !== undefined ? UNKNOWN : sum(Object.values(calls?.errors ?? errors));
+const failedCalls = ({ calls, errors, writes, isOutside }: AppReport): AppValue =>
+  isOutside === true
+    ? null
+    : calls === undefined && writes !== undefined
+      ? UNKNOWN
+      : sum(Object.values(calls?.errors ?? errors));
 
 const executedTwice = (app: AppReport): AppValue => app.executedTwice ?? (app.writes === undefined ? null : UNKNOWN);
 

@@ -53,6 +53,8 @@ export interface LossEvidence {
   readonly unfollowed: readonly string[];
   readonly partitions: readonly Partition[];
   readonly topology: Topology;
+  /** Nothing wrote regularly, so the last write that survived does not show when a loss began. */
+  readonly isIrregular?: boolean;
 }
 
 const NOTHING_LOST: DataLoss = { extent: 'none', writes: 0, losses: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] };
@@ -159,7 +161,7 @@ const lossOf = (
             first.sentMs < one.toMs &&
             separates(one, server.process.machine.name, last.shard?.process.machine.name ?? ''),
         );
-  const rpoMs = windowMs(episode, last, shard, evidence);
+  const rpoMs = evidence.isIrregular === true ? spanMs : windowMs(episode, last, shard, evidence);
   if (partition === undefined) return { ...known, extent: 'recent', rpoMs };
   // If the primary accepted writes until the partition ended, a longer partition loses more.
   return { ...known, extent: 'isolated', rpoMs: last.acknowledgedMs > partition.toMs - LATE_MS ? null : rpoMs };

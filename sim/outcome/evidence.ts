@@ -272,7 +272,7 @@ const whyUnmeasured = (
   { outages }: Service,
   stoppedMs: number | null,
 ): Phrase | null => {
-  const { lastServedMs, lastFailedMs, isListening, gap } = app.activity();
+  const { lastServedMs, lastFailedMs, isListening, gap, lastNode } = app.activity();
   const { untrackedFromMs } = world.applications;
   if (app.isOutside && untrackedFromMs !== null)
     return phrase('unmeasured.untracked', { at: instant(untrackedFromMs) });
@@ -292,6 +292,8 @@ const whyUnmeasured = (
     return phrase('unmeasured.appGaveUp', { app: app.name, at: instant(stoppedMs), since: instant(unfinished.fromMs) });
   const sinceMs = Math.max(firstStepMs === Infinity ? 0 : firstStepMs, lastFailedMs ?? 0);
   if (lastServedMs > sinceMs) {
+    // A test often ends by reading its data back. That it does so from a primary shows that it has recovered.
+    if (app.isOutside && world.views.some(({ name, role }) => name === lastNode && role === 'primary')) return null;
     const lastWrite = world.history.operations.findLast(
       ({ client, outcome }) => client === app.name && outcome === 'ok',
     );

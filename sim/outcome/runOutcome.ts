@@ -9,6 +9,7 @@ import { scopeOf } from './scope.ts';
 import { unmodelledIn } from './unmodelled.ts';
 import { phrase } from '../text/phrase.ts';
 import { instant } from '../text/wording.ts';
+import { separates } from './partitions.ts';
 
 /** How a run ended. */
 export interface RunEnd {
@@ -23,6 +24,21 @@ const untracked = (
   untrackedFromMs === null
     ? null
     : notMeasured(phrase('unmeasured.untrackedWrites', { at: instant(untrackedFromMs), acknowledged, lost }));
+
+const neededFailover = ({ world: { views, nodeLog }, partitions }: Ended): boolean => {
+  const machines = views.map(({ process }) => process.machine.name);
+  const hasStopped = nodeLog
+    .histories()
+    .some(({ states }) =>
+      states.some(
+        ({ state }, index) => (state === 'down' || state === 'paused') && states[index - 1]?.state === 'primary',
+      ),
+    );
+  const isSplit = partitions.some((one) =>
+    machines.some((left) => machines.some((right) => separates(one, left, right))),
+  );
+  return views.length > 1 && (hasStopped || isSplit);
+};
 
 export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Events): RunOutcome => {
   const { world, serving, partitions, endMs } = ended;
@@ -51,6 +67,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
         unfollowed,
         partitions,
         topology: scenario.topology,
+        isIrregular: scenario.workload.probes.some(({ leavesNoKey }) => leavesNoKey === true),
       }),
     availability: availabilityOf({
       // A probe that never ran, as in a cluster that was never created, has seen no service.
@@ -81,5 +98,8 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   const ofProxies = proxies.flatMap(({ name, machine }) =>
     processes.some((server) => server.machine === machine) ? [name] : [name, machine],
   );
-  return { ...known, summary: summarise(known, events, unrestarted, ofProxies) };
+  return {
+    ...known,
+    summary: summarise(known, events, { unrestarted, proxies: ofProxies, neededFailover: neededFailover(ended) }),
+  };
 };

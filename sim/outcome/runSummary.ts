@@ -45,18 +45,20 @@ const GROUPS_MAX = 3;
 
 const line = (topic: RunTopic, tone: Line['tone'], message: Phrase): Line => ({ topic, tone, ...statement(message) });
 
-/**
- * `unrestarted`: the servers that are down at the end only because they have no restart policy. `proxies`: the names of
- * the proxies, and of the machines that run nothing else.
- */
-export const summarise = (
-  facts: Facts,
-  events: Events,
-  unrestarted: readonly string[] = [],
-  proxies: readonly string[] = [],
-): readonly Line[] => {
+/** What a summary needs to know of the servers. */
+export interface Servers {
+  /** Those that are down at the end only because they have no restart policy. */
+  readonly unrestarted: readonly string[];
+  /** The names of the proxies, and of the machines that run nothing else. */
+  readonly proxies: readonly string[];
+  /** Whether a primary that has other data nodes stopped, or a partition separated data nodes. */
+  readonly neededFailover: boolean;
+}
+
+export const summarise = (facts: Facts, events: Events, servers: Servers): readonly Line[] => {
+  const { unrestarted } = servers;
   const { redundancy, scope } = facts;
-  const cause = causeOf(facts, events, proxies);
+  const cause = causeOf(facts, events, servers);
   const omitted = [...new Set(scope.omissions.map(({ name }) => name))];
   return [
     line('faults', 'neutral', faultsOf(events)),
@@ -159,6 +161,8 @@ const dataLine = ({ data, restarted }: Facts, { ledger: { acknowledged } }: Even
 const appLines = ({ apps = [] }: Events): readonly Line[] => {
   if (apps.every(({ commands, messages }) => commands === 0 && messages === undefined)) return [];
   const harms = harmsOf(apps);
+  // Nothing is known of the calls of outside clients, so there may be nothing to say.
+  if (apps.every(({ isOutside }) => isOutside) && Object.values(harms).every((count) => count === 0)) return [];
   const tone = Object.values(harms).every((count) => count === 0) ? 'good' : 'warning';
   return [line('applications', tone, phrase('summary.apps', { harms: describeHarms(harms) }))];
 };
@@ -217,7 +221,7 @@ const isSimilar = (left: ClientGroup, right: ClientGroup): boolean => {
 const causeOf = (
   { availability }: Facts,
   { ledger, failovers = [], verdicts, addresses = {}, clients = [], strikes }: Events,
-  proxies: readonly string[],
+  servers: Servers,
 ): Wording | null => {
   const [[lost] = [], ...others] = [...groupBy(ledger.lostWrites, ({ cause }) => cause)].sort(
     (left, right) => right.length - left.length,
@@ -249,9 +253,8 @@ const causeOf = (
     outages.some((span) => covers({ ...span, toMs: span.toMs === null ? null : span.toMs + LATE_MS }, switchedMs ?? 0)),
   );
   if (failover === undefined)
-    return outages.length === 0 || switched.length > 0 ? null : whyWithoutFailover(strikes, proxies);
-  const promoted =
-    'replica' in failover ? failover.replica : (addresses[failover.chosen ?? ''] ?? failover.chosen ?? '?');
+    return outages.length === 0 || switched.length > 0 ? null : whyWithoutFailover(strikes, servers);
+  const promoted = 'replica' in failover ? failover.replica : nameAt(addresses, failover.chosen ?? '?');
   return phrase('why.failover', {
     began: instant(failover.atMs),
     node: promoted,
@@ -259,8 +262,12 @@ const causeOf = (
   });
 };
 
+/** A pod's host name begins with the name of its server. */
+const nameAt = (addresses: Readonly<Record<string, string>>, place: string): string =>
+  addresses[place] ?? Object.values(addresses).find((name) => place.split(/[.:]/)[0] === name) ?? place;
+
 /** A failover does not repair a proxy. Null: faults affected both a proxy and something else, so either may be the cause. */
-const whyWithoutFailover = (strikes: Events['strikes'], proxies: readonly string[]): Wording | null => {
+const whyWithoutFailover = (strikes: Events['strikes'], { proxies, neededFailover }: Servers): Wording | null => {
   // A partition resolves to its sides: `a b | c`.
   const affected = strikes.flatMap(({ resolved }) =>
     resolved === null
@@ -272,7 +279,7 @@ const whyWithoutFailover = (strikes: Events['strikes'], proxies: readonly string
             .find((side) => side.every((name) => proxies.includes(name))) ?? [],
         ],
   );
-  if (affected.every((names) => names.length === 0)) return phrase('why.noFailover');
+  if (affected.every((names) => names.length === 0)) return neededFailover ? phrase('why.noFailover') : null;
   if (affected.some((names) => names.length === 0)) return null;
   return phrase('why.proxy', { proxies: listed([...new Set(affected.flat())]) });
 };

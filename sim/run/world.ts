@@ -192,7 +192,12 @@ export class World {
       cluster: observers.clusterWatch,
       clients: new Set([...workload.clients, ...workload.probes, ...this.applications.outside].map(({ name }) => name)),
       bootedByItself: (machine) => this.restarts.booted(machine),
-      restart: (processes) => this.restartServers(this.servers.filter((server) => processes.includes(server))),
+      restart: (processes) =>
+        this.restartServers(
+          [...this.servers, ...this.applications.outside.map(({ running }) => running)].filter((one) =>
+            processes.includes(one),
+          ),
+        ),
       pods: this.pods,
       passwordOf: ({ name }) => passwords.get(name) ?? null,
       startTool: (task) => this.startTool(task),

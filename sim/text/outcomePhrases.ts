@@ -106,7 +106,7 @@ export const OUTCOME = {
   'why.lost': 'each lost write was {cause}',
   'why.mostlyLost': 'the typical lost write was {cause}',
   'why.violated': '{check} is violated: {detail}',
-  'why.failover': 'a failover started at {began} and promoted {node} at {at}',
+  'why.failover': 'a failover started at {began} and switched to {node} at {at}',
   'why.clientFails': '{client} failed while other clients were served, mostly with {error}',
   'why.proxy': 'the fault affected the proxy through which clients connect ({proxies})',
   'why.noFailover': 'no automatic failover was completed',

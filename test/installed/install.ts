@@ -19,6 +19,8 @@ declare module 'vitest' {
     readonly fromGit: string;
     /** What npm pack made. */
     readonly tarball: string;
+    /** The git URL of the sources. */
+    readonly repository: string;
   }
 }
 
@@ -87,7 +89,9 @@ export const setup = (project: TestProject): void => {
   const fromTarball = install('from-tarball', join(directory, tarball));
   project.provide('tarball', join(directory, tarball));
   project.provide('fromTarball', fromTarball);
-  project.provide('fromGit', install('from-git', repository()));
+  const url = repository();
+  project.provide('repository', url);
+  project.provide('fromGit', install('from-git', url));
   process.env['FAULTLINE_INSTALLED'] = join(fromTarball, 'node_modules/faultline');
 };
 

@@ -2,6 +2,9 @@
 export const liveKorean: Readonly<Record<string, string>> = {
   "--require: 'survives' applies only to check, which runs every fault; use rpo, lost or rto":
     "--require: 'survives'는 모든 장애를 실행하는 check에만 적용됩니다. rpo, lost, rto를 사용하세요",
+  sent: '전송됨',
+  '--require: rto must be at least 1s, because a reply that takes up to a second is not counted as downtime':
+    '--require: 1초 이내의 응답 지연은 중단 시간으로 세지 않으므로 rto는 1s 이상이어야 합니다',
   'downtime: {0}': '중단 시간: {0}',
   "the run ended before {0} {0|step|steps} of the scenario's plan": '시나리오 계획의 단계 {0}개가 실행되기 전에 끝남',
   'no outside client read or wrote any data': '데이터를 읽거나 쓴 외부 클라이언트가 없음',

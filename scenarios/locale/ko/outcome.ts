@@ -103,7 +103,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'why.lost': '{cause}',
   'why.mostlyLost': '대부분 {cause}',
   'why.violated': '{check} 위반: {detail}',
-  'why.failover': '{began}에 페일오버가 시작되어 {at}에 {node:이} 승격됨',
+  'why.failover': '{began}에 페일오버가 시작되어 {at}에 {node:이} 프라이머리로 전환됨',
   'why.clientFails': '다른 클라이언트는 정상인데 {client}만 실패함. 주된 오류: {error}',
   'why.proxy': '클라이언트가 거쳐 접속하는 프록시({proxies})에 장애가 발생함',
   'why.noFailover': '완료된 자동 페일오버가 없음',

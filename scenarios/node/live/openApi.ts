@@ -53,7 +53,7 @@ const REPLIES: Readonly<Record<Route['returns'] | 'Event' | 'Server' | 'Error', 
   }),
   Event: having({
     id: { type: 'integer' },
-    atMs: typed('integer', 'simulated time'),
+    atMs: typed('number', 'simulated time'),
     type: { oneOf: Object.entries(LIVE_EVENTS).map(([name, description]) => ({ const: name, description })) },
     node: typed(['string', 'null'], 'the server that it is about'),
     text: { type: 'string' },

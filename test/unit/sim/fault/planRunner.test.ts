@@ -46,7 +46,7 @@ describe('times', () => {
       { when: { atMs: 3000 }, do: 'kill', target: 'redis-replica-2' },
     );
     expect(outcome.strikes.map(({ atMs, resolved, outcome: what }) => [atMs, resolved, what])).toEqual([
-      [3000, 'redis-replica-2', 'stopped'],
+      [3000, 'redis-replica-2', 'paused'],
       [2000.001, 'redis-replica-1', 'killed'],
       [3000, 'redis-replica-2', 'killed'],
     ]);

@@ -78,7 +78,8 @@ describe('an interactive run', () => {
     run.inject({ do: 'repair' });
     pass(run, 20);
     expect(dial(run, 'n1')('MGET', 'kept', 'mine')).toEqual(['1', null]);
-    const { ledger } = run.finish();
+    const { ledger, outcome } = run.finish();
+    expect(outcome?.data).toMatchObject({ value: { extent: 'isolated', spanMs: 1 } });
     expect([ledger.acknowledged, ledger.lostWrites.map(({ operation }) => operation)]).toEqual([
       2,
       ['2: set mine hello'],
@@ -188,11 +189,36 @@ describe('an interactive run', () => {
     expect(own?.downtime).toMatchObject({ value: { totalMs: expect.closeTo(3050, -2.4) } });
   });
 
-  test('does not count a mistyped command as downtime', () => {
+  test('ends the downtime of a client with a read from the primary, and blames no failover on a single server', () => {
     const run = started('standalone');
     const send = dial(run, 'n1');
     send('SET', 'a', '1');
+    run.inject({ do: 'partition', with: { groups: [['outside']] }, forMs: 3000 });
+    pass(run, 3.1);
+    dial(run, 'n1')('GET', 'a');
+    const report = run.finish();
+    expect(lineOf(report, 'downtime')).toMatch(/3\.\d s \(outside\)/);
+    expect([lineOf(report, 'cause'), lineOf(report, 'applications')]).toEqual([undefined, undefined]);
+  });
+
+  test('lists the faults that still have an effect, and repairs an outside client too', () => {
+    const run = started('replication');
+    const active = (...steps: string[]): string[] => {
+      for (const [kind = '', target = ''] of steps.map((step) => step.split(' '))) run.inject({ do: kind, target });
+      return run.state().faults.map(({ entry }) => `${entry.do} ${entry.target}`);
+    };
+    expect(active('kill n3', 'pause n2', 'kill outside')).toEqual(['kill n3', 'pause n2', 'kill outside']);
+    expect(run.inject({ do: 'pause', target: 'n3' }).outcome).toContain('no effect');
+    expect(active('start n3', 'repair outside')).toEqual(['pause n2']);
+    expect(dial(run, 'n1')('ECHO', 'back')).toBe('back');
+  });
+
+  test('does not count a mistyped command or a write to a replica as downtime', () => {
+    const run = started('replication');
+    const send = dial(run, 'n1');
+    send('SET', 'a', '1');
     expect(send('SETT', 'a')).toBeInstanceOf(ErrorReply);
+    expect(dial(run, 'n2')('SET', 'a', '1')).toBeInstanceOf(ErrorReply);
     pass(run, 5);
     send('SET', 'a', '2');
     expect(run.finish().outcome?.availability.downtime).toMatchObject({ value: { totalMs: 0 } });

@@ -1,0 +1,83 @@
+/** The README and the guides, followed word for word in an empty folder. See `manualPages.ts` for their blocks. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, inject, onTestFinished, test, vi } from 'vitest';
+import { blocksOf, guides, missingPiece } from '../support/manualPages.ts';
+import { ROOT } from '../support/sources.ts';
+
+const TUTORIAL = 'docs/tutorial.md';
+/** What the pages assume that the reader's project has. */
+const OWN_PACKAGES = ['ioredis', 'vite'];
+
+const link = (folder: string, name: string, target: string): void => {
+  mkdirSync(join(folder, 'node_modules', '.bin'), { recursive: true });
+  if (!existsSync(join(folder, 'node_modules', name))) symlinkSync(target, join(folder, 'node_modules', name));
+};
+
+const follow = async (page: string, source: string): Promise<void> => {
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-reader-'));
+  const serving: ChildProcess[] = [];
+  onTestFinished(async () => {
+    const running = serving.filter(({ exitCode }) => exitCode === null);
+    for (const { pid = 0 } of running) if (pid > 0) process.kill(-pid, 'SIGINT');
+    await Promise.all(running.map((child) => once(child, 'close')));
+    rmSync(folder, { recursive: true });
+  });
+  const inherited = Object.entries(process.env).filter(
+    ([name]) => !/^npm_(?!config_(?:registry|cache|userconfig)$)/i.test(name),
+  );
+  const env = {
+    ...Object.fromEntries(inherited),
+    FAULTLINE_SOURCE: source,
+    FAULTLINE_URL: '',
+    NO_COLOR: '1',
+    TMPDIR: join(folder, '.tmp'),
+    npm_config_audit: 'false',
+  };
+  mkdirSync(env.TMPDIR);
+  const blocks = blocksOf(page).filter(({ mark }) => !mark.startsWith('not run'));
+  if (!blocks.some(({ text }) => text.includes('npm install'))) {
+    // The other guides begin where the tutorial has its first deployment.
+    const installed = join(inject('fromTarball'), 'node_modules', 'faultline');
+    link(folder, 'faultline', installed);
+    link(folder, '.bin/faultline', join(installed, 'bin', 'faultline'));
+    writeFileSync(
+      join(folder, 'compose.yaml'),
+      blocksOf(TUTORIAL).find(({ language }) => language === 'yaml')?.text ?? '',
+    );
+  }
+  if (page !== TUTORIAL) writeFileSync(join(folder, 'package.json'), '{}');
+  let printed = '';
+  for (const { mark, language, text } of blocks) {
+    if (mark.startsWith('example: ')) {
+      writeFileSync(join(folder, mark.slice('example: '.length)), text);
+      for (const name of text.includes('import ') ? OWN_PACKAGES : [])
+        link(folder, name, join(ROOT, 'node_modules', name));
+    } else if (language === 'text') expect(missingPiece(text, printed), printed).toBeNull();
+    if (language !== 'sh') continue;
+    printed = '';
+    for (const line of text.trim().split('\n')) {
+      const child = spawn('sh', ['-c', line], { cwd: folder, env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
+      const seen = { out: '', errors: '' };
+      child.stdout.on('data', (data) => (seen.out += data));
+      child.stderr.on('data', (data) => (seen.errors += data));
+      if (/#.*Ctrl-C/.test(line)) {
+        serving.push(child);
+        await vi.waitFor(() => expect(seen.out, seen.errors).toContain('127.0.0.1'), { timeout: 60_000 });
+      } else {
+        const [status] = await once(child, 'close');
+        expect(status, `${line}\n${seen.out}${seen.errors}`).toBe(Number(/#.* (\d)$/.exec(line)?.[1] ?? 0));
+      }
+      printed += seen.out;
+    }
+  }
+};
+
+test.each(['README.md', ...guides()])('%s works with the tarball', { timeout: 600_000 }, (page) =>
+  follow(page, inject('tarball')),
+);
+
+test('the tutorial works with a git URL', { timeout: 900_000 }, () => follow(TUTORIAL, inject('repository')));

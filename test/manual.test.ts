@@ -1,0 +1,64 @@
+/** What a machine can check of the manual. `test/installed/manual.test.ts` runs its commands. */
+import { existsSync, readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { blocksOf, guides, missingPiece, readPage } from './support/manualPages.ts';
+import { ROOT } from './support/sources.ts';
+
+const DOCS = readdirSync(join(ROOT, 'docs')).flatMap((name) => (name.endsWith('.md') ? [`docs/${name}`] : []));
+const PAGES = ['README.md', 'README.ko.md', 'CONTRIBUTING.md', ...DOCS];
+
+const proseOf = (page: string): string => readPage(page).replaceAll(/^```[^]*?^```$/gm, '');
+const linksOf = (page: string): readonly string[] =>
+  [
+    ...proseOf(page)
+      .replaceAll(/`[^`\n]*`/g, '')
+      .matchAll(/\]\((?!https?:)([^)\s]+)\)/g),
+  ].map(([, link = '']) => link);
+/** As GitHub makes them. */
+const anchorsOf = (page: string): readonly string[] =>
+  [...proseOf(page).matchAll(/^#+ (.*)/gm)].map(([, title = '']) =>
+    title
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\d _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+
+describe('the manual', () => {
+  test.each(PAGES)('%s links only to files and headings that exist', (page) => {
+    const broken = linksOf(page).filter((link) => {
+      const [file = '', anchor] = link.split('#');
+      const target = file === '' ? page : join(dirname(page), file);
+      return !existsSync(join(ROOT, target)) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+    });
+    expect(broken).toEqual([]);
+  });
+
+  test('has every page in its index', () => {
+    const listed = linksOf('docs/README.md').map((link) => `docs/${link}`);
+    expect(DOCS.filter((page) => page !== 'docs/README.md' && !listed.includes(page))).toEqual([]);
+  });
+
+  test('quotes every requirement in a command, since a shell reads < as a redirection', () => {
+    expect(PAGES.flatMap((page) => readPage(page).match(/--require [^\s'"`]*<.*/g) ?? [])).toEqual([]);
+  });
+
+  test.each(['README.md', ...guides()])('%s shows no command or output that is not run', (page) => {
+    const isRun = ({ language, mark }: { language: string; mark: string }): boolean =>
+      ['sh', 'text'].includes(language) || /^(?:example|not run): /.test(mark);
+    expect(blocksOf(page).filter((block) => !isRun(block))).toEqual([]);
+  });
+
+  test('has a README of under 700 words, and the same commands and pages in Korean', () => {
+    expect(readPage('README.md').split(/\s+/).length).toBeLessThan(700);
+    const essence = (page: string) => ({
+      blocks: blocksOf(page).map(({ text }) => text.replaceAll(/ +#.*/g, '')),
+      links: linksOf(page).filter((link) => !link.startsWith('README')),
+    });
+    expect(essence('README.ko.md')).toEqual(essence('README.md'));
+  });
+
+  test('notices an output that differs or is out of order', () => {
+    expect(['a b … d', 'a c', 'c … a'].map((shown) => missingPiece(shown, 'a\n  b c d'))).toEqual([null, 'a c', 'a']);
+  });
+});

@@ -1,0 +1,44 @@
+/**
+ * The code blocks of the README and the guides, as steps that a reader takes:
+ *
+ * - A block after `<!-- example: NAME -->` is saved as that file.
+ * - Each line of an `sh` block is typed into a shell. A comment may give its exit status, or say that it runs until Ctrl-C.
+ * - A `text` block is a part of what the last `sh` block printed. `…` stands for any text.
+ * - A block after `<!-- not run: REASON -->` is left out.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT } from './sources.ts';
+
+export interface Block {
+  readonly language: string;
+  readonly text: string;
+  /** The comment before it, such as `example: compose.yaml`. */
+  readonly mark: string;
+}
+
+export const readPage = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+
+/** The pages that the index lists under "Guides". */
+export const guides = (): readonly string[] =>
+  [...(/## Guides(.*?)\n## /s.exec(readPage('docs/README.md'))?.[1] ?? '').matchAll(/\]\((.+?\.md)\)/g)].map(
+    ([, name]) => `docs/${name}`,
+  );
+
+export const blocksOf = (path: string): readonly Block[] =>
+  [...readPage(path).matchAll(/^(?:<!-- (.*?) -->\n)?```(\w*)\n([^]*?)^```$/gm)].map(
+    ([, mark = '', language = '', text = '']) => ({ mark, language, text }),
+  );
+
+const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+
+/** The first piece of `shown` that `printed` lacks, in their order and whatever the line breaks; null if there is none. */
+export const missingPiece = (shown: string, printed: string): string | null => {
+  let rest = spaced(printed);
+  for (const piece of shown.split('…').map(spaced)) {
+    const at = rest.indexOf(piece);
+    if (at < 0) return piece;
+    rest = rest.slice(at + piece.length);
+  }
+  return null;
+};
