@@ -82,10 +82,13 @@ export const reportOf = (
   const ended = endedOf(world, state.serving, strikes, endMs);
   const services = world.applications.apps.map((app) => appService(ended, app));
   const apps = appReports(ended, state, ledger, services);
+  // A console sends a command now and then, so its silence says nothing about downtime.
+  const isProgram = ({ name }: { readonly name: string }): boolean =>
+    scenario.workload.outside?.some((client) => client.name === name && client.heard === undefined) !== true;
   const outcome = outcomeOf(
     ended,
-    { apps: services, restarted },
-    { strikes, ledger, failovers, verdicts, addresses, clients, apps },
+    { apps: services.filter(isProgram), restarted },
+    { strikes, ledger, failovers, verdicts, addresses, clients, apps: apps.filter(isProgram) },
   );
   const { groups } = outcome.availability;
   const zones = zoneOutages(world.probes, outageEnd).map((zone) => withDiscarded(zone, groups, endMs));

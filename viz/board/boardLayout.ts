@@ -111,7 +111,12 @@ export const layOutBoard = (
     .filter((group) => group.length > 0);
   const families = familiesOf(source, lanes);
   const weights = sides.map((side) =>
-    Math.max(1.6, columnsOf(side, families), side.filter(({ kind }) => kind === 'client').length * 0.55),
+    Math.max(
+      1.6,
+      columnsOf(side, families),
+      side.filter(({ kind }) => kind === 'client').length * 0.55,
+      side.some(({ kind }) => kind === 'data') ? 0 : side.length * 0.8,
+    ),
   );
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   const room = width - GAP * (sides.length - 1);

@@ -24,11 +24,9 @@ const linesOf = ({ outcome, ledger, traceHash }: RunReport, now: number, speak: 
       }),
     );
   const more = ledger.lost > lost.length ? [words('reportMore', { count: number(ledger.lost - lost.length) })] : [];
-  // Nothing is known of the calls of an outside client's library.
-  const summary = outcome?.summary.filter(({ topic }) => topic !== 'applications') ?? [];
   return [
     element('p', { class: 'quiet' }, words('reportAbout', { seconds: number(now / 1e6, 1) })),
-    ...summary.flatMap(({ topic, tone, phrase }) => [
+    ...(outcome?.summary ?? []).flatMap(({ topic, tone, phrase }) => [
       element('p', { class: TONES[tone] }, speak(phrase)),
       ...(topic === 'data' && lost.length > 0
         ? [element('ul', { class: 'bad' }, ...[...lost, ...more].map((line) => element('li', {}, line)))]

@@ -18,6 +18,8 @@ describe('a command that is typed into a finished run', () => {
   test('is acknowledged by the isolated primary, and is one more lost write', () => {
     const { view, reply, fate } = type(root.id, 'n1', 25, 'SET mine hello');
     expect([reply, view.report.ledger.lost]).toEqual(['OK', root.report.ledger.lost + 1]);
+    expect(view.report.outcome?.availability.downtime).toMatchObject({ measured: true });
+    expect(view.board.outageMs).toBeCloseTo(root.board.outageMs, -2);
     expect(view.operations.losses[fate as number]?.write.operation).toBe('1: set mine hello');
     expect(new Board(view).stateAt(25.1e6).clients).toContainEqual(
       expect.objectContaining({ name: 'cli-n1', told: 'lost' }),
