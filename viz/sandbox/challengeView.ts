@@ -49,7 +49,7 @@ export class ChallengeView {
     card.replaceChildren(
       element('h2', {}, words(`challenge.${name}`)),
       element('p', {}, words(`challenge.${name}.goal`)),
-      element('details', {}, element('summary', {}, words('hint')), words(`challenge.${name}.hint`)),
+      element('details', {}, element('summary', {}, words('hint')), element('p', {}, words(`challenge.${name}.hint`))),
       element(
         'div',
         { class: 'row' },

@@ -47,6 +47,10 @@ export const listenForCuts = (room: HTMLElement, cut: (side: readonly string[]) 
     const [smaller] = sides.toSorted((one, other) => one.length - other.length);
     if (smaller !== undefined) cut(smaller);
   });
+  // A fast swipe would become a fling, and the next tap would only stop that.
+  room.addEventListener('touchmove', (event) => void (overlay.isConnected && event.preventDefault()), {
+    passive: false,
+  });
   addEventListener('pointercancel', end);
   addEventListener('keydown', ({ key }) => void (key === 'Escape' && end()));
 };
