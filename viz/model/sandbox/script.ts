@@ -36,7 +36,7 @@ export const SEED = 1;
 export const START_MICROS = 15_000_000;
 export const END_MICROS = 600_000_000;
 export const MOVES_MAX = 500;
-export const COMMAND_LENGTH_MAX = 2000;
+const COMMAND_LENGTH_MAX = 2000;
 
 export const newScript = (setup: Setup): Script => ({ setup, moves: [], now: START_MICROS });
 
