@@ -218,7 +218,7 @@ describeInChromium('the timeline in the browser', () => {
     });
     const chosen = (): Promise<string | null> => page.getAttribute('.event[aria-selected=true]', 'data-row');
     await page.keyboard.press(',');
-    await page.waitForSelector('#inspector h2');
+    await page.waitForSelector('#inspector h2', { state: 'attached' });
     await page.keyboard.press('e');
     const first = await chosen();
     for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowDown');
