@@ -82,13 +82,10 @@ export const reportOf = (
   const ended = endedOf(world, state.serving, strikes, endMs);
   const services = world.applications.apps.map((app) => appService(ended, app));
   const apps = appReports(ended, state, ledger, services);
-  // A console sends a command now and then, so its silence says nothing about downtime.
-  const isProgram = ({ name }: { readonly name: string }): boolean =>
-    scenario.workload.outside?.some((client) => client.name === name && client.heard === undefined) !== true;
   const outcome = outcomeOf(
     ended,
-    { apps: services.filter(isProgram), restarted },
-    { strikes, ledger, failovers, verdicts, addresses, clients, apps: apps.filter(isProgram) },
+    { apps: withoutConsoles(world, services), restarted },
+    { strikes, ledger, failovers, verdicts, addresses, clients, apps: withoutConsoles(world, apps) },
   );
   const { groups } = outcome.availability;
   const zones = zoneOutages(world.probes, outageEnd).map((zone) => withDiscarded(zone, groups, endMs));
@@ -294,3 +291,12 @@ const sentinelReport = (view: SentinelView): SentinelReport => ({
 });
 
 const ceilMs = (time: number): number => Math.ceil(time / MICROS_PER_MS);
+
+/** A console sends a command now and then, so its silence says nothing about downtime. */
+const withoutConsoles = <App extends { readonly name: string }>(
+  { scenario }: World,
+  apps: readonly App[],
+): readonly App[] =>
+  apps.filter(
+    ({ name }) => scenario.workload.outside?.some((one) => one.name === name && one.heard === undefined) !== true,
+  );
