@@ -113,6 +113,7 @@ export interface Timer {
 
 export type FileError = 'notFound' | 'exists' | 'full' | 'io' | 'denied' | 'isDirectory';
 
+/** Thrown by a host when a file operation fails. */
 export class HostFileError extends Error {
   override readonly name = 'HostFileError';
   readonly code: FileError;

@@ -16,6 +16,7 @@ export { type Circumstance, UNMODELLED } from './changes/unmodelled.ts';
 /** The version that the engine implements and reports by default. */
 export const REDIS_VERSION = '7.0.15';
 
+/** The Redis and Valkey versions that the engine can emulate. */
 export const VERSION_NAMES = [
   'redis-6.2',
   'redis-7.0',
@@ -149,6 +150,7 @@ export const OWN_VERSION: Version = {
   snapshots: { ...VERSIONS['redis-7.0'].snapshots, readMax: 11 },
 };
 
+/** Returns the description of a version. Default: Redis 7.0. */
 export const versionOf = (name: VersionName | undefined): Version =>
   name === undefined ? OWN_VERSION : VERSIONS[name];
 

@@ -21,6 +21,7 @@ export interface CauseStep {
   readonly rulePhrase?: Phrase;
 }
 
+/** An acknowledged write that was lost, and why. */
 export interface LostWrite {
   readonly client: string;
   readonly operation: string;
@@ -30,21 +31,31 @@ export interface LostWrite {
   readonly position: string | null;
   /** Number of replicas that WAIT reported to have the write. `null` if no WAIT was sent or it got no reply. */
   readonly acknowledgedBy: number | null;
+  /** Whether the loss is expected under this configuration. */
   readonly permitted: boolean;
   /** A one-line classification of the loss. */
   readonly cause: string;
   /** `cause` in localisable form. */
   readonly phrase?: Phrase;
+  /** What happened to each copy of the write. */
   readonly chain: readonly CauseStep[];
 }
 
+/** What became of the acknowledged writes. Each one survived, was superseded, was lost or is unknown. */
 export interface LedgerReport {
+  /** Number of tracked writes that a server acknowledged. */
   readonly acknowledged: number;
+  /** Number of those that are present at the end. */
   readonly survived: number;
+  /** Number of those that a later write replaced. */
   readonly superseded: number;
+  /** Number of those that were lost: the sum of `permitted` and `bugs`. */
   readonly lost: number;
+  /** Number of losses that are expected under this configuration. */
   readonly permitted: number;
+  /** Number of losses that no rule explains. */
   readonly bugs: number;
+  /** Number of acknowledged writes that could not be verified. */
   readonly unknown: number;
   /** Number of writes that failed or got no reply. `unacknowledgedEffective` counts those that took effect anyway. */
   readonly unacknowledged: number;
@@ -53,6 +64,7 @@ export interface LedgerReport {
    * Acknowledged writes that WAIT also confirmed on the requested number of replicas, and how many of them were lost.
    */
   readonly waited: { readonly acknowledged: number; readonly lost: number };
+  /** Lost writes, with their causes. */
   readonly lostWrites: readonly LostWrite[];
 }
 
@@ -70,11 +82,14 @@ export interface EvidenceCall {
   readonly result: string | null;
 }
 
+/** The result of one invariant. */
 export interface VerdictReport {
+  /** The name of the invariant. */
   readonly name: string;
   readonly verdict: Verdict;
   /** The expected verdict, or `null` if the scenario does not list the invariant. */
   readonly expected: Verdict | null;
+  /** What was compared, or how the invariant was violated. */
   readonly detail: string;
   /** `detail` in localisable form. Absent for custom invariants. */
   readonly phrase?: Phrase;
@@ -107,11 +122,13 @@ export interface BoundReport {
 
 /** The outcome of one plan step. */
 export interface StrikeReport {
+  /** The step of the plan. */
   readonly entry: PlanEntry;
   /** The simulated time at which the step ran, or `null` if it never ran (not exercised). */
   readonly atMs: number | null;
   /** What the target resolved to. */
   readonly resolved: string | null;
+  /** What the step did, or the server's reply. */
   readonly outcome: string;
   /** `outcome` in localisable form. Absent if the outcome is a server reply. */
   readonly phrase?: Phrase;
@@ -119,6 +136,7 @@ export interface StrikeReport {
   readonly refused?: true;
 }
 
+/** The state of a data node at the end of the run. */
 export interface NodeReport {
   readonly name: string;
   readonly state: 'running' | 'paused' | 'dead';
@@ -223,6 +241,7 @@ export interface ClientReport {
   readonly errors: Readonly<Record<string, number>>;
 }
 
+/** The downtime that the availability probes of one zone measured. */
 export interface ZoneOutage {
   readonly zone: string;
   /** How long writes were rejected or got no reply. `readMs` is the same for reads. */
@@ -373,6 +392,7 @@ export interface AppReport extends AppTrafficReport {
   readonly linesLeftOut: number;
 }
 
+/** A line that an application printed. */
 export interface AppLine {
   /** The time, in simulated ms. */
   readonly atMs: number;
@@ -381,8 +401,11 @@ export interface AppLine {
   readonly skipped?: number;
 }
 
+/** The report of one run. */
 export interface RunReport {
+  /** The name of the scenario. */
   readonly scenario: string;
+  /** The seed that reproduces the run. */
   readonly seed: number;
   /**
    * Whether the run met the scenario's expectations. A scenario may expect data loss, so see `outcome` for what
@@ -391,28 +414,41 @@ export interface RunReport {
   readonly ok: boolean;
   /** The data loss and downtime of the run. Absent in reports from real Redis and from earlier versions. */
   readonly outcome?: RunOutcome;
+  /** A hash of all events. The same scenario and seed give the same hash. */
   readonly traceHash: string;
+  /** The simulated length of the run. */
   readonly virtualMs: number;
+  /** The real time that the run took, or 0 if it was not timed. */
   readonly wallMs: number;
+  /** The number of simulated events. */
   readonly events: number;
+  /** The number of events of each kind. */
   readonly eventsByKind: Readonly<Record<string, number>>;
+  /** The steps of the plan. A generated plan is expanded. */
   readonly plan: readonly PlanEntry[];
+  /** The outcome of each step. */
   readonly strikes: readonly StrikeReport[];
   /** How often each kind of step hit a target, keyed by kind. Kinds that never did are omitted. */
   readonly fired: Readonly<Record<string, number>>;
   /** How often each coverage point was reached, keyed by name. Those never reached are omitted. */
   readonly marks: Readonly<Record<string, number>>;
+  /** The command that reproduces the run. */
   readonly replay: string;
+  /** What became of the acknowledged writes. */
   readonly ledger: LedgerReport;
+  /** How stale the reads were. */
   readonly staleness: StalenessReport;
+  /** The full syncs and partial resyncs. */
   readonly syncs: SyncsReport;
   /**
    * How long writes were rejected or got no reply in the least affected zone. This is not the downtime: see `outcome`.
    */
   readonly unavailableMs: number;
+  /** The downtime in each zone. */
   readonly zones: readonly ZoneOutage[];
   /** One report per client in the scenario. */
   readonly clients?: readonly ClientReport[];
+  /** The data nodes at the end of the run. */
   readonly nodes: readonly NodeReport[];
   /** The states of the data nodes over time. */
   readonly nodeHistories?: readonly NodeHistory[];
@@ -426,6 +462,7 @@ export interface RunReport {
   readonly operator?: OperatorReport;
   /** One report per application instance. Present only if applications ran. */
   readonly apps?: readonly AppReport[];
+  /** The result of each invariant. */
   readonly verdicts: readonly VerdictReport[];
   /** Present only if the scenario sets bounds on metrics. */
   readonly bounds?: readonly BoundReport[];
@@ -433,6 +470,7 @@ export interface RunReport {
   readonly failures: readonly string[];
   /** `failures` in localisable form, where one exists. */
   readonly failurePhrases?: readonly Wording[];
+  /** Warnings, such as what the importer assumed or ignored. */
   readonly warnings: readonly string[];
 }
 

@@ -169,9 +169,16 @@ export interface FollowedService extends SentinelService {
  * - `cluster`: fetches the slot map from any node and follows redirections.
  */
 export type ServerChoice =
-  | { readonly server: string; readonly sentinel?: never; readonly sentinelOnce?: never; readonly cluster?: never }
+  | {
+      /** The server, as a name or `host:port`. */
+      readonly server: string;
+      readonly sentinel?: never;
+      readonly sentinelOnce?: never;
+      readonly cluster?: never;
+    }
   | {
       readonly server?: never;
+      /** Ask these sentinels for the primary on every connection. */
       readonly sentinel: FollowedService;
       readonly sentinelOnce?: never;
       readonly cluster?: never;
@@ -179,6 +186,7 @@ export type ServerChoice =
   | {
       readonly server?: never;
       readonly sentinel?: never;
+      /** Ask these sentinels for the primary only once. */
       readonly sentinelOnce: SentinelService;
       readonly cluster?: never;
     }
@@ -186,6 +194,7 @@ export type ServerChoice =
       readonly server?: never;
       readonly sentinel?: never;
       readonly sentinelOnce?: never;
+      /** Connect as a cluster client through these nodes. */
       readonly cluster: ClusterService;
     };
 
@@ -344,6 +353,7 @@ export interface Tolerance {
   readonly slowMs?: number;
 }
 
+/** A deployment, its clients, a plan of faults, and the expected results. */
 export interface Scenario {
   /** The scenario name, as `group/name`, shown by `faultline list`. */
   readonly name: string;
@@ -353,7 +363,9 @@ export interface Scenario {
   readonly topology: Topology | { readonly file: string; readonly dns?: Dns; readonly size?: DatasetSize };
   readonly workload: WorkloadSpec;
   readonly plan: Plan;
+  /** The length of the workload phase, in simulated ms. */
   readonly durationMs: number;
+  /** The length of the recovery phase that follows, in simulated ms. */
   readonly settlingMs: number;
   /**
    * If some data cannot be read back at the end, restart the servers that are down and allow another `settlingMs` for

@@ -112,7 +112,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
     'bullmq',
     'ioredis',
   ],
-  'scenarios/tools': ['commander'],
+  'scenarios/tools': ['commander', 'rolldown'],
   viz: ['d3'],
   'viz/bundling': ['vite'],
 };

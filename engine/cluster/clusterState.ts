@@ -36,6 +36,7 @@ export interface ClusterBugs {
   readonly electsWithOneVote: boolean;
 }
 
+/** No injected cluster bugs. */
 export const NO_CLUSTER_BUGS: ClusterBugs = {
   clusterVotesTwice: false,
   staleSlotMap: false,

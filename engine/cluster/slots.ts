@@ -4,6 +4,7 @@
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 
+/** The number of hash slots in a cluster. */
 export const SLOTS = 16_384;
 export const BITMAP_BYTES: number = SLOTS / 8;
 

@@ -35,6 +35,7 @@ const CODE_FIRST = 0x100;
 const GRAIN = /[\u0100-\uffff]/;
 /** A size is a floating-point number with this many values for each doubling, so it is exact to 0.2 %. */
 const STEPS = 512;
+/** The smallest size that a grain can represent. */
 export const GRAIN_BYTES_MIN: number = STEPS;
 
 /** The largest grain that is not larger than `size`, which must be from `GRAIN_BYTES_MIN` to 2^50. */

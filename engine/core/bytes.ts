@@ -11,6 +11,7 @@ export type Bytes = string & { readonly [bytesBrand]: true };
 /** Casts a string that is known to contain only bytes, such as a literal or a decimal number. */
 export const bytes = (text: string): Bytes => text as Bytes;
 
+/** The empty byte string. */
 export const EMPTY: Bytes = bytes('');
 
 /** Returns whether every code unit of `text` fits in a byte. */
@@ -64,8 +65,10 @@ export const detach = (slice: Bytes): Bytes =>
  */
 export const slice = (text: Bytes, start: number, end?: number): Bytes => text.slice(start, end) as Bytes;
 
+/** Concatenates byte strings. */
 export const concat = (...parts: readonly Bytes[]): Bytes => parts.join('') as Bytes;
 
+/** Joins byte strings with a separator. */
 export const join = (parts: readonly Bytes[], separator = ''): Bytes => parts.join(separator) as Bytes;
 
 /** Converts to ASCII lower case. As in the C locale, bytes above 127 are unchanged. */
@@ -90,6 +93,7 @@ export const compare = (left: Bytes, right: Bytes): number => (left < right ? -1
 
 const HEX = '0123456789abcdef';
 
+/** Returns two hexadecimal digits for each byte. */
 export const toHex = (text: Bytes): Bytes => {
   let out = '';
   for (let index = 0; index < text.length; index++) {

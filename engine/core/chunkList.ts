@@ -12,6 +12,7 @@ const DROPPED_CHUNKS_MAX = 64;
 /** Small chunks are joined when they have this many bytes together, because most of them keep other strings alive. */
 const JOINED_BYTES_MIN = 8192;
 
+/** A byte stream stored as a list of chunks, with a start offset. */
 export class ChunkList {
   /** The position of the first retained byte. Positions are counted from `startAt`. */
   start: number;

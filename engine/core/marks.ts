@@ -161,6 +161,7 @@ export type MarkName =
   | 'movedFollowed'
   | 'askFollowed';
 
+/** The coverage points, by name. */
 export const MARKS: Readonly<Record<MarkName, MarkRow>> = {
   secondReplicationIdUsed: {
     room: 'replication',

@@ -6,6 +6,7 @@
 import type { Bytes } from './bytes.ts';
 import { bytes } from './bytes.ts';
 
+/** A seeded random number generator (sfc32). */
 export class Random {
   private a: number;
   private b: number;

@@ -7,6 +7,7 @@ import { type Phrase, render } from './message.ts';
 
 export type SaidValue = string | number | Phrase;
 
+/** A localisable message: an English template and its values. */
 export class Said implements Phrase {
   /** The English template, with numbered placeholders for the values. */
   readonly code: string;

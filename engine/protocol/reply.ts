@@ -117,14 +117,23 @@ export const NULL_ARRAY: unique symbol = Symbol('null array');
 /** No immediate reply: the client is blocked, or the command has no reply (REPLCONF ACK). */
 export const NO_REPLY: unique symbol = Symbol('no reply');
 
+/** The reply `+OK`. */
 export const OK: Status = new Status('OK');
+/** The reply to a command inside MULTI. */
 export const QUEUED: Status = new Status('QUEUED');
+/** The reply to PING. */
 export const PONG: Status = new Status('PONG');
 
+/** Creates an error reply. The text begins with its code, such as `ERR`. */
 export const error = (text: string): ErrorReply => new ErrorReply(text);
 
+/** The error for a key of another type. */
 export const WRONG_TYPE: ErrorReply = error('WRONGTYPE Operation against a key holding the wrong kind of value');
+/** The error for invalid arguments. */
 export const SYNTAX_ERROR: ErrorReply = error('ERR syntax error');
+/** The error for a value that is not an integer in range. */
 export const NOT_AN_INTEGER: ErrorReply = error('ERR value is not an integer or out of range');
+/** The error for a value that is not a number. */
 export const NOT_A_FLOAT: ErrorReply = error('ERR value is not a valid float');
+/** The error for a required key that does not exist. */
 export const NO_SUCH_KEY: ErrorReply = error('ERR no such key');

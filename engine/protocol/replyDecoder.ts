@@ -35,6 +35,7 @@ interface Open {
   readonly items: Reply[];
 }
 
+/** Decodes RESP2 and RESP3 replies from a byte stream. */
 export class ReplyDecoder {
   /** Skip bare newlines, which a primary sends as keepalives while its replica waits for a reply. */
   skipsNewlines = false;

@@ -40,6 +40,7 @@ const NEGATIVE = -1;
 /** What `readCount` returns when the line is not an integer. */
 const INVALID = -3;
 
+/** Decodes multibulk and inline requests from a byte stream. */
 export class RequestDecoder {
   /** While this is `false`, Redis's stricter limits for unauthenticated clients apply. */
   isAuthenticated = true;

@@ -107,6 +107,7 @@ export interface PlantedBugs extends AofBugs {
   readonly replicaTakesWrites: boolean;
 }
 
+/** No injected bugs in a data node. */
 export const NO_BUGS: PlantedBugs = {
   offsetNotAdvanced: false,
   acknowledgedWriteDropped: false,

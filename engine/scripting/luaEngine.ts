@@ -16,6 +16,7 @@ import { pushText, textAt } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 import type { LoadedLibrary, RunStep, ScriptEngine, ScriptRun, ScriptServices } from './scriptEngine.ts';
 
+/** Creates the Lua engine, for the `scripting` option of `startServer`. */
 export const createLuaEngine = (services: ScriptServices): ScriptEngine => new LuaEngine(services);
 
 class LuaEngine implements ScriptEngine {

@@ -63,6 +63,7 @@ export interface SentinelBugs {
   readonly neverFailsOver: boolean;
 }
 
+/** No injected Sentinel bugs. */
 export const NO_SENTINEL_BUGS: SentinelBugs = {
   votesTwice: false,
   electsWithoutMajority: false,

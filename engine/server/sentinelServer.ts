@@ -72,6 +72,7 @@ export interface SentinelOptions {
    * runs the host.
    */
   readonly outlivesErrors?: boolean;
+  /** Bugs injected for testing. */
   readonly bugs?: SentinelBugs;
   /** The version to run as. Default: Redis 7.0. */
   readonly version?: VersionName;

@@ -93,6 +93,7 @@ export interface ServerOptions {
   readonly ignoresNotes?: boolean;
   /** Bugs injected for testing. */
   readonly bugs?: PlantedBugs;
+  /** Cluster bugs injected for testing. */
   readonly clusterBugs?: ClusterBugs;
   /** The version to run as. Default: Redis 7.0. */
   readonly version?: VersionName;

@@ -80,6 +80,7 @@ export const clusterTopologies = (): fc.Arbitrary<Topology> =>
     })
     .map((plan) => clusterTopology({ ...plan, nodeTimeoutMs: 2000 }));
 
+/** Generates replication, Sentinel and cluster topologies. */
 export const topologies = (): fc.Arbitrary<Topology> =>
   fc.oneof(replicationTopologies(), sentinelTopologies(), clusterTopologies());
 

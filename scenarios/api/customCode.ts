@@ -11,7 +11,7 @@ import { NOTHING_OWN, type OwnModules, loadOwn } from '../node/runner/ownModules
 import { App } from './app.ts';
 import { type FilePath, isPath, urlOf } from './paths.ts';
 
-/** Custom code that takes part in runs. Paths are relative to the current working directory. */
+/** Custom code that runs in the simulation. Paths are relative to the current working directory. */
 export interface CustomCode {
   /** Applications from `app()`, and custom workloads: functions, or modules that export `workload`. */
   readonly workloads?: readonly (App | WorkloadFactory | FilePath)[];

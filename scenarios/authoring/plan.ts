@@ -135,7 +135,9 @@ export const clockJump = (when: PlanTime, target: string, byMs: number): PlanEnt
 export interface ClusterToolOptions {
   /** Pause between consecutive steps, in ms. Default: no pause. */
   readonly pauseMs?: number;
+  /** Number of keys moved by each MIGRATE. Default: 10. */
   readonly perMigrate?: number;
+  /** Replace keys that already exist on the destination. Default: `false`. */
   readonly replace?: boolean;
 }
 
@@ -174,8 +176,8 @@ export const removeNode = (when: PlanTime, target: string, to?: string, options:
   entry(when, 'removeNode', { target, with: { ...(to === undefined ? {} : { to }), ...options } });
 
 /**
- * The n-th time that a program of `moveSlots`, `fixSlots`, … did this step; see `sim/client/cluster/resharder.ts` for
- * their names. The steps of an atomic `moveSlots` are the states that CLUSTER GETSLOTMIGRATIONS shows on the source.
+ * The time at which `moveSlots`, `fixSlots` or a similar action completes the named step for the nth time. The steps of
+ * an atomic `moveSlots` are the states that CLUSTER GETSLOTMIGRATIONS shows on the source.
  */
 export const afterStep = (step: string, nth: number = 1, delayMs: number = 0): PlanTime => ({
   after: { kind: 'note.step', fields: { step } },
@@ -187,19 +189,33 @@ export const afterStep = (step: string, nth: number = 1, delayMs: number = 0): P
 export const point = (when: PlanTime, name: string, to: string): PlanEntry =>
   entry(when, 'point', { with: { name, to } });
 
+/** Options for `client`. Specify exactly one of `server`, `sentinel`, `sentinelOnce` and `cluster`. */
 export type ClientOptions = Locator & {
+  /** The client's zone. Default: `zone-a`. */
   readonly zone?: string;
+  /** The request rate. Default: 10. */
   readonly operationsPerSecond?: number;
+  /** Operation timeout in ms; 0 disables it. Default: 1000. */
   readonly timeoutMs?: number;
+  /** Send WAIT after each write. */
   readonly wait?: WaitSpec;
+  /** Pad values to this many bytes. Default: no padding. */
   readonly valueBytes?: number;
+  /** Number of keys to use in rotation. Default: 1, or 4 for registers. */
   readonly keys?: number;
+  /** An open loop sends without waiting for replies, and a closed loop waits for each. Default: `open`. */
   readonly loop?: 'open' | 'closed';
+  /** In a closed loop, the delay between a reply and the next operation. */
   readonly thinkMs?: number;
+  /** Options for a `queue` client. Default: a producer. */
   readonly queue?: QueueSpec;
+  /** Options for a `lock` client. Default: a 5 s lease, held for 2 s. */
   readonly lock?: LockSpec;
+  /** A hash tag added to all keys, so that they map to one cluster slot. */
   readonly hashTag?: string;
+  /** For a reader, servers to query in rotation instead of `server`. */
   readonly servers?: readonly string[];
+  /** For a reader with `sentinel`, where to read from. Default: `primary`. */
   readonly readsFrom?: 'primary' | 'replicas';
 };
 
@@ -229,12 +245,15 @@ export const threeClientsAt = (locator: Locator, zone: string): WorkloadSpec => 
 /** Creates a workload of three clients and an availability probe that connect to `server`. */
 export const threeClients = (server: string, zone: string = 'zone-a'): WorkloadSpec => threeClientsAt({ server }, zone);
 
+/** Options for `sentinelClients`. */
 export interface SentinelClientsOptions {
   /** Whether the clients subscribe to announcements of a new primary. Default: `false`. */
   readonly listens?: boolean;
+  /** The clients' zone. Default: `zone-a`. */
   readonly zone?: string;
-  /** The password of the data nodes. `sentinelPassword` is the password of the sentinels. */
+  /** The password of the data nodes. */
   readonly password?: string;
+  /** The password of the sentinels. */
   readonly sentinelPassword?: string;
 }
 

@@ -47,18 +47,24 @@ export interface SavedExtras {
   readonly planted?: readonly string[];
 }
 
+/** A run that `faultline replay` can reproduce. */
 export interface SavedRun extends SavedExtras {
+  /** The version of the file format. */
   readonly faultline: number;
   /**
    * Set if `forMs` on a `kill` step keeps the process down for that long. Older saved plans may contain `forMs` on a
    * kill, where it had no effect.
    */
   readonly killsLast?: true;
+  /** The seed of the run. */
   readonly seed: number;
+  /** The trace hash that a replay must produce. Empty if the run ended in an error. */
   readonly traceHash: string;
+  /** The scenario, with its topology. */
   readonly scenario: ResolvedScenario;
 }
 
+/** Creates a saved run, which `savedRunText` serialises for `faultline replay`. */
 export const saveRun = (
   scenario: ResolvedScenario,
   seed: number,
@@ -124,7 +130,10 @@ const SAVED_RUN = record(
   },
 );
 
-/** Throws `ScenarioError` if the input is invalid. */
+/**
+ * Validates a saved run parsed with `JSON.parse`. `origin` is the file name used in messages. Throws `ScenarioError` if
+ * it is invalid.
+ */
 export const readSavedRun = (value: unknown, origin: string): SavedRun =>
   readingFile(origin, () => {
     const version = isSavedRun(value) ? (value as SavedRun).faultline : null;

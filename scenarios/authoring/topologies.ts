@@ -24,7 +24,9 @@ const ZONE = 'zone-a';
 
 type Directives = ProcessSpec['directives'];
 
+/** A server for `topologyOf`. */
 export interface ServerPlan {
+  /** The name of its process and machine. */
   readonly name: string;
   /** The primary that this server initially replicates from. Omit it for a primary. */
   readonly follows?: string;
@@ -61,6 +63,7 @@ export const topologyOf = (name: string, servers: readonly ServerPlan[]): Topolo
 /** The name under which sentinels watch the first primary; the second is `mymain2`, and so on. */
 export const PRIMARY_NAME = 'mymain';
 
+/** Options for `sentinelTopology`. */
 export interface SentinelPlan {
   /** The topology name, used where an imported deployment would use its file name. */
   readonly name?: string;
@@ -68,7 +71,9 @@ export interface SentinelPlan {
   readonly primaries?: number;
   /** Number of replicas per primary. */
   readonly replicas: number;
+  /** Number of sentinels. */
   readonly sentinels: number;
+  /** Number of sentinels that must agree that a primary is down. */
   readonly quorum: number;
   /**
    * Where the sentinels run. The data nodes are named `n1`, `n2`, ….
@@ -77,12 +82,11 @@ export interface SentinelPlan {
    * - `beside`: sentinels `n1-sentinel`, `n2-sentinel`, … are co-located with the data nodes.
    */
   readonly placement: 'apart' | 'beside';
-  /**
-   * `down-after-milliseconds`. The defaults are those of Redis: 30 s for this option, 180 s for `failoverTimeoutMs` and
-   * 1 for `parallelSyncs`.
-   */
+  /** `down-after-milliseconds`. Default: 30 s, as in Redis. */
   readonly downAfterMs?: number;
+  /** `failover-timeout`. Default: 180 s, as in Redis. */
   readonly failoverTimeoutMs?: number;
+  /** `parallel-syncs`. Default: 1, as in Redis. */
   readonly parallelSyncs?: number;
   /**
    * Directives for every data node, applied before per-node directives. Nothing is persisted unless `save` or
@@ -224,10 +228,13 @@ const watchDirectives = (plan: SentinelPlan, sentinel: string): Directives => {
   return [...(watches[0] ?? []), ...further, ...(plan.directivesOf?.[sentinel] ?? [])];
 };
 
+/** Options for `clusterTopology`. */
 export interface ClusterPlan {
   /** The topology name, used where an imported deployment would use its file name. */
   readonly name?: string;
+  /** Number of primaries. */
   readonly primaries: number;
+  /** Number of replicas per primary. */
   readonly replicasEach: number;
   /** Number of additional nodes that are deployed but not added to the cluster. Default: 0. */
   readonly spares?: number;

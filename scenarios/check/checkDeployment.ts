@@ -80,6 +80,7 @@ export interface CheckDeploymentOptions extends LoadOptions {
   readonly onProgress?: (progress: CheckProgress) => void;
 }
 
+/** The result of `checkDeployment`. */
 export interface DeploymentCheck {
   /** Whether the deployment serves its clients, no run violated a safety invariant, and the requirements are met. */
   readonly ok: boolean;

@@ -31,6 +31,7 @@ export interface Spread {
   readonly max: number;
 }
 
+/** The result of one fault, over all its seeds. */
 export interface CheckRow {
   /** The component name, or the two names of a pair joined by ` + `. */
   readonly component: string;
@@ -64,6 +65,7 @@ export interface CheckRow {
   readonly app?: AppSpread;
   /** The seed of the worst run. */
   readonly seed: number;
+  /** The name that `--show` accepts for this fault. */
   readonly cell: string;
   /**
    * Set if this fault was not run, because it is interchangeable with the named one. The row shows the runs of that
@@ -245,10 +247,13 @@ const spreadOf = (values: readonly number[]): Spread => {
   return { median: at(50), p99: at(99), max: at(100) };
 };
 
+/** The results of all faults of a check. */
 export interface CheckReport {
+  /** The name of the deployment. */
   readonly topology: string;
   /** The overall outcome of all rows and findings. */
   readonly outcome: CheckOutcome;
+  /** What the importer assumed or ignored. */
   readonly warnings: readonly string[];
   /** Assumptions, such as the modelled version and the placement of processes. */
   readonly notes: readonly string[];

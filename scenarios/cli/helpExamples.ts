@@ -110,6 +110,22 @@ export const CHECK_EXAMPLES = (): string =>
     say`Exit status: 0 passed; 1 an unmet requirement, a finding that --fail-on selects, or a regression; 2 invalid usage or unreadable input.`,
   );
 
+/** The examples of the commands whose help has no other closing text, by command. */
+export const SHORT_EXAMPLES = (): Readonly<Record<string, string>> => ({
+  view: examples([['npx faultline view faultline-failures/FILE.json', say`Open a saved failure in the web UI`]]),
+  replay: examples([['npx faultline replay faultline-failures/FILE.json', say`Replay a saved failure exactly`]]),
+  worker: examples([['npx faultline worker redis://host:6379', '']]),
+  merge: examples([['npx faultline merge shard-*.json', '']]),
+  list: examples([
+    ['npx faultline list', ''],
+    ['npx faultline list --faults', ''],
+  ]),
+  new: examples([['npx faultline new my-failover my-compose.yaml', '']]),
+  schema: examples([['npx faultline schema > scenario.schema.json', '']]),
+  quorum: examples([['npx faultline quorum --only sentinel --sentinels 5', '']]),
+  compare: examples([['sudo npx faultline compare sentinel/primary-killed --runs 3', '']]),
+});
+
 /** The end of `init --help`. */
 export const INIT_EXAMPLES = (): string =>
   examples([

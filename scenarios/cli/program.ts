@@ -33,6 +33,7 @@ import {
   EXPLORE_EXAMPLES,
   INIT_EXAMPLES,
   RUN_EXAMPLES,
+  SHORT_EXAMPLES,
   SHRINK_EXAMPLES,
 } from './helpExamples.ts';
 import { addInject, addUp } from './liveCommands.ts';
@@ -98,7 +99,8 @@ const unknownCommand = (name: string): ConfigError => {
   );
 };
 
-const buildProgram = (finish: (status: number) => void, argv: readonly string[]): Command => {
+/** `finish` receives the exit status of the command that runs. */
+export const buildProgram = (finish: (status: number) => void, argv: readonly string[]): Command => {
   const program = new Command('npx faultline');
   program
     .description(
@@ -147,11 +149,13 @@ const buildProgram = (finish: (status: number) => void, argv: readonly string[])
   program.commandsGroup(say`Help:`).helpCommand('help [command]', say`Show help for a command`);
   program.commands.forEach(acceptOldFlags);
   program.commands.forEach(addSizeOptions);
+  for (const [name, text] of Object.entries(SHORT_EXAMPLES()))
+    program.commands.find((command) => command.name() === name)?.addHelpText('after', text);
   return program;
 };
 
 /** Flags and their earlier names. Commands read the value under the earlier name. */
-const RENAMED_FLAGS: Readonly<Record<string, string>> = {
+export const RENAMED_FLAGS: Readonly<Record<string, string>> = {
   mocks: '--stand-ins <file>',
   'inject-bug': '--plant <names>',
 };

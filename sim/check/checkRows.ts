@@ -1,9 +1,11 @@
 /** Every check by its name, with what it promises. A scenario expects verdicts by these names. */
 
 export interface CheckRow {
+  /** The name of the invariant. */
   readonly name: string;
+  /** What it verifies. */
   readonly says: string;
-  /** Where it is judged: in every run, with sentinels, in a cluster, or only where the scenario names it. */
+  /** Where it is evaluated: in every run, with sentinels, in a cluster, or only if the scenario lists it. */
   readonly of: 'every run' | 'sentinels' | 'a cluster' | 'named alone';
 }
 

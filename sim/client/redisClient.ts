@@ -38,6 +38,7 @@ export const parseServerName = (text: string): ServerName => {
   return { host: bytes(text.slice(0, colon)), port: Number(text.slice(colon + 1)) };
 };
 
+/** A small Redis client for custom workloads: one connection, with replies in the order of the requests. */
 export class RedisClient implements ConnectionHandlers {
   private readonly host: Host;
   private readonly connectTimeoutMs: number;

@@ -29,10 +29,10 @@ export interface FailureGroup extends FailureClass, Detail {
   readonly smallest: SmallestRun;
 }
 
-/** Runs in which a violated check was forgiven for the same reason. */
+/** Runs in which an invariant was violated by expected unavailability, for the same reason. */
 export interface ExcuseGroup extends FailureClass, Detail {
   readonly count: number;
-  /** Of runs with the plan that the seed draws. */
+  /** The seeds of such runs whose plan was not mutated. */
   readonly seeds: readonly number[];
 }
 

@@ -9,14 +9,17 @@ import { withoutAnsi } from '../text/withoutAnsi.ts';
 import type { TraceRecord, TraceSink } from '../trace/traceEvent.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
+/** The effect of one step: how the logs differ from those of the same run without it. */
 export interface Consequence {
+  /** The step. */
   readonly entry: PlanEntry;
-  /** The first difference; null: no node says anything else. */
+  /** The first log line that differs, or `null` if none does. */
   readonly first: Said | null;
-  /** What is said at that place in the run without the entry; null: nothing more. */
+  /** The line in its place in the run without the step, or `null` if there is none. */
   readonly instead: Said | null;
 }
 
+/** A log line of a node. */
 export interface Said {
   readonly atMs: number;
   readonly node: string;

@@ -54,8 +54,10 @@ export interface NeverExercised {
   readonly sometimes?: readonly string[];
 }
 
+/** The coverage of no runs, to start a sum with. */
 export const NO_COVERAGE: Coverage = { runs: 0, marks: {}, planned: {}, fired: {}, checks: {} };
 
+/** Returns the coverage with one more run added. */
 export const addCoverage = (coverage: Coverage, { marks, plan, fired, verdicts, outcome }: RunReport): Coverage =>
   mergeCoverage(coverage, {
     runs: 1,
@@ -90,6 +92,7 @@ const neverTrue = (sometimes: Counts = {}): Pick<NeverExercised, 'sometimes'> =>
   return names.length === 0 ? {} : { sometimes: names };
 };
 
+/** Returns the sum of two coverages. */
 export const mergeCoverage = (left: Coverage, right: Coverage): Coverage => ({
   runs: left.runs + right.runs,
   marks: addCounts(left.marks, right.marks),
@@ -102,6 +105,7 @@ export const mergeCoverage = (left: Coverage, right: Coverage): Coverage => ({
     : { sometimes: addCounts(left.sometimes ?? {}, right.sometimes ?? {}) }),
 });
 
+/** Returns the coverage points, fault kinds, invariants and `sometimes` assertions that no run reached. */
 export const neverExercised = (coverage: Coverage, scenario: ResolvedScenario): NeverExercised => {
   const wanted = new Set([
     ...Object.keys(coverage.planned),

@@ -11,6 +11,7 @@ import type { LostWrite, RunReport, VerdictReport } from '../report.ts';
 import { CAUSE_LENGTH_MAX, type Cause, causeOf, causeWith, lossCauseOf, lossKeyOf } from './cause.ts';
 import { RELEASED_FIGURES } from '../text/releasedWords.ts';
 
+/** A way in which a run fails, without the details that differ between runs. */
 export interface FailureClass extends Cause {
   /**
    * What failed: an invariant, a metric (such as `lost writes`), `property` for a custom property, or `plan` for a step

@@ -11,7 +11,7 @@ import { type Coverage, NO_COVERAGE, addCoverage } from './coverage.ts';
 import { type Detail, type FailureClass, detailOf, errorClass, messageOf } from './failureClass.ts';
 import { type Feature, featuresOf, signatureOf } from './signature.ts';
 
-/** A check that was violated, and why that was forgiven. */
+/** A violated invariant, and why that is expected unavailability. */
 export interface Excuse extends FailureClass, Detail {}
 
 /** `detail`: the report's line about the first failure; empty if there is none. */

@@ -41,6 +41,7 @@ export const SHRINK_PARTS = ['deployment', 'workload', 'plan'] as const;
 
 export type ShrinkPart = (typeof SHRINK_PARTS)[number];
 
+/** Options for `shrink`. */
 export interface ShrinkOptions {
   /** Parts to leave unchanged. Default: none. */
   readonly keeps?: readonly ShrinkPart[];
@@ -51,6 +52,7 @@ export interface ShrinkOptions {
    * is no longer deterministic.
    */
   readonly isOver?: () => boolean;
+  /** Called after each successful simplification. */
   readonly onProgress?: (step: ShrinkStep) => void;
 }
 
@@ -65,12 +67,17 @@ export interface ShrinkStep {
   readonly clients: number;
 }
 
+/** The result of `shrink`. */
 export interface Shrunk extends FailureClass, Detail {
+  /** The shrunk scenario. */
   readonly scenario: ExpandedScenario;
+  /** The seed with which it fails. */
   readonly seed: number;
+  /** The trace hash of the shrunk run. */
   readonly traceHash: string;
   /** The simplifications that were accepted. */
   readonly steps: readonly ShrinkStep[];
+  /** The number of runs that shrinking took. */
   readonly runs: number;
 }
 

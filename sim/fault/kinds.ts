@@ -106,6 +106,7 @@ export const HEAL = 'heal';
 /** The same for `repair`, after which the runner also starts the servers. */
 export const REPAIR = 'repair';
 
+/** Every fault and action that a plan can use, with its parameters. */
 export const KINDS: readonly KindRow[] = [
   fault(
     'power',

@@ -1,10 +1,11 @@
 /** The roles that a plan can aim at beside names, each with what it means at the instant of the strike. */
 
 export interface TargetRow {
-  /** As a plan writes it; N, K and NAME stand for a number, a key and a name. */
+  /** The target as written in a plan. N, K and NAME stand for a number, a key and a name. */
   readonly name: string;
+  /** What it selects. */
   readonly says: string;
-  /** Where there are such targets: in every world, with sentinels, in a cluster, with proxies. */
+  /** The deployments that have such a target. */
   readonly of: 'every world' | 'sentinels' | 'a cluster' | 'proxies';
 }
 

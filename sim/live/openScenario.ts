@@ -12,10 +12,11 @@ import type { Topology } from '../topology/topology.ts';
 /** The name of the outside client if none is given. */
 const OUTSIDE_DEFAULT = 'outside';
 
+/** Options for `openScenario`. */
 export interface OpenOptions {
   /** The outside clients, each as `NAME` or `NAME@ZONE`. Default: `outside`, in the first zone. */
   readonly clients?: readonly string[];
-  /** Whether the clients send the same commands whatever the replies are, as somebody at a console does. */
+  /** Whether the clients send the same commands whatever the replies are, as a user at a console does. */
   readonly isScripted?: boolean;
 }
 

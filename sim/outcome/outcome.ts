@@ -201,10 +201,15 @@ export interface SummaryLine<Topic extends string> extends Statement {
 
 export type RunTopic = 'faults' | 'data' | 'downtime' | 'applications' | 'cause' | 'redundancy' | 'size' | 'scope';
 
+/** The data loss, downtime and redundancy of a run. */
 export interface RunOutcome {
+  /** The acknowledged writes that were lost. */
   readonly data: Measurement<DataLoss>;
+  /** The downtime, overall and for each group of clients. */
   readonly availability: Availability;
+  /** Whether all replicas were back in sync. */
   readonly redundancy: Measurement<Redundancy>;
+  /** The assumptions behind the result. */
   readonly scope: Scope;
   /**
    * Servers that were restarted at the end so that the data could be read back. See the scenario option
@@ -213,6 +218,7 @@ export interface RunOutcome {
   readonly restarted: readonly string[];
   /** Absent if no size is declared. */
   readonly size?: SizeOutcome;
+  /** The outcome in sentences. */
   readonly summary: readonly SummaryLine<RunTopic>[];
 }
 

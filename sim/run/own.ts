@@ -115,7 +115,10 @@ export interface AppWorkload {
 
 export type WorkloadFactory = (context: WorkloadContext) => OwnWorkload | AppWorkload;
 
+/** The custom code of a run. */
 export interface OwnParts {
+  /** Custom invariants. */
   readonly checks?: readonly CheckFactory[];
+  /** Custom workloads. */
   readonly workloads?: readonly WorkloadFactory[];
 }

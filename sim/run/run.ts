@@ -25,6 +25,7 @@ import { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { steadyState } from './steadyState.ts';
 
+/** Options for `runScenario`. */
 export interface RunOptions extends OwnParts {
   /** Receives the trace line by line. */
   readonly writeTrace?: (line: string) => void;

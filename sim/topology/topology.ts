@@ -284,6 +284,7 @@ export interface PublishedPort {
   readonly process: string;
 }
 
+/** The machines and processes of a deployment. */
 export interface Topology {
   readonly name: string;
   readonly machines: readonly MachineSpec[];
@@ -344,8 +345,9 @@ export const ASSUMED_PASSWORDS = {
   ofHash: 'given-as-a-hash',
 } as const;
 
-/** A size limit for topologies from untrusted sources. */
+/** The largest number of machines in a topology. */
 export const TOPOLOGY_MACHINES_MAX = 256;
+/** The largest number of processes in a topology. */
 export const TOPOLOGY_PROCESSES_MAX = 512;
 
 /** Returns the physical host of a process: its machine, or the host that the machine shares with others. */

@@ -9,6 +9,7 @@ import type { KindName } from '../time/kinds.ts';
 /** A run with more cannot be shown in a browser, whose memory it would not leave. */
 export const SHOWN_EVENTS_MAX = 4_000_000;
 
+/** The version of the trace format. */
 export const TRACE_VERSION = 1;
 
 /** The kind-specific fields of a trace record, as plain data. */

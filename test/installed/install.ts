@@ -4,8 +4,8 @@
  * TypeScript) are linked to ours. What runs in the tests besides is the installed package too:
  * `test/support/programs.ts` looks where it is.
  */
-import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -19,6 +19,8 @@ declare module 'vitest' {
     readonly fromGit: string;
     /** What npm pack made. */
     readonly tarball: string;
+    /** What the bundlers printed in a build from scratch. */
+    readonly buildWarnings: string;
   }
 }
 
@@ -80,7 +82,14 @@ const install = (name: string, source: string): string => {
   return project;
 };
 
+/** Builds `dist` from scratch, as `npm ci` does, and returns what that prints. */
+const build = (): string => {
+  rmSync(join(ROOT, 'dist/.built'), { recursive: true, force: true });
+  return spawnSync(process.execPath, ['bin/build.js'], { cwd: ROOT, encoding: 'utf8' }).stderr;
+};
+
 export const setup = (project: TestProject): void => {
+  project.provide('buildWarnings', build());
   run(ROOT, 'npm', 'pack', '--pack-destination', directory);
   const tarball = readdirSync(directory).find((file) => file.endsWith('.tgz'));
   if (tarball === undefined) throw new Error('npm pack made no package');

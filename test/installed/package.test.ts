@@ -38,6 +38,10 @@ describe('the installed package', () => {
     expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);
   });
 
+  test('is built without warnings', () => {
+    expect(inject('buildWarnings')).toBe('');
+  });
+
   test('is the same from the tarball and from git', () => {
     expect(contentsOf(FROM_GIT)).toEqual(contentsOf(FROM_TARBALL));
   });

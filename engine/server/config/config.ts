@@ -60,6 +60,7 @@ function defaultValue(parameter: Parameter, text: string): Value {
   return value;
 }
 
+/** A server's running configuration. Each value is validated when it is set. */
 export class Config implements Settings {
   readonly version: Version;
   readonly acl: Acl;

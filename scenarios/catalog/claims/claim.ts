@@ -86,15 +86,17 @@ export interface CaseResult extends Observation {
 }
 
 export interface ClaimResult {
+  /** The number of the claim. */
   readonly n: number;
   readonly group: ClaimGroup;
   readonly statement: string;
   readonly verdict: ClaimVerdict;
-  /** Under what it holds; only of `holds if`. */
+  /** The condition of a `holds if` verdict. */
   readonly condition?: string;
   readonly evidence: string;
-  /** Runs the case that decided again. */
+  /** The command that reruns the deciding case. */
   readonly replay: string;
+  /** The recorded verdict. */
   readonly expected: ClaimVerdict;
   readonly cases: readonly CaseResult[];
   /** Its sentences for other languages, by their English words. Not in the JSON. */

@@ -23,6 +23,7 @@ import { slotlessPrimaries } from './slotlessPrimaries.ts';
 import { stalePrimaryAgain } from './stalePrimaryAgain.ts';
 import { tiltByStalls } from './tiltByStalls.ts';
 
+/** Publicly reported incidents, each with a scenario that reproduces it. */
 export const incidents: readonly Incident[] = [
   jepsen2013,
   manualFailoverRollback,

@@ -11,6 +11,7 @@ import { oneRestartAtATime } from './restarts.ts';
 import { minReplicas, splitBrain } from './splitBrain.ts';
 import { failoverTimeout, slowCommand } from './timing.ts';
 
+/** The lessons of the web UI, in recommended order. */
 export const lessons: readonly Lesson[] = [
   quorumAndMajority,
   twoSentinels,

@@ -2,16 +2,16 @@
 import type { ClusterCellRun } from './clusterCellRun.ts';
 import { type ClusterCell, type Served, expectedService } from './clusterCells.ts';
 
-/** One cell of the JSON document. */
+/** One Cluster case. */
 export interface ClusterRow extends ClusterCell {
   /** What was served at the end, in every run; `mixed` where runs differ. */
   readonly state: Served | 'mixed';
-  /** What counting says. */
+  /** What the majority and coverage rules predict. */
   readonly expected: Served;
-  /** From the last failure until all was served again; null where that did not happen. */
+  /** The time from the last failure until all slots were served, or `null` if they never were. */
   readonly recoveredMs: { readonly median: number; readonly max: number } | null;
   readonly seeds: number;
-  /** Runs that differ from counting, or violated a safety check: seed and what. */
+  /** The runs that contradict the prediction or violate a safety invariant. */
   readonly differs: readonly { readonly seed: number; readonly what: string }[];
 }
 

@@ -10,16 +10,16 @@ import {
 } from './cells.ts';
 import type { CellRun } from './cellRun.ts';
 
-/** One cell of the JSON document. `odown`, `authorised` and `failover` say that it was so in every run. */
+/** One Sentinel case. `odown`, `authorised` and `failover` are true if they were true in every run. */
 export interface QuorumRow extends QuorumCell {
   readonly odown: boolean;
   readonly authorised: boolean;
   readonly failover: boolean;
-  /** What counting says of `failover`. */
+  /** Whether the quorum and majority rules predict a failover. */
   readonly expected: boolean;
-  /** Null where no run came to a switch. */
+  /** The time to the failover, or `null` if no run had one. */
   readonly failoverMs: { readonly median: number; readonly max: number } | null;
-  /** The most that any run needed. */
+  /** The largest number of attempts in any run. */
   readonly tries: number;
   readonly runs: {
     readonly seeds: number;
@@ -27,13 +27,13 @@ export interface QuorumRow extends QuorumCell {
     readonly authorised: number;
     readonly failover: number;
   };
-  /** Runs that differ from counting, or violated a safety check: seed and what. */
+  /** The runs that contradict the prediction or violate a safety invariant. */
   readonly differs: readonly { readonly seed: number; readonly what: string }[];
 }
 
 export interface DocumentVerdict extends DocumentRow {
   readonly verdict: 'right' | 'wrong' | 'not run';
-  /** How many failures the runs survived; null where the cells were not run. */
+  /** The number of failures that the runs survived, or `null` if the cases were not run. */
   readonly measured: number | null;
 }
 
@@ -43,9 +43,11 @@ export interface MisreadingVerdict {
 }
 
 export interface QuorumReport {
+  /** One row for each Sentinel case. */
   readonly sentinel: readonly QuorumRow[];
   readonly document: readonly DocumentVerdict[];
   readonly misreadings: readonly MisreadingVerdict[];
+  /** Whether every run matches the prediction. */
   readonly ok: boolean;
 }
 

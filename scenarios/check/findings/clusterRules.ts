@@ -36,6 +36,8 @@ const isHalf = (count: number, of: number): boolean => count * 2 >= of;
 const tooFewPrimaries: FindingRule = {
   id: 'cluster-without-spare-majority',
   severity: 'high',
+  meaning: 'The cluster has fewer than three primaries. If one fails, no majority can elect a replacement.',
+  fix: 'Manually: run at least three primaries on separate machines, each with a replica.',
   lacks: 'redis',
   suspect: (topology) => {
     const primaries = clusterPrimariesOf(topology);
@@ -56,6 +58,8 @@ const tooFewPrimaries: FindingRule = {
 const noReplicas: FindingRule = {
   id: 'cluster-without-replicas',
   severity: 'medium',
+  meaning: 'The cluster has no replicas, so the slots of a failed primary are unavailable until it returns.',
+  fix: 'Manually: give each primary a replica on another machine.',
   lacks: 'redis',
   suspect: (topology) => {
     const primaries = clusterPrimariesOf(topology);
@@ -76,6 +80,8 @@ const noReplicas: FindingRule = {
 const crowdedMachine: FindingRule = {
   id: 'primaries-share-a-machine',
   severity: 'high',
+  meaning: 'So many primaries are on one machine that no majority remains if it fails.',
+  fix: 'Put the primaries on separate machines.',
   suspect: (topology) => {
     const primaries = clusterPrimariesOf(topology);
     const { place, there } = crowded(topology, (process) => hostOf(topology, process));
@@ -97,6 +103,8 @@ const crowdedMachine: FindingRule = {
 const crowdedZone: FindingRule = {
   id: 'primaries-in-one-zone',
   severity: 'high',
+  meaning: 'So many primaries are in one zone that no majority remains if it fails.',
+  fix: 'Spread the primaries over the zones.',
   suspect: (topology) => {
     const primaries = clusterPrimariesOf(topology);
     const zones = [...new Set(topology.machines.map(({ zone }) => zone))];

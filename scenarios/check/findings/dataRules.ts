@@ -45,6 +45,8 @@ const savesSnapshots = (process: Parameters<typeof directiveOf>[0]): boolean =>
 const restartsEmpty: FindingRule = {
   id: 'restarts-empty',
   severity: 'critical',
+  meaning: 'A primary that crashes restarts empty or from an old snapshot, and its replicas copy that state.',
+  fix: 'Set `appendonly yes`.',
   suspect: (topology) => {
     const primary = [primaryOf(topology) ?? [], clusterPrimariesOf(topology)]
       .flat()
@@ -69,6 +71,8 @@ const restartsEmpty: FindingRule = {
 const noVolume: FindingRule = {
   id: 'no-volume',
   severity: 'critical',
+  meaning: 'The data directory is not on a volume, so replacing the container deletes its data.',
+  fix: 'Mount a volume on the data directory.',
   suspect: (topology) => {
     const primary = primaryOf(topology);
     if (primary === null || primary.persistentData || !keepsData(primary)) return null;
@@ -94,6 +98,8 @@ const isUnbounded = ({ outcome: { data } }: CellOutcome): boolean => !data.measu
 const minReplicasUnset: FindingRule = {
   id: 'min-replicas-unset',
   severity: 'high',
+  meaning: 'A primary that is partitioned with some clients keeps accepting writes, which are all lost (split brain).',
+  fix: 'Set `min-replicas-to-write 1`.',
   suspect: (topology) => {
     const primary = primaryOf(topology);
     const replicas = replicasOf(topology);
@@ -116,6 +122,8 @@ const minReplicasUnset: FindingRule = {
 const minReplicasNeedsAll: FindingRule = {
   id: 'min-replicas-needs-every-replica',
   severity: 'high',
+  meaning: '`min-replicas-to-write` needs every replica, so losing one blocks all writes.',
+  fix: 'Run one more replica than it requires.',
   lacks: 'redis',
   suspect: (topology) => {
     const primary = primaryOf(topology);
@@ -141,6 +149,8 @@ const minReplicasNeedsAll: FindingRule = {
 const singleNode: FindingRule = {
   id: 'single-node',
   severity: 'medium',
+  meaning: 'There is one node and no replica, so nothing can take over.',
+  fix: 'Manually: add two replicas, and three sentinels on separate machines.',
   lacks: 'redis',
   suspect: (topology) => {
     const primary = primaryOf(topology);
@@ -161,6 +171,8 @@ const singleNode: FindingRule = {
 const noRestartPolicy: FindingRule = {
   id: 'no-restart-policy',
   severity: 'high',
+  meaning: 'Without a restart policy or automatic failover, a server that exits stays down.',
+  fix: 'Set `restart: unless-stopped`, or use a supervisor such as systemd.',
   lacks: 'sentinel',
   suspect: (topology) => {
     const primary = primaryOf(topology);
@@ -185,6 +197,8 @@ const STRANGER = ['CONFIG', 'SET', 'maxclients', '10000'] as const;
 const emptyPassword: FindingRule = {
   id: 'empty-password',
   severity: 'medium',
+  meaning: 'Anyone who can reach the port can read, change or delete all data.',
+  fix: 'Set `requirepass` and `masterauth` on every node, and `sentinel auth-pass` on every sentinel.',
   suspect: (topology) => {
     const open = dataNodesOf(topology).filter((process) => passwordOf(process) === null);
     const [first] = open;
@@ -208,6 +222,8 @@ const emptyPassword: FindingRule = {
 const noMasterauth: FindingRule = {
   id: 'primary-cannot-rejoin',
   severity: 'high',
+  meaning: 'The primary has no `masterauth`, so it cannot rejoin as a replica after a failover.',
+  fix: 'Set `masterauth` on every data node.',
   suspect: (topology) => {
     const failsOver = topology.cluster !== undefined || sentinelsOf(topology).length > 0;
     const primary = replicationsOf(topology).find(

@@ -52,6 +52,10 @@ export const FINDING_SEVERITIES: readonly FindingSeverity[] = ['critical', 'high
 export interface FindingRule {
   readonly id: string;
   readonly severity: FindingSeverity;
+  /** What the finding means for any deployment, in Markdown, for `docs/findings.md`. */
+  readonly meaning: string;
+  /** The usual fix, for the same page. */
+  readonly fix: string;
   /** It speaks of what is missing: where the importer left out one that may be of this kind, nobody knows. */
   readonly lacks?: ProcessKind;
   /** It is about a declared size. One seed decides it, and it is also tried at half and twice the speeds. */
@@ -89,13 +93,17 @@ export interface FoldedFinding {
   readonly advice?: string;
 }
 
+/** A problem in the configuration that a run has demonstrated, and its fix. */
 export interface Finding {
+  /** The ID of the rule. */
   readonly id: string;
   /** Absent in reports from earlier versions. */
   readonly severity?: FindingSeverity;
   /** Set if it rests on an assumption about the environment, and so fails no check. `--slow-dns` confirms that one. */
   readonly isAdvisory?: true;
+  /** What is wrong, and its consequence. */
   readonly says: string;
+  /** Where the affected processes are defined. */
   readonly where: readonly string[];
   /**
    * Only in reports from earlier versions: the problem appeared after other fixes were applied. Such a problem is now in
@@ -104,10 +112,14 @@ export interface Finding {
   readonly afterMends?: true;
   /** The run that demonstrates the problem. */
   readonly proof: {
+    /** The name of the fault or plan. */
     readonly failure: string;
+    /** The first seed that shows the problem. */
     readonly seed: number;
     readonly evidence: string;
+    /** The number of runs. */
     readonly runs: number;
+    /** The number of runs that show the problem. */
     readonly bad: number;
   };
   /**
@@ -124,7 +136,9 @@ export interface Finding {
   readonly advice?: string;
   /** The fix, or `null` if no change to these files is known to fix the problem. */
   readonly mend: {
+    /** The change, in words. */
     readonly change: string;
+    /** The changed lines. */
     readonly edits: readonly Edit[];
     /** Whether the problem is gone in every run of the proof when it is repeated on the fixed files. */
     readonly verified: boolean;

@@ -33,6 +33,9 @@ const showsReads = (outcome: CellOutcome): Said =>
 const memoryLimitKills: FindingRule = {
   id: 'memory-limit-kills',
   severity: 'high',
+  meaning:
+    "`maxmemory` is unset or too close to the container's memory limit, so the server is OOM-killed as the dataset grows.",
+  fix: `Set \`maxmemory\` to ${SHARE_OF_DATA * 100}% of the limit, if the dataset fits.`,
   suspect: (topology) => {
     const primary = primaryOf(topology);
     const limit = primary?.memoryBytesMax;

@@ -86,6 +86,9 @@ const proof = (topology: Topology): Proof | null => {
 export const overtakenFailover: FindingRule = {
   id: 'failover-timeout-too-long',
   severity: 'low',
+  meaning:
+    'A failover that waits for one replica stays in progress. If the new primary fails meanwhile, two primaries can be told to replicate from each other.',
+  fix: `Set \`failover-timeout\` to ${FAILOVER_TIMEOUT_MS_WANTED}.`,
   suspect: (topology) => {
     const failoverTimeout = failoverTimeoutOf(topology);
     if (

@@ -39,6 +39,9 @@ const sentinelSetOf = (topology: Topology): string | null => {
 const forgottenSentinels: FindingRule = {
   id: 'forgotten-sentinels',
   severity: 'low',
+  meaning:
+    'After scaling up and down again, sentinels still count the removed pods, and can lack the votes for a failover.',
+  fix: 'Manually: after scaling down, send `SENTINEL RESET` to each sentinel in turn, 30 s apart.',
   lacks: 'sentinel',
   suspect: (topology) => {
     const count = sentinelsOf(topology).length;
@@ -86,6 +89,8 @@ const scaledAndBack = (topology: Topology): Proof | null => {
 const podsMayShareNode: FindingRule = {
   id: 'pods-may-share-a-node',
   severity: 'high',
+  meaning: 'Pods can be scheduled on the same node. If it fails, the remaining sentinels are not a majority.',
+  fix: 'Require a separate node for each pod (anti-affinity).',
   lacks: 'sentinel',
   suspect: (topology) => {
     const sentinels = sentinelsOf(topology);
@@ -133,6 +138,8 @@ const OUTAGE_MS_LONG = 30_000;
 const budgetTooWide: FindingRule = {
   id: 'disruption-budget-too-wide',
   severity: 'medium',
+  meaning: 'A node drain can evict so many pods that too few sentinels remain to elect a primary.',
+  fix: 'Set a disruption budget with a lower `maxUnavailable`.',
   lacks: 'sentinel',
   suspect: (topology) => {
     const primary = primaryOf(topology);
@@ -173,6 +180,9 @@ const PATIENCE_MS = 30_000;
 const probeEndsSlowNodes: FindingRule = {
   id: 'probe-ends-slow-nodes',
   severity: 'medium',
+  meaning:
+    'The liveness probe kills a server that is briefly unresponsive, so one slow command can trigger a failover.',
+  fix: "Raise the probe's `failureThreshold`.",
   suspect: (topology) => {
     const primary = primaryOf(topology);
     const liveness = primary?.probes?.liveness;

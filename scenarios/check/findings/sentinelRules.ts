@@ -25,6 +25,8 @@ const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
 const tooFewSentinels: FindingRule = {
   id: 'too-few-sentinels',
   severity: 'high',
+  meaning: 'There are only one or two sentinels. If one is down, a failed primary is not replaced.',
+  fix: 'Run three sentinels with quorum 2.',
   lacks: 'sentinel',
   suspect: (topology) => {
     const sentinels = sentinelsOf(topology);
@@ -55,6 +57,8 @@ const tooFewSentinels: FindingRule = {
 const quorumTooHigh: FindingRule = {
   id: 'quorum-too-high',
   severity: 'high',
+  meaning: 'The quorum exceeds the majority of sentinels, so a majority cannot mark the primary ODOWN.',
+  fix: 'Set the quorum to the majority.',
   lacks: 'sentinel',
   suspect: (topology) => {
     const sentinels = sentinelsOf(topology);
@@ -83,6 +87,8 @@ const quorumTooHigh: FindingRule = {
 const quorumTooLow: FindingRule = {
   id: 'quorum-too-low',
   severity: 'medium',
+  meaning: 'The quorum is 1: one sentinel that loses contact with a healthy primary starts a failover.',
+  fix: 'Set the quorum to the majority.',
   suspect: (topology) => {
     const sentinels = sentinelsOf(topology);
     const primary = primaryOf(topology);
@@ -106,6 +112,8 @@ const quorumTooLow: FindingRule = {
 const sentinelsShareMachine: FindingRule = {
   id: 'sentinels-share-a-machine',
   severity: 'high',
+  meaning: "So many sentinels are on the primary's machine that no majority remains if it fails.",
+  fix: 'Put the sentinels on separate machines.',
   lacks: 'sentinel',
   suspect: (topology) => {
     const sentinels = sentinelsOf(topology);
@@ -131,6 +139,8 @@ const DOWN_AFTER_MS_WANTED = 5000;
 const downAfterTooShort: FindingRule = {
   id: 'down-after-too-short',
   severity: 'medium',
+  meaning: 'A short pause, such as a slow command or a fork, triggers a failover of a healthy primary.',
+  fix: `Set \`down-after-milliseconds\` to ${DOWN_AFTER_MS_WANTED}.`,
   suspect: (topology) => {
     const primary = primaryOf(topology);
     const downAfter = downAfterOf(topology);
@@ -155,6 +165,8 @@ const DOWN_AFTER_MS_LONG = 20_000;
 const downAfterTooLong: FindingRule = {
   id: 'down-after-too-long',
   severity: 'medium',
+  meaning: 'Sentinels wait so long before they react to a failed primary that the outage is needlessly long.',
+  fix: `Set \`down-after-milliseconds\` to ${DOWN_AFTER_MS_WANTED}.`,
   suspect: (topology) => {
     const primary = primaryOf(topology);
     const downAfter = downAfterOf(topology);
@@ -174,6 +186,8 @@ const downAfterTooLong: FindingRule = {
 const priorityZeroOnly: FindingRule = {
   id: 'only-replicas-of-priority-0',
   severity: 'high',
+  meaning: 'Every replica has `replica-priority 0`, so none can be promoted.',
+  fix: 'Set `replica-priority 100`.',
   lacks: 'redis',
   suspect: (topology) => {
     const primary = primaryOf(topology);
@@ -195,6 +209,8 @@ const priorityZeroOnly: FindingRule = {
 const noSentinels: FindingRule = {
   id: 'no-sentinels',
   severity: 'medium',
+  meaning: 'There are replicas but no sentinels, so a failover is manual.',
+  fix: 'Add three sentinels with quorum 2.',
   lacks: 'sentinel',
   suspect: (topology) => {
     const primary = primaryOf(topology);

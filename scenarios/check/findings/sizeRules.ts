@@ -29,12 +29,10 @@ const BLIP_MS = 10_000;
 const BACKLOG_SECONDS = 60;
 
 const rule = (
-  id: string,
-  severity: FindingRule['severity'],
+  description: Pick<FindingRule, 'id' | 'severity' | 'meaning' | 'fix'>,
   suspect: (sized: Sized, topology: Topology) => Omit<Suspicion, 'where' | 'shows'> | null,
 ): FindingRule => ({
-  id,
-  severity,
+  ...description,
   dependsOnSpeeds: true,
   suspect: (topology) => {
     const sized = sizedOf(topology);
@@ -83,63 +81,95 @@ const largerBuffer = (sized: Sized): Mend => {
   return { kind: 'directive', words: ['client-output-buffer-limit', 'replica', limit, '0', '0'] };
 };
 
-const resyncLoop = rule('resync-loop', 'high', (sized) => ({
-  says: said`a replica that needs a full sync never gets one: the sync takes about ${duration(sized.timesOfAll.syncMs)}, and the ${amountText(bufferedBytes(sized))} written meanwhile exceed client-output-buffer-limit replica ${replicaLimitOf(sized.primary).join(' ')}`,
-  proof: fullSync,
-  isBad: isInterrupted('outputBuffer'),
-  mend: largerBuffer(sized),
-}));
+const resyncLoop = rule(
+  {
+    id: 'resync-loop',
+    severity: 'high',
+    meaning: "The writes during a full sync exceed the replica's output buffer limit, so the sync never completes.",
+    fix: 'Raise `client-output-buffer-limit replica`.',
+  },
+  (sized) => ({
+    says: said`a replica that needs a full sync never gets one: the sync takes about ${duration(sized.timesOfAll.syncMs)}, and the ${amountText(bufferedBytes(sized))} written meanwhile exceed client-output-buffer-limit replica ${replicaLimitOf(sized.primary).join(' ')}`,
+    proof: fullSync,
+    isBad: isInterrupted('outputBuffer'),
+    mend: largerBuffer(sized),
+  }),
+);
 
-const backlogTooSmall = rule('backlog-too-small', 'medium', ({ model, backlogBytes }) => {
-  const rate = model.writeBytesPerSecond;
-  const coveredMs = (backlogBytes / rate) * MS_PER_SECOND;
-  if (coveredMs >= 2 * BLIP_MS) return null;
-  return {
-    says: said`repl-backlog-size (${amountText(backlogBytes)}) holds ${duration(coveredMs)} of writes at ${rateText(rate)}: a replica that is disconnected for longer needs a full sync`,
-    proof: disconnected(BLIP_MS),
-    isBad: ({ outcome }) => (outcome.size?.fullSyncs ?? 0) > 0,
-    mend: { kind: 'directive', words: ['repl-backlog-size', asDirective(rate * BACKLOG_SECONDS)] },
-  };
-});
+const backlogTooSmall = rule(
+  {
+    id: 'backlog-too-small',
+    severity: 'medium',
+    meaning: `A replica that is disconnected for ${BLIP_MS / MS_PER_SECOND} s needs a full sync.`,
+    fix: `Raise \`repl-backlog-size\` to hold ${BACKLOG_SECONDS} s of writes.`,
+  },
+  ({ model, backlogBytes }) => {
+    const rate = model.writeBytesPerSecond;
+    const coveredMs = (backlogBytes / rate) * MS_PER_SECOND;
+    if (coveredMs >= 2 * BLIP_MS) return null;
+    return {
+      says: said`repl-backlog-size (${amountText(backlogBytes)}) holds ${duration(coveredMs)} of writes at ${rateText(rate)}: a replica that is disconnected for longer needs a full sync`,
+      proof: disconnected(BLIP_MS),
+      isBad: ({ outcome }) => (outcome.size?.fullSyncs ?? 0) > 0,
+      mend: { kind: 'directive', words: ['repl-backlog-size', asDirective(rate * BACKLOG_SECONDS)] },
+    };
+  },
+);
 
 const REPL_TIMEOUT_DEFAULT = 60;
 
-const replTimeoutTooShort = rule('repl-timeout-too-short', 'high', ({ primary, times }) => {
-  const seconds = Number(directiveOf(primary, 'repl-timeout')?.[0] ?? REPL_TIMEOUT_DEFAULT);
-  const needed = Math.max(REPL_TIMEOUT_DEFAULT, 2 * secondsFor(times.forkMs));
-  return {
-    says: said`repl-timeout (${seconds} s) expires during a full sync, whose fork alone blocks the primary for ${duration(times.forkMs)}`,
-    proof: fullSync,
-    isBad: isInterrupted('timeout'),
-    mend: { kind: 'directive', words: ['repl-timeout', String(needed > seconds ? needed : 2 * seconds)] },
-  };
-});
+const replTimeoutTooShort = rule(
+  {
+    id: 'repl-timeout-too-short',
+    severity: 'high',
+    meaning: '`repl-timeout` expires during a full sync.',
+    fix: 'Raise `repl-timeout`.',
+  },
+  ({ primary, times }) => {
+    const seconds = Number(directiveOf(primary, 'repl-timeout')?.[0] ?? REPL_TIMEOUT_DEFAULT);
+    const needed = Math.max(REPL_TIMEOUT_DEFAULT, 2 * secondsFor(times.forkMs));
+    return {
+      says: said`repl-timeout (${seconds} s) expires during a full sync, whose fork alone blocks the primary for ${duration(times.forkMs)}`,
+      proof: fullSync,
+      isBad: isInterrupted('timeout'),
+      mend: { kind: 'directive', words: ['repl-timeout', String(needed > seconds ? needed : 2 * seconds)] },
+    };
+  },
+);
 
 /** `blockedMs`: how long the server may fail its probes. */
 const probeRule = (id: string, during: 'load' | 'sync', proofOf: (sized: Sized) => Suspicion['proof']): FindingRule =>
-  rule(id, 'high', (sized) => {
-    const { startup, liveness } = sized.primary.probes ?? {};
-    const isStartup = during === 'load' && startup?.asks.some(({ wants }) => !wants.includes('LOADING')) === true;
-    const probe = isStartup ? startup : liveness;
-    if (probe === undefined) return null;
-    const { loadMs, syncMs } = sized.timesOfAll;
-    const neededMs = during === 'load' ? loadMs : syncMs;
-    const [name, patience] = [isStartup ? 'startup' : 'liveness', duration(patienceMs(probe))] as const;
-    return {
-      says:
-        during === 'load'
-          ? said`the ${name} probe restarts a server after ${patience}, but loading takes about ${duration(neededMs)}: it never finishes`
-          : said`the ${name} probe restarts a replica after ${patience}, while it frees or loads data in a full sync of about ${duration(neededMs)}`,
-      proof: proofOf(sized),
-      // A replica's probe may fail because its primary is down.
-      isBad: isInterrupted('probe', during, during === 'load' ? sized.primary.name : undefined),
-      mend: {
-        kind: 'liveness',
-        failures: Math.ceil((neededMs * MARGIN) / Math.max(probe.everyMs, probe.timeoutMs)) + 1,
-        ...(isStartup ? { probe: 'startup' } : {}),
-      },
-    };
-  });
+  rule(
+    {
+      id,
+      severity: 'high',
+      meaning: `A Kubernetes probe restarts a server before it has finished ${during === 'load' ? 'loading its data' : 'a full sync'}.`,
+      fix: "Raise the probe's `failureThreshold`.",
+    },
+    (sized) => {
+      const { startup, liveness } = sized.primary.probes ?? {};
+      const isStartup = during === 'load' && startup?.asks.some(({ wants }) => !wants.includes('LOADING')) === true;
+      const probe = isStartup ? startup : liveness;
+      if (probe === undefined) return null;
+      const { loadMs, syncMs } = sized.timesOfAll;
+      const neededMs = during === 'load' ? loadMs : syncMs;
+      const [name, patience] = [isStartup ? 'startup' : 'liveness', duration(patienceMs(probe))] as const;
+      return {
+        says:
+          during === 'load'
+            ? said`the ${name} probe restarts a server after ${patience}, but loading takes about ${duration(neededMs)}: it never finishes`
+            : said`the ${name} probe restarts a replica after ${patience}, while it frees or loads data in a full sync of about ${duration(neededMs)}`,
+        proof: proofOf(sized),
+        // A replica's probe may fail because its primary is down.
+        isBad: isInterrupted('probe', during, during === 'load' ? sized.primary.name : undefined),
+        mend: {
+          kind: 'liveness',
+          failures: Math.ceil((neededMs * MARGIN) / Math.max(probe.everyMs, probe.timeoutMs)) + 1,
+          ...(isStartup ? { probe: 'startup' } : {}),
+        },
+      };
+    },
+  );
 
 const probeKillsLoading = probeRule('probe-kills-loading', 'load', ({ primary: { name } }) =>
   planProof(said`${name} crashes and restarts`, () => [{ do: 'kill', target: name, forMs: RESTART_MS }]),
@@ -153,52 +183,77 @@ const hasSavePoints = ({ directives }: ProcessSpec): boolean =>
 
 const hasAof = (process: ProcessSpec): boolean => directiveOf(process, 'appendonly')?.[0] === 'yes';
 
-const graceTooShort = rule('grace-too-short', 'medium', ({ primary, times }) =>
-  !primary.persistentData || !hasSavePoints(primary) || hasAof(primary)
-    ? null
-    : {
-        says: said`the final save takes about ${duration(times.saveMs)}, longer than the grace period: a server that is stopped is killed first, and restarts from an older snapshot`,
-        proof: cellProof(`${primary.name}/replace`),
-        isBad: isInterrupted('grace'),
-        mend: { kind: 'grace', seconds: secondsFor(times.saveMs) + (primary.preStop === undefined ? 0 : 60) },
-      },
+const graceTooShort = rule(
+  {
+    id: 'grace-too-short',
+    severity: 'medium',
+    meaning:
+      'The final save takes longer than the grace period, so a stopped server is killed and restarts from an older snapshot.',
+    fix: 'Lengthen the grace period.',
+  },
+  ({ primary, times }) =>
+    !primary.persistentData || !hasSavePoints(primary) || hasAof(primary)
+      ? null
+      : {
+          says: said`the final save takes about ${duration(times.saveMs)}, longer than the grace period: a server that is stopped is killed first, and restarts from an older snapshot`,
+          proof: cellProof(`${primary.name}/replace`),
+          isBad: isInterrupted('grace'),
+          mend: { kind: 'grace', seconds: secondsFor(times.saveMs) + (primary.preStop === undefined ? 0 : 60) },
+        },
 );
 
 const memoryRule = (id: string, proof: Suspicion['proof'], isSync: boolean): FindingRule =>
-  rule(id, 'high', (sized, topology) => {
-    const { model, primary, times, backlogBytes } = sized;
-    const limit = primary.memoryBytesMax;
-    const hasReplicas = replicasPerShard(topology) > 0;
-    if (limit === undefined || !(hasReplicas || hasSavePoints(primary) || hasAof(primary))) return null;
-    const copied = copiedInSave(model, times);
-    const stream = hasReplicas ? Math.max(backlogBytes, isSync ? bufferedBytes(sized) : 0) : 0;
-    const swapped = isSync && directiveOf(primary, 'repl-diskless-load')?.[0] === 'swapdb' ? model.dataBytes : 0;
-    const needed = model.dataBytes + Math.max(copied, swapped) + stream;
-    const [allowed, more] = [amountText(limit), amountText(needed - model.dataBytes)];
-    return {
-      says: isSync
-        ? said`the memory limit of ${allowed} is too low for a full sync: copy-on-write and replication buffers need up to ${more} beside the data`
-        : said`the memory limit of ${allowed} is too low for a fork: copy-on-write and the backlog need about ${more} beside the data, so a background save gets the server OOM-killed`,
-      proof,
-      isBad: isInterrupted('memory'),
-      mend: { kind: 'memory', bytes: roundedUp(Math.max(needed, limit) * MEMORY_MARGIN) },
-    };
-  });
+  rule(
+    {
+      id,
+      severity: 'high',
+      meaning: `The memory limit leaves too little for copy-on-write and buffers, so ${isSync ? 'a full sync' : 'a background save'} gets the server OOM-killed.`,
+      fix: 'Raise the memory limit.',
+    },
+    (sized, topology) => {
+      const { model, primary, times, backlogBytes } = sized;
+      const limit = primary.memoryBytesMax;
+      const hasReplicas = replicasPerShard(topology) > 0;
+      if (limit === undefined || !(hasReplicas || hasSavePoints(primary) || hasAof(primary))) return null;
+      const copied = copiedInSave(model, times);
+      const stream = hasReplicas ? Math.max(backlogBytes, isSync ? bufferedBytes(sized) : 0) : 0;
+      const swapped = isSync && directiveOf(primary, 'repl-diskless-load')?.[0] === 'swapdb' ? model.dataBytes : 0;
+      const needed = model.dataBytes + Math.max(copied, swapped) + stream;
+      const [allowed, more] = [amountText(limit), amountText(needed - model.dataBytes)];
+      return {
+        says: isSync
+          ? said`the memory limit of ${allowed} is too low for a full sync: copy-on-write and replication buffers need up to ${more} beside the data`
+          : said`the memory limit of ${allowed} is too low for a fork: copy-on-write and the backlog need about ${more} beside the data, so a background save gets the server OOM-killed`,
+        proof,
+        isBad: isInterrupted('memory'),
+        mend: { kind: 'memory', bytes: roundedUp(Math.max(needed, limit) * MEMORY_MARGIN) },
+      };
+    },
+  );
 
-const updateOutrunsSync = rule('update-outruns-sync', 'critical', (sized, topology) => {
-  const { primary, timesOfAll } = sized;
-  const [replica = primary] = dataNodesOf(topology).filter((node) => node !== primary);
-  const set = topology.machines.find(({ name }) => name === replica.machine)?.pod?.set;
-  if (set === undefined || replica === primary) return null;
-  const overflows = bufferedBytes(sized) > Math.max(hardLimitOf(primary), sized.backlogBytes) / MARGIN;
-  return {
-    says: said`a rolling update stops the next pod while a replica is still in a full sync, which takes about ${duration(timesOfAll.inSyncMs)}: the update can leave no up-to-date copy of the data`,
-    proof: cellProof(`${set}/rolling-update`),
-    isBad: ({ outcome }) => (outcome.size?.stopsDuringSync ?? 0) > 0,
-    mend: { kind: 'minReady', seconds: secondsFor(timesOfAll.inSyncMs + timesOfAll.loadMs) },
-    alongWith: overflows ? [largerBuffer(sized)] : [],
-  };
-});
+const updateOutrunsSync = rule(
+  {
+    id: 'update-outruns-sync',
+    severity: 'critical',
+    meaning:
+      'A rolling update stops the next pod while a replica is still in a full sync, which can leave no up-to-date copy of the data.',
+    fix: 'Raise `minReadySeconds`.',
+  },
+  (sized, topology) => {
+    const { primary, timesOfAll } = sized;
+    const [replica = primary] = dataNodesOf(topology).filter((node) => node !== primary);
+    const set = topology.machines.find(({ name }) => name === replica.machine)?.pod?.set;
+    if (set === undefined || replica === primary) return null;
+    const overflows = bufferedBytes(sized) > Math.max(hardLimitOf(primary), sized.backlogBytes) / MARGIN;
+    return {
+      says: said`a rolling update stops the next pod while a replica is still in a full sync, which takes about ${duration(timesOfAll.inSyncMs)}: the update can leave no up-to-date copy of the data`,
+      proof: cellProof(`${set}/rolling-update`),
+      isBad: ({ outcome }) => (outcome.size?.stopsDuringSync ?? 0) > 0,
+      mend: { kind: 'minReady', seconds: secondsFor(timesOfAll.inSyncMs + timesOfAll.loadMs) },
+      alongWith: overflows ? [largerBuffer(sized)] : [],
+    };
+  },
+);
 
 export const SIZE_RULES: readonly FindingRule[] = [
   resyncLoop,

@@ -53,6 +53,9 @@ const isBad = (outcome: CellOutcome): boolean => isDown(outcome) && outcome.hasT
 export const slowDns: FindingRule = {
   id: 'slow-dns-blocks-failover',
   severity: 'high',
+  meaning:
+    "Sentinels look up the name of a stopped container. If the host's DNS is slow to deny it, they stay in TILT mode and do not fail over. This fails a check only with `--slow-dns`.",
+  fix: 'Set `dns_opt` `ndots:1` and no search domain, or use fixed IP addresses.',
   isAdvisory: ({ dns }) => dns?.unknownNameMs === undefined,
   suspect: (topology) => {
     const hosts = hostsOf(topology);

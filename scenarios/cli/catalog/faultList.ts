@@ -5,8 +5,18 @@ import { KINDS, type KindRow } from '../../../sim/fault/kinds.ts';
 import { type Parameter, describeParameter } from '../../../sim/schema/parameters.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, styleFor, wrap } from '../output/tables.ts';
+import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
-const documentOf = ({ name, says, isFault, isOver, isHealed, needsTarget, parameters, takes }: KindRow): unknown => ({
+const documentOf = ({
+  name,
+  says,
+  isFault,
+  isOver,
+  isHealed,
+  needsTarget,
+  parameters,
+  takes,
+}: KindRow): JsonDocuments['list --faults'][number] => ({
   name,
   says,
   kind: isFault ? 'fault' : 'action',

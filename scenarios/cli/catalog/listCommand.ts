@@ -6,6 +6,7 @@ import { faultList } from './faultList.ts';
 import { teachesText } from '../../node/io/language.ts';
 import { checkList, targetList } from './languageLists.ts';
 import { styleFor, table } from '../output/tables.ts';
+import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 /** Of an incident: where it was reported. */
 const reportsOf = (name: string): { readonly reports?: readonly string[] } => {
@@ -31,7 +32,7 @@ export const listCommand = ({ json = false, ...flags }: ListFlags): number => {
     process.stdout.write(`${PARTS[part](json)}\n`);
     return 0;
   }
-  const rows = scenarios.map(({ name, teaches, durationMs, settlingMs }) => ({
+  const rows: JsonDocuments['list'] = scenarios.map(({ name, teaches, durationMs, settlingMs }) => ({
     name,
     teaches,
     durationMs,

@@ -16,6 +16,7 @@ import { quorumText } from './quorumText.ts';
 import type { QuorumJob, QuorumResult, QuorumSetup } from './quorumWorker.ts';
 import { styleFor } from '../output/tables.ts';
 import { WorkerPool } from '../../node/io/workerPool.ts';
+import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 export interface QuorumFlags {
   readonly seeds?: string;
@@ -73,7 +74,7 @@ export const quorumCommand = async (flags: QuorumFlags): Promise<number> => {
   const cluster = inOrder.flatMap((result) => (result.kind === 'cluster' ? [result.row] : []));
   const ok = report.ok && cluster.every(({ differs }) => differs.length === 0);
   if (flags.json === true) {
-    process.stdout.write(`${JSON.stringify({ ...report, cluster, ok }, null, 2)}\n`);
+    process.stdout.write(`${JSON.stringify({ ...report, cluster, ok } satisfies JsonDocuments['quorum'], null, 2)}\n`);
   } else {
     const style = styleFor(process.stdout);
     const texts = [

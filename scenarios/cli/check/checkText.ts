@@ -9,6 +9,7 @@ import { downtimeText, faultsText, lossText, verdictText } from './faultsText.ts
 import { findingsText, fixText } from './findingsText.ts';
 import { rolloutWords } from '../../check/findings/fixWords.ts';
 import type { Written } from './fixedFiles.ts';
+import type { CheckResults } from '../output/jsonDocuments.ts';
 
 export interface Printed extends DeploymentCheck {
   /** The files that `--fix` wrote. */
@@ -44,7 +45,7 @@ export const checkJson = (
           }),
       ok,
       ...more,
-    },
+    } satisfies CheckResults & Pick<Printed, 'findings' | 'ok'>,
     null,
     2,
   );

@@ -24,6 +24,7 @@ import { type Style, indent, plural, styleFor, table, wrap } from '../output/tab
 import { versionNamed } from '../options/versionFlag.ts';
 import { checkProgress } from '../output/progress.ts';
 import { Runs } from '../../check/runs.ts';
+import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 /** Each course is long, and differs little from seed to seed. */
 const SEEDS_DEFAULT = 3;
@@ -69,7 +70,7 @@ export const upgradeCommand = async (
                 gist: upgradeGist(rows, to, topology).map(String),
                 steps: rows.map(({ phrase: _phrase, ...row }) => ({ ...row, replay: replay(row) })),
                 ok,
-              },
+              } satisfies JsonDocuments['check --upgrade-to'],
               null,
               2,
             )

@@ -24,12 +24,12 @@ import { readTextFile } from '../../node/io/files.ts';
 import { quoteArgument } from '../../node/io/replayLine.ts';
 import { proxiesWithoutOrigins } from '../../../sim/topology/proxies.ts';
 
-/** What a JSON report records about its own making, for later comparisons. */
+/** The inputs of a check, for later comparisons. */
 export interface CheckInputs {
   /** Identifies the simulated deployment, whatever its files are called. `null` if applications ran. */
   readonly fingerprint: string | null;
   readonly firstSeed: number;
-  /** The ids of the findings that were looked for to the end. */
+  /** The IDs of the findings whose search was completed. */
   readonly rules: readonly string[];
 }
 

@@ -14,6 +14,7 @@ import { FINDING_RULES, isAdvisory } from '../../check/findings/findingRules.ts'
 import { type Baseline, type CheckInputs, inputsOf } from './baselineFile.ts';
 import { type Comparison, compareChecks } from './compareChecks.ts';
 import type { Acceptance } from './configFields.ts';
+import type { GateResults } from '../output/jsonDocuments.ts';
 
 /** What decides the result, apart from the options of the check itself. */
 export interface GateRules {
@@ -167,7 +168,7 @@ const missingEvidence = (
 };
 
 /** The fields that the decision adds to the JSON report, or replaces in it. */
-export const gateJson = ({ findings }: DeploymentCheck, gate: Gate): object => ({
+export const gateJson = ({ findings }: DeploymentCheck, gate: Gate): GateResults => ({
   findings: findings.map((finding) => {
     const reason = gate.findings.find((one) => one.finding === finding)?.accepted ?? null;
     // `afterMends` is a released field. A problem that only a fix brings up is now in `mend.folded`.

@@ -21,6 +21,7 @@ import { replayLine } from '../../node/io/replayLine.ts';
 import { styleFor } from '../output/tables.ts';
 import { WorkerPool } from '../../node/io/workerPool.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 export interface CompareFlags {
   readonly runs?: string;
@@ -85,7 +86,7 @@ export const compareCommand = async (targets: readonly string[], flags: CompareF
   }).finally(() => bar.stop());
   if (flags.json === true) {
     const versions = Object.fromEntries(worlds.map(({ name, programs }) => [name, programs.versions]));
-    const documents = comparisons.map((comparison) => ({ ...comparison, network, versions }));
+    const documents = comparisons.map((comparison): JsonDocuments['compare'] => ({ ...comparison, network, versions }));
     process.stdout.write(`${JSON.stringify(documents.length === 1 ? documents[0] : documents, null, 2)}\n`);
   } else {
     const style = styleFor(process.stdout);

@@ -38,20 +38,20 @@ export interface Spread {
 export interface FigureRow {
   readonly name: string;
   readonly unit: 'ms' | '%';
-  /** By world; null: the figure did not come about in any run. */
+  /** The distribution in each environment, or `null` if no run measured the metric. */
   readonly spreads: Readonly<Record<string, Spread | null>>;
-  /** Of the medians, to the first world's. */
+  /** The difference between each environment's median and that of the first. */
   readonly differences: Readonly<Record<string, number>>;
-  /** Of the first world's runs, the share that is not above the other's median, in percent. */
+  /** The percentage of the first environment's runs that do not exceed each other environment's median. */
   readonly ranks: Readonly<Record<string, number>>;
-  /** Two medians that are nearer than this could not have been told apart by so many runs. */
+  /** The smallest difference between medians that this number of runs can detect. */
   readonly smallestShown: Readonly<Record<string, number>>;
   readonly differs: boolean;
 }
 
 export interface VerdictRow {
   readonly name: string;
-  /** By world: how often each verdict came. */
+  /** The number of runs with each verdict, by environment. */
   readonly counts: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly differs: boolean;
 }
@@ -59,19 +59,27 @@ export interface VerdictRow {
 type Margins = Required<Omit<Tolerance, 'slowMs'>>;
 
 export interface Comparison {
+  /** The name of the scenario. */
   readonly scenario: string;
+  /** The environments, such as `virtual` and `real`. The others are compared with the first. */
   readonly worlds: readonly string[];
+  /** How far medians may differ. */
   readonly tolerance: Margins;
+  /** One row for each invariant. */
   readonly verdicts: readonly VerdictRow[];
+  /** One row for each metric. */
   readonly figures: readonly FigureRow[];
   /** Only if the scenario sets `slowMs`. The durations in `figures` then leave out the slow runs. */
   readonly slowRuns?: SlowRuns;
+  /** The order of events for each role, by environment. */
   readonly orders: readonly { readonly part: string; readonly orders: Readonly<Record<string, readonly string[]>> }[];
+  /** The steps that an environment could not perform. */
   readonly notDone: readonly string[];
-  /** Why there was nothing to compare; null: there was. */
+  /** Why there was nothing to compare, or `null`. */
   readonly untested: string | null;
-  /** One line each; none: the worlds agree. */
+  /** One line for each difference. Empty if the environments agree. */
   readonly differences: readonly string[];
+  /** Whether the environments agree. */
   readonly ok: boolean;
 }
 

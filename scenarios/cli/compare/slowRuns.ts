@@ -14,9 +14,9 @@ export interface SlowCount {
 
 export interface SlowRuns {
   readonly aboveMs: number;
-  /** By world. */
+  /** The slow runs in each environment. */
   readonly counts: Readonly<Record<string, SlowCount>>;
-  /** Whether some world's share differs from that of the first. */
+  /** Whether the percentage of slow runs in some environment differs from that in the first. */
   readonly differs: boolean;
 }
 

@@ -24,26 +24,29 @@ import { unmodelledOf } from '../../../sim/outcome/unmodelled.ts';
 
 export interface FailedRow extends FailureClass, Detail {
   readonly seed: number;
-  /** Runs of the search that failed in this way, and the seeds of the first ones. */
+  /** The number of runs that failed in this way. `seeds` has the first of their seeds. */
   readonly runs: number;
   readonly seeds: readonly number[];
   /**
-   * The saved run, as small as it could be made; null with `--no-shrink`, or where it fails only with its own plan's
-   * expectations.
+   * The path of the shrunk run. `null` with `--no-shrink`, or if the failure depends on the expectations of its own
+   * plan.
    */
   readonly shrunk: string | null;
-  /** The saved run: the shrunk one, else as it was found. */
+  /** The path of the shrunk run, or else of the run as it was found. */
   readonly file: string;
+  /** The path of the generated test. */
   readonly test: string;
-  /** Entries of the plan in `file`, and of the plan that was found. */
+  /** The number of steps in the plan of `file`. */
   readonly entries: number;
+  /** The number of steps in the plan that was found. */
   readonly entriesFound: number;
   readonly processes: number;
   readonly clients: number;
   readonly shrinkRuns: number;
   readonly steps: readonly ShrinkStep[];
-  /** Why the entries of the shrunk plan matter. */
+  /** What the steps of the shrunk plan caused. */
   readonly consequences: readonly Consequence[];
+  /** The command that replays the failure. */
   readonly replay: string;
 }
 
@@ -53,7 +56,7 @@ export interface WorstRow {
   readonly unavailableMs: number;
   readonly entries: number;
   readonly signature: string;
-  /** Runs that shared the rarest thing that can be said of it. */
+  /** The number of runs that share this run's rarest feature. */
   readonly rarity: number;
   readonly replay: string;
 }
@@ -63,31 +66,43 @@ export type NotExercised =
   | { readonly kind: 'fault' | 'check' | 'sometimes'; readonly name: string };
 
 export interface ExploreReport {
+  /** The name of the scenario. */
   readonly scenario: string;
+  /** The number of runs. */
   readonly runs: number;
+  /** The number of rounds of the search. */
   readonly rounds: number;
+  /** Whether no run failed, and each `sometimes` assertion was true in some run. */
   readonly ok: boolean;
+  /** The number of failed runs. */
   readonly failedRuns: number;
   /** One for each way of failing, in the order in which they were found. */
   readonly failed: readonly FailedRow[];
+  /** The worst run for each objective. */
   readonly worst: Readonly<Record<Objective, WorstRow | null>>;
+  /** The coverage points, faults, invariants and `sometimes` assertions that no run reached. */
   readonly notExercised: readonly NotExercised[];
   /** Unmodelled server behaviour that any run depends on. Absent if there is none. */
   readonly unmodelled?: readonly string[];
-  /** Statements that had to be true in one of the runs, and in how many they were; missing where nobody made one. */
+  /** The `sometimes` assertions. Absent if there are none. */
   readonly sometimes?: readonly Pick<SometimesRow, 'name' | 'runs'>[];
-  /** Those for which it is not OK. */
+  /** The `sometimes` assertions that were true in no run. */
   readonly neverTrue?: readonly string[];
-  /** Violated checks that were forgiven, by reason. */
+  /** Violations that are expected unavailability, grouped by reason. */
   readonly excuses: readonly ExcuseGroup[];
+  /** The number of lost writes per run. */
   readonly lost: Distribution;
   readonly unavailableMs: Distribution;
   readonly failoverMs: Distribution;
+  /** The number of distinct run signatures. */
   readonly signatures: number;
+  /** The number of lost writes that no rule explains, in all runs. */
   readonly bugs: number;
+  /** The simulated time of all runs. */
   readonly virtualMs: number;
+  /** The number of simulated events in all runs. */
   readonly events: number;
-  /** With `--shard`: what `faultline merge` needs of it. */
+  /** With `--shard`: the input for `faultline merge`. */
   readonly shard?: ShardPart;
 }
 

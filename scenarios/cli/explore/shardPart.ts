@@ -23,15 +23,15 @@ import { flag } from '../../../sim/schema/parameters.ts';
 import { STATE, classLike } from '../../../sim/explore/campaignFile.ts';
 
 export interface ShardPart extends ShardHead {
-  /** What was searched, as it was named. */
+  /** The target of the search, as given on the command line. */
   readonly target: string;
   readonly own: readonly OwnCode[];
   readonly shrinks: boolean;
-  /** The scenario, as saved runs have it. */
+  /** The scenario, as a saved run. */
   readonly run: SavedRun;
-  /** Without what only the search itself needs. */
+  /** The state of the search, as far as `merge` needs it. */
   readonly state: CampaignState;
-  /** By group of failures. */
+  /** The shrunk run for each group of failures. */
   readonly shrunk: readonly (ShrunkFailure | null)[];
 }
 

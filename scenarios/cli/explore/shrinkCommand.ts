@@ -29,6 +29,7 @@ import { Outputs, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { ownModules } from '../../node/runner/ownModules.ts';
 import { type Runner, runnerFor } from '../../node/runner/runWith.ts';
 import { seconds, styleFor, table } from '../output/tables.ts';
+import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 export interface ShrinkFlags extends AppFlags {
   readonly seed?: string;
@@ -120,7 +121,11 @@ const parseKept = (text: string): ShrinkPart => {
 const stepText = ({ pass, runs, entries, processes, clients }: ShrinkStep): string =>
   say`run ${runs}: ${worded(undefined, pass)}: ${entries} {2|step|steps}, ${processes} {3|process|processes}, ${clients} {4|client|clients}`;
 
-const document = ({ steps, ...result }: Shrunk, files: FailureFiles, entriesFound: number) => ({
+const document = (
+  { steps, ...result }: Shrunk,
+  files: FailureFiles,
+  entriesFound: number,
+): Omit<JsonDocuments['shrink'], 'consequences'> => ({
   seed: result.seed,
   ...classIn(result),
   detail: result.detail,

@@ -17,52 +17,62 @@ import { figureText } from '../output/appFigures.ts';
 /** Most failed seeds that the text shows; the JSON document has them all. */
 const FAILED_SHOWN_MAX = 10;
 
-/** A figure over all runs that had it. */
+/** The distribution of a metric over the runs that measured it. */
 export interface FigureSpread extends Distribution {
   readonly runs: number;
-  /** Of the first run with the greatest value. */
+  /** The first seed with the greatest value. */
   readonly seed: number;
 }
 
 export interface ViolatedCheck {
   readonly check: string;
   readonly runs: number;
-  /** Of the first of them. */
+  /** The first seed that violates the invariant. */
   readonly seed: number;
 }
 
 export interface SometimesRow {
   readonly name: string;
-  /** In so many it was true. */
+  /** The number of runs in which it was true. */
   readonly runs: number;
-  /** Of the first of them; null: there is none. */
+  /** The first seed for which it was true, or `null`. */
   readonly seed: number | null;
 }
 
 export interface CampaignReport {
+  /** The name of the scenario. */
   readonly scenario: string;
+  /** The number of runs. */
   readonly runs: number;
+  /** Whether every run met its expectations, and each `sometimes` assertion was true in some run. */
   readonly ok: boolean;
+  /** The number of lost writes per run. */
   readonly lost: Distribution;
+  /** `unavailableMs` of the runs. This is not the downtime: see `figures`. */
   readonly unavailableMs: Distribution;
   /** The runs that lost acknowledged writes, and those whose `lost` or `downtimeMs` is only a lower bound. */
   readonly outcomes: Readonly<Record<'lostData' | Caveat, number>>;
+  /** The seeds of the failed runs. */
   readonly failed: readonly number[];
+  /** The distribution of each metric, by its name. */
   readonly figures: Readonly<Partial<Record<FigureName, FigureSpread>>>;
   /** The metrics of all applications together; null if some run did not measure one. Absent without applications. */
   readonly apps?: Readonly<Record<string, FigureSpread | null>>;
-  /** The most often violated first, whether that was expected or not. */
+  /** The violated invariants, most frequent first, including expected violations. */
   readonly violated: readonly ViolatedCheck[];
-  /** Statements that had to be true in one of the runs; missing where nobody made one. */
+  /** The `sometimes` assertions. Absent if there are none. */
   readonly sometimes?: readonly SometimesRow[];
-  /** Those for which it is not OK. */
+  /** The `sometimes` assertions that were true in no run. */
   readonly neverTrue?: readonly string[];
+  /** The number of lost writes that no rule explains, in all runs. */
   readonly bugs: number;
-  /** Violated checks that were forgiven, by reason. */
+  /** Violations that are expected unavailability, grouped by reason. */
   readonly excuses: readonly ExcuseGroup[];
+  /** The simulated time of all runs. */
   readonly virtualMs: number;
+  /** The real time that the campaign took. */
   readonly wallMs: number;
-  /** With `--shard`: what `faultline merge` needs of it. */
+  /** With `--shard`: the input for `faultline merge`. */
   readonly shard?: RunsPart;
 }
 

@@ -20,6 +20,7 @@ import { NOTHING_OWN, ownModules } from '../../node/runner/ownModules.ts';
 import { placedMessage } from '../../node/app/js/ownErrors.ts';
 import { type Outcome, runOnce } from './runCommand.ts';
 import { runnerFor } from '../../node/runner/runWith.ts';
+import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 export const replayCommand = async (
   path: string,
@@ -43,7 +44,13 @@ export const replayCommand = async (
   const other = hashAsSaved || saved.traceHash === '' ? null : await whyOtherEvents(input, saved, report);
   const broken = other?.isFailure === true ? { ok: false, failures: [...report.failures, String(other.text)] } : {};
   if (flags.json === true)
-    print(JSON.stringify({ ...report, ...broken, replayed: { hashAsSaved, failsAsSaved } }, null, 2));
+    print(
+      JSON.stringify(
+        { ...report, ...broken, replayed: { hashAsSaved, failsAsSaved } } satisfies RunReport & JsonDocuments['replay'],
+        null,
+        2,
+      ),
+    );
   else {
     if (other !== null) print(worded(other.text));
     if (failure !== undefined && failsAsSaved !== null) print(failureLine(failure, failures));

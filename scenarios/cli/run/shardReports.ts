@@ -18,7 +18,7 @@ export interface ShardHead extends Shard {
   /** The first seed, and the runs of all shards together. */
   readonly seed: number;
   readonly seeds: number;
-  /** A hash of whatever else is the same for all shards. */
+  /** A hash of the other settings that all shards must share. */
   readonly search: string;
 }
 

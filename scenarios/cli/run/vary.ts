@@ -22,6 +22,7 @@ import { holdsSecret } from '../../node/app/js/appSecrets.ts';
 import { appWorkloads } from '../../node/app/js/appWorkload.ts';
 import { figureRows, sideBySide } from '../output/appFigures.ts';
 import { APP_FIGURES, type AppFigure, type Column, UNKNOWN, sum, together } from '../../../sim/outcome/appFigures.ts';
+import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 export interface Variation {
   readonly name: string;
@@ -33,7 +34,7 @@ export interface Variation {
 /** Over all instances and seeds; times are medians over the seeds of the worst instance. */
 export interface VariedRow {
   readonly value: string;
-  /** By the keys of `APP_FIGURES`, those that there are. The next six are as old as this command, and stay. */
+  /** The applications' metrics, by name. */
   readonly figures: Readonly<Record<string, number>>;
   readonly commands: number;
   readonly answered: number;
@@ -41,12 +42,12 @@ export interface VariedRow {
   readonly unanswered: number;
   readonly sentAgain: number;
   readonly outageMs: number;
-  /** Of the runs themselves, by the names in `sim/outcome/figures.ts`, where versions are compared. */
+  /** When versions are compared: the metrics of the runs, by name. */
   readonly run?: Readonly<Record<string, number>>;
-  /** Where versions are compared: what this version ignores of the deployment, and what is not modelled of it. */
+  /** When versions are compared: the settings that this version ignores. */
   readonly warnings?: readonly string[];
   readonly unmodelled?: readonly string[];
-  /** Runs that were not as the scenario expects. */
+  /** The number of runs that did not meet the scenario's expectations. */
   readonly failedRuns: number;
   /** The last line that each instance printed in the first run. */
   readonly said: readonly string[];
@@ -229,7 +230,12 @@ export const varyInputs = async (
       );
     const bar = progressBar(variation.values.length * list.length, quiet, 'runs');
     const rows = await vary(input, variation, list, bar).finally(() => bar.stop());
-    documents.push({ scenario: input.scenario.name, varied: variation.name, seeds: list, rows });
+    documents.push({
+      scenario: input.scenario.name,
+      varied: variation.name,
+      seeds: list,
+      rows,
+    } satisfies JsonDocuments['run --vary']);
     if (!json)
       process.stdout.write(
         `${variedText(styleFor(process.stdout), input.scenario.name, variation, rows, list.length)}\n`,

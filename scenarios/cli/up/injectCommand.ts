@@ -12,6 +12,7 @@ import { AWAITED } from '../../node/live/waits.ts';
 import { durationMsOf } from '../options/options.ts';
 import { seconds } from '../output/tables.ts';
 import { registered } from './registry.ts';
+import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 export interface InjectFlags {
   readonly url?: string;
@@ -121,7 +122,10 @@ export const injectCommand = async (kind: string, words: readonly string[], flag
           ? say`the deployment is healthy`
           : `${seconds(waited.event.atMs)}  ${worded(waited.event.phrase)}`,
       );
-    if (json) process.stdout.write(`${JSON.stringify({ ...injected, ...waited }, null, 2)}\n`);
+    if (json)
+      process.stdout.write(
+        `${JSON.stringify({ ...injected, ...waited } satisfies JsonDocuments['inject'], null, 2)}\n`,
+      );
     return refused === true ? 1 : 0;
   } catch (error) {
     if (!(error instanceof Unfulfilled)) throw error;

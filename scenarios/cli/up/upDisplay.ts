@@ -9,6 +9,7 @@ import type { LiveResult } from '../../node/live/liveResults.ts';
 import { runReportText } from '../output/runReport.ts';
 import { type Style, grouped, indent, seconds, styleFor, table, wrap } from '../output/tables.ts';
 import type { UpFlags } from './upFlags.ts';
+import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 export interface Display {
   /** Whether standard output is for JSON alone. */
@@ -24,6 +25,7 @@ const REDRAW_MS = 250;
 const MAIN_EVENTS: readonly LiveEvent['type'][] = ['fault', 'failover', 'aborted', 'untracked'];
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
+const printJson = (line: JsonDocuments['up']): void => print(JSON.stringify(line));
 
 export const displayFor = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean): Display =>
   flags.json === true ? jsonDisplay(live) : textDisplay(live, flags, hasCommand);
@@ -32,12 +34,12 @@ export const displayFor = (live: LiveDeployment, flags: UpFlags, hasCommand: boo
 const jsonDisplay = (live: LiveDeployment): Display => ({
   ownsStdout: true,
   begin: () => {
-    print(JSON.stringify({ ready: { url: live.url, env: live.env, ...live.state() } }));
-    live.onEvent = (event) => print(JSON.stringify({ event }));
+    printJson({ ready: { url: live.url, env: live.env, ...live.state() } });
+    live.onEvent = (event) => printJson({ event });
   },
   end: () => undefined,
   result: ({ ok, usedRuns, requirement, report }, status) =>
-    print(JSON.stringify({ result: { ok, commandStatus: status, usedRuns, requirement, report } })),
+    printJson({ result: { ok, commandStatus: status, usedRuns, requirement, report } }),
 });
 
 const textDisplay = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean): Display => {

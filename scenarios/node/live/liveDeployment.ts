@@ -34,7 +34,7 @@ import { warmRun } from './warmRun.ts';
 import { SKIPPED, WAIT_OPTIONS } from './routes.ts';
 import { checkArgument, checkOptions } from '../../authoring/checkOptions.ts';
 
-/** An outside client's way to the deployment. */
+/** How an outside client reaches the deployment. */
 export interface ClientAccess {
   readonly name: string;
   /** The variables that locate Redis, such as `REDIS_SENTINELS`. A password is a placeholder that the servers accept. */
@@ -43,6 +43,7 @@ export interface ClientAccess {
   readonly addresses: Readonly<Record<string, string>>;
 }
 
+/** The current servers, faults and outside clients of a live deployment. */
 export interface DeploymentState extends LiveState {
   readonly clients: readonly ClientAccess[];
   /** The `id` of the latest event. */

@@ -6,6 +6,7 @@ import { type RunEvidence, evidenceOf, judgeRuns, parseRunRequirements } from '.
 import { type SavedRun, saveRun } from '../../index.ts';
 import type { UpOptions } from './upOptions.ts';
 
+/** What the `stop` method of `LiveDeployment` returns. */
 export interface LiveResult {
   /** Whether a client connected, and the requirement, if any, is met. */
   readonly ok: boolean;

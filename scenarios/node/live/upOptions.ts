@@ -2,8 +2,9 @@
 import type { OmissionName } from '../../../sim/index.ts';
 import type { TlsFiles } from './serverTls.ts';
 
+/** Options for `up`. */
 export interface UpOptions {
-  /** Default: 1. Runs still differ, because real clients never send at the same microseconds. */
+  /** The seed of the simulation. Default: 1. Runs still differ, because the timing of real clients varies. */
   readonly seed?: number;
   /**
    * The outside clients, each as `NAME` or `NAME@ZONE`. Each gets its own ports and can be named in a partition.
@@ -14,9 +15,9 @@ export interface UpOptions {
   readonly port?: number;
   /** Required if the deployment uses TLS. */
   readonly tls?: TlsFiles;
-  /** Limits that `stop` judges, such as `lost<=0%,rto<=10s`. They apply to the runs before each reset too. */
+  /** Requirements that `stop` evaluates, such as `lost<=0%,rto<=10s`. They also apply to the runs before each reset. */
   readonly require?: string;
-  /** Parts that are not modelled, and that do not keep `require` from being met. */
+  /** Unmodelled parts of the deployment to accept, so that they do not cause `require` to fail. */
   readonly accept?: readonly OmissionName[];
   /** The memory for the recording and the write ledger. Beyond it, clients are served without them. Default: 256 MiB. */
   readonly recordingBytesMax?: number;

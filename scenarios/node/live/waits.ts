@@ -12,6 +12,7 @@ export type WaitedFor = LiveEventType | 'healthy';
 
 export const AWAITED: readonly string[] = [...Object.keys(LIVE_EVENTS), 'healthy'];
 
+/** Options for the `wait` method of `LiveDeployment`. */
 export interface WaitOptions {
   /** Only events about this server count. */
   readonly node?: string;
@@ -20,7 +21,7 @@ export interface WaitOptions {
    * returned, so it does not matter whether the event comes before or after the call.
    */
   readonly after?: number;
-  /** In real time. Default: 60 s. */
+  /** The timeout, in real time. Default: 60 s. */
   readonly timeoutMs?: number;
 }
 

@@ -7,12 +7,12 @@ import { PER_CENT } from '../../../engine/core/units.ts';
 export interface Figures {
   readonly acknowledged: number;
   readonly lost: number;
-  /** Lost of those acknowledged, in percent. */
+  /** The percentage of acknowledged writes that were lost. */
   readonly lostPercent: number;
   readonly unavailableMs: number;
-  /** From the first strike of the plan to the first word of another primary; null: nobody said one. */
+  /** The time from the first fault until a new primary was announced, or `null` if none was. */
   readonly failoverMs: number | null;
-  /** Names of the events of each node, in the order of their first time after the first strike. */
+  /** The events of each node after the first fault, in order of first occurrence. */
   readonly orders: Readonly<Record<string, readonly string[]>>;
 }
 

@@ -15,7 +15,7 @@ import { type AppSpec, instanceNames } from '../app/appSpec.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
 import { LivingProcess, type ProcessPlace } from './livingProcess.ts';
 
-/** What is known of it: how it did with Redis only it can say itself. */
+/** An application in a real run. Only its starts and its output are observed. */
 export interface RealAppReport {
   readonly name: string;
   readonly starts: number;

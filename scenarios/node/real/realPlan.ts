@@ -17,7 +17,7 @@ const LOOK_MS = 40;
 /** The kind of pattern that waits for a step of a redis-cli. */
 const STEP = 'note.step';
 
-/** An entry that this world could not do. */
+/** A step that could not be performed on real processes. */
 export interface UndoneEntry {
   readonly entry: PlanEntry;
   readonly reason: string;

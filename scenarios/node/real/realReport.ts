@@ -40,20 +40,20 @@ import type { NetworkKind, WorldNetwork } from './net/worldNetwork.ts';
 export interface RealReport extends RunReport {
   readonly world: 'real';
   readonly versions: Programs['versions'];
-  /** What joined the machines. */
+  /** How the machines were connected. */
   readonly network: NetworkKind;
-  /** In what that is no network of machines. */
+  /** How that differs from a network of real machines. */
   readonly limits: readonly string[];
-  /** Entries of the plan that this world could not do, and why. */
+  /** The steps of the plan that could not be performed on real processes, and why. */
   readonly notDone: readonly UndoneEntry[];
-  /** What is known of disks after a power loss. */
+  /** What the disks keep after a power loss. */
   readonly disks: string;
   readonly figures: Figures;
-  /** Longest time for which a busy machine kept the run's switch and clients from working. */
+  /** The longest time for which machine load stalled the run's network switch and clients. */
   readonly stallMs: number;
-  /** What each check had to see, by its name. */
+  /** What each invariant must be able to observe, by its name. */
   readonly needs: ReturnType<typeof needsOf>;
-  /** What applications printed. */
+  /** The output of the applications. */
   readonly applications?: readonly RealAppReport[];
   /** The directory in which the servers' logs were kept. */
   readonly logs?: string;

@@ -9,8 +9,8 @@ const medians = ({ spreads, unit }: FigureRow, world: string): string => {
 const runsOf = ({ figures }: Comparison, world: string): number =>
   Math.max(0, ...figures.map(({ spreads }) => spreads[world]?.runs ?? 0));
 
-/** Worlds without a run say nothing. */
-const isMeasured = (comparison: Comparison): boolean =>
+/** Whether every environment has a run. */
+export const isMeasured = (comparison: Comparison): boolean =>
   comparison.worlds.every((world) => runsOf(comparison, world) > 0);
 
 /** What differs, where every world was measured. */

@@ -1,5 +1,6 @@
 /** Limits that apply to generated plans for every seed. All times are in simulated ms. */
 
+/** The limits of generated plans. Times are in simulated ms. */
 export const CHAOS_BOUNDS = {
   /** The largest `entriesMax` that a scenario may set. */
   entriesMax: 64,

@@ -16,11 +16,13 @@ import { notFound } from './modules/loadProblems.ts';
 import { isCommonJs, needsCompiling, resolveCommonJs } from './modules/moduleKind.ts';
 import { readStandIns } from './readStandIns.ts';
 
+/** How an application runs in the simulation. */
 export interface AppOptions {
   /** The application name. Default: the file name without its extension. */
   readonly name?: string;
   /** Number of instances. Default: 1. */
   readonly instances?: number;
+  /** Environment variables. They override those that locate Redis, such as `REDIS_SENTINELS`. */
   readonly env?: Readonly<Record<string, string>>;
   /** The zone to run in. Default: `zone-a`. */
   readonly zone?: string;

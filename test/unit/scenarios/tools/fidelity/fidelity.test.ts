@@ -102,10 +102,15 @@ describe('docs/fidelity.md', () => {
       finished({ run: null, details: { failed: 'n1 was ended by SIGBUS' } }),
     ];
     const text = fidelityPage([compare([4000, 4100], [5000, 6000])], [], runs, '0.1.0');
-    expect(text).toContain('- real: Redis server v=7.0.15');
-    expect(text).toContain('Runs: 1 counted. 1 were repeated');
-    expect(text).toContain('1 produced no result (`x/y`: n1 was ended by SIGBUS)');
-    expect(text).toContain('- failover: median virtual 4050 ms, real 5500 ms');
+    expect(text).toContain('Faultline 0.1.0; Redis 7.0.15.');
+    expect(text).toContain('Runs on real processes: 1. Another 2 are excluded');
+    expect(text).toMatch(
+      /\*\*0 of 1\*\* measured rows.*\| redis-7.0 \| failover: median virtual 4050 ms, real 5500 ms.*## Method/s,
+    );
+    const [same, unmeasured] = [compare([4000], [4100]), compare([4000], [])];
+    const mixed = fidelityPage([same], [['valkey-9', [same, compare([4000], [6000]), unmeasured]]], runs, '0.1.0');
+    expect(mixed).toContain('**2 of 3** measured rows');
+    expect(mixed).toContain('| [valkey-9](#valkey-9) | 1 | 1 | 1 |');
     expect(fidelityPage([compare([4000], [4100])], [], runs, '0.1.0')).toContain('No row differs.');
   });
 

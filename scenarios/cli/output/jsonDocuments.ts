@@ -1,0 +1,221 @@
+/** What each command prints with `--json`. `docs/json.md` is generated from these types and their comments. */
+import type { CheckRow as InvariantRow } from '../../../sim/check/checkRows.ts';
+import type { Consequence } from '../../../sim/explore/consequences.ts';
+import type { FailureClass } from '../../../sim/explore/failureClass.ts';
+import type { Shrunk } from '../../../sim/explore/shrink.ts';
+import type { Parameter } from '../../../sim/schema/parameters.ts';
+import type { TargetRow } from '../../../sim/fault/targetRows.ts';
+import type { LiveEvent, RunReport, Scenario, Statement, StrikeReport } from '../../../sim/index.ts';
+import type { SavedRun } from '../../authoring/savedRun.ts';
+import type { ClaimResult } from '../../catalog/claims/claim.ts';
+import type { ClusterRow } from '../../catalog/quorum/clusterTable.ts';
+import type { QuorumReport } from '../../catalog/quorum/table.ts';
+import type { Finding, FindingSeverity, Rollout } from '../../check/findings/finding.ts';
+import type { Judgement } from '../../check/requirements.ts';
+import type { CheckReport, CheckRow } from '../../check/table.ts';
+import type { UpgradeRow } from '../../check/upgrade.ts';
+import type { DeploymentState } from '../../node/live/liveDeployment.ts';
+import type { LiveResult } from '../../node/live/liveResults.ts';
+import type { NetworkKind } from '../../node/real/net/worldNetwork.ts';
+import type { RealReport } from '../../node/real/realReport.ts';
+import type { CheckInputs } from '../ci/baselineFile.ts';
+import type { Comparison as BaselineComparison } from '../ci/compareChecks.ts';
+import type { Comparison } from '../compare/comparison.ts';
+import type { ExploreReport } from '../explore/exploreReport.ts';
+import type { CampaignReport } from '../run/campaignReport.ts';
+import type { VariedRow } from '../run/vary.ts';
+
+interface Replayable {
+  /** The command that shows this run in full. */
+  readonly replay: string;
+}
+
+/** The fields of `check` that do not depend on the gate. */
+export interface CheckResults extends Omit<CheckReport, 'faults'> {
+  /** The summary, as English sentences. */
+  readonly gist: readonly string[];
+  /** One row for each fault. */
+  readonly faults: readonly (CheckRow & Replayable)[];
+  /** The result of `--require`, or `null` without it. */
+  readonly required: Judgement | null;
+  /** With `--fix`, if a fix can be applied safely. */
+  readonly fixed?: {
+    /** The results for the fixed files. */
+    readonly report: CheckReport;
+    /** The paths of the fixed copies. */
+    readonly written: readonly string[];
+    /** The path of the patch, or `null` if none was written. */
+    readonly patch: string | null;
+    /** The IDs of the findings that are fixed. */
+    readonly included: readonly string[];
+    /** How to apply the fixes together. */
+    readonly rollout: Rollout;
+  };
+}
+
+/** The fields of `check` that the gate decides. */
+export interface GateResults {
+  /** The problems in the configuration, most severe first. [findings.md](findings.md) lists their IDs. */
+  readonly findings: readonly (Omit<Finding, 'afterMends'> & {
+    /** Always `false`; kept for readers of earlier reports. */
+    readonly afterMends: boolean;
+    /** Set if `faultline.yaml` accepts the finding. */
+    readonly accepted?: { readonly reason: string };
+  })[];
+  /** What was checked, for use as a later baseline. */
+  readonly inputs: CheckInputs;
+  /** The comparison with `--baseline`. */
+  readonly baseline?: BaselineComparison;
+  /** Why the check passed or failed. */
+  readonly gate: {
+    /** The lowest severity that fails the check, or `null` if findings do not. */
+    readonly failOn: FindingSeverity | null;
+    /** The IDs of the findings that fail the check. */
+    readonly failingFindings: readonly string[];
+    /** The accepted IDs that match no finding. */
+    readonly unusedAcceptances: readonly string[];
+    /** Why the check failed. */
+    readonly reasons: readonly Statement[];
+  };
+  /** Whether the check passed. It matches the exit status. */
+  readonly ok: boolean;
+}
+
+/** By the command line that prints the document. */
+export interface JsonDocuments {
+  /** The report of one run. The library calls it `RunReport`. */
+  readonly run: RunReport;
+  /** Distributions over all seeds. */
+  readonly 'run --seeds': CampaignReport;
+  /** The same seeds with each value of a setting. */
+  readonly 'run --vary': {
+    /** The name of the scenario. */
+    readonly scenario: string;
+    /** The name of the setting. */
+    readonly varied: string;
+    /** The seeds that each value was run with. */
+    readonly seeds: readonly number[];
+    /** One row for each value. */
+    readonly rows: readonly VariedRow[];
+  };
+  /** The fields of [`run`](#run), measured on real processes, and more. */
+  readonly 'run --world real': Omit<RealReport, keyof RunReport>;
+  /**
+   * The fields of [`run`](#run), and `replayed`. A run that ends in the error for which it was saved has only
+   * `scenario`, `seed`, `ok`, `failures` and `replayed`.
+   */
+  readonly replay: {
+    /** The comparison with the saved run. */
+    readonly replayed: {
+      /** Whether the trace hash is the saved one. */
+      readonly hashAsSaved: boolean;
+      /** Whether the saved failure occurred again; `null` if none was saved, or if its custom code was not loaded. */
+      readonly failsAsSaved: boolean | null;
+    };
+  };
+  /** The result of a search. */
+  readonly explore: ExploreReport;
+  /** The smallest run found that fails in the same way. */
+  readonly shrink: FailureClass &
+    Pick<Shrunk, 'seed' | 'detail' | 'runs' | 'steps' | 'traceHash' | 'scenario'> & {
+      /** The path of the saved run. */
+      readonly shrunk: string;
+      /** The path of the generated test. */
+      readonly test: string;
+      /** The number of steps in the shrunk plan. */
+      readonly entries: number;
+      /** The number of steps in the original plan. */
+      readonly entriesFound: number;
+      /** The command that replays the shrunk run. */
+      readonly replay: string;
+      /** What the steps of the plan caused. */
+      readonly consequences: readonly Consequence[];
+    };
+  /** The document of `explore` or of `run --seeds`, whichever wrote the shards. */
+  readonly merge: ExploreReport | CampaignReport;
+  /** The result of every fault, the findings, and the decision of the gate. */
+  readonly check: CheckResults & GateResults;
+  /** The result of each step of an upgrade. */
+  readonly 'check --upgrade-to': {
+    /** The name of the deployment. */
+    readonly topology: string;
+    /** The target version. */
+    readonly to: string;
+    /** The number of seeds for each row. */
+    readonly seeds: number;
+    /** The summary, as English sentences. */
+    readonly gist: readonly string[];
+    /** One row for each simulated course of the upgrade. */
+    readonly steps: readonly (Omit<UpgradeRow, 'phrase'> & Replayable)[];
+    /** Whether no row has a problem. */
+    readonly ok: boolean;
+  };
+  /** The simulation compared with real servers. */
+  readonly compare: Comparison & {
+    /** How the real processes were connected. */
+    readonly network: NetworkKind;
+    /** For each environment with real processes, the versions that its binaries report. */
+    readonly versions: Readonly<Record<string, { readonly server: string; readonly sentinel: string }>>;
+  };
+  /** The Sentinel and Cluster availability tables. */
+  readonly quorum: QuorumReport & {
+    /** One row for each Cluster case. */
+    readonly cluster: readonly ClusterRow[];
+  };
+  /** One element for each claim. */
+  readonly claims: readonly Omit<ClaimResult, 'phrases'>[];
+  /** One element for each built-in scenario. */
+  readonly list: readonly (Pick<Scenario, 'name' | 'teaches' | 'durationMs' | 'settlingMs'> & {
+    /** For an incident: the addresses of its public reports. */
+    readonly reports?: readonly string[];
+  })[];
+  /** One element for each fault or action. */
+  readonly 'list --faults': readonly {
+    /** The value of `do` in a plan. */
+    readonly name: string;
+    /** What it does. */
+    readonly says: string;
+    readonly kind: 'fault' | 'action';
+    /** Whether a step must name a target. */
+    readonly needsTarget: boolean;
+    /** Whether `forMs` sets how long it lasts. */
+    readonly takesForMs: boolean;
+    /** Whether the `heal` action ends it. */
+    readonly isHealed: boolean;
+    /** The fields of `with`. */
+    readonly parameters: readonly (Parameter & {
+      readonly name: string;
+      /** Whether it is required. */
+      readonly isNeeded: boolean;
+    })[];
+  }[];
+  /** One element for each role that a plan can target. */
+  readonly 'list --targets': readonly TargetRow[];
+  /** One element for each invariant. */
+  readonly 'list --checks': readonly InvariantRow[];
+  /** One document per line: `ready` first, then each `event`, and `result` last. */
+  readonly up:
+    | {
+        /** The deployment accepts connections. */
+        readonly ready: DeploymentState & {
+          /** The control address, including its token. */
+          readonly url: string;
+          /** The environment variables for a client. */
+          readonly env: Readonly<Record<string, string>>;
+        };
+      }
+    | { readonly event: LiveEvent }
+    | {
+        readonly result: Pick<LiveResult, 'ok' | 'usedRuns' | 'requirement' | 'report'> & {
+          /** The exit status of the command, or 0 without one. */
+          readonly commandStatus: number;
+        };
+      };
+  /** The injected step. */
+  readonly inject: StrikeReport & {
+    /** With `--wait`: the awaited event, or `null` for `healthy`. */
+    readonly event?: LiveEvent | null;
+  };
+  /** The file that `--save`, `explore` and `shrink` write, and that `replay` reads. */
+  readonly 'Saved run': SavedRun;
+}

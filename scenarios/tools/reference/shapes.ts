@@ -1,0 +1,222 @@
+/** Evaluates declared types far enough to list their fields: `extends`, `Pick`, `Omit`, intersections and lookups. */
+import type { ESTree } from 'rolldown/utils';
+import { type Declaration, type Module, nameOf } from './declarations.ts';
+
+export type Shape =
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'named'; readonly declaration: Declaration; readonly typeArguments: readonly Shape[] }
+  | { readonly kind: 'list' | 'record'; readonly of: Shape }
+  | { readonly kind: 'union' | 'tuple'; readonly parts: readonly Shape[] }
+  | { readonly kind: 'object'; readonly fields: readonly Field[] };
+
+export interface Field {
+  readonly name: string;
+  readonly isOptional: boolean;
+  readonly comment: string;
+  /** The type as written. For a method: its parameters and result. */
+  readonly written: string;
+  readonly isMethod: boolean;
+  /** Lazy, because types can be recursive. */
+  readonly shape: () => Shape;
+}
+
+const UNKNOWN: Shape = { kind: 'text', text: 'unknown' };
+
+const union = (parts: readonly Shape[]): Shape => {
+  const flat = parts.flatMap((part) => (part.kind === 'union' ? part.parts : [part]));
+  return flat.length === 1 ? (flat[0] ?? UNKNOWN) : { kind: 'union', parts: flat };
+};
+
+/** Later fields replace earlier ones of the same name, and keep their comment if they have none. */
+const object = (fields: readonly Field[]): Shape => {
+  const byName = new Map<string, Field>();
+  for (const field of fields)
+    byName.set(field.name, { ...field, comment: field.comment || (byName.get(field.name)?.comment ?? '') });
+  return { kind: 'object', fields: [...byName.values()] };
+};
+
+/** Replaces type parameters, by their names. */
+const substituted = (shape: Shape, values: ReadonlyMap<string, Shape | undefined>): Shape => {
+  const inner = (part: Shape): Shape => substituted(part, values);
+  if (shape.kind === 'text') return values.get(shape.text) ?? shape;
+  if (shape.kind === 'named') return { ...shape, typeArguments: shape.typeArguments.map(inner) };
+  if (shape.kind === 'object')
+    return object(shape.fields.map((field) => ({ ...field, shape: () => inner(field.shape()) })));
+  return 'of' in shape ? { ...shape, of: inner(shape.of) } : { ...shape, parts: shape.parts.map(inner) };
+};
+
+/** The members of a union, with names replaced by what they stand for. */
+export const alternativesOf = (shape: Shape): readonly Shape[] => {
+  if (shape.kind === 'named') {
+    const { node } = shape.declaration;
+    const parameters = ('typeParameters' in node ? node.typeParameters?.params : undefined) ?? [];
+    const values = new Map(parameters.map(({ name }, index) => [name.name, shape.typeArguments[index]]));
+    return alternativesOf(substituted(definitionOf(shape.declaration), values));
+  }
+  return shape.kind === 'union' ? shape.parts.flatMap(alternativesOf) : [shape];
+};
+
+/** For a union, the fields of all its members. */
+export const fieldsOf = (shape: Shape): readonly Field[] =>
+  alternativesOf(shape).flatMap((one) => (one.kind === 'object' ? one.fields : []));
+
+const keysIn = (shape: Shape): readonly string[] =>
+  alternativesOf(shape).flatMap((one) => (one.kind === 'text' ? (/^'(.*)'$/.exec(one.text)?.slice(1) ?? []) : []));
+
+/** With known keys, it is an object. */
+const record = (keys: Shape, of: Shape, isOptional: boolean): Shape =>
+  keysIn(keys).length < alternativesOf(keys).length
+    ? { kind: 'record', of }
+    : object(
+        keysIn(keys).map((name) => ({ name, isOptional, comment: '', written: '', isMethod: false, shape: () => of })),
+      );
+
+const membersOf = (members: readonly (ESTree.TSSignature | ESTree.ClassElement)[], module: Module): readonly Field[] =>
+  members.flatMap((member): readonly Field[] => {
+    if (!('key' in member) || nameOf(member.key) === '') return [];
+    if ('accessibility' in member && (member.accessibility ?? 'public') !== 'public') return [];
+    if (module.textOf(member).endsWith('?: never')) return [];
+    if (('kind' in member && member.kind === 'set') || ('static' in member && member.static)) return [];
+    const getter = member.type === 'MethodDefinition' && member.kind === 'get' ? member.value.returnType : null;
+    const type = ('typeAnnotation' in member ? member.typeAnnotation : getter)?.typeAnnotation;
+    const rest = module.textOf({ start: member.key.end, end: member.end }).replace(/^\?/, '');
+    return [
+      {
+        name: nameOf(member.key),
+        isOptional: member.optional === true,
+        comment: module.commentOf(member),
+        written: type === undefined ? rest.replace(/^ = /, '') : module.textOf(type),
+        isMethod: type === undefined && /^[(<]/.test(rest),
+        shape: () => (type === undefined ? UNKNOWN : shapeOf(type, module)),
+      },
+    ];
+  });
+
+/** What a name stands for. For a constant, its type. */
+export const definitionOf = ({ node, module }: Declaration): Shape => {
+  switch (node.type) {
+    case 'TSTypeAliasDeclaration':
+      return shapeOf(node.typeAnnotation, module);
+    case 'TSInterfaceDeclaration':
+      return object([
+        ...node.extends.flatMap((base) => fieldsOf(reference(base, nameOf(base.expression), module))),
+        ...membersOf(node.body.body, module),
+      ]);
+    case 'ClassDeclaration':
+      return object(membersOf(node.body.body, module));
+    case 'VariableDeclarator': {
+      const type = typeOfConstant(node);
+      return type === undefined ? UNKNOWN : shapeOf(type, module);
+    }
+    default:
+      return UNKNOWN;
+  }
+};
+
+export const typeOfConstant = ({ id }: ESTree.VariableDeclarator): ESTree.TSType | undefined =>
+  (id as { readonly typeAnnotation?: ESTree.TSTypeAnnotation | null }).typeAnnotation?.typeAnnotation;
+
+const reference = (node: ESTree.TSTypeReference | ESTree.TSInterfaceHeritage, name: string, module: Module): Shape => {
+  const declaration = module.find(name);
+  const typeArguments = node.typeArguments?.params.map((one) => shapeOf(one, module)) ?? [];
+  if (declaration !== undefined) return { kind: 'named', declaration, typeArguments };
+  const [first = UNKNOWN, second = UNKNOWN] = typeArguments;
+  const changed = (change: (fields: readonly Field[]) => readonly Field[]): Shape =>
+    union(alternativesOf(first).map((one) => object(change(fieldsOf(one)))));
+  switch (name) {
+    case 'Readonly':
+      return first;
+    case 'NonNullable':
+      return first.kind === 'union'
+        ? union(first.parts.filter((one) => one.kind !== 'text' || !/^(?:null|undefined)$/.test(one.text)))
+        : first;
+    case 'Exclude':
+    case 'Extract':
+      return keysIn(first).length === 0
+        ? first
+        : union(
+            alternativesOf(first).filter(
+              (one) => keysIn(one).some((key) => keysIn(second).includes(key)) === (name === 'Extract'),
+            ),
+          );
+    case 'Record':
+      return record(first, second, false);
+    case 'Partial':
+    case 'Required':
+      return first.kind === 'record'
+        ? first
+        : changed((fields) => fields.map((field) => ({ ...field, isOptional: name === 'Partial' })));
+    case 'Pick':
+    case 'Omit':
+      return changed((fields) => fields.filter((field) => keysIn(second).includes(field.name) === (name === 'Pick')));
+    default:
+      return { kind: 'text', text: module.textOf(node) };
+  }
+};
+
+/** `Type['field']` or `Type[number]`. */
+const lookUp = (container: Shape, index: Shape): readonly Shape[] =>
+  alternativesOf(container).flatMap((one) => {
+    if (one.kind === 'list' || one.kind === 'record') return [one.of];
+    if (one.kind === 'tuple') return one.parts;
+    return fieldsOf(one).flatMap(({ name, shape }) => (keysIn(index).includes(name) ? [shape()] : []));
+  });
+
+/** Distributes over unions: `A & (B | C)` is `A & B | A & C`. */
+const intersection = (left: Shape, right: Shape): Shape =>
+  union(
+    alternativesOf(left).flatMap((one) =>
+      alternativesOf(right).map((other) =>
+        one.kind === 'object' && other.kind === 'object' ? object([...one.fields, ...other.fields]) : one,
+      ),
+    ),
+  );
+
+/** A type that cannot be evaluated stays as it is written. */
+export const shapeOf = (node: ESTree.Node, module: Module): Shape => {
+  const inner = (other: ESTree.Node): Shape => shapeOf(other, module);
+  const written: Shape = { kind: 'text', text: module.textOf(node) };
+  const anyOf = (parts: readonly Shape[]): Shape => (parts.length === 0 ? written : union(parts));
+  switch (node.type) {
+    case 'TSTypeLiteral': {
+      const index = node.members.find((member) => member.type === 'TSIndexSignature');
+      return index === undefined
+        ? object(membersOf(node.members, module))
+        : { kind: 'record', of: inner(index.typeAnnotation.typeAnnotation) };
+    }
+    case 'TSMappedType':
+      return record(
+        inner(node.constraint),
+        node.typeAnnotation === null ? UNKNOWN : inner(node.typeAnnotation),
+        Boolean(node.optional),
+      );
+    case 'TSArrayType':
+      return { kind: 'list', of: inner(node.elementType) };
+    case 'TSTupleType':
+      return { kind: 'tuple', parts: node.elementTypes.map(inner) };
+    case 'TSNamedTupleMember':
+      return inner(node.elementType);
+    case 'TSRestType':
+    case 'TSParenthesizedType':
+      return inner(node.typeAnnotation);
+    case 'TSTypeOperator':
+      return node.operator === 'keyof'
+        ? anyOf(fieldsOf(inner(node.typeAnnotation)).map(({ name }) => ({ kind: 'text', text: `'${name}'` })))
+        : inner(node.typeAnnotation);
+    case 'TSUnionType':
+      return union(node.types.map(inner));
+    case 'TSIntersectionType':
+      return node.types.map(inner).reduce(intersection);
+    case 'TSIndexedAccessType':
+      return anyOf(lookUp(inner(node.objectType), inner(node.indexType)));
+    case 'TSTypeQuery': {
+      const declaration = module.find(nameOf(node.exprName));
+      const shape = declaration === undefined ? UNKNOWN : definitionOf(declaration);
+      return shape === UNKNOWN ? written : shape;
+    }
+    case 'TSTypeReference':
+      return reference(node, nameOf(node.typeName), module);
+    default:
+      return written;
+  }
+};
