@@ -170,7 +170,7 @@ export interface FollowedService extends SentinelService {
  */
 export type ServerChoice =
   | {
-      /** The server, as a name or `host:port`. */
+      /** The host name and port of the server. */
       readonly server: string;
       readonly sentinel?: never;
       readonly sentinelOnce?: never;

@@ -114,12 +114,12 @@ describe('the JSON reference', () => {
 
   test('has every key of a run, its saved file and its replay', () => {
     const file = join(directory, 'run.json');
-    const report = faultlineJson('run', 'sentinel/minority-primary', '--save', file);
-    expect(report).toHaveProperty('outcome.data.value.writes');
+    const report = faultlineJson('run', 'sentinel/primary-power-loss', '--save', file, '--json');
+    expect(report).toHaveProperty('outcome.data.value.extent');
     expect(missing(report, 'run')).toEqual([]);
     expect(missing({ ...report, ledger: { seed: 1 } }, 'run')).toEqual(['.ledger.seed']);
     expect(missing(JSON.parse(readFileSync(file, 'utf8')), 'Saved run')).toEqual([]);
-    expect(missing(faultlineJson('replay', file), 'run', 'replay')).toEqual([]);
+    expect(missing(faultlineJson('replay', file, '--json'), 'run', 'replay')).toEqual([]);
   });
 
   const FEW = ['--seeds', '1', '--workers', '1'];
@@ -143,7 +143,7 @@ describe('the JSON reference', () => {
     ['list', ['list']],
     ['list --faults', ['list', '--faults']],
   ])('has every key of %s', (name, words) => {
-    const document = faultlineJson(...words);
+    const document = faultlineJson(...words, '--json');
     expect(Object.keys(document).length).toBeGreaterThan(3);
     expect(missing(document, name)).toEqual([]);
   });

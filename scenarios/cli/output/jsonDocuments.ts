@@ -183,7 +183,7 @@ export interface JsonDocuments {
     /** Whether the `heal` action ends it. */
     readonly isHealed: boolean;
     /** The fields of `with`. */
-    readonly parameters: readonly (Parameter & {
+    readonly parameters: readonly (Omit<Parameter, 'isNeeded'> & {
       readonly name: string;
       /** Whether it is required. */
       readonly isNeeded: boolean;

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isolatedDeclarationSync } from 'rolldown/experimental';
-import { type ESTree, parseSync } from 'rolldown/utils';
+import { type ESTree, type ParseResult, parseSync } from 'rolldown/utils';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 
 type Declared =
@@ -63,7 +63,7 @@ export class Module {
   readonly path: string;
   private readonly loaded: Map<string, Module>;
   private readonly text: string;
-  private readonly comments: readonly ESTree.Comment[];
+  private readonly comments: ParseResult['comments'];
   private readonly declared: Map<string, Declaration> = new Map();
   private readonly imported: Map<string, Reference> = new Map();
   private readonly exported: Map<string, Reference> = new Map();
