@@ -18,14 +18,14 @@ export interface FailedRun extends Candidate {
   readonly entries: number;
 }
 
-/** With what its own report says of the failure. */
+/** A failed run, with its own description of the failure. */
 export interface SmallestRun extends FailedRun, Detail {}
 
 /** Runs that failed in the same way, the earliest first. */
 export interface FailureGroup extends FailureClass, Detail {
   readonly count: number;
   readonly runs: readonly FailedRun[];
-  /** It stands for the group: of all its runs the one with the fewest entries, and of equal ones the earliest. */
+  /** The run that represents the group: the earliest of those with the fewest steps. */
   readonly smallest: SmallestRun;
 }
 

@@ -15,7 +15,7 @@ export type Objective = (typeof OBJECTIVES)[number];
 /** Runs that an objective keeps. */
 export const KEPT_MAX = 16;
 
-/** A run that a search remembers. */
+/** A run that the search keeps for mutation. */
 export interface Interesting extends Candidate {
   readonly traceHash: string;
   readonly entries: number;

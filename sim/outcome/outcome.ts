@@ -95,6 +95,7 @@ export interface ClientGroup {
   readonly discarded: readonly Span[];
 }
 
+/** The downtime of a run, overall and for each group of clients. */
 export interface Availability {
   /** Downtime of the most affected group that is not cut off, including applications. */
   readonly downtime: Measurement<Downtime>;

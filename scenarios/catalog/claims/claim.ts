@@ -19,8 +19,8 @@ export const CLAIM_GROUPS = ['standalone', 'replication', 'sentinel', 'cluster',
 export type ClaimGroup = (typeof CLAIM_GROUPS)[number];
 
 /**
- * `holds`: in all cases. `holds if`: only where the claim's condition is met. `refuted`: not even there, or a case
- * without a condition speaks against it.
+ * `holds`: true in all cases. `holds if`: true only if the claim's condition is met. `refuted`: false even then, or in
+ * a case without a condition.
  */
 export type ClaimVerdict = 'holds' | 'holds if' | 'refuted';
 
@@ -77,7 +77,7 @@ export interface Claim {
   readonly expected: ClaimVerdict;
 }
 
-/** A case that was run. Results are in English, as the page and the JSON are; see `phrases`. */
+/** The result of one case of a claim, in English. */
 export interface CaseResult extends Observation {
   readonly evidence: string;
   readonly condition?: 'met' | 'not met';

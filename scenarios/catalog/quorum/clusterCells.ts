@@ -11,7 +11,7 @@ const REPLICAS_MAX = 1;
 /** `at once`: at the same instant. `one by one`: each after the cluster has dealt with the one before. */
 export type FailureOrder = 'at once' | 'one by one';
 
-/** What of the slots is served at the end. */
+/** How many of the slots are served at the end. */
 export type Served = 'all' | 'part' | 'nothing';
 
 export interface ClusterCell {

@@ -11,7 +11,7 @@ import { readingFile } from '../../../sim/schema/problems.ts';
 import { flag, number } from '../../../sim/schema/parameters.ts';
 
 export interface ShardRun extends CampaignRun {
-  /** The line that runs it again, where it failed. */
+  /** For a failed run: the command that reproduces it. */
   readonly replay?: string;
 }
 

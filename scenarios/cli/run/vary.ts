@@ -31,7 +31,10 @@ export interface Variation {
   readonly values: readonly string[];
 }
 
-/** Over all instances and seeds; times are medians over the seeds of the worst instance. */
+/**
+ * The results for one value, over all instances and seeds. Times are medians over the seeds, for the most affected
+ * instance.
+ */
 export interface VariedRow {
   readonly value: string;
   /** The applications' metrics, by name. */

@@ -30,7 +30,7 @@ export interface CampaignRun {
   readonly failures: readonly string[];
   /** The same text in localisable form. */
   readonly failurePhrases?: readonly Wording[];
-  /** What was violated, and forgiven. */
+  /** Violations that are expected unavailability. */
   readonly excuses: readonly Excuse[];
   /** By `sometimes` statement: 1 if it was true, else 0. */
   readonly sometimes?: Readonly<Record<string, number>>;
