@@ -18,21 +18,21 @@ export interface FailedRun extends Candidate {
   readonly entries: number;
 }
 
-/** With what its own report says of the failure. */
+/** A failed run, with its own description of the failure. */
 export interface SmallestRun extends FailedRun, Detail {}
 
 /** Runs that failed in the same way, the earliest first. */
 export interface FailureGroup extends FailureClass, Detail {
   readonly count: number;
   readonly runs: readonly FailedRun[];
-  /** It stands for the group: of all its runs the one with the fewest entries, and of equal ones the earliest. */
+  /** The run that represents the group: the earliest of those with the fewest steps. */
   readonly smallest: SmallestRun;
 }
 
-/** Runs in which a violated check was forgiven for the same reason. */
+/** Runs in which an invariant was violated by expected unavailability, for the same reason. */
 export interface ExcuseGroup extends FailureClass, Detail {
   readonly count: number;
-  /** Of runs with the plan that the seed draws. */
+  /** The seeds of such runs whose plan was not mutated. */
   readonly seeds: readonly number[];
 }
 
