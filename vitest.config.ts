@@ -48,7 +48,7 @@ const REAL_TIME = named(
   `
   ackOffset atomicMigration brokenStream chain clientsOnReal clusterAddresses clusterBus clusterChangeover clusterCli clusterCliRest clusterClients
   clusterFailover clusterFunctions clusterLoading clusterOwners clusterRedirect clusterReplies clusterVersions coordinatedFailover dualChannel
-  disklessLoad haproxy hashExpiry libraryDeployments operatorsTools realApps realWorld redis6 replicaLinks rolloutSteps sentinelAuth sentinelClients sentinelDown
+  disklessLoad examples haproxy hashExpiry libraryDeployments operatorsTools realApps realWorld redis6 replicaLinks rolloutSteps sentinelAuth sentinelClients sentinelDown
   sentinelEvents sentinelFull sentinelGarbage sentinelMixed sentinelNodeRedis sentinelOvertaken sentinelReplies sentinelScripts
   sentinelSwap sentinelTiming serverReplication sharedSearch silentNames snapshotChannel swapInPlace valkeyCluster`,
 );

@@ -1,0 +1,31 @@
+/** The examples in the installed package, and `npx faultline up sentinel -- pytest` on a copy of one. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, inject, test } from 'vitest';
+import { PYTEST, hasToolchain, runInCopy } from '../support/examples.ts';
+
+const PROJECT = inject('fromTarball');
+const EXAMPLES = join(PROJECT, 'node_modules/faultline/scenarios/examples');
+
+test('the package has the examples, without build output', () => {
+  const entries = readdirSync(EXAMPLES, { recursive: true, withFileTypes: true });
+  expect(entries.flatMap((entry) => (entry.isFile() ? [entry.name] : [])).sort()).toEqual([
+    'FailoverTest.java',
+    'failover_test.go',
+    'go.mod',
+    'go.sum',
+    'pom.xml',
+    'requirements.txt',
+    'test_failover.py',
+  ]);
+});
+
+if (hasToolchain(PYTEST)) {
+  test('npx faultline up sentinel -- pytest passes a test that kills the primary', async () => {
+    const command = ['npx', 'faultline', 'up', 'sentinel', '--', 'pytest'] as const;
+    const { status, output } = await runInCopy(join(EXAMPLES, 'pytest'), command, {}, PROJECT);
+    expect(status, output).toBe(0);
+    expect(output).toContain('1 passed');
+    expect(output).toContain('Injected: kill (n1)');
+  });
+} else test.skip('needs pytest: see install_examples in .ci/run', () => {});

@@ -1,0 +1,52 @@
+// Sets each key that it reads from standard input with Lettuce, and prints `ok` or the error.
+import io.lettuce.core.*;
+import io.lettuce.core.api.sync.RedisStringCommands;
+import io.lettuce.core.cluster.*;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.masterreplica.MasterReplica;
+import java.time.Duration;
+import java.util.*;
+
+class Writer {
+  static final Duration LIMIT = Duration.ofSeconds(1);
+
+  static RedisStringCommands<String, String> sentinel(boolean isRecommended) {
+    var uri = RedisURI.create("redis-sentinel://" + System.getenv("REDIS_SENTINELS") + "#" + System.getenv("REDIS_SENTINEL_NAME"));
+    if (!isRecommended) return RedisClient.create().connect(uri).sync();
+    var connection = MasterReplica.connect(RedisClient.create(), StringCodec.UTF8, uri);
+    connection.setTimeout(LIMIT);
+    return connection.sync();
+  }
+
+  static RedisStringCommands<String, String> cluster(boolean isRecommended) {
+    var uris = Arrays.stream(System.getenv("REDIS_NODES").split(",")).map(node -> RedisURI.create("redis://" + node)).toList();
+    if (isRecommended) uris.forEach(uri -> uri.setTimeout(LIMIT));
+    var client = RedisClusterClient.create(uris);
+    if (isRecommended) {
+      var refresh = ClusterTopologyRefreshOptions.builder().enablePeriodicRefresh(LIMIT).build();
+      client.setOptions(ClusterClientOptions.builder().topologyRefreshOptions(refresh).build());
+    }
+    // On a busy machine, a new JVM can exceed the timeout while it loads its classes.
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return client.connect().sync();
+      } catch (RedisException error) {
+        if (attempt == 5) throw error;
+      }
+    }
+  }
+
+  public static void main(String[] words) {
+    var isRecommended = words[0].equals("recommended");
+    var redis = System.getenv("REDIS_NODES") == null ? sentinel(isRecommended) : cluster(isRecommended);
+    for (var keys = new Scanner(System.in); keys.hasNextLine(); ) {
+      try {
+        redis.set(keys.nextLine(), "1");
+        System.out.println("ok");
+      } catch (RedisException error) {
+        System.out.println(error.toString().replace('\n', ' '));
+      }
+    }
+    System.exit(0);
+  }
+}
