@@ -6,6 +6,7 @@ import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.masterreplica.MasterReplica;
 import java.time.Duration;
 import java.util.*;
+import java.util.concurrent.CancellationException;
 
 class Writer {
   static final Duration LIMIT = Duration.ofSeconds(1);
@@ -43,7 +44,7 @@ class Writer {
       try {
         redis.set(keys.nextLine(), "1");
         System.out.println("ok");
-      } catch (RedisException error) {
+      } catch (RedisException | CancellationException error) {
         System.out.println(error.toString().replace('\n', ' '));
       }
     }

@@ -115,9 +115,7 @@ const underUp = async (one: RecoveryCase, seed: number): Promise<Measured> => {
 };
 
 /** `seed` is that of the simulation. */
-export const measure = (one: RecoveryCase, seed: number): Promise<Measured> =>
-  one.world === 'up'
-    ? underUp(one, seed)
-    : new Promise((resolve, reject) => {
-        withRealShape(one.shape, async (variables) => resolve(await write(one, variables))).catch(reject);
-      });
+export const measure = async (one: RecoveryCase, seed: number, report: (measured: Measured) => void): Promise<void> => {
+  if (one.world === 'up') report(await underUp(one, seed));
+  else await withRealShape(one.shape, async (variables) => report(await write(one, variables)));
+};

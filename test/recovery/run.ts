@@ -2,11 +2,13 @@
  * `npm run recovery`: measures how soon redis-py, go-redis and Lettuce write again after a fault, and records it for
  * `docs/clients.md`. Cases that `--only` excludes keep their record. Needs the toolchains of `scenarios/examples`.
  */
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { parseCount } from '../../scenarios/cli/options/options.ts';
 import { RECOVERY_CASES, RECOVERY_RECORD, caseName, readRecoveries } from '../../scenarios/tools/clients/recoverySection.ts';
-import { type Measured, buildWriters, measure } from './measure.ts';
+import { type Measured, buildWriters } from './measure.ts';
 
 const { values } = parseArgs({
   options: {
@@ -18,6 +20,8 @@ const { values } = parseArgs({
 const runs = parseCount(values.runs, '--runs', 100);
 const parallel = parseCount(values.parallel, '--parallel', 32);
 const waiting = RECOVERY_CASES.filter((one) => new RegExp(values.only).test(caseName(one)));
+// The slowest cases start first.
+waiting.sort((one, other) => Number(/defaults pause/.test(caseName(other))) - Number(/defaults pause/.test(caseName(one))));
 if (waiting.length === 0) throw new Error("--only matches no case; a name is 'redis-py sentinel defaults kill up'");
 
 /** The writer's own counts, next to those of the report. */
@@ -30,23 +34,25 @@ const lineOf = ({ recoveryMs, acknowledged, errors, report }: Measured): string 
 const work = async (): Promise<void> => {
   for (let one = waiting.shift(); one !== undefined; one = waiting.shift()) {
     const times: (number | null)[] = [];
-    for (let seed = 1; seed <= runs; seed++) {
-      const measured = await measure(one, seed);
+    const name = caseName(one);
+    const worker = fork(new URL(import.meta.url.replace(/run(?=\.\w+$)/, 'worker')), [JSON.stringify({ one, runs })]);
+    worker.on('message', (measured: Measured) => {
       times.push(measured.recoveryMs);
-      process.stdout.write(`${caseName(one)} ${seed}: ${lineOf(measured)}\n`);
+      process.stdout.write(`${name} ${times.length}: ${lineOf(measured)}\n`);
+    });
+    await once(worker, 'close');
+    if (worker.exitCode !== 0) {
+      process.stderr.write(`${name}: failed, and is not recorded\n`);
+      process.exitCode = 1;
+      continue;
     }
-    const record = { ...readRecoveries(), [caseName(one)]: times };
+    const record = { ...readRecoveries(), [name]: times };
     const lines = RECOVERY_CASES.map(caseName)
-      .filter((name) => name in record)
-      .map((name) => `${JSON.stringify([name, record[name]])}\n`);
+      .filter((key) => key in record)
+      .map((key) => `${JSON.stringify([key, record[key]])}\n`);
     writeFileSync(RECOVERY_RECORD, lines.join(''));
   }
 };
 
 buildWriters();
-// A worker that fails must not end the process while the others have servers running.
-for (const result of await Promise.allSettled(Array.from({ length: parallel }, work))) {
-  if (result.status === 'fulfilled') continue;
-  process.stderr.write(`${String(result.reason)}\n`);
-  process.exitCode = 1;
-}
+await Promise.all(Array.from({ length: parallel }, work));

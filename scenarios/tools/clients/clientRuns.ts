@@ -18,6 +18,7 @@ import { WorkerPool } from '../../node/io/workerPool.ts';
 import { type ClientCell, type ClientFigures, type MeasuredCell, nameOf } from './clientFigures.ts';
 import { type ClientLibrary, FAILURES } from './clientRows.ts';
 import type { PageFacts } from './clientsPage.ts';
+import { readRecoveries } from './recoverySection.ts';
 import type { ClientJob } from './clientsWorker.ts';
 
 export interface ClientRunOptions {
@@ -46,6 +47,7 @@ export const pageFacts = (): PageFacts => {
         .flat()
         .map((failure) => [failure, scenarioOf(failure).teaches]),
     ),
+    recoveries: readRecoveries(),
   };
 };
 

@@ -10,6 +10,7 @@ import {
   medianOf,
 } from './clientFigures.ts';
 import { type ClientLibrary, type ClientWay, FAILURES } from './clientRows.ts';
+import { type Recoveries, recoverySection } from './recoverySection.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 
 export interface PageFacts {
@@ -17,6 +18,7 @@ export interface PageFacts {
   readonly versions: Readonly<Record<string, string>>;
   /** What each failure is, by its name. */
   readonly failures: Readonly<Record<string, string>>;
+  readonly recoveries: Recoveries;
 }
 
 const TITLES: Readonly<Record<ClientLibrary, string>> = {
@@ -39,7 +41,7 @@ const COLUMNS: readonly { readonly title: string; readonly figure: Count }[] = [
 const written = (figure: Count, value: number): string =>
   figure.endsWith('Ms') ? `${msAsSeconds(value, 1)} s` : String(value);
 
-export const clientsPage = (cells: readonly MeasuredCell[], { versions, failures }: PageFacts): string => {
+export const clientsPage = (cells: readonly MeasuredCell[], { versions, failures, recoveries }: PageFacts): string => {
   const virtual = cells.filter(({ world }) => world === 'virtual');
   const real = cells.filter(({ world }) => world === 'real');
   const page: Page = { virtual, real };
@@ -56,7 +58,7 @@ export const clientsPage = (cells: readonly MeasuredCell[], { versions, failures
       .map(([name, version]) => `${name} ${version}`)
       .join(
         ', ',
-      )}.\nTo see the full report for one row, run this in a checkout:\n\n\`\`\`\nnpx faultline run scenarios/clients/power.json --app scenarios/clients/ioredis.mjs --env 'SETTINGS=failoverDetector: true'\n\`\`\`\n\n## Recommended settings`,
+      )}.\nTo see the full report for one row, run this in a checkout:\n\n\`\`\`\nnpx faultline run scenarios/clients/power.json --app scenarios/clients/ioredis.mjs --env 'SETTINGS=failoverDetector: true'\n\`\`\`\n\nFor redis-py, go-redis and Lettuce, see [Python, Go and Java](#python-go-and-java).\n\n## Recommended settings`,
     ...TAKE.map((advice) => advised(page, advice)),
     "\n**node-redis with Sentinel: keep the defaults.** It already subscribes to the sentinels' failover events, and no setting below made it faster.\n`commandsQueueMaxLength` limits how many calls wait during a failover; the rest fail immediately.\n\n## Settings that help less than expected",
     ...LEAVE.map((advice) => advised(page, advice)),
@@ -73,6 +75,7 @@ export const clientsPage = (cells: readonly MeasuredCell[], { versions, failures
       : [
           `\n## Remaining differences from real Redis\n\nMedians: simulation first, then real Redis.\n\n${differences.join('\n')}`,
         ]),
+    recoverySection(recoveries),
   ].join('\n');
 };
 

@@ -7,6 +7,7 @@ import io.lettuce.core.masterreplica.MasterReplica;
 import java.net.URI;
 import java.net.http.*;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
 
 class FailoverTest {
@@ -29,7 +30,7 @@ class FailoverTest {
         while (true) {
           try {
             return redis.set("after", "written");
-          } catch (RedisException error) {
+          } catch (RedisException | CancellationException error) { // A failover cancels queued commands.
             Thread.sleep(100);
           }
         }
