@@ -13,6 +13,9 @@ import { PYTHON_BIN } from '../support/examples.ts';
 import { COMMAND } from '../support/programs.ts';
 import { type Variables, withRealShape } from '../support/realShapes.ts';
 
+/** `nodeTimeoutMs` replaces a cluster's `cluster-node-timeout`. */
+export type Trial = RecoveryCase & { readonly nodeTimeoutMs?: number };
+
 export interface Measured {
   /** From the fault to the next acknowledged write; null if there was none within the limit. */
   readonly recoveryMs: number | null;
@@ -45,7 +48,9 @@ export const buildWriters = (): void => {
   run('javac', '-cp', 'jars/*', '-d', '.', join(SOURCES, 'Writer.java'));
 };
 
-const write = async ({ library, settings, fault }: RecoveryCase, variables: Variables): Promise<Measured> => {
+const write = async ({ library, settings, fault, nodeTimeoutMs }: Trial, variables: Variables): Promise<Measured> => {
+  for (const node of nodeTimeoutMs === undefined ? [] : (variables['REDIS_NODES']?.split(',') ?? []))
+    execFileSync('redis-cli', ['-e', '-u', `redis://${node}`, 'CONFIG', 'SET', 'cluster-node-timeout', `${nodeTimeoutMs}`]);
   const [program, ...words] = WRITERS[library];
   const writer = spawn(program, [...words, settings], {
     env: { ...process.env, ...variables },
@@ -93,7 +98,7 @@ const write = async ({ library, settings, fault }: RecoveryCase, variables: Vari
   }
 };
 
-const underUp = async (one: RecoveryCase, seed: number): Promise<Measured> => {
+const underUp = async (one: Trial, seed: number): Promise<Measured> => {
   const up = spawn(process.execPath, [COMMAND, 'up', one.shape, '--json', '--seed', String(seed)], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -115,7 +120,7 @@ const underUp = async (one: RecoveryCase, seed: number): Promise<Measured> => {
 };
 
 /** `seed` is that of the simulation. */
-export const measure = async (one: RecoveryCase, seed: number, report: (measured: Measured) => void): Promise<void> => {
+export const measure = async (one: Trial, seed: number, report: (measured: Measured) => void): Promise<void> => {
   if (one.world === 'up') report(await underUp(one, seed));
   else await withRealShape(one.shape, async (variables) => report(await write(one, variables)));
 };

@@ -1,6 +1,7 @@
 /**
  * `npm run recovery`: measures how soon redis-py, go-redis and Lettuce write again after a fault, and records it for
- * `docs/clients.md`. Cases that `--only` excludes keep their record. Needs the toolchains of `scenarios/examples`.
+ * `docs/clients.md`. Cases that `--only` excludes keep their record, and results with `--node-timeout` are only printed.
+ * Needs the toolchains of `scenarios/examples`.
  */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,10 +16,13 @@ const { values } = parseArgs({
     runs: { type: 'string', default: '3' },
     parallel: { type: 'string', default: '4' },
     only: { type: 'string', default: '' },
+    'node-timeout': { type: 'string' },
   },
 });
 const runs = parseCount(values.runs, '--runs', 100);
 const parallel = parseCount(values.parallel, '--parallel', 32);
+const nodeTimeout = values['node-timeout'];
+const changed = nodeTimeout === undefined ? {} : { nodeTimeoutMs: parseCount(nodeTimeout, '--node-timeout', 60_000) };
 const waiting = RECOVERY_CASES.filter((one) => new RegExp(values.only).test(caseName(one)));
 // The slowest cases start first.
 waiting.sort((one, other) => Number(/defaults pause/.test(caseName(other))) - Number(/defaults pause/.test(caseName(one))));
@@ -35,7 +39,7 @@ const work = async (): Promise<void> => {
   for (let one = waiting.shift(); one !== undefined; one = waiting.shift()) {
     const times: (number | null)[] = [];
     const name = caseName(one);
-    const worker = fork(new URL(import.meta.url.replace(/run(?=\.\w+$)/, 'worker')), [JSON.stringify({ one, runs })]);
+    const worker = fork(new URL(import.meta.url.replace(/run(?=\.\w+$)/, 'worker')), [JSON.stringify({ one: { ...one, ...changed }, runs })]);
     worker.on('message', (measured: Measured) => {
       times.push(measured.recoveryMs);
       process.stdout.write(`${name} ${times.length}: ${lineOf(measured)}\n`);
@@ -46,6 +50,7 @@ const work = async (): Promise<void> => {
       process.exitCode = 1;
       continue;
     }
+    if (nodeTimeout !== undefined) continue;
     const record = { ...readRecoveries(), [name]: times };
     const lines = RECOVERY_CASES.map(caseName)
       .filter((key) => key in record)

@@ -1,6 +1,7 @@
 /** The section of `docs/clients.md` about libraries in other languages, from the record of `npm run recovery`. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { msAsSeconds } from '../../../engine/core/units.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 
 const LIBRARIES = ['redis-py', 'go-redis', 'Lettuce'] as const;
@@ -45,3 +46,48 @@ export const readRecoveries = (): Recoveries =>
       .filter((line) => line !== '')
       .map((line) => JSON.parse(line) as [string, Recoveries[string]]),
   );
+
+const cellOf = (times: Recoveries[string] = []): string => {
+  const sorted = times.map((time) => time ?? Infinity).sort((one, other) => Number(one > other) - Number(one < other));
+  const [median, worst] = [sorted[Math.floor(sorted.length / 2)], sorted.at(-1)].map((time) => {
+    if (time === undefined) return 'not measured';
+    return time === Infinity ? `> ${msAsSeconds(RECOVERY_MS_MAX, 0)} s` : `${msAsSeconds(time, 1)} s`;
+  });
+  return median === worst ? `${median}` : `${median} (${worst})`;
+};
+
+const rowOf = (recoveries: Recoveries, row: (typeof ROWS)[number]): string => {
+  const cells = COLUMNS.map((column) => cellOf(recoveries[caseName({ ...row, ...column })]));
+  return `| ${[`${row.library}, ${row.shape}`, row.settings, ...cells].join(' | ')} |`;
+};
+
+/** The section as Markdown. */
+export const recoverySection = (recoveries: Recoveries): string => `
+## Python, Go and Java
+
+\`scenarios/examples\` has a failover test to copy for pytest, Go and JUnit. Run it in its folder with \`npx faultline up sentinel -- pytest\`
+(or \`go test\`, or \`mvn -q test\`).
+
+| library | recommended with Sentinel | recommended with Cluster |
+|---|---|---|
+| redis-py 8.2.1 | \`socket_timeout=1, socket_connect_timeout=1\` | the same |
+| go-redis 9.24.1 | \`DialTimeout\` and \`ReadTimeout\` of 1 s | the same, and \`ClusterStateReloadInterval\` of 1 s |
+| Lettuce 7.9.0 | \`MasterReplica.connect\` instead of \`client.connect\`, and \`setTimeout\` of 1 s | \`enablePeriodicRefresh\` and a \`RedisURI\` timeout, both of 1 s |
+
+Timeouts must exceed your slowest command, including blocking ones. With \`MasterReplica\`, a call during a failover can throw
+\`CancellationException\`, which is not a \`RedisException\`.
+
+The table shows the time from the fault to the next acknowledged write: the median of two or three runs (of two, the slower), and the worst in brackets.
+
+| client | settings | killed, \`up\` | killed, real | paused, \`up\` | paused, real |
+|---|---|---|---|---|---|
+${ROWS.map((row) => rowOf(recoveries, row)).join('\n')}
+
+go-redis's \`ClusterClient\` keeps dialling a killed primary if the failover takes more than a few seconds. It then reloads the slot map only every
+\`ClusterStateReloadInterval\`, 60 s by default. With Redis's default node timeout of 15 s, writes recovered on real Redis after 67 s with the defaults, and
+after 22 s with the recommended settings (one run each: \`npm run recovery -- --only 'go-redis cluster .* kill' --node-timeout 15000\`).
+
+\`npm run recovery\` measures the table, and \`npm run clients -- --page\` writes it here. One client sends a \`SET\` to one shard, waits for the result, and sends the next 50 ms later. The primary is
+killed, or paused and never resumed. \`down-after-milliseconds\` and \`cluster-node-timeout\` are 2 s. *Real* is Redis 7.0.15 on loopback, in the same shape.
+The machine had two AMD EPYC cores and a load average of 15 to 45, so differences of less than about 3 s are not significant. The load delays \`up\` more
+than real Redis.`;
