@@ -44,17 +44,28 @@ export const buildWriters = (): void => {
   for (const folder of ['go', 'junit'])
     cpSync(join(packageRoot(), 'scenarios/examples', folder), BUILT, { recursive: true });
   run('go', 'build', '-o', 'writer', join(SOURCES, 'writer.go'));
-  run('mvn', '-q', 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies', '-DoutputDirectory=jars');
+  run(
+    'mvn',
+    '-q',
+    'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies',
+    '-DoutputDirectory=jars',
+  );
   run('javac', '-cp', 'jars/*', '-d', '.', join(SOURCES, 'Writer.java'));
 };
 
 const write = async ({ library, settings, fault, nodeTimeoutMs }: Trial, variables: Variables): Promise<Measured> => {
   for (const node of nodeTimeoutMs === undefined ? [] : (variables['REDIS_NODES']?.split(',') ?? []))
-    execFileSync('redis-cli', ['-e', '-u', `redis://${node}`, 'CONFIG', 'SET', 'cluster-node-timeout', `${nodeTimeoutMs}`]);
+    execFileSync('redis-cli', [
+      '-e',
+      '-u',
+      `redis://${node}`,
+      'CONFIG',
+      'SET',
+      'cluster-node-timeout',
+      `${nodeTimeoutMs}`,
+    ]);
   const [program, ...words] = WRITERS[library];
-  const writer = spawn(program, [...words, settings], {
-    env: { ...process.env, ...variables },
-  });
+  const writer = spawn(program, [...words, settings], { env: { ...process.env, ...variables } });
   const log = text(writer.stderr);
   const replies = createInterface(writer.stdout)[Symbol.asyncIterator]();
   const errors: string[] = [];

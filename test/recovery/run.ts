@@ -8,7 +8,12 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { parseCount } from '../../scenarios/cli/options/options.ts';
-import { RECOVERY_CASES, RECOVERY_RECORD, caseName, readRecoveries } from '../../scenarios/tools/clients/recoverySection.ts';
+import {
+  RECOVERY_CASES,
+  RECOVERY_RECORD,
+  caseName,
+  readRecoveries,
+} from '../../scenarios/tools/clients/recoverySection.ts';
 import { type Measured, buildWriters } from './measure.ts';
 
 const { values } = parseArgs({
@@ -25,7 +30,9 @@ const nodeTimeout = values['node-timeout'];
 const changed = nodeTimeout === undefined ? {} : { nodeTimeoutMs: parseCount(nodeTimeout, '--node-timeout', 60_000) };
 const waiting = RECOVERY_CASES.filter((one) => new RegExp(values.only).test(caseName(one)));
 // The slowest cases start first.
-waiting.sort((one, other) => Number(/defaults pause/.test(caseName(other))) - Number(/defaults pause/.test(caseName(one))));
+waiting.sort(
+  (one, other) => Number(/defaults pause/.test(caseName(other))) - Number(/defaults pause/.test(caseName(one))),
+);
 if (waiting.length === 0) throw new Error("--only matches no case; a name is 'redis-py sentinel defaults kill up'");
 
 /** The writer's own counts, next to those of the report. */
@@ -39,7 +46,9 @@ const work = async (): Promise<void> => {
   for (let one = waiting.shift(); one !== undefined; one = waiting.shift()) {
     const times: (number | null)[] = [];
     const name = caseName(one);
-    const worker = fork(new URL(import.meta.url.replace(/run(?=\.\w+$)/, 'worker')), [JSON.stringify({ one: { ...one, ...changed }, runs })]);
+    const worker = fork(new URL(import.meta.url.replace(/run(?=\.\w+$)/, 'worker')), [
+      JSON.stringify({ one: { ...one, ...changed }, runs }),
+    ]);
     worker.on('message', (measured: Measured) => {
       times.push(measured.recoveryMs);
       process.stdout.write(`${name} ${times.length}: ${lineOf(measured)}\n`);

@@ -53,6 +53,7 @@ const cellOf = (times: Recoveries[string] = []): string => {
     if (time === undefined) return 'not measured';
     return time === Infinity ? `> ${msAsSeconds(RECOVERY_MS_MAX, 0)} s` : `${msAsSeconds(time, 1)} s`;
   });
+  if (times.length > 0 && times.length < 3) return `${worst} †`;
   return median === worst ? `${median}` : `${median} (${worst})`;
 };
 
@@ -77,7 +78,8 @@ export const recoverySection = (recoveries: Recoveries): string => `
 Timeouts must exceed your slowest command, including blocking ones. With \`MasterReplica\`, a call during a failover can throw
 \`CancellationException\`, which is not a \`RedisException\`.
 
-The table shows the time from the fault to the next acknowledged write: the median of two or three runs (of two, the slower), and the worst in brackets.
+The table shows the time from the fault to the next acknowledged write: the median of three runs, and the worst in brackets.
+† marks fewer runs, of which the slowest is shown.
 
 | client | settings | killed, \`up\` | killed, real | paused, \`up\` | paused, real |
 |---|---|---|---|---|---|
@@ -89,5 +91,5 @@ after 22 s with the recommended settings (one run each: \`npm run recovery -- --
 
 \`npm run recovery\` measures the table, and \`npm run clients -- --page\` writes it here. One client sends a \`SET\` to one shard, waits for the result, and sends the next 50 ms later. The primary is
 killed, or paused and never resumed. \`down-after-milliseconds\` and \`cluster-node-timeout\` are 2 s. *Real* is Redis 7.0.15 on loopback, in the same shape.
-The machine had two AMD EPYC cores and a load average of 15 to 45, so differences of less than about 3 s are not significant. The load delays \`up\` more
+The machine had two AMD EPYC cores and a load average of 15 to 50, so differences of less than about 3 s are not significant. The load delays \`up\` more
 than real Redis.`;
