@@ -76,7 +76,7 @@ export const recoverySection = (recoveries: Recoveries): string => `
 | Lettuce 7.9.0 | \`MasterReplica.connect\` instead of \`client.connect\`, and \`setTimeout\` of 1 s | \`enablePeriodicRefresh\` and a \`RedisURI\` timeout, both of 1 s |
 
 Timeouts must exceed your slowest command, including blocking ones. With \`MasterReplica\`, a call during a failover can throw
-\`CancellationException\`, which is not a \`RedisException\`. It recovers from a paused primary, which \`client.connect\` does not, but took longer
+\`CancellationException\`, which is not a \`RedisException\`. \`MasterReplica\` recovers from a paused primary, which \`client.connect\` does not, but took longer
 after a kill on real Redis.
 
 The table shows the time from the fault to the next acknowledged write: the median of three runs, and the worst in brackets.
