@@ -38,7 +38,7 @@ if (waiting.length === 0) throw new Error("--only matches no case; a name is 're
 /** The writer's own counts, next to those of the report. */
 const lineOf = ({ recoveryMs, acknowledged, errors, report }: Measured): string => {
   const own = `${recoveryMs === null ? 'no recovery' : `${recoveryMs} ms`}, ${acknowledged} acknowledged, ${errors.length} failed`;
-  const reported = report?.outcome.summary.filter(({ topic }) => ['data', 'downtime', 'applications'].includes(topic));
+  const reported = report?.outcome?.summary.filter(({ topic }) => ['data', 'downtime', 'applications'].includes(topic));
   return [own, ...errors.slice(-1), ...(reported ?? []).map(({ text }) => text)].join('\n    ');
 };
 
