@@ -200,6 +200,8 @@ export interface JsonDocuments {
         readonly ready: DeploymentState & {
           /** The control address, including its token. */
           readonly url: string;
+          /** With `--view`: the address of the page that shows the deployment. */
+          readonly view?: string;
           /** The environment variables for a client. */
           readonly env: Readonly<Record<string, string>>;
         };
