@@ -59,8 +59,8 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Run this many instances of --app (default: 1)': '--app과 함께: 프로세스 수(기본값: 1)',
   'Wait for a debugger and break on the first line of --app':
     '--app과 함께: 디버거를 기다렸다가 프로그램의 첫 줄에서 멈춤',
-  'Load mocks for what --app needs and the simulation lacks; see docs/applications.md':
-    '--app과 함께: 시뮬레이션에 없는 것을 대신하는 모듈(docs/applications.md)',
+  'Load mocks for what --app needs and the simulation lacks; see docs/mocks.md':
+    '--app과 함께: 시뮬레이션에 없는 것을 대신하는 모듈(docs/mocks.md)',
   'Run many seeds and show distributions': '여러 시드로 실행하고 분포 보기',
   'Rerun twice and compare every event': '두 번 더 실행해서 모든 이벤트 비교',
   'Search for failures and shrink them': '위반과 최악의 경우를 찾아서 줄이기',

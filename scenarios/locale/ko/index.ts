@@ -25,7 +25,6 @@ import { wordsKorean } from './words.ts';
 import { forReleasedCodes } from '../released.ts';
 import { fixesKorean } from './fixes.ts';
 import { platformsKorean } from './platforms.ts';
-import { proxiesKorean } from './proxies.ts';
 import { operatorsKorean } from './operators.ts';
 import { chartsKorean } from './charts.ts';
 import { liveKorean } from './live.ts';
@@ -50,7 +49,6 @@ export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
   claimsKorean,
   pagesKorean,
   platformsKorean,
-  proxiesKorean,
   operatorsKorean,
   chartsKorean,
   sizesKorean,

@@ -1,4 +1,4 @@
-/** Korean: container platforms and DNS. */
+/** Korean: container platforms, DNS and HAProxy. */
 export const platformsKorean: Readonly<Record<string, string>> = {
   'assuming a swarm, because of {0}: it restarts services without a restart policy after 5 s; for docker compose, set restart: "no"':
     '{0} 때문에 스웜으로 가정함: 스웜은 재시작 정책이 없는 서비스를 5초 뒤에 다시 시작함. docker compose라면 restart: "no"를 지정할 것',
@@ -25,4 +25,51 @@ export const platformsKorean: Readonly<Record<string, string>> = {
   'topology.dns: is supported only in the simulation': 'topology.dns: 시뮬레이션에서만 지원됨',
 
   '(advisory: fails no check)': '(참고용: 판정에 영향 없음)',
+
+  // HAProxy.
+  'HAProxy for {0}': '{0} 앞의 HAProxy',
+  '{0}: HAProxy runs only in the simulation; to run on real Redis, remove it from the deployment':
+    '{0}: HAProxy는 시뮬레이션에서만 실행됩니다. 실제 Redis로 실행하려면 배포에서 HAProxy를 빼세요',
+
+  // Importers.
+  'HAProxy is not modelled, and simulated clients connect directly to the servers: {0}':
+    'HAProxy를 모델링하지 않으며, 시뮬레이션의 클라이언트는 서버에 직접 연결합니다: {0}',
+  '{0} is neither mounted nor copied into the image': '{0:이} 마운트되지도, 이미지에 복사되지도 않았습니다',
+  'its Dockerfile does not show what the configuration is': 'Dockerfile만으로는 설정을 알 수 없습니다',
+  "the configuration is a template; pass the output of 'helm template'":
+    "설정이 템플릿입니다. 'helm template'의 결과를 지정하세요",
+  'it is in front of a cluster': '클러스터 앞에 있습니다',
+  'no TCP frontend leads to the primary': '프라이머리로 이어지는 TCP 프런트엔드가 없습니다',
+  'runs an HAProxy that does not lead to Redis, and is ignored': 'Redis로 이어지지 않는 HAProxy이므로 무시합니다',
+  'its start script is not run; HAProxy is simulated with its file as it is':
+    '시작 스크립트는 실행하지 않습니다. 설정 파일 그대로 HAProxy를 시뮬레이션합니다',
+  '{0}:1: file: configures HAProxy; pass it with the redis.conf files of its servers, or pass the Compose file or manifests that use it':
+    '{0}:1: file: HAProxy의 설정입니다. 서버들의 redis.conf와 함께 지정하거나, 이 파일을 쓰는 Compose 파일이나 매니페스트를 지정하세요',
+  'assuming that no HAProxy pod shares a node with a Redis pod (use check --place to test a shared node)':
+    'HAProxy 파드와 Redis 파드가 노드를 함께 쓰지 않는다고 가정합니다(함께 쓰는 경우는 check --place로 검사하세요)',
+  "'{0}' is not a valid duration, such as 500ms or 4s": "'{0}': 500ms나 4s 같은 올바른 시간이 아닙니다",
+  'the Service {0} spreads connections over {1} pods; the simulated proxy uses one of them at a time':
+    '서비스 {0:은} 연결을 파드 {1}개에 나누지만, 시뮬레이션의 프록시는 한 번에 하나만 씁니다',
+  'no HTTP frontend binds port {0}, so the Kubernetes probes are not run':
+    '포트 {0}에 바인드하는 HTTP 프런트엔드가 없어 Kubernetes 프로브를 실행하지 않습니다',
+  'the proxies share no name and port, so simulated clients use only {0}; a virtual address or load balancer in front of them is not modelled':
+    '프록시들이 함께 쓰는 이름과 포트가 없어 시뮬레이션의 클라이언트는 {0}만 씁니다. 그 앞의 가상 주소나 로드 밸런서는 모델링하지 않습니다',
+  "does not check the role of its servers, so it sends writes to replicas. Simulated clients reconnect after READONLY until they reach the primary, but most client libraries keep failing; add 'option tcp-check' with 'tcp-check expect string role:master'":
+    "서버의 역할을 검사하지 않아 쓰기를 복제본으로 보냅니다. 시뮬레이션의 클라이언트는 READONLY를 받으면 프라이머리에 닿을 때까지 다시 연결하지만, 대부분의 클라이언트 라이브러리는 계속 실패합니다. 'option tcp-check'와 'tcp-check expect string role:master'를 추가하세요",
+  'is not modelled and has no effect in the simulation: {0}': '모델링하지 않으며 시뮬레이션에서 효과가 없습니다: {0}',
+  '{0} is not a server in these files, and is simulated as down':
+    '{0:은} 이 파일들에 없는 서버이므로 다운된 것으로 시뮬레이션합니다',
+
+  // Scenario files.
+  'cannot be combined with directives': 'directives와 함께 쓸 수 없습니다',
+  'is not valid, or is not modelled: {0}': '올바르지 않거나 모델링하지 않습니다: {0}',
+  'has no TCP frontend that binds port {0}': '포트 {0}에 바인드하는 TCP 프런트엔드가 없습니다',
+  'a proxy in front of a cluster is not modelled': '클러스터 앞의 프록시는 모델링하지 않습니다',
+  'no server behind port {0} is a process of the deployment': '포트 {0} 뒤의 서버 중 배포에 있는 프로세스가 없습니다',
+
+  // Targets.
+  proxies: '프록시',
+  'the first running proxy': '실행 중인 프록시 중 첫 번째',
+  'the Nth running proxy': '실행 중인 프록시 중 N번째',
+  'all running proxies': '실행 중인 모든 프록시',
 };
