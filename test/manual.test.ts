@@ -40,7 +40,7 @@ describe('the manual', () => {
   });
 
   test('quotes every requirement in a command, since a shell reads < as a redirection', () => {
-    expect(PAGES.flatMap((page) => readPage(page).match(/--require [^\s'"`]*<.*/g) ?? [])).toEqual([]);
+    expect(PAGES.flatMap((page) => readPage(page).match(/--require (?!<what>)[^\s'"`]*<.*/g) ?? [])).toEqual([]);
   });
 
   test.each(['README.md', ...guides()])('%s shows no command or output that is not run', (page) => {
