@@ -108,7 +108,7 @@ export const CHECK_EXAMPLES = (): string =>
         say`Show one run in full (add --html FILE for a timeline)`,
       ],
     ],
-    say`Exit status: 0 passed; 1 an unmet requirement, a finding that --fail-on selects, or a regression; 2 invalid usage or unreadable input.`,
+    say`Exit status: 0 passed; 1 an unmet requirement, a finding that --fail-on selects, a regression, or a deployment that could not be checked; 2 invalid usage or unreadable input.`,
   );
 
 /** The examples of the commands whose help has no other closing text, by command. */

@@ -37,6 +37,7 @@ export class NodeLog {
   private replicas: number;
   /** Whether rolling updates add pods for a while, which do not raise the number of replicas. */
   private readonly hasSurge: boolean;
+  private readonly isCluster: boolean;
   private inSync = 0;
   /** Since when all of them have been in sync; null: they are not. */
   private wholeSinceMs: number | null = null;
@@ -47,6 +48,7 @@ export class NodeLog {
   constructor(topology: Topology, views: readonly NodeView[], isCut: (left: NodeView, right: NodeView) => boolean) {
     this.nodes = views.map((view) => ({ view, states: [], offsets: [] }));
     this.isCut = isCut;
+    this.isCluster = topology.cluster !== undefined;
     this.replicas = configuredReplicas(topology);
     this.hasSurge = topology.machines.some(
       ({ pod }) => pod?.isSpare === true && (pod.inDeployment === true || (pod.update?.surgeMax ?? 0) > 0),
@@ -98,16 +100,21 @@ export class NodeLog {
     if (replicas === 0) return measured({ state: 'none' });
     if (this.nodes.every(({ states }) => states.length === 0)) return notMeasured(phrase('unmeasured.tooShort'));
     if (wholeSinceMs === null) {
+      // A copy of a second primary, which no client uses, does not protect the clients' data.
+      const strays = this.nodes.filter(
+        ({ view, states }) =>
+          !this.isCluster && serving.length === 1 && states.at(-1)?.state === 'replica' && view.id !== serving[0]?.id,
+      );
       const missing = this.nodes
         .filter(
           ({ view, states }) =>
             !serving.includes(view) &&
             (view.isAlive || view.process.successions.length === 0) &&
-            states.at(-1)?.state !== 'replica' &&
+            (states.at(-1)?.state !== 'replica' || strays.some((stray) => stray.view === view)) &&
             states.some(({ state }) => state !== 'down'),
         )
         .map(({ view }) => view.name);
-      return measured({ state: 'degraded', replicas, inSync, missing });
+      return measured({ state: 'degraded', replicas, inSync: inSync - strays.length, missing });
     }
     if (degradedAtMs === null && wholeSinceMs <= firstFaultMs) return measured({ state: 'kept' });
     const afterMs = Math.ceil(wholeSinceMs - Math.min(firstFaultMs, degradedAtMs ?? Infinity));

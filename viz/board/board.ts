@@ -266,7 +266,7 @@ export class BoardView {
     callIt(
       group,
       server === null
-        ? text('board.clientOfCluster', { name, told: said })
+        ? text('board.clientWithoutServer', { name, told: said })
         : text('board.client', { name, told: said, server }),
     );
     set(group.querySelector('.name') as SVGElement, { y: 5 });

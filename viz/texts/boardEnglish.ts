@@ -80,7 +80,7 @@ export const boardEnglish = {
   'board.server': '{name}: {said}',
   'board.sentinel': 'sentinel {name}: {said}',
   'board.client': '{name} {told}: client of {server}',
-  'board.clientOfCluster': '{name} {told}: cluster client',
+  'board.clientWithoutServer': '{name} {told}: client',
   'dock.label': 'Run details',
   'dock.story': 'Story',
   'dock.lesson': 'Lesson',

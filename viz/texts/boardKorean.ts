@@ -82,7 +82,7 @@ export const boardKorean: Readonly<Record<keyof typeof boardEnglish, string>> = 
   'board.server': '{name}: {said}',
   'board.sentinel': '센티널 {name}: {said}',
   'board.client': '{name} {told}: {server}의 클라이언트',
-  'board.clientOfCluster': '{name} {told}: 클러스터의 클라이언트',
+  'board.clientWithoutServer': '{name} {told}: 클라이언트',
   'dock.label': '이 실행에 대한 정보',
   'dock.story': '이야기',
   'dock.lesson': '학습',

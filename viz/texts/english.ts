@@ -224,7 +224,7 @@ export const english = {
   'figure.acknowledged': 'writes acknowledged',
   'figure.lost': 'acknowledged writes lost',
   'figure.waitedLost': 'lost despite WAIT confirmation',
-  'figure.unavailable': 'write downtime',
+  'figure.unavailable': 'time with no write acknowledged',
   'figure.failovers': 'successful failovers',
   'figure.odown': 'times marked ODOWN',
   'figure.leaders': 'leaders elected',

@@ -175,7 +175,8 @@ export const lessonsEnglish = {
   'lesson.wait-is-not-consensus.reveal':
     'WAIT only counts copies. It has no influence on which replica becomes the next primary. A consensus protocol elects only a node that has every confirmed write; Redis has no such rule.',
   'lesson.wait-is-not-consensus.step.promoted': 'n3 is promoted with data that is eight seconds out of date.',
-  'lesson.wait-is-not-consensus.step.follows': 'n1 is back and replicates from n3. No copy of the lost writes remains.',
+  'lesson.wait-is-not-consensus.step.follows':
+    'n1 is back, empty, and is told to replicate from n3. No copy of the lost writes remains.',
   'lesson.wait-is-not-consensus.change': 'The same run with min-replicas-to-write 2 (max-lag 2 s) instead of 0.',
   'lesson.wait-is-not-consensus.conclusion':
     'A primary that requires both replicas rejects writes once n3 has been unreachable for max-lag. Far fewer writes are lost, but WAIT had still confirmed them. The downtime is also longer, because n3 has no replicas after its promotion and rejects writes. Neither setting provides consensus.',

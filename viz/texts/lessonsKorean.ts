@@ -172,7 +172,7 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
     'WAIT는 사본의 수를 셉니다. 누구를 고르지도 않고, 다음 프라이머리를 그 사본에 묶어 두지도 않습니다. 합의 프로토콜이라면 확인된 쓰기를 모두 가진 노드만 리더가 될 수 있지만, Redis에는 그런 규칙이 없습니다.',
   'lesson.wait-is-not-consensus.step.promoted': 'n3이 8초 전의 데이터로 승격됩니다.',
   'lesson.wait-is-not-consensus.step.follows':
-    'n1이 돌아와 n3을 따릅니다. 유실된 쓰기의 사본은 이제 어디에도 없습니다.',
+    'n1이 빈 상태로 돌아와 n3을 복제하라는 명령을 받습니다. 유실된 쓰기의 사본은 이제 어디에도 없습니다.',
   'lesson.wait-is-not-consensus.change': '같은 실행에서 min-replicas-to-write만 0에서 2로 바꿉니다(max-lag 2초).',
   'lesson.wait-is-not-consensus.conclusion':
     '복제본 둘을 요구하는 프라이머리는 n3이 max-lag만큼 조용해지면 쓰기를 거부합니다. 유실은 훨씬 줄지만, 그래도 유실된 쓰기는 WAIT가 확인해 준 것입니다. 게다가 승격된 n3도 혼자서는 쓰기를 받지 않으므로 중단이 길어집니다. 어느 설정도 합의를 만들어 주지 않습니다.',

@@ -24,7 +24,7 @@ export const storyEnglish = {
   'verdict.outage': '{time} of downtime',
   'verdict.cutOff': '{time} for cut-off clients',
   'verdict.cutOffUntilRepaired': 'cut-off clients down until repair',
-  'verdict.down': 'down at the end',
+  'verdict.down': 'down until the run was stopped',
   'verdict.broken': 'not as expected: {what}',
   'verdict.well': 'nothing lost, no downtime',
   'verdict.survived': 'nothing lost',

@@ -26,7 +26,7 @@ export const storyKorean: Readonly<Record<keyof typeof storyEnglish, string>> = 
   'verdict.outage': '{time} 동안 쓰기 중단',
   'verdict.cutOff': '고립된 클라이언트는 {time} 중단',
   'verdict.cutOffUntilRepaired': '고립된 클라이언트는 복구 때까지 중단',
-  'verdict.down': '마지막에 서비스 중단',
+  'verdict.down': '실행을 멈출 때까지 서비스 중단',
   'verdict.broken': '예상과 다름: {what}',
   'verdict.well': '유실 없음, 중단 없음',
   'verdict.survived': '유실 없음',

@@ -90,7 +90,11 @@ export const slowDns: FindingRule = {
       proof: (one) => proof(withDns(one, { unknownNameMs })),
       isBad,
       shows: (outcome) =>
-        isBad(outcome) ? said`sentinels enter TILT mode, and writes do not recover` : showsOutage(outcome),
+        isBad(outcome)
+          ? said`sentinels enter TILT mode, and writes do not recover`
+          : isDown(outcome)
+            ? said`sentinels no longer enter TILT mode, but another problem still prevents recovery`
+            : showsOutage(outcome),
       mend: !isFixable ? null : { kind: 'resolver', services: [...new Set([...sentinels, ...nodes].map(serviceOf))] },
       advice: said`give the servers fixed IP addresses, and use these in place of the names or list them in extra_hosts`,
     };

@@ -118,8 +118,8 @@ export const ciKorean: Readonly<Record<string, string>> = {
   'Fail on serious findings, and write SARIF': '심각한 문제점이 있으면 실패하고, SARIF를 씀',
   'Fail only on regressions against an earlier --json report': '이전 --json 보고서보다 나빠졌을 때만 실패',
   'Read manifests from standard input': '표준 입력에서 매니페스트를 읽음',
-  'Exit status: 0 passed; 1 an unmet requirement, a finding that --fail-on selects, or a regression; 2 invalid usage or unreadable input.':
-    '종료 상태: 0 통과, 1 요구 사항 미충족이나 --fail-on에 해당하는 문제점 또는 회귀, 2 사용법이 틀렸거나 입력을 읽을 수 없음.',
+  'Exit status: 0 passed; 1 an unmet requirement, a finding that --fail-on selects, a regression, or a deployment that could not be checked; 2 invalid usage or unreadable input.':
+    '종료 상태: 0 통과, 1 요구 사항 미충족이나 --fail-on에 해당하는 문제점, 회귀 또는 검사할 수 없는 배포, 2 사용법이 틀렸거나 입력을 읽을 수 없음.',
   'Use the deployment in this folder': '이 폴더의 배포를 사용',
   'Use these files': '이 파일들을 사용',
   'Create only faultline.yaml': 'faultline.yaml만 만듦',

@@ -9,12 +9,12 @@ const STATUSES: readonly (readonly string[])[] = [
   ['0', 'Success: every result was as expected.'],
   [
     '1',
-    'An invariant, expectation, requirement or gate failed; a `sometimes` was never true; `replay`, `compare`, `quorum` or `claims` found a difference; ' +
+    'An invariant, expectation, requirement or gate failed; `check` could not test the deployment; a `sometimes` was never true; `replay`, `compare`, `quorum` or `claims` found a difference; ' +
       '`shrink` wrote a failure; or an internal error occurred. A failed run prints the command that replays it.',
   ],
   [
     '2',
-    'Invalid usage or unreadable input, with one line that names the file, line and key; or the Redis of a distributed search is unavailable.',
+    'Invalid usage or unreadable input, with one line that names the file and the line or key; or the Redis of a distributed search is unavailable.',
   ],
   ['130', '`explore` was interrupted.'],
   ['other', '`up` passes on the status of its command if that fails.'],

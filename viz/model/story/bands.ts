@@ -139,8 +139,11 @@ const roleOf = (state: LaneState): string =>
 /** Between two replies the last one holds, unless `between` is given. */
 const toldSpans = ({ strip }: Told, endAt: number, between?: string): readonly BandSpan[] => {
   const spans: BandSpan[] = [];
+  const lastLost = Array.from(strip).findLastIndex((fate) => FATES[fate - 1] === 'lost');
   let before = 'silent';
   for (let column = 0; column < TOLD_COLUMNS; column++) {
+    // A client that sends nothing more loses nothing more.
+    if (column > lastLost && before === 'lost') before = 'silent';
     const fate = FATES[(strip[column] as number) - 1];
     const what = fate === undefined ? (between ?? before) : fate === 'unknown' ? 'failed' : fate;
     before = what;

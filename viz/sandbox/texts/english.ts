@@ -79,7 +79,7 @@ export const english = {
   story: 'Open as a story',
   over: 'Start over',
   reportAbout:
-    'If the run ended at {seconds} s: faults end, the deployment gets 60 s to recover, and the data is read back.',
+    'If the run ended at {seconds} s: partitions and pauses end, killed servers stay down, and the data is read back after 60 s.',
   reportAgain: 'Update the report',
   reportLost: '{operation} from {client}, acknowledged at {seconds} s: {cause}',
   reportMore: 'and {count} more',

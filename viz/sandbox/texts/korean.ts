@@ -80,7 +80,8 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   export: '시나리오 파일로 내보내기',
   story: '스토리로 열기',
   over: '처음부터 다시',
-  reportAbout: '실행이 {seconds}초에 끝난다면: 장애를 끝내고 60초 동안 복구를 기다린 뒤 데이터를 다시 읽습니다.',
+  reportAbout:
+    '실행이 {seconds}초에 끝난다면: 파티션과 일시 정지는 끝나고 종료된 서버는 그대로 둔 채, 60초 뒤에 데이터를 다시 읽습니다.',
   reportAgain: '보고서 갱신',
   reportLost: '{client}의 {operation}, {seconds}초에 확인됨: {cause}',
   reportMore: '외 {count}건',

@@ -165,6 +165,21 @@ describe('downtime', () => {
 });
 
 describe('redundancy', () => {
+  test('does not count a replica of a second primary that no client uses', () => {
+    const { redundancy } = outcomeOf({
+      topology: {
+        processes: [{ name: 'n1', aliases: ['db'] }, ...['n2', 'n3'].map((name) => ({ name, follows: 'n1' }))],
+      },
+      plan: [
+        { ...KILL, forMs: 2000 },
+        { when: { atMs: 10_500 }, do: 'promote', target: 'n2' },
+        { when: { atMs: 11_000 }, do: 'point', with: { name: 'db', to: 'n2' } },
+      ],
+      workload: { clients: [{ name: 'C1', server: 'db:6379' }] },
+    });
+    expect(redundancy).toMatchObject({ value: { state: 'degraded', replicas: 2, inSync: 0, missing: ['n1', 'n3'] } });
+  });
+
   test('is kept, restored or never restored', () => {
     const kill = { ...KILL, target: 'n2' };
     expect(outcomeOf({ topology: PAIR }).redundancy).toEqual({ measured: true, value: { state: 'kept' } });

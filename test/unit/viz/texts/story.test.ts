@@ -66,7 +66,7 @@ describe('the verdict', () => {
   test('is not green where loss was not measured', () => {
     expect(pillsOf('sentinel/certificate-expires')).toEqual([
       'outage: data loss not measured',
-      'outage: down at the end',
+      'outage: down until the run was stopped',
     ]);
   });
 

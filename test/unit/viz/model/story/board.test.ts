@@ -6,6 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { buildBands } from '../../../../../viz/model/story/bands.ts';
 import { Board, type BoardServer, type BoardState } from '../../../../../viz/model/story/boardState.ts';
 import { FLIGHT_KINDS } from '../../../../../viz/model/story/flights.ts';
+import { TOLD_COLUMNS } from '../../../../../viz/model/story/told.ts';
+import { FATES } from '../../../../../viz/model/operations.ts';
 import { type RunView, Theatre } from '../../../../../viz/model/theatre.ts';
 import { resolvedScenario } from '../../../../simulation/resolved.ts';
 import { finished } from '../../../../support/finished.ts';
@@ -98,6 +100,15 @@ describe('the run in a few bands', () => {
   test('a client that waits for a reply is not shown as served', () => {
     const told = new Board(split).stateAt(seconds(15.6)).clients.map((client) => `${client.name} ${client.told}`);
     expect(told.sort()).toEqual(['C1 lost', 'C2 lost', 'C3 unknown', 'C4 unknown', 'C5 unknown']);
+  });
+
+  test('a client that stops after a lost write is not shown as losing more', () => {
+    const strip = new Uint8Array(TOLD_COLUMNS);
+    strip[TOLD_COLUMNS / 4] = strip[TOLD_COLUMNS / 2 - 1] = FATES.indexOf('lost') + 1;
+    const [row] = buildBands({ ...split, report: {}, board: { ...split.board, told: [{ client: 'C1', strip }] } });
+    expect(row?.spans.filter(({ what }) => what === 'lost')).toEqual([
+      { what: 'lost', from: split.endAt / 4, to: split.endAt / 2 },
+    ]);
   });
 
   test('an application that can react no more is told nothing from then on', () => {
