@@ -125,7 +125,6 @@ export const boardEnglish = {
   'bands.many': '{first} … {last} ({count})',
   'bands.acknowledged': 'OK',
   'bands.lost': 'OK, but lost',
-  'bands.failed': 'error or no reply',
   'bands.silent': 'no requests',
   'bands.behind': 'starting, syncing or disconnected',
   'story.explain': 'Why: {title}',

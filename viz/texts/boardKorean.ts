@@ -127,7 +127,6 @@ export const boardKorean: Readonly<Record<keyof typeof boardEnglish, string>> = 
   'bands.many': '{first} … {last} ({count})',
   'bands.acknowledged': 'OK',
   'bands.lost': 'OK 후 유실',
-  'bands.failed': '오류 또는 응답 없음',
   'bands.silent': '요청 없음',
   'bands.behind': '시작 중, 동기화 중, 또는 프라이머리 없음',
   'story.explain': '이유: {title}',
