@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 
 interface Exported {
   readonly isValue: boolean;
+  readonly isGeneric: boolean;
   /** Of an interface or a class without type parameters; of others none. */
   readonly fields: readonly string[];
 }
@@ -22,7 +23,9 @@ export const namesProgram = (specifier: string, declarations: string): string =>
   const kept = names
     .filter(([, { fields }]) => fields.length > 0)
     .map(([name, { fields }]) => `  Has<${name}, ${fields.map((field) => `'${field}'`).join(' | ')}>,`);
-  const others = names.filter(([, { isValue, fields }]) => !isValue && fields.length === 0).map(([name]) => name);
+  const others = names
+    .filter(([, { isValue, fields }]) => !isValue && fields.length === 0)
+    .map(([name, { isGeneric }]) => (isGeneric ? `${name}<never>` : name));
   return [
     `/** All that ${specifier} exports. */`,
     `import {`,
@@ -71,6 +74,7 @@ const exportsOf = (file: string): Names => {
     const hasFields = (kind === 'interface' || kind === 'class') && generic === undefined;
     const found = {
       isValue: kind !== 'interface' && kind !== 'type',
+      isGeneric: generic !== undefined,
       fields: hasFields ? fieldsIn(text.slice(index)) : [],
     };
     declared.set(name, found);

@@ -1,20 +1,31 @@
 /**
  * Files of earlier builds, opened by this one: they mean what they meant, and runs of them come to the same verdicts.
  */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Option } from 'commander';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { parse } from 'yaml';
 import { readCheckDocument } from '../../scenarios/check/checkDocument.ts';
+import type { Finding } from '../../scenarios/check/findings/finding.ts';
+import type { CheckRow } from '../../scenarios/check/table.ts';
+import { readBaseline } from '../../scenarios/cli/ci/baselineFile.ts';
+import { readConfig } from '../../scenarios/cli/ci/configFile.ts';
+import { runProgram } from '../../scenarios/cli/program.ts';
 import { readerIn } from '../../scenarios/node/io/files.ts';
+import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { readSavedRun } from '../../scenarios/index.ts';
+import type { CampaignFile } from '../../sim/explore/campaignState.ts';
 import { failureClasses, runScenario, sameFailure, validateScenario } from '../../sim/index.ts';
 import { readSource } from '../../viz/model/source.ts';
 import { Theatre } from '../../viz/model/theatre.ts';
 import { finished } from '../support/finished.ts';
+import { type KeptRoutes, brokenRoutes } from './controlApi.ts';
 import { type Deployed, deployedIn } from './deployments.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
 import { type Flags, flagsOf, namesNow } from './names.ts';
+import type { Line } from './shape.ts';
 
 /**
  * For `JSON.parse`. Chaos once drew kills with a duration: there was nothing that could end, so it meant nothing, and
@@ -29,8 +40,9 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   const directory = join(CORPUS, generation);
   const textOf = (file: string): string => readFileSync(join(directory, file), 'utf8');
   const read = <Value>(file: string): Value => JSON.parse(textOf(file)) as Value;
+  const has = (file: string): boolean => existsSync(join(directory, file));
   const filesIn = (folder: string): readonly string[] =>
-    (existsSync(join(directory, folder)) ? readdirSync(join(directory, folder)) : [])
+    (has(folder) ? readdirSync(join(directory, folder)) : [])
       .filter((name) => name.endsWith('.json'))
       .map((name) => `${folder}/${name}`);
 
@@ -58,6 +70,8 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
         expect(
           report.apps?.map(({ writes, silentFromMs }) => (writes?.acknowledged ?? 0) > 0 && silentFromMs === undefined),
         ).toEqual([true, true]);
+      // The writes of `apps/outside.mjs`.
+      if (file === 'runs/up.json') expect(report.apps?.map(({ writes }) => writes?.acknowledged)).toEqual([20]);
     },
   );
 
@@ -71,6 +85,60 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   for (const file of filesIn('checks')) {
     test(`the page opens ${file}`, () => expect(readCheckDocument(textOf(file))).toMatchObject(read<object>(file)));
   }
+
+  for (const file of ['project/faultline.yaml', 'project/helm/faultline.yaml'].filter(has)) {
+    test(`${file} says what it said`, () =>
+      expect(readConfig(join(directory, file)).values).toEqual(parse(textOf(file))));
+  }
+
+  // installed.test.ts compares checks with them.
+  for (const file of filesIn('baselines')) {
+    test(`${file} opens as a baseline`, () => {
+      const { faults, findings, inputs } = read<{ faults: CheckRow[]; findings: Finding[]; inputs: object }>(file);
+      expect(readBaseline(join(directory, file), topologyOf('any', [{ name: 'n1' }]))).toMatchObject({
+        isOlder: false,
+        inputs,
+        findings: findings.map(({ id }) => id),
+        report: {
+          faults: faults.map(({ cell, verdict, outcome: { data, downtime } }) => ({
+            cell,
+            verdict,
+            outcome: { data, downtime },
+          })),
+        },
+      });
+    });
+  }
+
+  // No further runs: installed.test.ts makes those.
+  test.each(read<readonly Line[]>('lines.json').filter(({ line }) => line.includes('--resume')))(
+    'the state of $line resumes with all that it had',
+    async ({ line }) => {
+      const scratch = mkdtempSync(join(tmpdir(), 'faultline-compat-'));
+      onTestFinished(() => rmSync(scratch, { recursive: true }));
+      const words = line.split(' ').map((word) => (has(word) ? join(directory, word) : word));
+      const [kept, copy] = [words[words.indexOf('--resume') + 1] ?? '', join(scratch, 'state.json')];
+      const savedIn = (file: string): CampaignFile['campaigns'] =>
+        (JSON.parse(readFileSync(file, 'utf8')) as CampaignFile).campaigns;
+      cpSync(kept, copy);
+      const { state, begun } = savedIn(kept)[0] ?? expect.unreachable();
+      // The last value of a flag counts. One seed is left where a round was begun, and its result is known.
+      const more = ['--resume', copy, '--seeds', line.includes('--shard') ? '2' : '1', '--no-shrink', '--out', scratch];
+      const silenced = [process.stdout, process.stderr].map((stream) =>
+        vi.spyOn(stream, 'write').mockReturnValue(true),
+      );
+      const status = await runProgram([...words, ...more]).finally(() => silenced.forEach((one) => one.mockRestore()));
+      const after = savedIn(copy)[0]?.state;
+      expect(status).toBe(after?.failedRuns === 0 ? 0 : 1);
+      expect(after).toMatchObject(
+        begun === undefined ? state : { runs: 1, groups: [{ runs: [{ seed: 1, traceHash: begun[0]?.traceHash }] }] },
+      );
+    },
+  );
+
+  if (has('routes.json'))
+    test('the control API answers as it did', async () =>
+      expect(await brokenRoutes(read<KeptRoutes>('routes.json'))).toEqual([]));
 
   test('the page opens traces, to the last record', () => {
     const file = 'traces/short.jsonl';

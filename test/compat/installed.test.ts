@@ -38,6 +38,9 @@ interface Sharded {
 /** Fields of a merged report that hold prose or wall-clock time. */
 const WORDED: ReadonlySet<string> = new Set(['detail', 'cause', 'detailPhrase', 'means', 'wallMs']);
 
+/** What a command says on standard error without anything being wrong. */
+const NOTICES = /^faultline: checking .*\n/gm;
+
 const project = inject('fromTarball');
 
 beforeAll(() => {
@@ -72,7 +75,7 @@ describe.each(GENERATIONS)('for %s', (generation) => {
 
   test.concurrent.each(lines)('$line', async ({ line, status, shape, judged, files }) => {
     const said = await faultline(generation, line);
-    expect(said.errors).toEqual(status === 2 ? expect.stringMatching(/^faultline: .+\n$/) : '');
+    expect(said.errors.replace(NOTICES, '')).toEqual(status === 2 ? expect.stringMatching(/^faultline: .+\n$/) : '');
     expect(said.status).toBe(status);
     const document: unknown = shape === null ? null : JSON.parse(said.out);
     if (shape !== null) expect(brokenIn(shapeOf(document), shape)).toEqual([]);
@@ -82,7 +85,10 @@ describe.each(GENERATIONS)('for %s', (generation) => {
     if (line.startsWith('replay failures/') && shape !== null)
       expect(document).toMatchObject({ replayed: { failsAsSaved: true } });
     // It went on with the rounds that the state has, and did not begin anew.
-    if (line.includes('--resume')) expect((document as { readonly rounds: number }).rounds).toBeGreaterThan(1);
+    if (line.includes('--resume') && shape !== null)
+      expect((document as { readonly rounds: number }).rounds).toBeGreaterThan(1);
+    if (shape?.['baseline'] !== undefined)
+      expect(document).toMatchObject({ baseline: { compared: 1, regressions: [] } });
     expect(files.filter((name) => !existsSync(join(project, generation, name)))).toEqual([]);
   });
 

@@ -2,6 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { createServer } from 'vite';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
+import { CHALLENGES } from '../../viz/model/sandbox/challenges.ts';
+import { STARTS } from '../../viz/model/sandbox/setup.ts';
+import { HEAL, isolate, kill, played } from '../unit/viz/model/sandbox/playing.ts';
 
 /** Where the page stands is no part of what a link promises. */
 const PAGE = 'https://page.example/faultline/index.html';
@@ -19,13 +22,6 @@ const VIEW = {
     hiddenNodes: new Set(['redis-replica-1']),
   },
 };
-const FORKS = [
-  {
-    parent: 0,
-    change: { kind: 'plan', entries: [{ when: { atMicros: 9_000_001 }, do: 'kill', target: 'the primary' }] },
-  },
-  { parent: 1, change: { kind: 'setting', process: 'data', directive: 'appendfsync', value: 'always' } },
-];
 
 export interface KeptLink {
   readonly address: string;
@@ -53,6 +49,7 @@ interface Page {
   readonly addressOf: (link: unknown, base: string) => Promise<string>;
   readonly linkIn: (address: string) => Promise<unknown>;
   readonly withLesson: (address: string, lesson: unknown) => Promise<string>;
+  readonly sandboxAddress: (link: unknown, base: string) => Promise<string>;
   readonly ownLessonText: (run: string, lesson: unknown) => string;
 }
 
@@ -68,32 +65,54 @@ const withPage = async <Result>(use: (page: Page) => Promise<Result>): Promise<R
     return await use({
       ...(await server.ssrLoadModule('/viz/app/link.ts')),
       ...(await server.ssrLoadModule('/viz/model/ownLesson.ts')),
+      ...(await server.ssrLoadModule('/viz/sandbox/address.ts')),
     } as Page);
   } finally {
     await server.close();
   }
 };
 
-const NAMED = {
-  source: { scenario: 'lessons/two-sentinels' },
-  seed: 7,
+const linkTo = (file: string): object => ({
+  source: { run: readFileSync(file, 'utf8') },
+  seed: 1,
   forks: [],
   shown: 0,
   traceHash: null,
   view: null,
-};
+});
 
-/** Of a scenario by name, of the same with forks and a view, and of the saved run in `file`. */
+/** Of the saved run in `file`, with a view. */
 export const makeLinks = (file: string): Promise<readonly KeptLink[]> =>
-  withPage(({ addressOf, linkIn }) => {
-    const own = { ...NAMED, source: { run: readFileSync(file, 'utf8') }, seed: 1, forks: FORKS, shown: 2, view: VIEW };
+  withPage(async ({ addressOf, linkIn }) => {
+    const address = await addressOf({ ...linkTo(file), view: VIEW }, PAGE);
+    const link: unknown = JSON.parse(
+      JSON.stringify(await linkIn(address), (_, value: unknown) => (value instanceof Set ? [...value] : value)),
+    );
+    return [{ address, link }];
+  });
+
+/** Sandbox sessions, each with its script and the replies that its consoles show. */
+export const makeSandboxLinks = (): Promise<readonly object[]> =>
+  withPage(({ sandboxAddress }) => {
+    const custom = { ...STARTS.replication, replicas: 1, minReplicas: 1, persistence: 'always' } as const;
+    const sessions = [
+      [
+        'failover',
+        played(STARTS.sentinel, 'n1 SET a 1', 1, isolate('n1', 'cli1'), 'n1 SET a 2', 8, HEAL, 'cli2 n2 GET a'),
+      ],
+      [null, played(STARTS.cluster, 'n1 SET foo bar', 1, kill('n4'), 'n2 GET foo', 1)],
+      [null, played(custom, 'n1 INCR a', { do: 'kill', target: 'n1', forMs: 100 }, 2, 'n1 GET a')],
+    ] as const;
     return Promise.all(
-      [NAMED, { ...NAMED, forks: FORKS, shown: 1, view: VIEW }, own].map(async (made) => {
-        const address = await addressOf(made, PAGE);
-        const link: unknown = JSON.parse(
-          JSON.stringify(await linkIn(address), (_, value: unknown) => (value instanceof Set ? [...value] : value)),
-        );
-        return { address, link };
+      sessions.map(async ([name, { script, frames }]) => {
+        const challenge = CHALLENGES.find((one) => one.name === name) ?? null;
+        const { traceHash } = frames.next();
+        return {
+          address: await sandboxAddress({ script, traceHash, challenge }, new URL('sandbox.html', PAGE).href),
+          challenge: name,
+          script,
+          replies: frames.scene().exchanges.map(({ reply }) => reply),
+        };
       }),
     );
   });
@@ -101,7 +120,7 @@ export const makeLinks = (file: string): Promise<readonly KeptLink[]> =>
 /** A custom lesson about the saved run in `run`, as a file and as a link. */
 export const makeLesson = (run: string): Promise<{ readonly file: string; readonly address: string }> =>
   withPage(async ({ addressOf, withLesson, ownLessonText }) => {
-    const address = await addressOf({ ...NAMED, source: { run: readFileSync(run, 'utf8') }, seed: 1 }, PAGE);
+    const address = await addressOf(linkTo(run), PAGE);
     const { search, hash } = new URL(address);
     return { file: ownLessonText(`${search}${hash}`, LESSON), address: await withLesson(address, LESSON) };
   });

@@ -6,8 +6,11 @@ import { describe, expect, test, vi } from 'vitest';
 import { LessonProgress } from '../../viz/lessons/lessonProgress.ts';
 import { lessonIn, linkIn } from '../../viz/app/link.ts';
 import { readOwnLessonFile } from '../../viz/model/ownLesson.ts';
+import { Sandbox } from '../../viz/model/sandbox/sandbox.ts';
+import { readScript } from '../../viz/model/sandbox/script.ts';
 import { namedScenario, readSource } from '../../viz/model/source.ts';
 import { type RunView, Theatre } from '../../viz/model/theatre.ts';
+import { sandboxLinkIn } from '../../viz/sandbox/address.ts';
 import { finished } from '../support/finished.ts';
 
 interface KeptLink {
@@ -16,6 +19,15 @@ interface KeptLink {
   readonly link: object;
 }
 
+interface KeptSession {
+  readonly address: string;
+  readonly challenge: string | null;
+  readonly script: object;
+  /** What its consoles showed. */
+  readonly replies: readonly string[];
+}
+
+const sessions = import.meta.glob<readonly KeptSession[]>('./v*/sandbox.json', { eager: true, import: 'default' });
 const generations = import.meta.glob<readonly KeptLink[]>('./v*/links.json', { eager: true, import: 'default' });
 const lessons = import.meta.glob<string>('./v*/lessons/*', { eager: true, query: '?raw', import: 'default' });
 const noFiles = (file: string): string => {
@@ -65,6 +77,16 @@ describe('the page of earlier builds', () => {
       }
     },
   );
+
+  test.each(Object.entries(sessions))('the sandbox plays the links of %s', async (_file, kept) => {
+    for (const { address, challenge, script, replies } of kept) {
+      const link = await sandboxLinkIn(address);
+      expect(link.challenge?.name ?? null).toBe(challenge);
+      const sandbox = new Sandbox(readScript(link.script));
+      expect(sandbox.script).toMatchObject(script);
+      expect(sandbox.frames.scene().exchanges.map(({ reply }) => reply)).toEqual(replies);
+    }
+  });
 
   test('lessons stay done', () => {
     vi.stubGlobal('localStorage', {

@@ -1,0 +1,3 @@
+services:
+  primary: { restart: always }
+  replica: { restart: always }
