@@ -137,5 +137,5 @@ const releaseOf = ({ product, tag }: TaggedImage): string | null => {
 const fieldOf = (version: VersionName): Pick<ProcessSpec, 'version'> =>
   version === VERSION_DEFAULT ? {} : { version };
 
-const nameOf = ({ product, tag }: TaggedImage): Sentence =>
+export const nameOf = ({ product, tag }: TaggedImage): Sentence =>
   tag === '' ? said`${product} without a tag` : `${product}:${tag}`;

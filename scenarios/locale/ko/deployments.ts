@@ -528,4 +528,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '데이터 디렉터리가 읽기 전용이라 Redis가 파일을 쓸 수 없고 시작하지 못할 수 있습니다. 여기서는 쓸 수 있습니다',
   'the data directory is in memory, so a power loss or a restart can empty it; in the simulation, only a new container or pod does':
     '데이터 디렉터리가 메모리에 있어 전원이 끊기거나 재시작하면 비워질 수 있습니다. 여기서는 컨테이너나 파드를 새로 만들 때만 비워집니다',
+  '{0}: assuming that the image {1} declares no volume, so a new container starts empty; Redis up to 7.4 and some older tags of Redis 8 and Valkey declare one at /data':
+    '{0}: 이미지({1})에 선언된 볼륨이 없다고 가정하므로 새 컨테이너는 빈 상태로 시작합니다. Redis 7.4 이하와 Redis 8, Valkey의 일부 예전 태그는 /data에 볼륨을 선언합니다',
 };

@@ -86,6 +86,10 @@ export const withBaseImage = (service: ComposeService, { image, line, context }:
     entrypoint: service.entrypoint ?? words(image.entrypoint),
     // If the service has its own entrypoint, the image's command is not used.
     command: service.command ?? (service.entrypoint === null ? words(image.command) : null),
+    ...(service.workingDirectory !== undefined || image.workingDirectory === null
+      ? {}
+      : { workingDirectory: image.workingDirectory }),
+    builtVolumes: image.volumes,
     environment: new Map<string, Placed>([...variables, ...service.environment]),
     mounts: [...copies.filter(({ target }) => !isCovered(target)), ...service.mounts],
   };

@@ -15,7 +15,14 @@ import type { Placed } from '../placed.ts';
 import type { ReadText, RestartPolicy } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap } from '../yamlTree.ts';
 import { type Care, readCare } from './composeCare.ts';
-import { type ComposePlace, readPlace, readReplicas, readRestart, readRestartsMax } from './composeDeploy.ts';
+import {
+  type ComposePlace,
+  readPlace,
+  readReplicas,
+  readRestart,
+  readRestartsMax,
+  swarmKeyOf,
+} from './composeDeploy.ts';
 import { readEnvironment } from './composeEnvironment.ts';
 import { readExtraHosts } from './extraHosts.ts';
 import { readMounts } from './composeMounts.ts';
@@ -59,6 +66,12 @@ export interface ComposeService {
   /** Addresses by the names that `extra_hosts` gives them. */
   readonly extraHosts?: ReadonlyMap<string, string>;
   readonly mounts: readonly Mount[];
+  /** The volumes that its Dockerfile declares. */
+  readonly builtVolumes?: readonly string[];
+  /** Missing: that of the image. */
+  readonly workingDirectory?: string;
+  /** Its containers are tasks of a swarm. */
+  readonly isTask?: true;
   readonly hostPorts: readonly HostPort[];
 }
 
@@ -91,7 +104,6 @@ const HARMLESS: readonly string[] = [
   'cpuset',
   'read_only',
   'shm_size',
-  'working_dir',
   'privileged',
   'group_add',
   'annotations',
@@ -113,6 +125,7 @@ const UNDERSTOOD: readonly string[] = [
   'build',
   'command',
   'entrypoint',
+  'working_dir',
   'container_name',
   'hostname',
   'environment',
@@ -170,6 +183,7 @@ export const readService = (
       said`${message}, unless they run in a swarm that load-balances connections; assuming that they do`,
     );
   }
+  const directory = map.entries.get('working_dir');
   return {
     name,
     path,
@@ -194,6 +208,10 @@ export const readService = (
     addresses: readAddresses(reader, map, path),
     extraHosts: readExtraHosts(reader, map, path),
     mounts: readMounts(reader, tree, map, path),
+    ...(directory === undefined
+      ? {}
+      : { workingDirectory: reader.text(directory.value, directory.line, `${path}.working_dir`, false) }),
+    ...(swarmKeyOf(tree, map) === null ? {} : { isTask: true }),
   };
 };
 

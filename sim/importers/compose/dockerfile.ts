@@ -1,6 +1,6 @@
 /**
- * What a Dockerfile builds, as far as its last stage tells: the base image, the command, the variables, and the files
- * that are copied into it.
+ * What a Dockerfile builds, as far as its last stage tells: the base image, the command, the variables, the
+ * volumes, and the files that are copied into it.
  *
  * Always holds: if a RUN might change such a file, the Dockerfile counts as not understood, since nothing is built
  * here.
@@ -16,6 +16,10 @@ export interface BuiltImage {
   readonly entrypoint: readonly string[] | null;
   readonly command: readonly string[] | null;
   readonly environment: ReadonlyMap<string, string>;
+  /** Null: that of the base image. */
+  readonly workingDirectory: string | null;
+  /** The paths of `VOLUME`. */
+  readonly volumes: readonly string[];
   /** `source` is relative to the build context. */
   readonly copies: readonly { readonly source: string; readonly target: string }[];
 }
@@ -62,31 +66,39 @@ const instructionsOf = (text: string): readonly (readonly [string, string])[] =>
       return word === undefined ? [] : [[word.toUpperCase(), rest]];
     });
 
+const baseImage = (from: string): BuiltImage => ({
+  from,
+  entrypoint: null,
+  command: null,
+  environment: new Map(),
+  workingDirectory: null,
+  volumes: [],
+  copies: [],
+});
+
 const builtFrom = (stage: Stage, stages: readonly Stage[], args: ValueOf): BuiltImage | null => {
   const base = stages.slice(0, stages.indexOf(stage)).findLast(({ name }) => name !== '' && name === stage.from);
-  const below =
-    base === undefined
-      ? { from: stage.from, entrypoint: null, command: null, environment: new Map<string, string>(), copies: [] }
-      : builtFrom(base, stages, args);
+  const below = base === undefined ? baseImage(stage.from) : builtFrom(base, stages, args);
   if (below === null) return null;
   const environment = new Map(below.environment);
   const copies = [...below.copies];
-  let { entrypoint, command } = below;
-  let directory = '/';
+  const volumes = [...below.volumes];
+  let { entrypoint, command, workingDirectory } = below;
   for (const [word, rest] of stage.instructions) {
     const said = interpolate(rest, (name) => environment.get(name) ?? args(name)).text;
     if (word === 'ENV') for (const [name, value] of pairsOf(said)) environment.set(name, value);
-    else if (word === 'WORKDIR') directory = joined(directory, said);
+    else if (word === 'WORKDIR') workingDirectory = joined(workingDirectory ?? '/', unquoted(said));
+    else if (word === 'VOLUME') volumes.push(...pathsOf(said));
     else if (word === 'CMD') command = wordsOf(rest);
     else if (word === 'ENTRYPOINT') {
       entrypoint = wordsOf(rest);
       // A new ENTRYPOINT removes the CMD of the base image.
       command = stage.instructions.some(([other]) => other === 'CMD') ? command : [];
     } else if ((word === 'COPY' || word === 'ADD') && !rest.includes('--from='))
-      copies.push(...copiesOf(said, directory));
+      copies.push(...copiesOf(said, workingDirectory ?? '/'));
     else if (word === 'RUN' && changesFiles(said, copies)) return null;
   }
-  return { from: below.from, entrypoint, command, environment, copies };
+  return { from: below.from, entrypoint, command, environment, workingDirectory, volumes, copies };
 };
 
 /** `["a", "b"]`, or a line for a shell. */
@@ -112,10 +124,12 @@ const pairsOf = (text: string): readonly (readonly [string, string])[] => {
 const joined = (directory: string, path: string): string =>
   path.startsWith('/') ? path : `${directory.replace(/\/$/, '')}/${path.replace(/^\.\/?/, '')}`;
 
+/** `["a", "b"]`, or `a b`. */
+const pathsOf = (text: string): readonly string[] =>
+  text.startsWith('[') ? wordsOf(text) : (splitShellWords(text) ?? []);
+
 const copiesOf = (text: string, directory: string): BuiltImage['copies'] => {
-  const words = (text.startsWith('[') ? wordsOf(text) : (splitShellWords(text) ?? [])).filter(
-    (word) => !word.startsWith('--'),
-  );
+  const words = pathsOf(text).filter((word) => !word.startsWith('--'));
   const [last = ''] = words.slice(-1);
   const target = joined(directory, last);
   return words.slice(0, -1).map((source) => {

@@ -30,7 +30,7 @@ import {
   variableKey,
 } from './bitnamiVariables.ts';
 import type { ClusterContainer, Directives } from './containers.ts';
-import { keepsData } from './dataDirectory.ts';
+import { keepsData, storageOf } from './dataDirectory.ts';
 
 const DATA_DIRECTORY = /^\/bitnami(?:\/(?:redis|valkey)(?:\/data)?)?\/?$/;
 const PORT_DEFAULT = 6379;
@@ -158,8 +158,7 @@ export const readBitnamiCluster = (
     persistentData: keepsData(
       reader,
       service,
-      service.mounts.findLast(({ target }) => DATA_DIRECTORY.test(target)),
-      false,
+      storageOf(service, (target) => DATA_DIRECTORY.test(target)),
     ),
   };
 };

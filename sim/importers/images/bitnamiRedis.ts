@@ -31,7 +31,7 @@ import {
   variableKey,
 } from './bitnamiVariables.ts';
 import type { AskedSentinel, DataContainer, Directives } from './containers.ts';
-import { keepsData } from './dataDirectory.ts';
+import { keepsData, storageOf } from './dataDirectory.ts';
 
 type Role = DataContainer['role'];
 
@@ -82,8 +82,7 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
   const persistentData = keepsData(
     reader,
     service,
-    service.mounts.findLast(({ target }) => DATA_DIRECTORY.test(target)),
-    false,
+    storageOf(service, (target) => DATA_DIRECTORY.test(target)),
   );
   if (replaced !== null) {
     // At each start the image copies the mounted file over its own, and ignores the environment.

@@ -29,6 +29,7 @@ import {
   variableKey,
 } from './bitnamiVariables.ts';
 import type { SentinelContainer } from './containers.ts';
+import { outlivesContainer, storageOf } from './dataDirectory.ts';
 import { PRIMARY_NAME_DEFAULT } from './bitnamiDefaults.ts';
 
 /** The image's defaults. */
@@ -129,7 +130,10 @@ export const readBitnamiSentinel = (
       },
     ],
     configFile: 'kept',
-    persistentData: service.mounts.some(({ target, isTemporary }) => DATA_DIRECTORY.test(target) && !isTemporary),
+    persistentData: outlivesContainer(
+      service,
+      storageOf(service, (target) => DATA_DIRECTORY.test(target)),
+    ),
     configure: (primaryHost, primaryPort) =>
       sentinelDirectives({ ...settings, primaryName: primaryName.text, primaryHost, primaryPort }),
   };

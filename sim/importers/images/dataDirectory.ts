@@ -8,18 +8,36 @@ import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
 import type { Mount } from './mounts.ts';
 
-/**
- * `mount`: the one that has the data directory. `hasOwnVolume`: the image declares a volume there, which Compose gives
- * to the next container.
- */
-export const keepsData = (
-  reader: ComposeReader,
-  service: ComposeService,
-  mount: Mount | undefined,
-  hasOwnVolume: boolean,
-): boolean => {
-  if (mount === undefined) {
-    if (service.isPod !== true) return hasOwnVolume;
+/** Where a directory of a container is. */
+export interface Storage {
+  /** The mount that has it. */
+  readonly mount: Mount | undefined;
+  /** Whether the image declares a volume there, which Compose passes to the next container. */
+  readonly hasOwnVolume: boolean;
+}
+
+/** `contains`: whether a mount at this path has the directory. `declared`: the volumes of the base image. */
+export const storageOf = (
+  { mounts, builtVolumes = [] }: ComposeService,
+  contains: (target: string) => boolean,
+  declared: readonly string[] = [],
+): Storage => ({
+  mount: mounts
+    .filter(({ target, isOfImage }) => !isOfImage && contains(target))
+    .toSorted((one, other) => other.target.length - one.target.length)[0],
+  hasOwnVolume: [...declared, ...builtVolumes].some(contains),
+});
+
+/** Only Compose passes an anonymous volume to the next container: a swarm's task and a pod get a new one. */
+export const outlivesContainer = ({ isTask, isPod }: ComposeService, { mount, hasOwnVolume }: Storage): boolean => {
+  if (mount === undefined) return hasOwnVolume && isTask !== true && isPod !== true;
+  return !mount.isTemporary && (isTask !== true || mount.volume !== null || mount.hostPath !== null);
+};
+
+/** `outlivesContainer` for the data of a server, with warnings. */
+export const keepsData = (reader: ComposeReader, service: ComposeService, storage: Storage): boolean => {
+  const { mount } = storage;
+  if (mount === undefined && service.isPod === true)
     reader.warn(
       service.line,
       service.path,
@@ -28,9 +46,7 @@ export const keepsData = (
         said`the data directory is not on a volume, so every container restart empties it; in the simulation, only a new pod does`,
       ),
     );
-    return false;
-  }
-  if (mount.isReadOnly)
+  if (mount?.isReadOnly === true)
     reader.warn(
       mount.line,
       mount.key,
@@ -39,8 +55,8 @@ export const keepsData = (
         said`the data directory is read-only, so Redis cannot write its files and may not start; in the simulation, it is writable`,
       ),
     );
-  if (mount.isInMemory === true) reader.warn(mount.line, mount.key, IN_MEMORY);
-  return !mount.isTemporary;
+  if (mount?.isInMemory === true) reader.warn(mount.line, mount.key, IN_MEMORY);
+  return outlivesContainer(service, storage);
 };
 
 export const IN_MEMORY: Said = omitted(

@@ -3,10 +3,11 @@
  * file and the options of its command. These images do not use the environment. Neither does a Bitnami image whose
  * command bypasses its setup, so that is read here too.
  *
- * Always holds: the image turns protected mode off, has its data in the anonymous volume /data, and does not wait for
- * other containers. Changes that the node makes to its configuration last only if the file is in a mounted directory.
- * Source: docker-library/redis and valkey-io/valkey-container: Dockerfile, `docker-entrypoint.sh`, documentation;
- * sentinel.c of Redis 7.0 (sentinelIsRunning), for the file that must be writable.
+ * Always holds: the image turns protected mode off, has its data in /data, and does not wait for other containers.
+ * /data is an anonymous volume only if the tag names Redis 7.4 or older, whichever version is simulated. Changes that
+ * the node makes to its configuration last only if the file is in a mounted directory.
+ * Source: docker-library/redis, valkey-io/valkey-container and redis-stack/redis-stack: Dockerfile, entrypoint,
+ * documentation; sentinel.c of Redis 7.0 (sentinelIsRunning), for the file that must be writable.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
@@ -15,6 +16,7 @@ import { wantedPassword } from '../conf/confPasswords.ts';
 import { containerOfLines, portOf } from '../conf/containerOfLines.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { type ConfLine, lastLine, lastValue, lineOfWords, readConf, withIncluded } from '../conf/redisConf.ts';
+import { nameOf } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
 import { type Placed, besideFile, movedToLine } from '../placed.ts';
 import type { ConfigFileKeeping, ReadText } from '../../topology/topology.ts';
@@ -28,9 +30,9 @@ import type {
   Watch,
 } from './containers.ts';
 import type { KnownImage } from './images.ts';
-import { type Mount, type MountedFile, findMounted } from './mounts.ts';
+import { type MountedFile, findMounted } from './mounts.ts';
 import { type ServerCommand, readServerCommand } from './serverCommand.ts';
-import { keepsData } from './dataDirectory.ts';
+import { type Storage, keepsData, outlivesContainer, storageOf } from './dataDirectory.ts';
 
 export type OfficialContainer =
   | { readonly kind: 'redis'; readonly redis: DataContainer }
@@ -45,6 +47,8 @@ type Server = Extract<ServerCommand, { readonly kind: 'server' }>;
 const FIRST: Directives = Object.freeze([['protected-mode', 'no']]);
 /** Versions before 6.2 always resolve host names in Sentinel's configuration. */
 const OLD_SENTINELS = /^redis:(?:[2-5]|6\.0)(?:\.|$|-)/;
+/** Redis 8 and Valkey removed the volume from their images, at tags that are not known. */
+const WITH_VOLUME = /^redis:[2-7](?:\.|$|-)/;
 const PORT = 6379;
 const SENTINEL_PORT = 26_379;
 const DATA_DIRECTORY = '/data';
@@ -72,12 +76,28 @@ interface Layout {
   /** The defaults of its build. */
   readonly first: Directives;
   readonly workingDirectory: string;
-  /** Whether the image declares a volume at /data. */
-  readonly hasVolume: boolean;
+  /** The volumes that it declares. */
+  readonly volumes: readonly string[];
 }
 
-const OFFICIAL: Layout = { first: FIRST, workingDirectory: DATA_DIRECTORY, hasVolume: true };
-const BITNAMI: Layout = { first: [['protected-mode', 'yes']], workingDirectory: '', hasVolume: false };
+const BITNAMI: Layout = { first: [['protected-mode', 'yes']], workingDirectory: '', volumes: [] };
+
+const layoutOf = ({ kind, product, tag, isStack }: KnownImage, service: ComposeService): Layout => {
+  if (kind !== 'official') return BITNAMI;
+  if (isStack !== true)
+    return {
+      first: FIRST,
+      workingDirectory: DATA_DIRECTORY,
+      volumes: WITH_VOLUME.test(`${product}:${tag}`) ? [DATA_DIRECTORY] : [],
+    };
+  // Redis Stack has no working directory: its entrypoint passes the data directory as an option.
+  const directory = service.environment.get('REDIS_DATA_DIR')?.text || DATA_DIRECTORY;
+  return {
+    first: FIRST,
+    workingDirectory: service.command === null && service.entrypoint === null ? directory : '',
+    volumes: [],
+  };
+};
 
 /** Follows the container's command and scripts up to the server. Throws `ScenarioError`. */
 export const startedBy = (
@@ -110,11 +130,12 @@ export const startedBy = (
 export const readOfficialImage = (
   reader: ComposeReader,
   given: ComposeService,
-  { kind, product, tag, isStack }: KnownImage,
+  image: KnownImage,
   read: ReadText,
 ): OfficialContainer => {
+  const { kind, product, tag, isStack } = image;
   const service = isStack === true ? withStackCommand(given) : given;
-  const layout = kind === 'official' ? OFFICIAL : BITNAMI;
+  const layout = layoutOf(image, given);
   const command = startedBy(reader, service, product, read);
   if (command.kind === 'tool') return { kind: 'tool', order: clusterOrder(reader, command.at, command.words) };
   warnOfVariables(reader, service, command, layout);
@@ -143,7 +164,13 @@ export const readOfficialImage = (
         said`sets no dir, so the server saves to /, which the image's default user cannot write to; in the simulation, it is writable. Add --dir /bitnami/${product}/data`,
       ),
     );
-  const persistentData = keepsData(reader, service, ...dataMount(service, checked, layout));
+  const storage = dataStorage(service, checked, layout);
+  const persistentData = keepsData(reader, service, storage);
+  const isAssumed = kind === 'official' && isStack !== true && layout.volumes.length === 0 && service.isPod !== true;
+  if (isAssumed && storage.mount === undefined && !storage.hasOwnVolume)
+    reader.note(
+      said`${reader.file}: assuming that the image ${nameOf(image)} declares no volume, so a new container starts empty; Redis up to 7.4 and some older tags of Redis 8 and Valkey declare one at /data`,
+    );
   if (isCluster) {
     return {
       kind: 'cluster',
@@ -288,29 +315,20 @@ const sentinelOf = (
     resolvesNamesAt: command.at,
     keys: keysOf(command),
     configFile: keeping,
-    persistentData: keeping === 'kept' || isPersistent(...dataMount(service, lines, layout)),
+    persistentData: keeping === 'kept' || outlivesContainer(service, dataStorage(service, lines, layout)),
     configure: () => directives,
   };
 };
 
 const directivesOf = (lines: readonly ConfLine[]): Directives => lines.map(({ words }) => words);
 
-const isPersistent = (mount: Mount | undefined, hasOwnVolume: boolean): boolean =>
-  mount === undefined ? hasOwnVolume : !mount.isTemporary;
-
-/** The mount that has the data directory, and whether that is in /data, which the image declares as a volume. */
-const dataMount = (
-  service: ComposeService,
-  lines: readonly ConfLine[],
-  { workingDirectory, hasVolume }: Layout,
-): readonly [Mount | undefined, boolean] => {
+const dataStorage = (service: ComposeService, lines: readonly ConfLine[], layout: Layout): Storage => {
   const directory = lastValue(lines, 'dir')?.text ?? '.';
-  const path = directory.startsWith('/') ? directory : `${workingDirectory}/${directory.replace(/^\.\/?/, '')}`;
-  const within = (target: string): boolean => path === target || path.startsWith(`${target.replace(/\/$/, '')}/`);
-  const [deepest] = service.mounts
-    .filter(({ target }) => within(target))
-    .sort((one, other) => other.target.length - one.target.length);
-  return [deepest, hasVolume && within(DATA_DIRECTORY)];
+  const working = service.workingDirectory ?? layout.workingDirectory;
+  const path = directory.startsWith('/')
+    ? directory
+    : `${working.replace(/\/$/, '')}/${directory.replace(/^\.\/?/, '')}`;
+  return storageOf(service, (target) => `${path}/`.startsWith(`${target.replace(/\/$/, '')}/`), layout.volumes);
 };
 
 /** Warns about variables that only the setup of Bitnami's image reads. */
@@ -319,6 +337,7 @@ const warnOfVariables = (reader: ComposeReader, service: ComposeService, command
     (name) =>
       /^(?:REDIS|VALKEY|ALLOW_EMPTY)_/.test(name) &&
       name !== 'VALKEY_EXTRA_FLAGS' &&
+      (name !== 'REDIS_DATA_DIR' || service.environment.get(name)?.text !== layout.workingDirectory) &&
       name !== command.at.key.split('.').at(-1) &&
       !command.at.text.includes(name),
   );
@@ -326,7 +345,7 @@ const warnOfVariables = (reader: ComposeReader, service: ComposeService, command
   reader.warn(
     service.line,
     `${service.path}.environment`,
-    layout === OFFICIAL
+    layout !== BITNAMI
       ? said`not read by this image: ${ignored.join(', ')}`
       : said`not read, because the command bypasses the image's setup: ${ignored.join(', ')}`,
   );

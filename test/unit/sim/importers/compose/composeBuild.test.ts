@@ -40,6 +40,8 @@ CMD ["redis-server", "/etc/redis/one.conf"]
 `),
     ).toEqual({
       from: 'redis:7.0-alpine',
+      workingDirectory: '/work',
+      volumes: [],
       entrypoint: ['/work/start.sh'],
       command: ['redis-server', '/etc/redis/one.conf'],
       environment: new Map([

@@ -95,7 +95,7 @@ describe('small things that are no reason to refuse a file', () => {
     ],
     [
       "Valkey's new names",
-      `${REDIS}\nr: { image: "valkey/valkey:8", command: valkey-server --replicaof redis 6379 --primaryuser default }`,
+      `${REDIS}\nr: { image: "valkey/valkey:8", volumes: [/data], command: valkey-server --replicaof redis 6379 --primaryuser default }`,
       {},
       ['redis', 'r | masteruser default | replicaof redis 6379'],
       null,

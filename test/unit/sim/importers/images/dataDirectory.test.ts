@@ -1,0 +1,97 @@
+/** Whether the data of a Compose service outlives its container. */
+import { describe, expect, test } from 'vitest';
+import { ScenarioError } from '../../../../../engine/core/errors.ts';
+import type { VersionName } from '../../../../../engine/index.ts';
+import { importDeployment } from '../../../../../sim/importers/deployment/importDeployment.ts';
+import type { Topology } from '../../../../../sim/topology/topology.ts';
+
+const load = (service: string, dockerfile: string = '', as?: VersionName): Topology =>
+  importDeployment(
+    [{ file: 'c.yaml', text: `services:\n  a: { ${service} }\nvolumes: { data: }\n` }],
+    (file) => {
+      if (file.endsWith('Dockerfile')) return dockerfile;
+      throw new ScenarioError(`${file}: file not found`);
+    },
+    [],
+    as === undefined ? {} : { as },
+  );
+
+const keeps = (...given: Parameters<typeof load>): boolean | undefined => load(...given).processes[0]?.persistentData;
+
+const isWarned = ({ warnings }: Topology): boolean => warnings.some((text) => text.includes('declares no volume'));
+
+const DIGEST = `@sha256:${'0'.repeat(64)}`;
+
+describe('without a mount', () => {
+  test.each(['redis:6.2', 'redis:7', 'redis:7-alpine', 'redis:7.4.2', `mirror.example/library/redis:7.4${DIGEST}`])(
+    '%s has an anonymous volume',
+    (image) => {
+      expect([keeps(`image: "${image}"`), isWarned(load(`image: "${image}"`))]).toEqual([true, false]);
+    },
+  );
+
+  test.each([
+    'redis',
+    'redis:latest',
+    'redis:alpine',
+    'redis:8',
+    'redis:8.2-alpine',
+    'redis:20.1',
+    `redis${DIGEST}`,
+    'valkey/valkey',
+    'valkey/valkey:7.2',
+    'valkey/valkey:9.0',
+  ])('%s is assumed to have none, with a warning', (image) => {
+    expect([keeps(`image: "${image}"`), isWarned(load(`image: "${image}"`))]).toEqual([false, true]);
+    const mounted = load(`image: "${image}", volumes: ["data:/data"]`);
+    expect([mounted.processes[0]?.persistentData, isWarned(mounted)]).toEqual([true, false]);
+  });
+
+  test.each(['redis/redis-stack-server:7.4.0-v1', 'redis/redis-stack:6.2.6-v9', 'bitnami/redis:7.2'])(
+    '%s has none',
+    (image) => {
+      expect(keeps(`image: "${image}", environment: [ALLOW_EMPTY_PASSWORD=yes]`)).toBe(false);
+    },
+  );
+
+  test('--as changes the server, not the image', () => {
+    expect([keeps('image: "redis:7.4"', '', 'valkey-9'), keeps('image: "redis:8"', '', 'redis-7.0')]).toEqual([
+      true,
+      false,
+    ]);
+  });
+});
+
+test.each([
+  ['FROM redis:7.4', true],
+  ['FROM redis:8', false],
+  ['FROM redis:8\nVOLUME /data', true],
+  ['FROM valkey/valkey:9.0\nENV D=/data\nVOLUME ["/logs", "$D/"]', true],
+  ['FROM redis:8\nVOLUME /database', false],
+  ['FROM redis:8 AS base\nVOLUME /data\nFROM base', true],
+  ['FROM redis:8 AS other\nVOLUME /data\nFROM redis:8', false],
+  ['FROM redis:8\nCOPY seed/ /data/', false],
+  ['FROM redis:7.4\nWORKDIR /app', false],
+  ['FROM redis:8\nWORKDIR /app\nVOLUME /app', true],
+  ['FROM bitnami/redis:7.2\nENV ALLOW_EMPTY_PASSWORD=yes\nVOLUME /bitnami/redis/data', true],
+])('the Dockerfile %j keeps data: %s', (dockerfile, expected) => {
+  expect(keeps('build: .', dockerfile)).toBe(expected);
+});
+
+const STACK = 'image: redis/redis-stack-server, volumes: ["data:/data"]';
+const SWARM = 'image: "redis:7.4", deploy: { update_config: { order: stop-first } }';
+
+test.each([
+  ['image: "redis:8", volumes: [/data]', true],
+  ['image: "redis:7.4", working_dir: /tmp', false],
+  ['image: "redis:8", working_dir: /srv, volumes: ["data:/srv"]', true],
+  [STACK, true],
+  [`${STACK}, environment: [REDIS_DATA_DIR=/tmp]`, false],
+  [`${STACK}, command: redis-server`, false],
+  [`${STACK}, command: redis-server --dir /data`, true],
+  [SWARM, false],
+  [`${SWARM}, volumes: [/data]`, false],
+  [`${SWARM}, volumes: ["data:/data"]`, true],
+])('%s keeps data: %s', (service, expected) => {
+  expect(keeps(service)).toBe(expected);
+});
