@@ -6,6 +6,7 @@ import { lossClass } from '../check/ledger/lossExplanation.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import { PROBE_PERIOD_MS } from '../client/probe.ts';
 import { groupBy } from '../groupBy.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
 import { phrase } from '../text/phrase.ts';
 import type { LedgerReport, LostWrite } from '../report.ts';
 import { sizeModelIn, sizeTimesOf } from '../topology/size.ts';
@@ -53,6 +54,8 @@ export interface LossEvidence {
   readonly unfollowed: readonly string[];
   readonly partitions: readonly Partition[];
   readonly topology: Topology;
+  /** The servers that are loading their data at the end. */
+  readonly loading?: readonly string[];
   /** Nothing wrote regularly, so the last write that survived does not show when a loss began. */
   readonly isIrregular?: boolean;
 }
@@ -64,7 +67,10 @@ export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
     ledger: { acknowledged, lost, unknown },
     writes,
     unfollowed,
+    loading = [],
   } = evidence;
+  if (unknown > 0 && lost === 0 && loading.length > 0)
+    return notMeasured(phrase('unmeasured.loading', { count: unknown, nodes: listed(loading) }));
   if (unknown > 0)
     return notMeasured(
       phrase(lost === 0 ? 'unmeasured.unread' : 'unmeasured.unreadAndLost', { count: unknown, acknowledged, lost }),
@@ -212,12 +218,22 @@ const isFlushed = ({ lost }: AcknowledgedWrite): boolean =>
   causeOf(lost) === 'cause.removed' && /^flush/i.test(String(lost?.phrase?.values['command']));
 
 /** The server restarted without the write, and the deployment went on from its disk. */
-const isRolledBack = ({ lost, executed }: AcknowledgedWrite): boolean =>
+const isRolledBack = ({ lost, executed, shard }: AcknowledgedWrite): boolean =>
   lost !== null &&
-  (causeOf(lost) === 'cause.diedAlone' || causeOf(lost) === 'cause.discarded') &&
+  executed !== null &&
+  (causeOf(lost) === 'cause.diedAlone' ||
+    causeOf(lost) === 'cause.discarded' ||
+    (causeOf(lost) === 'cause.died' && hasDiskOf(shard?.process ?? null, executed.executedBy.process))) &&
   lost.chain.some(
-    ({ node, rulePhrase }) => node === executed?.executedBy.name && rulePhrase?.code === 'rule.memoryOnly',
+    ({ node, rulePhrase }) => node === executed.executedBy.name && rulePhrase?.code === 'rule.memoryOnly',
   );
+
+/** A Deployment's new pod has another name, and the old one's volume. Pods take turns, so the chain may be a circle. */
+const hasDiskOf = (process: SimProcess | null, owner: SimProcess): boolean => {
+  const chain = new Set<SimProcess>();
+  for (let at = process; at !== null && !chain.has(at); at = at.predecessor) chain.add(at);
+  return chain.has(owner);
+};
 
 /** Whether the server that lost the writes kept others from the same period. */
 const hasSurvivorsInside = (episode: readonly AcknowledgedWrite[], shard: readonly AcknowledgedWrite[]): boolean => {

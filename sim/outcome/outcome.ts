@@ -193,6 +193,16 @@ export interface SizeOutcome extends SyncsAtSize {
   readonly unfilled?: Statement;
 }
 
+/**
+ * A server returned without all its data while the role of primary was changing hands. Whether the others then copy it
+ * depends on the order of these events, so another seed or start time may lose what this run kept.
+ */
+export interface Race {
+  readonly node: string;
+  /** When it returned. */
+  readonly atMs: number;
+}
+
 /** One line of a summary. */
 export interface SummaryLine<Topic extends string> extends Statement {
   readonly topic: Topic;
@@ -219,6 +229,8 @@ export interface RunOutcome {
   readonly restarted: readonly string[];
   /** Absent if no size is declared. */
   readonly size?: SizeOutcome;
+  /** Absent if the run had none. */
+  readonly race?: Race;
   /** The outcome in sentences. */
   readonly summary: readonly SummaryLine<RunTopic>[];
 }

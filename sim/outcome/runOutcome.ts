@@ -4,6 +4,7 @@ import { type AppService, availabilityOf } from './availability.ts';
 import { dataLossOf } from './dataLoss.ts';
 import { type Ended, acknowledgedWrites, clientServices, probeService, probedWrites } from './evidence.ts';
 import { type RunOutcome, notMeasured } from './outcome.ts';
+import { raceIn } from './race.ts';
 import { type Events, summarise } from './runSummary.ts';
 import { scopeOf } from './scope.ts';
 import { unmodelledIn } from './unmodelled.ts';
@@ -56,6 +57,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   const unmodelled = unmodelledIn(world, events, ended.firstStepMs);
   const upgrades = done.flatMap(({ entry }) => (entry.do === 'upgrade' ? [String(entry.with?.['to'])] : []));
   const size = world.sized?.outcome();
+  const race = raceIn(ended);
   const facts = {
     data:
       untracked(world.applications.untrackedFromMs, ledger) ??
@@ -67,6 +69,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
         unfollowed,
         partitions,
         topology: scenario.topology,
+        loading: world.views.filter(({ process }) => process.server?.phase() === 'loading').map(({ name }) => name),
         isIrregular: scenario.workload.probes.some(({ leavesNoKey }) => leavesNoKey === true),
       }),
     availability: availabilityOf({
@@ -88,6 +91,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
     scope: { ...scopeOf(scenario, upgrades), ...(unmodelled.length === 0 ? {} : { unmodelled }) },
     restarted,
     ...(size === undefined ? {} : { size }),
+    ...(race === null ? {} : { race }),
   };
   const known =
     idle === undefined ? facts : { ...facts, availability: { ...facts.availability, downtime: notMeasured(idle) } };

@@ -3,12 +3,13 @@
  * written, which also tells who serves. The nodes get a moment to agree. If slots were moved, each primary is asked for
  * its keys.
  */
-import { ScenarioError, bytes, keySlot, micros } from '../../engine/index.ts';
+import { type Bytes, ScenarioError, bytes, keySlot, micros } from '../../engine/index.ts';
 import { recordFinalReads } from '../check/consistency/keyHistories.ts';
 import { whyNotInStep } from '../check/invariants/convergence.ts';
 import { lastReader } from '../check/ledger/clusterFinalRead.ts';
 import { type FinalReadResult, type WantedKey, newFinalRead } from '../check/ledger/finalRead.ts';
 import { type Inventory, inventoryTask, newInventory } from '../check/ledger/keysInPlace.ts';
+import type { NodeView } from '../check/views/nodeView.ts';
 import { NOBODY_SERVES, type Serving, servedByOne, servedByRanges } from '../check/views/serving.ts';
 import { adminProgram } from '../client/cluster/clusterAdmin.ts';
 import { keptKeys } from '../client/work/keys.ts';
@@ -43,7 +44,9 @@ export const askLast = (world: World, read: FinalReadResult): LastAnswers => {
   if (read.isPrimary) recordFinalReads(world.history, world.scenario.workload.clients, read, world.kernel.now);
   const serving = servingAfter(world, read);
   if (serving.primaries.length > 0) awaitAgreement(world, serving);
-  return { read, serving, inventory: takeInventory(world) };
+  const inventory = takeInventory(world);
+  // A server may have been killed meanwhile.
+  return { read, serving: servingAfter(world, read), inventory };
 };
 
 /**
@@ -109,12 +112,16 @@ const placesOfOthers = ({ history, scenario: { topology, workload } }: World): r
   }));
 };
 
-/** The primaries that the final read found. */
+/** The primaries that the final read found. One that is loading answers ROLE, but its data cannot be verified. */
 const servingAfter = (world: World, { isPrimary, server, servers }: FinalReadResult): Serving => {
   if (!isPrimary) return NOBODY_SERVES;
-  if (server !== null) return servedByOne(world.observers.places.node(bytes(server)));
-  const owners = [...servers].flatMap(([key, place]) => {
+  const loadedAt = (place: Bytes): NodeView | null => {
     const view = world.observers.places.node(place);
+    return view?.id === null ? null : view;
+  };
+  if (server !== null) return servedByOne(loadedAt(bytes(server)));
+  const owners = [...servers].flatMap(([key, place]) => {
+    const view = loadedAt(place);
     return view === null ? [] : [[key, view] as const];
   });
   return servedByRanges(new Map(owners), (place) => world.observers.places.node(place));

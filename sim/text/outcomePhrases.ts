@@ -114,6 +114,9 @@ export const OUTCOME = {
   unmeasured: 'not measured: {reason}',
   'unmeasured.unread':
     '{count,} of {acknowledged,} acknowledged {acknowledged|write|writes} could not be read back, because no server serves them at the end',
+  'unmeasured.loading':
+    '{count,} acknowledged {count|write|writes} could not be read back, because the data is still loading on {nodes}',
+  'unmeasured.unsound': "a run violated the simulator's own invariant {check}, so it is no evidence",
   'unmeasured.unreadAndLost':
     '{lost,} of {acknowledged,} acknowledged writes {lost|is|are} lost, and {count,} more could not be read back',
   'unmeasured.unfollowed': 'the write ledger does not track the writes of {clients}; see the invariants',

@@ -111,6 +111,8 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   unmeasured: '측정하지 못함: {reason}',
   'unmeasured.unread':
     '마지막에 응답하는 서버가 없어 OK로 응답한 쓰기 {acknowledged,}건 중 {count,}건을 읽어 확인하지 못함',
+  'unmeasured.loading': '{nodes}에서 데이터를 아직 불러오는 중이어서 OK로 응답한 쓰기 {count,}건을 읽어 확인하지 못함',
+  'unmeasured.unsound': '실행이 시뮬레이터 자체의 불변 조건 {check:을} 위반해 근거로 쓸 수 없음',
   'unmeasured.unreadAndLost':
     'OK로 응답한 쓰기 {acknowledged,}건 중 {lost,}건이 유실되었고 {count,}건은 읽어 확인하지 못함',
   'unmeasured.unfollowed': '쓰기 원장이 {clients}의 쓰기를 추적하지 않음. 불변 조건을 참고',

@@ -2,7 +2,7 @@
  * Who serves after settling: the primary that clients are led to, or in a cluster the primary of each slot. The final
  * read finds out; ledger and liveness checks use it.
  *
- * Always holds: only a node that answered as a primary counts.
+ * Always holds: only a node that answered as a primary, and has its data in memory, counts.
  */
 import { type Bytes, keySlot } from '../../../engine/index.ts';
 import type { NodeView } from './nodeView.ts';
