@@ -6,11 +6,20 @@ import { type RunReport, type WorkloadFactory, runScenario } from '../../sim/ind
 import type { Operation } from '../../sim/client/history.ts';
 import type { ProbeRecord } from '../../sim/client/probe.ts';
 import { worstDowntime, worstGroup } from '../../sim/outcome/availability.ts';
-import type { ClientGroup, Downtime, Measurement, RunOutcome } from '../../sim/outcome/outcome.ts';
+import {
+  type ClientGroup,
+  type Downtime,
+  type Measurement,
+  type RunOutcome,
+  notMeasured,
+} from '../../sim/outcome/outcome.ts';
 import { LATE_MS, lengthWithin } from '../../sim/outcome/spans.ts';
-import type { Phrase, Wording } from '../../sim/text/phrase.ts';
+import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { STRIKE_MS } from './cellScenario.ts';
+import { APPS_CHECK } from '../../sim/check/evidence/appsServed.ts';
+import { failuresOf } from '../../sim/run/failures.ts';
+import { type Causes, causesOf } from './causes.ts';
+import { STRIKE_MS, WAITING_CLIENT } from './cellScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
@@ -26,7 +35,7 @@ import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
 export type Availability = 'serves on' | 'recovers' | 'when repaired' | 'not even repaired';
 
 /** The part of a run's outcome that is shown in a table row. */
-export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted' | 'size'> {
+export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted' | 'size'>, Causes {
   readonly downtime: Measurement<Downtime>;
   /** The client group that had this downtime, if that group is an application. */
   readonly application: string | null;
@@ -51,8 +60,14 @@ export interface CellOutcome {
   /** Write downtime of the built-in clients between the injection and the end of the fault, in simulated ms. */
   readonly writeOutageMs: number;
   readonly readOutageMs: number;
+  /** The write downtime of a rollout's client without a timeout, if it differs. The others leave it out. */
+  readonly waitingOutageMs?: number;
   /** Number of failovers that reached the point of announcing a new primary to clients. */
   readonly switches: number;
+  /** Set if the run came close to losing a dataset: see `Race`. */
+  readonly hasRace?: true;
+  /** Set if the run violated the simulator's own invariants. Nothing is measured then, and it supports no statement. */
+  readonly isUnsound?: true;
   /** Set if a sentinel entered TILT mode. */
   readonly hasTilted?: true;
   /** The outcome of each plan step, in plan order. */
@@ -126,6 +141,8 @@ export const runCheckCell = (
   const isOther = ({ client }: { readonly client: string }): boolean => apps.every(({ name }) => name !== client);
   const lostBefore = ledger.lostWrites.filter((write) => write.acknowledgedMs < STRIKE_MS && isOther(write)).length;
   const outcome = outcomeOf(scenario, report, probes, { acknowledged: early.filter(isOther).length, lost: lostBefore });
+  const check = violatedIn(report);
+  if (check !== undefined) return unsound(outcome, check);
   if (apps.length === 0) return outcome;
   const sum = (of: (writes: typeof NO_WRITES) => number): number =>
     apps.reduce((total, { writes = NO_WRITES }) => total + of(writes), 0);
@@ -147,6 +164,34 @@ export const runCheckCell = (
       executedTwice,
       said: lastErrorOf(output) ?? '',
     })),
+  };
+};
+
+/** The first violated invariant of the simulator. That clients and applications were served is none. */
+const violatedIn = (report: RunReport): string | undefined =>
+  failuresOf(report).find(
+    ({ kind, about }) => kind === 'check' && ![SERVED_CHECK, SERVICE_CHECK, APPS_CHECK].includes(about),
+  )?.about;
+
+const unsound = ({ seed, problems, strikes }: CellOutcome, check: string): CellOutcome => {
+  const unknown = notMeasured(phrase('unmeasured.unsound', { check }));
+  return {
+    seed,
+    isUnsound: true,
+    outcome: { data: unknown, downtime: unknown, redundancy: unknown, application: null, stranded: [], restarted: [] },
+    availability: 'serves on',
+    acknowledged: 0,
+    lost: 0,
+    before: { acknowledged: 0, lost: 0 },
+    unknown: 0,
+    writeOutageMs: 0,
+    readOutageMs: 0,
+    switches: 0,
+    strikes,
+    problems,
+    unserved: null,
+    primaries: [],
+    leftBehind: [],
   };
 };
 
@@ -188,6 +233,9 @@ const outcomeOf = (
     worst?.kind !== 'client' &&
     watching.every(({ write }) => write.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS) === 0);
   const readOutages = watching.map(({ read }) => read.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS));
+  const waiting = builtIn.find(({ name }) => name === WAITING_CLIENT);
+  const outageMsOf = (group: ClientGroup | undefined): number =>
+    lengthWithin(group?.outages ?? [], STRIKE_MS, durationMs);
   const stranded = groups
     .filter((group) => group.isCutOff && group.downtime.measured && !('totalMs' in group.downtime.value))
     .map(({ name }) => name);
@@ -201,13 +249,16 @@ const outcomeOf = (
       redundancy,
       restarted,
       ...(size === undefined ? {} : { size }),
+      ...causesOf(scenario.topology, report, outcome),
     },
+    ...(outcome.race === undefined ? {} : { hasRace: true }),
     availability: isBrief ? 'serves on' : known.measured ? AVAILABILITY[known.value.recovery] : 'not even repaired',
     acknowledged: ledger.acknowledged,
     lost: ledger.lost,
     before,
     unknown: ledger.unknown,
-    writeOutageMs: lengthWithin(worstGroup(builtIn)?.outages ?? [], STRIKE_MS, durationMs),
+    writeOutageMs: outageMsOf(worstGroup(builtIn.filter((group) => group !== waiting))),
+    ...(waiting === undefined ? {} : { waitingOutageMs: outageMsOf(waiting) }),
     readOutageMs: Math.ceil(Math.max(0, ...readOutages) / MICROS_PER_MS),
     problems: failurePhrases,
     unserved: unservedIn(verdicts),

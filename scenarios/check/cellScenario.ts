@@ -2,6 +2,8 @@
  * The scenario of a cell: the deployment with clients in every zone, the failure in mid-traffic, and as long a time
  * with it as a deployment of this configuration may need to recover by itself.
  */
+import { ScenarioError } from '../../engine/core/errors.ts';
+import { said } from '../../engine/core/said.ts';
 import { APPS_CHECK } from '../../sim/check/evidence/appsServed.ts';
 import { POD_START_MS } from '../../sim/machine/pods.ts';
 import { SERVICE_CHECK } from '../../sim/run/judge.ts';
@@ -9,7 +11,8 @@ import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { RECONCILE_EVERY_MS } from '../../sim/topology/kubeOperator.ts';
 import { evictedAfterMs, patienceMs } from '../../sim/topology/platform.ts';
 import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../../sim/topology/topology.ts';
-import { type Cell, type PlacedApp, isUpkeep, planOf } from './failures.ts';
+import { type Cell, type PlacedApp, cellCalled, isUpkeep, parseTimedName, planOf, timedName } from './failures.ts';
+import { retimed, startTimesOf } from './races.ts';
 import { onEveryShard } from './largeClusters.ts';
 import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 import { allProcesses, proxiesNoticeWithinMs } from '../../sim/topology/proxies.ts';
@@ -18,6 +21,8 @@ import { allProcesses, proxiesNoticeWithinMs } from '../../sim/topology/proxies.
 export const STRIKE_MS = 20_000;
 /** Longer than repl-timeout: what was cut off is back in step by the end. */
 export const SETTLING_MS = 70_000;
+/** The client of a rollout that never gives up a request. */
+export const WAITING_CLIENT = 'no-timeout';
 /** Clients and probes hear of a switch within this. */
 const NEWS_MS = 15_000;
 const WITHIN_MS_MIN = 30_000;
@@ -130,6 +135,7 @@ export const cellScenario = (
   const bystanders = {
     inZone: (zone: string): readonly string[] => everybody.filter((spec) => spec.zone === zone).map(({ name }) => name),
     beside: first === undefined ? [] : [first.name],
+    all: everybody.map(({ name }) => name),
     apps,
   };
   return {
@@ -145,6 +151,20 @@ export const cellScenario = (
       failovers: { min: 0 },
     },
   };
+};
+
+/** The scenario of a fault by the name that `--show` takes. Throws `ScenarioError` if there is no such fault. */
+export const scenarioCalled = (
+  topology: Topology,
+  text: string,
+  withinMs: number,
+  apps: readonly PlacedApp[] = [],
+): ResolvedScenario => {
+  const { name, startMs } = parseTimedName(text);
+  const scenario = cellScenario(topology, cellCalled(topology, name), withinMs, apps);
+  if (startMs !== undefined && startTimesOf(scenario).length === 0)
+    throw new ScenarioError(said`'${text}': only a restart, a replacement, a drain or an update has a start time`);
+  return { ...retimed(scenario, startMs), name: timedName(scenario.name, startMs) };
 };
 
 /** The deployment with its clients and nothing broken. Throws `ScenarioError` as `cellScenario` does. */

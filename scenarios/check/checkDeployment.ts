@@ -26,7 +26,13 @@ import { findHeadroom } from './headroom.ts';
 import type { CheckReport } from './table.ts';
 import { type CheckProgress, FaultTable, type TablePlan } from './faultTable.ts';
 import { type CheckRunner, Runs } from './runs.ts';
-import type { Deployment } from './findings/fixes.ts';
+import { type Deployment, withMends } from './findings/fixes.ts';
+import { FINDING_RULES } from './findings/findingRules.ts';
+import type { RequirementSearch } from './findings/meetRequirements.ts';
+import { platformOf } from './findings/platform.ts';
+import type { ShownLoss } from './findings/rollout.ts';
+import { type SideEffect, sideEffectsOf } from './findings/sideEffects.ts';
+import type { Mend } from '../../sim/importers/fix/mend.ts';
 import { chooseFixes } from './findings/chooseFixes.ts';
 
 /** Options for loading deployment files. */
@@ -46,8 +52,8 @@ export interface LoadOptions extends DeploymentChoice, SizeChoice {
 /** Options for `checkDeployment`. All are optional. */
 export interface CheckDeploymentOptions extends LoadOptions {
   /**
-   * Number of runs per single fault. Setting it disables all shortcuts. Default: up to 12 as needed, for one of each
-   * group of interchangeable faults, and each run ends once its outcome can no longer change.
+   * Number of runs per single fault. Setting it disables all shortcuts. Default: up to 12 as needed, and 30
+   * for a race, for one of each group of interchangeable faults, and each run ends once its outcome can no longer change.
    */
   readonly seeds?: number;
   /** The first seed. Default: 1. */
@@ -64,10 +70,22 @@ export interface CheckDeploymentOptions extends LoadOptions {
   readonly findings?: boolean;
   /** Search for the dataset size and write rate at which the deployment first breaks. Default: `false`. */
   readonly headroom?: boolean;
-  /** Also check the deployment with all fixes that can be rolled out safely. Default: `false`. */
+  /**
+   * Also check the deployment with all fixes that can be rolled out safely, and with the settings that `require`
+   * needs. Default: `false`.
+   */
   readonly fix?: boolean;
   /** With `fix`: include the fixes that need a migration. Default: `false`. */
   readonly migrate?: boolean;
+  /** The ID of a finding whose fix is also compared with the whole table: see `mend.worse`. */
+  readonly finding?: string;
+  /**
+   * Declare that the data can be rebuilt. Data loss is still measured and counts for requirements, but raises no
+   * finding. Default: `false`.
+   */
+  readonly cache?: boolean;
+  /** The names of the `variables` that come from the environment. Printed commands never show their values. */
+  readonly inherited?: readonly string[];
   /** Requirements, such as `survives=1machine,rpo<=1s,rto<=15s`. */
   readonly require?: string;
   /** Unmodelled parts of the deployment to accept, so that they do not cause the requirements to fail. */
@@ -98,7 +116,13 @@ export interface DeploymentCheck {
     readonly report: CheckReport;
     readonly included: readonly string[];
     readonly rollout: Rollout;
+    /** The faults that the fixes make worse. */
+    readonly worse: readonly SideEffect[];
+    /** The result of evaluating the requirements for the fixed files, or `null` if none were given. */
+    readonly required: Judgement | null;
   } | null;
+  /** With `fix` and `require`: the search for settings that meet the requirements. Absent if none was needed. */
+  readonly requirementSearch?: RequirementSearch;
 }
 
 const SEEDS_DEFAULT = 12;
@@ -121,31 +145,76 @@ export const checkDeployment = async (
   await table.run();
   const wantsFindings = options.findings !== false && table.unserved === null;
   if (wantsFindings) table.notify('findings');
+  const redactor = new SourceTexts(files, noOtherFiles, options.variables).redactor(topology);
   const tools: FindingsTools = {
     load,
+    redactor,
     runs: plan.runs,
-    isExact: plan.singles.isExact,
-    redactor: new SourceTexts(files, noOtherFiles, options.variables).redactor(topology),
+    seeds: plan.singles,
+    isCache: options.cache === true,
+    platform: platformOf(files, topology, options, redactor),
+    lossesOfTable: () => lossesIn(table.adopt()),
     placeFile: options.place === undefined || options.place.isExcerpt === true ? null : options.place.file,
   };
+  const given = { deployment, topology };
   const found = wantsFindings ? await findFindings(deployment, tools) : NOTHING_FOUND;
+  const findings = await withSideEffects(found, options.finding, table, (mends) =>
+    new FaultTable(withMends(given, mends, load).topology, plan).run(),
+  );
+  const { fixed, search } =
+    options.fix === true && wantsFindings
+      ? await chooseFixes({ ...given, report: table.report() }, found, options.migrate === true, plan, tools)
+      : { fixed: null, search: null };
+  const worse = fixed === null ? [] : await sideEffectsOf(table, fixed.report);
   const wantsHeadroom = options.headroom === true && table.unserved === null;
-  const report = table.report(found, wantsHeadroom ? await findHeadroom(topology, plan.runs) : undefined);
-  const required = requirements === null ? null : judgeRequirements(requirements, report, table.cells, options.accept);
-  const chosen =
-    options.fix === true ? await chooseFixes({ deployment, topology }, found, options.migrate === true, tools) : null;
-  const fixed =
-    chosen === null
-      ? null
-      : {
-          deployment: chosen.deployment,
-          report: await new FaultTable(chosen.topology, plan).run(),
-          included: chosen.included,
-          rollout: chosen.rollout,
-        };
-  const ok =
-    table.unserved === null && required?.ok !== false && report.faults.every(({ problems }) => problems.length === 0);
-  return { ok, topology, report, findings: found.findings, required, fixed };
+  const report = table.report(
+    { ...found, findings },
+    wantsHeadroom ? await findHeadroom(topology, plan.runs) : undefined,
+  );
+  const judged = (one: CheckReport, { cells }: FaultTable): Judgement | null =>
+    requirements && judgeRequirements(requirements, one, cells, options.accept);
+  const required = judged(report, table);
+  return {
+    ok:
+      table.unserved === null && required?.ok !== false && report.faults.every(({ problems }) => problems.length === 0),
+    topology,
+    report,
+    findings,
+    required,
+    fixed: fixed && {
+      deployment: fixed.deployment,
+      report: fixed.report,
+      included: fixed.fixes.map(({ id }) => id),
+      rollout: fixed.rollout,
+      worse,
+      required: judged(fixed.report, new FaultTable(fixed.topology, plan)),
+    },
+    ...(search === null ? {} : { requirementSearch: search }),
+  };
+};
+
+const lossesIn = ({ faults }: CheckReport): readonly ShownLoss[] =>
+  faults.flatMap(({ cell, outcome: { data } }) =>
+    data.measured && data.value.extent !== 'none' ? [{ fault: cell, loss: data.value }] : [],
+  );
+
+/** The findings. The fix of the one with this ID is compared with the whole table. */
+const withSideEffects = async (
+  { findings, fixes }: Found,
+  id: string | undefined,
+  table: FaultTable,
+  tableWith: (mends: readonly Mend[]) => Promise<CheckReport>,
+): Promise<readonly Finding[]> => {
+  const fix = fixes.find((one) => one.id === id);
+  if (fix === undefined) return findings;
+  const after = await tableWith(fix.mends);
+  const worse = await sideEffectsOf(table, after);
+  return findings.map((finding) => {
+    const { mend, proof } = finding;
+    if (finding.id !== id || mend === null) return finding;
+    const own = after.faults.some(({ cell }) => cell === proof.failure) ? [] : (mend.worse ?? []);
+    return { ...finding, mend: { ...mend, worse: [...own, ...worse], compared: after.faults.length } };
+  });
 };
 
 /** The topology that a check runs, with placeholders for its passwords. Throws `ScenarioError`. */
@@ -160,7 +229,7 @@ export const loadDeployment = ({ files, place, variables }: Deployment, options:
   return withDns(options.spread === true ? spread : placed, options.dns);
 };
 
-const NOTHING_FOUND: Found = { findings: [], fixes: [], unfinished: [] };
+const NOTHING_FOUND: Found = { findings: [], fixes: [], unfinished: [], shown: [] };
 
 /** Throws `ConfigError`. */
 const planOf = (
@@ -181,6 +250,9 @@ const planOf = (
   }
   const wrong = accept.find((name) => !OMISSION_NAMES.includes(name));
   if (wrong !== undefined) throw new ConfigError(said`--accept: ${unknownName(said`omission`, wrong, OMISSION_NAMES)}`);
+  const ids = FINDING_RULES.map(({ id }) => id).sort();
+  if (options.finding !== undefined && !ids.includes(options.finding))
+    throw new ConfigError(said`--finding: ${unknownName(said`finding`, options.finding, ids)}`);
   const isExact = options.seeds !== undefined;
   return {
     runs: new Runs({ runner, firstSeed, hasApps: apps.length > 0, endsEarly: !isExact }),
@@ -189,6 +261,7 @@ const planOf = (
     requirements,
     withinMs,
     only,
+    isCache: options.cache === true,
     apps,
     onProgress,
   };

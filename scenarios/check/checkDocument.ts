@@ -9,6 +9,7 @@ import type { Topology } from '../../sim/topology/topology.ts';
 import type { Finding } from './findings/finding.ts';
 import { isCheckDocument } from './isCheckDocument.ts';
 import { withOutcomes } from './olderReport.ts';
+import type { OpeningLine } from './opening.ts';
 import type { CheckReport } from './table.ts';
 
 /** Raised when an older document could no longer be read. */
@@ -21,6 +22,8 @@ export interface CheckDocument {
   readonly findings: readonly Finding[];
   /** The table of the mended files; null: nothing was mended. */
   readonly mended: CheckReport | null;
+  /** The first lines, as the command printed them. If absent, they follow from the other fields. */
+  readonly opening?: readonly OpeningLine[];
 }
 
 export const checkDocument = (
@@ -39,7 +42,7 @@ export const readCheckDocument = (text: string): CheckDocument | null => {
   } catch {
     throw new ScenarioError(said`the check report is truncated`);
   }
-  const { faultlineCheck, topology, report, findings, mended } = value as Partial<CheckDocument>;
+  const { faultlineCheck, topology, report, findings, mended, opening } = value as Partial<CheckDocument>;
   if (faultlineCheck !== CHECK_DOCUMENT_VERSION)
     throw new ScenarioError(
       said`check report version ${String(faultlineCheck)} is not supported; this viewer reads version ${CHECK_DOCUMENT_VERSION}`,
@@ -53,5 +56,6 @@ export const readCheckDocument = (text: string): CheckDocument | null => {
     report: withOutcomes(report, valid, findings),
     findings,
     mended: mended === undefined || mended === null ? null : withOutcomes(mended, valid, []),
+    ...(Array.isArray(opening) ? { opening } : {}),
   };
 };

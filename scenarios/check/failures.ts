@@ -7,6 +7,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { GRACE_MS } from '../../sim/fault/containerKinds.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
@@ -47,6 +48,8 @@ export interface Bystanders {
   readonly inZone: (zone: string) => readonly string[];
   /** Clients that stay with a machine when it is cut off with some. */
   readonly beside: readonly string[];
+  /** All clients and probes. */
+  readonly all?: readonly string[];
   /** Processes of applications, which fail with their computer and their zone. */
   readonly apps?: readonly PlacedApp[];
 }
@@ -170,6 +173,16 @@ const overlap = (left: Failure, right: Failure): boolean => {
   return shares;
 };
 
+/** The name of a fault whose servers take `startMs` to start, such as `store-0/replace@1.5s`. */
+export const timedName = (name: string, startMs: number | undefined): string =>
+  startMs === undefined ? name : `${name}@${startMs / MS_PER_SECOND}s`;
+
+/** The parts of such a name. */
+export const parseTimedName = (text: string): { readonly name: string; readonly startMs: number | undefined } => {
+  const [, name = text, seconds] = /^(.*)@(\d{1,3}(?:\.\d{1,3})?)s$/.exec(text) ?? [];
+  return { name, startMs: seconds === undefined ? undefined : Number(seconds) * MS_PER_SECOND };
+};
+
 /** The cell of that name. Throws `ScenarioError` where there is none. */
 export const cellCalled = (topology: Topology, name: string): Cell => {
   const singles = [...singleFailures(topology), ...operatorFailures(topology).slice(0, 1)];
@@ -240,8 +253,9 @@ const entriesOf = (
   if (fault === 'power' || fault === 'lag then crash')
     return [...machines, ...along(machines)].map((target) => ({ do: 'power', target }));
   const zones = new Set(topology.machines.filter((machine) => machines.includes(machine.name)).map(({ zone }) => zone));
-  const beside =
-    fault === 'partition'
+  const beside = isLocalTo(machines, topology)
+    ? [...(bystanders.all ?? []), ...(bystanders.apps ?? []).map((app) => app.name)]
+    : fault === 'partition'
       ? []
       : component.kind === 'zone'
         ? [...zones].flatMap((zone) => bystanders.inZone(zone))
@@ -251,13 +265,17 @@ const entriesOf = (
       do: 'partition',
       with: {
         groups: [
-          [...machines, ...along(machines), ...beside],
+          [...new Set([...machines, ...along(machines), ...beside])],
           others.length === 0 ? ['the others'] : [...others, ...along(others)],
         ],
       },
     },
   ];
 };
+
+/** Whether all clients are on these machines, because the servers there listen only on the loopback. */
+const isLocalTo = (machines: readonly string[], { processes, proxies = [], isLocal }: Topology): boolean =>
+  isLocal === true && proxies.length === 0 && processes.every(({ machine }) => machines.includes(machine));
 
 /** The applications that are where these machines are: on one of their hosts, or in a zone that they fill. */
 const appsOn = (

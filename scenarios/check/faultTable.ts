@@ -6,6 +6,7 @@
  */
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
+import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import type { CellApp, CellOutcome, Unserved } from './cellRun.ts';
 import { cellScenario, wholeScenario, withinOf } from './cellScenario.ts';
@@ -16,7 +17,8 @@ import type { Found } from './findings/findFindings.ts';
 import { type Twin, twinsOf } from './interchangeable.ts';
 import { findMarginal } from './marginal.ts';
 import { type Requirements, appliesTo } from './requirements.ts';
-import { type CheckPhase, type Runs, type Sample, isComplete } from './runs.ts';
+import { type RaceSample, sampleRaces } from './races.ts';
+import { type CheckPhase, type Runs, isComplete } from './runs.ts';
 import { seedsNeeded } from './seedsNeeded.ts';
 import { type CheckReport, type CheckRow, rowOf, twinRow } from './table.ts';
 
@@ -47,6 +49,9 @@ export interface TablePlan {
   readonly requirements: Requirements | null;
   readonly withinMs?: number | undefined;
   readonly only?: string | undefined;
+  /** The names of the only faults to run. */
+  readonly names?: readonly string[];
+  readonly isCache?: boolean;
   readonly apps?: readonly PlacedApp[] | undefined;
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
 }
@@ -67,7 +72,7 @@ export class FaultTable {
   private readonly all: number;
   private readonly withinMs: number;
   private readonly twins: Map<Cell, Twin>;
-  private readonly samples: Map<Cell, Sample> = new Map();
+  private readonly samples: Map<Cell, RaceSample> = new Map();
   private marginal: readonly Cell[] = [];
 
   constructor(topology: Topology, plan: TablePlan) {
@@ -80,7 +85,7 @@ export class FaultTable {
     this.plan = plan;
     this.all = all.length;
     this.withinMs = plan.withinMs ?? withinOf(topology);
-    this.cells = all.filter(({ name }) => name.includes(plan.only ?? ''));
+    this.cells = all.filter(({ name }) => name.includes(plan.only ?? '') && plan.names?.includes(name) !== false);
     if (this.cells.length === 0) throw new ConfigError(said`--only: no fault name contains '${plan.only ?? ''}'`);
     // An application may prefer some nodes.
     const comparable = (plan.apps ?? []).length > 0 ? [] : this.cells.filter((cell) => !this.seedsOf(cell).isExact);
@@ -109,6 +114,35 @@ export class FaultTable {
     return this.report();
   }
 
+  /**
+   * Runs these faults with at least as many seeds as their rows have, so that both rest on the same evidence.
+   */
+  async match(rows: readonly CheckRow[]): Promise<void> {
+    const wanted = new Map(
+      rows.flatMap(({ cell: name, runs }) =>
+        this.cells.filter((cell) => cell.name === name).map((cell) => [this.twins.get(cell)?.cell ?? cell, runs]),
+      ),
+    );
+    const short = [...wanted].filter(([cell, runs]) => (this.samples.get(cell)?.planned ?? Infinity) < runs);
+    await this.runFaults(
+      short.map(([cell]) => cell),
+      (cell) => wanted.get(cell) ?? 1,
+    );
+  }
+
+  /** Takes over the further seeds that findings have run, where they show more than a row does. */
+  adopt(): CheckReport {
+    const kindOf = ({ verdict, availability, outcome: { data } }: CheckRow): string =>
+      JSON.stringify([verdict, availability, data.measured && data.value.extent]);
+    for (const [cell, sample] of this.samples) {
+      const made = this.plan.runs.made(this.scenarioOf(cell), 'faults');
+      if (sample.outcomes.length === 0 || made.length <= sample.outcomes.length) continue;
+      if (kindOf(rowOf(cell, made, sample.race)) !== kindOf(rowOf(cell, sample.outcomes, sample.race)))
+        this.samples.set(cell, { ...sample, outcomes: made });
+    }
+    return this.report();
+  }
+
   notify(phase: CheckPhase, row?: CheckRow): void {
     const { topology, cells, plan } = this;
     const samples = [...this.samples.values()];
@@ -130,11 +164,12 @@ export class FaultTable {
     const { topology, plan, cells, withinMs, unserved } = this;
     const all = cells.map((cell) => {
       const twin = this.twins.get(cell);
-      return { cell, twin, sample: this.samples.get(twin?.cell ?? cell) ?? { outcomes: [], planned: 1 } };
+      const sample: RaceSample = this.samples.get(twin?.cell ?? cell) ?? { outcomes: [], planned: 1 };
+      return { cell, twin, sample };
     });
     const begun = all.filter(({ sample }) => sample.outcomes.length > 0);
-    const rows = begun.map(({ cell, twin, sample: { outcomes } }) => ({
-      ...(twin === undefined ? rowOf(cell, outcomes) : twinRow(cell, twin, outcomes)),
+    const rows = begun.map(({ cell, twin, sample }) => ({
+      ...(twin === undefined ? rowOf(cell, sample.outcomes, sample.race) : twinRow(cell, twin, sample)),
       ...(this.marginal.includes(twin?.cell ?? cell) ? { isMarginal: true as const } : {}),
     }));
     const notRun = all.filter(({ sample }) => sample.outcomes.length === 0).map(({ cell }) => cell.name);
@@ -163,6 +198,7 @@ export class FaultTable {
       withinMs,
       seeds: { singles: plan.singles.max, pairs: plan.pairs.max, ...(plan.singles.isExact ? {} : { asNeeded: true }) },
       faults: rows,
+      ...(plan.isCache === true ? { isCache: true } : {}),
       ...(headroom === undefined ? {} : { headroom }),
       ...(unserved !== null ? { unserved: unserved.text } : notRun.length === 0 ? {} : { leftOut: notRun }),
     };
@@ -172,32 +208,35 @@ export class FaultTable {
     cells: readonly Cell[],
     seeds: (cell: Cell, outcomes: readonly CellOutcome[]) => number,
   ): Promise<void> {
-    const { topology, plan, withinMs, samples } = this;
+    const { plan, samples } = this;
     const ordered = [...cells].sort((left, right) => likeliness(left) - likeliness(right));
     for (const cell of ordered) samples.set(cell, { outcomes: [], planned: seeds(cell, []) });
-    const done = await plan.runs.sample(
+    const done = await sampleRaces(
+      plan.runs,
       ordered.map((cell) => ({
-        scenario: cellScenario(topology, cell, withinMs, plan.apps),
+        scenario: this.scenarioOf(cell),
         seeds: (outcomes) => seeds(cell, outcomes),
+        isExact: this.seedsOf(cell).isExact,
       })),
       'faults',
       (index, sample) => {
         const cell = ordered[index] as Cell;
         samples.set(cell, sample);
-        this.notify('faults', isComplete(sample) ? rowOf(cell, sample.outcomes) : undefined);
+        this.notify('faults', isComplete(sample) ? rowOf(cell, sample.outcomes, sample.race) : undefined);
       },
     );
     for (const [index, sample] of done.entries()) samples.set(ordered[index] as Cell, sample);
   }
 
   private async findMarginal(): Promise<void> {
-    const { topology, plan, withinMs } = this;
     const done = [...this.samples].flatMap(([cell, { outcomes }]) =>
-      outcomes
-        .slice(0, 1)
-        .map((first) => ({ cell, first, scenario: cellScenario(topology, cell, withinMs, plan.apps) })),
+      outcomes.slice(0, 1).map((first) => ({ cell, first, scenario: this.scenarioOf(cell) })),
     );
-    this.marginal = (await findMarginal(done, plan.runs)).map(({ cell }) => cell);
+    this.marginal = (await findMarginal(done, this.plan.runs)).map(({ cell }) => cell);
+  }
+
+  private scenarioOf(cell: Cell): ResolvedScenario {
+    return cellScenario(this.topology, cell, this.withinMs, this.plan.apps);
   }
 
   private seedsNeeded(cell: Cell, outcomes: readonly CellOutcome[], primaries: readonly string[]): number {

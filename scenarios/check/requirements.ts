@@ -17,7 +17,7 @@ import { type Phrase, inWords, phrase } from '../../sim/text/phrase.ts';
 import type { Omission, OmissionName } from '../../sim/topology/topology.ts';
 import { COMPONENT_KINDS, type ComponentKind } from './components.ts';
 import type { Cell } from './failures.ts';
-import { type CheckReport, type CheckRow, isSurvived, lostOf } from './table.ts';
+import { type CheckReport, type CheckRow, isSurvived, lostOf, runsIn } from './table.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../engine/core/units.ts';
 import { HARM_NAMES, type HarmName, type Harms } from '../../sim/outcome/appFigures.ts';
 
@@ -38,6 +38,8 @@ export interface Judgement {
   /** A one-line summary that starts with `met:` or `not met:`. */
   readonly line: string;
   readonly phrase: Phrase;
+  /** The number of runs that the result rests on. */
+  readonly runs: number;
   /** Names of the faults under which the requirements are not met. */
   readonly broken: readonly string[];
   /** Why the requirements are not met, and what to do next. */
@@ -135,31 +137,37 @@ export const judgeRequirements = (
   });
   const evidence = ok
     ? phrase(omitted.length === 0 ? 'require.inAll' : 'require.inAllAccepting', {
-        faults: counted,
+        faults: phrase('require.runs', { faults: counted, runs: runsIn(rows) }),
         names: omitted.join(', '),
       })
     : broken.length > 0
       ? phrase('require.inSome', { count: broken.length, faults: counted })
       : phrase('require.noEvidence');
   const verdict = phrase(ok ? 'require.met' : 'require.notMet', { text: requirements.text, evidence });
-  return { ok, line: inWords(verdict), phrase: verdict, broken, reasons: reasons.map(statement) };
+  return { ok, line: inWords(verdict), phrase: verdict, runs: runsIn(rows), broken, reasons: reasons.map(statement) };
 };
 
-interface Breach {
+/** One way in which a row breaks the requirements. */
+export interface Breach {
   readonly cell: string;
+  readonly about: 'loss' | 'downtime' | 'other';
   readonly reason: Phrase;
   readonly severity: Severity;
 }
 
-const breachesOf = (requirements: Requirements, row: CheckRow): readonly Breach[] => {
+export const breachesOf = (requirements: Requirements, row: CheckRow): readonly Breach[] => {
+  if (!isInScope(requirements, row)) return [];
   const {
     cell,
     outcome: { data, downtime },
   } = row;
+  if (row.isUnsound === true) return [{ cell, about: 'other', reason: phrase('require.unsound'), severity: [1, 0] }];
   const [loss, outage] = [lossBreach(requirements, data, lostOf(row)), downtimeBreach(requirements, row)];
   return [
-    ...(loss === null ? [] : [{ cell, reason: loss, severity: lossSeverity(data) }]),
-    ...(outage === null ? [] : [{ cell, reason: outage, severity: downtimeSeverity(downtime) }]),
+    ...(loss === null ? [] : [{ cell, about: 'loss' as const, reason: loss, severity: lossSeverity(data) }]),
+    ...(outage === null
+      ? []
+      : [{ cell, about: 'downtime' as const, reason: outage, severity: downtimeSeverity(downtime) }]),
     ...harmBreaches(requirements, row),
   ];
 };
@@ -174,7 +182,7 @@ export const harmBreach = ({ harmsMax }: Requirements, name: HarmName, harms: Ha
 const harmBreaches = (requirements: Requirements, { cell, app }: CheckRow): readonly Breach[] =>
   HARM_NAMES.flatMap((name): readonly Breach[] => {
     const reason = harmBreach(requirements, name, app?.harms);
-    return reason === null ? [] : [{ cell, reason, severity: [0, app?.harms?.[name] ?? 0] }];
+    return reason === null ? [] : [{ cell, about: 'other', reason, severity: [0, app?.harms?.[name] ?? 0] }];
   });
 
 /** The kinds of omissions that keep the requirements from being met. Storage matters only for loss. */

@@ -34,6 +34,11 @@ export const byHarm = (left: CheckRow, right: CheckRow): number =>
   compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) ||
   compareSeverity(redundancySeverity(right.outcome.redundancy), redundancySeverity(left.outcome.redundancy));
 
+/** The same for a cache, whose downtime matters more than its data. */
+export const byDowntime = (left: CheckRow, right: CheckRow): number =>
+  compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) ||
+  byHarm(left, right);
+
 const VERDICT_CODES = {
   'serves on': 'label.available',
   recovers: 'label.recovers',

@@ -105,5 +105,12 @@ export const judgeRuns = (
   const evidence = steps === 0 ? said`no fault was injected` : said`with ${steps} injected {0|step|steps}`;
   const ok = reasons.length === 0;
   const verdict = phrase(ok ? 'require.met' : 'require.notMet', { text: requirements.text, evidence });
-  return { ok, line: inWords(verdict), phrase: verdict, broken: [], reasons: reasons.map(statement) };
+  return {
+    ok,
+    line: inWords(verdict),
+    phrase: verdict,
+    runs: runs.length,
+    broken: [],
+    reasons: reasons.map(statement),
+  };
 };

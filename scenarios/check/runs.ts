@@ -75,7 +75,7 @@ export class Runs {
     changed?: (index: number, sample: Sample) => void,
   ): Promise<readonly Sample[]> {
     const { runner, firstSeed, endsEarly = false } = this.options;
-    const hasApps = this.options.hasApps === true && phase !== 'findings';
+    const hasApps = this.hasAppsIn(phase);
     const entries = wanted.map((one) => ({ ...one, runs: this.runsOf(one.scenario, hasApps) }));
     const sampleOf = ({ seeds, runs }: (typeof entries)[number]): Sample => {
       for (let planned = seeds([]); ;) {
@@ -111,6 +111,15 @@ export class Runs {
       if (jobs.some(({ runs, seed }) => !runs.has(seed))) break;
     }
     return entries.map(sampleOf);
+  }
+
+  /** The runs of a scenario that have been made so far, for any purpose, in the order of their seeds. */
+  made(scenario: ResolvedScenario, phase: CheckPhase): readonly CellOutcome[] {
+    return [...this.runsOf(scenario, this.hasAppsIn(phase)).values()].sort((left, right) => left.seed - right.seed);
+  }
+
+  private hasAppsIn(phase: CheckPhase): boolean {
+    return this.options.hasApps === true && phase !== 'findings';
   }
 
   private runsOf({ name: _name, topology, ...rest }: ResolvedScenario, hasApps: boolean): Map<number, CellOutcome> {

@@ -17,7 +17,8 @@ import type { Availability, CellOutcome, RowOutcome } from './cellRun.ts';
 import type { CheckOutcome } from './checkOutcome.ts';
 import type { Headroom } from './headroom.ts';
 import type { ComponentKind } from './components.ts';
-import type { Cell } from './failures.ts';
+import { type Cell, timedName } from './failures.ts';
+import { type RaceSample, isEmptying, lossRunsOf } from './races.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
 import type { Twin } from './interchangeable.ts';
 import { type Harms, worstHarms } from '../../sim/outcome/appFigures.ts';
@@ -65,6 +66,13 @@ export interface CheckRow {
   readonly app?: AppSpread;
   /** The seed of the worst run. */
   readonly seed: number;
+  /**
+   * Set if a run came close to losing a dataset and no seed lost one. `runs` counts further runs with other start
+   * times, which count only for data loss. `startMs` is the start time of the worst run, if it is one of these.
+   */
+  readonly race?: { readonly runs: number; readonly startMs?: number };
+  /** Set if a run violated the simulator's own invariants. That run contributes to no verdict. */
+  readonly isUnsound?: true;
   /** The name that `--show` accepts for this fault. */
   readonly cell: string;
   /**
@@ -107,18 +115,33 @@ export interface AppSpread {
 
 const AVAILABILITIES: readonly Availability[] = ['serves on', 'recovers', 'when repaired', 'not even repaired'];
 
-export const rowOf = ({ name, failures }: Cell, outcomes: readonly CellOutcome[]): CheckRow => {
-  const [worst] = [...outcomes].sort(byHarm);
+/** All runs that a row rests on. Those of a twin are not its own. */
+export const runsIn = (rows: readonly CheckRow[]): number =>
+  [...new Map(rows.map((row) => [row.sameAs ?? row.cell, row.runs + (row.race?.runs ?? 0)])).values()].reduce(
+    (sum, runs) => sum + runs,
+    0,
+  );
+
+/** The name with which `--show` makes the worst run of a row. */
+export const shownNameOf = ({ cell, sameAs = cell, race }: CheckRow): string => timedName(sameAs, race?.startMs);
+
+export const rowOf = (
+  { name, failures }: Cell,
+  outcomes: readonly CellOutcome[],
+  race?: RaceSample['race'],
+): CheckRow => {
+  const losses = lossRunsOf({ outcomes, race });
+  const [worst] = [...losses].sort(byHarm);
   if (worst === undefined) throw new RangeError('a row needs at least one run');
   const availability =
     AVAILABILITIES[Math.max(...outcomes.map((outcome) => AVAILABILITIES.indexOf(outcome.availability)))] ?? 'serves on';
-  const verdict = outcomes.some(({ lost, apps = [] }) => lost > 0 || apps.some(({ writes }) => writes.lost > 0))
+  const verdict = losses.some(({ lost, apps = [] }) => lost > 0 || apps.some(({ writes }) => writes.lost > 0))
     ? 'loses data'
     : availability === 'when repaired' || availability === 'not even repaired'
       ? 'needs a hand'
       : availability;
   const problems = new Map(
-    outcomes
+    losses
       .flatMap(({ seed, problems }) => problems.map((failure) => phrase('failure.ofSeed', { seed, failure })))
       .map((said) => [inWords(said), said]),
   );
@@ -127,20 +150,21 @@ export const rowOf = ({ name, failures }: Cell, outcomes: readonly CellOutcome[]
     kinds: failures.map(({ component }) => component.kind),
     fault: failures.map(({ fault }) => fault).join(' + '),
     ...(failures.some(({ component }) => component.isSharedHost) ? { isSharedHost: true } : {}),
-    outcome: worstOutcome(
-      outcomes.map(({ outcome }) => outcome),
-      worst.outcome,
-    ),
+    outcome: worstOutcome(outcomes, worst),
     verdict,
     availability,
     runs: outcomes.length,
     recovered: outcomes.filter(isRecovered).length,
-    lostShare: spreadOf(outcomes.map(lostShareOf)),
-    unknownMax: Math.max(...outcomes.map(({ unknown }) => unknown)),
+    lostShare: spreadOf(losses.map(lostShareOf)),
+    unknownMax: Math.max(...losses.map(({ unknown }) => unknown)),
     outageMs: spreadOf(outcomes.map(({ writeOutageMs }) => writeOutageMs)),
     readOutageMs: spreadOf(outcomes.map(({ readOutageMs }) => readOutageMs)),
     ...appSpreadOf(outcomes),
     seed: worst.seed,
+    ...(race === undefined
+      ? {}
+      : { race: { runs: race.runs, ...(worst.startMs === undefined ? {} : { startMs: worst.startMs }) } }),
+    ...(losses.some(({ isUnsound }) => isUnsound) ? { isUnsound: true } : {}),
     cell: name,
     ...unmodelledOf(outcomes),
     problems: [...problems.keys()],
@@ -149,15 +173,17 @@ export const rowOf = ({ name, failures }: Cell, outcomes: readonly CellOutcome[]
 };
 
 /** The row of a fault for which the runs of its twin stand. */
-export const twinRow = (cell: Cell, twin: Twin, outcomes: readonly CellOutcome[]): CheckRow => {
-  const row = rowOf(cell, outcomes);
-  const { data, redundancy, restarted, size } = row.outcome;
+export const twinRow = (cell: Cell, twin: Twin, { outcomes, race }: RaceSample): CheckRow => {
+  const row = rowOf(cell, outcomes, race);
+  // Causes may name the nodes of the fault that was run.
+  const { lossCause: _loss, downtimeCause: _downtime, ...outcome } = row.outcome;
+  const { data, redundancy, restarted, size } = outcome;
   const renamed = (name: string): string => twin.names.get(name) ?? name;
   return {
     ...row,
     sameAs: twin.cell.name,
     outcome: {
-      ...row.outcome,
+      ...outcome,
       data:
         data.measured && data.value.node !== null ? measured({ ...data.value, node: renamed(data.value.node) }) : data,
       redundancy:
@@ -179,20 +205,25 @@ export const twinRow = (cell: Cell, twin: Twin, outcomes: readonly CellOutcome[]
   };
 };
 
-/** Of equals, that of `shown` counts. */
-const worstOutcome = (outcomes: readonly RowOutcome[], shown: RowOutcome): RowOutcome => {
+/** `shown`: the run with the worst loss, which may have another start time. Of equals, it counts. */
+const worstOutcome = (runs: readonly CellOutcome[], shown: CellOutcome): RowOutcome => {
+  const outcomes = [...runs.filter((run) => run === shown), ...runs].map(({ outcome }) => outcome);
   const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome =>
-    worstOf([shown, ...outcomes], severityOf) ?? shown;
-  const { downtime, application } = worst((outcome) => downtimeSeverity(outcome.downtime));
+    worstOf(outcomes, severityOf) ?? shown.outcome;
+  const { downtime, application, downtimeCause } = worst((outcome) => downtimeSeverity(outcome.downtime));
+  // Unverified writes must not disappear behind a known loss, unless nothing can be worse than that.
+  const { data, lossCause } =
+    (isEmptying(shown) ? undefined : outcomes.find((one) => !one.data.measured)) ?? shown.outcome;
   const { size } = worst(({ size: own }) => [
     own?.loops.length ?? 0,
     (own?.interruptions.length ?? 0) + (own?.unfinished.length ?? 0),
   ]);
   return {
     ...(size === undefined ? {} : { size }),
-    // Unverified writes must not disappear behind a known loss.
-    data: outcomes.find(({ data }) => !data.measured)?.data ?? worst(({ data }) => lossSeverity(data)).data,
+    data,
+    ...(lossCause === undefined ? {} : { lossCause }),
     downtime,
+    ...(downtimeCause === undefined ? {} : { downtimeCause }),
     application,
     stranded: [...new Set(outcomes.flatMap(({ stranded }) => stranded))],
     redundancy: worst(({ redundancy }) => redundancySeverity(redundancy)).redundancy,
@@ -262,6 +293,8 @@ export interface CheckReport {
   /** Seeds per fault. With `asNeeded` these are upper limits, and `runs` has the number for each row. */
   readonly seeds: { readonly singles: number; readonly pairs: number; readonly asNeeded?: true };
   readonly faults: readonly CheckRow[];
+  /** Set if the data was declared to be a cache, which can be rebuilt. */
+  readonly isCache?: true;
   /** Names of the faults that were skipped because the time budget ran out. */
   readonly leftOut?: readonly string[];
   /**

@@ -81,7 +81,8 @@ export const CHECK_EXAMPLES = (): string =>
   examples(
     [
       ['npx faultline check', say`Use faultline.yaml, or find the deployment in this folder`],
-      ['npx faultline check docker-compose.yaml', say`Run every single fault with 12 seeds`],
+      ['npx faultline check docker-compose.yaml', say`Run every single fault`],
+      ['npx faultline check docker-compose.yaml --finding no-volume', say`Show the diff and rollout of one fix`],
       ['npx faultline check values.yaml --data 20GB --write-rate 30MB/s', say`Check at production size`],
       ['npx faultline check values.yaml --pairs', say`Also run every pair of faults`],
       [

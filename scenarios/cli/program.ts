@@ -459,10 +459,16 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
       '--upgrade-to <version>',
       say`Test an upgrade to this Redis or Valkey version, with a fault at each step, instead of the usual faults`,
     )
+    .option('--cache', say`Declare that the data can be rebuilt: its loss is shown, but raises no finding`)
+    .option('--no-cache', say`Treat the data as irreplaceable, even if faultline.yaml sets cache`)
+    .option(
+      '--finding <id>',
+      say`Show one finding with its evidence, diff and rollout, and the faults that its fix makes worse`,
+    )
     .option('--no-findings', say`Print only the table; do not look for configuration problems`)
     .option(
       '--fix',
-      say`Write a patch and fixed copies with the fixes that can be rolled out safely, and compare the results`,
+      say`Write a patch and fixed copies with the fixes that can be rolled out safely and the settings that --require needs, and compare the results`,
     )
     .option('--migrate', say`With --fix: also write the fixes that need a migration of data or clients`)
     .option('--show <fault>', say`Show one run of this fault in full, using --seed; works with --save and --html`)
@@ -478,7 +484,10 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
     .option(...WATCHDOG())
     .option(...WATCHDOG_MEMORY())
     .option('--save <file>', say`Save the run for \`npx faultline replay\` (with --show)`)
-    .option('--verbose', say`Print all report tables (with --show)`)
+    .option(
+      '--verbose',
+      say`Print the full summary, all assumptions and every finding in detail; with --show, all tables of the run`,
+    )
     .option('--html <file>', say`Write an HTML report of the table, or of the run with --show`)
     .option('--junit <file>', say`Write a JUnit report with one test case per fault and per finding`)
     .option('--sarif <file>', say`Write findings, unmet requirements and regressions as SARIF 2.1.0`)

@@ -4,7 +4,8 @@ export const GATE = {
   'gate.notRun':
     'Incomplete: only {count} of {selected} faults {count|was|were} run. Nothing is known about the others.',
   'gate.partlyRun': '{count} {count|fault was|faults were} run with only some of the seeds.',
-  'gate.unfinishedFindings': 'Time ran out before these suspected problems were fully examined: {names}.',
+  'gate.unfinishedFindings':
+    'These suspected problems are undecided, because time ran out or a run violated an invariant: {names}.',
   'gate.incomplete': '{count} {count|fault was|faults were} not run with all seeds',
   'gate.omissions': 'Not modelled: {names}. The results apply only to the deployment without these; see the warnings.',
   'gate.unserved': 'no client is served, even without a fault: {why}',
@@ -56,6 +57,8 @@ export const GATE = {
   'require.notMet': 'not met: {text} ({evidence})',
   'require.faults': '{count} {count|fault|faults}',
   'require.subset': "{count} {count|fault|faults} with '{only}' in the name",
+  'require.runs': '{faults}, {runs,} {runs|run|runs}',
+  'require.unsound': "a run violated the simulator's own invariants, so it is no evidence; please report it as a bug",
   'require.inAll': 'in {faults}',
   'require.inAllAccepting': 'in {faults}; accepted as not modelled: {names}',
   'require.inSome': 'in {count} of {faults}',

@@ -80,7 +80,7 @@ export const redundancyPhrase = (redundancy: Redundancy): Phrase => {
   }
 };
 
-const chartPhrases = ({
+export const chartPhrases = ({
   chart,
   chartVersion: version,
   chartAssumed,

@@ -322,6 +322,8 @@ export interface Topology {
    * `check` also takes down all those in a zone together, as a single Docker host.
    */
   readonly unplaced?: readonly string[];
+  /** Whether the servers accept only clients on their own machine. `check` never separates the two. */
+  readonly isLocal?: boolean;
   /** The ports at which an application alongside the deployment reaches servers as `localhost`. */
   readonly published?: readonly PublishedPort[];
   /**

@@ -5,7 +5,7 @@ import { readScenario } from '../../scenarios/authoring/resolve.ts';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { dnsScopePhrases } from '../../scenarios/check/dnsSummary.ts';
-import { type Suspect, findingOf, suspectsOf, verified } from '../../scenarios/check/findings/findingRules.ts';
+import { type Suspect, findingOf, suspectsOf, verificationOf } from '../../scenarios/check/findings/findingRules.ts';
 import { withMend } from '../../scenarios/check/findings/fixes.ts';
 import { slowDns } from '../../scenarios/check/findings/slowDns.ts';
 import { type RunReport, type Topology, runScenario } from '../../sim/index.ts';
@@ -98,7 +98,8 @@ describe('the finding about slow DNS', () => {
   test('has no fix for a name with a dot, which Docker forwards anyway', () => {
     const text = official({ monitors: 'main.shop', keys: 'dns_opt: [ndots:1]\n    dns_search: .' });
     const suspect = must(suspectIn(load(text)));
-    expect(verified(suspect, [runCheckCell(suspect.proof.scenario, 1)]).verified).toBe(false);
+    const runs = [runCheckCell(suspect.proof.scenario, 1)];
+    expect(verificationOf(suspect, runs, runs).verified).toBe(false);
     expect(suspect.suspicion.mend).toBeNull();
   });
 

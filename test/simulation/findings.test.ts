@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { CellOutcome } from '../../scenarios/check/cellRun.ts';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
-import { FINDING_RULES, findingOf, suspectsOf, verified } from '../../scenarios/check/findings/findingRules.ts';
+import { FINDING_RULES, findingOf, suspectsOf, verificationOf } from '../../scenarios/check/findings/findingRules.ts';
 import { editFiles, placementText } from '../../sim/importers/fix/editFiles.ts';
 import {
   type DeploymentFile,
@@ -152,7 +152,7 @@ describe('findings', () => {
     if (again === null) return;
     const outcomes = run(again.scenario);
     expect(outcomes.flatMap(({ problems }) => problems)).toEqual([]);
-    expect(verified(suspect, outcomes)).toMatchObject({ verified: true });
+    expect(verificationOf(suspect, run(suspect.proof.scenario), outcomes)).toMatchObject({ verified: true });
   });
 
   test('a long failover-timeout is not blamed for an outage that min-replicas-to-write makes', () => {

@@ -3,9 +3,11 @@
  * as a map of failure against failure; what is wrong, and what mends it. A cell opens its worst run on the stage.
  */
 import type { Sentence } from '../../engine/core/said.ts';
-import { cellScenario } from '../../scenarios/check/cellScenario.ts';
+import { scenarioCalled } from '../../scenarios/check/cellScenario.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
-import { type Cell, cellCalled } from '../../scenarios/check/failures.ts';
+import type { Cell } from '../../scenarios/check/failures.ts';
+import { openingOf } from '../../scenarios/check/opening.ts';
+import { retimed } from '../../scenarios/check/races.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
 import { SLOWER } from '../../scenarios/check/marginal.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -20,7 +22,7 @@ import {
   shownVerdict,
   verdictLabel,
 } from '../../scenarios/check/rowLabels.ts';
-import type { CheckReport, CheckRow } from '../../scenarios/check/table.ts';
+import { type CheckReport, type CheckRow, shownNameOf } from '../../scenarios/check/table.ts';
 import { described, extentPhrase } from '../../sim/text/wording.ts';
 import { type Child, element } from '../ui/dom.ts';
 import type { Speak } from '../texts/spoken.ts';
@@ -97,8 +99,8 @@ export const checkView = (
     );
     made.addEventListener('click', () =>
       open(
-        `${row.sameAs ?? row.cell}.json`,
-        JSON.stringify(cellScenario(topology, cellCalled(topology, row.sameAs ?? row.cell), report.withinMs)),
+        `${shownNameOf(row)}.json`,
+        JSON.stringify(scenarioCalled(topology, shownNameOf(row), report.withinMs)),
         row.seed,
       ),
     );
@@ -111,7 +113,8 @@ export const checkView = (
   const pairs = report.faults.filter(({ kinds }) => kinds.length === 2);
   return [
     element('h2', {}, text('check.title', { topology: report.topology })),
-    summaryView(report.outcome.summary, speak),
+    summaryView(document.opening ?? openingOf(document), speak),
+    element('details', {}, element('summary', {}, text('check.summary')), summaryView(report.outcome.summary, speak)),
     ...(rollout === null ? [] : [element('h3', {}, text('test.rollout')), ...fixView(rolloutWords(rollout), speak)]),
     element(
       'p',
@@ -341,7 +344,9 @@ const evidenceLink = (
   const scenario = (marginal === 'slower' ? suspect?.atSpeed?.(SLOWER) : suspect)?.proof.scenario;
   if (scenario === undefined) return null;
   const made = element('button', { type: 'button', class: 'link evidence-run' }, text('test.evidence'));
-  made.addEventListener('click', () => open(`${id}.json`, JSON.stringify(scenario), proof.seed));
+  made.addEventListener('click', () =>
+    open(`${id}.json`, JSON.stringify(retimed(scenario, proof.startMs)), proof.seed),
+  );
   return made;
 };
 

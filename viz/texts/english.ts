@@ -237,6 +237,7 @@ export const english = {
   'check.explainsAsNeeded':
     'Each fault lasts {seconds} s and is run with up to {runs} seeds, while clients write. A cell shows the worst data loss and downtime of its runs. Click it to see the worst run.',
   'check.sameAs': '{failure} (run as {other})',
+  'check.summary': 'Full summary and assumptions',
   'check.component': 'component',
   'check.singles': 'Single faults',
   'check.links': '{count} links that can fail without impact',

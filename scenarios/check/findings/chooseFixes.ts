@@ -1,47 +1,82 @@
-/** Chooses the fixes that `--fix` writes, and finds the rollout of all of them together. */
+/** Chooses the changes that `--fix` writes, finds the rollout of all of them together, and checks the fixed files. */
 import { said } from '../../../engine/core/said.ts';
+import type { Mend } from '../../../sim/importers/fix/mend.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
+import { FaultTable, type TablePlan } from '../faultTable.ts';
+import { breachesOf } from '../requirements.ts';
+import type { CheckReport } from '../table.ts';
 import type { Found, FindingsTools, Fix } from './findFindings.ts';
 import type { Rollout } from './finding.ts';
 import { type Loaded, withMends } from './fixes.ts';
+import { type Checked, type RequirementSearch, type SearchTools, meetRequirements } from './meetRequirements.ts';
 import { findRollouts } from './rollout.ts';
 
-export interface Chosen extends Loaded {
-  /** The findings that it fixes. */
-  readonly included: readonly string[];
+interface Chosen extends Loaded {
+  readonly fixes: readonly Fix[];
   readonly rollout: Rollout;
 }
 
-/**
- * All fixes that are safe together; with `migrate`, all fixes. Null if there is none, or if time ran out before their
- * rollout was known.
- */
+export interface Fixing {
+  /** Null if no change can be applied, or if time ran out before its rollout was known. */
+  readonly fixed: (Chosen & Checked) | null;
+  /** Null if the fixes of the findings leave no requirement unmet. */
+  readonly search: RequirementSearch | null;
+}
+
+/** All fixes that are safe together, and the settings that the requirements need. With `migrate`, also unsafe ones. */
 export const chooseFixes = async (
-  given: Loaded,
-  { fixes }: Found,
+  given: Checked,
+  { fixes, shown }: Found,
   migrate: boolean,
-  { load, runs }: Pick<FindingsTools, 'load' | 'runs'>,
-): Promise<Chosen | null> => {
+  plan: TablePlan,
+  tools: FindingsTools,
+): Promise<Fixing> => {
+  const { load } = tools;
   const isAllowed = (rollout: Rollout | null = null): rollout is Rollout =>
     rollout !== null && (migrate || rollout.safety !== 'migration');
-  const together = async (some: readonly Fix[]): Promise<Chosen | null> => {
-    const mends = some.flatMap((fix) => fix.mends);
-    const loaded = withMends(given, mends, load);
-    const release = { files: given.deployment.files, before: given.topology, after: loaded.topology, mends };
-    const [rollout] = await findRollouts([release], runs);
+  const together = async (some: readonly Fix[], more: readonly Mend[] = []): Promise<Chosen | null> => {
+    const mends = [...some.flatMap((fix) => fix.mends), ...more];
+    const { deployment, topology } = withMends(given, mends, load);
+    const release = { files: given.deployment.files, before: given.topology, after: topology, mends };
+    const [rollout] = await findRollouts([release], { ...tools, shown });
     if (!isAllowed(rollout)) return null;
-    const included = some.map(({ id }) => id);
-    return { ...loaded, included, rollout: rollout.safety === 'migration' ? withNeedsOf(some, rollout) : rollout };
+    return {
+      deployment,
+      topology,
+      fixes: some,
+      rollout: rollout.safety === 'migration' ? withNeedsOf(some, rollout) : rollout,
+    };
   };
-  const allowed = fixes.filter(({ rollout }) => isAllowed(rollout));
-  if (allowed.length === 0) return null;
-  const all = await together(allowed);
+  const tableOf: SearchTools['tableOf'] = (topology, names): Promise<CheckReport> =>
+    new FaultTable(topology, names === undefined ? plan : { ...plan, names }).run();
+  const chosen = await compatible(
+    fixes.filter(({ rollout }) => isAllowed(rollout)),
+    together,
+  );
+  const fixed = chosen && { ...chosen, report: await tableOf(chosen.topology) };
+  const { requirements } = plan;
+  const start = fixed ?? given;
+  if (requirements === null || start.report.faults.every((row) => breachesOf(requirements, row).length === 0))
+    return { fixed, search: null };
+  const included = chosen?.fixes ?? [];
+  const canRollOut = async (more: readonly Mend[]): Promise<boolean> => (await together(included, more)) !== null;
+  const { mends, report, search } = await meetRequirements(start, requirements, { load, tableOf, canRollOut });
+  const all = mends.length === 0 ? null : await together(included, mends);
+  return { fixed: all === null ? fixed : { ...all, report }, search };
+};
+
+/** All of the fixes if they can be rolled out together, otherwise as many as can, in their order. */
+const compatible = async (
+  fixes: readonly Fix[],
+  together: (some: readonly Fix[]) => Promise<Chosen | null>,
+): Promise<Chosen | null> => {
+  const all = fixes.length === 0 ? null : await together(fixes);
   if (all !== null) return all;
   let chosen: Chosen | null = null;
-  for (const fix of allowed) {
-    const included: readonly string[] = chosen?.included ?? [];
-    chosen = (await together([...allowed.filter(({ id }) => included.includes(id)), fix])) ?? chosen;
+  for (const fix of fixes) {
+    const earlier: readonly Fix[] = chosen?.fixes ?? [];
+    chosen = (await together([...earlier, fix])) ?? chosen;
   }
   return chosen;
 };

@@ -3,6 +3,7 @@ import { type Said, said } from '../../../engine/core/said.ts';
 import { directiveOf, hostOf, passwordOf, type Topology } from '../../../sim/topology/topology.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import { STRIKE_MS } from '../cellScenario.ts';
+import { isPod } from './change.ts';
 import type { FindingRule } from './finding.ts';
 import {
   cellProof,
@@ -14,6 +15,7 @@ import {
   planProof,
   primaryOf,
   replicasOf,
+  runningNodesOf,
   sentinelsOf,
   showsLoss,
   showsOutage,
@@ -45,6 +47,7 @@ const savesSnapshots = (process: Parameters<typeof directiveOf>[0]): boolean =>
 const restartsEmpty: FindingRule = {
   id: 'restarts-empty',
   severity: 'critical',
+  isAboutLoss: true,
   meaning: 'A primary that crashes restarts empty or from an old snapshot, and its replicas copy that state.',
   fix: 'Set `appendonly yes`.',
   suspect: (topology) => {
@@ -71,17 +74,24 @@ const restartsEmpty: FindingRule = {
 const noVolume: FindingRule = {
   id: 'no-volume',
   severity: 'critical',
+  isAboutLoss: true,
   meaning: 'The data directory is not on a volume, so replacing the container deletes its data.',
   fix: 'Mount a volume on the data directory.',
   suspect: (topology) => {
     const primary = primaryOf(topology);
-    if (primary === null || primary.persistentData || !keepsData(primary)) return null;
+    if (primary === null || primary.persistentData || !(keepsData(primary) || savesSnapshots(primary))) return null;
+    // A pod may hand over to a replica before it is replaced.
+    const areAllHit = isPod(topology, primary) && replicasOf(topology).length > 0;
     return {
-      says: said`the data directory is not on a volume: replacing the container, for example in an update, deletes its data`,
+      says: areAllHit
+        ? said`the data directory is not on a volume that outlives its pod: if all pods are lost together, so is the dataset`
+        : said`the data directory is not on a volume: replacing the container, for example in an update, deletes its data`,
       where: originsOf(dataNodesOf(topology).filter(({ persistentData }) => !persistentData)),
-      proof: planProof(said`the container of ${primary.name} is replaced`, () => [
-        { do: 'recreate', target: primary.name, forMs: RECREATED_WITHIN_MS },
-      ]),
+      proof: areAllHit
+        ? planProof(said`all pods with data are deleted at the same time`, (one) =>
+            runningNodesOf(one).map(({ machine }) => ({ do: 'deletePod', target: machine })),
+          )
+        : cellProof(`${primary.name}/replace`),
       isBad: isEmptied,
       shows: showsEmptied,
       mend: { kind: 'volume' },
@@ -89,15 +99,13 @@ const noVolume: FindingRule = {
   },
 };
 
-/** An update replaces a container faster than any sentinel notices. */
-const RECREATED_WITHIN_MS = 1000;
-
 const isUnbounded = ({ outcome: { data } }: CellOutcome): boolean => !data.measured || data.value.rpoMs === null;
 
 /** An isolated primary with clients beside it goes on accepting what will be thrown away. */
 const minReplicasUnset: FindingRule = {
   id: 'min-replicas-unset',
   severity: 'high',
+  isAboutLoss: true,
   meaning: 'A primary that is partitioned with some clients keeps accepting writes, which are all lost (split brain).',
   fix: 'Set `min-replicas-to-write 1`.',
   suspect: (topology) => {

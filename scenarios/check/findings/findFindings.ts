@@ -11,19 +11,20 @@ import { unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
 import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import type { CellOutcome } from '../cellRun.ts';
-import { type Runs, type Sample, isComplete } from '../runs.ts';
+import { type RaceSample, type RetimedOutcome, lossRunsOf, sampleRaces } from '../races.ts';
+import { isComplete } from '../runs.ts';
 import { FASTER, SLOWER } from '../marginal.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
 import { FINDING_SEVERITIES, type Finding, type Rollout, type FoldedFinding } from './finding.ts';
-import { type Suspect, findingOf, suspectsOf, verified } from './findingRules.ts';
+import { type Suspect, type Verification, badRuns, findingOf, suspectsOf, verificationOf } from './findingRules.ts';
 import { type Deployment, type Load, type Loaded, changedFiles, withMend, withMends } from './fixes.ts';
-import { findRollouts } from './rollout.ts';
+import { type RolloutTools, type ShownLoss, findRollouts } from './rollout.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
 
-export interface FindingsTools {
-  readonly runs: Runs;
-  /** Whether every proof gets all of its seeds. */
-  readonly isExact: boolean;
+export interface FindingsTools extends Omit<RolloutTools, 'shown'> {
+  readonly isCache: boolean;
+  /** The losses that the table shows, once it has adopted the runs made so far. */
+  readonly lossesOfTable: () => readonly ShownLoss[];
   readonly load: Load;
   /** Removes secrets from the lines that fixes quote. */
   readonly redactor: Redactor;
@@ -43,8 +44,10 @@ export interface Found {
   /** The most severe first. */
   readonly findings: readonly Finding[];
   readonly fixes: readonly Fix[];
-  /** Rules whose runs were not all made. */
+  /** Rules whose runs were not all made, or violated an invariant. */
   readonly unfinished: readonly string[];
+  /** The losses that the table and the findings show. */
+  readonly shown: readonly ShownLoss[];
 }
 
 /** Of each proof, at most. */
@@ -58,17 +61,24 @@ const CONTEXT = 2;
 interface Problem {
   readonly suspect: Suspect;
   readonly finding: Omit<Finding, 'mend'>;
+  /** The runs of its proof. */
+  readonly runs: readonly RetimedOutcome[];
   readonly mends: Mend[];
   /** Problems that its fix brings up. */
   readonly folded: Problem[];
   /** Null if these files have no fix for it, or if that was not run. */
-  fixed: (Loaded & ReturnType<typeof verified>) | null;
+  fixed: (Loaded & Verification) | null;
 }
 
 export const findFindings = (deployment: Deployment, tools: FindingsTools): Promise<Found> =>
   new Search({ deployment, topology: tools.load(deployment) }, tools).run();
 
 const isFixed = ({ fixed }: Problem): boolean => fixed?.verified === true;
+
+const lossesOf = ({ finding, runs }: Problem): readonly ShownLoss[] =>
+  runs.flatMap(({ lost, outcome: { data } }) =>
+    lost > 0 && data.measured ? [{ fault: finding.proof.failure, loss: data.value }] : [],
+  );
 
 class Search {
   private readonly given: Loaded;
@@ -82,10 +92,11 @@ class Search {
 
   async run(): Promise<Found> {
     const { given, tools } = this;
-    const problems = await this.prove(suspectsOf(given.topology));
+    const problems = await this.prove(suspectsOf(given.topology, tools.isCache));
     await this.verify(problems, given);
     for (let round = 0; round < ROUNDS_MAX && (await this.fold(problems));) round++;
     const good = problems.filter(isFixed);
+    const shown = [...tools.lossesOfTable(), ...problems.flatMap(lossesOf)];
     const rollouts = await findRollouts(
       good.map(({ fixed, mends }) => ({
         files: given.deployment.files,
@@ -93,7 +104,7 @@ class Search {
         after: (fixed as Loaded).topology,
         mends,
       })),
-      tools.runs,
+      { ...tools, shown },
     );
     const fixes = good.map(({ finding: { id }, mends }, index) => ({ id, mends, rollout: rollouts[index] ?? null }));
     for (const { id, rollout } of fixes) if (rollout === null) this.unfinished.add(id);
@@ -104,6 +115,7 @@ class Search {
         .map((problem) => this.findingOf(problem, rollouts[good.indexOf(problem)] ?? null)),
       fixes,
       unfinished: [...this.unfinished],
+      shown,
     };
   }
 
@@ -127,17 +139,22 @@ class Search {
     ];
   }
 
-  /** One run that shows a problem suffices. All seeds are needed to dismiss it. */
+  /** One run that shows a problem suffices. To dismiss it, all seeds must miss it, including those of the table. */
   private async reproduce(suspects: readonly Suspect[]): Promise<readonly Problem[]> {
-    const samples = await this.sample(suspects, ({ suspicion }, outcomes) =>
-      outcomes.length === 0 || outcomes.some(suspicion.isBad) ? 1 : PROOF_SEEDS,
+    const made = new Map(suspects.map((one) => [one, this.tools.runs.made(one.proof.scenario, 'findings').length]));
+    const samples = await this.sample(suspects, (suspect, outcomes) =>
+      outcomes.length === 0 || badRuns(suspect, outcomes).length > 0
+        ? 1
+        : Math.max(PROOF_SEEDS, made.get(suspect) ?? 0),
     );
     return suspects.flatMap((suspect, index) => {
-      const finding = findingOf(suspect, samples[index]?.outcomes ?? []);
+      const runs = lossRunsOf(samples[index] as RaceSample);
+      const finding = findingOf(suspect, runs);
+      if (finding === null && runs.some(({ isUnsound }) => isUnsound)) this.unfinished.add(suspect.id);
       const { mend, alongWith = [] } = suspect.suspicion;
       return finding === null
         ? []
-        : [{ suspect, finding, mends: mend === null ? [] : [mend, ...alongWith], folded: [], fixed: null }];
+        : [{ suspect, finding, runs, mends: mend === null ? [] : [mend, ...alongWith], folded: [], fixed: null }];
     });
   }
 
@@ -156,8 +173,10 @@ class Search {
       finding.proof.bad < finding.proof.runs ? PROOF_SEEDS : seedsNeeded(outcomes, { max: PROOF_SEEDS }),
     );
     for (const [index, { problem, loaded }] of tried.entries()) {
-      const sample = samples[index] as Sample;
-      problem.fixed = isComplete(sample) ? { ...loaded, ...verified(problem.suspect, sample.outcomes) } : null;
+      const sample = samples[index] as RaceSample;
+      problem.fixed = isComplete(sample)
+        ? { ...loaded, ...verificationOf(problem.suspect, problem.runs, lossRunsOf(sample)) }
+        : null;
     }
   }
 
@@ -172,7 +191,7 @@ class Search {
       tools.load,
     );
     const known = problems.flatMap((problem) => [problem, ...problem.folded]).map(({ finding }) => finding.id);
-    const fresh = await this.prove(suspectsOf(all.topology).filter(({ id }) => !known.includes(id)));
+    const fresh = await this.prove(suspectsOf(all.topology, tools.isCache).filter(({ id }) => !known.includes(id)));
     await this.verify(fresh, all);
     const grown = new Set<Problem>();
     for (const problem of fresh) {
@@ -200,17 +219,23 @@ class Search {
   private async sample<One extends Suspect>(
     suspects: readonly One[],
     seeds: (suspect: One, outcomes: readonly CellOutcome[]) => number,
-  ): Promise<readonly Sample[]> {
-    const { runs, isExact } = this.tools;
-    const samples = await runs.sample(
+  ): Promise<readonly RaceSample[]> {
+    const { runs, seeds: given } = this.tools;
+    const { isExact } = given;
+    const samples = await sampleRaces(
+      runs,
       suspects.map((suspect) => ({
         scenario: suspect.proof.scenario,
-        seeds: (outcomes) => (suspect.atSpeed !== undefined ? 1 : isExact ? PROOF_SEEDS : seeds(suspect, outcomes)),
+        seeds: (outcomes) =>
+          suspect.atSpeed !== undefined ? 1 : Math.max(isExact ? PROOF_SEEDS : 1, seeds(suspect, outcomes)),
+        isExact,
+        isDecided: (outcomes) =>
+          !suspect.isAboutLoss || suspect.atSpeed !== undefined || badRuns(suspect, outcomes).length > 0,
       })),
       'findings',
     );
     for (const [index, { id }] of suspects.entries())
-      if (!isComplete(samples[index] as Sample)) this.unfinished.add(id);
+      if (!isComplete(samples[index] as RaceSample)) this.unfinished.add(id);
     return samples;
   }
 
@@ -242,6 +267,7 @@ class Search {
         evidence: inWords(fixed.evidence),
         diff: unifiedDiff(shown, CONTEXT),
         cost: inWords(cost),
+        ...(fixed.worse.length === 0 ? {} : { worse: fixed.worse }),
         ...(folded.length === 0 ? {} : { folded: folded.map(foldedOf) }),
         ...(rollout === null ? {} : { rollout }),
       },

@@ -3,6 +3,7 @@
  * makes it a finding, and only a run of the mended files that shows it no more makes the change one.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
+import type { Statement } from '../../../sim/outcome/outcome.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { ProcessKind, Topology } from '../../../sim/topology/topology.ts';
@@ -58,6 +59,8 @@ export interface FindingRule {
   readonly fix: string;
   /** It speaks of what is missing: where the importer left out one that may be of this kind, nobody knows. */
   readonly lacks?: ProcessKind;
+  /** Its only harm is lost data, so it does not apply to a cache. Its runs are searched for races. */
+  readonly isAboutLoss?: true;
   /** It is about a declared size. One seed decides it, and it is also tried at half and twice the speeds. */
   readonly dependsOnSpeeds?: true;
   /** Whether it rests on an assumption about the environment that the user has not confirmed. */
@@ -73,12 +76,14 @@ export interface Rollout {
    * - `migration`: no known procedure did. The steps are advice and were not simulated.
    */
   readonly safety: 'direct' | 'steps' | 'migration';
+  /** `false` if the platform's way of updating is not modelled. `safety` is then `migration`, and `evidence` the reason. */
+  readonly isSimulated?: false;
   /** What happened when the change was applied with the platform's usual command, or `null` if nothing went wrong. */
   readonly hazard: string | null;
   readonly steps: readonly string[];
   /** What the runs of the steps showed. For a migration: of the last procedure that was tried. */
   readonly evidence: string;
-  /** Number of those runs; 0 if the change restarts nothing. */
+  /** Number of those runs; 0 if the change restarts nothing, or if other runs of the check decided it. */
   readonly runs: number;
   /** Localisable forms of these messages, keyed by their English text. */
   readonly phrases: Readonly<Record<string, Phrase>>;
@@ -116,6 +121,8 @@ export interface Finding {
     readonly failure: string;
     /** The first seed that shows the problem. */
     readonly seed: number;
+    /** Set if only a run with this start time of the servers shows it. */
+    readonly startMs?: number;
     readonly evidence: string;
     /** The number of runs. */
     readonly runs: number;
@@ -124,9 +131,9 @@ export interface Finding {
   };
   /**
    * What that run shows: whether acknowledged writes are lost, and whether writes stay unavailable while the fault is
-   * active. Absent in reports from earlier versions.
+   * active. `losesAll`: a shard or the dataset is lost. Absent in reports from earlier versions.
    */
-  readonly harm?: { readonly losesData: boolean; readonly staysDown: boolean };
+  readonly harm?: { readonly losesData: boolean; readonly staysDown: boolean; readonly losesAll?: true };
   /**
    * Set if the problem depends on the assumed speeds. `faster`: it disappears at twice the speeds. `slower`: it appears
    * only at half the speeds, at which its proof was run.
@@ -140,13 +147,17 @@ export interface Finding {
     readonly change: string;
     /** The changed lines. */
     readonly edits: readonly Edit[];
-    /** Whether the problem is gone in every run of the proof when it is repeated on the fixed files. */
+    /** Whether the proof, repeated on the fixed files, never shows the problem and loses no more data. */
     readonly verified: boolean;
     readonly evidence: string;
     /** The change as a unified diff, with secrets redacted. Absent in reports from earlier versions, as is `cost`. */
     readonly diff?: string;
     /** What the fix gives up or uses. */
     readonly cost?: string;
+    /** What the fix makes worse: in the run of its proof, and with the option `finding` in the whole table. */
+    readonly worse?: readonly Statement[];
+    /** With the option `finding`: the number of faults that were run again with the fix. */
+    readonly compared?: number;
     /** Problems that arise only from this fix. */
     readonly folded?: readonly FoldedFinding[];
     /** How to apply the fix to the running deployment. Absent if the fix is not verified, or if time ran out. */

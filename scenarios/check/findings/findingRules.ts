@@ -4,6 +4,10 @@ import { describeMend } from '../../../sim/importers/fix/mend.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import type { CellOutcome } from '../cellRun.ts';
+import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
+import { type RetimedOutcome, isEmptying, withStartTime } from '../races.ts';
+import { rowChanges } from '../rowChanges.ts';
+import { isSurvived, rowOf } from '../table.ts';
 import { CLUSTER_RULES } from './clusterRules.ts';
 import { DATA_RULES } from './dataRules.ts';
 import type { Finding, FindingRule, FindingSeverity, Proof, Suspicion } from './finding.ts';
@@ -33,6 +37,7 @@ export interface Suspect {
   readonly id: string;
   readonly severity: FindingSeverity;
   readonly isAdvisory: boolean;
+  readonly isAboutLoss: boolean;
   readonly suspicion: Suspicion;
   readonly proof: Proof;
   /** For a rule that depends on speeds: the same suspect on machines that are so many times as fast, if there is one. */
@@ -43,9 +48,13 @@ export interface Suspect {
 export const isAdvisory = (id: string, topology: Topology): boolean =>
   FINDING_RULES.find((rule) => rule.id === id)?.isAdvisory?.(topology) === true;
 
+/** The rules that apply. A cache can be rebuilt, so losing its data is no problem. */
+export const rulesFor = (isCache: boolean): readonly FindingRule[] =>
+  FINDING_RULES.filter(({ isAboutLoss }) => !isCache || isAboutLoss !== true);
+
 /** What the configuration alone gives reason to look at. */
-export const suspectsOf = (topology: Topology): readonly Suspect[] =>
-  FINDING_RULES.flatMap((rule) => {
+export const suspectsOf = (topology: Topology, isCache: boolean = false): readonly Suspect[] =>
+  rulesFor(isCache).flatMap((rule) => {
     const { id, severity, lacks, suspect, dependsOnSpeeds } = rule;
     const mayBeThere = topology.leftOut?.some(({ kind }) => kind === lacks) ?? false;
     const suspicion = mayBeThere ? null : suspect(topology);
@@ -57,6 +66,7 @@ export const suspectsOf = (topology: Topology): readonly Suspect[] =>
         id,
         severity,
         isAdvisory: isAdvisory(id, topology),
+        isAboutLoss: rule.isAboutLoss === true,
         suspicion,
         proof,
         ...(dependsOnSpeeds === true ? { atSpeed } : {}),
@@ -79,6 +89,7 @@ const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): 
       id: rule.id,
       severity: 'low',
       isAdvisory: false,
+      isAboutLoss: rule.isAboutLoss === true,
       suspicion: { ...own, proof: proofOf },
       proof,
       atSpeed: () => null,
@@ -86,16 +97,21 @@ const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): 
   );
 };
 
+/** The runs that show the problem. One that violated an invariant shows nothing. */
+export const badRuns = <Run extends CellOutcome>({ suspicion }: Suspect, runs: readonly Run[]): readonly Run[] =>
+  runs.filter((run) => run.isUnsound !== true && suspicion.isBad(run));
+
+const shownBy = ({ suspicion }: Suspect, run: RetimedOutcome): Sentence =>
+  run.startMs === undefined ? suspicion.shows(run) : withStartTime(suspicion.shows(run), run.startMs);
+
 /** The finding, as far as its runs show one; null: nothing happened, so nothing is claimed. */
-export const findingOf = (
-  { id, severity, isAdvisory, suspicion, proof }: Suspect,
-  outcomes: readonly CellOutcome[],
-): Omit<Finding, 'mend'> | null => {
-  const bad = outcomes.filter((outcome) => suspicion.isBad(outcome));
+export const findingOf = (suspect: Suspect, outcomes: readonly RetimedOutcome[]): Omit<Finding, 'mend'> | null => {
+  const { id, severity, isAdvisory, suspicion, proof } = suspect;
+  const bad = badRuns(suspect, outcomes);
   const [first] = bad;
   if (first === undefined) return null;
   const advice = suspicion.advice ?? (suspicion.mend === null ? null : describeMend(suspicion.mend));
-  const evidence = suspicion.shows(first);
+  const evidence = shownBy(suspect, first);
   return {
     id,
     severity,
@@ -106,24 +122,43 @@ export const findingOf = (
     proof: {
       failure: inWords(proof.name),
       seed: first.seed,
+      ...(first.startMs === undefined ? {} : { startMs: first.startMs }),
       evidence: inWords(evidence),
       runs: outcomes.length,
       bad: bad.length,
     },
-    harm: { losesData: first.lost > 0, staysDown: isDown(first) },
+    harm: { losesData: first.lost > 0, staysDown: isDown(first), ...(isEmptying(first) ? { losesAll: true } : {}) },
     phrases: phrasesOf([suspicion.says, advice ?? '', proof.name, evidence]),
   };
 };
 
-/** Whether the runs on the mended files show it no more, and what they show instead. */
-export const verified = (
-  { suspicion }: Suspect,
-  outcomes: readonly CellOutcome[],
-): { readonly verified: boolean; readonly evidence: Sentence } => {
-  const bad = outcomes.find((outcome) => suspicion.isBad(outcome));
-  const shown = bad ?? outcomes[0];
+export interface Verification {
+  readonly verified: boolean;
+  readonly evidence: Sentence;
+  readonly worse: readonly Statement[];
+}
+
+/** Whether the runs on the fixed files show the problem no more, and what they show instead. */
+export const verificationOf = (
+  suspect: Suspect,
+  before: readonly CellOutcome[],
+  after: readonly RetimedOutcome[],
+): Verification => {
+  const [bad] = badRuns(suspect, after);
+  const shown = bad ?? after[0];
+  if (shown === undefined) return { verified: false, evidence: said`nothing was run`, worse: [] };
+  const unsound = after.find(({ isUnsound }) => isUnsound)?.outcome.data;
+  if (unsound?.measured === false) return { verified: false, evidence: said`${unsound.reason.phrase}`, worse: [] };
+  const cell = { name: '', failures: [] };
+  const same = after.filter(({ seed, startMs }) => startMs === undefined && before.some((run) => run.seed === seed));
+  const [then, now] = [rowOf(cell, before), rowOf(cell, same)];
+  const worse = rowChanges({ loss: then, downtime: then, invariant: then }, now, suspect.proof.name).flatMap((change) =>
+    change.direction === 'worse' && (change.kind !== 'downtime' || isSurvived(then)) ? [change] : [],
+  );
+  const losesMore = worse.some(({ kind }) => kind === 'loss') && now.verdict === 'loses data';
   return {
-    verified: bad === undefined && shown !== undefined,
-    evidence: shown === undefined ? said`nothing was run` : suspicion.shows(shown),
+    verified: bad === undefined && !losesMore,
+    evidence: shownBy(suspect, shown),
+    worse: worse.map(({ says }) => statement(says)),
   };
 };

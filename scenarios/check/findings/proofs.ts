@@ -84,6 +84,12 @@ export const sentinelsOf = ({ processes }: Topology): readonly ProcessSpec[] =>
   processes.filter(({ kind }) => kind === 'sentinel');
 export const dataNodesOf = ({ processes }: Topology): readonly ProcessSpec[] =>
   processes.filter(({ kind }) => kind === 'redis');
+/** Without the spare pods, which exist only after a set was scaled up or a pod evicted. */
+export const runningNodesOf = (topology: Topology): readonly ProcessSpec[] =>
+  dataNodesOf(topology).filter((process) => !isSpare(topology, process));
+
+export const isSpare = ({ machines }: Topology, { machine }: ProcessSpec): boolean =>
+  machines.some(({ name, pod }) => name === machine && pod?.isSpare === true);
 
 /**
  * The primary that everybody starts with; null in a cluster. Of several the one that sentinels watch; null without

@@ -1,32 +1,32 @@
 /**
  * Finds out how a fix can be applied to the running deployment: directly, by a procedure, or only with a migration.
  *
- * Always holds: a way is called safe only if, in every run of it, it is completed, no acknowledged write is lost, the
- * old clients are served afterwards, and all replicas are in sync again.
+ * Always holds: a way is called safe only on the evidence that a requirement needs, and only if in every run it is
+ * completed, no acknowledged write is lost, the old clients are served afterwards, and all replicas are in sync again.
+ * It never replaces servers in a way that loses data elsewhere in the report.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import { type Mend, PASSWORD_SECRET, PASSWORD_VARIABLE } from '../../../sim/importers/fix/mend.ts';
 import { passwordlessClients } from '../../../sim/importers/fix/passwordlessClients.ts';
-import { isManifest } from '../../../sim/importers/kubernetes/manifests.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
-import { described, duration, extentPhrase } from '../../../sim/text/wording.ts';
+import { type DataLoss, measured } from '../../../sim/outcome/outcome.ts';
+import { compareSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
+import { inWords } from '../../../sim/text/phrase.ts';
+import { duration, extentPhrase, listed } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CellOutcome } from '../cellRun.ts';
+import { isUpkeep, singleFailures } from '../failures.ts';
+import type { Seeds } from '../faultTable.ts';
+import { type RaceSample, type RetimedOutcome, lossRunsOf, sampleRaces, withStartTime } from '../races.ts';
 import { type Runs, isComplete } from '../runs.ts';
-import { type Change, changeOf, isPod } from './change.ts';
+import { seedsNeeded } from '../seedsNeeded.ts';
+import { type Change, changeOf } from './change.ts';
 import type { Rollout } from './finding.ts';
-import {
-  type Platform,
-  type Procedure,
-  directly,
-  namesOf,
-  preparations,
-  proceduresOf,
-  rolloutScenario,
-} from './procedures.ts';
-import { isDown } from './proofs.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
+import { type Platform, namesOf } from './platform.ts';
+import { DIRECTLY, preparations, proceduresOf } from './procedures.ts';
+import { clusterPrimariesOf, isDown, primaryOf } from './proofs.ts';
+import { type Procedure, instructionOf, rolloutScenario, touchesServers } from './steps.ts';
 
 /** A change to be rolled out. */
 export interface Release {
@@ -36,18 +36,30 @@ export interface Release {
   readonly mends: readonly Mend[];
 }
 
-/** Runs that a procedure must pass. */
-const SEEDS = 2;
+/** A loss that the report shows, in its table or in a finding, and the name of its fault. */
+export interface ShownLoss {
+  readonly fault: string;
+  readonly loss: DataLoss;
+}
+
+export interface RolloutTools {
+  readonly runs: Runs;
+  /** The seeds of a single fault. */
+  readonly seeds: Seeds;
+  readonly platform: Platform;
+  readonly shown: readonly ShownLoss[];
+}
 
 interface Attempt {
   readonly release: Release;
   readonly change: Change;
   readonly platform: Platform;
+  /** The losses that the report shows when the changed servers are replaced, the worst first. */
+  readonly shown: readonly DataLoss[];
   /** The procedures that are still to be tried. */
-  readonly untried: Procedure[];
+  untried: readonly Procedure[];
   /** What applying the change directly does; null if that is harmless, or not known yet. */
   hazard: Sentence | null;
-  isFirst: boolean;
   /** What went wrong at the declared size, if the attempt is being repeated without it. */
   harmAtSize?: Sentence;
   /** Undefined while it is open; null if time ran out. */
@@ -55,77 +67,153 @@ interface Attempt {
 }
 
 /** The rollout of each release; null if its runs could not all be made. */
-export const findRollouts = async (releases: readonly Release[], runs: Runs): Promise<readonly (Rollout | null)[]> => {
-  const attempts = releases.map(attemptOf);
+export const findRollouts = async (
+  releases: readonly Release[],
+  tools: RolloutTools,
+): Promise<readonly (Rollout | null)[]> => {
+  const { max, isExact } = tools.seeds;
+  const isDecided = (outcomes: readonly CellOutcome[]): boolean => outcomes.some((run) => harmOf(run) !== null);
+  const seeds = (outcomes: readonly CellOutcome[]): number => {
+    if (outcomes.length === 0 || isDecided(outcomes)) return 1;
+    return isExact ? max : seedsNeeded(outcomes, { max, disturbs: true });
+  };
+  const attempts = releases.map((release) => attemptOf(release, tools));
   for (;;) {
     const open = attempts.filter(({ result }) => result === undefined);
     if (open.length === 0) return attempts.map(({ result }) => result ?? null);
-    const samples = await runs.sample(
+    const samples = await sampleRaces(
+      tools.runs,
       open.map(({ change, untried: [procedure = []] }) => ({
         scenario: rolloutScenario(change, procedure),
-        seeds: (outcomes) => (outcomes.length > 0 && outcomes.every((run) => harmOf(run) === null) ? SEEDS : 1),
+        seeds,
+        isExact,
+        isDecided,
       })),
       'findings',
     );
     for (const [index, attempt] of open.entries()) {
       const sample = samples[index];
       if (sample === undefined || !isComplete(sample)) attempt.result = null;
-      else advance(attempt, sample.outcomes);
+      else advance(attempt, sample, tools);
     }
   }
 };
 
-const attemptOf = (release: Release): Attempt => {
-  const { before, after, mends } = release;
-  const change = changeOf(before, after);
-  const platform = platformOf(release);
-  const direct = directly(change, platform);
-  const attempt = { release, change, platform, hazard: null, isFirst: true };
-  const untried = [[direct], ...proceduresOf(change, platform, mends)];
-  if (direct.entries.length > 0) return { ...attempt, untried };
-  const apply = platform === 'kubectl' ? said`Run kubectl apply.` : direct.text;
-  return { ...attempt, untried, result: rolloutOf('direct', [apply], null, said`no server restarts`, 0) };
+const attemptOf = (release: Release, { platform, shown: all }: RolloutTools): Attempt => {
+  const change = changeOf(release.before, release.after);
+  const replacing = singleFailures(release.before)
+    .filter(({ failures }) =>
+      failures.every(
+        (one) => isUpkeep(one) && change.changed.some(({ name }) => one.component.processes.includes(name)),
+      ),
+    )
+    .map(({ name }) => name);
+  const shown = all
+    .filter(({ fault }) => replacing.includes(fault))
+    .map(({ loss }) => loss)
+    .sort((left, right) => compareSeverity(lossSeverity(measured(right)), lossSeverity(measured(left))));
+  const attempt: Attempt = { release, change, platform, shown, untried: [[DIRECTLY]], hazard: null };
+  const [worst] = shown;
+  if (!touchesServers(change))
+    attempt.result = rolloutOf('direct', [platform.deploy([], false)], null, said`no server restarts`, 0);
+  else if (platform.kind === 'swarm') attempt.result = onSwarm(attempt, worst);
+  // Clients that are locked out are the first thing to know of, and only a run shows them.
+  else if (worst !== undefined && !needsNewClients(attempt)) fallBack(attempt, lostWrites(worst));
+  return attempt;
 };
 
-/** Takes the outcomes of the first untried procedure. */
-const advance = (attempt: Attempt, outcomes: readonly CellOutcome[]): void => {
-  const { release, change, untried, isFirst } = attempt;
-  const procedure = untried.shift() ?? [];
-  const harm = outcomes.map(harmOf).find((one) => one !== null) ?? null;
-  attempt.isFirst = false;
-  if (isFirst) attempt.hazard = harm;
-  const { hazard } = attempt;
+/** Direct deployment will not do, because of `hazard` or because the change needs preparations. */
+const fallBack = (attempt: Attempt, hazard: Sentence | null): void => {
+  const { change, release, shown } = attempt;
+  // Stopped writers have no last writes to lose. Only the AOF keeps what a server would come back without.
+  const isCovered = (procedure: Procedure, { extent }: DataLoss): boolean =>
+    extent === 'recent' || extent === 'isolated'
+      ? procedure.some(({ kind }) => kind === 'stopWriters')
+      : release.mends.some(({ kind }) => kind === 'appendOnly');
+  attempt.hazard = hazard;
+  attempt.untried = proceduresOf(change, release.mends, hazard).filter(
+    (procedure) => !procedure.includes(DIRECTLY) || shown.every((loss) => isCovered(procedure, loss)),
+  );
+  if (hazard !== null && (attempt.untried.length === 0 || needsNewClients(attempt)))
+    attempt.result = rolloutOf('migration', migrationOf(attempt), hazard, hazard, 0);
+};
+
+/** Takes the runs of the first untried procedure. */
+const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): void => {
+  const { release, change, platform, harmAtSize } = attempt;
+  const [procedure = [], ...others] = attempt.untried;
+  const isDirect = procedure.length === 1 && procedure[0] === DIRECTLY;
+  const own = lossRunsOf(sample)
+    .map(harmOf)
+    .find((one) => one !== null);
+  const harm = own ?? (isDirect ? attempt.shown.map(lostWrites)[0] : null) ?? null;
+  const runs = sample.outcomes.length + (sample.race?.runs ?? 0);
+  attempt.untried = others;
   // A run can pass without them: its replicas sync in no time, and it does not ask whether the change took effect.
-  const mustPrepare = isFirst && preparations(change, release.mends).length > 0;
-  if (harm === null && !mustPrepare) {
-    const steps = procedure.map(({ text }) => text);
-    const { harmAtSize } = attempt;
+  if (isDirect && (harm !== null || preparations(change, release.mends).length > 0)) {
+    fallBack(attempt, harm);
+    if (attempt.result) attempt.result = { ...attempt.result, runs };
+  } else if (harm === null) {
+    const steps = procedure.map((step) => instructionOf(step, change, platform));
     if (harmAtSize !== undefined)
       steps.unshift(
         said`Choose a time with few writes. These steps passed only with a tiny dataset; at the declared size, ${harmAtSize}.`,
       );
-    const safety = isFirst && harmAtSize === undefined ? 'direct' : 'steps';
-    attempt.result = rolloutOf(safety, steps, hazard ?? harmAtSize ?? null, evidenceOf(outcomes), outcomes.length);
-  } else if (harm !== null && untried.length === 0 && release.before.size !== undefined && !needsNewClients(attempt)) {
+    const safety = isDirect && harmAtSize === undefined ? 'direct' : 'steps';
+    const evidence = evidenceOf(change, procedure, sample.outcomes);
+    attempt.result = rolloutOf(safety, steps, attempt.hazard ?? harmAtSize ?? null, evidence, runs);
+  } else if (others.length === 0 && release.before.size !== undefined && !needsNewClients(attempt)) {
     // A problem of the size, which may be the one to fix, is no reason to migrate the data.
     const [{ size: _before, ...before }, { size: _after, ...after }] = [release.before, release.after];
-    Object.assign(attempt, attemptOf({ ...release, before, after }), { harmAtSize: harm });
-  } else if (untried.length === 0 || (harm !== null && needsNewClients(attempt))) {
-    attempt.result = rolloutOf('migration', migrationOf(attempt), hazard, harm ?? '', outcomes.length);
+    Object.assign(attempt, attemptOf({ ...release, before, after }, tools), { harmAtSize: harm });
+  } else if (others.length === 0 || needsNewClients(attempt)) {
+    attempt.result = rolloutOf('migration', migrationOf(attempt), attempt.hazard, harm, runs);
   }
 };
 
+/** How a swarm updates its services (`update_config`) is not modelled. */
+const onSwarm = (attempt: Attempt, shown: DataLoss | undefined): Rollout => {
+  const { change, release, platform } = attempt;
+  const steps =
+    shown !== undefined || needsNewClients(attempt)
+      ? migrationOf(attempt)
+      : preparations(change, release.mends).map((step) => instructionOf(step, change, platform));
+  const hazard = shown === undefined ? null : lostWrites(shown);
+  const why = said`the way in which a swarm updates its services is not modelled`;
+  const rollout = rolloutOf('migration', [...steps, instructionOf(DIRECTLY, change, platform)], hazard, why, 0);
+  return { ...rollout, isSimulated: false };
+};
+
+const lostWrites = (loss: DataLoss): Sentence => said`acknowledged writes are lost: ${extentPhrase(loss)}`;
+
 /** Null if the run shows none. */
-const harmOf = (run: CellOutcome): Sentence | null => {
+const harmOf = (run: RetimedOutcome): Sentence | null => {
   const { data, redundancy } = run.outcome;
-  if (isDown(run)) return said`existing clients can no longer write`;
-  if (!data.measured || run.lost > 0) return said`acknowledged writes are lost: ${described(data, extentPhrase)}`;
+  if (run.startMs === undefined && isDown(run)) return said`existing clients can no longer write`;
+  if (!data.measured) return said`data loss cannot be ruled out: ${data.reason.phrase}`;
+  if (run.lost > 0)
+    return run.startMs === undefined ? lostWrites(data.value) : withStartTime(lostWrites(data.value), run.startMs);
   if (run.isPlanOpen === true) return said`the rollout does not finish`;
   return redundancy.measured && redundancy.value.state === 'degraded' ? said`replicas stay out of sync` : null;
 };
 
-const evidenceOf = (outcomes: readonly CellOutcome[]): Sentence =>
-  said`no write lost, ${duration(Math.max(...outcomes.map(({ writeOutageMs }) => writeOutageMs)))} of downtime`;
+/** Where the primary ends up is a part of the result: the files, and all other runs, assume the roles of the start. */
+const evidenceOf = ({ before }: Change, procedure: Procedure, outcomes: readonly CellOutcome[]): Sentence => {
+  const longest = (of: (run: CellOutcome) => number): number => Math.max(...outcomes.map(of));
+  const [usualMs, waitingMs] = [longest((run) => run.writeOutageMs), longest((run) => run.waitingOutageMs ?? 0)];
+  const usual = said`no write lost, ${duration(usualMs)} of downtime`;
+  const result = procedure.some(({ kind }) => kind === 'stopWriters')
+    ? said`no write lost while the writers are stopped`
+    : waitingMs > usualMs
+      ? said`${usual} (${duration(waitingMs)} for a client without a timeout)`
+      : usual;
+  const former = [primaryOf(before) ?? [], clusterPrimariesOf(before)]
+    .flat()
+    .map(({ name }) => name)
+    .filter((name) => outcomes.some(({ primaries }) => !primaries.includes(name)));
+  const hasFailedOver = outcomes.some(({ switches }) => switches > 0);
+  return former.length === 0 || !hasFailedOver ? result : said`${result}; ${listed(former)} may end as a replica`;
+};
 
 const rolloutOf = (
   safety: Rollout['safety'],
@@ -142,11 +230,6 @@ const rolloutOf = (
   phrases: phrasesOf([...steps, hazard ?? '', evidence]),
 });
 
-const platformOf = ({ files, before }: Release): Platform => {
-  if (before.processes.some((process) => isPod(before, process))) return files.some(isManifest) ? 'kubectl' : 'helm';
-  return before.processes.some(({ isContainer }) => isContainer === true) ? 'compose' : 'manual';
-};
-
 const setsPassword = ({ mends }: Release): boolean => mends.some(({ kind }) => kind === 'password');
 
 /** No order of restarts helps clients that lack a password, or whose servers are gone. */
@@ -160,10 +243,11 @@ const migrationOf = (attempt: Attempt): readonly Sentence[] => {
   const password = [
     {
       compose: said`Choose a password, and set ${PASSWORD_VARIABLE} to it in the environment or in .env.`,
+      swarm: said`Choose a password, and set ${PASSWORD_VARIABLE} to it in the environment.`,
       helm: said`Choose a password, and store it in the Secret ${PASSWORD_SECRET} under the key that the chart expects.`,
       kubectl: said`Choose a password, and put it in place of the placeholder or in the Secret that the change names.`,
       manual: said`Choose a password, and put it in place of the placeholder.`,
-    }[platform],
+    }[platform.kind],
     said`Give it to every client first, with the user name default: a server without a password accepts that login.`,
     ...(places.length === 0 ? [] : [said`Check these lines, which connect without a password: ${places.join(', ')}.`]),
   ];

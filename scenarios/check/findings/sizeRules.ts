@@ -29,7 +29,7 @@ const BLIP_MS = 10_000;
 const BACKLOG_SECONDS = 60;
 
 const rule = (
-  description: Pick<FindingRule, 'id' | 'severity' | 'meaning' | 'fix'>,
+  description: Pick<FindingRule, 'id' | 'severity' | 'meaning' | 'fix' | 'isAboutLoss'>,
   suspect: (sized: Sized, topology: Topology) => Omit<Suspicion, 'where' | 'shows'> | null,
 ): FindingRule => ({
   ...description,
@@ -186,6 +186,7 @@ const hasAof = (process: ProcessSpec): boolean => directiveOf(process, 'appendon
 const graceTooShort = rule(
   {
     id: 'grace-too-short',
+    isAboutLoss: true,
     severity: 'medium',
     meaning:
       'The final save takes longer than the grace period, so a stopped server is killed and restarts from an older snapshot.',
@@ -234,6 +235,7 @@ const memoryRule = (id: string, proof: Suspicion['proof'], isSync: boolean): Fin
 const updateOutrunsSync = rule(
   {
     id: 'update-outruns-sync',
+    isAboutLoss: true,
     severity: 'critical',
     meaning:
       'A rolling update stops the next pod while a replica is still in a full sync, which can leave no up-to-date copy of the data.',

@@ -12,7 +12,7 @@ import { resolverOf, withDns } from '../../../sim/topology/dns.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import type { FindingRule } from './finding.ts';
-import { serviceOf } from './procedures.ts';
+import { serviceOf } from './platform.ts';
 import { dataNodesOf, isDown, originsOf, planProof, sentinelsOf, showsOutage } from './proofs.ts';
 import { dataNodeAt } from '../../../sim/importers/services.ts';
 

@@ -6,10 +6,10 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { SourceTexts } from '../../../sim/importers/secrets/sourceTexts.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { cellScenario, withinOf } from '../../check/cellScenario.ts';
+import { scenarioCalled, withinOf } from '../../check/cellScenario.ts';
 import { type LoadOptions, checkDeployment, loadDeployment } from '../../check/checkDeployment.ts';
 import { checkDocument } from '../../check/checkDocument.ts';
-import { type PlacedApp, cellCalled } from '../../check/failures.ts';
+import type { PlacedApp } from '../../check/failures.ts';
 import type { Deployment } from '../../check/findings/fixes.ts';
 import { appsOf, placedIn, servicesIn } from '../options/appFlags.ts';
 import { type AppSpec, instanceNames } from '../../node/app/appSpec.ts';
@@ -17,7 +17,7 @@ import { type CheckFlags, type CheckOptions, parseCheckFlags } from '../options/
 import { dnsOf, dnsWords } from '../options/dnsFlags.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
-import { type Printed, checkJson, checkText } from './checkText.ts';
+import { type Detail, type Printed, checkJson, checkText } from './checkText.ts';
 import { readBaseline } from '../ci/baselineFile.ts';
 import { checkReportPaths, writeReports } from '../ci/checkReports.ts';
 import {
@@ -29,10 +29,12 @@ import {
   sizeIn,
 } from '../ci/checkSettings.ts';
 import { type Gate, gateJson, judgeCheck } from '../ci/gate.ts';
+import { gateOpening } from '../ci/gateOpening.ts';
+import { shownNameOf } from '../../check/table.ts';
 import { gateText } from '../ci/gateText.ts';
 import { Locator } from '../ci/locations.ts';
 import { repositoryRoot } from '../ci/repository.ts';
-import { choiceOf, deploymentWords } from '../options/deploymentFlags.ts';
+import { choiceOf, deploymentWords, inheritedNames } from '../options/deploymentFlags.ts';
 import { sizeWords } from '../options/sizeFlags.ts';
 import { readerBeside, shownPath } from '../../node/io/files.ts';
 import { Outputs } from '../../node/io/outputs.ts';
@@ -75,14 +77,8 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const again = commandLine(settings, given, apps, topology);
   if (flags.upgradeTo !== undefined) return upgradeCommand(topology, flags, options, again);
   if (flags.show !== undefined) {
-    const cell = cellCalled(topology, flags.show);
-    return showRun(
-      cellScenario(topology, cell, options.asked.withinMs ?? withinOf(topology), placesOf(apps)),
-      cell.name,
-      again,
-      flags,
-      apps,
-    );
+    const withinMs = options.asked.withinMs ?? withinOf(topology);
+    return showRun(scenarioCalled(topology, flags.show, withinMs, placesOf(apps)), flags.show, again, flags, apps);
   }
   if (options.asked.require !== undefined && options.asked.accept?.includes('service') !== true)
     refuseUnknown(topology);
@@ -100,7 +96,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const baseline = options.baseline === null ? null : readBaseline(options.baseline, topology);
   const page = options.html === null ? null : readSinglePage();
   const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), apps });
-  const asked = { ...loading, ...options.asked, apps: placesOf(apps) };
+  const asked = { ...loading, ...options.asked, apps: placesOf(apps), inherited: inheritedNames(flags) };
   const result = await checkDeployment(files, { ...asked, runner: runs.runner, onProgress: showRows(options) }).finally(
     () => runs.close(),
   );
@@ -113,13 +109,17 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const { report, findings, fixed } = result;
   const printed: Printed = {
     ...result,
+    opening: gateOpening(result, gate, asked.require),
     written: targets === null ? NOTHING_WRITTEN : writeFixed(deployment, result, targets),
-    show: (cell) => `${again} --show '${report.faults.find((row) => row.cell === cell)?.sameAs ?? cell}'`,
+    show: (cell) => `${again} --show '${report.faults.filter((row) => row.cell === cell).map(shownNameOf)[0] ?? cell}'`,
   };
   const outputs = new Outputs();
   if (options.html !== null && page !== null)
     outputs.write(options.html, () =>
-      withCheck(page, checkDocument(result.topology, report, findings, fixed?.report ?? null)),
+      withCheck(page, {
+        ...checkDocument(result.topology, report, findings, fixed?.report ?? null),
+        opening: printed.opening,
+      }),
     );
   const sources = { locator: new Locator(files, read), config, root: repositoryRoot() };
   const annotations = writeReports(printed, gate, sources, options, outputs);
@@ -135,11 +135,17 @@ const showRows =
       showLine(shown(rowLine(styleFor(process.stderr).colours, row)));
   };
 
-const print = (printed: Printed, gate: Gate, { json, quiet }: CheckOptions, annotations: readonly string[]): void => {
+const detailOf = ({ quiet, verbose, asked: { finding } }: CheckOptions): Detail => {
+  if (finding !== undefined) return { finding };
+  return quiet ? 'quiet' : verbose ? 'verbose' : 'brief';
+};
+
+const print = (printed: Printed, gate: Gate, options: CheckOptions, annotations: readonly string[]): void => {
+  const { json, quiet } = options;
   const style = styleFor(process.stdout);
   const parts = json
     ? [checkJson(printed, gateJson(printed, gate))]
-    : [checkText(style, printed, quiet), gateText(style, gate)].filter((part) => part !== '');
+    : [checkText(style, printed, detailOf(options)), gateText(style, gate)].filter((part) => part !== '');
   process.stdout.write(`${parts.join(quiet ? '\n' : '\n\n')}\n`);
   // With `--json`, standard output holds the document alone.
   for (const line of annotations) (json ? process.stderr : process.stdout).write(`${line}\n`);

@@ -1,26 +1,32 @@
-/** What `faultline check` prints: the summary, a row for each fault, the findings, and the rows that fixes changed. */
+/** What `faultline check` prints: the opening, a row for each fault, the findings, and the rows that fixes changed. */
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
-import { gistOf } from '../../check/checkOutcome.ts';
-import { NOTHING, SHOWN_VERDICTS, shownVerdict, verdictLabel, byHarm } from '../../check/rowLabels.ts';
+import { type CheckTopic, gistOf } from '../../check/checkOutcome.ts';
+import type { OpeningLine } from '../../check/opening.ts';
+import { unmodelledPhrases } from '../../../sim/text/wording.ts';
+import { byDowntime, shownVerdict, byHarm } from '../../check/rowLabels.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
-import { type Style, indent, plural, table, toned, wrap } from '../output/tables.ts';
-import { downtimeText, faultsText, lossText, verdictText } from './faultsText.ts';
-import { findingsText, fixText } from './findingsText.ts';
-import { rolloutWords } from '../../check/findings/fixWords.ts';
+import { type Style, fitted, indent, plural, toned, wrap } from '../output/tables.ts';
+import { countsText, faultsText } from './faultsText.ts';
+import { briefFindingsText, findingText, findingsText } from './findingsText.ts';
 import type { Written } from './fixedFiles.ts';
+import { fixedText } from './fixedText.ts';
 import type { CheckResults } from '../output/jsonDocuments.ts';
 
 export interface Printed extends DeploymentCheck {
+  readonly opening: readonly OpeningLine[];
   /** The files that `--fix` wrote. */
   readonly written: Written;
   /** The command that shows one run of a fault, without its seed. */
   readonly show: (cell: string) => string;
 }
 
+/** How much is printed. `finding`: the ID of the only finding to show. */
+export type Detail = 'quiet' | 'brief' | 'verbose' | { readonly finding: string };
+
 /** `more`: further fields of the document. */
 export const checkJson = (
-  { report, findings, fixed, written, required, ok, show }: Printed,
+  { report, opening, findings, fixed, written, required, requirementSearch, ok, show }: Printed,
   more: object = {},
 ): string => {
   const faults = report.faults.map((row) => ({ ...row, replay: `${show(row.cell)} --seed ${row.seed}` }));
@@ -28,10 +34,12 @@ export const checkJson = (
   return JSON.stringify(
     {
       ...report,
+      opening,
       gist,
       faults,
       findings,
       required,
+      ...(requirementSearch === undefined ? {} : { requirementSearch }),
       ...(fixed === null
         ? {}
         : {
@@ -41,6 +49,8 @@ export const checkJson = (
               patch: written.patch?.file ?? null,
               included: fixed.included,
               rollout: fixed.rollout,
+              worse: fixed.worse,
+              required: fixed.required,
             },
           }),
       ok,
@@ -51,32 +61,104 @@ export const checkJson = (
   );
 };
 
-/** `quiet`: only what qualifies the result, and the verdict lines. */
-export const checkText = (style: Style, result: Printed, quiet: boolean): string => {
-  const { report, findings, fixed, show } = result;
-  const { faults } = report;
-  const details = quiet
-    ? []
-    : [
+export const checkText = (style: Style, result: Printed, detail: Detail): string =>
+  partsOf(style, result, detail)
+    .filter((part) => part !== '')
+    .join(detail === 'quiet' ? '\n' : '\n\n');
+
+const partsOf = (style: Style, result: Printed, detail: Detail): readonly string[] => {
+  const { report, findings, show } = result;
+  const { faults, unserved } = report;
+  const opening = result.opening
+    .map(({ tone, phrase }) => toned(style, tone, fitted(style, worded(phrase), 2)))
+    .join('\n');
+  const reasons = reasonLines(style, result);
+  const lastLines = [...totalLines(result), ...reasons].join('\n');
+  switch (detail) {
+    case 'quiet':
+      return [summaryText(style, report, (topic) => unserved !== undefined || QUALIFYING.includes(topic)), lastLines];
+    case 'brief':
+      return [
+        opening,
+        ...faultsText(style, report, false),
+        [
+          summaryText(style, report, (topic) => BEYOND_TABLE.includes(topic)),
+          briefWarnings(style, report),
+          notRunText(style, report),
+        ]
+          .filter((part) => part !== '')
+          .join('\n'),
+        findings.length === 0 ? '' : briefFindingsText(style, findings),
+        reasons.join('\n'),
+        fixedText(style, result),
+        moreText(style, result),
+      ];
+    case 'verbose':
+      return [
+        opening,
+        unserved === undefined ? summaryText(style, report, () => true) : '',
         assumptions(style, report),
-        ...faultsText(style, report),
+        ...faultsText(style, report, true),
         worst(style, faults, show),
         notRunText(style, report),
         findings.length === 0 ? '' : findingsText(style, findings),
-        fixed === null ? '' : fixedText(style, result, fixed),
+        fixedText(style, result),
+        lastLines,
       ];
-  return [head(style, report, quiet), ...details, lastLines(style, result)]
-    .filter((part) => part !== '')
-    .join(quiet ? '\n' : '\n\n');
+    default:
+      return [
+        oneFinding(style, result, detail.finding),
+        summaryText(style, report, (topic) => unserved !== undefined || QUALIFYING.includes(topic)),
+        fixedText(style, result),
+        reasons.join('\n'),
+      ];
+  }
 };
 
-const head = (style: Style, { topology, outcome: { summary }, unserved }: CheckReport, quiet: boolean): string =>
-  [
-    ...(quiet ? [] : [style.colours.bold(topology)]),
-    ...summary
-      .filter(({ topic }) => !quiet || unserved !== undefined || topic === 'coverage' || topic === 'omissions')
-      .map(({ tone, phrase }) => toned(style, tone, wrap(style, worded(phrase), 2))),
+const QUALIFYING: readonly CheckTopic[] = ['coverage', 'omissions'];
+/** What the table has no column for, and only those who asked for it get. */
+const BEYOND_TABLE: readonly CheckTopic[] = ['applications', 'size'];
+
+const summaryText = (style: Style, { outcome }: CheckReport, isWanted: (topic: CheckTopic) => boolean): string =>
+  outcome.summary
+    .filter(({ topic }) => isWanted(topic))
+    .map(({ tone, phrase }) => toned(style, tone, wrap(style, worded(phrase), 2)))
+    .join('\n');
+
+const oneFinding = (style: Style, { findings, report }: Printed, id: string): string => {
+  const finding = findings.find((one) => one.id === id);
+  if (finding !== undefined) return findingText(style, finding);
+  const others = findings.map((one) => one.id).join(', ');
+  const none = say`The check of ${report.topology} has no finding ${id}.`;
+  return others === '' ? none : `${none} ${say`Its findings: ${others}`}`;
+};
+
+/** Warnings beyond this number are only counted, unless they are omissions. */
+const WARNINGS_MAX = 3;
+
+const briefWarnings = (style: Style, { warnings, outcome: { scope }, phrases = {} }: CheckReport): string => {
+  const omissions = scope.omissions.map(({ text }) => text);
+  const others = warnings.filter((warning) => !omissions.includes(warning));
+  const lines = [
+    ...[...new Set([...omissions, ...others.slice(0, WARNINGS_MAX)])].map((text) => inTheirWords(text, phrases)),
+    ...unmodelledPhrases(scope).map((phrase) => worded(phrase)),
+    ...(others.length > WARNINGS_MAX ? [say`and ${others.length - WARNINGS_MAX} more, which --verbose lists`] : []),
+  ];
+  return lines.map((line) => fitted(style, `! ${line}`, 2)).join('\n');
+};
+
+const moreText = (style: Style, { report: { faults, isCache }, findings, show }: Printed): string => {
+  const [row] = faults.filter(({ sameAs }) => sameAs === undefined).sort(isCache === true ? byDowntime : byHarm);
+  if (row === undefined) return '';
+  return [
+    ...(shownVerdict(row) === 'serves on' ? [] : [say`Worst run: ${`${show(row.cell)} --seed ${row.seed}`}`]),
+    style.colours.dim(
+      findings.length === 0
+        ? say`Add --verbose for the assumptions and all details.`
+        : say`Add --finding ID for a fix's diff and rollout, or --verbose for all details.`,
+    ),
   ].join('\n');
+};
 
 const assumptions = (style: Style, { warnings, notes, phrases = {} }: CheckReport): string =>
   [
@@ -96,28 +178,25 @@ const notRunText = (style: Style, { leftOut = [] }: CheckReport): string =>
         ),
       );
 
-const lastLines = (style: Style, { report: { faults }, findings, required }: Printed): string =>
-  [
-    ...(faults.length === 0 ? [] : [counts(faults)]),
-    ...(findings.length === 0
-      ? []
-      : [`${plural(findings.length, 'finding')}: ${findings.map(({ id }) => id).join(', ')}`]),
-    ...(required === null
-      ? []
-      : [
-          toned(style, required.ok ? 'good' : 'bad', worded(required.phrase)),
-          ...required.reasons.map(({ phrase }) => indent(wrap(style, worded(phrase), 2))),
-        ]),
-    ...faults.flatMap((row) =>
-      row.problems.map((problem, index) => say`PROBLEM  ${row.cell}: ${worded(row.problemPhrases?.[index], problem)}`),
-    ),
-  ].join('\n');
+const totalLines = ({ report: { faults }, findings }: Printed): readonly string[] => [
+  ...(faults.length === 0 ? [] : [countsText(faults)]),
+  ...(findings.length === 0
+    ? []
+    : [`${plural(findings.length, 'finding')}: ${findings.map(({ id }) => id).join(', ')}`]),
+];
 
-const counts = (rows: readonly CheckRow[]): string =>
-  `${plural(rows.length, 'fault')}: ${SHOWN_VERDICTS.flatMap((verdict) => {
-    const count = rows.filter((row) => shownVerdict(row) === verdict).length;
-    return count === 0 && verdict === 'not measured' ? [] : [`${worded(verdictLabel(verdict))} ${count}`];
-  }).join(', ')}`;
+/** The requirements and the violated invariants. */
+const reasonLines = (style: Style, { report: { faults }, required }: Printed): readonly string[] => [
+  ...(required === null
+    ? []
+    : [
+        toned(style, required.ok ? 'good' : 'bad', worded(required.phrase)),
+        ...required.reasons.map(({ phrase }) => indent(wrap(style, worded(phrase), 2))),
+      ]),
+  ...faults.flatMap((row) =>
+    row.problems.map((problem, index) => say`PROBLEM  ${row.cell}: ${worded(row.problemPhrases?.[index], problem)}`),
+  ),
+];
 
 /** The commands that show the worst of each verdict. */
 const worst = (style: Style, rows: readonly CheckRow[], show: (cell: string) => string): string => {
@@ -132,79 +211,4 @@ const worst = (style: Style, rows: readonly CheckRow[], show: (cell: string) => 
     style.colours.bold(say`Details of the worst run`),
     ...shown.map(({ cell, seed }) => `  ${show(cell)} --seed ${seed}`),
   ].join('\n');
-};
-
-/**
- * Both tables side by side: only rows that changed, and those that are new; of pairs, which are many, only how many.
- */
-const fixedText = (style: Style, result: Printed, fixed: NonNullable<Printed['fixed']>): string => {
-  const { report: before, written } = result;
-  const { report } = fixed;
-  const { colours } = style;
-  const words = (row: CheckRow | undefined): readonly string[] =>
-    row === undefined ? [NOTHING, '', ''] : [verdictText(colours, row), lossText(row), downtimeText(row)];
-  const oldOf = ({ cell }: CheckRow): CheckRow | undefined => before.faults.find((row) => row.cell === cell);
-  const rows = report.faults.flatMap((after) =>
-    after.kinds.length > 1 || words(oldOf(after)).join() === words(after).join()
-      ? []
-      : [[after.cell, ...words(oldOf(after)), '->', ...words(after)]],
-  );
-  const rank = (row: CheckRow): number => SHOWN_VERDICTS.indexOf(shownVerdict(row));
-  const moved = (sign: number): readonly CheckRow[] =>
-    report.faults.filter((after) => after.kinds.length > 1 && (rank(after) - rank(oldOf(after) ?? after)) * sign > 0);
-  const isDegraded = (row: CheckRow | undefined): boolean =>
-    row?.outcome.redundancy.measured === true && row.outcome.redundancy.value.state === 'degraded';
-  const resynced = report.faults.filter(
-    (after) =>
-      after.kinds.length === 1 && isDegraded(oldOf(after)) && after.outcome.redundancy.measured && !isDegraded(after),
-  );
-  const [worse] = moved(1);
-  const pairs = say`fault pairs: ${moved(-1).length} improved, ${moved(1).length} got worse`;
-  return [
-    colours.bold(say`Fixed: ${written.copies.join(', ')}`),
-    ...appliedText(style, result, fixed),
-    ...report.outcome.summary
-      .filter(({ topic }) => topic === 'coverage')
-      .map(({ phrase }) => indent(colours.yellow(wrap(style, worded(phrase))))),
-    ...(rows.length + resynced.length === 0 ? [indent(say`no results changed`)] : []),
-    ...(rows.length === 0
-      ? []
-      : [table(style, ['fault', 'before', 'data loss', 'downtime', '', 'after', 'data loss', 'downtime'], rows)]),
-    ...(resynced.length === 0
-      ? []
-      : [indent(wrap(style, say`redundancy is now restored after ${resynced.map(({ cell }) => cell).join(', ')}`))]),
-    ...(report.seeds.pairs === 0
-      ? []
-      : [
-          indent(
-            worse === undefined
-              ? pairs
-              : say`${pairs}, for example ${worse.cell}: ${worded(verdictLabel(shownVerdict(worse)))}`,
-          ),
-        ]),
-    indent(say`before  ${counts(before.faults)}`),
-    indent(say`after   ${counts(report.faults)}`),
-  ].join('\n');
-};
-
-/** Which fixes were written, and how to apply them. */
-const appliedText = (
-  style: Style,
-  { findings, written: { patch } }: Printed,
-  { included, rollout }: NonNullable<Printed['fixed']>,
-): readonly string[] => {
-  const others = findings.filter(({ id, mend }) => mend?.verified === true && !included.includes(id));
-  const lines = [
-    say`Included: ${included.join(', ')}`,
-    ...(others.length === 0
-      ? []
-      : [
-          say`Not included, because no safe rollout was found (--migrate includes them): ${others.map(({ id }) => id).join(', ')}`,
-        ]),
-  ];
-  return [
-    ...lines.map((line) => indent(wrap(style, line, 2))),
-    ...(patch === null ? [] : [indent(say`Apply to your files: ${patch.command}`)]),
-    fixText(style, rolloutWords(rollout), 2),
-  ];
 };

@@ -3,6 +3,8 @@ import { groupBy } from '../../../sim/groupBy.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
 import {
   NOTHING,
+  SHOWN_VERDICTS,
+  byDowntime,
   downtimeLabel,
   lossLabel,
   redundancyLabel,
@@ -10,7 +12,8 @@ import {
   verdictLabel,
   byHarm,
 } from '../../check/rowLabels.ts';
-import type { CheckReport, CheckRow } from '../../check/table.ts';
+import { timedName } from '../../check/failures.ts';
+import { type CheckReport, type CheckRow, runsIn } from '../../check/table.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Colours, type Style, indent, plural, table, wrap } from '../output/tables.ts';
 import { harmPhrases } from '../../../sim/outcome/appFigures.ts';
@@ -31,17 +34,34 @@ export const verdictText = (colours: Colours, row: Pick<CheckRow, 'verdict' | 'o
 export const lossText = ({ outcome }: Pick<CheckRow, 'outcome'>): string => worded(lossLabel(outcome.data));
 export const downtimeText = ({ outcome }: Pick<CheckRow, 'outcome'>): string => worded(downtimeLabel(outcome.downtime));
 
-/** The tables of single faults and of pairs, and their legend. */
-export const faultsText = (style: Style, report: CheckReport): readonly string[] => {
+/** `48 faults: available 40, recovers 4, …` */
+export const countsText = (rows: readonly CheckRow[]): string =>
+  `${plural(rows.length, 'fault')}: ${SHOWN_VERDICTS.flatMap((verdict) => {
+    const count = rows.filter((row) => shownVerdict(row) === verdict).length;
+    return count === 0 && verdict === 'not measured' ? [] : [`${worded(verdictLabel(verdict))} ${count}`];
+  }).join(', ')}`;
+
+/** The tables of single faults and of pairs. Without `hasLegend`, only their signs are explained. */
+export const faultsText = (style: Style, report: CheckReport, hasLegend: boolean): readonly string[] => {
   const { faults, seeds } = report;
-  const each = (count: number): string =>
-    seeds.asNeeded === true ? say`up to ${plural(count, 'seed')}` : plural(count, 'seed');
+  const order = report.isCache === true ? byDowntime : byHarm;
+  const each = (count: number, rows: readonly CheckRow[]): string => {
+    const most = Math.max(count, ...rows.map(({ runs }) => runs));
+    return seeds.asNeeded === true || most > count ? say`up to ${plural(most, 'seed')}` : plural(count, 'seed');
+  };
   const singles = faults.filter(({ kinds }) => kinds.length === 1);
   const pairs = faults.filter(({ kinds }) => kinds.length > 1);
+  const tables = [
+    singles.length === 0
+      ? ''
+      : section(style, say`Single faults, ${each(seeds.singles, singles)} each`, singles, order),
+    pairs.length === 0
+      ? ''
+      : section(style, say`Pairs of faults, ${each(seeds.pairs || seeds.singles, pairs)} each`, pairs, order),
+  ].filter((text) => text !== '');
+  if (hasLegend) return [...tables, faults.length === 0 ? '' : legend(style, report)];
   return [
-    singles.length === 0 ? '' : section(style, say`Single faults, ${each(seeds.singles)} each`, singles),
-    pairs.length === 0 ? '' : section(style, say`Pairs of faults, ${each(seeds.pairs || seeds.singles)} each`, pairs),
-    faults.length === 0 ? '' : legend(style, report),
+    [tables.join('\n\n'), ...signs(faults).map((sign) => indent(style.colours.dim(wrap(style, sign, 2))))].join('\n'),
   ];
 };
 
@@ -52,17 +72,17 @@ export const rowLine = (colours: Colours, row: CheckRow): string =>
 /** Fewer harmless faults than this are shown one by one. */
 const FOLDED_MIN = 4;
 
-const section = (style: Style, title: string, rows: readonly CheckRow[]): string => {
+const section = (style: Style, title: string, rows: readonly CheckRow[], order: typeof byHarm): string => {
   const { colours } = style;
   const harmless = rows.filter(isHarmless);
   const folded = new Set(harmless.length < FOLDED_MIN ? [] : harmless);
   const hasApps = rows.some(({ app }) => app !== undefined);
   const shown = rows.filter((row) => !folded.has(row));
   const body = [...groupBy(shown, ({ cell, sameAs = cell }) => sameAs)]
-    .sort(([left], [right]) => byHarm(left, right))
+    .sort(([left], [right]) => order(left, right))
     .map(([row, ...twins]) => [
       twins.length === 0 ? row.component : `${row.component} (+${twins.length})`,
-      faultText(row.fault),
+      timedName(faultText(row.fault), row.race?.startMs),
       `${verdictText(colours, row)}${row.isMarginal === true ? ' ~' : ''}`,
       `${row.recovered}/${row.runs}`,
       lossText(row),
@@ -86,7 +106,7 @@ const section = (style: Style, title: string, rows: readonly CheckRow[]): string
     ],
     body,
   );
-  const runs = harmless.reduce((sum, row) => sum + (row.sameAs === undefined ? row.runs : 0), 0);
+  const runs = runsIn(harmless);
   const others = say`${folded.size} harmless faults: no data loss, no downtime, no replica left out of sync (${plural(runs, 'run')})`;
   return [
     colours.bold(title),
@@ -134,6 +154,18 @@ const faultText = (fault: string): string =>
     .map((one) => worded(undefined, one))
     .join(' + ');
 
+const signs = (rows: readonly CheckRow[]): readonly string[] => [
+  ...(rows.some(({ isMarginal }) => isMarginal === true)
+    ? [say`~: marginal; the result changes at half or twice the assumed speeds.`]
+    : []),
+  ...(rows.some(({ race }) => race?.startMs !== undefined)
+    ? [say`@: a race; the loss occurs if the server takes that long to start.`]
+    : []),
+  ...(rows.some((row) => row.sameAs !== undefined && !isHarmless(row))
+    ? [say`(+N): the row also stands for N interchangeable faults, which --json lists.`]
+    : []),
+];
+
 const legend = (style: Style, { faults }: CheckReport): string =>
   indent(
     wrap(
@@ -141,12 +173,7 @@ const legend = (style: Style, { faults }: CheckReport): string =>
       [
         say`Each column shows its worst run. recovered: runs in which writes continued or recovered during the fault. downtime: time during which writes failed or were later discarded. in sync: time until all replicas are in sync again. seed: the seed of the worst run.`,
         say`available: no write got an error reply, and writes never failed for more than a second.`,
-        ...(faults.some(({ isMarginal }) => isMarginal === true)
-          ? [say`~: marginal; the result changes at half or twice the assumed speeds.`]
-          : []),
-        ...(faults.some(({ sameAs }) => sameAs !== undefined)
-          ? [say`(+N): the row also stands for N interchangeable faults, which --json lists.`]
-          : []),
+        ...signs(faults),
         ...(faults.some(({ outcome: { downtime } }) => downtime.measured && downtime.value.recovery === 'afterRepair')
           ? [say`outlasts fault: writes recovered only after the fault had ended.`]
           : []),

@@ -1,19 +1,39 @@
 /** Findings in the terminal: each with its severity, its evidence, and its fix as a diff. */
+import { listed } from '../../../sim/text/wording.ts';
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
-import { type FixWords, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
+import { type FixWords, briefFixWords, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
-import { type Colours, type Style, wrap } from '../output/tables.ts';
+import { type Colours, type Style, fitted, wrap } from '../output/tables.ts';
 
 export const findingsText = (style: Style, findings: readonly Finding[]): string =>
   `${style.colours.bold(say`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding)).join('\n\n')}`;
 
-const findingText = (style: Style, finding: Finding): string => {
-  const { id, severity, says, where, proof, mend, phrases = {} } = finding;
+/** Three lines for each. */
+export const briefFindingsText = (style: Style, findings: readonly Finding[]): string =>
+  [
+    style.colours.bold(say`Findings (each reproduced in a run)`),
+    ...findings.flatMap((finding) => {
+      const { where, says, phrases = {} } = finding;
+      const narrower = { ...style, width: style.width - 2 };
+      return [
+        `${titleText(style, finding)}  ${style.colours.dim(worded(listed(where, 1)))}`,
+        ...[inTheirWords(says, phrases), worded(briefFixWords(finding))].map((line) =>
+          fitted(narrower, line, 2).replace(/^/gm, '    '),
+        ),
+      ];
+    }),
+  ].join('\n');
+
+const titleText = ({ colours }: Style, { id, severity, isAdvisory }: Finding): string =>
+  `  ${colours.bold(id)}${severity === undefined ? '' : `  ${severityText(colours, severity)}`}${isAdvisory === true ? `  ${say`(advisory: fails no check)`}` : ''}`;
+
+export const findingText = (style: Style, finding: Finding): string => {
+  const { says, where, proof, mend, phrases = {} } = finding;
   const { colours } = style;
   const words = (line: string): string => inTheirWords(line, phrases);
   const diff = mend?.verified === true ? (mend.diff ?? '').replace(/\n$/, '').split('\n') : [];
   return [
-    `  ${colours.bold(id)}${severity === undefined ? '' : `  ${severityText(colours, severity)}`}${finding.isAdvisory === true ? `  ${say`(advisory: fails no check)`}` : ''}`,
+    titleText(style, finding),
     ...[
       words(says),
       say`Location: ${where.join('; ')}`,

@@ -53,7 +53,11 @@ export const writeFixed = (before: Deployment, result: DeploymentCheck, targets:
   // On the other stream: a JSON document is alone on its own.
   const warn = (line: string): void => void process.stderr.write(`faultline: ${line}\n`);
   if (fixed === null) {
-    if (findings.some(({ mend }) => mend?.rollout?.safety === 'migration'))
+    if (findings.some(({ mend }) => mend?.rollout?.isSimulated === false))
+      warn(
+        say`--fix: rollouts are not simulated on this platform; nothing was written. Add --migrate to write the fixes anyway`,
+      );
+    else if (findings.some(({ mend }) => mend?.rollout?.safety === 'migration'))
       warn(
         say`--fix: no fix can be applied without a migration; nothing was written. Add --migrate to write them anyway`,
       );
@@ -73,7 +77,7 @@ export const writeFixed = (before: Deployment, result: DeploymentCheck, targets:
     CONTEXT,
   );
   // Git skips this preamble. Its indentation keeps users' names from looking like a part of the diff.
-  const preamble = `Fixes: ${fixed.included.join(', ')}\n${fixText(styleFor({}), rolloutWords(fixed.rollout), 2)}`;
+  const preamble = `Fixes: ${[...fixed.included, ...(result.requirementSearch?.added.length ? ['--require'] : [])].join(', ')}\n${fixText(styleFor({}), rolloutWords(fixed.rollout), 2)}`;
   const patch = { path: targets.patch, text: `${preamble}\n\n${diff.replace(/\n$/, '')}` };
   writeTextFiles(patched.length === 0 ? copies : [...copies, patch]);
   const command =

@@ -17,7 +17,7 @@ import { SPEED_NAMES } from '../../../sim/topology/size.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
 import type { Finding } from '../../check/findings/finding.ts';
-import { FINDING_RULES } from '../../check/findings/findingRules.ts';
+import { rulesFor } from '../../check/findings/findingRules.ts';
 import { withOutcomes } from '../../check/olderReport.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { readTextFile } from '../../node/io/files.ts';
@@ -66,7 +66,9 @@ export const inputsOf = (
     rules:
       findings === false || report.unserved !== undefined
         ? []
-        : FINDING_RULES.map(({ id }) => id).filter((id) => !unfinishedFindings.includes(id)),
+        : rulesFor(report.isCache === true)
+            .map(({ id }) => id)
+            .filter((id) => !unfinishedFindings.includes(id)),
   };
 };
 

@@ -86,12 +86,13 @@ const flagsOf = (config: ConfigFile, given: CheckFlags): CheckFlags => {
   const place =
     typeof placement === 'string' && given.place === undefined ? existing(config, 'placement', placement) : undefined;
   const info = given.info ?? config.values.info?.map((path, index) => existing(config, `info[${index}]`, path));
-  const { slowDns, dnsTtl } = config.values;
+  const { slowDns, dnsTtl, cache } = config.values;
   const ofRuns = { profile: profiles, chart, as, place, spread, within, info, slowDns, dnsTtl };
   const ofGate = {
     require: require === undefined ? undefined : [require].flat().join(','),
     accept: accept?.omissions,
     failOn,
+    cache,
     baseline: baseline === undefined ? undefined : pathIn(config, baseline),
     seeds: seeds?.toString(),
     pairs,

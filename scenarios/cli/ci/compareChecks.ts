@@ -7,7 +7,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { type Scope, type Statement, statement } from '../../../sim/outcome/outcome.ts';
-import { compareSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
+import { compareSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
 import { amountText, duration, listed, rateText } from '../../../sim/text/wording.ts';
 import { SPEED_NAMES } from '../../../sim/topology/size.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
@@ -15,7 +15,15 @@ import type { Finding } from '../../check/findings/finding.ts';
 import { type Requirements, judgeRequirements, parseRequirements } from '../../check/requirements.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import type { Baseline, CheckInputs } from './baselineFile.ts';
-import { type EarlierRows, type RowChange, TOLERANCE, downtimeRank, rowChanges } from './rowChanges.ts';
+import {
+  type EarlierRows,
+  type RowChange,
+  TOLERANCE,
+  downtimeRank,
+  faultKindOf,
+  rowChanges,
+  worstRows,
+} from '../../check/rowChanges.ts';
 
 /** A regression or an improvement. Its text continues "This change …". */
 export interface Change extends Statement {
@@ -117,38 +125,20 @@ const skipOf = ({ outcome, seeds }: CheckReport, { cell, kinds }: CheckRow): 'no
   return !cell.includes(outcome.coverage.only ?? '') || (kinds.length > 1 && seeds.pairs === 0) ? 'notSelected' : null;
 };
 
-/** Faults of one kind differ only in the names of their components. The order within a pair follows from the names. */
-const kindOf = ({ kinds, fault }: CheckRow): string =>
-  fault
-    .split(' + ')
-    .map((one, index) => `${kinds[index]}/${one}`)
-    .sort()
-    .join();
-
-const worstRows = (rows: readonly CheckRow[]): EarlierRows | null => {
-  const loss = worstOf(rows, ({ outcome, verdict }) => {
-    const [kind, amount] = lossSeverity(outcome.data);
-    return [kind, amount + Number(verdict === 'loses data')];
-  });
-  const downtime = worstOf(rows, downtimeRank);
-  const invariant = worstOf(rows, ({ problems }) => [0, problems.length]);
-  return loss === undefined || downtime === undefined || invariant === undefined ? null : { loss, downtime, invariant };
-};
-
 const compareFaults = ({ report: then, isOlder }: Baseline, now: CheckReport): Part & { readonly compared: number } => {
   const earlier = new Map(then.faults.map((row) => [row.cell, row]));
   const present = new Set(now.faults.map(({ cell }) => cell));
   const missing = then.faults.filter(({ cell }) => !present.has(cell));
   const missingFor = (skip: ReturnType<typeof skipOf>): readonly CheckRow[] =>
     missing.filter((row) => skipOf(now, row) === skip);
-  const removedKinds = new Set(missingFor(null).map(kindOf));
-  const worstOfKind = new Map(groupBy(then.faults, kindOf).map((same) => [kindOf(same[0]), worstRows(same)]));
+  const removedKinds = new Set(missingFor(null).map(faultKindOf));
+  const worstOfKind = new Map(groupBy(then.faults, faultKindOf).map((same) => [faultKindOf(same[0]), worstRows(same)]));
   const counterpartOf = (row: CheckRow): EarlierRows | null => {
     const same = earlier.get(row.cell);
     if (same !== undefined) return worstRows([same]);
     // An older report may lack a fault that its deployment had, so only a fault that replaces another counts as new.
-    const isNew = skipOf(then, row) === null && (!isOlder || (removedKinds.has(kindOf(row)) && !row.isSharedHost));
-    return isNew ? (worstOfKind.get(kindOf(row)) ?? null) : null;
+    const isNew = skipOf(then, row) === null && (!isOlder || (removedKinds.has(faultKindOf(row)) && !row.isSharedHost));
+    return isNew ? (worstOfKind.get(faultKindOf(row)) ?? null) : null;
   };
   const rows = now.faults.toSorted(byHarm).map((row) => ({ row, counterpart: counterpartOf(row) }));
   const changes = rows.flatMap(({ row, counterpart }) => {

@@ -55,6 +55,7 @@ export interface Config {
   readonly info?: readonly string[];
   readonly slowDns?: string;
   readonly dnsTtl?: string;
+  readonly cache?: boolean;
   readonly require?: string | readonly string[];
   readonly failOn?: string;
   readonly accept?: Accepted;
@@ -179,6 +180,7 @@ export const CONFIG: ObjectField = object<Config>(
     info: list('Saved output of INFO, from which the size is taken (--info).', ITEMS_MAX, filled('A file.')),
     slowDns: text('How long DNS takes to deny the name of a stopped container, such as 3s (--slow-dns).'),
     dnsTtl: text('How long the names of pods and containers are cached, such as 30s (--dns-ttl).'),
+    cache: flag('Whether the data can be rebuilt, so that its loss raises no finding (--cache).'),
     require: either('What the deployment must meet (--require).', [REQUIREMENT, REQUIREMENTS], (value) =>
       Array.isArray(value) ? REQUIREMENTS : REQUIREMENT,
     ),

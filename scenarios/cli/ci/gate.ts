@@ -152,7 +152,9 @@ const missingEvidence = (
     ...(failOn !== null && asked.findings === false
       ? [said`--no-findings skips the findings that --fail-on ${failOn} needs; pass --fail-on none to ignore them`]
       : []),
-    ...(open.length === 0 ? [] : [said`the time ran out before these findings were decided: ${open.join(', ')}`]),
+    ...(open.length === 0
+      ? []
+      : [said`these findings are undecided, because time ran out or a run violated an invariant: ${open.join(', ')}`]),
     ...(comparison === null
       ? []
       : [

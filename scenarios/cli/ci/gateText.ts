@@ -19,7 +19,7 @@ export const comparedSentence = ({ file, compared, tolerance }: Comparison): Sai
   said`${compared} {0|fault|faults} compared with ${file}; tolerance: ${duration(tolerance.downtimeMs)} of downtime or ${duration(tolerance.lossMs)} of lost writes, plus ${tolerance.share * PER_CENT} %`;
 
 /** The decision in one sentence. */
-export const verdictSentence = ({ ok, reasons, comparison, failOn }: Gate): Said => {
+const verdictSentence = ({ ok, reasons, comparison, failOn }: Gate): Said => {
   if (!ok) return said`Failed: ${allOf(reasons.map(({ phrase }) => phrase))}`;
   if (comparison !== null)
     return comparison.gaps.length === 0

@@ -5,13 +5,14 @@
  * Source: "GitHub Flavored Markdown Spec".
  */
 import { inWords } from '../../../sim/text/phrase.ts';
+import { briefFixWords } from '../../check/findings/fixWords.ts';
 import { downtimeLabel, lossLabel, shownVerdict, verdictLabel, byHarm } from '../../check/rowLabels.ts';
 import { shown } from '../../node/io/language.ts';
 import type { Printed } from '../check/checkText.ts';
 import type { Comparison } from './compareChecks.ts';
 import { type Diagnostic, findingDetails, findingWords } from './diagnostics.ts';
 import type { Gate } from './gate.ts';
-import { UNMET_AS_BEFORE, comparedSentence, verdictSentence } from './gateText.ts';
+import { UNMET_AS_BEFORE, comparedSentence } from './gateText.ts';
 
 /** The most rows of a table or a list. GitHub drops a job summary above 1 MiB. */
 const ROWS_MAX = 200;
@@ -51,12 +52,13 @@ const folded = (title: string, blocks: readonly string[]): readonly string[] => 
 /** The whole summary. */
 export const markdownText = (printed: Printed, gate: Gate, diagnostics: readonly Diagnostic[]): string => {
   const { report, required } = printed;
+  const [verdict, ...opening] = printed.opening;
   const assumptions = [...report.warnings, ...report.notes, ...gate.unused.map(({ text }) => text)];
   const findings = diagnostics.flatMap(findingBlocks);
   return [
     `## Faultline: ${escaped(report.topology)}`,
-    `**${escaped(inWords(verdictSentence(gate)))}**`,
-    bullets(report.outcome.summary.map(({ text }) => text)),
+    `**${escaped(verdict?.text ?? '')}**`,
+    bullets(opening.map(({ text }) => text)),
     ...(gate.comparison === null ? [] : comparisonBlocks(gate.comparison)),
     ...(required === null
       ? []
@@ -68,6 +70,7 @@ export const markdownText = (printed: Printed, gate: Gate, diagnostics: readonly
         ]),
     ...(findings.length === 0 ? [] : ['### Findings', ...findings]),
     ...faultBlocks(printed),
+    ...folded('Full summary', [bullets(report.outcome.summary.map(({ text }) => text))]),
     ...(assumptions.length === 0 ? [] : folded('Warnings and assumptions', [bullets(assumptions)])),
   ]
     .filter((block) => block !== '')
@@ -96,9 +99,12 @@ const findingBlocks = ({ judged, locations }: Diagnostic): readonly string[] => 
     bullets([
       ...(accepted === null ? [] : [`Accepted: ${accepted}`]),
       `Location: ${locations.map(({ file, line }) => `${file}:${line}`).join(', ')}`,
-      ...findingDetails(finding),
+      inWords(briefFixWords(finding)),
     ]),
-    finding.mend?.verified === true ? fenced((finding.mend.diff ?? '').trimEnd(), 'diff') : '',
+    ...folded('Evidence, fix and rollout', [
+      bullets(findingDetails(finding)),
+      finding.mend?.verified === true ? fenced((finding.mend.diff ?? '').trimEnd(), 'diff') : '',
+    ]),
   ];
 };
 

@@ -31,6 +31,8 @@ export interface CheckFlags extends AppFlags, DnsFlags {
   readonly show?: string;
   readonly upgradeTo?: string;
   readonly findings?: boolean;
+  readonly finding?: string;
+  readonly cache?: boolean;
   readonly headroom?: boolean;
   readonly fix?: boolean;
   readonly migrate?: boolean;
@@ -64,6 +66,7 @@ export interface CheckOptions {
   readonly github: boolean;
   readonly json: boolean;
   readonly quiet: boolean;
+  readonly verbose: boolean;
 }
 
 /** The values of `--fail-on`. */
@@ -88,6 +91,8 @@ export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
     throw new ConfigError(said`--require: cannot be used with --upgrade-to, because it applies to faults`);
   if (flags.fix === true && flags.findings === false)
     throw new ConfigError(said`--fix: cannot be used with --no-findings`);
+  if (flags.finding !== undefined && flags.findings === false)
+    throw new ConfigError(said`--finding: cannot be used with --no-findings`);
   if (flags.migrate === true && flags.fix !== true) throw new ConfigError(said`--migrate: requires --fix`);
   checkGateFlags(flags);
   return {
@@ -98,6 +103,8 @@ export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
       headroom: flags.headroom === true,
       fix: flags.fix === true,
       migrate: flags.migrate === true,
+      cache: flags.cache === true,
+      ...(flags.finding === undefined ? {} : { finding: flags.finding }),
       accept: (flags.accept ?? []).flatMap((names) => names.split(',').map((name) => name.trim() as OmissionName)),
       ...(flags.seeds === undefined ? {} : { seeds: parseCount(flags.seeds, '--seeds', SEEDS_MAX) }),
       ...(flags.pairSeeds === undefined ? {} : { pairSeeds: parseCount(flags.pairSeeds, '--pair-seeds', SEEDS_MAX) }),
@@ -117,14 +124,24 @@ export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
     html: flags.html ?? null,
     json: flags.json === true,
     quiet: flags.quiet === true,
+    verbose: flags.verbose === true,
   };
 };
 
 /** A gate that is silently ignored would pass. */
-const checkGateFlags = ({ failOn, baseline, sarif, markdown, github, headroom, show, upgradeTo }: CheckFlags): void => {
+const checkGateFlags = (flags: CheckFlags): void => {
+  const { failOn, baseline, sarif, markdown, github, headroom, finding, show, upgradeTo } = flags;
   if (failOn !== undefined && !FAIL_ON.includes(failOn))
     throw new ConfigError(said`--fail-on: expected one of ${FAIL_ON.join(', ')}, got '${failOn}'`);
-  const given = { 'fail-on': failOn === 'none' ? undefined : failOn, baseline, sarif, markdown, github, headroom };
+  const given = {
+    'fail-on': failOn === 'none' ? undefined : failOn,
+    baseline,
+    sarif,
+    markdown,
+    github,
+    headroom,
+    finding,
+  };
   const [name] = Object.entries(given).find(([, value]) => value !== undefined && value !== false) ?? [];
   if (name !== undefined && (show !== undefined || upgradeTo !== undefined))
     throw new ConfigError(

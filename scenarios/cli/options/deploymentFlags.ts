@@ -57,6 +57,10 @@ export const choiceOf = ({
   ]),
 });
 
+/** The variables of `choiceOf` whose values were not typed. */
+export const inheritedNames = ({ env = [] }: DeploymentFlags): readonly string[] =>
+  Object.keys(process.env).filter((name) => !env.some((text) => text.startsWith(`${name}=`)));
+
 /**
  * The same, to be typed again. `hasApps`: their flags name the variables. `topology`: what the files were loaded as.
  */

@@ -11,6 +11,9 @@ import type { ClaimResult } from '../../catalog/claims/claim.ts';
 import type { ClusterRow } from '../../catalog/quorum/clusterTable.ts';
 import type { QuorumReport } from '../../catalog/quorum/table.ts';
 import type { Finding, FindingSeverity, Rollout } from '../../check/findings/finding.ts';
+import type { RequirementSearch } from '../../check/findings/meetRequirements.ts';
+import type { SideEffect } from '../../check/findings/sideEffects.ts';
+import type { OpeningLine } from '../../check/opening.ts';
 import type { Judgement } from '../../check/requirements.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import type { UpgradeRow } from '../../check/upgrade.ts';
@@ -32,12 +35,16 @@ interface Replayable {
 
 /** The fields of `check` that do not depend on the gate. */
 export interface CheckResults extends Omit<CheckReport, 'faults'> {
+  /** The first lines of the printed report: at most six. */
+  readonly opening: readonly OpeningLine[];
   /** The summary, as English sentences. */
   readonly gist: readonly string[];
   /** One row for each fault. */
   readonly faults: readonly (CheckRow & Replayable)[];
   /** The result of `--require`, or `null` without it. */
   readonly required: Judgement | null;
+  /** With `--fix` and `--require`, if the fixes of the findings leave a requirement unmet. */
+  readonly requirementSearch?: RequirementSearch;
   /** With `--fix`, if a fix can be applied safely. */
   readonly fixed?: {
     /** The results for the fixed files. */
@@ -50,6 +57,10 @@ export interface CheckResults extends Omit<CheckReport, 'faults'> {
     readonly included: readonly string[];
     /** How to apply the fixes together. */
     readonly rollout: Rollout;
+    /** The faults that the fixes make worse. */
+    readonly worse: readonly SideEffect[];
+    /** The result of `--require` for the fixed files, or `null` without it. */
+    readonly required: Judgement | null;
   };
 }
 

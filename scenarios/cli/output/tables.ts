@@ -16,6 +16,8 @@ export interface Style {
   readonly colours: Colours;
   /** Columns of the terminal. */
   readonly width: number;
+  /** Set if the text goes to a file or a pipe, which has no width of its own. */
+  readonly isUnbounded?: true;
 }
 
 const WIDTH_DEFAULT = 100;
@@ -31,7 +33,11 @@ const LAST_WORD_MAX = 40;
 export const styleFor = (stream: { readonly isTTY?: boolean; readonly columns?: number }): Style => {
   const plain = (process.env['NO_COLOR'] ?? '') !== '' || process.env['TERM'] === 'dumb';
   const width = Math.min(WIDTH_MAX, Math.max(WIDTH_MIN, stream.columns ?? WIDTH_DEFAULT));
-  return { colours: pico.createColors(stream.isTTY === true && !plain), width };
+  return {
+    colours: pico.createColors(stream.isTTY === true && !plain),
+    width,
+    ...(stream.columns === undefined ? { isUnbounded: true } : {}),
+  };
 };
 
 /** A table without lines, indented, whose last column takes the room that is left and wraps. `head` is in English. */
@@ -107,6 +113,10 @@ export const wrap = (style: Style, text: string, hanging: number = 0): string =>
     .replaceAll(GLUE, ' ')
     .replaceAll('\n', `\n${' '.repeat(hanging)}`);
 };
+
+/** One statement: wrapped in a terminal, and otherwise on one line. */
+export const fitted = (style: Style, text: string, hanging: number): string =>
+  style.isUnbounded === true ? text : wrap(style, text, hanging);
 
 /** 1234567 as 1,234,567, the same in every locale. */
 export const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+$)/g, ',');

@@ -89,7 +89,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
   '{0}, and its replicas then copy that state': '{0}. 복제본들도 그 데이터를 그대로 복제합니다',
   'the data directory is not on a volume: replacing the container, for example in an update, deletes its data':
     '데이터 디렉터리가 볼륨에 없습니다. 업데이트처럼 컨테이너를 교체하면 빈 채로 돌아옵니다',
-  'the container of {0} is replaced': '{0}의 컨테이너 교체',
   'min-replicas-to-write is not set: a primary that is partitioned together with some clients keeps accepting their writes, and all of those writes are lost':
     'min-replicas-to-write가 설정되지 않았습니다. 일부 클라이언트와 함께 고립된 프라이머리가 계속 쓰기를 받고, 그 쓰기는 모두 유실됩니다',
   'min-replicas-to-write is {0} with {1} {1|replica|replicas}: losing one replica blocks all writes':
@@ -183,5 +182,4 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'Fix: none verified for these files': '해결: 이 파일들로 확인된 방법이 없음',
   'Fix: none verified for these files. Suggestion: {0}': '해결: 이 파일들로 확인된 방법이 없음. 직접 적용: {0}',
   'Fixed: {0}': '고친 파일: {0}',
-  '{0}, for example {1}: {2}': '{0}. 예: {1}, {2}',
 };

@@ -68,7 +68,6 @@ export const ciKorean: Readonly<Record<string, string>> = {
     '수용한 문제점 {0:이} 발견되지 않았습니다. accept.findings에서 지우세요',
   '--no-findings skips the findings that --fail-on {0} needs; pass --fail-on none to ignore them':
     '--no-findings는 --fail-on {0}에 필요한 문제점 찾기를 건너뜀. 문제점을 무시하려면 --fail-on none',
-  'the time ran out before these findings were decided: {0}': '시간이 모자라 판정하지 못한 문제점: {0}',
   'the time ran out before all faults were compared; increase --budget':
     '시간이 모자라 모든 장애를 비교하지 못함. --budget을 늘리세요',
   'no selected fault tests the requirements': '선택한 장애 중 요구 사항을 시험하는 것이 없음',

@@ -20,43 +20,23 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'DO NOT DEPLOY THIS CHANGE DIRECTLY. Check the earlier files, and follow the rollout steps of these findings':
     '이 변경을 바로 배포하지 마세요. 이전 파일을 검사하고 다음 발견 사항의 배포 단계를 따르세요',
   'Cost: {0}': '비용: {0}',
-  '{0}, in {1} simulated {1|rollout|rollouts}': '{0}, 배포 시뮬레이션 {1}회',
-  'Rollout: {0} Result: {1}': '배포: {0} 결과: {1}',
   'Rollout: A MIGRATION IS NEEDED. If this is deployed directly, {0}. These steps are advice and were not simulated:':
     '배포: 마이그레이션이 필요합니다. 바로 배포한 결과: {0}. 다음 단계는 권고이며 시뮬레이션하지 않았습니다:',
-  'Rollout: follow these steps ({0}):': '배포: 다음 단계를 따르세요 ({0}):',
-  'Rollout: DO NOT DEPLOY THIS DIRECTLY, or {0}. Follow these steps instead ({1}):':
-    '배포: 바로 배포하지 마세요. 그 결과: {0}. 대신 다음 단계를 따르세요 ({1}):',
   critical: '치명적',
   high: '높음',
   medium: '보통',
   low: '낮음',
-  'Run docker compose up -d.': 'docker compose up -d를 실행하세요.',
-  'Run helm upgrade.': 'helm upgrade를 실행하세요.',
-  'Run kubectl apply, then kubectl rollout restart for the pods that it did not replace.':
-    'kubectl apply를 실행한 뒤, 교체되지 않은 파드에는 kubectl rollout restart를 실행하세요.',
-  'Restart {0}.': '{0:을} 다시 시작하세요.',
   'Move {0} as the new placement specifies. {1}': '새 배치에 따라 {0:을} 옮기세요. {1}',
   '{0} Delete the pods that the update strategy holds back, one at a time, last first.':
     '{0} 업데이트 전략이 교체하지 않는 파드는 마지막 것부터 하나씩 삭제하세요.',
   'Stop all clients that write.': '쓰기를 하는 클라이언트를 모두 중지하세요.',
   'Start the clients again once all servers are ready.': '모든 서버가 준비되면 클라이언트를 다시 시작하세요.',
-  'Run CONFIG SET appendonly yes on every data node. Wait until INFO persistence shows aof_enabled:1, aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok.':
-    '모든 데이터 노드에서 CONFIG SET appendonly yes를 실행하세요. INFO persistence에 aof_enabled:1, aof_rewrite_in_progress:0, aof_rewrite_scheduled:0, aof_last_bgrewrite_status:ok가 나올 때까지 기다리세요.',
   'Run kubectl delete statefulset --cascade=orphan on the StatefulSets of the data nodes: their volume claims cannot be changed in place.':
     '데이터 노드의 StatefulSet에 kubectl delete statefulset --cascade=orphan을 실행하세요. 볼륨 클레임은 그 자리에서 바꿀 수 없습니다.',
-  'Run SENTINEL SET {0} {1} on every sentinel: each keeps its own copy of the configuration.':
-    '모든 센티널에서 SENTINEL SET {0} {1} 명령을 실행하세요. 센티널마다 설정 사본을 따로 보관합니다.',
-  'Run docker compose up -d --no-deps {0}.': 'docker compose up -d --no-deps {0} 명령을 실행하세요.',
   'Check with ROLE that {0} is the primary.': '{0:이} 프라이머리인지 ROLE로 확인하세요.',
-  'Wait until SENTINEL CKQUORUM {0} succeeds.': 'SENTINEL CKQUORUM {0} 명령이 성공할 때까지 기다리세요.',
   'Wait until each replica shows master_link_status:up, and then 10 s more.':
     '모든 복제본에 master_link_status:up이 나온 뒤 10초 더 기다리세요.',
-  'Run CLIENT PAUSE {0} WRITE on {1}, then SENTINEL FAILOVER {2} on a sentinel. Wait until the other replicas follow the new primary.':
-    '{1}에서 CLIENT PAUSE {0} WRITE를 실행한 뒤 센티널에서 SENTINEL FAILOVER {2} 명령을 실행하세요. 다른 복제본이 새 프라이머리를 복제할 때까지 기다리세요.',
-  'It rejoins as a replica.': '이 노드는 복제본으로 돌아옵니다.',
   '{0}, and {1} acknowledged {1|write is|writes are} lost': '{0}, 확인된 쓰기 {1}건 유실',
-  'Run kubectl apply.': 'kubectl apply를 실행하세요.',
   'no server restarts': '다시 시작하는 서버 없음',
   'existing clients can no longer write': '기존 클라이언트가 더는 쓰지 못함',
   'acknowledged writes are lost: {0}': '확인된 쓰기 유실: {0}',
@@ -125,4 +105,85 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'At {0}, the server evicts keys or rejects writes, as its maxmemory-policy specifies.':
     '{0}에 이르면 서버가 maxmemory-policy에 따라 키를 내보내거나 쓰기를 거부합니다.',
   'Any replica can become the primary.': '어느 복제본이든 프라이머리가 될 수 있습니다.',
+  'the data directory is not on a volume that outlives its pod: if all pods are lost together, so is the dataset':
+    '데이터 디렉터리가 파드보다 오래 남는 볼륨에 있지 않습니다: 모든 파드가 한꺼번에 사라지면 데이터도 모두 사라집니다',
+  'all pods with data are deleted at the same time': '데이터가 있는 모든 파드가 동시에 삭제됨',
+  'Worse: this change {0}.': '나빠지는 것: 이 변경은 {0}.',
+  'Suggestion, not verified: {0}': '제안(검증하지 않음): {0}',
+  'Fix: {0}.': '수정: {0}.',
+  'DO NOT DEPLOY DIRECTLY: it needs steps first.': '바로 배포하지 마세요: 먼저 거칠 단계가 있습니다.',
+  'DO NOT DEPLOY DIRECTLY, or {0}.': '바로 배포하지 마세요. 그 결과: {0}.',
+  'NEEDS A MIGRATION, or {0}.': '마이그레이션이 필요합니다. 바로 배포한 결과: {0}.',
+  'Rollout: NOT SIMULATED, because {0}. These steps are advice:':
+    '배포: 시뮬레이션하지 않았습니다({0}). 다음 단계는 권고입니다:',
+  'If these containers are replaced, {0}.': '이 컨테이너를 교체한 결과: {0}.',
+  'cannot be set in these files': '이 파일에서는 설정할 수 없음',
+  'helps, but breaks them in {0}': '효과는 있지만 {0}에서 요구 사항을 어김',
+  'helps, but has no safe rollout; --migrate includes it':
+    '효과는 있지만 안전한 배포 방법이 없음. --migrate로 포함할 수 있음',
+  '{0}. Cost: {1}': '{0}. 비용: {1}',
+  'the limit on data loss': '데이터 유실 한도',
+  'the limit on downtime': '중단 시간 한도',
+  'the requirements': '요구 사항',
+  'no setting was found that meets {0}': '{0:을} 충족하는 설정을 찾지 못함',
+  'no setting was found that meets {0}: {1}': '{0:을} 충족하는 설정을 찾지 못함: {1}',
+  '{0}. Tried: {1}': '{0}. 시도한 것: {1}',
+  'Restart {0} with the changed files.': '바뀐 파일로 {0:을} 다시 시작하세요.',
+  'Run {0}, with the name of your stack.': '스택 이름을 넣어 {0} 명령을 실행하세요.',
+  'Run {0}.': '{0} 명령을 실행하세요.',
+  'On the host of each file, run {0}.': '각 파일의 호스트에서 {0} 명령을 실행하세요.',
+  'Commit and push the change: Flux then upgrades the release {0}.':
+    '변경을 커밋하고 푸시하세요. 그러면 Flux가 {0} 릴리스를 업그레이드합니다.',
+  'Commit and push the change. Unless Argo CD syncs automatically, then run argocd app sync {0}.':
+    '변경을 커밋하고 푸시하세요. Argo CD가 자동으로 동기화하지 않으면 이어서 argocd app sync {0} 명령을 실행하세요.',
+  'Run {0}, with what helm list shows for your release: another version changes more.':
+    'helm list에 나오는 릴리스의 값을 넣어 {0} 명령을 실행하세요. 버전이 다르면 더 많은 것이 바뀝니다.',
+  'Run {0}. If that replaces no pod, run {1}.': '{0} 명령을 실행하세요. 교체되는 파드가 없으면 {1} 명령을 실행하세요.',
+  'Run {0}, then kubectl rollout restart for the pods that it did not replace.':
+    '{0} 명령을 실행한 뒤, 교체되지 않은 파드에는 kubectl rollout restart를 실행하세요.',
+  'The setting lasts until a server restarts. Deploying the changed files is not known to be safe: without these steps, {0}.':
+    '이 설정은 서버가 다시 시작할 때까지만 유지됩니다. 바뀐 파일의 배포가 안전한지는 알 수 없습니다. 이 단계 없이 배포한 결과: {0}.',
+  'every data node': '모든 데이터 노드',
+  'Wait until INFO persistence shows aof_enabled:1, aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok.':
+    'INFO persistence에 aof_enabled:1, aof_rewrite_in_progress:0, aof_rewrite_scheduled:0, aof_last_bgrewrite_status:ok가 나올 때까지 기다리세요.',
+  'every sentinel': '모든 센티널',
+  'Each keeps its own copy of the configuration.': '센티널마다 설정 사본을 따로 둡니다.',
+  'Wait until SENTINEL CKQUORUM {0} succeeds, and then 10 s more.':
+    'SENTINEL CKQUORUM {0} 명령이 성공할 때까지 기다린 뒤 10초 더 기다리세요.',
+  'Wait until it has rejoined as a replica and shows master_link_status:up.':
+    '복제본으로 돌아와 master_link_status:up이 나올 때까지 기다리세요.',
+  'Wait 20 s, so that the sentinels prefer it.': '센티널이 이 노드를 우선하도록 20초 기다리세요.',
+  'the current primary': '현재 프라이머리',
+  'every data node except {0}': '{0:을} 뺀 모든 데이터 노드',
+  'all containers are on this host': '모든 컨테이너가 이 호스트에 있음',
+  'Redis acknowledges a write before a replica has it, unless the client waits with WAIT':
+    '클라이언트가 WAIT로 기다리지 않는 한 Redis는 복제본이 받기 전에 쓰기에 OK로 응답함',
+  'the way in which a swarm updates its services is not modelled': '스웜이 서비스를 업데이트하는 방식은 모델에 없음',
+  'data loss cannot be ruled out: {0}': '데이터 유실을 배제할 수 없음: {0}',
+  'no write lost while the writers are stopped': '쓰기를 멈춘 동안 유실된 쓰기 없음',
+  '{0} ({1} for a client without a timeout)': '{0}(타임아웃이 없는 클라이언트는 {1})',
+  '{0}; {1} may end as a replica': '{0}. {1:은} 복제본이 된 채 끝날 수 있음',
+  'Choose a password, and set {0} to it in the environment.': '비밀번호를 정해 환경 변수 {0}에 설정하세요.',
+  'Run {0} on {1}.': '{1}에서 {0} 명령을 실행하세요.',
+  'Run {0} on {1}, then SENTINEL FAILOVER {2} on {3}.':
+    '{1}에서 {0} 명령을 실행한 뒤 {3}에서 SENTINEL FAILOVER {2} 명령을 실행하세요.',
+  'As soon as SENTINEL GET-MASTER-ADDR-BY-NAME {0} on {1} returns another address, run REPLICAOF with that address, {2} on {3}. Wait until every replica shows master_link_status:up.':
+    '{1}에서 SENTINEL GET-MASTER-ADDR-BY-NAME {0} 명령이 다른 주소를 돌려주면 곧바로 {3}에서 그 주소로 REPLICAOF, 이어서 {2} 명령을 실행하세요. 모든 복제본에 master_link_status:up이 나올 때까지 기다리세요.',
+  '--fix: rollouts are not simulated on this platform; nothing was written. Add --migrate to write the fixes anyway':
+    '--fix: 이 플랫폼의 배포는 시뮬레이션하지 않아 아무것도 쓰지 않았습니다. 그래도 쓰려면 --migrate를 추가하세요',
+  'The requirements stay unmet': '요구 사항을 여전히 충족하지 못함',
+  'With the fixes: {0}': '수정한 뒤: {0}',
+  'Added for the requirements: {0}': '요구 사항을 위해 추가함: {0}',
+  'The primary rejects writes whenever its replicas have been silent for over {0} s, even if they are only busy.':
+    '복제본의 응답이 {0}초 넘게 없으면 단지 바쁜 경우에도 프라이머리가 쓰기를 거부합니다.',
+  'Every write waits for the disk.': '모든 쓰기가 디스크를 기다립니다.',
+  'A server that is full rejects writes instead of evicting keys.':
+    '메모리가 가득 찬 서버는 키를 축출하는 대신 쓰기를 거부합니다.',
+  'Worse: nothing, in {0} {0|fault|faults} with the change.': '나빠지는 것: 변경 후 실행한 장애 {0}가지 중에는 없음.',
+  'Result: {0}.': '결과: {0}.',
+  'Result of {0} simulated {0|rollout|rollouts}: {1}.': '배포 시뮬레이션 {0}회의 결과: {1}.',
+  'Rollout: {0}': '배포: {0}',
+  'Rollout: follow the steps below.': '배포: 아래 단계를 따르세요.',
+  'Rollout: DO NOT DEPLOY THIS DIRECTLY, or {0}. Follow the steps below instead.':
+    '배포: 바로 배포하지 마세요. 그 결과: {0}. 대신 아래 단계를 따르세요.',
 };

@@ -199,8 +199,6 @@ export const helpKorean: Readonly<Record<string, string>> = {
     '장애 대신 그 버전의 Redis나 Valkey로 업그레이드하는 과정을, 단계마다 장애를 넣어 실행',
   'Test the upgrade order and rollback': '어느 노드부터 올리고, 되돌릴 수 있는지',
   'Print only the table; do not look for configuration problems': '표만 만들고 문제점은 찾지 않기',
-  'Write a patch and fixed copies with the fixes that can be rolled out safely, and compare the results':
-    '안전하게 배포할 수 있는 수정을 패치와 수정 사본으로 쓰고 결과를 비교',
   'With --fix: also write the fixes that need a migration of data or clients':
     '--fix와 함께: 데이터나 클라이언트의 마이그레이션이 필요한 수정도 포함',
   'Show one run of this fault in full, using --seed; works with --save and --html':
@@ -210,7 +208,6 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Write an HTML report of the table, or of the run with --show':
     '표를 페이지 하나로 만들기. --show가 있으면 그 실행을',
   'Print only the verdict lines': '판정 줄만 출력',
-  'Run every single fault with 12 seeds': '장애 하나하나를 시드 12개씩',
   'Also run every pair of faults': '두 장애가 한꺼번에 일어나는 경우까지',
   'Combine plain configuration files': '설정 파일들을 모아 배포 하나로',
   'Exit with status 1 if a requirement is not met (for CI)': '충족하지 못하면 종료 상태 1: CI에서 쓸 때',
@@ -269,7 +266,6 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Put each container of a Compose project on its own host (default: one shared host)':
     'Compose 프로젝트의 컨테이너마다 호스트가 따로 있다고 가정(기본값: 하나를 공유)',
   'Run only faults whose name contains this text': '이름에 이 글자가 있는 장애만 실행',
-  'Print all report tables (with --show)': '--show와 함께: 보고서의 모든 표를 출력',
   'Set a variable for --app and deployment files; NAME alone takes its value from the shell (repeatable)':
     '--app과 배포 파일의 변수. NAME만 쓰면 셸의 값을 가져옴. 여러 번 쓸 수 있음',
 };

@@ -24,6 +24,7 @@ import { teachesKorean } from './teaches.ts';
 import { wordsKorean } from './words.ts';
 import { forReleasedCodes } from '../released.ts';
 import { fixesKorean } from './fixes.ts';
+import { openingKorean } from './opening.ts';
 import { platformsKorean } from './platforms.ts';
 import { operatorsKorean } from './operators.ts';
 import { chartsKorean } from './charts.ts';
@@ -37,6 +38,7 @@ export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
   reportsKorean,
   checksKorean,
   fixesKorean,
+  openingKorean,
   ciKorean,
   errorsKorean,
   runtimeKorean,

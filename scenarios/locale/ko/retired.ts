@@ -19,4 +19,22 @@ export const retiredKorean: Readonly<Record<string, string>> = {
     'OT-CONTAINER-KIT의 redis-operator는 30초마다 살펴보고 프라이머리를 잃은 노드를 다시 연결하며 파드가 바뀌면 센티널을 재설정합니다. 이것은 모델에 없습니다',
   'the redis-operator of OT-CONTAINER-KIT looks every 30 s, links nodes that have lost their primary, and resets the sentinels when pods change: that is not modelled':
     'OT-CONTAINER-KIT의 redis-operator는 30초마다 살펴보고 프라이머리를 잃은 노드를 다시 연결하며 파드가 바뀌면 센티널을 재설정합니다. 이것은 모델에 없습니다',
+  'the container of {0} is replaced': '{0}의 컨테이너 교체',
+  'Run docker compose up -d.': 'docker compose up -d를 실행하세요.',
+  'Run helm upgrade.': 'helm upgrade를 실행하세요.',
+  'Run kubectl apply, then kubectl rollout restart for the pods that it did not replace.':
+    'kubectl apply를 실행한 뒤, 교체되지 않은 파드에는 kubectl rollout restart를 실행하세요.',
+  'Restart {0}.': '{0:을} 다시 시작하세요.',
+  'Run CONFIG SET appendonly yes on every data node. Wait until INFO persistence shows aof_enabled:1, aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok.':
+    '모든 데이터 노드에서 CONFIG SET appendonly yes를 실행하세요. INFO persistence에 aof_enabled:1, aof_rewrite_in_progress:0, aof_rewrite_scheduled:0, aof_last_bgrewrite_status:ok가 나올 때까지 기다리세요.',
+  'Run SENTINEL SET {0} {1} on every sentinel: each keeps its own copy of the configuration.':
+    '모든 센티널에서 SENTINEL SET {0} {1} 명령을 실행하세요. 센티널마다 설정 사본을 따로 보관합니다.',
+  'Run docker compose up -d --no-deps {0}.': 'docker compose up -d --no-deps {0} 명령을 실행하세요.',
+  'Wait until SENTINEL CKQUORUM {0} succeeds.': 'SENTINEL CKQUORUM {0} 명령이 성공할 때까지 기다리세요.',
+  'Run CLIENT PAUSE {0} WRITE on {1}, then SENTINEL FAILOVER {2} on a sentinel. Wait until the other replicas follow the new primary.':
+    '{1}에서 CLIENT PAUSE {0} WRITE를 실행한 뒤 센티널에서 SENTINEL FAILOVER {2} 명령을 실행하세요. 다른 복제본이 새 프라이머리를 복제할 때까지 기다리세요.',
+  'It rejoins as a replica.': '이 노드는 복제본으로 돌아옵니다.',
+  'Run kubectl apply.': 'kubectl apply를 실행하세요.',
+  'the time ran out before these findings were decided: {0}': '시간이 모자라 판정하지 못한 문제점: {0}',
+  'Run CONFIG SET {0} {1} on every data node.': '모든 데이터 노드에서 다음을 실행하세요: CONFIG SET {0} {1}',
 };

@@ -123,7 +123,6 @@ export const sizesKorean: Readonly<Record<string, string>> = {
     '경계 사례: 가정한 속도의 두 배에서는 발생하지 않습니다.',
   'Marginal: this occurs only at half the assumed speeds, which the figures above are for.':
     '경계 사례: 가정한 속도의 절반에서만 발생하며, 위 수치는 그 속도 기준입니다.',
-  'Run CONFIG SET {0} {1} on every data node.': '모든 데이터 노드에서 다음을 실행하세요: CONFIG SET {0} {1}',
   'Deploy the changed files at the next planned restart, so that the setting lasts.':
     '설정이 유지되도록 다음 계획된 재시작 때 변경된 파일을 배포하세요.',
   'startup probe failureThreshold {0}': '스타트업 프로브 failureThreshold {0}',

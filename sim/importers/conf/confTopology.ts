@@ -54,6 +54,9 @@ export const joinServers = (servers: readonly ConfServer[], warnings: Warnings, 
     name: servers[0]?.file ?? '',
     machines: placed.machines,
     processes,
+    ...(placed.machines.length === 1 && servers.every((one) => one.kind !== 'redis' || isLocal(one))
+      ? { isLocal: true }
+      : {}),
     ...(cluster === null ? {} : { cluster: withParts(cluster, processes) }),
     ...told(warnings.all, [...versions.notes, ...notesOf(servers, placed)]),
   };

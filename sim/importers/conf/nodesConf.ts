@@ -70,6 +70,7 @@ export const importNodesConf = (
     name: file,
     machines: [...new Set(machines.values())],
     processes,
+    ...(only === undefined ? {} : { isLocal: true }),
     cluster: { create: processes.map(({ name }) => name), replicas: Math.max(...followers), parts },
     ...told(warnings.all, [
       ...versions.notes,

@@ -163,6 +163,12 @@ const costOfDirective = ([name = '', value = '']: readonly string[]): Sentence =
     return said`Every data node uses ${value} more memory, which counts towards maxmemory.`;
   if (name === 'repl-timeout') return said`A broken replication link is noticed later.`;
   if (name === 'min-replicas-to-write') return said`The primary rejects writes while no replica is connected.`;
+  if (name === 'min-replicas-max-lag')
+    return said`The primary rejects writes whenever its replicas have been silent for over ${value} s, even if they are only busy.`;
+  if (name === 'appendfsync') return said`Every write waits for the disk.`;
+  if (name === 'maxmemory-policy') return said`A server that is full rejects writes instead of evicting keys.`;
+  if (name === 'cluster-node-timeout')
+    return said`A primary that is unresponsive for ${msAsSeconds(Number(value), 0)} s is replaced, and none sooner.`;
   return name === 'maxmemory'
     ? said`At ${value}, the server evicts keys or rejects writes, as its maxmemory-policy specifies.`
     : said`Any replica can become the primary.`;

@@ -1,4 +1,5 @@
 /** Results of checks that are written down instead of run. */
+import { gateOpening } from '../../../../../scenarios/cli/ci/gateOpening.ts';
 import { type CheckDeploymentOptions, loadDeployment } from '../../../../../scenarios/check/checkDeployment.ts';
 import { type FaultCoverage, checkOutcomeOf } from '../../../../../scenarios/check/checkOutcome.ts';
 import type { Cell } from '../../../../../scenarios/check/failures.ts';
@@ -117,13 +118,13 @@ const printedOf = (made: Made): Printed => {
       ? null
       : judgeRequirements(parseRequirements(asked.require), report, cells as unknown as readonly Cell[]);
   const show = (cell: string): string => `npx faultline check compose.yaml --show '${cell}'`;
-  return { ok: true, topology, report, findings, required, fixed: null, written: NOTHING_WRITTEN, show };
+  return { ok: true, topology, report, findings, required, opening: [], fixed: null, written: NOTHING_WRITTEN, show };
 };
 
 export const judged = (made: Made, rules: Partial<GateRules> = {}): { printed: Printed; gate: Gate } => {
   const printed = printedOf(made);
   const gate = judgeCheck(printed, made.asked ?? {}, { failOn: null, acceptances: [], baseline: null, ...rules });
-  return { printed, gate };
+  return { printed: { ...printed, opening: gateOpening(printed, gate, made.asked?.require) }, gate };
 };
 
 /** What `--json` prints. */

@@ -4,12 +4,12 @@
  *
  * Always holds: an unknown quantity is never read as zero, and becoming unknown is never an improvement.
  */
-import { type Said, said } from '../../../engine/core/said.ts';
-import { type Severity, downtimeSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
-import type { Wording } from '../../../sim/text/phrase.ts';
-import { duration, extentPhrase } from '../../../sim/text/wording.ts';
-import { PER_CENT } from '../../../engine/core/units.ts';
-import { type CheckRow, lostOf } from '../../check/table.ts';
+import { type Said, said } from '../../engine/core/said.ts';
+import { type Severity, downtimeSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
+import type { Wording } from '../../sim/text/phrase.ts';
+import { duration, extentPhrase } from '../../sim/text/wording.ts';
+import { PER_CENT } from '../../engine/core/units.ts';
+import { type CheckRow, lostOf } from './table.ts';
 
 /**
  * A difference between two times counts if it exceeds the fixed part plus `share` of the shorter time. `verdictMs` is
@@ -108,6 +108,25 @@ const invariantChange = (
 
 /** The earlier rows that each quantity is compared with. */
 export type EarlierRows = Readonly<Record<RowChange['kind'], CheckRow>>;
+
+/** Faults of one kind differ only in the names of their components. The order within a pair follows from the names. */
+export const faultKindOf = ({ kinds, fault }: CheckRow): string =>
+  fault
+    .split(' + ')
+    .map((one, index) => `${kinds[index]}/${one}`)
+    .sort()
+    .join();
+
+/** The worst of these rows in each quantity; null if there is none. */
+export const worstRows = (rows: readonly CheckRow[]): EarlierRows | null => {
+  const loss = worstOf(rows, ({ outcome, verdict }) => {
+    const [kind, amount] = lossSeverity(outcome.data);
+    return [kind, amount + Number(verdict === 'loses data')];
+  });
+  const downtime = worstOf(rows, downtimeRank);
+  const invariant = worstOf(rows, ({ problems }) => [0, problems.length]);
+  return loss === undefined || downtime === undefined || invariant === undefined ? null : { loss, downtime, invariant };
+};
 
 /** The differences of `now`, which messages call `name`. */
 export const rowChanges = (then: EarlierRows, now: CheckRow, name: Wording): readonly RowChange[] =>

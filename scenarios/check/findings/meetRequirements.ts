@@ -1,0 +1,121 @@
+/**
+ * Looks for settings with which a deployment meets its requirements. Each candidate is an experiment on the faults that
+ * break them.
+ *
+ * Always holds: a setting is kept only if it ends a breach, causes no new one in the whole table, and can be rolled out.
+ */
+import { type Said, said } from '../../../engine/core/said.ts';
+import { groupBy } from '../../../sim/groupBy.ts';
+import { type Mend, costOfMend, describeMend } from '../../../sim/importers/fix/mend.ts';
+import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
+import { allOf } from '../../../sim/text/phrase.ts';
+import { listed } from '../../../sim/text/wording.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { type Breach, type Requirements, breachesOf } from '../requirements.ts';
+import type { CheckReport, CheckRow } from '../table.ts';
+import { type Load, type Loaded, withMend } from './fixes.ts';
+import { type Remedy, remediesFor, whyUnavoidable } from './remedies.ts';
+
+/** What `--fix` did about unmet requirements. */
+export interface RequirementSearch {
+  /** The settings that were added to the fixes, each with its cost. */
+  readonly added: readonly Statement[];
+  /** The breaches that remain, and what was tried for them. */
+  readonly remaining: readonly Statement[];
+}
+
+/** Files, and the table that they have. */
+export interface Checked extends Loaded {
+  readonly report: CheckReport;
+}
+
+export interface SearchTools {
+  readonly load: Load;
+  /** The table of a topology; with `names`, of these faults only. */
+  readonly tableOf: (topology: Topology, names?: readonly string[]) => Promise<CheckReport>;
+  /** Whether the fixes can still be rolled out if these changes are added. */
+  readonly canRollOut: (mends: readonly Mend[]) => Promise<boolean>;
+}
+
+interface RowBreach extends Breach {
+  readonly row: CheckRow;
+}
+
+const keyOf = ({ cell, about }: Breach): string => `${cell} ${about}`;
+
+const describe = (remedy: Remedy): Said => said`${allOf(remedy.map(describeMend), 'list')}`;
+
+/** Returns the files with the settings that help, these settings, and what to report. */
+export const meetRequirements = async (
+  start: Checked,
+  requirements: Requirements,
+  tools: SearchTools,
+): Promise<Checked & { readonly mends: readonly Mend[]; readonly search: RequirementSearch }> => {
+  const breachesIn = ({ faults }: CheckReport): readonly RowBreach[] =>
+    faults.flatMap((row) => breachesOf(requirements, row).map((breach) => ({ ...breach, row })));
+  const remediesOf = (breach: RowBreach, { topology }: Loaded): readonly Remedy[] =>
+    remediesFor(breach, breach.row, requirements, topology);
+  let current = start;
+  const kept: Remedy[] = [];
+  /** By remedy: why it was rejected although it helps; null if it does not help. */
+  const tried = new Map<string, Said | null>();
+  for (;;) {
+    const breaches = breachesIn(current.report);
+    const remedy = breaches.flatMap((one) => remediesOf(one, current)).find((one) => !tried.has(JSON.stringify(one)));
+    if (remedy === undefined) break;
+    const key = JSON.stringify(remedy);
+    tried.set(key, null);
+    const loaded = remedy.reduce<Loaded | null>((files, mend) => files && withMend(files, mend, tools.load), current);
+    if (loaded === null) {
+      tried.set(key, said`cannot be set in these files`);
+      continue;
+    }
+    const aimed = breaches.filter((one) => remediesOf(one, current).some((other) => JSON.stringify(other) === key));
+    const names = aimed.map(({ cell }) => cell);
+    const partial = await tools.tableOf(loaded.topology, names);
+    const left = breachesIn(partial).map(keyOf);
+    if (!isFinished(partial) || aimed.every((one) => left.includes(keyOf(one)))) continue;
+    const report = await tools.tableOf(loaded.topology);
+    const fresh = breachesIn(report).filter((one) => !breaches.map(keyOf).includes(keyOf(one)));
+    if (fresh.length > 0) tried.set(key, said`helps, but breaks them in ${listed(fresh.map(({ cell }) => cell))}`);
+    else if (!(await tools.canRollOut([...kept.flat(), ...remedy])))
+      tried.set(key, said`helps, but has no safe rollout; --migrate includes it`);
+    else if (isFinished(report)) {
+      kept.push(remedy);
+      current = { ...loaded, report };
+    }
+  }
+  const remaining = groupBy(
+    breachesIn(current.report).map((breach) => ({
+      cell: breach.cell,
+      told: triedFor(breach, remediesOf(breach, current), tried),
+    })),
+    ({ told }) => String(told),
+  ).map((same) => statement(said`${listed([...new Set(same.map(({ cell }) => cell))])}: ${same[0].told}`));
+  const added = kept.map((remedy) =>
+    statement(said`${describe(remedy)}. Cost: ${remedy.map(costOfMend).reduce((all, one) => said`${all} ${one}`)}`),
+  );
+  return { ...current, mends: kept.flat(), search: { added, remaining } };
+};
+
+const isFinished = ({ outcome: { coverage }, unserved }: CheckReport): boolean =>
+  unserved === undefined && coverage.notRun.length + coverage.partlyRun.length === 0;
+
+const triedFor = (breach: RowBreach, remedies: readonly Remedy[], tried: ReadonlyMap<string, Said | null>): Said => {
+  const results = [...new Map(remedies.map((remedy) => [JSON.stringify(remedy), remedy]))].map(([key, remedy]) => {
+    const objection = tried.get(key) ?? null;
+    return objection === null ? describe(remedy) : said`${describe(remedy)} (${objection})`;
+  });
+  const what =
+    breach.about === 'loss'
+      ? said`the limit on data loss`
+      : breach.about === 'downtime'
+        ? said`the limit on downtime`
+        : said`the requirements`;
+  const why = whyUnavoidable(breach, breach.row);
+  const lead =
+    why === null
+      ? said`no setting was found that meets ${what}`
+      : said`no setting was found that meets ${what}: ${why}`;
+  return results.length === 0 ? lead : said`${lead}. Tried: ${allOf(results)}`;
+};

@@ -1,0 +1,151 @@
+/**
+ * What deploys the checked files, and the commands that do it.
+ *
+ * Always holds: a command repeats every file, profile and variable that the check was given, and shows no secret.
+ */
+import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
+import {
+  type DeploymentChoice,
+  type DeploymentFile,
+  projectsOf,
+} from '../../../sim/importers/deployment/importDeployment.ts';
+import { deploymentKind } from '../../../sim/importers/deployment/deploymentFile.ts';
+import { isKustomization } from '../../../sim/importers/kubernetes/kustomize.ts';
+import { type Manifest, isManifest, readManifests } from '../../../sim/importers/kubernetes/manifests.ts';
+import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
+import { isSecretName } from '../../../sim/importers/secrets/secretNames.ts';
+import { quoteArgument } from '../../../sim/text/quoteArgument.ts';
+import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import { isPod } from './change.ts';
+
+export interface Platform {
+  /** `helm` includes the controllers that install charts. `manual`: plain configuration files. */
+  readonly kind: 'compose' | 'swarm' | 'helm' | 'kubectl' | 'manual';
+  /** The instruction that deploys the changed files, and so replaces these servers. `isPart`: and no others. */
+  readonly deploy: (processes: readonly ProcessSpec[], isPart: boolean) => Sentence;
+}
+
+/** What the check was given besides the files. */
+export interface Invocation extends DeploymentChoice {
+  /** The names of the `variables` that come from the environment. Their values are never printed. */
+  readonly inherited?: readonly string[];
+}
+
+export const platformOf = (
+  files: readonly DeploymentFile[],
+  topology: Topology,
+  invocation: Invocation,
+  redactor: Redactor,
+): Platform => {
+  const { processes } = topology;
+  if (processes.some((process) => isPod(topology, process))) return ofKubernetes(files, topology);
+  if (!files.some((file) => deploymentKind(file) === 'yaml'))
+    return { kind: 'manual', deploy: (some) => said`Restart ${namesOf(some)} with the changed files.` };
+  // Only a swarm has restart delays of its own.
+  const isSwarm = processes.some(({ restartDelays }) => restartDelays !== undefined);
+  const projects = projectsOf(files, invocation);
+  const deploy: Platform['deploy'] = (some, isPart) => {
+    const owned = projects.map(({ files: own }) => ({
+      own,
+      services: some.filter(
+        ({ origin }) => projects.length === 1 || own.some(({ file }) => origin.startsWith(`${file}:`)),
+      ),
+    }));
+    const commands = owned
+      .filter(({ services }) => services.length > 0 || owned.every((other) => other.services.length === 0))
+      .map(({ own, services }) =>
+        [
+          ...variablesIn(own, invocation, redactor),
+          ...(isSwarm
+            ? ['docker stack deploy', ...flagged('-c', own), 'STACK']
+            : [
+                'docker compose',
+                ...flagged('-f', own),
+                ...(invocation.profiles ?? []).map((name) => `--profile ${quoteArgument(name)}`),
+                'up -d',
+                ...(isPart ? ['--no-deps', ...new Set(services.map(serviceOf))] : []),
+              ]),
+        ].join(' '),
+      );
+    if (isSwarm) return said`Run ${allOf(commands)}, with the name of your stack.`;
+    return projects.length === 1
+      ? said`Run ${allOf(commands)}.`
+      : said`On the host of each file, run ${allOf(commands)}.`;
+  };
+  return { kind: isSwarm ? 'swarm' : 'compose', deploy };
+};
+
+/** Standard input has a name in brackets. */
+const flagged = (flag: string, files: readonly DeploymentFile[]): readonly string[] =>
+  files.map(({ file }) => `${flag} ${/^<.*>$/.test(file) ? '-' : quoteArgument(file)}`);
+
+/** Every shell has these. */
+const OF_SHELL: readonly string[] = ['PWD', 'HOME', 'USER', 'PATH'];
+
+/** A variable whose value is not shown must be set, or the command fails before it changes anything. */
+const variablesIn = (
+  files: readonly DeploymentFile[],
+  { variables = {}, inherited = [] }: Invocation,
+  redactor: Redactor,
+): readonly string[] => {
+  const words = new Set(files.flatMap(({ text }) => text.match(/\w+/g) ?? []));
+  const isUsed = (name: string): boolean =>
+    !inherited.includes(name) || name.startsWith('COMPOSE_') || (words.has(name) && !OF_SHELL.includes(name));
+  return Object.entries(variables)
+    .filter(([name]) => /^[A-Za-z_]\w*$/.test(name) && isUsed(name))
+    .sort(([left], [right]) => (left < right ? -1 : 1))
+    .map(([name, value]) => {
+      const isHidden = inherited.includes(name) || isSecretName(name) || redactor.text(value) !== value;
+      return `${name}=${isHidden ? `"\${${name}:?}"` : quoteArgument(value)}`;
+    });
+};
+
+const ofKubernetes = (files: readonly DeploymentFile[], topology: Topology): Platform => {
+  const manifests = readManifests(files.filter((file) => !isKustomization(file)));
+  const flux = manifests.find(({ kind }) => kind === 'HelmRelease');
+  const argo = manifests.find(({ group, kind }) => group === 'argoproj.io' && kind.startsWith('Application'));
+  const helm = (text: Sentence): Platform => ({ kind: 'helm', deploy: () => text });
+  if (flux !== undefined) return helm(said`Commit and push the change: Flux then upgrades the release ${flux.name}.`);
+  if (argo !== undefined) {
+    const name = argo.kind === 'Application' ? quoteArgument(argo.name) : 'APPLICATION';
+    return helm(
+      said`Commit and push the change. Unless Argo CD syncs automatically, then run argocd app sync ${name}.`,
+    );
+  }
+  const own = files.filter((file) => isManifest(file) || isKustomization(file));
+  if (own.length === 0) {
+    const version = topology.chartAssumed === undefined ? topology.chartVersion : undefined;
+    const command = ['helm upgrade RELEASE CHART --version', version ?? 'VERSION', ...flagged('-f', files)].join(' ');
+    return helm(said`Run ${command}, with what helm list shows for your release: another version changes more.`);
+  }
+  const plain = own.filter((file) => !isKustomization(file));
+  const apply = allOf([
+    ...own
+      .filter(isKustomization)
+      .map(({ file }) => `kubectl apply -k ${quoteArgument(file.replace(/\/?[^/]*$/, '') || '.')}`),
+    ...(plain.length === 0 ? [] : [['kubectl apply', ...flagged('-f', plain)].join(' ')]),
+  ]);
+  const deploy: Platform['deploy'] = (processes) => {
+    const sets = topology.machines.filter(({ name }) => processes.some(({ machine }) => machine === name));
+    const restarts = manifests
+      .filter(
+        ({ kind, name }) => /^(?:StatefulSet|Deployment)$/.test(kind) && sets.some(({ pod }) => pod?.set === name),
+      )
+      .map((set) =>
+        ['kubectl rollout restart', `${set.kind.toLowerCase()}/${set.name}`, ...namespaceOf(set)].join(' '),
+      );
+    if (restarts.length > 0) return said`Run ${apply}. If that replaces no pod, run ${allOf(restarts)}.`;
+    // A controller replaces its own pods.
+    return sets.length === 0 || topology.operator !== undefined || topology.chart !== undefined
+      ? said`Run ${apply}.`
+      : said`Run ${apply}, then kubectl rollout restart for the pods that it did not replace.`;
+  };
+  return { kind: manifests.some(({ kind }) => kind === 'HelmChart') ? 'helm' : 'kubectl', deploy };
+};
+
+const namespaceOf = ({ namespace }: Manifest): readonly string[] =>
+  namespace === '' ? [] : [`-n ${quoteArgument(namespace)}`];
+
+export const namesOf = (processes: readonly ProcessSpec[]): string => processes.map(({ name }) => name).join(', ');
+
+export const serviceOf = ({ origin, name }: ProcessSpec): string => /\bservices\.(\S+)$/.exec(origin)?.[1] ?? name;

@@ -1,0 +1,90 @@
+/** The settings that may help a deployment to meet a requirement. They are candidates: only runs show whether one does. */
+import { type Said, said } from '../../../engine/core/said.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import type { Mend } from '../../../sim/importers/fix/mend.ts';
+import { type Topology, directiveOf, downAfterMsOf } from '../../../sim/topology/topology.ts';
+import { nodeTimeoutMsOf } from '../cellScenario.ts';
+import type { Breach, Requirements } from '../requirements.ts';
+import type { CheckRow } from '../table.ts';
+import { dataNodesOf, sentinelsOf } from './proofs.ts';
+
+/** Changes that work only together. */
+export type Remedy = readonly Mend[];
+
+/** Below this, a healthy primary is replaced whenever it is briefly busy. */
+const TIMEOUT_MS_MIN = 1000;
+/** What a failover takes beyond its timeout. */
+const ELECTION_MS = 3000;
+
+const directive = (...words: readonly string[]): Mend => ({ kind: 'directive', words });
+
+/** For one breach in `row`, the mildest first. */
+export const remediesFor = (
+  { about }: Breach,
+  row: CheckRow,
+  requirements: Requirements,
+  topology: Topology,
+): readonly Remedy[] => {
+  if (about === 'other') return [];
+  const all = about === 'loss' ? forLoss(row, requirements, topology) : forDowntime(requirements, topology);
+  return all.filter((remedy) => remedy.length > 0);
+};
+
+const forLoss = (
+  { outcome: { data } }: CheckRow,
+  { rpoMsMax }: Requirements,
+  topology: Topology,
+): readonly Remedy[] => {
+  if (!data.measured) return [];
+  const nodes = dataNodesOf(topology);
+  const unless = (name: string, isSet: (value: string) => boolean, mend: Mend): Remedy =>
+    nodes.every((node) => isSet(directiveOf(node, name)?.[0] ?? '')) ? [] : [mend];
+  const aof = unless('appendonly', (value) => value === 'yes', { kind: 'appendOnly' });
+  const always = unless('appendfsync', (value) => value === 'always', directive('appendfsync', 'always'));
+  const volume: Remedy = nodes.every(({ persistentData }) => persistentData) ? [] : [{ kind: 'volume' }];
+  const quorum = unless('min-replicas-to-write', (value) => Number(value) > 0, directive('min-replicas-to-write', '1'));
+  // Replicas acknowledge once a second, so a primary may write for a second longer than the lag that it allows.
+  const lag = Math.max(1, Math.floor((rpoMsMax ?? 0) / MS_PER_SECOND) - 1);
+  const fenced = [...new Set([lag, 1])].map((seconds): Remedy => [
+    ...quorum,
+    ...unless(
+      'min-replicas-max-lag',
+      (value) => value === String(seconds),
+      directive('min-replicas-max-lag', String(seconds)),
+    ),
+  ]);
+  switch (data.value.extent) {
+    case 'isolated':
+      return fenced;
+    case 'recent':
+      return [[...aof, ...always], ...(nodes.length > 1 && (data.value.rpoMs ?? 0) > 2 * MS_PER_SECOND ? fenced : [])];
+    case 'evicted':
+      return [[directive('maxmemory-policy', 'noeviction')]];
+    default:
+      return [aof, volume, [...volume, ...aof], [...volume, ...aof, ...always]];
+  }
+};
+
+const forDowntime = ({ outageMsMax }: Requirements, topology: Topology): readonly Remedy[] => {
+  const isCluster = topology.cluster !== undefined;
+  const nowMs = isCluster ? nodeTimeoutMsOf(topology) : downAfterMsOf(topology);
+  const timeouts = (outageMsMax === null ? [] : [outageMsMax - ELECTION_MS, outageMsMax / 2, TIMEOUT_MS_MIN])
+    .map((ms) => Math.max(TIMEOUT_MS_MIN, Math.floor(ms / MS_PER_SECOND) * MS_PER_SECOND))
+    .filter((ms) => ms < nowMs && (isCluster || sentinelsOf(topology).length > 0))
+    .sort((left, right) => right - left);
+  return [
+    ...timeouts.map((ms): Remedy => [
+      isCluster ? directive('cluster-node-timeout', String(ms)) : { kind: 'downAfter', ms },
+    ]),
+    topology.processes.some(({ restart }) => restart === 'no') ? [{ kind: 'restart' }] : [],
+  ];
+};
+
+/** Why no setting can prevent this breach, if that follows from the fault itself; otherwise null. */
+export const whyUnavoidable = ({ about }: Breach, { fault, isSharedHost, outcome }: CheckRow): Said | null => {
+  if (about === 'downtime' && isSharedHost === true) return said`all containers are on this host`;
+  const isUnreplicated = outcome.data.measured && ['recent', 'isolated'].includes(outcome.data.value.extent);
+  return about === 'loss' && isUnreplicated && ['lag then crash', 'partition with clients'].includes(fault)
+    ? said`Redis acknowledges a write before a replica has it, unless the client waits with WAIT`
+    : null;
+};

@@ -1,0 +1,213 @@
+/**
+ * The steps of a rollout, as values. Each yields both its instruction and the plan that simulates it, so what is
+ * printed is what was run.
+ */
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
+import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
+import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../../sim/scenario.ts';
+import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import { SENTINEL_EVENT } from '../../../sim/wireWords.ts';
+import { at } from '../../authoring/plan.ts';
+import { SETTLING_MS, STRIKE_MS, WAITING_CLIENT, replacedWithinMs, wholeScenario, withinOf } from '../cellScenario.ts';
+import { RESTART_MS } from '../failures.ts';
+import { sizedOf } from '../sizeScenarios.ts';
+import { type Change, isHeldBack, isPod } from './change.ts';
+import { type Platform, namesOf } from './platform.ts';
+
+/** The servers that a command is sent to, and how the instruction calls them. */
+export interface Recipients {
+  readonly called: Sentence;
+  /** Names, or a role that is resolved when the step is taken. */
+  readonly targets: readonly string[];
+}
+
+export type Step =
+  /** A check or a remark, which changes no server. */
+  | { readonly kind: 'note'; readonly text: Sentence }
+  | { readonly kind: 'send'; readonly argv: readonly string[]; readonly to: Recipients; readonly wait?: Sentence }
+  /** Deploys the files. `only`: to these servers alone. */
+  | { readonly kind: 'deploy'; readonly only?: readonly ProcessSpec[]; readonly wait?: Sentence }
+  /** Pauses the writes of the primary, and orders a failover of the service `name`. */
+  | { readonly kind: 'failOver'; readonly from: Recipients; readonly sentinel: ProcessSpec; readonly name: string }
+  /** Follows `failOver`. The pause would hold the old primary's clients, and the sentinels' commands too. */
+  | { readonly kind: 'demote'; readonly old: Recipients; readonly sentinel: ProcessSpec; readonly name: string }
+  | { readonly kind: 'stopWriters' };
+
+export type Procedure = readonly Step[];
+
+/** For a rewrite, a full sync or a failover of a tiny dataset, and for the sentinels to learn of it. */
+const WAIT_MS = 20_000;
+/** Commands of one step are typed one after another. */
+const COMMAND_GAP_MS = 200;
+/** From the promotion until the operator has seen it. */
+const REACTION_MS = 500;
+/** Long enough for an operator to demote the old primary. */
+const PAUSE = ['CLIENT', 'PAUSE', '60000', 'WRITE'] as const;
+const RELEASE = [
+  ['CLIENT', 'KILL', 'TYPE', 'normal'],
+  ['CLIENT', 'UNPAUSE'],
+] as const;
+
+const typed = (argv: readonly string[]): string => argv.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(' ');
+
+const deployed = ({ changed, added, removed }: Change, only?: readonly ProcessSpec[]): readonly ProcessSpec[] =>
+  only ?? [...changed, ...added, ...removed];
+
+/** Whether deploying the change replaces, adds or removes a server. */
+export const touchesServers = (change: Change): boolean => deployEntries(change, deployed(change)).length > 0;
+
+export const instructionOf = (step: Step, change: Change, platform: Platform): Sentence => {
+  const followed = (text: Sentence, wait: Sentence | undefined): Sentence =>
+    wait === undefined ? text : said`${text} ${wait}`;
+  switch (step.kind) {
+    case 'note':
+      return step.text;
+    case 'send':
+      return followed(said`Run ${typed(step.argv)} on ${step.to.called}.`, step.wait);
+    case 'deploy':
+      return followed(deployText(change, platform, step.only), step.wait);
+    case 'failOver':
+      return said`Run ${typed(PAUSE)} on ${step.from.called}, then SENTINEL FAILOVER ${step.name} on ${step.sentinel.name}.`;
+    case 'demote':
+      return said`As soon as SENTINEL GET-MASTER-ADDR-BY-NAME ${step.name} on ${step.sentinel.name} returns another address, run REPLICAOF with that address, ${RELEASE.map(typed).join(', ')} on ${step.old.called}. Wait until every replica shows master_link_status:up.`;
+    case 'stopWriters':
+      return said`Stop all clients that write.`;
+  }
+};
+
+const deployText = (change: Change, platform: Platform, only: readonly ProcessSpec[] | undefined): Sentence => {
+  const processes = deployed(change, only);
+  const moving = processes.filter((process) => change.moved.includes(process));
+  const command = platform.deploy(processes, only !== undefined);
+  const text = moving.length === 0 ? command : said`Move ${namesOf(moving)} as the new placement specifies. ${command}`;
+  return change.changed.length > 0 && change.before.machines.some(isHeldBack)
+    ? said`${text} Delete the pods that the update strategy holds back, one at a time, last first.`
+    : text;
+};
+
+type Entry = Omit<PlanEntry, 'when'>;
+
+const command = (target: string, argv: readonly string[]): Entry => ({ do: 'command', target, with: { argv } });
+
+/** `failovers`: how many have been ordered so far. */
+const entriesOf = (step: Step, change: Change, beginMs: number, failovers: number): readonly PlanEntry[] => {
+  const inTurn = (entries: readonly Entry[]): readonly PlanEntry[] =>
+    entries.map((entry, ordinal) => ({ when: at(beginMs + ordinal * COMMAND_GAP_MS), ...entry }));
+  switch (step.kind) {
+    case 'send':
+      return inTurn(step.to.targets.map((target) => command(target, step.argv)));
+    case 'deploy':
+      return deployEntries(change, deployed(change, step.only)).map((entry) => ({ when: at(beginMs), ...entry }));
+    case 'failOver':
+      return inTurn([
+        ...step.from.targets.map((target) => command(target, PAUSE)),
+        command(step.sentinel.name, ['SENTINEL', 'FAILOVER', step.name]),
+      ]);
+    case 'demote': {
+      const { name: node } = step.sentinel;
+      const after = { kind: 'note.sentinel', node, fields: { event: SENTINEL_EVENT.promotedReplica } };
+      return step.old.targets.flatMap((target) =>
+        [
+          { do: 'follow', target, with: { primary: `the primary as ${node} believes` } },
+          ...RELEASE.map((argv) => command(target, argv)),
+        ].map((entry, ordinal) => ({
+          when: { after, nth: failovers, delayMs: REACTION_MS + ordinal * COMMAND_GAP_MS },
+          ...entry,
+        })),
+      );
+    }
+    default:
+      return [];
+  }
+};
+
+const deployEntries = (change: Change, processes: readonly ProcessSpec[]): readonly Entry[] =>
+  processes.some((process) => isPod(change.both, process))
+    ? updatePods(change)
+    : processes.map((process) => {
+        const { name: target, graceMs = GRACE_MS } = process;
+        if (change.added.includes(process)) return { do: 'start', target };
+        return change.removed.includes(process)
+          ? { do: 'stop', target }
+          : { do: 'recreate', target, with: { graceMs }, forMs: RESTART_MS };
+      });
+
+/** All sets are updated at the same time, as their controllers do. */
+const updatePods = ({ before, after, both, changed, added, removed }: Change): readonly Entry[] => {
+  const setOf = ({ machine }: ProcessSpec): string | undefined =>
+    both.machines.find(({ name }) => name === machine)?.pod?.set;
+  const podsIn = ({ machines }: Topology, set: string | undefined): number =>
+    machines.filter(({ pod }) => pod?.set === set).length;
+  const oneOfEachSet = (processes: readonly ProcessSpec[]): readonly ProcessSpec[] =>
+    processes.filter((process, index) => processes.findIndex((other) => setOf(other) === setOf(process)) === index);
+  const resized = oneOfEachSet([...added, ...removed]).filter(
+    (process) => podsIn(before, setOf(process)) !== podsIn(after, setOf(process)),
+  );
+  return [
+    ...oneOfEachSet(changed).map(({ machine }) => ({ do: 'rollingUpdate', target: machine })),
+    ...resized.map((process) => ({
+      do: 'scale',
+      target: process.machine,
+      with: { pods: podsIn(after, setOf(process)) },
+    })),
+  ];
+};
+
+/** Until the next step begins. At a declared size, it must also wait for the restarts, syncs or rewrites of this one. */
+const lengthOf = (step: Step, { before, both }: Change, isLast: boolean): number => {
+  if (step.kind === 'note' || step.kind === 'failOver') return 0;
+  const isSlow =
+    step.kind === 'deploy' || step.kind === 'demote' || (step.kind === 'send' && step.argv.includes('appendonly'));
+  const times = isSlow && !isLast ? sizedOf(before)?.timesOfAll : undefined;
+  const pods = step.kind === 'deploy' ? both.machines.filter(({ pod }) => pod !== undefined) : [];
+  const ownMs =
+    pods.length === 0
+      ? WAIT_MS
+      : pods.reduce((sum, { name, pod }) => sum + replacedWithinMs(both, name) + (pod?.update?.minReadyMs ?? 0), 0);
+  return ownMs + (times === undefined ? 0 : Math.ceil(times.loadMs + times.saveMs + times.inSyncMs));
+};
+
+/** Longer than any rollout. */
+const NO_TIMEOUT_MS = 3_600_000;
+
+/** The other clients give up after a second and look for another server. Most libraries wait, as ioredis does. */
+const waitingClients = (clients: readonly ClientSpec[]): readonly ClientSpec[] =>
+  clients
+    .slice(0, 1)
+    .map((client) => ({
+      ...client,
+      name: WAITING_CLIENT,
+      kind: 'setAdd',
+      timeoutMs: NO_TIMEOUT_MS,
+      ...(client.cluster === undefined ? { like: 'ioredis' } : {}),
+    }));
+
+/** The old deployment and its clients, with data, while the procedure is followed. */
+export const rolloutScenario = (change: Change, procedure: Procedure): ResolvedScenario => {
+  const { before, after, both, added } = change;
+  const scenario = wholeScenario(before);
+  const earlier = (index: number): Procedure => procedure.slice(0, index);
+  const beginOf = (index: number): number =>
+    earlier(index).reduce((sum, step) => sum + lengthOf(step, change, step === procedure.at(-1)), STRIKE_MS);
+  const stop = procedure.findIndex(({ kind }) => kind === 'stopWriters');
+  const clients = [...scenario.workload.clients, ...waitingClients(scenario.workload.clients)];
+  return {
+    ...scenario,
+    name: `${before.name}: rollout`,
+    topology: both,
+    workload: {
+      ...scenario.workload,
+      clients: stop < 0 ? clients : clients.map((client) => ({ ...client, untilMs: beginOf(stop) })),
+    },
+    plan: [
+      ...added.flatMap((process) => (isPod(both, process) ? [] : [{ when: at(0), do: 'stop', target: process.name }])),
+      ...procedure.flatMap((step, index) =>
+        entriesOf(step, change, beginOf(index), earlier(index).filter(({ kind }) => kind === 'failOver').length),
+      ),
+    ],
+    durationMs: beginOf(procedure.length) + Math.max(withinOf(before), withinOf(after)),
+    settlingMs: SETTLING_MS,
+    expects: { verdicts: { [SERVICE_CHECK]: 'any' }, failovers: { min: 0 } },
+  };
+};

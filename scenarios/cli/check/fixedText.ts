@@ -1,0 +1,98 @@
+/** What `check --fix` prints: the changes that it wrote, how to apply them, and what they make better and worse. */
+import { rolloutWords, worseWords } from '../../check/findings/fixWords.ts';
+import { NOTHING, SHOWN_VERDICTS, shownVerdict } from '../../check/rowLabels.ts';
+import type { CheckRow } from '../../check/table.ts';
+import { say, worded } from '../../node/io/language.ts';
+import { type Style, indent, table, toned, wrap } from '../output/tables.ts';
+import type { Printed } from './checkText.ts';
+import { countsText, downtimeText, lossText, verdictText } from './faultsText.ts';
+import { fixText } from './findingsText.ts';
+
+type Fixed = NonNullable<Printed['fixed']>;
+
+/** Empty if there is nothing to say, as without `--fix`. */
+export const fixedText = (style: Style, result: Printed): string => {
+  const { fixed, written, requirementSearch } = result;
+  const line = (text: string): string => indent(wrap(style, text, 2));
+  const remaining = (requirementSearch?.remaining ?? []).map(({ phrase }) => line(worded(phrase)));
+  if (fixed === null)
+    return remaining.length === 0
+      ? ''
+      : [style.colours.bold(say`The requirements stay unmet`), ...remaining].join('\n');
+  const { required, report, worse } = fixed;
+  return [
+    style.colours.bold(say`Fixed: ${written.copies.join(', ')}`),
+    ...appliedText(style, result, fixed),
+    ...report.outcome.summary
+      .filter(({ topic }) => topic === 'coverage')
+      .map(({ phrase }) => toned(style, 'warning', line(worded(phrase)))),
+    ...changesText(style, result, fixed),
+    ...worseWords(worse, report.faults.length).map((words) =>
+      toned(style, worse.length === 0 ? 'neutral' : 'warning', line(worded(words))),
+    ),
+    ...(required === null
+      ? []
+      : [
+          toned(style, required.ok ? 'good' : 'bad', line(say`With the fixes: ${worded(required.phrase)}`)),
+          ...required.reasons.map(({ phrase }) => indent(line(worded(phrase)))),
+          ...remaining.map((text) => indent(text)),
+        ]),
+  ].join('\n');
+};
+
+/** Both tables side by side: only rows that changed, and those that are new; of pairs, which are many, only how many. */
+const changesText = (style: Style, { report: before }: Printed, { report }: Fixed): readonly string[] => {
+  const words = (row: CheckRow | undefined): readonly string[] =>
+    row === undefined ? [NOTHING, '', ''] : [verdictText(style.colours, row), lossText(row), downtimeText(row)];
+  const oldOf = ({ cell }: CheckRow): CheckRow | undefined => before.faults.find((row) => row.cell === cell);
+  const rows = report.faults.flatMap((after) =>
+    after.kinds.length > 1 || words(oldOf(after)).join() === words(after).join()
+      ? []
+      : [[after.cell, ...words(oldOf(after)), '->', ...words(after)]],
+  );
+  const rank = (row: CheckRow): number => SHOWN_VERDICTS.indexOf(shownVerdict(row));
+  const moved = (sign: number): number =>
+    report.faults.filter((after) => after.kinds.length > 1 && (rank(after) - rank(oldOf(after) ?? after)) * sign > 0)
+      .length;
+  const isDegraded = (row: CheckRow | undefined): boolean =>
+    row?.outcome.redundancy.measured === true && row.outcome.redundancy.value.state === 'degraded';
+  const resynced = report.faults.filter(
+    (after) =>
+      after.kinds.length === 1 && isDegraded(oldOf(after)) && after.outcome.redundancy.measured && !isDegraded(after),
+  );
+  return [
+    ...(rows.length + resynced.length === 0 ? [indent(say`no results changed`)] : []),
+    ...(rows.length === 0
+      ? []
+      : [table(style, ['fault', 'before', 'data loss', 'downtime', '', 'after', 'data loss', 'downtime'], rows)]),
+    ...(resynced.length === 0
+      ? []
+      : [indent(wrap(style, say`redundancy is now restored after ${resynced.map(({ cell }) => cell).join(', ')}`))]),
+    ...(report.seeds.pairs === 0 ? [] : [indent(say`fault pairs: ${moved(-1)} improved, ${moved(1)} got worse`)]),
+    indent(say`before  ${countsText(before.faults)}`),
+    indent(say`after   ${countsText(report.faults)}`),
+  ];
+};
+
+/** Which fixes were written, and how to apply them. */
+const appliedText = (
+  style: Style,
+  { findings, written: { patch }, requirementSearch }: Printed,
+  { included, rollout }: Fixed,
+): readonly string[] => {
+  const others = findings.filter(({ id, mend }) => mend?.verified === true && !included.includes(id));
+  const lines = [
+    ...(included.length === 0 ? [] : [say`Included: ${included.join(', ')}`]),
+    ...(requirementSearch?.added ?? []).map(({ phrase }) => say`Added for the requirements: ${worded(phrase)}`),
+    ...(others.length === 0
+      ? []
+      : [
+          say`Not included, because no safe rollout was found (--migrate includes them): ${others.map(({ id }) => id).join(', ')}`,
+        ]),
+  ];
+  return [
+    ...lines.map((line) => indent(wrap(style, line, 2))),
+    ...(patch === null ? [] : [indent(say`Apply to your files: ${patch.command}`)]),
+    fixText(style, rolloutWords(rollout), 2),
+  ];
+};

@@ -1,0 +1,36 @@
+/** The opening of a report, with the decision of the gate as its verdict. */
+import { type Said, said } from '../../../engine/core/said.ts';
+import { allOf } from '../../../sim/text/phrase.ts';
+import type { DeploymentCheck } from '../../check/checkDeployment.ts';
+import { type OpeningFacts, type OpeningLine, openingOf } from '../../check/opening.ts';
+import type { Gate } from './gate.ts';
+
+/** `require`: the requirements as they were given. */
+export const gateOpening = (result: DeploymentCheck, gate: Gate, require: string | undefined): readonly OpeningLine[] =>
+  openingOf({
+    ...result,
+    decision: decisionOf(gate, require),
+    accepted: gate.findings.flatMap(({ finding, accepted }) => (accepted === null ? [] : [finding.id])),
+    otherwise: otherwiseOf(result, gate),
+  });
+
+const decisionOf = (gate: Gate, require: string | undefined): OpeningFacts['decision'] => {
+  const { ok, reasons, comparison, failOn, isUnmetAsBefore } = gate;
+  if (!ok) return { ok, why: allOf(reasons.map(({ phrase }) => phrase)) };
+  const passed = [
+    ...(require === undefined
+      ? []
+      : [isUnmetAsBefore ? said`${require} is not met, as in the baseline` : said`${require} is met`]),
+    ...(comparison === null ? [] : [said`no regression was found`]),
+    ...(failOn === null || comparison !== null ? [] : [said`no finding fails --fail-on ${failOn}`]),
+  ];
+  return passed.length === 0 ? undefined : { ok, why: allOf(passed) };
+};
+
+const otherwiseOf = ({ required, requirementSearch, fixed }: DeploymentCheck, { inputs }: Gate): Said | undefined => {
+  if (inputs.rules.length === 0) return undefined;
+  if (fixed !== null) return said`see the fixes below`;
+  return (required?.broken.length ?? 0) > 0 && requirementSearch === undefined
+    ? said`no finding proposes a change; --fix looks for settings that meet the requirements`
+    : said`no finding proposes a change`;
+};
