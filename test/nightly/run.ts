@@ -1,6 +1,7 @@
 /**
  * `npm run nightly [-- --budget 60 --state DIRECTORY --no-tests --no-real]`. It first runs every test with all cases of its sweeps,
- * and compares generated fault plans with real servers of every version (which needs root). Then it searches the
+ * compares generated fault plans with real servers of every version (which needs root), and compares the default check with
+ * `--seeds 30` (`test/races`). Then it searches the
  * chaos scenarios for `--budget` minutes: as every version, with every client library, and with random settings. Each search keeps its state, and the
  * next night resumes it. The exit status is 1 if a test fails, if a plan differs, or if a search finds a violation that no earlier night found.
  */
@@ -74,6 +75,14 @@ const compareWithRealServers = (): boolean => {
   return spawnSync(process.execPath, words, { stdio: 'inherit' }).status === 0;
 };
 const realServersAgree = values['no-real'] || compareWithRealServers();
+
+/** Its answers belong to one commit, so another one starts again. */
+const compareChecks = (): boolean => {
+  const commit = spawnSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).stdout.trim();
+  const words = ['build/test/races/run.js', '--state', join(directory, `races-${commit}.jsonl`)];
+  return spawnSync(process.execPath, words, { stdio: 'inherit' }).status === 0;
+};
+const checksAgree = values['no-tests'] || compareChecks();
 
 const fresh: string[] = [];
 const tell = (name: string, runs: number, found: readonly { readonly id: string; readonly again: string }[]): void => {
@@ -149,4 +158,5 @@ for (const name of CHAOS) {
 process.stdout.write(fresh.length === 0 ? 'no new violations\n' : `\n${fresh.join('\n')}\n`);
 if (!testsPass) process.stdout.write('tests failed: see above\n');
 if (!realServersAgree) process.stdout.write('the comparison with real servers failed: see above\n');
-process.exitCode = testsPass && realServersAgree && fresh.length === 0 ? 0 : 1;
+if (!checksAgree) process.stdout.write('the default check differs from --seeds 30: see above\n');
+process.exitCode = testsPass && realServersAgree && checksAgree && fresh.length === 0 ? 0 : 1;
