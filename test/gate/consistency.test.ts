@@ -1,0 +1,116 @@
+/** A report never contradicts itself: its opening, summary, table, findings and rollouts agree about each event. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { type NodeCheckOptions, checkDeployment } from '../../scenarios/api/libraryCheck.ts';
+import type { DeploymentCheck } from '../../scenarios/check/checkDeployment.ts';
+import { openingOf } from '../../scenarios/check/opening.ts';
+import { isEmptying } from '../../scenarios/check/races.ts';
+import { isSurvived } from '../../scenarios/check/table.ts';
+import { compareSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
+import type { DeploymentFile } from '../../sim/index.ts';
+import { deploymentNumber } from '../races/deployments.ts';
+import { shareOf } from '../support/shares.ts';
+import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
+
+const LONG_MS = 3_600_000;
+
+/** The findings whose fix replaces the primary. */
+const OF_PRIMARY = ['restarts-empty', 'no-volume', 'no-restart-policy', 'min-replicas-unset', 'memory-limit-kills'];
+
+const expectOpeningAgrees = (result: DeploymentCheck): void => {
+  const { faults, outcome } = result.report;
+  const opening = openingOf(result);
+  const said = (topic: string): string => opening.find((line) => line.topic === topic)?.text ?? '';
+  const losing = faults.filter(({ verdict }) => verdict === 'loses data');
+  expect(opening.length).toBeLessThanOrEqual(6);
+  expect(Number(/(\d+) loses? data/.exec(said('verdict'))?.[1] ?? 0)).toBe(losing.length);
+  const summary = outcome.summary.map(({ text }) => text).join('\n');
+  expect(Number(/are lost in (\d+) of/.exec(summary)?.[1] ?? 0)).toBe(losing.length);
+  expect(said('loss').startsWith('Worst loss: none')).toBe(
+    losing.length === 0 && faults.every((row) => row.outcome.data.measured),
+  );
+  const known = losing.filter((row) => row.outcome.data.measured && row.outcome.data.value.extent !== 'evicted');
+  if (known.length > 0) {
+    const named = known.find(({ cell }) => new RegExp(`after ${cell}[:, ]`).test(said('loss')));
+    const worst = lossSeverity(named?.outcome.data ?? expect.fail(said('loss')));
+    for (const row of known) expect(compareSeverity(worst, lossSeverity(row.outcome.data))).toBeGreaterThanOrEqual(0);
+  }
+  const staysDown = faults.some((row) => row.outcome.downtime.measured && !isSurvived(row));
+  expect(/permanent|as long as/.test(said('downtime'))).toBe(staysDown);
+};
+
+const expectFindingsAgree = ({ report: { faults }, findings, topology }: DeploymentCheck): void => {
+  const primary = topology.processes[0]?.name;
+  const replacing = faults.filter(({ cell, fault }) => cell === `${primary}/replace` || fault === 'rolling update');
+  for (const { id, proof, harm, marginal, mend } of findings) {
+    // A finding at half the speeds is about another deployment.
+    const row = marginal === 'slower' ? undefined : faults.find(({ cell }) => cell === proof.failure);
+    if (row !== undefined && harm?.losesData === true) expect(row.verdict, id).toBe('loses data');
+    if (row !== undefined && harm?.losesAll === true) expect(isEmptying(row), id).toBe(true);
+    if (row !== undefined && harm?.staysDown === true) expect(isSurvived(row), id).toBe(false);
+    if (OF_PRIMARY.includes(id) && mend?.rollout?.safety === 'direct')
+      expect(
+        replacing.filter(({ verdict }) => verdict === 'loses data').map(({ cell }) => cell),
+        id,
+      ).toEqual([]);
+  }
+};
+
+const expectConsistent = async (file: DeploymentFile, options: NodeCheckOptions = {}): Promise<DeploymentCheck> => {
+  const result = await checkDeployment([file], { require: 'rpo<=2s', ...options });
+  const { report, required } = result;
+  expect(report.unserved).toBeUndefined();
+  expect(report.faults.flatMap(({ problems }) => problems)).toEqual([]);
+  expectOpeningAgrees(result);
+  expectFindingsAgree(result);
+  expect(required?.broken).toEqual(expect.arrayContaining(report.faults.filter(isEmptying).map(({ cell }) => cell)));
+  return result;
+};
+
+/** Known without a simulation: an AOF on a volume survives every single fault. */
+const expectKept = ({ hasVolumes, persistence }: Settings, { report }: DeploymentCheck): void => {
+  if (hasVolumes && ['everysec', 'always'].includes(persistence)) expect(report.faults.filter(isEmptying)).toEqual([]);
+};
+
+const limited = ({ file, text }: DeploymentFile, limit: string): DeploymentFile => ({
+  file,
+  text: text.replace(/^( +)command: redis-server/gm, `$1mem_limit: ${limit}\n$&`),
+});
+
+describe('all parts of a report agree', () => {
+  test.each(shareOf(['replication', 'sentinel', 'standalone', 'cluster'] as const, 2))(
+    'generated %s deployments',
+    (kind) =>
+      fc.assert(
+        fc.asyncProperty(anySettings(kind), async (settings) =>
+          expectKept(settings, await expectConsistent(composeFile(settings))),
+        ),
+        sampled(`consistency ${kind}`, 6, 1),
+      ),
+    LONG_MS,
+  );
+
+  test.each(shareOf(['replication', 'standalone', 'sentinel'] as const))(
+    'generated %s deployments with a size',
+    (kind) =>
+      fc.assert(
+        fc.asyncProperty(
+          anySettings(kind),
+          fc.constantFrom('2500m', '3g', '8g'),
+          fc.constantFrom('1MB/s', '20MB/s'),
+          async (settings, limit, writeRate) => {
+            const file = limited(composeFile({ ...settings, needsReplica: false }), limit);
+            expectKept(settings, await expectConsistent(file, { size: { data: '2GB', writeRate }, seeds: 1 }));
+          },
+        ),
+        sampled(`consistency ${kind} with a size`, 4, 1),
+      ),
+    LONG_MS,
+  );
+
+  test.each(shareOf([0, 2, 4, 6, 8, 10]))(
+    'generated Kubernetes deployment %i',
+    async (number) => void (await expectConsistent(deploymentNumber(number).file, { seeds: 2 })),
+    LONG_MS,
+  );
+});

@@ -1,0 +1,67 @@
+/** Races are looked for on purpose. `npm run races` compares all generated deployments; this is a sample. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { checkDeployment } from '../../scenarios/api/libraryCheck.ts';
+import { runCheckCell } from '../../scenarios/check/cellRun.ts';
+import { scenarioCalled } from '../../scenarios/check/cellScenario.ts';
+import { openingOf } from '../../scenarios/check/opening.ts';
+import { isEmptying } from '../../scenarios/check/races.ts';
+import { shownNameOf } from '../../scenarios/check/table.ts';
+import { deploymentNumber } from '../races/deployments.ts';
+import { answersFor, ratesOf } from '../races/oracle.ts';
+import { composeFile } from './deployments.ts';
+
+const ORDINAL = readFileSync(new URL('cases/ordinal-primary.yaml', import.meta.url), 'utf8');
+
+describe('a primary that returns empty at about the time of its failover', () => {
+  test('fails a requirement that its first three seeds meet', async () => {
+    const options = { only: 'rolling', findings: false, require: 'rpo<=2s' };
+    const { topology, report, required } = await checkDeployment([{ file: 'pods.yaml', text: ORDINAL }], options);
+    const scenario = scenarioCalled(topology, 'mem/rolling-update', report.withinMs);
+    expect([1, 2, 3].map((seed) => runCheckCell(scenario, seed, [], true).lost)).toEqual([0, 0, 0]);
+    expect(required?.ok).toBe(false);
+    expect(report.faults.map(isEmptying)).toEqual([true]);
+  });
+
+  test('is tried with other start times, and the losing one can be shown again', async () => {
+    const file = composeFile({
+      kind: 'sentinel',
+      persistence: 'none',
+      hasVolumes: true,
+      restart: 'always',
+      downAfterMs: 200,
+    });
+    const result = await checkDeployment([file], { only: 'main/restart', findings: false, seeds: 1, firstSeed: SEED });
+    const [row = expect.fail('no row')] = result.report.faults;
+    expect(row).toMatchObject({ verdict: 'loses data', runs: 1, race: { runs: 8, startMs: 100 } });
+    expect(openingOf(result)[2]?.text).toMatch(/whole dataset, after main\/restart, if a server takes 0.1 s to start/);
+    const again = runCheckCell(scenarioCalled(result.topology, shownNameOf(row), result.report.withinMs), row.seed);
+    expect(again.outcome.data).toEqual(row.outcome.data);
+  });
+
+  test('is no race if its data is on a volume, and a requirement says on how many runs it rests', async () => {
+    const file = composeFile({ kind: 'sentinel', persistence: 'always', hasVolumes: true, restart: 'always' });
+    const { report, required } = await checkDeployment([file], {
+      only: 'main/replace',
+      findings: false,
+      require: 'rpo<=2s',
+    });
+    expect(report.faults.map(({ race }) => race)).toEqual([undefined]);
+    expect(required?.line).toContain(`in the name, ${report.faults[0]?.runs} runs)`);
+  });
+});
+
+const SEED = 1;
+
+test.each([
+  [0, 'mem/rolling-update'],
+  [3, 'main/restart'],
+  [5, 'main/replace'],
+])('the default agrees with --seeds 30, and with 30 plain seeds: deployment %i, %s', async (number, fault) => {
+  const { file, faults } = deploymentNumber(number);
+  expect(faults).toContain(fault);
+  const { byDefault, bySeeds, plain } = await answersFor(file, fault);
+  const rates = ratesOf([[byDefault, bySeeds]]);
+  expect(rates).toMatchObject({ found: rates.losses, passed: rates.passes, falsePasses: 0 });
+  expect(byDefault.losesAll || !plain.losesAll).toBe(true);
+});

@@ -1,0 +1,182 @@
+/** Statements of `check` that were once false, and the search for settings that meet a requirement. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { type NodeCheckOptions, checkDeployment } from '../../scenarios/api/libraryCheck.ts';
+import { openingOf } from '../../scenarios/check/opening.ts';
+import { shownVerdict } from '../../scenarios/check/rowLabels.ts';
+import type { DeploymentFile } from '../../sim/index.ts';
+import { type Settings, composeFile } from './deployments.ts';
+
+const caseFile = (file: string): DeploymentFile => ({
+  file,
+  text: readFileSync(new URL(`cases/${file}`, import.meta.url), 'utf8'),
+});
+
+const check = async (files: DeploymentFile | readonly DeploymentFile[], options: NodeCheckOptions) => {
+  const result = await checkDeployment([files].flat(), options);
+  const finding = (id: string) => result.findings.find((one) => one.id === id) ?? expect.fail(`no finding ${id}`);
+  const said = (topic: string) => openingOf(result).find((line) => line.topic === topic)?.text;
+  return { ...result, finding, said };
+};
+
+const compose = (text: string): DeploymentFile => ({ file: 'compose.yaml', text });
+const SENTINEL: Settings = {
+  kind: 'sentinel',
+  persistence: 'everysec',
+  hasVolumes: true,
+  restart: 'always',
+  replicas: 2,
+};
+
+describe('the table', () => {
+  test('a snapshot on a volume bounds the loss, although the run is younger than its first snapshot', async () => {
+    const options = { only: 'power', findings: false, seeds: 1 };
+    const file = caseFile('snapshot-power.values.yaml');
+    const { report } = await check(file, options);
+    expect(report.outcome.data).toMatchObject({ value: { extent: 'snapshot', rpoMs: 61_000 } });
+    const without = await check({ ...file, text: file.text.replace('enabled: true', 'enabled: false') }, options);
+    expect(without.report.outcome.data).toMatchObject({ value: { extent: 'dataset' } });
+  });
+
+  test('no partition separates servers on the loopback from their clients', async () => {
+    const files = ['main', 'copy'].map((name) => caseFile(`loopback/${name}.conf`));
+    const verdicts = async (given: readonly DeploymentFile[]) =>
+      (await check(given, { only: 'localhost/partition', findings: false, seeds: 1 })).report.faults.map(shownVerdict);
+    expect(await verdicts(files)).toEqual(['serves on', 'serves on']);
+    const open = files.map(({ file, text }) => ({ file, text: text.replace('bind 127.0.0.1', 'protected-mode no') }));
+    expect((await verdicts(open))[0]).toBe('needs a hand');
+  });
+
+  test('data that a server is still loading is not lost', async () => {
+    const file = composeFile({ kind: 'replication', persistence: 'everysec', hasVolumes: true, restart: 'always' });
+    const text = file.text.replace(/^( +)restart:/gm, '$1mem_limit: 8g\n$&');
+    const size = { data: '6GB', writeRate: '20MB/s' };
+    const { report, said } = await check(compose(text), { size, only: 'copy1/partition-', findings: false, seeds: 1 });
+    expect(report.faults).toMatchObject([{ verdict: 'needs a hand', problems: [] }]);
+    expect(said('loss')).toMatch(/not measured after .* still loading on main/);
+    expect(said('downtime')).toMatch(/permanent, .* exceeds its memory limit/);
+  });
+});
+
+describe('the causes in the opening', () => {
+  test.each([
+    [
+      SENTINEL,
+      'main/power',
+      'downtime',
+      /^Worst downtime: 3\.\d s, .* only after 2\.\d s \(down-after-milliseconds 2000\)/,
+    ],
+    [SENTINEL, 'main/lag', 'loss', /last 0\.5 s .*: a replica that lacked them was promoted/],
+    [SENTINEL, 'main/partition-with', 'loss', /all writes to the isolated primary.*: it kept accepting writes/],
+    [SENTINEL, 'docker-host', 'loss', /appendfsync everysec had not yet synced them/],
+    [
+      { ...SENTINEL, hasVolumes: false },
+      'main/replace',
+      'loss',
+      /whole dataset.*has no volume, and the replicas resynced/,
+    ],
+    [{ ...SENTINEL, persistence: 'none' }, 'main/kill', 'loss', /whole dataset.*has no AOF, and the replicas resynced/],
+    [{ ...SENTINEL, replicas: 1, needsReplica: true }, 'copy1/power', 'downtime', /rejected with NOREPLICAS\.$/],
+    [{ ...SENTINEL, kind: 'replication' }, 'main/pause', 'downtime', /as long as main\/pause lasts .* no sentinels/],
+    [{ ...SENTINEL, sentinels: 1, kind: 'standalone' }, 'main/pause', 'downtime', /no replica to take over/],
+  ] as const)('%j, %s', async (settings, only, topic, cause) => {
+    const { said } = await check(composeFile(settings), { only, findings: false, seeds: 2 });
+    expect(said(topic)).toMatch(cause);
+  });
+});
+
+describe('findings and rollouts', () => {
+  test('an image without a volume loses its data when Compose replaces the container', async () => {
+    const text = 'services:\n  store:\n    image: valkey/valkey:9.0\n    command: valkey-server --appendonly yes\n';
+    const { finding } = await check(compose(text), { only: 'kill' });
+    expect(finding('no-volume').proof.failure).toBe('store/replace');
+    expect(finding('no-restart-policy').mend?.rollout).toMatchObject({
+      safety: 'migration',
+      hazard: 'acknowledged writes are lost: the whole dataset',
+    });
+  });
+
+  test('a rollout is not direct while a rolling update loses data, whether or not the table has that row', async () => {
+    const { file, text } = caseFile('ordinal-primary.yaml');
+    for (const only of ['rolling', 'mem-1/kill']) {
+      const { finding } = await check({ file, text: text.replace('periodSeconds: 10', 'periodSeconds: 4') }, { only });
+      expect(finding('min-replicas-unset').mend?.rollout, only).toMatchObject({
+        safety: 'migration',
+        hazard: expect.stringContaining('the whole dataset'),
+      });
+    }
+  }, 900_000);
+
+  test('pods that hand over lose their data only together, and the finding names that fault', async () => {
+    const { report, finding, said } = await check(caseFile('no-volume.values.yaml'), { only: '0/replace', seeds: 1 });
+    expect(report.faults).toMatchObject([{ verdict: 'recovers' }]);
+    expect(finding('no-volume').proof.failure).toBe('all pods with data are deleted at the same time');
+    expect(finding('no-volume').says).not.toContain('update');
+    expect(said('loss')).toBe('Worst loss: none; beyond the table, everything (no-volume).');
+  }, 900_000);
+
+  test('a rollout says how long a client without a timeout waits, and where the primary ends up', async () => {
+    const { finding } = await check(caseFile('gate.values.yaml'), { only: '1/kill' });
+    const { evidence = '', runs } = finding('min-replicas-unset').mend?.rollout ?? {};
+    expect(evidence).toMatch(/2\.\d s of downtime \(2\d\.\d s for a client without a timeout\); redis-node-0 may end/);
+    expect(runs).toBeGreaterThanOrEqual(3);
+  });
+
+  test('the fix of one finding names the faults that it makes worse', async () => {
+    const id = 'min-replicas-unset';
+    const { finding } = await check(composeFile(SENTINEL), { only: 'main/re', finding: id });
+    expect(finding(id).mend?.compared).toBe(2);
+    expect(finding(id).mend?.worse?.map(({ text }) => text)).toContainEqual(
+      expect.stringMatching(/^raises the downtime of main\/re\w+ from 0\.\d s to/),
+    );
+  });
+
+  test('a cache has no findings about loss, but its loss still counts', async () => {
+    const file = composeFile({ kind: 'standalone', persistence: 'none', hasVolumes: false, restart: 'always' });
+    const [plain, cache] = [
+      await check(file, { only: 'kill', require: 'rpo<=1s' }),
+      await check(file, { only: 'kill', require: 'rpo<=1s', cache: true }),
+    ];
+    expect(plain.findings.map(({ id }) => id)).toEqual(['restarts-empty', 'single-node', 'empty-password']);
+    expect(cache.findings.map(({ id }) => id)).toEqual(['single-node', 'empty-password']);
+    expect(cache.required).toEqual(plain.required);
+    expect(
+      openingOf(cache)
+        .map(({ topic }) => topic)
+        .slice(2, 4),
+    ).toEqual(['downtime', 'loss']);
+    expect(cache.said('verdict')).not.toContain('loses data');
+    expect(cache.said('loss')).toContain('the whole dataset');
+  });
+});
+
+describe('--fix with --require', () => {
+  test('adds min-replicas-max-lag, with its cost', async () => {
+    const options = { only: '0/partition-with', require: 'rpo<=2s', fix: true };
+    const { fixed, requirementSearch } = await check(caseFile('gate.values.yaml'), options);
+    expect(requirementSearch).toMatchObject({
+      added: [{ text: expect.stringMatching(/^min-replicas-max-lag 1\. Cost: /) }],
+      remaining: [],
+    });
+    expect(fixed?.required?.ok).toBe(true);
+    const again = await check(fixed?.deployment.files ?? [], { ...options, fix: false, findings: false, seeds: 6 });
+    expect(again.required?.ok).toBe(true);
+  });
+
+  test('shortens the failover, with the longest timeout that will do', async () => {
+    const file = composeFile({ ...SENTINEL, kind: 'cluster', downAfterMs: 15_000 });
+    const { fixed, requirementSearch } = await check(file, { only: 'node1/power', require: 'rto<=12s', fix: true });
+    expect(requirementSearch?.added.map(({ text }) => text.split('.')[0])).toEqual(['cluster-node-timeout 6000']);
+    expect(fixed?.required?.ok).toBe(true);
+  });
+
+  test('says which part no setting meets, and what it tried', async () => {
+    const file = composeFile({ ...SENTINEL, needsReplica: true });
+    const { fixed, requirementSearch } = await check(file, { only: 'main/lag', require: 'rpo<=0s', fix: true });
+    expect(fixed?.required?.ok ?? false).toBe(false);
+    expect(requirementSearch?.added).toEqual([]);
+    expect(requirementSearch?.remaining.map(({ text }) => text)).toEqual([
+      expect.stringMatching(/^main\/lag-then-crash: no setting .* data loss: .* WAIT\. Tried: appendfsync always$/),
+    ]);
+  });
+});

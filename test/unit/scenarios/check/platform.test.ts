@@ -1,0 +1,101 @@
+/** The commands that deploy a fix are those of the user's platform, with all that the check was given. */
+import { describe, expect, test } from 'vitest';
+import { loadDeployment } from '../../../../scenarios/check/checkDeployment.ts';
+import { type Invocation, platformOf } from '../../../../scenarios/check/findings/platform.ts';
+import { SourceTexts } from '../../../../sim/importers/secrets/sourceTexts.ts';
+import type { DeploymentFile } from '../../../../sim/index.ts';
+
+const commandFor = (files: readonly DeploymentFile[], invocation: Invocation = {}, isPart = false): string => {
+  const topology = loadDeployment({ files, place: null }, invocation);
+  const redactor = new SourceTexts(files, () => '', invocation.variables).redactor(topology);
+  return String(platformOf(files, topology, invocation, redactor).deploy(topology.processes, isPart));
+};
+
+const service = (more = ''): string => `services:\n  db:\n    image: redis:7.2\n${more}`;
+
+describe('Compose', () => {
+  const files: readonly DeploymentFile[] = [
+    { file: 'compose.yaml', text: service('    profiles: [data]\n') },
+    {
+      file: 'my files/prod.yaml',
+      text: 'services:\n  db:\n    command: redis-server --requirepass ${LOGIN} --maxmemory ${LIMIT} --port ${PORT}\n',
+      isChange: true,
+    },
+  ];
+  const invocation = {
+    profiles: ['data'],
+    variables: { LOGIN: 'hunter2-Secret', LIMIT: '1gb', PORT: '7000', EDITOR: 'vi', COMPOSE_PROJECT_NAME: 'shop' },
+    inherited: ['PORT', 'EDITOR', 'COMPOSE_PROJECT_NAME'],
+  };
+
+  test('repeats every file, profile and variable, and shows no secret and nothing of the environment', () =>
+    expect(commandFor(files, invocation)).toBe(
+      'Run COMPOSE_PROJECT_NAME="${COMPOSE_PROJECT_NAME:?}" LIMIT=1gb LOGIN="${LOGIN:?}" PORT="${PORT:?}" ' +
+        "docker compose -f compose.yaml -f 'my files/prod.yaml' --profile data up -d.",
+    ));
+
+  test('names the services of one stage', () =>
+    expect(commandFor(files, invocation, true)).toMatch(/--profile data up -d --no-deps db\.$/));
+
+  test('has one command for each host', () => {
+    const host = (address: string, command: string): string =>
+      `services:\n  db${address}:\n    image: redis:7.2\n    command: ${command}\n    ports: ["10.0.0.${address}:6379:6379"]\n`;
+    const hosts = [
+      { file: 'a.yaml', text: host('1', 'redis-server') },
+      { file: 'b.yaml', text: host('2', 'redis-server --replicaof 10.0.0.1 6379') },
+    ];
+    expect(commandFor(hosts)).toBe(
+      'On the host of each file, run docker compose -f a.yaml up -d and docker compose -f b.yaml up -d.',
+    );
+  });
+
+  test('is not the command of a swarm', () =>
+    expect(
+      commandFor([{ file: 'stack.yaml', text: service('    deploy: { update_config: { parallelism: 1 } }\n') }]),
+    ).toBe('Run docker stack deploy -c stack.yaml STACK, with the name of your stack.'));
+});
+
+describe('Kubernetes', () => {
+  const VALUES = { file: 'values.yaml', text: 'architecture: standalone\n' };
+  const object = (apiVersion: string, kind: string, spec: object): DeploymentFile => ({
+    file: 'cache.yaml',
+    text: JSON.stringify({ apiVersion, kind, metadata: { name: 'cache', namespace: 'shop' }, spec }),
+  });
+
+  test.each([
+    [[VALUES], {}, 'helm upgrade RELEASE CHART --version VERSION -f values.yaml,'],
+    [
+      [VALUES, { file: 'prod.yaml', text: 'auth: { enabled: false }\n' }],
+      { chart: 'bitnami/redis@20.6.0' },
+      'helm upgrade RELEASE CHART --version 20.6.0 -f values.yaml -f prod.yaml,',
+    ],
+    [
+      [
+        object('helm.toolkit.fluxcd.io/v2', 'HelmRelease', {
+          chart: { spec: { chart: 'redis', sourceRef: { name: 'bitnami' } } },
+          values: { architecture: 'standalone' },
+        }),
+      ],
+      {},
+      'Commit and push the change: Flux then upgrades the release cache.',
+    ],
+    [
+      [
+        object('argoproj.io/v1alpha1', 'Application', {
+          source: { repoURL: 'https://charts.bitnami.com/bitnami', chart: 'redis', helm: { values: VALUES.text } },
+        }),
+      ],
+      {},
+      'then run argocd app sync cache.',
+    ],
+    [
+      [
+        object('apps/v1', 'StatefulSet', {
+          template: { spec: { containers: [{ name: 'redis', image: 'redis:7.2' }] } },
+        }),
+      ],
+      {},
+      'Run kubectl apply -f cache.yaml. If that replaces no pod, run kubectl rollout restart statefulset/cache -n shop.',
+    ],
+  ])('%#', (files, invocation, command) => expect(commandFor(files, invocation)).toContain(command));
+});

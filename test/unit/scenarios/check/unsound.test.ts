@@ -1,0 +1,48 @@
+/** A run that violates the simulator's own invariants supports no verdict, requirement, finding or rollout. */
+import { describe, expect, test } from 'vitest';
+import { type CellOutcome, runCheckCell } from '../../../../scenarios/check/cellRun.ts';
+import { checkDeployment } from '../../../../scenarios/check/checkDeployment.ts';
+import { openingOf } from '../../../../scenarios/check/opening.ts';
+import { shownVerdict } from '../../../../scenarios/check/rowLabels.ts';
+import type { CheckJob } from '../../../../scenarios/check/runs.ts';
+
+const FILE = {
+  file: 'compose.yaml',
+  text: 'services:\n  db:\n    image: redis:7.2\n    restart: always\n    command: redis-server --save "" --requirepass example\n',
+};
+
+/** The ledger is expected to find bugs and finds none, which fails the run as a violation does. */
+const spoiled = ({ scenario, seed }: CheckJob): CellOutcome => {
+  const verdicts = { ...scenario.expects.verdicts, 'ledger-no-bugs': 'violated' } as const;
+  return runCheckCell({ ...scenario, expects: { ...scenario.expects, verdicts } }, seed, [], true);
+};
+
+const check = (isSpoiled: (job: CheckJob) => boolean) =>
+  checkDeployment([FILE], {
+    only: 'kill',
+    require: 'rto<=60s',
+    runner: (jobs, _phase, done) => {
+      for (const [index, job] of jobs.entries())
+        done(index, isSpoiled(job) ? spoiled(job) : runCheckCell(job.scenario, job.seed, [], true));
+      return Promise.resolve();
+    },
+  });
+
+describe('a run that fails an invariant', () => {
+  test('shows no loss, meets no requirement and proves no finding', async () => {
+    const result = await check(({ scenario }) => scenario.name.endsWith('db/kill'));
+    const { report, findings, required, ok } = result;
+    expect(report.faults.map(shownVerdict)).toEqual(['not measured']);
+    expect([ok, required?.ok]).toEqual([false, false]);
+    expect(findings.map(({ id }) => id)).toEqual(['single-node']);
+    expect(report.outcome.coverage.unfinishedFindings).toEqual(['restarts-empty']);
+    expect(openingOf(result)[2]?.text).toMatch(/^Worst loss: not measured after db\/kill: .* ledger-no-bugs/);
+  });
+
+  test('makes no rollout safe', async () => {
+    const safety = async (isSpoiled: boolean) =>
+      (await check(({ scenario }) => isSpoiled && scenario.name.endsWith('rollout'))).findings[0]?.mend?.rollout
+        ?.safety;
+    expect([await safety(false), await safety(true)]).toEqual(['steps', 'migration']);
+  });
+});
