@@ -21,6 +21,7 @@ export const LOSS_CAUSES = {
   'cause.slotTaken': 'deleted when its node learned that the slot has a newer owner',
   'cause.leftOut': 'skipped by a replica that was out of memory and now serves clients',
   'cause.emptied': 'replicated, then flushed by a replica to load a snapshot that never fully arrived',
+  'cause.snapshotNotRead': 'in a snapshot that was ignored when the server restarted with appendonly yes',
   'cause.evicted': 'evicted because its primary was out of memory',
   'cause.removed': 'removed by {command}, sent by the plan',
   'cause.ended': '{cause}; {end}',
@@ -65,6 +66,7 @@ export const LOSS_RULES = {
   'rule.memoryOnly': 'data in memory is lost with the process, and no snapshot on disk contained the write',
   'rule.aofNotRead':
     'appendonly was enabled only at runtime: the next start loads the snapshot, which did not contain the write',
+  'rule.snapshotNotRead': 'a server that starts with appendonly yes loads only its AOF, and ignores the snapshot',
   'rule.aofOfOtherVersion':
     'it restarted as a version that did not read this AOF: Redis 6.2 uses a single file, and later versions a directory',
   'rule.volumeShared': 'the new pod read the shared volume while this server was running and had not saved the write',

@@ -33,6 +33,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'cause.slotTaken': '슬롯의 새 소유자를 알게 된 노드가 삭제함',
   'cause.leftOut': '메모리가 가득 찬 복제본이 적용하지 않았고, 지금은 그 노드가 서비스함',
   'cause.emptied': '복제된 뒤, 복제본이 끝까지 받지 못한 스냅샷을 위해 지움',
+  'cause.snapshotNotRead': '스냅샷에 있었지만 서버가 appendonly yes로 다시 시작하면서 그 스냅샷을 읽지 않음',
   'cause.evicted': '프라이머리의 메모리가 가득 차 키가 제거됨(eviction)',
   'cause.removed': '계획이 보낸 {command} 명령으로 삭제됨',
   'cause.ended': '{cause}. {end}',
@@ -72,6 +73,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
 
   'rule.memoryOnly': '메모리는 프로세스와 함께 사라지고, 디스크의 스냅샷에도 이 쓰기가 없었음',
   'rule.aofNotRead': 'appendonly를 실행 중에만 켰음: 다음 시작 때 읽는 스냅샷에는 이 쓰기가 없었음',
+  'rule.snapshotNotRead': 'appendonly yes로 시작한 서버는 AOF만 불러오고 스냅샷은 무시함',
   'rule.aofOfOtherVersion':
     '이 AOF를 읽지 않는 버전으로 다시 시작함: Redis 6.2는 파일 하나를, 이후 버전은 디렉터리를 사용함',
   'rule.volumeShared': '새 파드가 공유 볼륨을 읽을 때 이 서버는 아직 실행 중이었고 그 쓰기를 저장하기 전이었음',

@@ -27,6 +27,7 @@ export const causeOf = (
 const byTelling = (copies: readonly LostCopy[], laterDiscard: LossStep | null): Phrase | null => {
   if (laterDiscard?.rule === 'rule.emptied' || copies.some(({ step }) => step.rule === 'rule.emptied'))
     return phrase('cause.emptied');
+  if (copies.some(({ step }) => step.rule === 'rule.snapshotNotRead')) return phrase('cause.snapshotNotRead');
   if (copies.some(({ fate }) => fate === 'evicted')) return phrase('cause.evicted');
   if (copies.some(({ step }) => step.rule === 'rule.overwritten')) return phrase('cause.overwritten');
   if (copies.some(({ fate }) => fate === 'taken')) return phrase('cause.slotTaken');

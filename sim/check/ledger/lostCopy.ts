@@ -203,9 +203,11 @@ class CopySearch {
   private leftToSnapshot(end: PositionChange, what: Phrase, rule: LossRule): LostCopy {
     // There is one snapshot file, and each save replaces it.
     const onDisk = this.loss.evidence.positions.saved(this.holder).findLast(({ event }) => event < end.event);
-    return onDisk !== undefined && this.has(onDisk)
-      ? this.heldByDisk(end, phrase('step.snapshotHeld', { end: what }))
-      : this.is('died', end, what, rule);
+    if (onDisk === undefined || !this.has(onDisk)) return this.is('died', end, what, rule);
+    const held = phrase('step.snapshotHeld', { end: what });
+    return this.holder.isAlive && this.holder.process.startsWithAof === true
+      ? this.is('died', end, held, 'rule.snapshotNotRead')
+      : this.heldByDisk(end, held);
   }
 
   /** If there is an append-only file, no snapshot is loaded. */

@@ -1,0 +1,19 @@
+/** A server that restarts with `appendonly yes` ignores its snapshot. `test/interop/rolloutSteps.test.ts` shows it on real Redis. */
+import { expect, test } from 'vitest';
+import { resolve } from '../../scenarios/index.ts';
+import { runScenario, validateScenario } from '../../sim/index.ts';
+
+test('the loss of a snapshot that the next start ignores is expected, and has that cause', () => {
+  const written = {
+    name: 'aof-switched-on',
+    topology: { processes: [{ name: 'n1', next: { directives: [['appendonly', 'yes']] } }] },
+    plan: [{ when: { atMs: 10_000 }, do: 'recreate', target: 'n1', forMs: 1000, with: { graceMs: 10_000 } }],
+    durationMs: 15_000,
+  };
+  const scenario = resolve(validateScenario(written, 'scenario'), () => '');
+  const { failures, ledger, outcome } = runScenario(scenario, 1);
+  expect(failures).toEqual([]);
+  expect(ledger).toMatchObject({ lost: 300, bugs: 0 });
+  expect(ledger.lostWrites[0]?.cause).toContain('snapshot that was ignored');
+  expect(outcome?.data).toMatchObject({ value: { extent: 'dataset' } });
+});
