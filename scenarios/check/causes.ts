@@ -127,10 +127,11 @@ const withoutFailover = (topology: Topology, { strikes }: RunReport, { restarted
   return hasFailover ? said`no failover took place` : said`there are no sentinels to promote a replica`;
 };
 
-/** The error reply that ended most of the group's failed requests; null if most got no reply. */
+/** The error reply behind most of the group's failed requests, if any. Each also costs a request while reconnecting. */
 const usualError = ({ clients = [] }: RunReport, { members }: ClientGroup): string | null => {
   const errors = clients.flatMap(({ name, errors: own }) => (members.includes(name) ? Object.entries(own) : []));
   const total = (some: Readonly<typeof errors>): number => some.reduce((sum, [, count]) => sum + count, 0);
-  const usual = groupBy(errors, ([error]) => error).find((same) => 2 * total(same) > total(errors));
-  return /^[A-Z]{3,}\b/.exec(usual?.[0][0] ?? '')?.[0] ?? null;
+  const replies = errors.filter(([error]) => /^[A-Z]{3}/.test(error));
+  const usual = groupBy(replies, ([error]) => error).find((same) => 3 * total(same) > total(errors));
+  return usual?.[0][0].split(' ')[0] ?? null;
 };

@@ -61,6 +61,9 @@ const expectConsistent = async (file: DeploymentFile, options: NodeCheckOptions 
   const { report, required } = result;
   expect(report.unserved).toBeUndefined();
   expect(report.faults.flatMap(({ problems }) => problems)).toEqual([]);
+  // The runs of findings and rollouts must hold the simulator's invariants too.
+  expect(report.outcome.coverage.unfinishedFindings).toEqual([]);
+  expect(JSON.stringify(result.findings)).not.toContain('unmeasured.unsound');
   expectOpeningAgrees(result);
   expectFindingsAgree(result);
   expect(required?.broken).toEqual(expect.arrayContaining(report.faults.filter(isEmptying).map(({ cell }) => cell)));

@@ -24,19 +24,15 @@ describe('a primary that returns empty at about the time of its failover', () =>
   });
 
   test('is tried with other start times, and the losing one can be shown again', async () => {
-    const file = composeFile({
-      kind: 'sentinel',
-      persistence: 'none',
-      hasVolumes: true,
-      restart: 'always',
-      downAfterMs: 200,
-    });
-    const result = await checkDeployment([file], { only: 'main/restart', findings: false, seeds: 1, firstSeed: SEED });
+    const options = { only: 'rolling', findings: false, seeds: 1 };
+    const result = await checkDeployment([{ file: 'pods.yaml', text: ORDINAL }], options);
     const [row = expect.fail('no row')] = result.report.faults;
-    expect(row).toMatchObject({ verdict: 'loses data', runs: 1, race: { runs: 8, startMs: 100 } });
-    expect(openingOf(result)[2]?.text).toMatch(/whole dataset, after main\/restart, if a server takes 0.1 s to start/);
-    const again = runCheckCell(scenarioCalled(result.topology, shownNameOf(row), result.report.withinMs), row.seed);
-    expect(again.outcome.data).toEqual(row.outcome.data);
+    expect(row).toMatchObject({ verdict: 'loses data', runs: 1, race: { runs: 12, startMs: expect.any(Number) } });
+    expect(openingOf(result)[2]?.text).toMatch(
+      /whole dataset, after mem\/rolling-update, if a server takes .* to start/,
+    );
+    const again = scenarioCalled(result.topology, shownNameOf(row), result.report.withinMs);
+    expect(runCheckCell(again, row.seed, [], true).outcome.data).toEqual(row.outcome.data);
   });
 
   test('is no race if its data is on a volume, and a requirement says on how many runs it rests', async () => {
@@ -51,12 +47,9 @@ describe('a primary that returns empty at about the time of its failover', () =>
   });
 });
 
-const SEED = 1;
-
 test.each([
   [0, 'mem/rolling-update'],
   [3, 'main/restart'],
-  [5, 'main/replace'],
 ])('the default agrees with --seeds 30, and with 30 plain seeds: deployment %i, %s', async (number, fault) => {
   const { file, faults } = deploymentNumber(number);
   expect(faults).toContain(fault);

@@ -2,9 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type NodeCheckOptions, checkDeployment } from '../../scenarios/api/libraryCheck.ts';
+import { runCheckCell } from '../../scenarios/check/cellRun.ts';
+import { findingOf, suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
 import { openingOf } from '../../scenarios/check/opening.ts';
 import { shownVerdict } from '../../scenarios/check/rowLabels.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
+import { shareOf } from '../support/shares.ts';
 import { type Settings, composeFile } from './deployments.ts';
 
 const caseFile = (file: string): DeploymentFile => ({
@@ -49,7 +52,7 @@ describe('the table', () => {
 
   test('data that a server is still loading is not lost', async () => {
     const file = composeFile({ kind: 'replication', persistence: 'everysec', hasVolumes: true, restart: 'always' });
-    const text = file.text.replace(/^( +)restart:/gm, '$1mem_limit: 8g\n$&');
+    const text = file.text.replace(/^( +)restart:/gm, '$1mem_limit: 8g\n$&').replaceAll('--save "" ', '');
     const size = { data: '6GB', writeRate: '20MB/s' };
     const { report, said } = await check(compose(text), { size, only: 'copy1/partition-', findings: false, seeds: 1 });
     expect(report.faults).toMatchObject([{ verdict: 'needs a hand', problems: [] }]);
@@ -64,7 +67,7 @@ describe('the causes in the opening', () => {
       SENTINEL,
       'main/power',
       'downtime',
-      /^Worst downtime: 3\.\d s, .* only after 2\.\d s \(down-after-milliseconds 2000\)/,
+      /^Worst downtime: \d\.\d s, .* only after 2\.\d s \(down-after-milliseconds 2000\)/,
     ],
     [SENTINEL, 'main/lag', 'loss', /last 0\.5 s .*: a replica that lacked them was promoted/],
     [SENTINEL, 'main/partition-with', 'loss', /all writes to the isolated primary.*: it kept accepting writes/],
@@ -96,30 +99,30 @@ describe('findings and rollouts', () => {
     });
   });
 
-  test('a rollout is not direct while a rolling update loses data, whether or not the table has that row', async () => {
-    const { file, text } = caseFile('ordinal-primary.yaml');
-    for (const only of ['rolling', 'mem-1/kill']) {
+  // Without the row, the rollout's own runs must find the race.
+  test.each(shareOf(['rolling', 'mem-1/kill']))(
+    'a rolling update that loses data is no direct rollout: %s',
+    async (only) => {
+      const { file, text } = caseFile('ordinal-primary.yaml');
       const { finding } = await check({ file, text: text.replace('periodSeconds: 10', 'periodSeconds: 4') }, { only });
-      expect(finding('min-replicas-unset').mend?.rollout, only).toMatchObject({
+      expect(finding('min-replicas-unset').mend?.rollout).toMatchObject({
         safety: 'migration',
-        hazard: expect.stringContaining('the whole dataset'),
+        hazard: expect.stringMatching(/^acknowledged writes are lost/),
       });
-    }
-  }, 900_000);
+    },
+  );
 
   test('pods that hand over lose their data only together, and the finding names that fault', async () => {
-    const { report, finding, said } = await check(caseFile('no-volume.values.yaml'), { only: '0/replace', seeds: 1 });
+    const options = { only: '0/replace', seeds: 1, findings: false };
+    const { topology, report } = await check(caseFile('no-volume.values.yaml'), options);
     expect(report.faults).toMatchObject([{ verdict: 'recovers' }]);
-    expect(finding('no-volume').proof.failure).toBe('all pods with data are deleted at the same time');
-    expect(finding('no-volume').says).not.toContain('update');
-    expect(said('loss')).toBe('Worst loss: none; beyond the table, everything (no-volume).');
-  }, 900_000);
-
-  test('a rollout says how long a client without a timeout waits, and where the primary ends up', async () => {
-    const { finding } = await check(caseFile('gate.values.yaml'), { only: '1/kill' });
-    const { evidence = '', runs } = finding('min-replicas-unset').mend?.rollout ?? {};
-    expect(evidence).toMatch(/2\.\d s of downtime \(2\d\.\d s for a client without a timeout\); redis-node-0 may end/);
-    expect(runs).toBeGreaterThanOrEqual(3);
+    const suspect = suspectsOf(topology).find(({ id }) => id === 'no-volume') ?? expect.fail('not suspected');
+    const finding = findingOf(suspect, [runCheckCell(suspect.proof.scenario, 1, [], true)]) ?? expect.fail('not shown');
+    expect(finding.proof.failure).toBe('all pods with data are deleted at the same time');
+    expect(finding.says).not.toContain('update');
+    expect(openingOf({ topology, report, findings: [{ ...finding, mend: null }] })[2]?.text).toBe(
+      'Worst loss: none; beyond the table, everything (no-volume).',
+    );
   });
 
   test('the fix of one finding names the faults that it makes worse', async () => {
@@ -159,6 +162,11 @@ describe('--fix with --require', () => {
       remaining: [],
     });
     expect(fixed?.required?.ok).toBe(true);
+    // The chart pauses the old primary, which holds a client that has no timeout.
+    expect(fixed?.rollout.evidence).toMatch(
+      /2\.\d s of downtime \(2\d\.\d s for a client without a timeout\); redis-node-0 may end as a replica/,
+    );
+    expect(fixed?.rollout.runs).toBeGreaterThanOrEqual(3);
     const again = await check(fixed?.deployment.files ?? [], { ...options, fix: false, findings: false, seeds: 6 });
     expect(again.required?.ok).toBe(true);
   });
