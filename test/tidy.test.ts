@@ -49,7 +49,7 @@ const WIRE_FILES: Readonly<Record<string, string>> = {
   'sim/importers/rendered/renderedChart.ts': "the charts' own values",
   'sim/importers/fix/editCompose.ts': "the image's own variables and values",
   'sim/importers/fix/editHelm.ts': "the chart's own values",
-  'sim/importers/fix/editFiles.ts': "the chart's own values",
+  'sim/importers/fix/chartSettings.ts': "the chart's own values",
 };
 
 /** Names of Redis's configuration parameters, which have no other spelling. */

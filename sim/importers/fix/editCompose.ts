@@ -1,201 +1,148 @@
-/**
- * Makes changes in a Compose file: variables of Bitnami's images, the command of the official image, and keys of
- * Compose itself.
- */
-import { isScalar } from 'yaml';
+/** Makes changes in Compose files: the settings of their servers, and keys of Compose itself. */
+import { wordsIn } from './commandLine.ts';
+import type { Service } from './composeServices.ts';
+import {
+  type Role,
+  editSentinel,
+  hasServerOption,
+  isSetUp,
+  rolesOf,
+  setServerOption,
+  setPasswordOptions,
+  variableName,
+} from './editContainer.ts';
 import { editResolver } from './editResolver.ts';
 import { type Mend, PASSWORD_VARIABLE, memoryQuantity } from './mend.ts';
-import { YamlEdit } from './yamlEdit.ts';
-
-/** A `tool` is no server; it runs redis-cli once, for example to create a cluster. */
-type ServiceKind = 'bitnami' | 'bitnami sentinel' | 'bitnami cluster' | 'official' | 'official sentinel' | 'tool';
-
-interface Service {
-  readonly name: string;
-  readonly kind: ServiceKind;
-  /** The image without registry and tag: `bitnami/redis`. */
-  readonly image: string;
-}
 
 /** Compose refuses to start while the variable is not set. */
 const PASSWORD = `\${${PASSWORD_VARIABLE}:?}`;
 
-/** Null: the change is impossible in this file. */
-export const editCompose = (text: string, mend: Mend): string | null => {
-  const edit = new YamlEdit(text);
-  if (mend.kind === 'resolver') return editResolver(edit, mend.services) ? edit.toString() : null;
-  const services = servicesOf(edit);
-  return services.length > 0 && new ComposeMender(edit, services).apply(mend) ? edit.toString() : null;
-};
-
-const servicesOf = (edit: YamlEdit): readonly Service[] =>
-  (edit.map(['services'])?.items ?? []).flatMap(({ key }): readonly Service[] => {
-    const name = isScalar(key) ? String(key.value) : '';
-    const image =
-      edit
-        .scalar(['services', name, 'image'])
-        ?.replace(/^[^/]*[.:][^/]*\//, '')
-        .replace(/[:@].*$/, '') ?? '';
-    const bitnami = /^bitnami(?:legacy)?\/(?:redis|valkey)(-sentinel|-cluster)?$/.exec(image);
-    if (bitnami !== null) {
-      const kind =
-        bitnami[1] === '-sentinel' ? 'bitnami sentinel' : bitnami[1] === '-cluster' ? 'bitnami cluster' : 'bitnami';
-      return [{ name, kind, image }];
-    }
-    if (!/^(?:library\/)?(?:redis|valkey\/valkey)$/.test(image)) return [];
-    const command = [
-      ...(edit.texts(['services', name, 'entrypoint']) ?? []),
-      ...(edit.texts(['services', name, 'command']) ?? []),
-    ].join(' ');
-    const isTool =
-      /\b(?:redis|valkey)-cli\b/.test(command) && !/\b(?:redis|valkey)-(?:server|sentinel)\b/.test(command);
-    return [{ name, kind: isTool ? 'tool' : command.includes('sentinel') ? 'official sentinel' : 'official', image }];
-  });
-
-/** An option of a command line with its value. */
-const optionIn = (name: string): RegExp => new RegExp(`--${name}\\s+("[^"]*"|'[^']*'|\\$\\{[^}]*\\}|\\S+)`);
-
-/** The line may have the option already: with another value, or because services share it through an alias. */
-const withOption = (line: string, words: readonly string[]): string => {
-  const [known, option] = [optionIn(words[0] ?? ''), `--${words.join(' ')}`];
-  if (`${line} `.includes(`${option} `)) return line;
-  // Of an option with several values, such as an output limit, a later one overrides only what it names.
-  return words.length === 2 && known.test(line)
-    ? line.replace(known, () => option)
-    : `${line.trimEnd()} ${option}`.trimStart();
-};
-
-class ComposeMender {
-  private readonly edit: YamlEdit;
-  private readonly services: readonly Service[];
-
-  constructor(edit: YamlEdit, services: readonly Service[]) {
-    this.edit = edit;
-    this.services = services;
-  }
-
-  /** False: nothing in the file could be changed. */
-  apply(mend: Exclude<Mend, { kind: 'resolver' }>): boolean {
-    switch (mend.kind) {
-      case 'directive':
-        return this.each('data', (service) => this.addDirective(service, mend.words));
-      case 'appendOnly':
-        return this.each('data', (service) =>
-          service.kind === 'official'
-            ? this.addDirective(service, ['appendonly', 'yes'])
-            : this.setVariable(service, 'AOF_ENABLED', 'yes'),
-        );
-      case 'quorum':
-        return this.each('sentinel', (service) => this.setSentinel(service, 'QUORUM', String(mend.quorum)));
-      case 'downAfter':
-        return this.each('sentinel', (service) =>
-          this.setSentinel(service, 'DOWN_AFTER_MILLISECONDS', String(mend.ms)),
-        );
-      case 'failoverTimeout':
-        return this.each('sentinel', (service) => this.setSentinel(service, 'FAILOVER_TIMEOUT', String(mend.ms)));
-      case 'sentinels':
-        return this.setSentinels(mend.count, mend.quorum);
-      case 'replicas':
-        return this.setReplicas(mend.count);
-      case 'restart':
-        return this.each('all', ({ name }) =>
-          this.edit.has(['services', name, 'deploy', 'restart_policy'])
-            ? this.edit.set(['services', name, 'deploy', 'restart_policy', 'condition'], 'any')
-            : this.edit.set(['services', name, 'restart'], 'unless-stopped'),
-        );
-      case 'volume':
-        return this.addVolumes();
-      case 'password':
-        return this.each('all', (service) => this.setPassword(service, PASSWORD)) && this.setToolPasswords(PASSWORD);
-      case 'masterauth':
-        return this.each('data', (service) => this.addMasterauth(service));
-      case 'memory':
-        return this.each('data', ({ name }) => {
-          const limit = ['services', name, 'deploy', 'resources', 'limits', 'memory'];
-          const paths = [limit, ['services', name, 'mem_limit']].filter((path) => this.edit.has(path));
-          return paths.every((path) => this.edit.set(path, memoryQuantity(mend.bytes).slice(0, -1)));
-        });
-      case 'grace':
-        return this.each('data', ({ name }) =>
-          this.edit.set(['services', name, 'stop_grace_period'], `${mend.seconds}s`),
-        );
-      case 'minReady':
-      case 'apart':
-      case 'budget':
-      case 'liveness':
-      case 'place':
-        return false;
-    }
-  }
-
-  /** True if there is at least one, and all of them could be changed. */
-  private each(which: 'data' | 'sentinel' | 'all', change: (service: Service) => boolean): boolean {
-    const chosen = this.services.filter(
-      ({ kind }) => kind !== 'tool' && (which === 'all' || kind.endsWith('sentinel') === (which === 'sentinel')),
-    );
-    return chosen.length > 0 && chosen.every(change);
-  }
-
-  private addDirective(service: Service, words: readonly string[]): boolean {
-    const [name = '', ...values] = words;
-    if (service.kind === 'bitnami' || service.kind === 'bitnami cluster') {
-      const path = this.environment(service);
-      const flags = this.edit.variable(path, this.variable(service, 'EXTRA_FLAGS'));
-      return this.edit.setVariable(path, this.variable(service, 'EXTRA_FLAGS'), withOption(flags ?? '', words));
-    }
-    const path = ['services', service.name, 'command'];
-    const command = this.edit.texts(path);
-    // Shell scripts and a user's own entrypoints are not changed.
-    if (
-      /^(?:\S*\/)?(?:ba|a)?sh\b/.test(command?.[0] ?? '') ||
-      this.edit.texts(['services', service.name, 'entrypoint']) !== null
-    )
-      return false;
-    const program = service.image.includes('valkey') ? 'valkey-server' : 'redis-server';
-    if (command === null) return this.edit.set(path, [program, `--${name}`, ...values]);
-    if (!this.edit.isList(path)) return this.edit.set(path, withOption(command[0] ?? program, words));
-    const at = command.lastIndexOf(`--${name}`);
-    if (` ${command.join(' ')} `.includes(` --${words.join(' ')} `)) return true;
-    return at < 0 || values.length > 1
-      ? [`--${name}`, ...values].every((word) => this.edit.append(path, word))
-      : values.every((value, index) => this.edit.setItem(path, at + 1 + index, value));
-  }
-
-  /** Copies the password as it is written, which may be a variable. */
-  private addMasterauth(service: Service): boolean {
-    const path = ['services', service.name, 'command'];
-    const command = this.edit.texts(path) ?? [];
-    const valueOf = (name: string): string | undefined =>
-      this.edit.isList(path) && command.includes(`--${name}`)
-        ? command[command.lastIndexOf(`--${name}`) + 1]
-        : optionIn(name).exec(command.join(' '))?.[1];
-    const password = valueOf('requirepass');
-    if (valueOf('masterauth') !== undefined) return true;
-    return password !== undefined && this.addDirective(service, ['masterauth', password]);
-  }
-
-  private setSentinel(service: Service, name: string, value: string): boolean {
-    return service.kind === 'bitnami sentinel' && this.setVariable(service, `SENTINEL_${name}`, value);
-  }
-
-  /** Changes the number of a service's containers, or adds a service beside Bitnami's nodes. */
-  private setSentinels(count: number, quorum: number): boolean {
-    const sentinels = this.services.filter(({ kind }) => kind.endsWith('sentinel'));
-    const [first, ...others] = sentinels;
-    if (first !== undefined) {
-      return (
-        others.length === 0 &&
-        first.kind === 'bitnami sentinel' &&
-        this.edit.set(['services', first.name, 'deploy', 'replicas'], count) &&
-        this.setSentinel(first, 'QUORUM', String(quorum))
+/** `primaries`: see `editSentinel`. False if the change is impossible in these services. */
+export const editCompose = (services: readonly Service[], mend: Mend, primaries: readonly string[]): boolean => {
+  const withRole = (role: Role): readonly Service[] => services.filter((service) => rolesOf(service).includes(role));
+  const [data, sentinels] = [withRole('data'), withRole('sentinel')];
+  const servers = [...new Set([...data, ...sentinels])];
+  switch (mend.kind) {
+    case 'directive':
+      return each(data, (service) => setServerOption(service, 'data', mend.words));
+    case 'appendOnly':
+      return each(data, setAppendOnly);
+    case 'quorum':
+    case 'downAfter':
+    case 'failoverTimeout':
+      return each(sentinels, (service) => editSentinel(service, mend, primaries));
+    case 'sentinels':
+      return sentinels.length === 0
+        ? addSentinels(data, mend)
+        : scale(sentinels, mend.count) &&
+            each(sentinels, (service) => editSentinel(service, { kind: 'quorum', quorum: mend.quorum }, primaries));
+    case 'replicas':
+      return scale(data.filter(isReplica), mend.count);
+    case 'restart':
+      return each(servers, (service) =>
+        service.at('deploy', 'restart_policy').has()
+          ? service.at('deploy', 'restart_policy', 'condition').set([], 'any')
+          : service.at('restart').set([], 'unless-stopped'),
       );
-    }
-    const primary = this.services.find((service) => service.kind === 'bitnami' && this.modeOf(service) !== 'slave');
-    if (primary === undefined) return false;
-    const prefix = this.prefix(primary);
-    const password = this.edit.variable(this.environment(primary), `${prefix}_PASSWORD`);
-    return this.edit.set(['services', `${primary.name}-sentinel`], {
-      image: `${primary.image}-sentinel:${this.edit.scalar(['services', primary.name, 'image'])?.split(':').slice(1).join(':') ?? 'latest'}`,
+    // The containers of one service cannot share a data directory.
+    case 'volume':
+      return each(
+        data.filter((service) => countOf(service) === 1),
+        addVolume,
+      );
+    case 'password':
+      return (
+        each(servers, (service) => setPassword(service, sentinels.includes(service))) &&
+        services.filter((service) => service.image !== null && !servers.includes(service)).every(setToolPassword)
+      );
+    case 'masterauth':
+      return each(data, addMasterauth);
+    case 'memory':
+      return each(data, (service) =>
+        [service.at('deploy', 'resources', 'limits', 'memory'), service.at('mem_limit')]
+          .filter((limit) => limit.has())
+          .every((limit) => limit.set([], memoryQuantity(mend.bytes).slice(0, -1))),
+      );
+    case 'grace':
+      return each(data, (service) => service.at('stop_grace_period').set([], `${mend.seconds}s`));
+    case 'resolver':
+      return each(
+        services.filter(({ name }) => mend.services.includes(name)),
+        (service) => editResolver((key) => service.at(key)),
+      );
+    case 'minReady':
+    case 'apart':
+    case 'budget':
+    case 'liveness':
+    case 'place':
+      return false;
+  }
+};
+
+/** True if there is at least one, and all of them could be changed. */
+const each = (services: readonly Service[], change: (service: Service) => boolean): boolean =>
+  services.length > 0 && services.every(change);
+
+const setBitnami = (service: Service, name: string, value: string): boolean =>
+  service.setVariable(variableName(service, name), value);
+
+const mountsOf = (service: Service): readonly string[] =>
+  ['volumes', 'configs'].flatMap((key) =>
+    service
+      .at(key)
+      .items()
+      .map((item) => item.scalar() ?? item.scalar(['target']) ?? ''),
+  );
+
+/** Options and mounted configuration override Bitnami's variable. */
+const setAppendOnly = (service: Service): boolean => {
+  const words = ['appendonly', 'yes'];
+  const isOverridden =
+    hasServerOption(service, words) || mountsOf(service).some((mount) => mount.includes('/mounted-etc'));
+  return isSetUp(service) && !isOverridden
+    ? setBitnami(service, 'AOF_ENABLED', 'yes')
+    : setServerOption(service, 'data', words);
+};
+
+/** Copies the password as it is written, which may be a variable. */
+const addMasterauth = (service: Service): boolean => {
+  const { command } = service;
+  const words = command.isList() ? (command.texts() ?? []) : wordsIn(command.scalar() ?? '').map(({ text }) => text);
+  const password = words.includes('--requirepass') ? words[words.lastIndexOf('--requirepass') + 1] : undefined;
+  return (
+    words.includes('--masterauth') ||
+    (password !== undefined && setServerOption(service, 'data', ['masterauth', password]))
+  );
+};
+
+const countOf = (service: Service): number =>
+  Number(service.at('deploy', 'replicas').scalar() ?? service.at('scale').scalar() ?? 1);
+
+/** Only a single service of Bitnami's can have more containers. */
+const scale = ([first, ...others]: readonly Service[], count: number): boolean =>
+  first !== undefined &&
+  others.length === 0 &&
+  isSetUp(first) &&
+  (first.at('scale').has() ? first.at('scale') : first.at('deploy', 'replicas')).set([], count);
+
+const isReplica = (service: Service): boolean =>
+  /^(?:slave|replica|secondary)$/i.test(service.variable(variableName(service, 'REPLICATION_MODE')) ?? '');
+
+/** Adds a service beside Bitnami's nodes. */
+const addSentinels = (data: readonly Service[], { count, quorum }: Extract<Mend, { kind: 'sentinels' }>): boolean => {
+  const primary = data.find((service) => service.image?.kind === 'bitnami' && !isReplica(service));
+  if (primary === undefined) return false;
+  const prefix = primary.image?.product === 'valkey' ? 'VALKEY' : 'REDIS';
+  const password = primary.variable(variableName(primary, 'PASSWORD'));
+  const image = primary.at('image').scalar() ?? '';
+  const name = `${primary.name}-sentinel`;
+  return (
+    !primary.document.has(['services', name]) &&
+    primary.document.set(['services', name], {
+      image: image
+        .replace(/@.*/, '')
+        .replace(/^docker\.io\//, '')
+        .replace(/\/(?:redis|valkey)(?=:|$)/, '$&-sentinel'),
       deploy: { replicas: count },
       depends_on: [primary.name],
       environment: [
@@ -203,97 +150,47 @@ class ComposeMender {
         `${prefix}_SENTINEL_QUORUM=${quorum}`,
         ...(password === null ? [] : [`${prefix}_MASTER_PASSWORD=${password}`]),
       ],
-    });
-  }
+    })
+  );
+};
 
-  private modeOf(service: Service): string {
-    const said =
-      this.edit.variable(this.environment(service), `${this.prefix(service)}_REPLICATION_MODE`)?.toLowerCase() ??
-      'master';
-    return /^(?:slave|replica|secondary)$/.test(said) ? 'slave' : 'master';
-  }
+/** A service keeps a volume that it has there, unless that is one that it shares through an anchor. */
+const addVolume = (service: Service): boolean => {
+  const { name, image, own, document } = service;
+  const directory = image === null || image.kind === 'official' ? '/data' : `/bitnami/${image.product}/data`;
+  const volume = `${name}-data`;
+  const mounts = own.items(['volumes']);
+  const isThere = (mount: string): boolean => mount.split(':').slice(0, 2).at(-1)?.replace(/\/$/, '') === directory;
+  const known = mountsOf(service).find(isThere);
+  const isInherited =
+    known !== undefined &&
+    document.keys(['services']).some((other) => other !== name && known === `${other}-data:${directory}`);
+  if (known !== undefined && known !== directory && !isInherited) return true;
+  const index = mounts.findIndex((mount) => isThere(mount.scalar() ?? mount.scalar(['target']) ?? ''));
+  return (
+    own.setItem(['volumes'], index < 0 ? mounts.length : index, `${volume}:${directory}`) &&
+    (document.keys(['volumes']).includes(volume) || document.set(['volumes', volume], {}))
+  );
+};
 
-  private setReplicas(count: number): boolean {
-    const replicas = this.services.filter((service) => service.kind === 'bitnami' && this.modeOf(service) === 'slave');
-    const [first, ...others] = replicas;
-    return (
-      first !== undefined && others.length === 0 && this.edit.set(['services', first.name, 'deploy', 'replicas'], count)
-    );
-  }
+const setPassword = (service: Service, isSentinel: boolean): boolean => {
+  // With this variable, redis-cli in a health check logs in.
+  if (service.at('healthcheck').has()) service.setVariable('REDISCLI_AUTH', PASSWORD);
+  if (!isSetUp(service)) return !isSentinel && setPasswordOptions(service, PASSWORD);
+  const names = isSentinel ? ['MASTER_PASSWORD'] : isReplica(service) ? ['PASSWORD', 'MASTER_PASSWORD'] : ['PASSWORD'];
+  return names.every((name) => setBitnami(service, name, PASSWORD)) && service.removeVariable('ALLOW_EMPTY_PASSWORD');
+};
 
-  /** A named volume for each service with one container; containers of one service cannot share a data directory. */
-  private addVolumes(): boolean {
-    const single = this.services.filter(
-      ({ name, kind }) =>
-        !kind.endsWith('sentinel') &&
-        kind !== 'tool' &&
-        Number(this.edit.scalar(['services', name, 'deploy', 'replicas']) ?? 1) === 1,
-    );
-    return (
-      single.length > 0 &&
-      single.every(({ name, image, kind }) => {
-        const directory =
-          kind === 'official' ? '/data' : image.includes('valkey') ? '/bitnami/valkey/data' : '/bitnami/redis/data';
-        return (
-          this.edit.append(['services', name, 'volumes'], `${name}-data:${directory}`) &&
-          this.edit.set(['volumes', `${name}-data`], {})
-        );
-      })
-    );
-  }
-
-  private setPassword(service: Service, password: string): boolean {
-    // With this variable, redis-cli in a health check logs in.
-    if (this.edit.has(['services', service.name, 'healthcheck']))
-      this.edit.setVariable(this.environment(service), 'REDISCLI_AUTH', password);
-    if (service.kind === 'official')
-      return (
-        this.addDirective(service, ['requirepass', password]) && this.addDirective(service, ['masterauth', password])
-      );
-    if (service.kind === 'official sentinel') return false;
-    const prefix = this.prefix(service);
-    const names =
-      service.kind === 'bitnami sentinel'
-        ? ['MASTER_PASSWORD']
-        : service.kind === 'bitnami cluster'
-          ? ['PASSWORD']
-          : this.modeOf(service) === 'slave'
-            ? ['PASSWORD', 'MASTER_PASSWORD']
-            : ['PASSWORD'];
-    const path = this.environment(service);
-    return (
-      this.edit.setVariable(path, 'ALLOW_EMPTY_PASSWORD', null) &&
-      names.every((name) => this.edit.setVariable(path, `${prefix}_${name}`, password))
-    );
-  }
-
-  /** The service that creates the cluster needs the password too. */
-  private setToolPasswords(password: string): boolean {
-    return this.services
-      .filter(({ kind }) => kind === 'tool')
-      .every(({ name }) => {
-        const path = ['services', name, 'command'];
-        const command = this.edit.texts(path);
-        if (!/^(?:redis|valkey)-cli\b/.test(command?.[0] ?? '')) return false;
-        return this.edit.isList(path)
-          ? this.edit.append(path, '-a') && this.edit.append(path, password)
-          : this.edit.set(path, `${command?.[0] ?? ''} -a ${password}`);
-      });
-  }
-
-  private setVariable(service: Service, name: string, value: string): boolean {
-    return this.edit.setVariable(this.environment(service), this.variable(service, name), value);
-  }
-
-  private environment({ name }: Service): readonly string[] {
-    return ['services', name, 'environment'];
-  }
-
-  private prefix({ image }: Service): string {
-    return image.includes('valkey') ? 'VALKEY' : 'REDIS';
-  }
-
-  private variable(service: Service, name: string): string {
-    return `${this.prefix(service)}_${name}`;
-  }
-}
+/** The service that creates the cluster needs the password too. */
+const setToolPassword = ({ command }: Service): boolean => {
+  const words = command.texts() ?? [];
+  return (
+    /^(?:redis|valkey)-cli\b/.test(words[0] ?? '') &&
+    command.rewrite(
+      [],
+      command.isList()
+        ? [...words, '-a', PASSWORD]
+        : (words[0] ?? '').replace(/(?<=\S)(?=\s*$)/, () => ` -a ${PASSWORD}`),
+    )
+  );
+};

@@ -1,10 +1,10 @@
-/** Makes changes in redis.conf and sentinel.conf: changes lines in place, or adds them at the end. */
-import { type Mend, replaces } from './mend.ts';
+/** Makes changes in redis.conf and sentinel.conf, and in texts that contain their lines. */
+import { type Mend, directiveOfMend, replaces, sentinelOptionOf } from './mend.ts';
 
 /** The changed text; null: the change is impossible in this kind of file. */
 export const editRedisConf = (text: string, mend: Mend): string | null => {
-  if (mend.kind === 'directive') return withDirective(text, mend.words);
-  if (mend.kind === 'appendOnly') return withDirective(text, ['appendonly', 'yes']);
+  const words = directiveOfMend(mend);
+  if (words !== null) return withDirective(text, words);
   if (mend.kind === 'password')
     return withDirective(withDirective(text, ['requirepass', mend.password]), ['masterauth', mend.password]);
   const password = [...text.matchAll(/^[ \t]*requirepass[ \t]+(\S.*)$/gim)].at(-1)?.[1];
@@ -13,59 +13,66 @@ export const editRedisConf = (text: string, mend: Mend): string | null => {
     : null;
 };
 
-export const editSentinelConf = (text: string, mend: Mend): string | null => {
-  if (mend.kind === 'quorum') return mapMonitors(text, (words) => [...words.slice(0, -1), String(mend.quorum)]);
-  const option = optionOf(mend);
-  return option === null
-    ? null
-    : namesOf(text).reduce((edited, name) => withSentinel(edited, [option[0], name], option[1]), text);
+export const hasDirective = (text: string, words: readonly string[]): boolean =>
+  text.split('\n').some((line) => replaces(words, line));
+
+/** Changes the line that counts, which is the last one unless a file is included after it, or adds a line. */
+export const withDirective = (text: string, words: readonly string[]): string => {
+  const lines = text.split('\n');
+  const index = lines.findLastIndex((line) => replaces(words, line) || /^\s*include\s/i.test(line));
+  const known = lines[index] ?? '';
+  if (replaces(words, known)) return lines.with(index, `${/^\s*/.exec(known)?.[0]}${words.join(' ')}`).join('\n');
+  if (text === '') return `${words.join(' ')}\n`;
+  return lines.toSpliced(lines.findLastIndex((line) => line.trim() !== '') + 1, 0, words.join(' ')).join('\n');
 };
 
-/** The option of each watched primary, with its value; null: the change is another. */
-const optionOf = (mend: Mend): readonly [string, string] | null => {
-  switch (mend.kind) {
-    case 'downAfter':
-      return ['down-after-milliseconds', String(mend.ms)];
-    case 'failoverTimeout':
-      return ['failover-timeout', String(mend.ms)];
-    case 'password':
-      return ['auth-pass', mend.password];
-    default:
-      return null;
-  }
+export const isSentinelConf = (text: string): boolean => /^\s*sentinel\s/im.test(text);
+
+export const editSentinelConf = (text: string, mend: Mend): string => {
+  const changed = withSentinelValues(text, mend);
+  const option = sentinelOptionOf(mend);
+  const known = option === null ? [] : sentinelNames(changed, option.name);
+  return sentinelNames(text, 'monitor')
+    .filter((name) => !known.includes(name))
+    .reduce((before, name) => withSentinelLine(before, name, mend), changed);
 };
 
-const wordsOf = (line: string): readonly string[] => line.trim().split(/\s+/);
-const isMonitor = (words: readonly string[]): boolean =>
-  words[0]?.toLowerCase() === 'sentinel' && words[1]?.toLowerCase() === 'monitor';
+/** A number, or a variable or placeholder of a script. */
+const NUMBER = String.raw`(?:\d+|\$+\{[^}]*\}|\$+\(\w+\)|\$+\w+|[A-Z_]{2,})`;
 
-const namesOf = (text: string): readonly string[] =>
-  text
-    .split('\n')
-    .map(wordsOf)
-    .filter(isMonitor)
-    .flatMap((words) => words.slice(2, 3));
+const outsideComments = (text: string, change: (line: string) => string): string =>
+  text.replace(/^(?![ \t]*#).+$/gm, change);
 
-const mapMonitors = (text: string, change: (words: readonly string[]) => readonly string[]): string =>
-  text
-    .split('\n')
-    .map((line) => (isMonitor(wordsOf(line)) ? change(wordsOf(line)).join(' ') : line))
-    .join('\n');
+/** Changes the values of the sentinel's lines that the text has, which may be within a script. */
+export const withSentinelValues = (text: string, mend: Mend): string => {
+  const option =
+    mend.kind === 'quorum'
+      ? { name: String.raw`monitor\s+\S+\s+\S+`, value: String(mend.quorum) }
+      : sentinelOptionOf(mend);
+  if (option === null) return text;
+  const pattern = new RegExp(
+    String.raw`(\bsentinel\s+${option.name}\s+\S+\s+)${mend.kind === 'password' ? String.raw`\S+$` : NUMBER}`,
+    'gi',
+  );
+  return outsideComments(text, (line) => line.replace(pattern, (_, head: string) => head + option.value));
+};
 
-/** The last line with that name counts, so that one is changed. */
-const withDirective = (text: string, words: readonly string[]): string =>
-  withLine(text, (line) => replaces(words, line.join(' ')), words.join(' '));
+const unquoted = (name: string): string => name.replace(/\\?["']/g, '');
 
-const withSentinel = (text: string, what: readonly [string, string], value: string): string =>
-  withLine(
-    text,
-    (line) => line[0]?.toLowerCase() === 'sentinel' && line[1]?.toLowerCase() === what[0] && line[2] === what[1],
-    ['sentinel', ...what, value].join(' '),
+/** The primaries for which the text has a line with this option, as they are written. */
+export const sentinelNames = (text: string, option: string): readonly string[] =>
+  [...text.replace(/^[ \t]*#.*$/gm, '').matchAll(new RegExp(String.raw`sentinel[ \t]+${option}[ \t]+(\S+)`, 'gi'))].map(
+    ([, name = '']) => unquoted(name),
   );
 
-const withLine = (text: string, isIt: (words: readonly string[]) => boolean, line: string): string => {
-  const lines = text.split('\n');
-  const index = lines.findLastIndex((one) => isIt(wordsOf(one)));
-  if (index >= 0) return lines.with(index, line).join('\n');
-  return `${text.endsWith('\n') || text === '' ? text : `${text}\n`}${line}\n`;
+/** Adds the option of a fix below the `sentinel monitor` of this primary, if that is a line of its own. */
+export const withSentinelLine = (text: string, name: string, mend: Mend): string => {
+  const option = sentinelOptionOf(mend);
+  return text.replace(
+    new RegExp(String.raw`^([ \t]*)sentinel[ \t]+monitor[ \t]+(\S+)[ \t].*[ \t]${NUMBER}[ \t]*$`, 'gim'),
+    (line, indent: string, written: string) =>
+      option === null || unquoted(written) !== name
+        ? line
+        : `${line}\n${indent}sentinel ${option.name} ${written} ${option.value}`,
+  );
 };

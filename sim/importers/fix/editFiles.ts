@@ -5,56 +5,117 @@
  * result, rather than a part of one. Whether the changed files work is not checked here: they are imported and run
  * again.
  */
+import type { ReadText, Topology } from '../../topology/topology.ts';
 import { type DeploymentFile, deploymentKind } from '../deployment/deploymentFile.ts';
-import { isHelmValues } from '../helm/helm.ts';
+import { projectsOf } from '../deployment/importDeployment.ts';
 import { findChart } from '../helm/helmChart.ts';
 import { readValues } from '../helm/valuesFiles.ts';
+import { findRelease } from '../kubernetes/importRelease.ts';
 import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
+import { SETS } from '../kubernetes/workloads.ts';
+import { entryAt } from '../yamlTree.ts';
+import { servicesOf } from './composeServices.ts';
 import { editCompose } from './editCompose.ts';
-import { editRedisConf, editSentinelConf } from './editConf.ts';
+import { editRedisConf, editSentinelConf, isSentinelConf } from './editConf.ts';
 import { editHelm } from './editHelm.ts';
-import { editManifests } from './editManifests.ts';
+import { editOperated, isOperated } from './editOperated.ts';
+import { editPods } from './editPods.ts';
 import { editRelease } from './editRelease.ts';
+import { manifestEdits } from './manifestEdits.ts';
 import type { Mend } from './mend.ts';
 import { pairLines } from './pairLines.ts';
+import { monitoredNames } from './takesEffect.ts';
+import { ValuesEdit } from './valuesEdit.ts';
+import { YamlEdit } from './yamlEdit.ts';
+
+/** What the import of the files has used besides them. Without it, fewer changes are possible. */
+export interface Imported {
+  readonly topology?: Topology;
+  readonly read?: ReadText | undefined;
+}
 
 /**
- * The files with the change; null: it is impossible in them. Placements have a file of their own: see `placementText`.
- * `chart`: the chart that they were read as, in the form of `--chart`.
+ * The files with the change; null: it is impossible in them, or they have it already. Placements have a file of their
+ * own: see `placementText`. `chart`: the chart that they were read as, in the form of `--chart`.
  */
 export const editFiles = (
   files: readonly DeploymentFile[],
   mend: Mend,
   chart?: string,
+  imported: Imported = {},
 ): readonly DeploymentFile[] | null => {
-  const plain = files.map((one) => ({ ...one, text: one.text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n') }));
+  const plain = files.map((one) => ({
+    ...one,
+    text: one.text
+      .replace(/^\uFEFF/, '')
+      .split(LINE_END)
+      .join('\n'),
+  }));
+  const texts = plain.every((one) => deploymentKind(one) === 'yaml')
+    ? editYaml(plain, mend, chart, imported)
+    : plain.map((one) => editConf(one, mend));
+  if (texts === null || texts.every((text, index) => text === plain[index]?.text)) return null;
+  return files.map((one, index) => ({ ...one, text: spelledLike(one.text, texts[index] ?? '') }));
+};
+
+const LINE_END = /\r\n|\r|\n/g;
+
+/** Restores the byte-order mark of the original, and the ending of each of its lines. */
+const spelledLike = (original: string, text: string): string => {
+  const mark = original.startsWith('\uFEFF') ? '\uFEFF' : '';
+  if (!original.includes('\r')) return mark + text;
+  const endings = original.match(LINE_END) ?? [];
+  const lines = text.split('\n');
+  const pairs = pairLines(original.slice(mark.length).split(LINE_END), lines);
   return (
-    editPlain(plain, mend, chart)?.map((one, index) => {
-      const { text = '' } = files[index] ?? {};
-      return { ...one, text: one.text === plain[index]?.text ? text : spelledLike(text, one.text) };
-    }) ?? null
+    mark +
+    lines
+      .map((line, index) => (index === lines.length - 1 ? line : line + (endings[pairs[index] ?? -1] ?? endings[0])))
+      .join('')
   );
 };
 
-/** Restores the byte-order mark and the line endings of the original. */
-const spelledLike = (original: string, text: string): string =>
-  `${original.startsWith('\uFEFF') ? '\uFEFF' : ''}${original.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text}`;
-
-const editPlain = (files: readonly DeploymentFile[], mend: Mend, chart?: string): readonly DeploymentFile[] | null => {
-  if (files.some(isManifest)) return editRelease(files, mend, chart) ?? editManifests(files, mend);
-  if (chart !== undefined && !files.some(isKustomization))
-    return editHelm(files, mend, findChart(readValues(files), chart));
-  if (files.every((file) => deploymentKind(file) === 'yaml') && isHelmValues(files)) return editHelm(files, mend);
-  const edited = files.map((one) => ({ ...one, text: editFile(one.file, one.text, mend) ?? one.text }));
-  return edited.some(({ text }, index) => text !== files[index]?.text) ? edited : null;
+const editConf = ({ file, text }: DeploymentFile, mend: Mend): string => {
+  if (deploymentKind({ file, text }) !== 'conf') return text;
+  return isSentinelConf(text) ? editSentinelConf(text, mend) : (editRedisConf(text, mend) ?? text);
 };
 
-const editFile = (file: string, text: string, mend: Mend): string | null => {
-  if (deploymentKind({ file, text }) === 'proxy') return null;
-  if (!/\.ya?ml$/i.test(file))
-    return /^\s*sentinel\s+monitor\s/im.test(text) ? editSentinelConf(text, mend) : editRedisConf(text, mend);
-  return editCompose(text, mend);
+const editYaml = (
+  files: readonly DeploymentFile[],
+  mend: Mend,
+  wanted: string | undefined,
+  { topology, read }: Imported,
+): readonly string[] | null => {
+  const edits = new Map(files.map(({ file, text }) => [file, YamlEdit.of(text)]));
+  const editOf = (file: string): YamlEdit => edits.get(file) ?? YamlEdit.of('');
+  const primaries = monitoredNames(topology?.processes ?? []);
+  const inManifests = (): boolean => {
+    const all = manifestEdits(files, editOf);
+    const beside = { given: files.filter((file) => !isManifest(file)), read: read ?? null };
+    const found = findRelease(
+      all.map(({ manifest }) => manifest),
+      beside,
+      wanted,
+    );
+    if (found !== null) return editRelease(found, mend, all, (file) => edits.get(file) ?? null);
+    const operated = all.filter(isOperated);
+    return operated.length > 0
+      ? operated.map((one) => editOperated(one, mend, all)).includes(true)
+      : all.filter(({ manifest }) => SETS.includes(manifest.kind)).every((one) => editPods(one, mend, all, primaries));
+  };
+  const inValuesOrCompose = (): boolean => {
+    const chart = findChart(readValues(files), wanted);
+    if (chart === null) return editCompose(servicesOf(projectsOf(files, {}), editOf), mend, primaries);
+    const sources = files.map((one) => ({ edit: editOf(one.file), tree: readValues([one]).tree }));
+    const target = sources.findLast(({ tree }) => entryAt(tree, chart.place.rootPath) !== null) ?? sources.at(-1);
+    const located = sources.map(({ edit, tree }) => ({ tree, at: (path: readonly string[]) => edit.at(...path) }));
+    return target !== undefined && editHelm(new ValuesEdit(chart, located, target.edit), mend);
+  };
+  const isEdited = files.some((file) => isManifest(file) || isKustomization(file))
+    ? inManifests()
+    : inValuesOrCompose();
+  return isEdited ? [...edits.values()].map(String) : null;
 };
 
 /** An edit made to a file. */

@@ -1,92 +1,176 @@
-/**
- * Makes changes in what a StatefulSet or a Deployment says of its pods, and in the disruption budget beside it.
- */
-import { stringify } from 'yaml';
-import { entryAt, textAt } from '../yamlTree.ts';
-import type { Manifest } from '../kubernetes/manifests.ts';
-import { isSentinel, serversIn } from '../kubernetes/podServers.ts';
-import { valuesBlock } from '../kubernetes/valuesBlock.ts';
+/** Makes changes in a StatefulSet, a Deployment or a Pod, in the ConfigMaps that it mounts, and in its disruption budget. */
+import { knownImage } from '../images/images.ts';
+import { runsRedis } from '../kubernetes/podServers.ts';
 import { isSelected, labelsIn } from '../kubernetes/workloads.ts';
-import { type Mend, memoryQuantity } from './mend.ts';
-import { YamlEdit } from './yamlEdit.ts';
+import { editRedisConf, isSentinelConf } from './editConf.ts';
+import {
+  type Container,
+  type Role,
+  editSentinel,
+  rolesOf,
+  setPasswordOptions,
+  setServerOption,
+} from './editContainer.ts';
+import { type HeldFile, type ManifestEdit, filesOf } from './manifestEdits.ts';
+import { type Mend, directiveOfMend, memoryQuantity } from './mend.ts';
+import type { YamlEdit } from './yamlEdit.ts';
 
-/** A node for each of the pods with these labels. `path`: that of their description. */
-export const setApart = (edit: YamlEdit, path: readonly string[], labels: Readonly<Record<string, string>>): boolean =>
-  edit.set(
-    [...path, 'affinity', 'podAntiAffinity', 'requiredDuringSchedulingIgnoredDuringExecution'],
-    [{ labelSelector: { matchLabels: labels }, topologyKey: 'kubernetes.io/hostname' }],
+/** A node for each of the pods with these labels. `pod`: their description. */
+export const setApart = (pod: YamlEdit, labels: Readonly<Record<string, string>>): boolean => {
+  const terms = pod.at('affinity', 'podAntiAffinity', 'requiredDuringSchedulingIgnoredDuringExecution');
+  const topologyKey = 'kubernetes.io/hostname';
+  return (
+    terms
+      .items()
+      .some(
+        (term) =>
+          term.scalar(['topologyKey']) === topologyKey &&
+          isSelected(term.value(['labelSelector']), new Map(Object.entries(labels))),
+      ) || terms.append([], { labelSelector: { matchLabels: labels }, topologyKey })
   );
+};
 
-/** `all`: the manifests of all files. */
-export const editPods = (text: string, manifest: Manifest, mend: Mend, all: readonly Manifest[]): string => {
-  const pods = entryAt(manifest.tree, 'spec', 'template', 'spec')?.value;
-  const servers = serversIn(pods);
-  const labels = labelsOf(manifest);
-  if (manifest.kind === 'PodDisruptionBudget') {
-    const isOfSentinels = all.some((one) => isBudgetOf(manifest, one) && hasSentinels(one));
-    return mend.kind === 'budget' && isOfSentinels
-      ? editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) => {
-          spec.remove(['minAvailable']);
-          return spec.set(['maxUnavailable'], mend.away);
-        })
-      : text;
-  }
-  if (servers.length === 0 || labels.size === 0) return text;
-  const dataNodes = servers.filter((one) => !isSentinel(one));
-  const inDataNodes = (key: string, path: readonly string[], value: unknown): string =>
-    dataNodes.reduceRight(
-      (before, container) => editBelow(before, entryAt(container, key)?.line, (edit) => edit.set(path, value)),
-      text,
-    );
-  const inDataPods = (path: readonly string[], value: unknown): string =>
-    dataNodes.length === 0
-      ? text
-      : editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) => spec.set(path, value));
+interface PodContainer extends Container {
+  readonly edit: YamlEdit;
+  /** Those of its files that are a redis.conf. */
+  readonly confs: readonly YamlEdit[];
+}
+
+/** `all`: the objects of all files. `primaries`: see `editSentinel`. False if the change is impossible in these pods. */
+export const editPods = (
+  own: ManifestEdit,
+  mend: Mend,
+  all: readonly ManifestEdit[],
+  primaries: readonly string[],
+): boolean => {
+  const { manifest, edit } = own;
+  const template = manifest.kind === 'Pod' ? edit : edit.at('spec', 'template');
+  const pod = template.at('spec');
+  const servers = pod.items(['containers']).flatMap((container) => serverIn(container, pod, all));
+  const withRole = (role: Role): readonly PodContainer[] => servers.filter((one) => rolesOf(one).includes(role));
+  const [data, sentinels] = [withRole('data'), withRole('sentinel')];
+  const labels = labelsIn(template.value(['metadata', 'labels']));
+  const inData = (key: string, path: readonly string[], value: unknown): boolean =>
+    data.filter((one) => one.edit.has([key])).every((one) => one.edit.set([key, ...path], value));
+  const inConfs = ({ confs }: PodContainer): boolean =>
+    confs.every((conf) => conf.rewrite([], editRedisConf(conf.scalar() ?? '', mend) ?? conf.scalar()));
+  const words = directiveOfMend(mend);
+  if (words !== null)
+    return data.every((one) => inConfs(one) && setServerOption(one, 'data', words, one.confs.length === 0));
   switch (mend.kind) {
-    case 'apart':
-      return editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) =>
-        setApart(spec, ['template', 'spec'], Object.fromEntries(labels)),
+    case 'quorum':
+    case 'downAfter':
+    case 'failoverTimeout':
+      return sentinels.every((one) => editSentinel(one, mend, primaries));
+    case 'password':
+      return (
+        data.every((one) => (one.confs.length > 0 ? inConfs(one) : setPasswordOptions(one, mend.password))) &&
+        sentinels.every((one) => editSentinel(one, mend, primaries))
       );
+    case 'masterauth':
+      return data.every(inConfs);
+    case 'apart':
+      return servers.length === 0 || labels.size === 0 || setApart(pod, Object.fromEntries(labels));
     case 'budget':
-      return hasSentinels(manifest) && !all.some((one) => isBudgetOf(one, manifest))
-        ? `${text.trimEnd()}\n---\n${budgetFor(manifest, mend.away)}`
-        : text;
+      return sentinels.length === 0 || labels.size === 0 || setBudget(own, labels, mend.away, all);
     case 'liveness':
-      return inDataNodes(`${mend.probe ?? 'liveness'}Probe`, ['failureThreshold'], mend.failures);
+      return inData(`${mend.probe ?? 'liveness'}Probe`, ['failureThreshold'], mend.failures);
     case 'memory':
-      return inDataNodes('resources', ['limits', 'memory'], memoryQuantity(mend.bytes));
+      return inData('resources', ['limits', 'memory'], memoryQuantity(mend.bytes));
     case 'grace':
-      return inDataPods(['template', 'spec', 'terminationGracePeriodSeconds'], mend.seconds);
+      return data.length === 0 || pod.set(['terminationGracePeriodSeconds'], mend.seconds);
     case 'minReady':
-      return inDataPods(['minReadySeconds'], mend.seconds);
+      return data.length === 0 || manifest.kind === 'Pod' || edit.set(['spec', 'minReadySeconds'], mend.seconds);
     default:
-      return text;
+      return false;
   }
 };
 
-const labelsOf = ({ tree }: Manifest): ReadonlyMap<string, string> =>
-  labelsIn(entryAt(tree, 'spec', 'template', 'metadata', 'labels')?.value);
+const serverIn = (edit: YamlEdit, pod: YamlEdit, all: readonly ManifestEdit[]): readonly PodContainer[] => {
+  const tree = edit.value();
+  if (tree?.kind !== 'map' || !runsRedis(tree)) return [];
+  const image = edit.scalar(['image']) ?? '';
+  const prepared = pod.items(['initContainers']);
+  const files = mountedBy([edit, ...prepared], pod, all);
+  const entryOf = (name: string): YamlEdit | undefined =>
+    edit.items(['env']).findLast((item) => item.scalar(['name']) === name);
+  return [
+    {
+      edit,
+      name: edit.scalar(['name']) ?? '',
+      image: knownImage(image) ?? { kind: 'official', product: image.includes('valkey') ? 'valkey' : 'redis', tag: '' },
+      entrypoint: edit.at('command'),
+      command: edit.at('args'),
+      files: [
+        ...files.map(({ text }) => text),
+        ...prepared.flatMap((one) => [...one.items(['command']), ...one.items(['args'])]),
+      ],
+      confs: files
+        .filter(
+          ({ name, text }) =>
+            name.endsWith('.conf') && !name.includes('sentinel') && !isSentinelConf(text.scalar() ?? ''),
+        )
+        .map(({ text }) => text),
+      variable: (name) => entryOf(name)?.scalar(['value']) ?? null,
+      setVariable: (name, value) => {
+        const entry = entryOf(name);
+        return entry === undefined
+          ? edit.append(['env'], { name, value })
+          : !entry.has(['valueFrom']) && entry.rewrite(['value'], value);
+      },
+    },
+  ];
+};
 
-const hasSentinels = ({ tree }: Manifest): boolean =>
-  serversIn(entryAt(tree, 'spec', 'template', 'spec')?.value).some(isSentinel);
+const mountedBy = (
+  containers: readonly YamlEdit[],
+  pod: YamlEdit,
+  all: readonly ManifestEdit[],
+): readonly HeldFile[] => {
+  const names = containers
+    .flatMap((container) => container.items(['volumeMounts']))
+    .map((mount) => mount.scalar(['name']));
+  return pod
+    .items(['volumes'])
+    .filter((volume) => names.includes(volume.scalar(['name'])))
+    .flatMap((volume) => [volume, ...volume.items(['projected', 'sources'])])
+    .flatMap((source) => [
+      ...renamed(source.at('configMap'), filesOf(all, 'ConfigMap', source.scalar(['configMap', 'name']))),
+      ...renamed(
+        source.at('secret'),
+        filesOf(all, 'Secret', source.scalar(['secret', 'secretName']) ?? source.scalar(['secret', 'name'])),
+      ),
+    ]);
+};
 
-const isBudgetOf = (budget: Manifest, set: Manifest): boolean =>
-  budget.kind === 'PodDisruptionBudget' && isSelected(entryAt(budget.tree, 'spec', 'selector')?.value, labelsOf(set));
+/** With `items`, a volume has only these keys, each under its path. */
+const renamed = (source: YamlEdit, files: readonly HeldFile[]): readonly HeldFile[] =>
+  source.has(['items'])
+    ? source
+        .items(['items'])
+        .flatMap((item) =>
+          files
+            .filter(({ name }) => name === item.scalar(['key']))
+            .map(({ text }) => ({ name: item.scalar(['path']) ?? '', text })),
+        )
+    : files;
 
-const budgetFor = (set: Manifest, away: number): string => {
-  const namespace = textAt(set.tree, 'metadata', 'namespace');
-  return stringify({
+const setBudget = (
+  { manifest: { name, namespace }, edit }: ManifestEdit,
+  labels: ReadonlyMap<string, string>,
+  away: number,
+  all: readonly ManifestEdit[],
+): boolean => {
+  const budgets = all
+    .filter(({ manifest }) => manifest.kind === 'PodDisruptionBudget')
+    .map((one) => one.edit.at('spec'))
+    .filter((spec) => isSelected(spec.value(['selector']), labels));
+  if (budgets.length > 0)
+    return budgets.every((spec) => spec.set(['maxUnavailable'], away) && spec.remove(['minAvailable']));
+  return edit.addDocument({
     apiVersion: 'policy/v1',
     kind: 'PodDisruptionBudget',
-    metadata: { name: set.name, ...(namespace === '' ? {} : { namespace }) },
-    spec: { maxUnavailable: away, selector: { matchLabels: Object.fromEntries(labelsOf(set)) } },
+    metadata: { name, ...(namespace === '' ? {} : { namespace }) },
+    spec: { maxUnavailable: away, selector: { matchLabels: Object.fromEntries(labels) } },
   });
-};
-
-/** What stands below the key on that line. */
-const editBelow = (text: string, line: number | undefined, change: (edit: YamlEdit) => boolean): string => {
-  const block = line === undefined ? null : valuesBlock(text, line);
-  if (block === null) return text;
-  const edit = new YamlEdit(block.text);
-  return change(edit) ? block.withValues(edit.toString()) : text;
 };

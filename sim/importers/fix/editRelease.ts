@@ -1,28 +1,30 @@
-/** Makes a change in the values that a manifest of Flux or Argo CD has for its chart. */
-import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { findRelease } from '../kubernetes/importRelease.ts';
-import { valuesBlock } from '../kubernetes/valuesBlock.ts';
+/** Makes a change in the values of a release that Flux, Argo CD or K3s installs, wherever these come from. */
+import type { FoundRelease } from '../kubernetes/importRelease.ts';
+import type { ReleasePart, ValuesPlace } from '../kubernetes/release.ts';
 import { editHelm } from './editHelm.ts';
+import type { ManifestEdit } from './manifestEdits.ts';
 import type { Mend } from './mend.ts';
+import { ValuesEdit, type ValuesSource } from './valuesEdit.ts';
+import type { YamlEdit } from './yamlEdit.ts';
 
-/** The changed files; null: the change is impossible in them. */
+/** `givenEdit`: that of a values file; null if the user has not passed it. False if the change is impossible. */
 export const editRelease = (
-  files: readonly DeploymentFile[],
+  { release, chart }: FoundRelease,
   mend: Mend,
-  chart?: string,
-): readonly DeploymentFile[] | null => {
-  const found = findRelease(files, chart);
-  const own = found?.release.own ?? null;
-  const valueFiles = files.filter(({ file }) => found?.release.valueFiles?.includes(file));
-  if (found !== null && own === null && valueFiles.length > 0) {
-    const edited = editHelm(valueFiles, mend, found.chart);
-    return edited && files.map((one) => edited.find(({ file }) => file === one.file) ?? one);
-  }
-  const text = files.find(({ file }) => file === own?.file)?.text;
-  const block = own === null || text === undefined ? null : valuesBlock(text, own.line);
-  if (found === null || own === null || block === null) return null;
-  const [edited] = editHelm([{ file: own.file, text: block.text }], mend, found.chart) ?? [];
-  return edited === undefined
-    ? null
-    : files.map((one) => (one.file === own.file ? { ...one, text: block.withValues(edited.text) } : one));
+  manifests: readonly ManifestEdit[],
+  givenEdit: (file: string) => YamlEdit | null,
+): boolean => {
+  const editAt = ({ manifest, path, form }: ValuesPlace): YamlEdit | null => {
+    const edit = manifests.find((one) => one.manifest === manifest)?.edit.at(...path) ?? null;
+    return form === 'text' ? (edit?.embedded() ?? null) : edit;
+  };
+  const editOf = ({ file, place }: ReleasePart): YamlEdit | null =>
+    place === undefined ? givenEdit(file) : editAt(place);
+  const sources = release.values.map((part): ValuesSource => {
+    const isText = part.place?.form === 'single';
+    return { tree: part.tree, isText, at: (path) => (isText ? editOf(part) : (editOf(part)?.at(...path) ?? null)) };
+  });
+  const last = release.values.findLast(({ place }) => place?.form !== 'single');
+  const target = (last === undefined ? null : editOf(last)) ?? editAt(release.own);
+  return target !== null && editHelm(new ValuesEdit(chart, sources, target), mend);
 };

@@ -1,5 +1,5 @@
 /** A change to a deployment as data, whatever file and key it needs. `editFiles.ts` makes it in each kind of file. */
-import { roleOfWord } from '../../../engine/index.ts';
+import { configName, roleOfWord } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, msAsSeconds } from '../../../engine/core/units.ts';
 
@@ -54,11 +54,40 @@ const OUTPUT_LIMIT = 'client-output-buffer-limit';
 export const isSetAtRuntime = (mend: Mend): mend is Mend & { readonly kind: 'directive' } =>
   mend.kind === 'directive' && [OUTPUT_LIMIT, 'repl-backlog-size', 'repl-timeout'].includes(mend.words[0] ?? '');
 
-/** Whether the directive `words` takes the place of this line. Output limits have a line for each class of clients. */
+/** The directive that a fix sets on data nodes; null if it is another kind of change. */
+export const directiveOfMend = (mend: Mend): readonly string[] | null =>
+  mend.kind === 'directive' ? mend.words : mend.kind === 'appendOnly' ? ['appendonly', 'yes'] : null;
+
+/** The option that a fix sets for each primary that a sentinel monitors; null if it sets none. */
+export const sentinelOptionOf = (mend: Mend): { readonly name: string; readonly value: string } | null => {
+  switch (mend.kind) {
+    case 'downAfter':
+      return { name: 'down-after-milliseconds', value: String(mend.ms) };
+    case 'failoverTimeout':
+      return { name: 'failover-timeout', value: String(mend.ms) };
+    case 'password':
+      return { name: 'auth-pass', value: mend.password };
+    default:
+      return null;
+  }
+};
+
+/**
+ * Whether the directive `words` takes the place of this line. Output limits have a line for each class of clients, and
+ * sentinels one for each option and primary.
+ */
 export const replaces = (words: readonly string[], line: string): boolean => {
-  const [name = '', ...values] = line.trim().toLowerCase().replace(/["']/g, '').split(/\s+/);
-  const isSameClass = values.length === words.length - 1 && roleOfWord(values[0] ?? '') === words[1];
-  return name === words[0] && (name !== OUTPUT_LIMIT || isSameClass);
+  const [name = '', ...values] = line.trim().replace(/["']/g, '').split(/\s+/);
+  const first = values[0]?.toLowerCase() ?? '';
+  if (configName(name.toLowerCase()) !== words[0]) return false;
+  if (words[0] === 'sentinel') return first === words[1] && values[1] === words[2];
+  return words[0] !== OUTPUT_LIMIT || (values.length === words.length - 1 && roleOfWord(first) === words[1]);
+};
+
+/** A list of directives with this one, in the place of the last one that it replaces or else at the end. */
+export const withLine = (lines: readonly string[], words: readonly string[]): readonly string[] => {
+  const index = lines.findLastIndex((line) => replaces(words, line));
+  return index < 0 ? [...lines, words.join(' ')] : lines.with(index, words.join(' '));
 };
 
 /** `24Gi` or `512Mi`, as Kubernetes writes it. */

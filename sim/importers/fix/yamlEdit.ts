@@ -1,213 +1,299 @@
 /**
- * Changes YAML text and keeps everything else as it was: comments, order, quotes, blank lines.
+ * Reads and changes a part of a YAML text by paths. Only the lines of a changed value differ afterwards.
  *
- * Always holds: a value that is reached through an alias is changed at the anchor, and so for all aliases of it.
+ * Always holds: a change is made only if the new text parses to the wanted value. A collection that is reached through
+ * an alias or a merge key is changed at its anchor, and so for all that share it.
  */
 import {
   type Document,
   type Node,
-  Scalar,
-  type YAMLMap,
+  type Pair,
   isAlias,
+  isCollection,
   isMap,
+  isPair,
   isScalar,
   isSeq,
-  parseDocument,
-  visit,
+  parseAllDocuments,
 } from 'yaml';
-import { pairLines } from './pairLines.ts';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { type YamlValue, readYamlDocuments } from '../yamlTree.ts';
+import { type Collection, additions, blockLines, removal, replacements } from './yamlSplices.ts';
+
+export type YamlPath = readonly (string | number)[];
+
+/** Where a YAML text is kept: in a file, or in a scalar of another text. */
+interface Store {
+  read(): string;
+  write(text: string): boolean;
+  /** The documents of the text that was read last. */
+  parsed?: { readonly text: string; readonly trees: readonly YamlValue[] };
+}
 
 export class YamlEdit {
-  private readonly document: Document.Parsed;
-  private readonly text: string;
+  private readonly store: Store;
+  /** It starts with the index of a document. */
+  private readonly root: YamlPath;
 
-  /** `text` must be valid YAML, which it is if it was imported before. */
-  constructor(text: string) {
-    this.text = text;
-    this.document = parseDocument(text, { version: '1.2', uniqueKeys: false });
+  private constructor(store: Store, root: YamlPath) {
+    this.store = store;
+    this.root = root;
   }
 
-  /** The map at a path; null: there is none. */
-  map(path: readonly string[]): YAMLMap | null {
-    let node: unknown = this.document.contents;
-    for (const key of path) {
-      const map = this.resolved(node);
-      if (!isMap(map)) return null;
-      node = map.get(key, true);
-    }
-    const found = this.resolved(node);
-    return isMap(found) ? found : null;
+  /** The first document of `given`, which must be valid YAML. It is if it was imported before. */
+  static of(given: string): YamlEdit {
+    let text = given;
+    const write = (changed: string): boolean => {
+      text = changed;
+      return true;
+    };
+    return new YamlEdit({ read: () => text, write }, [0]);
   }
 
-  /** Sets a value, and creates missing maps on the way. False: something else is in the way. */
-  set(path: readonly string[], value: unknown): boolean {
-    const [last] = path.slice(-1);
-    if (last === undefined) return false;
-    const parent =
-      this.map(path.slice(0, -1)) ??
-      (this.isFree(path.slice(0, -1)) && this.set(path.slice(0, -1), {}) ? this.map(path.slice(0, -1)) : null);
-    if (parent === null) return false;
-    const known = parent.get(last, true);
-    // A scalar keeps its comment and its place.
-    if (isScalar(known) && (typeof value !== 'object' || value === null)) {
-      known.value = value;
-      if (known.type === Scalar.PLAIN && isWordOfYaml11(value)) known.type = Scalar.QUOTE_DOUBLE;
-    } else parent.set(last, this.nodeOf(value));
-    return true;
+  /** The whole text. */
+  toString(): string {
+    return this.store.read();
   }
 
-  remove(path: readonly string[]): void {
-    this.map(path.slice(0, -1))?.delete(path.at(-1));
+  /** The documents of the text that are not empty. */
+  documents(): readonly YamlEdit[] {
+    return this.trees().map((_, index) => new YamlEdit(this.store, [index]));
   }
 
-  /** The text of a scalar; null: there is none. */
-  scalar(path: readonly string[]): string | null {
-    const node = this.node(path);
-    return isScalar(node) && node.value !== null ? String(node.value) : null;
+  addDocument(value: unknown): boolean {
+    const text = this.toString();
+    return this.store.write([text.trimEnd(), '---', ...blockLines(text, value, 0), ''].join('\n'));
   }
 
-  /** The texts of a list, or a single text as a list of one; null: there is neither. */
-  texts(path: readonly string[]): readonly string[] | null {
-    const node = this.node(path);
-    if (isScalar(node)) return node.value === null ? null : [String(node.value)];
-    if (!isSeq(node)) return null;
-    return node.items.map((item) => (isScalar(item) ? String(item.value) : ''));
+  /** The part at a path, which need not exist yet. */
+  at(...path: YamlPath): YamlEdit {
+    return new YamlEdit(this.store, [...this.root, ...path]);
   }
 
-  /** Whether anything is said there. */
-  has(path: readonly string[]): boolean {
-    return !this.isFree(path);
+  /** The YAML that the scalar here contains. */
+  embedded(): YamlEdit {
+    return new YamlEdit({ read: () => this.scalar() ?? '', write: (text) => this.rewrite([], text) }, [0]);
   }
 
-  isList(path: readonly string[]): boolean {
-    return isSeq(this.node(path));
+  /** With aliases and merge keys resolved; undefined if it is missing. */
+  value(path: YamlPath = []): YamlValue | undefined {
+    return valueAt(this.trees(), [...this.root, ...path]);
+  }
+
+  /** Whether there is a value other than null. */
+  has(path: YamlPath = []): boolean {
+    const value = this.value(path);
+    return value !== undefined && (value.kind !== 'scalar' || value.value !== null);
+  }
+
+  /** The text of a scalar; null if there is none. */
+  scalar(path: YamlPath = []): string | null {
+    const value = this.value(path);
+    return value?.kind === 'scalar' && value.value !== null ? String(value.value) : null;
+  }
+
+  /** The texts of a list, or a single text as a list of one; null if there is neither. */
+  texts(path: YamlPath = []): readonly string[] | null {
+    const scalar = this.scalar(path);
+    return scalar !== null ? [scalar] : this.isList(path) ? this.items(path).map((item) => item.scalar() ?? '') : null;
+  }
+
+  isList(path: YamlPath = []): boolean {
+    return this.value(path)?.kind === 'list';
+  }
+
+  items(path: YamlPath = []): readonly YamlEdit[] {
+    const value = this.value(path);
+    return value?.kind === 'list' ? value.items.map((_, index) => this.at(...path, index)) : [];
+  }
+
+  keys(path: YamlPath = []): readonly string[] {
+    const value = this.value(path);
+    return value?.kind === 'map' ? [...value.entries.keys()] : [];
+  }
+
+  /**
+   * Sets a value, and creates missing maps on the way. It overrides an alias or a merged entry here, without changing
+   * the anchor. A map is merged into an existing one. False if something else is in the way.
+   */
+  set(path: YamlPath, value: unknown): boolean {
+    return this.put([...this.root, ...path], value, false);
+  }
+
+  /** As `set`, but a value that comes from an anchor is changed there. */
+  rewrite(path: YamlPath, value: unknown): boolean {
+    return this.put([...this.root, ...path], value, true);
   }
 
   /** Appends to a list, which is created if it is missing. */
-  append(path: readonly string[], item: string): boolean {
-    const node = this.node(path);
-    if (isSeq(node)) {
-      const added = this.nodeOf(item);
-      // Uses the same quotes as the item before it.
-      const beside = node.items.at(-1);
-      if (
-        isScalar(added) &&
-        isScalar(beside) &&
-        (beside.type === Scalar.QUOTE_DOUBLE || beside.type === Scalar.QUOTE_SINGLE)
-      )
-        added.type = beside.type;
-      node.add(added);
-      return true;
+  append(path: YamlPath, item: unknown): boolean {
+    return this.isList(path)
+      ? this.set([...path, this.items(path).length], item)
+      : !this.has(path) && this.set(path, [item]);
+  }
+
+  /** Sets or appends an item of a list. A list that comes from an anchor is copied first. */
+  setItem(path: YamlPath, index: number, item: unknown): boolean {
+    return this.set(
+      path,
+      this.items(path)
+        .map((one) => plainOf(one.value()))
+        .toSpliced(index, 1, item),
+    );
+  }
+
+  remove(path: YamlPath): boolean {
+    return this.drop([...this.root, ...path]);
+  }
+
+  private trees(text: string = this.toString()): readonly YamlValue[] {
+    if (this.store.parsed?.text !== text) this.store.parsed = { text, trees: readYamlDocuments(text, '') };
+    return this.store.parsed.trees;
+  }
+
+  private put(path: YamlPath, value: unknown, isAtAnchor: boolean): boolean {
+    if (matches(valueAt(this.trees(), path), value)) return true;
+    const text = this.toString();
+    const { parent, item, node, rest } = locate(text, path, isAtAnchor);
+    const wanted = rest.reduceRight((inner, key) => (typeof key === 'number' ? [inner] : { [key]: inner }), value);
+    const commit = (candidates: readonly string[]): boolean =>
+      this.commit(candidates, (trees) => matches(valueAt(trees, path), value));
+    const isFilled = isCollection(node) && node.items.length > 0;
+    if (isFilled && rest.length === 0) return this.putEach(path, node, value, isAtAnchor);
+    if (isFilled) {
+      const [key] = rest;
+      const [inner] = Object.values(wanted as object);
+      return (
+        isSeq(node) === (typeof key === 'number') &&
+        commit(additions(text, node, typeof key === 'string' ? key : null, inner))
+      );
     }
-    return this.isFree(path) && this.set(path, [item]);
+    if (rest.length > 0 && isScalar(node) && node.value !== null) return false;
+    if (parent !== null) return commit(replacements(text, parent, item, wanted));
+    // The text has no content, or only `{}`.
+    const [from = text.length, to = text.length] = node?.range ?? [];
+    const before = text.slice(0, from).replace(/(?<=[^\n])$/, '\n');
+    return commit([before + blockLines(text, wanted, 0).join('\n') + (text.slice(to) || '\n')]);
   }
 
-  /** Replaces a scalar in a list. False: there is none at this index. */
-  setItem(path: readonly string[], index: number, value: string): boolean {
-    const node = this.node(path);
-    const item = isSeq(node) ? node.items[index] : undefined;
-    if (!isScalar(item)) return false;
-    item.value = value;
-    if (item.type === Scalar.PLAIN && isWordOfYaml11(value)) item.type = Scalar.QUOTE_DOUBLE;
-    return true;
+  /** Changes a collection item by item, so that the others keep their lines. */
+  private putEach(path: YamlPath, node: Collection, value: unknown, isAtAnchor: boolean): boolean {
+    if (typeof value !== 'object' || value === null || isSeq(node) !== Array.isArray(value)) return false;
+    if (!Array.isArray(value))
+      return Object.entries(value).every(([key, item]) => this.put([...path, key], item, isAtAnchor));
+    return (
+      value.every((item, index) => this.put([...path, index], item, isAtAnchor)) &&
+      node.items.slice(value.length).every(() => this.drop([...path, value.length]))
+    );
   }
 
-  /** Sets a variable of an environment, which may be a list of `NAME=value` or a map; null removes it. */
-  setVariable(path: readonly string[], name: string, value: string | null): boolean {
-    const node = this.node(path);
-    if (isSeq(node)) {
-      const index = node.items.findIndex((item) => isScalar(item) && String(item.value).startsWith(`${name}=`));
-      const item = node.items[index];
-      if (value === null) {
-        if (index >= 0) node.items.splice(index, 1);
-      } else if (isScalar(item)) item.value = `${name}=${value}`;
-      else node.add(this.document.createNode(`${name}=${value}`));
-      return true;
-    }
-    if (value === null) {
-      if (isMap(node)) node.delete(name);
-      return true;
-    }
-    return this.set([...path, name], value);
+  private drop(path: YamlPath): boolean {
+    if (valueAt(this.trees(), path) === undefined) return true;
+    const text = this.toString();
+    const { parent, item } = locate(text, path.slice(0, -1), true, path.at(-1));
+    return parent !== null && item !== null && this.commit([removal(text, parent, item)], () => true);
   }
 
-  /** The value of a variable of an environment; null: it is not set. */
-  variable(path: readonly string[], name: string): string | null {
-    const node = this.node(path);
-    if (!isSeq(node)) return this.scalar([...path, name]);
-    const item = node.items.find((one) => isScalar(one) && String(one.value).startsWith(`${name}=`));
-    return isScalar(item) ? String(item.value).slice(name.length + 1) : null;
-  }
-
-  toString(): string {
-    // New lists are indented as the others in the file.
-    const flush = /^([ \t]*)[^\s#-][^\n]*:[ \t]*\n\1- /m.test(this.text);
-    const indent = /^( +)\S/m.exec(this.text)?.[1]?.length ?? 2;
-    const written = this.document.toString({
-      lineWidth: 0,
-      indentSeq: !flush,
-      indent: Math.max(1, indent),
-      flowCollectionPadding: !/[[{][^\s\]}]/.test(this.text),
+  private commit(candidates: readonly string[], isRight: (trees: readonly YamlValue[]) => boolean): boolean {
+    const found = candidates.find((text) => {
+      try {
+        return isRight(this.trees(text));
+      } catch (error) {
+        if (error instanceof ScenarioError) return false;
+        throw error;
+      }
     });
-    return withOldSpacing(this.text, written);
-  }
-
-  /** As `createNode`, with quotes for texts that older YAML parsers take for true or false. */
-  private nodeOf(value: unknown): Node {
-    const node = this.document.createNode(value);
-    visit(node, {
-      Scalar: (_, scalar) => {
-        if (isWordOfYaml11(scalar.value)) scalar.type = Scalar.QUOTE_DOUBLE;
-      },
-    });
-    return node;
-  }
-
-  private node(path: readonly string[]): unknown {
-    const [last] = path.slice(-1);
-    const parent = this.map(path.slice(0, -1));
-    return last === undefined || parent === null ? null : this.resolved(parent.get(last, true));
-  }
-
-  /** It is missing, or null. */
-  private isFree(path: readonly string[]): boolean {
-    const node = this.node(path);
-    return node === undefined || node === null || (isScalar(node) && node.value === null);
-  }
-
-  private resolved(node: unknown): Node | unknown {
-    return isAlias(node) ? node.resolve(this.document) : node;
+    return found !== undefined && this.store.write(found);
   }
 }
 
-const isWordOfYaml11 = (value: unknown): boolean =>
-  typeof value === 'string' && /^(?:y|n|yes|no|on|off|true|false)$/i.test(value);
-
-/** Restores lines that differ only in spaces, and removed empty lines: the library's formatting is not wanted. */
-const withOldSpacing = (before: string, after: string): string => {
-  const old = before.split('\n');
-  const written = after.split('\n');
-  const bare = (line: string): string => `${/^ */.exec(line)?.[0] ?? ''}${line.replace(/\s+/g, '')}`;
-  const filled = (lines: readonly string[]): readonly number[] =>
-    lines.flatMap((line, index) => (line.trim() === '' ? [] : [index]));
-  const [olds, news] = [filled(old), filled(written)];
-  const pairs = pairLines(
-    olds.map((index) => bare(old[index] ?? '')),
-    news.map((index) => bare(written[index] ?? '')),
+const valueAt = (trees: readonly YamlValue[], path: YamlPath): YamlValue | undefined =>
+  path.reduce<YamlValue | undefined>(
+    (value, key) =>
+      value?.kind === 'map'
+        ? value.entries.get(String(key))?.value
+        : value?.kind === 'list' && typeof key === 'number'
+          ? value.items[key]
+          : undefined,
+    { kind: 'list', line: 1, items: trees },
   );
-  let from = 0;
-  let last = -1;
-  const lines = news.flatMap((index, place): readonly string[] => {
-    const pair = pairs[place] ?? -1;
-    const partner = olds[pair];
-    const gap = written.slice(from, index);
-    from = index + 1;
-    if (partner === undefined || pair < 0) return [...gap, written[index] ?? ''];
-    // The same neighbours as before, or a new one behind which the same lines were empty.
-    const oldGap = pair === last + 1 || gap.length > 0 ? old.slice((olds[pair - 1] ?? -1) + 1, partner) : gap;
-    last = pair;
-    return [...oldGap, old[partner] ?? ''];
-  });
-  const end = last === olds.length - 1 ? old.slice((olds.at(-1) ?? -1) + 1) : written.slice(from);
-  return [...lines, ...end].join('\n');
+
+const plainOf = (value: YamlValue | undefined): unknown => {
+  if (value?.kind === 'list') return value.items.map(plainOf);
+  return value?.kind === 'map'
+    ? Object.fromEntries([...value.entries].map(([key, entry]) => [key, plainOf(entry.value)]))
+    : value?.value;
+};
+
+/** A number matches its text, and a map may have further keys. */
+const matches = (found: YamlValue | undefined, value: unknown): boolean => {
+  if (Array.isArray(value))
+    return (
+      found?.kind === 'list' &&
+      found.items.length === value.length &&
+      value.every((item, index) => matches(found.items[index], item))
+    );
+  if (typeof value === 'object' && value !== null)
+    return (
+      found?.kind === 'map' &&
+      Object.entries(value).every(([key, item]) => matches(found.entries.get(key)?.value, item))
+    );
+  return (
+    found?.kind === 'scalar' &&
+    (found.value === value || (typeof found.value === 'number' && String(found.value) === value))
+  );
+};
+
+/** The deepest existing node on a path. */
+interface Located {
+  /** Null for the top of a document. */
+  readonly parent: Collection | null;
+  /** Its pair in a map, or itself in a list. */
+  readonly item: Pair | Node | null;
+  readonly node: Node | null;
+  /** The part of the path that is missing below it. */
+  readonly rest: YamlPath;
+}
+
+/** `isAtAnchor`: whether the last key is followed to an anchor too. `child`: a last key whose alias is never followed. */
+const locate = (text: string, [index, ...path]: YamlPath, isAtAnchor: boolean, child?: string | number): Located => {
+  const document = [...parseAllDocuments(text, { version: '1.2', uniqueKeys: false })].filter(
+    ({ contents }) => contents !== null && !(isScalar(contents) && contents.value === null),
+  )[Number(index)];
+  let found: Located = { parent: null, item: null, node: document?.contents ?? null, rest: path };
+  if (document === undefined) return found;
+  for (const [depth, key] of path.entries()) {
+    const isFollowed = isAtAnchor || depth < path.length - 1;
+    const next = childOf(document, found.node, key, isFollowed);
+    if (next === null) return found;
+    const node = (isPair(next.item) ? next.item.value : next.item) as Node | null;
+    const target = isFollowed && isAlias(node) ? node.resolve(document) : node;
+    // An alias of a scalar or of an empty collection is replaced by the value.
+    found = {
+      ...next,
+      node: isCollection(target) && target.items.length > 0 ? target : node,
+      rest: path.slice(depth + 1),
+    };
+  }
+  return child === undefined ? found : { ...found, parent: null, ...childOf(document, found.node, child, true) };
+};
+
+const childOf = (
+  document: Document,
+  node: unknown,
+  key: string | number,
+  isMerged: boolean,
+): { readonly parent: Collection; readonly item: Pair | Node } | null => {
+  const parent = isAlias(node) ? node.resolve(document) : node;
+  if (isSeq<Node>(parent)) {
+    const item = typeof key === 'number' ? parent.items[key] : undefined;
+    return item === undefined ? null : { parent, item };
+  }
+  if (!isMap(parent)) return null;
+  const named = (name: string): readonly Pair[] =>
+    parent.items.filter((pair) => isScalar(pair.key) && String(pair.key.value) === name);
+  const [item] = named(String(key));
+  if (item !== undefined) return { parent, item };
+  const sources = isMerged ? named('<<').flatMap(({ value }) => (isSeq(value) ? value.items : [value])) : [];
+  return sources.map((source) => childOf(document, source, key, true)).find((one) => one !== null) ?? null;
 };

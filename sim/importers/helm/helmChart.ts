@@ -74,7 +74,7 @@ const CONNECTION: readonly string[] = [
   'connectionString',
   'dsn',
 ];
-const CHART_NAME = /^(?:redis|valkey)(?:-(?:cluster|ha))?$/i;
+export const CHART_NAME: RegExp = /^(?:redis|valkey)(?:-(?:cluster|ha))?$/i;
 
 /**
  * Null: there are no values of such a chart. `wanted`: the chart as `NAME` or `NAME@VERSION`, if the user has chosen it.
@@ -87,7 +87,12 @@ export const findChart = (values: Values, wanted?: string): Chart | null => {
   const below = chartsBelow(values);
   const own = isOtherProduct(tree) ? null : (toldBy(tree) ?? (isHaAlone(tree) ? assumed('ha') : null));
   const isBelow = below.some(({ isGuessed }) => !isGuessed) || (own === null && below.length > 0);
-  if (wanted !== undefined) return chosenIn(values, isBelow ? onlyOne(below).place.rootPath : '', wanted);
+  if (wanted !== undefined)
+    return chosenIn(
+      values,
+      isBelow && !below.every((chart) => isSection(chart, wanted)) ? onlyOne(below).place.rootPath : '',
+      wanted,
+    );
   if (isBelow) return checked(onlyOne(below));
   const told = own ?? weakKind(tree);
   if (told !== null) return checked(chartIn(values, '', told));
@@ -96,6 +101,14 @@ export const findChart = (values: Values, wanted?: string): Chart | null => {
     throw unknownValues(values);
   return null;
 };
+
+/** The charts for clusters and redis-ha describe their servers under `redis` or `valkey`, which looks like a subchart. */
+const isSection = ({ isGuessed, place: { root } }: Chart, wanted: string): boolean =>
+  isGuessed &&
+  /-(?:cluster|ha)(?:@|$)/.test(wanted) &&
+  [...root.entries.keys()].some((key) =>
+    /^(?:config|configmap|resources\w*|\w+Probe|terminationGracePeriodSeconds)$/.test(key),
+  );
 
 /** Keys at the top of Compose files, and of the values that `helm create` writes. */
 const COMPOSE_KEYS: readonly string[] = ['version', 'include', 'networks'];
@@ -172,6 +185,8 @@ export interface ReleasedChart {
   /** Where it comes from, and its version; '' if that is not said. */
   readonly repository: string;
   readonly version: string;
+  /** The key of its values, if it is a dependency of the installed chart. */
+  readonly key?: string;
 }
 
 /** The first part of the names of known charts, by a part of their repositories' addresses. */
@@ -181,31 +196,35 @@ const MAKERS: readonly (readonly [RegExp, string])[] = [
   [/valkey[.-]io\b/i, 'valkey'],
 ];
 
+export const makerOf = (repository: string): string | undefined =>
+  MAKERS.find(([pattern]) => pattern.test(repository))?.[1];
+
 /**
  * Null: the release installs another chart, and none of these as a part of it. `wanted`: see `findChart`. Throws
  * `ScenarioError`.
  */
 export const chartOfRelease = (values: Values, released: ReleasedChart, wanted?: string): Chart | null => {
   checkVersion(wanted);
-  const { repository, version } = released;
+  const { repository, version, key = '' } = released;
   const name = released.name.toLowerCase();
   if (!CHART_NAME.test(name)) {
-    const installed = chartsBelow(values).filter((chart) => !isOff(chart));
+    const installed = chartsBelow(values).filter((chart) => !isOff(chart.place.root));
     if (installed.length === 0) return null;
     const chart = onlyOne(installed);
     return wanted === undefined ? checked(chart) : chosenIn(values, chart.place.rootPath, wanted);
   }
-  if (wanted !== undefined) return chosenIn(values, '', wanted.includes('@') ? wanted : `${wanted}@${version}`);
+  if (key !== '' && isOff(mapOf(values.tree.entries.get(key)))) return null;
+  if (wanted !== undefined) return chosenIn(values, key, wanted.includes('@') ? wanted : `${wanted}@${version}`);
   if (name.endsWith('-ha')) {
     const product = name === 'redis-ha' ? 'redis' : 'valkey';
-    return chartIn(values, '', { kind: 'ha', product, version, isGuessed: false, isAssumed: product === 'valkey' });
+    return chartIn(values, key, { kind: 'ha', product, version, isGuessed: false, isAssumed: product === 'valkey' });
   }
-  const maker = MAKERS.find(([pattern]) => pattern.test(repository))?.[1];
-  if (CHART_NAMES.includes(`${maker}/${name}`)) return chosenIn(values, '', `${maker}/${name}@${version}`);
+  const maker = makerOf(repository);
+  if (CHART_NAMES.includes(`${maker}/${name}`)) return chosenIn(values, key, `${maker}/${name}@${version}`);
   // The repository may be a mirror of any of them.
-  const told = toldBy(values.tree);
+  const told = toldBy(key === '' ? values.tree : mapOf(values.tree.entries.get(key)));
   const byKeys = `${told?.kind === 'cloudPirates' ? 'cloudpirates' : told?.kind.startsWith('valkey') === true ? 'valkey' : 'bitnami'}/${name}`;
-  const chart = chosenIn(values, '', `${CHART_NAMES.includes(byKeys) ? byKeys : `bitnami/${name}`}@${version}`);
+  const chart = chosenIn(values, key, `${CHART_NAMES.includes(byKeys) ? byKeys : `bitnami/${name}`}@${version}`);
   return checked({ ...chart, isAssumed: told?.isAssumed ?? true });
 };
 
@@ -295,7 +314,7 @@ const repositoryOf = (map: YamlMap): string => {
 
 const isOtherProduct = (map: YamlMap): boolean => repositoryOf(map) !== '' && !/redis|valkey/i.test(repositoryOf(map));
 
-const isOff = ({ place: { root } }: Chart): boolean =>
+const isOff = (root: YamlMap): boolean =>
   ['enabled', 'install'].some((key) => {
     const flag = root.entries.get(key)?.value;
     return flag?.kind === 'scalar' && flag.value === false;
@@ -303,9 +322,9 @@ const isOff = ({ place: { root } }: Chart): boolean =>
 
 /** One that is switched off is not installed beside another. */
 const onlyOne = (charts: readonly Chart[]): Chart => {
-  const [first = charts[0], second] = charts.filter((chart) => !isOff(chart));
+  const [first = charts[0], second] = charts.filter((chart) => !isOff(chart.place.root));
   if (first === undefined) throw new RangeError('no chart');
-  if (first.isGuessed && isOff(first)) {
+  if (first.isGuessed && isOff(first.place.root)) {
     throw yamlError(
       first.place.rootFile,
       first.place.root.line,

@@ -9,15 +9,42 @@ import { checkMemory, quantityBytes } from '../../topology/memorySizes.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
 import type { HelmReader } from './helmReader.ts';
 
-const PRESETS: Readonly<Record<string, string>> = {
-  none: '',
-  nano: '192Mi',
-  micro: '384Mi',
-  small: '768Mi',
-  medium: '1536Mi',
-  large: '3072Mi',
-  xlarge: '6144Mi',
-  '2xlarge': '12288Mi',
+/** The requests and then the limits, each of CPU and memory. */
+const PRESETS: Readonly<Record<string, readonly string[]>> = {
+  none: [],
+  nano: ['100m', '128Mi', '150m', '192Mi'],
+  micro: ['250m', '256Mi', '375m', '384Mi'],
+  small: ['500m', '512Mi', '750m', '768Mi'],
+  medium: ['500m', '1024Mi', '750m', '1536Mi'],
+  large: ['1', '2048Mi', '1500m', '3072Mi'],
+  xlarge: ['1', '3072Mi', '3', '6144Mi'],
+  '2xlarge': ['1', '3072Mi', '6', '12288Mi'],
+};
+
+const keyIn = (section: string, key: string): string => (section === '' ? key : `${section}.${key}`);
+
+/** What the preset in use sets, by the path below `resources`. `section`, `preset`: see `memoryOf`. */
+export const presetResources = (
+  reader: HelmReader,
+  section: string,
+  preset: string | null,
+): Readonly<Record<string, string>> => {
+  const resources = reader.find(keyIn(section, 'resources'))?.value;
+  const isSaid = resources?.kind === 'map' && resources.entries.size > 0;
+  const path = keyIn(section, 'resourcesPreset');
+  const name = isSaid || preset === null ? 'none' : reader.text(path, preset) || 'none';
+  if (!Object.hasOwn(PRESETS, name))
+    throw reader.error(path, said`'${name}' is not one of ${Object.keys(PRESETS).join(', ')}`);
+  const [cpu, memory = '', cpuMax = '', memoryMax = ''] = PRESETS[name] ?? [];
+  if (cpu === undefined) return {};
+  return {
+    'requests.cpu': cpu,
+    'requests.memory': memory,
+    'requests.ephemeral-storage': '50Mi',
+    'limits.cpu': cpuMax,
+    'limits.memory': memoryMax,
+    'limits.ephemeral-storage': '2Gi',
+  };
 };
 
 /**
@@ -29,14 +56,8 @@ export const memoryOf = (
   section: string,
   preset: string | null = null,
 ): Pick<ProcessSpec, 'memoryBytesMax'> => {
-  const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
-  const resources = reader.find(at('resources'))?.value;
-  const isSaid = resources?.kind === 'map' && resources.entries.size > 0;
-  const name = isSaid || preset === null ? 'none' : reader.text(at('resourcesPreset'), preset) || 'none';
-  if (!Object.hasOwn(PRESETS, name))
-    throw reader.error(at('resourcesPreset'), said`'${name}' is not one of ${Object.keys(PRESETS).join(', ')}`);
-  const path = at('resources.limits.memory');
-  const text = isSaid ? reader.text(path, '') : (PRESETS[name] ?? '');
+  const path = keyIn(section, 'resources.limits.memory');
+  const text = presetResources(reader, section, preset)['limits.memory'] ?? reader.text(path, '');
   return text === '' || text === '0'
     ? {}
     : { memoryBytesMax: checkMemory(text, quantityBytes(text), (message) => reader.error(path, message)) };

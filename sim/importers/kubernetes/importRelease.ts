@@ -1,16 +1,16 @@
 /** The Redis among the releases of some manifests, as the importers of its chart read it. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { importChart } from '../helm/helm.ts';
 import { type Chart, chartOfRelease } from '../helm/helmChart.ts';
 import { RENDER_IT } from '../helm/knownCharts.ts';
+import type { FilesBeside } from '../helm/namedValueFiles.ts';
 import { type Values, mergeValues } from '../helm/valuesFiles.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
 import { itemsAt } from '../yamlTree.ts';
 import { placeOf } from '../placed.ts';
 import type { Topology } from '../../topology/topology.ts';
-import { isManifest, placeIn, readManifests, refuse } from './manifests.ts';
+import { type Manifest, placeIn, refuse } from './manifests.ts';
 import { type Release, releasesIn } from './release.ts';
 
 /** Makers of charts for Redis that are not read, by a part of their repositories' addresses. */
@@ -28,14 +28,15 @@ export interface FoundRelease {
 }
 
 /** The first one with a Redis; null: there is none. Throws `ScenarioError`. */
-export const findRelease = (files: readonly DeploymentFile[], wanted?: string): FoundRelease | null => {
-  const beside = { given: files.filter((file) => !isManifest(file)), read: null };
-  const [first = null] = withRedis(
-    releasesIn(readManifests(files), beside, () => {}),
+export const findRelease = (
+  manifests: readonly Manifest[],
+  beside: FilesBeside,
+  wanted?: string,
+): FoundRelease | null =>
+  withRedis(
+    releasesIn(manifests, beside, () => {}),
     wanted,
-  );
-  return first;
-};
+  )[0] ?? null;
 
 const withRedis = (releases: readonly Release[], wanted?: string): readonly FoundRelease[] =>
   releases.flatMap((release) => {

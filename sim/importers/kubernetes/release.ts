@@ -7,6 +7,7 @@
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type FilesBeside, findValueFile } from '../helm/namedValueFiles.ts';
+import { findLocalChart } from '../helm/localChart.ts';
 import { type Part, readValues } from '../helm/valuesFiles.ts';
 import type { ReleasedChart } from '../helm/helmChart.ts';
 import { type Place, movedToLine, placeOf } from '../placed.ts';
@@ -15,6 +16,18 @@ import { type Manifest, placeIn, refuse } from './manifests.ts';
 import { typed, valuesWith } from './setValues.ts';
 import { omitted } from '../omitted.ts';
 
+/** Where an object has values: as a map, as a text of YAML, or as the text of a single value. */
+export interface ValuesPlace {
+  readonly manifest: Manifest;
+  readonly path: readonly (string | number)[];
+  readonly form: 'map' | 'text' | 'single';
+}
+
+export interface ReleasePart extends Part {
+  /** Missing: the values are a file of their own. */
+  readonly place?: ValuesPlace;
+}
+
 export interface Release {
   readonly manifest: Manifest;
   readonly name: string;
@@ -22,11 +35,11 @@ export interface Release {
   /** Where the chart is named. */
   readonly at: Place & { readonly file: string };
   /** Later ones win. */
-  readonly values: readonly Part[];
+  readonly values: readonly ReleasePart[];
   /** The files among the sources of these values. */
   readonly valueFiles?: readonly string[];
-  /** The key of the manifest's own values; null: it has none. */
-  readonly own: (Place & { readonly file: string }) | null;
+  /** Where the manifest has its own values, or would have them. */
+  readonly own: ValuesPlace;
 }
 
 /** What is said of a release on the way. */
@@ -39,7 +52,7 @@ export const releasesIn = (manifests: readonly Manifest[], beside: FilesBeside, 
 /** Null: the manifest is none. `all`: the manifests beside it, which it may refer to. */
 const releaseOf = (manifest: Manifest, all: readonly Manifest[], beside: FilesBeside, warn: Warn): Release | null => {
   const { group, kind } = manifest;
-  if (kind === 'HelmRelease') return ofFlux(manifest, all, warn);
+  if (kind === 'HelmRelease') return ofFlux(manifest, all, beside, warn);
   if (group === 'argoproj.io' && (kind === 'Application' || kind === 'ApplicationSet'))
     return ofArgo(manifest, beside, warn);
   return kind === 'HelmChart' && group === 'helm.cattle.io' ? ofK3s(manifest, warn) : null;
@@ -50,7 +63,7 @@ const chartNamed = (name: string, repository: string, version: string): Released
   return { name: parts.at(-1) ?? '', repository: [repository, ...parts.slice(0, -1)].join('/'), version };
 };
 
-const ofFlux = (manifest: Manifest, all: readonly Manifest[], warn: Warn): Release => {
+const ofFlux = (manifest: Manifest, all: readonly Manifest[], beside: FilesBeside, warn: Warn): Release => {
   const { tree, name, file } = manifest;
   const referred = (...path: readonly string[]): Manifest | undefined =>
     all.find((one) => one.kind === textAt(tree, ...path, 'kind') && one.name === textAt(tree, ...path, 'name'));
@@ -76,17 +89,24 @@ const ofFlux = (manifest: Manifest, all: readonly Manifest[], warn: Warn): Relea
           textAt(tree, ...path.slice(0, -1), 'version'),
         );
   const target = textAt(tree, 'spec', 'targetNamespace');
-  const own = entryAt(tree, 'spec', 'values') ?? entryAt(tree, 'values');
+  const isAtTop = entryAt(tree, 'spec', 'values') === null && entryAt(tree, 'values') !== null;
+  const own: ValuesPlace = { manifest, path: isAtTop ? ['values'] : ['spec', 'values'], form: 'map' };
+  const isInRepository = ['GitRepository', 'Bucket'].includes(
+    textAt(tree, 'spec', 'chart', 'spec', 'sourceRef', 'kind'),
+  );
+  const local = isInRepository ? findLocalChart(file, textAt(tree, ...path), beside) : null;
   return {
     manifest,
-    chart,
+    chart: local?.chart ?? chart,
+    valueFiles: local?.files ?? [],
     at: placeIn(manifest, ...path),
     name: textAt(tree, 'spec', 'releaseName') || (target === '' ? name : `${target}-${name}`),
     values: [
+      ...(local?.values ?? []),
       ...itemsAt(tree, 'spec', 'valuesFrom').flatMap((reference) => referredValues(manifest, reference, all, warn)),
-      ...inMap(manifest, own),
+      ...inMap(own, entryAt(tree, ...own.path.map(String))),
     ],
-    own: ownAt(file, own),
+    own,
   };
 };
 
@@ -96,7 +116,7 @@ const referredValues = (
   reference: YamlValue,
   all: readonly Manifest[],
   warn: Warn,
-): readonly Part[] => {
+): readonly ReleasePart[] => {
   const [kind, name, key] = [
     textAt(reference, 'kind'),
     textAt(reference, 'name'),
@@ -120,8 +140,10 @@ const referredValues = (
     return [];
   }
   const path = textAt(reference, 'targetPath');
-  if (path === '') return inText(owner, entry, `data.${key}`);
+  const place = { manifest: owner, path: [entryAt(owner.tree, 'data', key) === null ? 'stringData' : 'data', key] };
+  if (path === '') return inText(place, entry, `data.${key}`);
   return single(
+    place,
     path,
     textAt(owner.tree, 'data', key) || textAt(owner.tree, 'stringData', key),
     false,
@@ -133,20 +155,39 @@ const referredValues = (
 const ofArgo = (manifest: Manifest, beside: FilesBeside, warn: Warn): Release | null => {
   const { tree, kind, name } = manifest;
   const base = kind === 'ApplicationSet' ? ['spec', 'template', 'spec'] : ['spec'];
-  const sources = [entryAt(tree, ...base, 'source')?.value, ...itemsAt(tree, ...base, 'sources')].filter(
-    (source) => source !== undefined,
-  );
-  const source =
-    sources.find((one) => textAt(one, 'chart') !== '') ?? sources.find((one) => entryAt(one, 'helm') !== null);
+  const sources = [
+    { source: entryAt(tree, ...base, 'source')?.value, path: [...base, 'source'] },
+    ...itemsAt(tree, ...base, 'sources').map((source, index) => ({ source, path: [...base, 'sources', index] })),
+  ].map((one) => ({ ...one, local: findLocalChart(manifest.file, textAt(one.source, 'path'), beside) }));
+  const {
+    source,
+    path: sourcePath = [],
+    local = null,
+  } = sources.find((one) => textAt(one.source, 'chart') !== '') ??
+  sources.find((one) => one.local !== null) ??
+  sources.find((one) => entryAt(one.source, 'helm') !== null) ??
+  {};
   if (source === undefined) return null;
   const helm = entryAt(source, 'helm')?.value;
+  const inHelm = (...path: readonly (string | number)[]): Omit<ValuesPlace, 'form'> => ({
+    manifest,
+    path: [...sourcePath, 'helm', ...path],
+  });
   const isNamed = textAt(source, 'chart') !== '';
   const files = entryAt(helm, 'valueFiles');
+  const [text, object] = [
+    inText(inHelm('values'), entryAt(helm, 'values'), 'values'),
+    inMap(inHelm('valuesObject'), entryAt(helm, 'valuesObject')),
+  ];
+  if (text.length > 0 && object.length > 0)
+    warn(
+      said`${`${manifest.file}:${entryAt(helm, 'values')?.line ?? 1}: values`}: ${said`is not used: ${'valuesObject'} overrides it`}`,
+    );
   const own = [
-    ...inText(manifest, entryAt(helm, 'values'), 'values'),
-    ...inMap(manifest, entryAt(helm, 'valuesObject')),
-    ...itemsAt(helm, 'parameters').flatMap((parameter) =>
+    ...(object.length > 0 ? object : text),
+    ...itemsAt(helm, 'parameters').flatMap((parameter, index) =>
       single(
+        inHelm('parameters', index, 'value'),
         textAt(parameter, 'name'),
         textAt(parameter, 'value'),
         textAt(parameter, 'forceString') === 'true',
@@ -183,48 +224,69 @@ const ofArgo = (manifest: Manifest, beside: FilesBeside, warn: Warn): Release | 
     manifest,
     at: place,
     name: textAt(helm, 'releaseName') || name.replace(/\{\{.*?\}\}/g, '').replace(/^-+|-+$/g, ''),
-    values: [...valueFiles.map((file) => ({ file: file.file, tree: readValues([file]).tree })), ...own],
-    valueFiles: valueFiles.map(({ file }) => file),
-    own: ownAt(manifest.file, entryAt(helm, 'valuesObject') ?? entryAt(helm, 'values')),
-    chart: chartNamed(
-      textAt(source, 'chart') || textAt(source, 'path'),
-      textAt(source, 'repoURL'),
-      isNamed ? textAt(source, 'targetRevision') : '',
-    ),
+    values: [
+      ...(local?.values ?? []),
+      ...valueFiles.map((file) => ({ file: file.file, tree: readValues([file]).tree })),
+      ...own,
+    ],
+    valueFiles: [...(local?.files ?? []), ...valueFiles.map(({ file }) => file)],
+    own: { ...inHelm('valuesObject'), form: 'map' },
+    chart:
+      local?.chart ??
+      chartNamed(
+        textAt(source, 'chart') || textAt(source, 'path'),
+        textAt(source, 'repoURL'),
+        isNamed ? textAt(source, 'targetRevision') : '',
+      ),
   };
 };
 
 const ofK3s = (manifest: Manifest, warn: Warn): Release => {
   const { tree, file, name } = manifest;
   const set = entryAt(tree, 'spec', 'set')?.value;
+  const own: ValuesPlace = { manifest, path: ['spec', 'valuesContent'], form: 'text' };
   return {
     manifest,
     name,
     at: placeIn(manifest, 'spec', 'chart'),
     chart: chartNamed(textAt(tree, 'spec', 'chart'), textAt(tree, 'spec', 'repo'), textAt(tree, 'spec', 'version')),
     values: [
-      ...inText(manifest, entryAt(tree, 'spec', 'valuesContent'), 'spec.valuesContent'),
+      ...inText(own, entryAt(tree, 'spec', 'valuesContent'), 'spec.valuesContent'),
       ...(set?.kind === 'map' ? [...set.entries] : []).flatMap(([path, { line, value }]) =>
-        single(path, value.kind === 'scalar' ? String(value.value) : '', false, { file, line, key: 'spec.set' }, warn),
+        single(
+          { manifest, path: ['spec', 'set', path] },
+          path,
+          value.kind === 'scalar' ? String(value.value) : '',
+          false,
+          { file, line, key: 'spec.set' },
+          warn,
+        ),
       ),
     ],
-    own: ownAt(file, entryAt(tree, 'spec', 'valuesContent')),
+    own,
   };
 };
 
-const ownAt = (file: string, entry: YamlEntry | null): Release['own'] =>
-  entry === null ? null : { file, line: entry.line, key: 'values' };
-
-const inMap = ({ file }: Manifest, entry: YamlEntry | null): readonly Part[] => {
+const inMap = (place: Omit<ValuesPlace, 'form'>, entry: YamlEntry | null): readonly ReleasePart[] => {
+  const { file } = place.manifest;
   if (entry === null || (entry.value.kind === 'scalar' && entry.value.value === null)) return [];
-  return [{ file, tree: mapOf(entry.value, { file, line: entry.line, key: 'values' }) }];
+  return [
+    { file, place: { ...place, form: 'map' }, tree: mapOf(entry.value, { file, line: entry.line, key: 'values' }) },
+  ];
 };
 
 /** Values as a text within the manifest; their lines are those of the file. */
-const inText = ({ file }: Manifest, entry: YamlEntry | null, key: string): readonly Part[] => {
+const inText = (place: Omit<ValuesPlace, 'form'>, entry: YamlEntry | null, key: string): readonly ReleasePart[] => {
+  const { file } = place.manifest;
   const text = entry?.value.kind === 'scalar' && entry.value.value !== null ? String(entry.value.value) : '';
   if (entry === null || !/^(?!\s*(?:#|$))/m.test(text)) return [];
-  return [{ file, tree: mapOf(readYaml(movedToLine(text, entry.line), file), { file, line: entry.line, key }) }];
+  return [
+    {
+      file,
+      place: { ...place, form: 'text' },
+      tree: mapOf(readYaml(movedToLine(text, entry.line), file), { file, line: entry.line, key }),
+    },
+  ];
 };
 
 const mapOf = (value: YamlValue, at: Place & { readonly file: string }): YamlMap => {
@@ -233,14 +295,15 @@ const mapOf = (value: YamlValue, at: Place & { readonly file: string }): YamlMap
 };
 
 const single = (
+  place: Omit<ValuesPlace, 'form'>,
   path: string,
   text: string,
   isText: boolean,
   at: Place & { readonly file: string },
   warn: Warn,
-): readonly Part[] => {
+): readonly ReleasePart[] => {
   const tree = valuesWith(path, { kind: 'scalar', line: at.line, value: isText ? text : typed(text) });
-  if (tree !== null) return [{ file: at.file, tree }];
+  if (tree !== null) return [{ file: at.file, place: { ...place, form: 'single' }, tree }];
   warn(
     omitted(
       'setting',

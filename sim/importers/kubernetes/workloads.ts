@@ -36,7 +36,8 @@ export interface Pod {
 }
 
 const REPLICAS_MAX = 100;
-const SETS: readonly string[] = [
+/** The kinds of objects that make pods. */
+export const SETS: readonly string[] = [
   'StatefulSet',
   'Deployment',
   'ReplicaSet',

@@ -101,7 +101,9 @@ describe('mends in a compose file', () => {
     expect(
       edited('c.yaml', node.replace('redis-server', 'sh -c "redis-server').replace('yes\n', 'yes"\n'), password),
     ).toBeNull();
-    expect(edited('c.yaml', node.replace('command: redis-server', 'entrypoint: redis-server'), password)).toBeNull();
+    expect(edited('c.yaml', node.replace('command: redis-server', 'entrypoint: redis-server'), password)).toContain(
+      'yes --requirepass',
+    );
   });
 
   test("spacing and empty lines are nobody else's business", () => {
@@ -143,7 +145,7 @@ describe('mends in Helm values', () => {
 
   test('directives join those that are there', () => {
     expect(edited('v.yaml', VALUES, { kind: 'directive', words: ['min-replicas-to-write', '1'] })).toMatch(
-      /commonConfiguration: \|\n {4}save ""\n {4}min-replicas-to-write 1\n/,
+      /commonConfiguration: \|-\n {4}save ""\n {4}min-replicas-to-write 1\n/,
     );
   });
 });
@@ -152,7 +154,7 @@ describe('mends in Helm values that say little', () => {
   test('a directive keeps the lines that the chart has by itself', () => {
     expect(
       edited('v.yaml', 'sentinel:\n  enabled: true\n', { kind: 'directive', words: ['min-replicas-to-write', '1'] }),
-    ).toContain('commonConfiguration: |\n  appendonly yes\n  save ""\n  min-replicas-to-write 1\n');
+    ).toBe('sentinel:\n  enabled: true\nreplica:\n  configuration: |\n    min-replicas-to-write 1\n');
   });
 
   test('a volume is for the pods that there are, by the names of their chart', () => {
@@ -214,7 +216,7 @@ describe('mends in configuration files', () => {
     expect(edited('redis.conf', 'port 6379\nAppendOnly no\n', { kind: 'appendOnly' })).toBe(
       'port 6379\nappendonly yes\n',
     );
-    expect(edited('redis.conf', 'port 6379', { kind: 'appendOnly' })).toBe('port 6379\nappendonly yes\n');
+    expect(edited('redis.conf', 'port 6379', { kind: 'appendOnly' })).toBe('port 6379\nappendonly yes');
   });
 
   test('of a sentinel: for every primary that it watches', () => {
@@ -222,10 +224,10 @@ describe('mends in configuration files', () => {
       'sentinel monitor a 10.0.0.1 6379 1\nsentinel monitor b 10.0.0.2 6379 1\nsentinel down-after-milliseconds a 100\n';
     expect(edited('sentinel.conf', text, { kind: 'quorum', quorum: 2 })).toBe(text.replaceAll('6379 1', '6379 2'));
     expect(edited('sentinel.conf', text, { kind: 'downAfter', ms: 5000 })).toBe(
-      `${text.replace('a 100', 'a 5000')}sentinel down-after-milliseconds b 5000\n`,
+      text.replace('a 100', 'a 5000').replace(/monitor b.*\n/, '$&sentinel down-after-milliseconds b 5000\n'),
     );
     expect(edited('sentinel.conf', text, { kind: 'failoverTimeout', ms: 20_000 })).toBe(
-      `${text}sentinel failover-timeout a 20000\nsentinel failover-timeout b 20000\n`,
+      text.replace(/monitor (.).*\n/g, '$&sentinel failover-timeout $1 20000\n'),
     );
     expect(edited('sentinel.conf', text, { kind: 'appendOnly' })).toBeNull();
   });

@@ -24,6 +24,21 @@ data:
 apiVersion: v1
 kind: Service
 metadata: { name: cache } # end
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: web }
+data: { nginx.conf: 'worker_processes 1;' }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: cache }
+spec:
+  containers:
+    - { name: redis, image: redis, args: [/c/redis.conf], volumeMounts: [{ name: c, mountPath: /c }] }
+    - { name: sentinel, image: redis, command: [sh, /c/watch.sh], volumeMounts: [{ name: c, mountPath: /c }] }
+    - { name: web, image: nginx, volumeMounts: [{ name: web, mountPath: /etc/nginx }] }
+  volumes: [{ name: c, configMap: { name: cache } }, { name: web, configMap: { name: web } }]
 `;
 
 test('in pods', () => {
@@ -76,6 +91,27 @@ spec:
     expect(podOf(edited(SET, { kind: 'apart' }))).toEqual({ set: 'jobs', graceMs: 30_000 });
   });
 
+  test('anti-affinity joins the rules that are there, and moves no other line', () => {
+    const zones = SET.replace(
+      '      containers:',
+      `      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - { topologyKey: rack, labelSelector: { matchLabels: { app: db } } }
+      containers:`,
+    );
+    expect(edited(zones, { kind: 'apart' })).toBe(
+      zones.replace(
+        '      containers:',
+        `          - labelSelector:
+              matchLabels:
+                app: jobs
+            topologyKey: kubernetes.io/hostname
+      containers:`,
+      ),
+    );
+  });
+
   test('a budget is changed, or written', () => {
     expect(edited(SET, { kind: 'budget', away: 1 })).toBe(`${SET}---\n${BUDGET}`);
     const wide = `${BUDGET.replace('maxUnavailable: 1', 'minAvailable: 1')}---\n${SET}`;
@@ -92,7 +128,10 @@ spec:
 
   test('sentinels are told the password', () => {
     expect(edited(SET, { kind: 'password', password: 'x' })).toBe(
-      SET.replace('6379 2\n', '6379 2\n              sentinel auth-pass jobs x\n'),
+      SET.replace('6379 2\n', '6379 2\n              sentinel auth-pass jobs x\n').replace(
+        'ip, jobs]',
+        'ip, jobs, --requirepass, x, --masterauth, x]',
+      ),
     );
   });
 });

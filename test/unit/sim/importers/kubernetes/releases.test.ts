@@ -112,9 +112,17 @@ stringData: { password: open }
 });
 
 describe('Argo CD', () => {
-  test('values as a text, as a map, and alone', () => {
+  test('values as a map take the place of those in a text', () => {
+    const topology = load(
+      argo('chart: redis-ha', 'values: "replicas: 5"\nvaluesObject: { sentinel: { quorum: 3 } }\n'),
+    );
+    expect([topology.processes.length, monitored(topology)?.at(-1)]).toEqual([6, '3']);
+    expect(topology.warnings).toContain('a.yaml:10: values: is not used: valuesObject overrides it');
+  });
+
+  test('values as a text, and alone', () => {
     const helm =
-      'releaseName: cache\nvalues: |\n  replicas: 5\n  persistentVolume: { enabled: true }\nvaluesObject: { sentinel: { quorum: 3 } }\nparameters:\n  - { name: persistentVolume.enabled, value: "false" }\n';
+      'releaseName: cache\nvalues: |\n  replicas: 5\n  persistentVolume: { enabled: true }\n  sentinel: { quorum: 3 }\nparameters:\n  - { name: persistentVolume.enabled, value: "false" }\n';
     const topology = load(argo('chart: redis-ha', helm));
     expect(topology.processes).toHaveLength(10);
     expect(topology.processes[0]).toMatchObject({ name: 'cache-redis-ha-server-0', persistentData: false });
@@ -207,6 +215,6 @@ test('a change goes into the values where they stand', () => {
     editFiles([{ file: 'a.yaml', text: argo('chart: redis', 'valuesObject: { architecture: standalone }\n') }], {
       kind: 'quorum',
       quorum: 2,
-    }),
-  ).toBeNull();
+    })?.[0]?.text,
+  ).toContain('valuesObject: { architecture: standalone, sentinel: { quorum: 2 } }\n');
 });

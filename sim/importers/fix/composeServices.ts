@@ -1,0 +1,105 @@
+/**
+ * The services of Compose files, for editing. A service may be defined in several places: the one that it extends, its
+ * own file, and the files that override it.
+ */
+import type { DeploymentFile } from '../deployment/deploymentFile.ts';
+import { knownImage } from '../images/images.ts';
+import type { Container } from './editContainer.ts';
+import type { YamlEdit } from './yamlEdit.ts';
+
+const EXTENDS_MAX = 16;
+
+export class Service implements Container {
+  readonly name: string;
+  readonly image: Container['image'];
+  /** The document that defines it. */
+  readonly document: YamlEdit;
+  private readonly documents: readonly YamlEdit[];
+  /** Later ones win. */
+  private readonly layers: readonly YamlEdit[];
+
+  /** `documents`: those of its project. */
+  constructor(name: string, document: YamlEdit, documents: readonly YamlEdit[]) {
+    this.name = name;
+    this.document = document;
+    this.documents = documents;
+    this.layers = documents.flatMap((one) => layersOf(one, name, EXTENDS_MAX));
+    this.image = this.at('build').has() ? null : knownImage(this.at('image').scalar() ?? '');
+  }
+
+  /** The value that counts, or the place for a new one. */
+  at(...path: readonly string[]): YamlEdit {
+    return (this.layers.findLast((layer) => layer.has(path)) ?? this.own).at(...path);
+  }
+
+  /** Its own definition, without what it extends. */
+  get own(): YamlEdit {
+    return this.document.at('services', this.name);
+  }
+
+  get entrypoint(): YamlEdit {
+    return this.at('entrypoint');
+  }
+
+  get command(): YamlEdit {
+    return this.at('command');
+  }
+
+  get files(): readonly YamlEdit[] {
+    return this.layers
+      .flatMap((layer) => layer.items(['configs']))
+      .flatMap((item) =>
+        this.documents.map((one) => one.at('configs', item.scalar() ?? item.scalar(['source']) ?? '', 'content')),
+      )
+      .filter((content) => content.has());
+  }
+
+  variable(name: string): string | null {
+    const found = this.entryOf(name);
+    return found === null ? null : (found.entry.scalar()?.slice(found.prefix.length) ?? `\${${name}}`);
+  }
+
+  setVariable(name: string, value: string): boolean {
+    const found = this.entryOf(name);
+    if (found !== null) return found.entry.rewrite([], found.prefix + value);
+    const environment = this.own.at('environment');
+    return environment.isList() ? environment.append([], `${name}=${value}`) : environment.set([name], value);
+  }
+
+  removeVariable(name: string): boolean {
+    return this.entryOf(name)?.entry.remove([]) ?? true;
+  }
+
+  /** An environment is a list of `NAME=value`, or a map. */
+  private entryOf(name: string): { readonly entry: YamlEdit; readonly prefix: string } | null {
+    const entries = this.layers.flatMap((layer) => [
+      ...layer
+        .items(['environment'])
+        .filter((item) => item.scalar()?.startsWith(`${name}=`))
+        .map((entry) => ({ entry, prefix: `${name}=` })),
+      ...(layer.keys(['environment']).includes(name) ? [{ entry: layer.at('environment', name), prefix: '' }] : []),
+    ]);
+    return entries.at(-1) ?? null;
+  }
+}
+
+const layersOf = (document: YamlEdit, name: string, depth: number): readonly YamlEdit[] => {
+  const own = document.at('services', name);
+  const base = own.has(['extends', 'file']) ? null : (own.scalar(['extends']) ?? own.scalar(['extends', 'service']));
+  return [...(base === null || depth === 0 ? [] : layersOf(document, base, depth - 1)), ...(own.has() ? [own] : [])];
+};
+
+/** `projects`: the files of each call of `docker compose`. */
+export const servicesOf = (
+  projects: readonly { readonly files: readonly DeploymentFile[] }[],
+  editOf: (file: string) => YamlEdit,
+): readonly Service[] =>
+  projects.flatMap(({ files }) => {
+    const documents = files.map(({ file }) => editOf(file));
+    return documents.flatMap((document, index) =>
+      document
+        .keys(['services'])
+        .filter((name) => !documents.slice(0, index).some((earlier) => earlier.has(['services', name])))
+        .map((name) => new Service(name, document, documents)),
+    );
+  });

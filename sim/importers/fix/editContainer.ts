@@ -1,0 +1,231 @@
+/**
+ * Changes the settings of the server in a container, whether Compose or Kubernetes describes it: in its command, its
+ * start scripts, its variables, or the files that the deployment contains for it.
+ */
+import type { KnownImage } from '../images/images.ts';
+import { prefixed } from '../shell/programs.ts';
+import {
+  type Word,
+  hasOption,
+  isServerProgram,
+  serverCommands,
+  startsSentinel,
+  withArguments,
+  withOption,
+  wordsIn,
+} from './commandLine.ts';
+import { sentinelNames, withSentinelLine, withSentinelValues } from './editConf.ts';
+import { type Mend, sentinelOptionOf } from './mend.ts';
+import type { YamlEdit } from './yamlEdit.ts';
+
+export interface Container {
+  readonly name: string;
+  /** Null: it is built from a Dockerfile. */
+  readonly image: KnownImage | null;
+  /** Each is a list or a command line, and may be missing. */
+  readonly entrypoint: YamlEdit;
+  readonly command: YamlEdit;
+  /** The texts of its configuration files and scripts. */
+  readonly files: readonly YamlEdit[];
+  variable(name: string): string | null;
+  setVariable(name: string, value: string): boolean;
+}
+
+export type Role = 'data' | 'sentinel';
+
+const argumentsOf = (part: YamlEdit): readonly string[] =>
+  part.isList() ? (part.texts() ?? []) : wordsIn(part.scalar() ?? '').map(({ text }) => text);
+
+const commandOf = ({ entrypoint, command }: Container): readonly string[] => [
+  ...argumentsOf(entrypoint),
+  ...argumentsOf(command),
+];
+
+/** Whether no script is between the container and its server. */
+const startsDirectly = (container: Container): boolean => {
+  const words = commandOf(container);
+  const isPrefixed = container.image?.kind === 'official' && !container.entrypoint.has();
+  return (isPrefixed ? prefixed(words, 'redis-server') : words).some(isServerProgram);
+};
+
+/** A text that may be a script, and the commands in it that start a server. */
+interface Script {
+  readonly text: YamlEdit;
+  readonly commands: readonly (readonly Word[])[];
+}
+
+const scriptsOf = ({ entrypoint, command }: Container): readonly Script[] =>
+  [entrypoint, command].flatMap((part) =>
+    part.isList()
+      ? part.items().map(scriptIn)
+      : [{ text: part, commands: wordsIn(part.scalar() ?? '').flatMap(quotedCommands) }],
+  );
+
+const scriptIn = (text: YamlEdit): Script => ({ text, commands: serverCommands(text.scalar() ?? '') });
+
+/** As in `sh -c "redis-server"`. */
+const quotedCommands = ({ text, start }: Word): Script['commands'] =>
+  /^["']/.test(text)
+    ? serverCommands(text.slice(1, -1)).map((words) =>
+        words.map((word) => ({ ...word, start: word.start + start + 1, end: word.end + start + 1 })),
+      )
+    : [];
+
+const textsOf = (words: readonly Word[]): readonly string[] => words.map(({ text }) => text);
+
+const roleOf = (words: readonly string[]): Role => (startsSentinel(words) ? 'sentinel' : 'data');
+
+/** What it starts. If its command does not show that, its name does. A container that only runs redis-cli has none. */
+export const rolesOf = (container: Container): readonly Role[] => {
+  const { name, image } = container;
+  const words = commandOf(container);
+  if (startsDirectly(container)) return [roleOf(words)];
+  const started = scriptsOf(container).flatMap(({ commands }) => commands.map((one) => roleOf(textsOf(one))));
+  if (started.length > 0 || image === null) return started;
+  if (image.kind === 'bitnamiSentinel') return ['sentinel'];
+  if (/\b(?:redis|valkey)-cli\b/.test(words.join(' ')) && !words.join(' ').includes('run.sh')) return [];
+  return [image.kind === 'official' && /sentinel/i.test([name, ...words].join(' ')) ? 'sentinel' : 'data'];
+};
+
+/** The name of a variable of Bitnami's images. */
+export const variableName = (container: Container, name: string): string => {
+  const [own, other] = container.image?.product === 'valkey' ? ['VALKEY', 'REDIS'] : ['REDIS', 'VALKEY'];
+  return `${container.variable(`${other}_${name}`) === null ? own : other}_${name}`;
+};
+
+/** Whether Bitnami's setup configures the server. */
+export const isSetUp = (container: Container): boolean => {
+  const words = commandOf(container);
+  return (
+    container.image !== null &&
+    container.image.kind !== 'official' &&
+    (words.length === 0 || words.join(' ').includes('run.sh'))
+  );
+};
+
+/** The variable whose words follow the command, if the image has one. */
+const flagsVariable = (container: Container): string | null => {
+  if (isSetUp(container)) return variableName(container, 'EXTRA_FLAGS');
+  if (container.image?.isStack === true && commandOf(container).length === 0) return 'REDIS_ARGS';
+  return container.image?.product === 'valkey' && container.variable('VALKEY_EXTRA_FLAGS') !== null
+    ? 'VALKEY_EXTRA_FLAGS'
+    : null;
+};
+
+/** A place that holds arguments of the server. */
+interface Arguments {
+  readonly words: readonly string[];
+  set(option: readonly string[]): boolean;
+}
+
+const inPart = (part: YamlEdit): Arguments => ({
+  words: argumentsOf(part),
+  set: (option) =>
+    part.rewrite(
+      [],
+      part.isList() ? withArguments(argumentsOf(part), option) : withOption(part.scalar() ?? '', option),
+    ),
+});
+
+/** From the last to the first, so that a change moves no command that is still to be changed. */
+const inScripts = (container: Container, role: Role): readonly Arguments[] => {
+  const own = scriptsOf(container);
+  const scripts = own.some(({ commands }) => commands.length > 0) ? own : container.files.map(scriptIn);
+  return scripts.flatMap(({ text, commands }) =>
+    commands
+      .filter((words) => roleOf(textsOf(words)) === role)
+      .toReversed()
+      .map((words) => ({
+        words: textsOf(words),
+        set: (option) => text.rewrite([], withOption(text.scalar() ?? '', option, words)),
+      })),
+  );
+};
+
+const inVariable = (container: Container, name: string): Arguments => {
+  const text = container.variable(name) ?? '';
+  return { words: textsOf(wordsIn(text)), set: (option) => container.setVariable(name, withOption(text, option)) };
+};
+
+const inCommand = (container: Container, role: Role): readonly Arguments[] => {
+  const { entrypoint, command, image } = container;
+  if (commandOf(container).length === 0)
+    return [{ words: [], set: (option) => command.set([], withArguments([`${image?.product}-server`], option)) }];
+  const isDirect = startsDirectly(container) || commandOf(container).some((word) => /^\S*\/run\.sh$/.test(word));
+  return isDirect ? [inPart(argumentsOf(command).length > 0 ? command : entrypoint)] : inScripts(container, role);
+};
+
+/** Whether the server's arguments have the option, with any value. */
+export const hasServerOption = (container: Container, option: readonly string[]): boolean =>
+  hasOption(commandOf(container), option) ||
+  hasOption(inVariable(container, flagsVariable(container) ?? '').words, option);
+
+/**
+ * Sets an option wherever the server's arguments have it. `isAdded`: it is added where they lack it. False if that is
+ * impossible.
+ */
+export const setServerOption = (
+  container: Container,
+  role: Role,
+  option: readonly string[],
+  isAdded: boolean = true,
+): boolean => {
+  const name = flagsVariable(container);
+  const flags = name === null ? [] : [inVariable(container, name)];
+  const commands = inCommand(container, role);
+  const known = [...commands, ...flags].filter(({ words }) => hasOption(words, option));
+  if (!isAdded) return known.every((place) => place.set(option));
+  const isInVariable =
+    flags.length > 0 && (known.some((place) => flags.includes(place)) || name !== 'VALKEY_EXTRA_FLAGS');
+  const places = !isInVariable ? commands : known.length > 0 ? known : flags;
+  return places.length > 0 && places.every((place) => place.set(option));
+};
+
+/** Not through a script, whose shell would interpret the characters of the password. */
+export const setPasswordOptions = (container: Container, password: string): boolean =>
+  startsDirectly(container) &&
+  ['requirepass', 'masterauth'].every((name) => setServerOption(container, 'data', [name, password]));
+
+const SENTINEL_VARIABLES: Readonly<Partial<Record<Mend['kind'], string>>> = {
+  quorum: 'SENTINEL_QUORUM',
+  downAfter: 'SENTINEL_DOWN_AFTER_MILLISECONDS',
+  failoverTimeout: 'SENTINEL_FAILOVER_TIMEOUT',
+};
+
+/**
+ * Changes a sentinel's quorum or one of its options. `primaries`: the names that it monitors, for a configuration file
+ * that is not among the texts.
+ */
+export const editSentinel = (container: Container, mend: Mend, primaries: readonly string[]): boolean => {
+  const option = sentinelOptionOf(mend);
+  if (isSetUp(container)) {
+    const name = SENTINEL_VARIABLES[mend.kind];
+    return (
+      name !== undefined &&
+      container.setVariable(
+        variableName(container, name),
+        mend.kind === 'quorum' ? String(mend.quorum) : (option?.value ?? ''),
+      )
+    );
+  }
+  const texts = [...scriptsOf(container).map(({ text }) => text), ...container.files].filter((text) => text.has());
+  const change = (changed: (text: string) => string): boolean =>
+    texts.every((text) => text.rewrite([], changed(text.scalar() ?? '')));
+  const namesWith = (word: string): readonly string[] => [
+    ...new Set(texts.flatMap((text) => sentinelNames(text.scalar() ?? '', word))),
+  ];
+  if (!change((text) => withSentinelValues(text, mend))) return false;
+  const monitored = namesWith('monitor');
+  if (option === null) return monitored.length > 0;
+  const lacking = (names: readonly string[]): readonly string[] =>
+    names.filter((name) => !namesWith(option.name).includes(name));
+  if (!lacking(monitored).every((name) => change((text) => withSentinelLine(text, name, mend)))) return false;
+  if (monitored.length > 0 && lacking(monitored).length === 0) return true;
+  const names = primaries.length > 0 ? primaries : monitored.filter((name) => /^[\w.-]+$/.test(name));
+  return (
+    (names.length > 0 || namesWith(option.name).length > 0) &&
+    lacking(names).every((name) =>
+      setServerOption(container, 'sentinel', ['sentinel', option.name, name, option.value]),
+    )
+  );
+};

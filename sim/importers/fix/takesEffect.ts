@@ -1,0 +1,49 @@
+/** Confirms a changed setting in the imported deployment, since files that a fix cannot see may override it. */
+import type { ProcessSpec, Topology } from '../../topology/topology.ts';
+import { type Mend, directiveOfMend, sentinelOptionOf } from './mend.ts';
+
+/** The names of the primaries that the sentinels monitor. */
+export const monitoredNames = (processes: readonly ProcessSpec[]): readonly string[] => [
+  ...new Set(
+    processes.flatMap(({ directives }) =>
+      directives.flatMap(([word, option, name = '']) =>
+        word === 'sentinel' && option?.toLowerCase() === 'monitor' ? [name] : [],
+      ),
+    ),
+  ),
+];
+
+/** Whether every server that the fix concerns has the new value, and has kept its other directives. */
+export const takesEffect = (mend: Mend, before: Topology, after: Topology): boolean =>
+  after.processes.every((process) => {
+    const wanted = wantedOf(mend, process);
+    const lines = linesOf(process);
+    const old = before.processes.find(({ name }) => name === process.name);
+    const isOf = (line: string, words: readonly string[]): boolean =>
+      line.startsWith(`${words.slice(0, process.kind === 'sentinel' ? 3 : 1).join(' ')} `.toLowerCase());
+    return (
+      wanted.length === 0 ||
+      (wanted.every((words) =>
+        isLast(
+          lines.filter((line) => isOf(line, words)),
+          words,
+        ),
+      ) &&
+        linesOf(old ?? process).every((line) => lines.includes(line) || wanted.some((words) => isOf(line, words))))
+    );
+  });
+
+const linesOf = ({ directives }: ProcessSpec): readonly string[] =>
+  directives.map((words) => words.join(' ').toLowerCase());
+
+/** A line with output limits may have those of several classes. */
+const isLast = (lines: readonly string[], [name, first = '', ...rest]: readonly string[]): boolean => {
+  const own = name === 'sentinel' || rest.length === 0 ? lines : lines.filter((line) => line.includes(` ${first} `));
+  return `${own.at(-1)} `.includes(` ${[first, ...rest].join(' ').toLowerCase()} `);
+};
+
+const wantedOf = (mend: Mend, process: ProcessSpec): readonly (readonly string[])[] => {
+  const [words, option] = [directiveOfMend(mend), mend.kind === 'password' ? null : sentinelOptionOf(mend)];
+  if (process.kind === 'redis') return words === null ? [] : [words];
+  return option === null ? [] : monitoredNames([process]).map((name) => ['sentinel', option.name, name, option.value]);
+};
