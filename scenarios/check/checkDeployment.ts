@@ -114,7 +114,7 @@ export const checkDeployment = async (
 ): Promise<DeploymentCheck> => {
   const requirements = options.require === undefined ? null : parseRequirements(options.require);
   const plan = planOf(options, requirements);
-  const deployment: Deployment = { files, place: options.place?.text ?? null };
+  const deployment: Deployment = { files, place: options.place?.text ?? null, read: options.read };
   const load = (given: Deployment): Topology => loadDeployment(given, options);
   const topology = load(deployment);
   const table = new FaultTable(topology, plan);

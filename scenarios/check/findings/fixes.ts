@@ -4,13 +4,16 @@ import type { DeploymentFile } from '../../../sim/importers/deployment/importDep
 import { editFiles, placementText } from '../../../sim/importers/fix/editFiles.ts';
 import { chartChoiceOf } from '../../../sim/importers/helm/chartNaming.ts';
 import { type Mend, PASSWORD_VARIABLE } from '../../../sim/importers/fix/mend.ts';
+import { takesEffect } from '../../../sim/importers/fix/takesEffect.ts';
 import type { ChangedFile } from '../../../sim/importers/fix/unifiedDiff.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { ReadText, Topology } from '../../../sim/topology/topology.ts';
 
 /** A deployment as described by its files. `place` is the text of the placement file, or `null` if there is none. */
 export interface Deployment {
   readonly files: readonly DeploymentFile[];
   readonly place: string | null;
+  /** Reads the files that these refer to. */
+  readonly read?: ReadText | undefined;
   /** Sample values for the variables that fixes have introduced. */
   readonly variables?: Readonly<Record<string, string>>;
 }
@@ -25,7 +28,10 @@ export interface Loaded {
 
 /** Null if these files cannot express the fix, or no longer load with it. */
 export const withMend = ({ deployment, topology }: Loaded, mend: Mend, load: Load): Loaded | null => {
-  const files = mend.kind === 'place' ? deployment.files : editFiles(deployment.files, mend, chartChoiceOf(topology));
+  const files =
+    mend.kind === 'place'
+      ? deployment.files
+      : editFiles(deployment.files, mend, chartChoiceOf(topology), { topology, read: deployment.read });
   if (files === null) return null;
   const edited = {
     ...deployment,
@@ -34,7 +40,8 @@ export const withMend = ({ deployment, topology }: Loaded, mend: Mend, load: Loa
     ...(mend.kind === 'password' ? { variables: { [PASSWORD_VARIABLE]: mend.password } } : {}),
   };
   try {
-    return { deployment: edited, topology: load(edited) };
+    const after = load(edited);
+    return takesEffect(mend, topology, after) ? { deployment: edited, topology: after } : null;
   } catch (error) {
     if (error instanceof ScenarioError) return null;
     throw error;
