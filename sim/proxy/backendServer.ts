@@ -3,8 +3,9 @@
  *
  *     UP --`fall` failed checks in a row--> DOWN --`rise` passed checks in a row--> UP
  *
- * Always holds: at startup a server is UP, and its first failed check takes it DOWN. The interval counts from the end of
- * the previous check. DOWN leaves established sessions alone, unless `on-marked-down` is set.
+ * Always holds: at startup, and when its name resolves again, a server is UP, and its first failed check takes it DOWN.
+ * The interval counts from the end of the previous check.
+ * DOWN leaves established sessions alone, unless `on-marked-down` is set.
  *
  * Source: HAProxy 2.6 configuration manual, "check", "inter", "rise" and "fall"; `test/interop/haproxy.test.ts`.
  */
@@ -49,6 +50,10 @@ export class BackendServer {
   move(address: Bytes | null): void {
     if (address === this.address) return;
     const wasUp = this.isUp;
+    if (this.address === null) {
+      this.isHealthy = true;
+      this.against = this.config.fall - 1;
+    }
     this.address = address;
     this.report(wasUp, address === null ? 'its name does not resolve' : `its address is ${address}`);
   }

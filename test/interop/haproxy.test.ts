@@ -1,5 +1,6 @@
 /** Debian's haproxy and the simulated one read the same file, and run at the same time in front of the same real servers. */
 import { spawn } from 'node:child_process';
+import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { type Socket, connect } from 'node:net';
@@ -15,6 +16,7 @@ import { readProxyConfig } from '../../sim/proxy/readConfig.ts';
 import { type ServerProcess, eventually, freePort, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { pathOf } from '../support/tools.ts';
+import { responseTo } from './nameResponse.ts';
 
 const LOCAL = '127.0.0.1';
 const ROLE = String.raw`option tcp-check
@@ -35,7 +37,8 @@ interface Proxy {
   stop(): Promise<void>;
 }
 
-type Start = (text: (port: number) => string, directory: string) => Promise<Proxy>;
+/** `resolves`: whether names exist. The real proxy asks the name server in its file instead. */
+type Start = (text: (port: number) => string, directory: string, resolves: () => boolean) => Promise<Proxy>;
 
 const record = (changes: Proxy['changes'], line: string): void => {
   const [, server, state] = /Server redis\/(\w+) is (UP|DOWN)/.exec(line) ?? [];
@@ -57,14 +60,14 @@ const real: Start = async (text, directory) => {
   return { port, changes, stop };
 };
 
-const ours: Start = async (text) => {
+const ours: Start = async (text, _directory, resolves) => {
   const port = await freePort();
   const changes: Proxy['changes'] = new Map();
   const host = new (class extends RealHost {
     override log(_level: LogLevel, line: string): void {
       record(changes, line);
     }
-  })({ address: LOCAL, lookUp: () => ({ addresses: [], delayMs: 0 }) });
+  })({ address: LOCAL, lookUp: () => ({ addresses: resolves() ? [LOCAL] : [], delayMs: 0 }) });
   const config = readProxyConfig(configLines(text(port), () => undefined).map(({ words }) => words ?? []));
   expect(config.lines.flatMap(({ unmodelled }) => unmodelled)).toEqual([]);
   const proxy = new TcpProxy(host, config, { port, address: bytes(LOCAL), relayed: () => {} });
@@ -118,8 +121,12 @@ interface Bench {
 const follow = (replica: ServerProcess, primary: ServerProcess): string =>
   replica.cli('REPLICAOF', LOCAL, String(primary.port));
 
-/** `b` starts as a replica of `a`. In `lines`, `@a` and `@b` are their addresses. */
-const onBench = (lines: string, use: (bench: Bench) => Promise<void>): Promise<void> =>
+/** `b` starts as a replica of `a`. In `lines`, `@a` and `@b` are their addresses, and `@name` is `b` by name. */
+const onBench = (
+  lines: string,
+  use: (bench: Bench) => Promise<void>,
+  resolves: () => boolean = () => false,
+): Promise<void> =>
   withServers(
     ['a', 'b'].map((name) => startServerProcess('redis', ['--dbfilename', name])),
     async (...servers) => {
@@ -127,9 +134,10 @@ const onBench = (lines: string, use: (bench: Bench) => Promise<void>): Promise<v
       follow(b, a);
       const text = (port: number): string =>
         `defaults\n  timeout connect 1s\n  timeout client 1m\n  timeout server 1m\n  timeout check 500ms\nlisten redis\n  bind ${LOCAL}:${port}\n  ${lines}\n`
+          .replaceAll('@name', `b.test:${b.port}`)
           .replaceAll('@a', `${LOCAL}:${a.port}`)
           .replaceAll('@b', `${LOCAL}:${b.port}`);
-      const proxies = await Promise.all([real, ours].map((start) => start(text, a.directory)));
+      const proxies = await Promise.all([real, ours].map((start) => start(text, a.directory, resolves)));
       try {
         await sleep(SETTLED_MS);
         await use({ a, b, proxies });
@@ -222,6 +230,34 @@ describe('HAProxy', () =>
           for (const client of clients) client.close();
         }),
       );
+
+      test('a server whose name returns gets connections until its first failed check', async () => {
+        let exists = false;
+        const names = createSocket('udp4');
+        names.on('message', (query, { port }) => names.send(responseTo(query, exists), port, LOCAL));
+        await once(names.bind(0, LOCAL), 'listening');
+        const resolvers = `resolvers dns\n  nameserver mock ${LOCAL}:${names.address().port}\n  timeout resolve 200ms\n  timeout retry 200ms\n  hold nx 500ms\n  hold valid 200ms`;
+        const server =
+          'server b @name check inter 500ms fall 20 rise 20 resolvers dns resolve-prefer ipv4 init-addr none';
+        const use = async ({ proxies }: Bench): Promise<void> => {
+          const reach = (servers: string): Promise<void> =>
+            vi.waitFor(async () => expect(await Promise.all(proxies.map(reached))).toEqual([servers, servers]), {
+              timeout: 8000,
+              interval: 50,
+            });
+          // `b` is a replica, so it never passes a check. In the second round, it was DOWN when its name went away.
+          for (let round = 0; round < 2; round++) {
+            exists = true;
+            await reach('b b b b');
+            await reach('closed closed closed closed');
+            exists = false;
+            await sleep(2 * SETTLED_MS + 1000);
+          }
+        };
+        await onBench(`timeout check 2s\n  ${ROLE}\n  ${server}\n${resolvers}`, use, () => exists).finally(() =>
+          names.close(),
+        );
+      });
 
       // A replica fails each check by timeout, a dead server at once. The windows follow from where in its cycle a check is.
       // These run one at a time, because the blocking calls of other tests would delay our proxy in this process.

@@ -12,6 +12,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { SENTINEL, SERVER } from '../support/programs.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, freePort, hasRedis } from '../support/redisServer.ts';
+import { responseTo } from './nameResponse.ts';
 import { field, until } from './serverState.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
@@ -24,22 +25,6 @@ const STILL_MS = 1500;
 const CONTAINER = 'container.test';
 /** Many times what the failover takes with a quick denial. */
 const FAILOVER_MS = 15_000;
-const TYPE_A = 1;
-const NO_SUCH_NAME = 3;
-
-/** The response to a query with one question: 127.0.0.1, or that the name does not exist. */
-const responseTo = (query: Buffer, exists: boolean): Buffer => {
-  const end = query.indexOf(0, 12) + 5;
-  const hasRecord = exists && query.readUInt16BE(end - 4) === TYPE_A;
-  const flagsAndCounts = [0x81, 0x80 | (exists ? 0 : NO_SUCH_NAME), 0, 1, 0, hasRecord ? 1 : 0, 0, 0, 0, 0];
-  const record = hasRecord ? [0xc0, 12, 0, TYPE_A, 0, 1, 0, 0, 0, 0, 0, 4, 127, 0, 0, 1] : [];
-  return Buffer.concat([
-    query.subarray(0, 2),
-    Buffer.from(flagsAndCounts),
-    query.subarray(12, end),
-    Buffer.from(record),
-  ]);
-};
 
 const canMount =
   process.platform === 'linux' &&
