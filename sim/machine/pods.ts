@@ -74,8 +74,8 @@ export class Pods {
   /** The pods, in topology order. */
   private readonly members: readonly Member[];
   private readonly services: Map<string, Service> = new Map();
-  /** The pods that an update has yet to replace, and when it began. */
-  private readonly outdated: Map<Machine, number> = new Map();
+  /** The pods that an update has yet to replace, when it began, and how long its pods take to start. */
+  private readonly outdated: Map<Machine, { readonly since: number; readonly startMs: number }> = new Map();
   /** By set: the number of pods that it was scaled to. */
   private readonly sizes: Map<string, number> = new Map();
   private addresses = 0;
@@ -207,7 +207,7 @@ export class Pods {
   }
 
   private isOutdated({ machine, createdAt }: Member): boolean {
-    return createdAt <= (this.outdated.get(machine) ?? -1);
+    return createdAt <= (this.outdated.get(machine)?.since ?? -1);
   }
 
   /** The number of pods that the machine's set should have. */
@@ -332,6 +332,11 @@ export class Pods {
     return this.removeForNow(machine, startMs, (create) => create(replaced));
   }
 
+  /** Replaces a pod for the update that waits for it, as an operator does. */
+  replaceOutdated(machine: Machine): boolean {
+    return this.replace(machine, this.outdated.get(machine)?.startMs ?? POD_START_MS, () => {});
+  }
+
   /** Once the pod is removed, `gone` gets a function that creates it again. */
   private removeForNow(machine: Machine, startMs: number, gone: Parameters<Controller['remove']>[1]): boolean {
     const starting = machine.processes.filter(({ isStoppedByHand }) => !isStoppedByHand);
@@ -437,7 +442,7 @@ export class Pods {
     const members = set.flatMap((machine) => this.memberOf(machine) ?? []);
     const present = members.filter(({ isSpare }) => !isSpare).map(({ machine }) => machine);
     const update = members[0]?.spec.pod?.update ?? { strategy: 'rolling' };
-    for (const machine of present) this.outdated.set(machine, this.kernel.now);
+    for (const machine of present) this.outdated.set(machine, { since: this.kernel.now, startMs });
     const outdated = new Rollout(this.controller(members, startMs), present, update, (machine) => {
       this.outdated.delete(machine);
       replaced(machine);

@@ -12,7 +12,6 @@
  */
 import { type Said, said } from '../../engine/core/said.ts';
 import type { Script } from '../client/cluster/clusterAdmin.ts';
-import { POD_START_MS } from '../machine/pods.ts';
 import { LOOPBACK } from '../net/netStack.ts';
 import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
 import { type ListedPod, type Loop, type Managed, PassError, attempt, infoOf, send } from './pass.ts';
@@ -112,7 +111,7 @@ function* deleteOutdated(managed: Managed, nodes: readonly ListedPod[], primary:
   const replicas = nodes.filter((pod) => pod !== primary);
   for (const pod of replicas) if (!(yield* infoOf(pod)).isLinkUp) return;
   const pod = [...replicas, primary].find(({ isOutdated }) => isOutdated);
-  if (pod === undefined || !managed.pods.replace(pod.process.machine, POD_START_MS, () => {})) return;
+  if (pod === undefined || !managed.pods.replaceOutdated(pod.process.machine)) return;
   const what =
     pod === primary ? said`deleted ${pod.name}, the primary, to update it` : said`deleted ${pod.name} to update it`;
   yield* managed.did('delete', pod, what);

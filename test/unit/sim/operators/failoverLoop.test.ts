@@ -29,6 +29,13 @@ describe('the operator of a RedisFailover', () => {
     expect(report.ledger.lostWrites.filter(({ acknowledgedMs }) => acknowledgedMs < deletedMs)).toEqual([]);
   });
 
+  test('gives each new pod of an update the start time of the step', () => {
+    const report = run(SHOP, [step(20, 'rollingUpdate', 'rfr-a-0', { with: { startMs: 100_000 } })], 400);
+    expect(Number(/^2 pods replaced after ([\d.]+) s/.exec(report.strikes[0]?.outcome ?? '')?.[1])).toBeGreaterThan(
+      200,
+    );
+  });
+
   test('sets up new sentinels, which clients do not ask until then', () => {
     const report = run(SHOP, [step(20, 'rollingUpdate', 'rfs-a-0'), step(230, 'power', 'rfr-a-0')], 260);
     expect(did(report, 'monitor')).toEqual([2, 1, 0].map((index) => `pointed rfs-a-${index}-new at rfr-a-0`));
