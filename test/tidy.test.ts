@@ -25,6 +25,7 @@ const WIRE_FILES: Readonly<Record<string, string>> = {
   'engine/protocol/sentinelNames.ts': "the same for Sentinel's events, replies and directives",
   'engine/server/catalogue/commandDocs.ts': 'what COMMAND DOCS says, word for word',
   'sim/importers/deployment/infoSize.ts': "the fields of users' INFO output",
+  'sim/importers/deployment/managedServices.ts': "the provider's own arguments",
   'sim/importers/images/bitnamiRedis.ts': "the image's own variables and values",
   'sim/importers/helm/helm.ts': "the chart's own values",
   'sim/importers/helm/helmValues.ts': "the chart's own values",

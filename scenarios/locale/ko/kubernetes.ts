@@ -98,4 +98,16 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
   'a standalone Redis server': '단독 실행 Redis 서버',
   "is a managed service from {0}, whose failover logic is not public; you can simulate {1} instead: write it as a scenario's topology":
     '{0}의 관리형 서비스라 페일오버 방식이 공개되어 있지 않습니다. 시뮬레이션할 수 있는 것은 {1}입니다. 시나리오의 topology로 적으세요',
+  'a Redis primary with at least one replica and three sentinels': '복제본 하나 이상과 센티널 세 개를 둔 Redis',
+  'a Redis primary with {0} {0|replica|replicas} and no automatic failover':
+    '복제본 {0}개를 두고 자동 페일오버는 없는 Redis',
+  'a deployment with the nodes that its variables specify': '변수가 지정하는 노드로 구성한 배포',
+  "{0}. The service's clients use one endpoint, and ask no sentinel":
+    '{0}. 이 서비스의 클라이언트는 엔드포인트 하나를 쓰며 센티널에 묻지 않습니다',
+  'is a managed service from {0}, and no simulated deployment behaves like it: {1}':
+    '{0}의 관리형 서비스이며, 이와 같이 동작하는 배포는 시뮬레이션할 수 없습니다. {1}',
+  'it runs Redis Enterprise, which has another architecture': '아키텍처가 다른 Redis Enterprise를 실행합니다',
+  'the provider chooses its nodes': '노드 구성을 공급자가 정합니다',
+  'it acknowledges a write only after storing it in several zones, so a failover loses none':
+    '쓰기를 여러 존에 저장한 뒤에만 응답하므로 페일오버로 유실되는 쓰기가 없습니다',
 };

@@ -11,47 +11,99 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { placedError } from '../placed.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 
-/** Arguments that say how many nodes there are. A missing name: the service has no such argument. */
-interface Service {
-  readonly provider: string;
-  readonly shards?: string;
-  readonly replicas?: string;
-  readonly replicasByDefault: number;
-  /** The number of all nodes, the primary among them. */
-  readonly nodes?: string;
+/** The nodes of a resource. Null: an expression decides it. */
+interface Shape {
+  /** 0 without cluster mode. */
+  readonly shards: number | null;
+  /** Of each primary. `some`: at least one. */
+  readonly replicas: number | 'some' | null;
+  readonly failsOver: boolean | null;
 }
 
+/** The literal value of the first of these arguments that a resource has; null for an expression, undefined if it has none. */
+type Argument = (...names: readonly string[]) => string | null | undefined;
+
+interface Service {
+  readonly provider: string;
+  /** A sentence if no simulated deployment is close to it. */
+  readonly shape: ((argument: Argument) => Shape) | Sentence;
+}
+
+const ALONE: Shape = { shards: 0, replicas: 0, failsOver: false };
+const UNKNOWN: Shape = { shards: null, replicas: null, failsOver: null };
+
+const count = (text: string | null | undefined, otherwise: number): number | null =>
+  text === undefined ? otherwise : text !== null && /^\d{1,4}$/.test(text) ? Number(text) : null;
+
+const ofReplicationGroup = (argument: Argument): Shape => {
+  const switches = [argument('automatic_failover_enabled'), argument('multi_az_enabled')];
+  const failsOver = switches.includes('true') || (switches.includes(null) ? null : false);
+  const groups = count(argument('num_node_groups'), 1);
+  const isCluster =
+    groups !== 1 ||
+    argument('cluster_mode') === 'enabled' ||
+    argument('parameter_group_name')?.endsWith('.cluster.on') === true;
+  const nodes = argument('num_cache_clusters', 'number_cache_clusters');
+  const all = count(nodes, 1);
+  const replicas =
+    nodes === undefined ? count(argument('replicas_per_node_group'), 0) : all === null ? null : Math.max(0, all - 1);
+  // Without cluster mode, automatic failover requires a replica.
+  return {
+    shards: isCluster ? groups : 0,
+    replicas: failsOver === true && !isCluster ? replicas || 'some' : replicas,
+    failsOver,
+  };
+};
+
+/** A tier without replicas, or one whose replicas take over. */
+const byTier = (tier: string | null, single: string, shards: number | null, replicas: number | null): Shape =>
+  tier === null ? UNKNOWN : tier === single ? ALONE : { shards, replicas: replicas || 'some', failsOver: true };
+
+const ofGoogleCluster = (argument: Argument): Shape => ({
+  shards: argument('mode') === 'CLUSTER_DISABLED' ? 0 : count(argument('shard_count'), 1),
+  replicas: count(argument('replica_count'), 0),
+  failsOver: true,
+});
+
+const ENTERPRISE = said`it runs Redis Enterprise, which has another architecture`;
+
 const SERVICES: Readonly<Record<string, Service>> = {
-  aws_elasticache_replication_group: {
+  aws_elasticache_replication_group: { provider: 'AWS', shape: ofReplicationGroup },
+  aws_elasticache_cluster: {
     provider: 'AWS',
-    shards: 'num_node_groups',
-    replicas: 'replicas_per_node_group',
-    replicasByDefault: 0,
-    nodes: 'num_cache_clusters',
+    shape: (argument) => (argument('replication_group_id') === undefined ? ALONE : UNKNOWN),
   },
-  aws_elasticache_cluster: { provider: 'AWS', replicasByDefault: 0 },
-  aws_elasticache_serverless_cache: { provider: 'AWS', replicasByDefault: 1 },
+  aws_elasticache_serverless_cache: { provider: 'AWS', shape: said`the provider chooses its nodes` },
   aws_memorydb_cluster: {
     provider: 'AWS',
-    shards: 'num_shards',
-    replicas: 'num_replicas_per_shard',
-    replicasByDefault: 1,
+    shape: said`it acknowledges a write only after storing it in several zones, so a failover loses none`,
   },
-  google_redis_instance: { provider: 'Google', replicas: 'replica_count', replicasByDefault: 0 },
-  google_redis_cluster: { provider: 'Google', shards: 'shard_count', replicas: 'replica_count', replicasByDefault: 0 },
-  google_memorystore_instance: {
+  google_redis_instance: {
     provider: 'Google',
-    shards: 'shard_count',
-    replicas: 'replica_count',
-    replicasByDefault: 0,
+    shape: (argument) =>
+      argument('tier') === undefined
+        ? ALONE
+        : byTier(
+            argument('tier') ?? null,
+            'BASIC',
+            0,
+            count(argument('replica_count'), argument('read_replicas_mode') === 'READ_REPLICAS_ENABLED' ? 0 : 1),
+          ),
   },
+  google_redis_cluster: { provider: 'Google', shape: ofGoogleCluster },
+  google_memorystore_instance: { provider: 'Google', shape: ofGoogleCluster },
   azurerm_redis_cache: {
     provider: 'Microsoft',
-    shards: 'shard_count',
-    replicas: 'replicas_per_primary',
-    replicasByDefault: 1,
+    shape: (argument) =>
+      byTier(
+        argument('sku_name') ?? null,
+        'Basic',
+        count(argument('shard_count'), 0),
+        count(argument('replicas_per_primary', 'replicas_per_master'), 1),
+      ),
   },
-  azurerm_managed_redis: { provider: 'Microsoft', replicasByDefault: 1 },
+  azurerm_managed_redis: { provider: 'Microsoft', shape: ENTERPRISE },
+  azurerm_redis_enterprise_cluster: { provider: 'Microsoft', shape: ENTERPRISE },
 };
 
 /** In other files such a line may stand too, but further right. */
@@ -79,20 +131,36 @@ export const refusalOfTerraform = ({ file, text }: DeploymentFile): ScenarioErro
   return placedError({ line: 1, key: 'file' }, file, said`is a Terraform file with no recognised Redis resource`);
 };
 
-const nearest = ({ provider, shards, replicas, replicasByDefault, nodes }: Service, body: string): Sentence => {
-  const countOf = (name: string | undefined): number | null => {
-    const [, digits] =
-      name === undefined ? [] : (new RegExp(`^\\s*${name}\\s*=\\s*"?(\\d{1,4})"?`, 'm').exec(body) ?? []);
-    return digits === undefined ? null : Number(digits);
+const argumentIn =
+  (body: string): Argument =>
+  (...names) => {
+    const [, value] = new RegExp(`^[ \\t]*(?:${names.join('|')})[ \\t]*=[ \\t]*(.*)`, 'm').exec(body) ?? [];
+    if (value === undefined || /^null\b/.test(value)) return undefined;
+    const [, quoted, plain] = /^(?:"([\w.-]*)"|(\d+|true|false))\s*(?:$|[#}]|\/[/*])/.exec(value) ?? [];
+    return quoted ?? plain ?? null;
   };
-  const groups = countOf(shards) ?? 1;
-  const all = countOf(nodes);
-  const each = all === null ? (countOf(replicas) ?? replicasByDefault) : Math.max(0, all - 1);
-  const how =
-    groups > 1
-      ? said`a Redis cluster with ${groups} {0|primary|primaries} and ${each} {1|replica|replicas} per primary`
-      : each > 0
-        ? said`a Redis primary with ${each} {0|replica|replicas} and three sentinels`
-        : said`a standalone Redis server`;
-  return said`is a managed service from ${provider}, whose failover logic is not public; you can simulate ${how} instead: write it as a scenario's topology`;
+
+const nearest = ({ provider, shape }: Service, body: string): Sentence => {
+  if (typeof shape !== 'function')
+    return said`is a managed service from ${provider}, and no simulated deployment behaves like it: ${shape}`;
+  const found = shape(argumentIn(body));
+  const advice = said`is a managed service from ${provider}, whose failover logic is not public; you can simulate ${deploymentLike(found)} instead: write it as a scenario's topology`;
+  return found.shards === 0 && found.replicas !== 0 && found.replicas !== null && found.failsOver === true
+    ? said`${advice}. The service's clients use one endpoint, and ask no sentinel`
+    : advice;
+};
+
+const deploymentLike = ({ shards, replicas, failsOver }: Shape): Sentence => {
+  const unknown = said`a deployment with the nodes that its variables specify`;
+  if (shards === null || replicas === null) return unknown;
+  if (shards > 0)
+    return replicas === 'some'
+      ? unknown
+      : said`a Redis cluster with ${shards} {0|primary|primaries} and ${replicas} {1|replica|replicas} per primary`;
+  if (replicas === 0) return said`a standalone Redis server`;
+  if (failsOver === null) return unknown;
+  if (replicas === 'some') return said`a Redis primary with at least one replica and three sentinels`;
+  return failsOver
+    ? said`a Redis primary with ${replicas} {0|replica|replicas} and three sentinels`
+    : said`a Redis primary with ${replicas} {0|replica|replicas} and no automatic failover`;
 };

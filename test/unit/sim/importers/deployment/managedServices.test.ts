@@ -9,13 +9,13 @@ const HOW = "write it as a scenario's topology";
 test.each<[string, string, string]>([
   [
     'replicas',
-    'provider "aws" {}\n\nresource "aws_elasticache_replication_group" "cache" {\n  num_cache_clusters = 3\n}\n',
-    `main.tf:3: aws_elasticache_replication_group.cache: is a managed service from AWS, ${WHY} a Redis primary with 2 replicas and three sentinels instead: ${HOW}`,
+    'provider "aws" {}\n\nresource "aws_elasticache_replication_group" "cache" {\n  num_cache_clusters = 3\n  automatic_failover_enabled = true\n}\n',
+    `main.tf:3: aws_elasticache_replication_group.cache: is a managed service from AWS, ${WHY} a Redis primary with 2 replicas and three sentinels instead: ${HOW}. The service's clients use one endpoint, and ask no sentinel`,
   ],
   [
-    'shards',
+    'a service that loses no writes',
     'resource "aws_memorydb_cluster" "jobs" {\n  num_shards = 4\n}\n',
-    `main.tf:1: aws_memorydb_cluster.jobs: is a managed service from AWS, ${WHY} a Redis cluster with 4 primaries and 1 replica per primary instead: ${HOW}`,
+    `main.tf:1: aws_memorydb_cluster.jobs: is a managed service from AWS, and no simulated deployment behaves like it: it acknowledges a write only after storing it in several zones, so a failover loses none`,
   ],
   [
     'one node',
@@ -35,6 +35,47 @@ test.each<[string, string, string]>([
 ])('%s', (_what, text, message) =>
   expect(refusalOf(() => importDeployment([{ file: 'main.tf', text }], noOtherFiles))).toBe(message),
 );
+
+const GROUP = 'aws_elasticache_replication_group';
+const SENTINELS = 'and three sentinels';
+const UNKNOWN = 'a deployment with the nodes that its variables specify';
+
+test.each([
+  [GROUP, '', 'a standalone Redis server'],
+  [GROUP, 'num_cache_clusters = 2 # one each', 'a Redis primary with 1 replica and no automatic failover'],
+  [
+    GROUP,
+    'num_cache_clusters = var.n;automatic_failover_enabled = true',
+    `a Redis primary with at least one replica ${SENTINELS}`,
+  ],
+  [GROUP, 'number_cache_clusters = "2";multi_az_enabled = true', `a Redis primary with 1 replica ${SENTINELS}`],
+  [GROUP, 'num_cache_clusters = var.n', UNKNOWN],
+  [GROUP, 'num_cache_clusters = 1 + var.replicas', UNKNOWN],
+  [GROUP, 'num_cache_clusters = 2;automatic_failover_enabled = var.ha', UNKNOWN],
+  [
+    GROUP,
+    'num_node_groups = 4;replicas_per_node_group = 1',
+    'a Redis cluster with 4 primaries and 1 replica per primary',
+  ],
+  [GROUP, 'num_node_groups = local.shards;automatic_failover_enabled = true', UNKNOWN],
+  ['google_redis_instance', '', 'a standalone Redis server'],
+  ['google_redis_instance', 'tier = "STANDARD_HA"', `a Redis primary with 1 replica ${SENTINELS}`],
+  ['google_redis_instance', 'tier = "STANDARD_HA";replica_count = 3', `a Redis primary with 3 replicas ${SENTINELS}`],
+  ['google_redis_instance', 'tier = "${var.tier}"', UNKNOWN],
+  ['google_redis_cluster', 'shard_count = 3', 'a Redis cluster with 3 primaries and 0 replicas per primary'],
+  ['azurerm_redis_cache', 'sku_name = "Basic"', 'a standalone Redis server'],
+  ['azurerm_redis_cache', 'sku_name = "Standard"', `a Redis primary with 1 replica ${SENTINELS}`],
+  [
+    'azurerm_redis_cache',
+    'sku_name = "Premium";shard_count = 3',
+    'a Redis cluster with 3 primaries and 1 replica per primary',
+  ],
+])('%s with %s is like %s', (kind, lines, deployment) => {
+  const text = `resource "${kind}" "a" {\r\n  ${lines.replaceAll(';', '\r\n  ')}\r\n}\r\n`;
+  expect(refusalOf(() => importDeployment([{ file: 'main.tf', text }], noOtherFiles))).toContain(
+    `${WHY} ${deployment} instead`,
+  );
+});
 
 test('other files are none, whatever stands in them', () => {
   const script =
