@@ -42,6 +42,13 @@ const importTopology = (file: string, readText: ReadText, choice: DeploymentChoi
   );
 };
 
+/** The deployment file that a scenario names, before it is validated; null if it names none. */
+export const deploymentFileOf = (value: unknown): string | null => {
+  const topology = hasField(value, 'topology') ? (value as { readonly topology: unknown }).topology : null;
+  const file = hasField(topology, 'file') ? (topology as { readonly file: unknown }).file : null;
+  return typeof file === 'string' && PATTERNS.name.test(file) ? file : null;
+};
+
 /**
  * Reads a user-written scenario and the deployment file that it references. Fields that have defaults may be omitted.
  * Throws a `ScenarioError` that lists all problems.
@@ -56,9 +63,8 @@ export const readScenario = (
   isAlone: boolean = true,
   choice: DeploymentChoice = {},
 ): ResolvedScenario => {
-  const topology = hasField(value, 'topology') ? (value as { readonly topology: unknown }).topology : null;
-  const file = hasField(topology, 'file') ? (topology as { readonly file: unknown }).file : null;
-  const deployed = typeof file === 'string' && PATTERNS.name.test(file) ? importTopology(file, readText, choice) : null;
+  const file = deploymentFileOf(value);
+  const deployed = file === null ? null : importTopology(file, readText, choice);
   return validateWritten(value, origin, deployed, isAlone);
 };
 

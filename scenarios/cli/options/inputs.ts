@@ -17,6 +17,7 @@ import { redactSecrets, redactTopology } from '../../../sim/importers/secrets/pl
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor, scenarios } from '../../index.ts';
 import type { SavedRun } from '../../index.ts';
+import { deploymentFileOf } from '../../authoring/resolve.ts';
 import { placedIn, servicesIn } from './appFlags.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import { withoutTapes } from '../../node/runner/taped.ts';
@@ -113,8 +114,7 @@ const named = (argument: string, check: () => void): void => {
 /** `given`: the modules that the command was given. Throws `ScenarioError` or `ConfigError`. */
 export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, flags: DeploymentFlags = {}): Input => {
   const scenario = findScenario(argument);
-  if (flags.chart !== undefined && (scenario !== null || /\.json$/i.test(argument)))
-    throw new ConfigError(said`--chart: ${argument} has no Helm values`);
+  if (flags.chart !== undefined && scenario !== null) throw withoutValues(argument);
   if (scenario !== null)
     return asWanted(
       { scenario: resolve(scenario, readerIn(null), versionChoice(flags).as), argument, ...FRESH, own: given },
@@ -131,6 +131,8 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
       : said`unknown scenario '${argument}'; did you mean ${oneOf(names)}? Run 'npx faultline list' to see all scenarios`,
   );
 };
+
+const withoutValues = (argument: string): ConfigError => new ConfigError(said`--chart: ${argument} has no Helm values`);
 
 const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Input => {
   const text = readTextFile(path);
@@ -150,28 +152,36 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
       : withAgain(input, [path], { ...flags, file: [] });
   }
   const value = parseJson(text, path);
+  const { chart } = flags;
+  if (chart !== undefined && (isSavedRun(value) || deploymentFileOf(value) === null)) throw withoutValues(path);
   if (isSavedRun(value)) {
     if (flags.as !== undefined)
       throw new ConfigError(said`--as: ${path} is a saved run, so its versions cannot be changed`);
     return savedInput(readSavedRun(value, path), path, given);
   }
   const isAlone = given.workloads.length + (given.apps ?? []).length === 0;
-  const scenario = redactSecrets(readScenario(value, path, readerIn(dirname(path)), isAlone, versionChoice(flags)));
+  const scenario = redactSecrets(
+    readScenario(value, path, readerIn(dirname(path)), isAlone, {
+      ...versionChoice(flags),
+      ...(chart === undefined ? {} : { chart }),
+    }),
+  );
   const own = given.apps === undefined ? given : { ...given, apps: withSecretNames(given.apps, [scenario.topology]) };
   return asWanted({ scenario, argument: path, ...FRESH, own }, flags);
 };
 
 /** With `--as` all servers of a scenario are of that version. */
-const asWanted = (input: Input, { as }: DeploymentFlags): Input =>
-  as === undefined
+const asWanted = (input: Input, { as, chart }: DeploymentFlags): Input =>
+  as === undefined && chart === undefined
     ? input
     : {
         ...input,
-        scenario: runAs(input.scenario, versionNamed('--as', as)),
+        scenario: as === undefined ? input.scenario : runAs(input.scenario, versionNamed('--as', as)),
         again: [
           'npx faultline run',
           quoteArgument(input.argument),
-          `--as ${as}`,
+          ...(chart === undefined ? [] : [`--chart ${quoteArgument(chart)}`]),
+          ...(as === undefined ? [] : [`--as ${as}`]),
           ...ownFlags(input.own ?? NOTHING_OWN),
         ].join(' '),
       };

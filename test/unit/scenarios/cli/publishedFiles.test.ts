@@ -68,6 +68,22 @@ describe('charts', () => {
     );
   });
 
+  test('--chart applies to the file that a scenario names', () => {
+    const scenario = (topology: object): string =>
+      JSON.stringify({ name: 's', topology, plan: [], durationMs: 15_000 });
+    const files = {
+      ...AMBIGUOUS,
+      's.json': scenario({ file: 'v.yaml' }),
+      'own.json': scenario({ processes: [{ name: 'a' }] }),
+    };
+    const { out } = faultline(files, 'run', 's.json', '--chart', 'cloudpirates/valkey');
+    expect(out).toContain('run s.json --chart cloudpirates/valkey');
+    expect(out).toContain('valkey-0');
+    expect(faultline(files, 'run', 'own.json', '--chart', 'bitnami/redis').out).toContain(
+      'own.json has no Helm values',
+    );
+  });
+
   test('run repeats --chart in its replay command', () => {
     expect(faultline(AMBIGUOUS, 'run', 'v.yaml', '--chart', 'cloudpirates/redis').out).toContain(
       'run v.yaml --chart cloudpirates/redis',
