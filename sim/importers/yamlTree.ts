@@ -13,6 +13,7 @@ import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, parseD
 import type { Document, Node, Pair, YAMLMap } from 'yaml';
 import type { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
+import { withoutPrompts } from './pastedText.ts';
 import { placedError } from './placed.ts';
 
 /** Characters of a file at most. */
@@ -52,7 +53,7 @@ export const yamlError = (file: string, line: number, key: string, message: Sent
 
 /** Reads a text; throws `ScenarioError`. An empty file is an error too, since there is nothing to deploy. */
 export const readYaml = (given: string, file: string): YamlValue => {
-  const text = withLineFeeds(given);
+  const text = cleaned(given);
   boundText(text, file);
   const lines = new LineCounter();
   const document = parseDocument(text, { ...OPTIONS, lineCounter: lines });
@@ -63,7 +64,7 @@ export const readYaml = (given: string, file: string): YamlValue => {
 
 /** The documents of a file that may have several; empty ones are left out. Together they are as large as one may be. */
 export const readYamlDocuments = (given: string, file: string): readonly YamlValue[] => {
-  const text = withLineFeeds(given);
+  const text = cleaned(given);
   boundText(text, file);
   const lines = new LineCounter();
   let nodes = 0;
@@ -81,7 +82,7 @@ export const readYamlDocuments = (given: string, file: string): readonly YamlVal
 const OPTIONS = { prettyErrors: false, version: '1.2', uniqueKeys: false } as const;
 
 /** A carriage return alone ends a line in YAML, but not for the library. */
-const withLineFeeds = (text: string): string => text.replace(/\r(?!\n)/g, '\n');
+const cleaned = (text: string): string => withoutPrompts(text.replace(/\r(?!\n)/g, '\n'));
 
 const boundText = (text: string, file: string): void => {
   if (text.length > YAML_SIZE_MAX) throw yamlError(file, 1, 'file', said`larger than ${YAML_SIZE_MAX} characters`);

@@ -8,7 +8,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, describe, expect, it, test } from 'vitest';
 import { readerBeside } from '../../scenarios/node/io/files.ts';
-import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
+import { type DeploymentFile, importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
+import { editFiles } from '../../sim/importers/fix/editFiles.ts';
+import type { Mend } from '../../sim/importers/fix/mend.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { type Texts, whatRuns } from '../support/deploymentTexts.ts';
 import { refusalOf } from '../unit/sim/topology/refusalOf.ts';
@@ -111,6 +113,15 @@ networks: { default: { ipam: { config: [{ subnet: 172.30.0.0/24 }] } } }
   },
 };
 
+const FIXES: readonly Mend[] = [
+  { kind: 'directive', words: ['appendfsync', 'always'] },
+  { kind: 'appendOnly' },
+  { kind: 'downAfter', ms: 4000 },
+  { kind: 'restart' },
+  { kind: 'volume' },
+  { kind: 'grace', seconds: 120 },
+];
+
 describe('docker-compose config', () =>
   requireProgram('docker-compose', (run) => {
     test.each(Object.entries(PROJECTS))('%s', (_name, files) => {
@@ -118,6 +129,19 @@ describe('docker-compose config', () =>
       const given = Object.keys(files).filter((name) => name.startsWith('compose.'));
       const output = run(folder, [...given.flatMap((name) => ['-f', name]), 'config']);
       expect(inAnyOrder(loadOutput(folder, output))).toEqual(inAnyOrder(load(folder, ...given)));
+    });
+
+    test.each(Object.entries(PROJECTS))('%s, after fixes', (_name, files) => {
+      const given = Object.keys(files).filter((name) => name.startsWith('compose.'));
+      const fixed = FIXES.reduce<readonly DeploymentFile[]>(
+        (before, mend) => editFiles(before, mend) ?? before,
+        given.map((file) => ({ file, text: files[file] ?? '' })),
+      );
+      const folder = folderWith({ ...files, ...Object.fromEntries(fixed.map(({ file, text }) => [file, text])) });
+      const output = run(folder, [...given.flatMap((name) => ['-f', name]), 'config']);
+      expect(inAnyOrder(loadOutput(folder, output))).toEqual(inAnyOrder(load(folder, ...given)));
+      // The server of this project is defined in files that are not passed.
+      expect(output.includes('appendfsync')).toBe(!('common.yaml' in files));
     });
   }));
 

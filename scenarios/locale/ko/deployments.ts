@@ -530,4 +530,11 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '데이터 디렉터리가 메모리에 있어 전원이 끊기거나 재시작하면 비워질 수 있습니다. 여기서는 컨테이너나 파드를 새로 만들 때만 비워집니다',
   '{0}: assuming that the image {1} declares no volume, so a new container starts empty; Redis up to 7.4 and some older tags of Redis 8 and Valkey declare one at /data':
     '{0}: 이미지({1})에 선언된 볼륨이 없다고 가정하므로 새 컨테이너는 빈 상태로 시작합니다. Redis 7.4 이하와 Redis 8, Valkey의 일부 예전 태그는 /data에 볼륨을 선언합니다',
+  "a Compose file, Helm values, Kubernetes manifests, redis.conf and sentinel.conf, or a cluster's nodes.conf":
+    'Compose 파일, Helm values, Kubernetes 매니페스트, redis.conf와 sentinel.conf, 클러스터의 nodes.conf',
+  'is not in a supported format; pass {0}': '지원하는 형식이 아닙니다. {0} 중 하나를 지정하세요',
+  'is a log of Redis or Sentinel, which does not describe the deployment; pass {0}':
+    'Redis 또는 센티널의 로그여서 배포 구성을 알 수 없습니다. {0} 중 하나를 지정하세요',
+  "is output of INFO, which does not describe the deployment; pass {0}, and add a data node's INFO with --info to use its size and write rate":
+    'INFO 출력이어서 배포 구성을 알 수 없습니다. {0} 중 하나를 지정하고, 데이터 크기와 쓰기 속도를 쓰려면 데이터 노드의 INFO를 --info로 추가하세요',
 };

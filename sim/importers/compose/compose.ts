@@ -11,6 +11,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { withParts } from '../../topology/clusterSetup.ts';
+import { UNSUPPORTED_FORMAT } from '../formats.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { LeftOut, ProcessSpec, PublishedPort, ReadText, Topology } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap } from '../yamlTree.ts';
@@ -186,6 +187,8 @@ const readServices = (
   const entry = tree.entries.get('services');
   if (entry === undefined) {
     const lacking = ['apiVersion', 'kind'].filter((key) => !tree.entries.has(key));
+    if (lacking.length > 1 && !TOP_LEVEL.some((key) => key !== 'name' && tree.entries.has(key)))
+      throw reader.error(tree.line, 'file', UNSUPPORTED_FORMAT);
     throw reader.error(tree.line, lacking.length === 1 ? lacking.join() : 'services', said`is missing`);
   }
   const services: ComposeService[] = [];

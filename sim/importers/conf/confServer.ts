@@ -69,7 +69,7 @@ export const readConfServer = (
     try {
       return { file: found, text: read(found) };
     } catch (error) {
-      if (error instanceof ScenarioError) return null;
+      if (error instanceof ScenarioError) return 'unknown';
       throw error;
     }
   });

@@ -44,7 +44,7 @@ const readNodes = ({ file, text }: DeploymentFile, warn: (warning: Sentence) => 
   const nodes: Node[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     const words = line.trim().split(/\s+/);
-    if (line.trim() === '' || words[0] === 'vars') continue;
+    if (line.trim() === '' || words[0] === 'vars' || line.startsWith('#')) continue;
     const node = readNode(words, { file, line: index + 1, key: (words[0] ?? '').slice(0, 12), text: line }, warn);
     if (node === null) continue;
     if (nodes.some(({ id }) => id === node.id)) throw placedError(node.at, file, said`is listed twice`);

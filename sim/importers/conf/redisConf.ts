@@ -16,7 +16,7 @@ import {
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Placed, placedError } from '../placed.ts';
-import { UnreadableFileError } from '../../topology/topology.ts';
+import { ASSUMED_PASSWORDS, UnreadableFileError } from '../../topology/topology.ts';
 
 /** One directive. `at.key` is its name, or the place of the command that has it; `at.text` its values. */
 export interface ConfLine {
@@ -24,8 +24,11 @@ export interface ConfLine {
   readonly at: Placed;
 }
 
-/** The file that an `include` names; null: there is none. May throw `ScenarioError`. */
-export type FindIncluded = (path: string, from: string) => { readonly file: string; readonly text: string } | null;
+/** The file that an `include` names; null: there is none. `unknown`: it may exist on the server. May throw `ScenarioError`. */
+export type FindIncluded = (
+  path: string,
+  from: string,
+) => { readonly file: string; readonly text: string } | 'unknown' | null;
 
 /** Limits: characters of a file, lines of all files together, and depth of includes. */
 export const CONF_SIZE_MAX = 1_048_576;
@@ -95,9 +98,9 @@ const includedLines = (
   if (/[*?[]/.test(path))
     throw placedError(at, file, said`'${path}': wildcards are not supported; list the files by name`);
   const found = namesUsers(line) ? foundOrUnknown(() => find(path, file)) : find(path, file);
-  // Whoever checks the lines says that these users are not known.
-  if (found === 'unknown') return [line];
-  if (found === null) throw placedError(at, file, said`'${path}' not found`);
+  // Whoever checks the lines says that these users are not known. A missing Secret has a placeholder for its text.
+  if (namesUsers(line) && (found === 'unknown' || found?.text.trim() === ASSUMED_PASSWORDS.ofSecret)) return [line];
+  if (found === null || found === 'unknown') throw placedError(at, file, said`'${path}' not found`);
   if (open.includes(found.file)) throw placedError(at, file, said`'${path}' includes itself`);
   if (open.length > INCLUDE_DEPTH_MAX) throw placedError(at, file, said`includes are nested too deeply`);
   return expand(found.text, found.file, find, [...open, found.file], null);

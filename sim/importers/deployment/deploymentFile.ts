@@ -3,6 +3,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { VersionName } from '../../../engine/index.ts';
 import type { ReadText } from '../../topology/topology.ts';
+import { withoutPrompts } from '../pastedText.ts';
 
 /**
  * A deployment file. `file` is used in messages and as the topology name. Files referenced by the text are resolved
@@ -40,7 +41,7 @@ export const noOtherFiles: ReadText = (file) => {
 
 /** `yaml`: Docker Compose or values of a chart; `conf`: redis.conf or sentinel.conf; `nodes`: nodes.conf; `proxy`: haproxy.cfg. */
 export const deploymentKind = ({ file, text }: DeploymentFile): DeploymentKind => {
-  const [first = ''] = /^(?!\s*(?:#|$)).*$/m.exec(text) ?? [];
+  const [first = ''] = /^(?!\s*(?:#|$)).*$/m.exec(withoutPrompts(text)) ?? [];
   if (/^(?:[0-9a-f]{40} \S*:\d+(?:@\d+\S*)? \S*(?:master|slave|noaddr|handshake)|vars currentEpoch )/.test(first))
     return 'nodes';
   if (/^\s*(?:---|%YAML|[{[]|-\s|[^\s:"']+\s*:(?:\s|$)|"[^"]*"\s*:|'[^']*'\s*:)/.test(first)) return 'yaml';

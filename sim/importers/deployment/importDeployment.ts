@@ -22,6 +22,8 @@ import { entryAt, readYaml, textAt } from '../yamlTree.ts';
 import { isAnsible, refusalOfAnsible } from './ansibleFiles.ts';
 import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './deploymentFile.ts';
 import { isTerraform, refusalOfTerraform } from './managedServices.ts';
+import { refusalOfOtherFile } from './otherFiles.ts';
+import { withoutPrompts } from '../pastedText.ts';
 import { withConfProxies } from '../conf/confProxies.ts';
 
 export { type DeploymentChoice, type DeploymentFile, noOtherFiles } from './deploymentFile.ts';
@@ -43,7 +45,7 @@ export const importDeployment = (
   choice: DeploymentChoice = {},
 ): Topology => {
   const texts = new SourceTexts(files, read, choice.variables);
-  const topology = texts.guarded(() => withSettings(importFiles(files, texts.read, applications, choice), choice));
+  const topology = texts.guarded(() => withSettings(importOrExplain(files, texts.read, applications, choice), choice));
   if (choice.chart !== undefined && topology.chart === undefined)
     throw new ScenarioError(said`--chart: ${topology.name} has no Helm values`);
   return texts.withCleanWarnings(topology);
@@ -54,6 +56,26 @@ const withSettings = (topology: Topology, { without }: DeploymentChoice): Topolo
   without === undefined
     ? withUnmodelledSettings(withKnownDirectives(topology))
     : withKnownDirectives(topology, VERSION_DEFAULT);
+
+/** The error of a file in another format says nothing about that file. */
+const importOrExplain: typeof importFiles = (files, read, applications, choice) => {
+  try {
+    return importFiles(
+      files.map((one) => ({ ...one, text: withoutPrompts(one.text) })),
+      read,
+      applications,
+      choice,
+    );
+  } catch (error) {
+    if (!(error instanceof ScenarioError) || files.some((one) => isTerraform(one) || isAnsible(one))) throw error;
+    throw (
+      files
+        .slice(0, FILES_MAX)
+        .map(refusalOfOtherFile)
+        .find((refusal) => refusal !== null) ?? error
+    );
+  }
+};
 
 const importFiles = (
   files: readonly DeploymentFile[],

@@ -29,7 +29,8 @@ const unquoted = (word: string): string => word.replace(/^(["'])(.*)\1$/s, '$2')
 export const isServerProgram = (word: string): boolean => SERVER_PROGRAM.test(unquoted(word));
 
 export const startsSentinel = (words: readonly string[]): boolean =>
-  words.map(unquoted).some((word) => SENTINEL_PROGRAM.test(word) || /^--sentinel\b/.test(word));
+  SENTINEL_PROGRAM.test(unquoted(words.find(isServerProgram) ?? '')) ||
+  words.some((word) => /^--sentinel\b/.test(unquoted(word)));
 
 /** The range of the last option that `option` replaces; null if there is none. One argument may hold all its words. */
 const rangeOf = (args: readonly string[], option: readonly string[]): readonly [number, number] | null => {

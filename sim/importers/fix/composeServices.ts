@@ -4,6 +4,7 @@
  */
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { knownImage } from '../images/images.ts';
+import { interpolate } from '../shell/interpolation.ts';
 import type { Container } from './editContainer.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 
@@ -24,7 +25,7 @@ export class Service implements Container {
     this.document = document;
     this.documents = documents;
     this.layers = documents.flatMap((one) => layersOf(one, name, EXTENDS_MAX));
-    this.image = this.at('build').has() ? null : knownImage(this.at('image').scalar() ?? '');
+    this.image = this.at('build').has() ? null : imageNamed(this.at('image').scalar() ?? '');
   }
 
   /** The value that counts, or the place for a new one. */
@@ -82,6 +83,10 @@ export class Service implements Container {
     return entries.at(-1) ?? null;
   }
 }
+
+/** A variable without a default may be the registry or the tag. */
+const imageNamed = (text: string): Container['image'] =>
+  knownImage(interpolate(text, () => undefined).text.replace(/^\/|:$/g, ''));
 
 const layersOf = (document: YamlEdit, name: string, depth: number): readonly YamlEdit[] => {
   const own = document.at('services', name);

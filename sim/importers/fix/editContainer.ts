@@ -3,7 +3,7 @@
  * start scripts, its variables, or the files that the deployment contains for it.
  */
 import type { KnownImage } from '../images/images.ts';
-import { prefixed } from '../shell/programs.ts';
+import { TOOL_PROGRAM, prefixed } from '../shell/programs.ts';
 import {
   type Word,
   hasOption,
@@ -20,7 +20,7 @@ import type { YamlEdit } from './yamlEdit.ts';
 
 export interface Container {
   readonly name: string;
-  /** Null: it is built from a Dockerfile. */
+  /** Null: it is another image, or built from a Dockerfile. */
   readonly image: KnownImage | null;
   /** Each is a list or a command line, and may be missing. */
   readonly entrypoint: YamlEdit;
@@ -45,7 +45,9 @@ const commandOf = ({ entrypoint, command }: Container): readonly string[] => [
 const startsDirectly = (container: Container): boolean => {
   const words = commandOf(container);
   const isPrefixed = container.image?.kind === 'official' && !container.entrypoint.has();
-  return (isPrefixed ? prefixed(words, 'redis-server') : words).some(isServerProgram);
+  const first = (isPrefixed ? prefixed(words, 'redis-server') : words).findIndex(isServerProgram);
+  // A wrapper may precede the server, but a client's argument may be a host of that name.
+  return first === 0 || (first > 0 && container.image !== null && !words.some((word) => TOOL_PROGRAM.test(word)));
 };
 
 /** A text that may be a script, and the commands in it that start a server. */

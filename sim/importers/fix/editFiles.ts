@@ -14,6 +14,7 @@ import { findRelease } from '../kubernetes/importRelease.ts';
 import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
 import { SETS } from '../kubernetes/workloads.ts';
+import { splitPasted } from '../pastedText.ts';
 import { entryAt } from '../yamlTree.ts';
 import { servicesOf } from './composeServices.ts';
 import { editCompose } from './editCompose.ts';
@@ -45,18 +46,23 @@ export const editFiles = (
   chart?: string,
   imported: Imported = {},
 ): readonly DeploymentFile[] | null => {
-  const plain = files.map((one) => ({
-    ...one,
-    text: one.text
-      .replace(/^\uFEFF/, '')
-      .split(LINE_END)
-      .join('\n'),
-  }));
+  const parts = files.map(({ text }) =>
+    splitPasted(
+      text
+        .replace(/^\uFEFF/, '')
+        .split(LINE_END)
+        .join('\n'),
+    ),
+  );
+  const plain = files.map((one, index) => ({ ...one, text: parts[index]?.output ?? '' }));
   const texts = plain.every((one) => deploymentKind(one) === 'yaml')
     ? editYaml(plain, mend, chart, imported)
     : plain.map((one) => editConf(one, mend));
   if (texts === null || texts.every((text, index) => text === plain[index]?.text)) return null;
-  return files.map((one, index) => ({ ...one, text: spelledLike(one.text, texts[index] ?? '') }));
+  return files.map((one, index) => ({
+    ...one,
+    text: spelledLike(one.text, `${parts[index]?.head}${texts[index]}${parts[index]?.tail}`),
+  }));
 };
 
 const LINE_END = /\r\n|\r|\n/g;

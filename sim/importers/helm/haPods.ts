@@ -333,22 +333,19 @@ const configLines = (reader: HelmReader): ProcessSpec['directives'] => {
       if (item.kind !== 'scalar') throw reader.error(`redis.config.${name}`, said`must be a single value`);
       return item.value === null
         ? []
-        : readConf(movedToLine(`${name} ${item.value}`, item.line), at.file, () => null, `${at.key}.${name}`);
+        : readConf(movedToLine(`${name} ${item.value}`, item.line), at.file, () => 'unknown', `${at.key}.${name}`);
     });
   });
   return checkLines(lines, 'redis', at.file, (warning) => reader.note(warning)).map(({ words }) => words);
 };
 
 const checkSupported = (reader: HelmReader): void => {
-  for (const path of [
-    'redis.customConfig',
-    'sentinel.customConfig',
-    'redis.tlsPort',
-    'sentinel.tlsPort',
-    'sentinel.bind',
-  ]) {
+  for (const path of ['redis.customConfig', 'sentinel.customConfig', 'redis.tlsPort', 'sentinel.tlsPort']) {
     if (reader.text(path, '') !== '') throw reader.error(path, said`is not supported yet`);
   }
+  const bound = reader.text('sentinel.bind', '').trim() || '*';
+  if (!bound.split(/\s+/).some((address) => /^["']?-?(?:\*|0\.0\.0\.0)["']?$/.test(address)))
+    throw reader.error('sentinel.bind', said`is not supported yet`);
   for (const path of ['redis.customCommand', 'redis.customArgs', 'sentinel.customCommand', 'sentinel.customArgs']) {
     if (reader.texts(path).length > 0)
       throw reader.error(path, said`changes what is started, which is not supported yet`);

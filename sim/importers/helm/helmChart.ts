@@ -51,6 +51,17 @@ const VALKEY_NAMES: Readonly<Record<string, string>> = {
   getMasterTimeout: 'getPrimaryTimeout',
 };
 
+const OF_BITNAMI_VALKEY: readonly string[] = [
+  'sentinel.primarySet',
+  'sentinel.primaryService',
+  'sentinel.externalPrimary',
+  'sentinel.getPrimaryTimeout',
+  'sentinel.service.createPrimary',
+  'sentinel.valkeyShutdownWaitFailover',
+  'replica.externalPrimary',
+  'replica.containerPorts.valkey',
+];
+
 /** Keys by which the top of a file is taken for values of the chart `redis`, if nothing in it is told for sure. */
 const WEAK: readonly string[] = [
   'architecture',
@@ -354,6 +365,7 @@ const chartIn = (
       ? kind.startsWith('valkey') ||
         (kind === 'cloudPirates' && OF_CLOUDPIRATES_VALKEY.some((path) => hasAt(root, path))) ||
         /valkey/i.test(`${rootPath} ${repositoryOf(root)}`) ||
+        OF_BITNAMI_VALKEY.some((path) => hasAt(root, path)) ||
         root.entries.has('primary') ||
         root.entries.has('valkey')
       : named === 'valkey';

@@ -168,7 +168,7 @@ export const linesOfText = (
 ): readonly (readonly string[])[] => {
   if (text.includes('{{')) throw reader.error(path, said`contains a template, which the importer does not render`);
   const { file, line, key } = reader.placed(path);
-  const lines = readConf(movedToLine(text, line), file, () => null, key);
+  const lines = readConf(movedToLine(text, line), file, () => 'unknown', key);
   // Sentinel's own lines refer to others that the chart adds, so they are checked later.
   if (kind === 'sentinel') return lines.map(({ words }) => words);
   return checkLines(lines, kind, file, (warning) => reader.note(warning)).map(({ words }) => words);

@@ -4,7 +4,7 @@
  *
  * Source: Helm's documentation, "The Chart.yaml File" and "Chart Dependencies".
  */
-import { entryAt, itemsAt, readYaml, textAt } from '../yamlTree.ts';
+import { type YamlValue, itemsAt, readYaml, textAt } from '../yamlTree.ts';
 import { CHART_NAME, type ReleasedChart, makerOf } from './helmChart.ts';
 import { type FilesBeside, findValueFile } from './namedValueFiles.ts';
 import { type Part, readValues } from './valuesFiles.ts';
@@ -21,33 +21,31 @@ export interface LocalChart {
 export const findLocalChart = (manifestFile: string, path: string, beside: FilesBeside): LocalChart | null => {
   const described = path === '' ? null : findValueFile(manifestFile, path, 'Chart.yaml', beside);
   if (described === null) return null;
-  const tree = readYaml(described.text, described.file);
+  const chart = chartDescribedBy(readYaml(described.text, described.file), path);
+  if (chart === null) return null;
   // A file that the user passes matches by the end of its path, so it may be an override with the same name.
-  const ownValues = described.file.replace(/Chart\.yaml$/, 'values.yaml');
-  const defaults = findValueFile(manifestFile, path, 'values.yaml', {
-    ...beside,
-    given: beside.given.filter(({ file }) => file === ownValues),
-  });
-  const values =
-    defaults === null || defaults.text.trim() === ''
-      ? []
-      : [{ file: defaults.file, tree: readValues([defaults]).tree }];
-  const files = [described.file, ...(defaults === null ? [] : [defaults.file])];
+  const own = described.file.replace(/Chart\.yaml$/, 'values.yaml');
+  const given = beside.given.filter(({ file }) => file === own);
+  const defaults = findValueFile(manifestFile, path, 'values.yaml', { ...beside, given });
+  if (defaults === null) return { chart, values: [], files: [described.file] };
+  const values = defaults.text.trim() === '' ? [] : [{ file: defaults.file, tree: readValues([defaults]).tree }];
+  return { chart, values, files: [described.file, defaults.file] };
+};
+
+const chartDescribedBy = (tree: YamlValue, path: string): ReleasedChart | null => {
   const [dependency, second] = itemsAt(tree, 'dependencies').filter((one) => CHART_NAME.test(textAt(one, 'name')));
   // Of several dependencies, the values tell which one is installed.
-  if (dependency !== undefined) {
-    const name = textAt(dependency, 'name');
-    const key = textAt(dependency, 'alias') || name;
-    const chart = { name, key, repository: textAt(dependency, 'repository'), version: textAt(dependency, 'version') };
-    return { chart: second === undefined ? chart : { name: path, repository: '', version: '' }, values, files };
-  }
-  const name = textAt(tree, 'name');
-  const origins = [entryAt(tree, 'home')?.value, ...itemsAt(tree, 'sources')];
+  if (second !== undefined) return { name: `./${path}`, repository: '', version: '' };
+  const name = textAt(dependency ?? tree, 'name');
+  const version = textAt(dependency ?? tree, 'version');
+  if (dependency !== undefined)
+    return { name, version, key: textAt(dependency, 'alias') || name, repository: textAt(dependency, 'repository') };
   const repository = [
-    ...origins.map((origin) => (origin?.kind === 'scalar' ? String(origin.value) : '')),
+    textAt(tree, 'home'),
+    ...itemsAt(tree, 'sources').map((source) => (source.kind === 'scalar' ? String(source.value) : '')),
     ...itemsAt(tree, 'maintainers').map((one) => `${textAt(one, 'name')} ${textAt(one, 'url')}`),
   ].join(' ');
   // Many charts of other makers are called redis too.
   const isKnown = name === 'redis-ha' || (CHART_NAME.test(name) && makerOf(repository) !== undefined);
-  return isKnown ? { chart: { name, repository, version: textAt(tree, 'version') }, values, files } : null;
+  return isKnown ? { name, repository, version } : null;
 };

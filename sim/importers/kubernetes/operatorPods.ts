@@ -208,7 +208,7 @@ export const linesIn = (
 /** Directives in a text; its first line is that of its key. */
 export const confLinesOf = ({ reader }: Objects, text: string, given: Placed): readonly (readonly string[])[] => {
   const at = reader.placed(given);
-  const lines = readConf(movedToLine(text, at.line % FILE_LINES), at.file ?? reader.file, () => null, at.key);
+  const lines = readConf(movedToLine(text, at.line % FILE_LINES), at.file ?? reader.file, () => 'unknown', at.key);
   return checkLines(lines, 'redis', reader.file, (warning) => reader.note(warning)).map(({ words }) => words);
 };
 

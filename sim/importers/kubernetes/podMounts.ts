@@ -46,6 +46,8 @@ export const mountsOf = (
     if (volume === undefined && !workload.claims.includes(name))
       throw objects.reader.errorAt(at, said`the pod has no volume named '${name}'`);
     const held = volume === undefined ? null : heldTexts(objects, volume, at);
+    // The files of a Secret that is managed elsewhere are there, but cannot be read.
+    if (held?.size === 0) return [{ ...NONE, target, volume: name, isReadOnly: true, line: item.line, key: at.key }];
     if (held !== null)
       return [...held].flatMap(([key, { text, line }]) =>
         fileAt(target, subPath, key, {

@@ -169,33 +169,10 @@ const ofArgo = (manifest: Manifest, beside: FilesBeside, warn: Warn): Release | 
   {};
   if (source === undefined) return null;
   const helm = entryAt(source, 'helm')?.value;
-  const inHelm = (...path: readonly (string | number)[]): Omit<ValuesPlace, 'form'> => ({
-    manifest,
-    path: [...sourcePath, 'helm', ...path],
-  });
+  const helmPath = [...sourcePath, 'helm'];
   const isNamed = textAt(source, 'chart') !== '';
   const files = entryAt(helm, 'valueFiles');
-  const [text, object] = [
-    inText(inHelm('values'), entryAt(helm, 'values'), 'values'),
-    inMap(inHelm('valuesObject'), entryAt(helm, 'valuesObject')),
-  ];
-  if (text.length > 0 && object.length > 0)
-    warn(
-      said`${`${manifest.file}:${entryAt(helm, 'values')?.line ?? 1}: values`}: ${said`is not used: ${'valuesObject'} overrides it`}`,
-    );
-  const own = [
-    ...(object.length > 0 ? object : text),
-    ...itemsAt(helm, 'parameters').flatMap((parameter, index) =>
-      single(
-        inHelm('parameters', index, 'value'),
-        textAt(parameter, 'name'),
-        textAt(parameter, 'value'),
-        textAt(parameter, 'forceString') === 'true',
-        { file: manifest.file, line: parameter.line, key: 'parameters' },
-        warn,
-      ),
-    ),
-  ];
+  const own = ownOfArgo(manifest, helm, helmPath, warn);
   const named = itemsAt(helm, 'valueFiles').map((item) => (item.kind === 'scalar' ? String(item.value) : ''));
   const found = named.map((path) => findValueFile(manifest.file, textAt(source, 'path'), path, beside));
   const valueFiles = found.filter((file) => file !== null);
@@ -230,7 +207,7 @@ const ofArgo = (manifest: Manifest, beside: FilesBeside, warn: Warn): Release | 
       ...own,
     ],
     valueFiles: [...(local?.files ?? []), ...valueFiles.map(({ file }) => file)],
-    own: { ...inHelm('valuesObject'), form: 'map' },
+    own: { manifest, path: [...helmPath, 'valuesObject'], form: 'map' },
     chart:
       local?.chart ??
       chartNamed(
@@ -239,6 +216,39 @@ const ofArgo = (manifest: Manifest, beside: FilesBeside, warn: Warn): Release | 
         isNamed ? textAt(source, 'targetRevision') : '',
       ),
   };
+};
+
+const ownOfArgo = (
+  manifest: Manifest,
+  helm: YamlValue | undefined,
+  helmPath: ValuesPlace['path'],
+  warn: Warn,
+): readonly ReleasePart[] => {
+  const inHelm = (...path: readonly (string | number)[]): Omit<ValuesPlace, 'form'> => ({
+    manifest,
+    path: [...helmPath, ...path],
+  });
+  const [text, object] = [
+    inText(inHelm('values'), entryAt(helm, 'values'), 'values'),
+    inMap(inHelm('valuesObject'), entryAt(helm, 'valuesObject')),
+  ];
+  if (text.length > 0 && object.length > 0)
+    warn(
+      said`${`${manifest.file}:${entryAt(helm, 'values')?.line ?? 1}: values`}: ${said`is not used: ${'valuesObject'} overrides it`}`,
+    );
+  return [
+    ...(object.length > 0 ? object : text),
+    ...itemsAt(helm, 'parameters').flatMap((parameter, index) =>
+      single(
+        inHelm('parameters', index, 'value'),
+        textAt(parameter, 'name'),
+        textAt(parameter, 'value'),
+        textAt(parameter, 'forceString') === 'true',
+        { file: manifest.file, line: parameter.line, key: 'parameters' },
+        warn,
+      ),
+    ),
+  ];
 };
 
 const ofK3s = (manifest: Manifest, warn: Warn): Release => {

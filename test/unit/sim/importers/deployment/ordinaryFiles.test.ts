@@ -231,3 +231,85 @@ test.each([
 ])('%s is refused with its cause', (file, text, message) =>
   expect(refusalOf(() => loadTexts({ [file]: text }))).toMatch(message),
 );
+
+describe('an aclfile that is not among the files', () => {
+  const pod = (secret: string, mount: string = 'mountPath: /acl'): string =>
+    `apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec:\n  containers: [{ name: r, image: redis, args: [--aclfile, /acl/users.acl], volumeMounts: [{ name: u, ${mount} }] }]\n  volumes: [{ name: u, secret: { secretName: elsewhere${secret} } }]\n`;
+
+  test.each([
+    ['v.yaml', 'architecture: standalone\ncommonConfiguration: |\n  aclfile /acl/users.acl\n'],
+    ['v.yaml', 'redis: { masterGroupName: a, config: { aclfile: /acl/users.acl } }\n'],
+    ['v.yaml', 'valkeyConfig: aclfile /acl/users.acl\n'],
+    ['redis.conf', 'aclfile /acl/users.acl\n'],
+    ['pod.yaml', pod('')],
+    ['pod.yaml', pod('', 'mountPath: /acl/users.acl, subPath: users')],
+    ['pod.yaml', pod(', items: [{ key: users, path: users.acl }]')],
+  ])('is a warning in %s: %j', (file, text) => {
+    expect(loadTexts({ [file]: text }).warnings).toContainEqual(
+      expect.stringContaining("the users in '/acl/users.acl' are not loaded"),
+    );
+  });
+
+  test('is an error if nothing can provide it to a container', () => {
+    expect(refusalOf(() => one('image: redis, command: --aclfile /acl/users.acl'))).toContain('not found');
+  });
+});
+
+test('the sentinels of redis-ha may bind to every address, and to nothing less', () => {
+  const bound = (bind: string): unknown =>
+    whatRuns(loadTexts({ 'v.yaml': `hardAntiAffinity: true\nreplicas: 3\nsentinel: { bind: ${bind} }\n` }));
+  for (const bind of ['0.0.0.0', '"* -::*"', '"0.0.0.0 ::"']) expect(bound(bind)).toEqual(bound('null'));
+  expect(refusalOf(() => bound('127.0.0.1'))).toContain('sentinel.bind: is not supported yet');
+});
+
+test.each(['primarySet: store', 'primaryService: { enabled: false }'])(
+  "sentinel's %s identifies Bitnami's valkey",
+  (key) => {
+    const { chart, warnings } = loadTexts({ 'v.yaml': `sentinel: { enabled: true, ${key} }\n` });
+    expect([chart, warnings.filter((warning) => warning.includes('ignored'))]).toEqual(['bitnami/valkey', []]);
+  },
+);
+
+describe('a chart in the repository of a release', () => {
+  const argo = (helm: string): string =>
+    `apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: { name: q }\nspec:\n  source: { repoURL: "https://git.example", path: charts/cache${helm} }\n`;
+  const FLUX =
+    'apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: { name: q }\nspec:\n  chart: { spec: { chart: ./charts/cache, sourceRef: { kind: GitRepository, name: g } } }\n';
+  const COPY = 'apiVersion: v2\nname: redis\nversion: 18.6.4\nhome: https://bitnami.com\n';
+  const WRAPPER =
+    'name: cache\nversion: 1.0.0\ndependencies:\n  - { name: redis, alias: store, version: 18.6.4, repository: "https://charts.bitnami.com/bitnami" }\n';
+  const ALONE = 'architecture: standalone\n';
+
+  test.each<[string, Texts, Texts]>([
+    [
+      'a copy',
+      { 'a.yaml': argo(', helm: { valueFiles: [live.yaml] }') },
+      { 'charts/cache/Chart.yaml': COPY, 'charts/cache/live.yaml': ALONE },
+    ],
+    [
+      'a copy with changed defaults',
+      { 'a.yaml': argo('') },
+      { 'charts/cache/Chart.yaml': COPY, 'charts/cache/values.yaml': ALONE },
+    ],
+    [
+      'a copy whose files are passed',
+      { 'a.yaml': argo(''), 'x/charts/cache/Chart.yaml': COPY, 'x/charts/cache/values.yaml': ALONE },
+      {},
+    ],
+    [
+      'a dependency',
+      { 'a.yaml': FLUX },
+      { 'charts/cache/Chart.yaml': WRAPPER, 'charts/cache/values.yaml': `store:\n  ${ALONE}` },
+    ],
+  ])('is identified by its Chart.yaml: %s', (_what, given, others) => {
+    const { chart, chartVersion, processes } = loadTexts(given, others);
+    expect([chart, chartVersion, processes.length]).toEqual(['bitnami/redis', '18.6.4', 1]);
+  });
+
+  test.each([
+    ['of another maker', { 'charts/cache/Chart.yaml': 'name: redis\nversion: 0.1.0\n' }],
+    ['switched off', { 'charts/cache/Chart.yaml': WRAPPER, 'charts/cache/values.yaml': 'store: { enabled: false }\n' }],
+  ])('is refused if it is %s', (_what, others) => {
+    expect(refusalOf(() => loadTexts({ 'a.yaml': FLUX }, others))).toContain('no supported Redis chart');
+  });
+});

@@ -169,6 +169,17 @@ test.each<[string, Sample, Mend, string]>([
     '-      --appendfsync no\n+      --appendfsync always\n',
   ],
   [
+    'the commands of clients whose host is called redis-server',
+    {
+      files: {
+        'c.yaml':
+          'services:\n  redis-server: { image: "redis:${TAG:-7.4}" }\n  app: { image: shop, command: wait-for redis-server }\n  ping: { image: redis, command: redis-cli -h redis-server ping }\n',
+      },
+    },
+    { kind: 'appendOnly' },
+    '-  redis-server: { image: "redis:${TAG:-7.4}" }\n+  redis-server: { image: "redis:${TAG:-7.4}", command: [redis-server, --appendonly, "yes"] }\n',
+  ],
+  [
     'the ending of each line',
     { files: { 'c.yaml': 'services:\r\n  a:\n    image: redis\r\n' } },
     { kind: 'restart' },

@@ -1,0 +1,73 @@
+/**
+ * Recognises files that users pass although they describe no deployment: logs, output of INFO, and texts in no
+ * supported format. The error says what to pass instead.
+ *
+ * Source: serverLogRaw in Redis 2.8 to 8 and in Valkey, read for its formats; the documentation of INFO.
+ */
+import { Config, directiveProblem } from '../../../engine/index.ts';
+import type { ScenarioError } from '../../../engine/core/errors.ts';
+import { type Said, said } from '../../../engine/core/said.ts';
+import { withoutPrompts } from '../pastedText.ts';
+import { placedError } from '../placed.ts';
+import { type DeploymentFile, deploymentKind } from './deploymentFile.ts';
+import { FORMATS, UNSUPPORTED_FORMAT } from '../formats.ts';
+
+/** Lines of a file, and characters of a line, that are looked at. */
+const LINES_MAX = 5000;
+const COLUMNS_MAX = 400;
+
+/** Each may follow the prefix of Compose, kubectl, journald or a log driver. */
+const LOG_LINES: readonly RegExp[] = [
+  /(?:\d:[XCSM]|\[\d+\]) (?:\d\d? \w{3} (?:\d{4} )?\d\d:\d\d:\d\d(?:\.\d{3})?|\d{4}-\d\d-\d\dT\S+|\d{13}) [.*#-] /,
+  /\d:signal-handler \(\d+\) /,
+  // Valkey's logfmt and JSON
+  /\bpid=\d+ role=\S+ timestamp=|\\?"pid\\?": ?\d+, ?\\?"role\\?":/,
+  // Syslog has the text alone.
+  /\b(?:redis|valkey|sentinel)[\w.@-]*\[\d+\]: /,
+  /(?:^|\s)[+-](?:[so]down|tilt|new-epoch|try-failover|switch-\w+|vote-for-leader) /,
+  // The setup of Bitnami's images
+  /\b(?:redis|valkey)(?:-\w+)? \d\d:\d\d:\d\d\.\d\d /,
+];
+
+const INFO_LINES: readonly RegExp[] = [
+  /(?:^|[\s"]|\\n)(?:redis_version|used_memory|connected_\w+|rdb_changes_since_last_save|total_commands_processed|sentinel_tilt|cluster_slots_assigned):\d/,
+  /^\s*(?:role:[a-z]+\s*$|db\d+:keys=)/,
+];
+
+/** For a file that could not be imported; null if it may be in a supported format. */
+export const refusalOfOtherFile = ({ file, text }: DeploymentFile): ScenarioError | null => {
+  const lines = withoutPrompts(text)
+    .split('\n', LINES_MAX)
+    .map((line) => line.slice(0, COLUMNS_MAX).replace(/\u001b\[[\d;]*m/g, ''));
+  const refusal = (patterns: readonly RegExp[], message: Said): ScenarioError | null => {
+    const index = lines.findIndex(
+      (line) => !/^\s*#(?! [+-])/.test(line) && patterns.some((pattern) => pattern.test(line)),
+    );
+    return index < 0 ? null : placedError({ line: index + 1, key: 'file' }, file, message);
+  };
+  // A deployment may quote such lines, in a script for example.
+  if (/^["']?(?:services|apiVersion)["']?:/m.test(text)) return null;
+  return (
+    refusal(LOG_LINES, said`is a log of Redis or Sentinel, which does not describe the deployment; pass ${FORMATS}`) ??
+    refusal(
+      INFO_LINES,
+      said`is output of INFO, which does not describe the deployment; pass ${FORMATS}, and add a data node's INFO with --info to use its size and write rate`,
+    ) ??
+    (isPlainText({ file, text }, lines) ? placedError({ line: 1, key: 'file' }, file, UNSUPPORTED_FORMAT) : null)
+  );
+};
+
+/** It was read as redis.conf only for lack of another format. */
+const isPlainText = (given: DeploymentFile, lines: readonly string[]): boolean => {
+  if (deploymentKind(given) !== 'conf' || /\.conf\b/i.test(given.file)) return false;
+  const config = new Config();
+  const directives = lines.filter((line) => /^\s*[^\s#]/.test(line)).map((line) => line.trim().split(/\s+/));
+  return (
+    directives.length > 0 &&
+    directives.every(
+      (words) =>
+        !/^(?:sentinel|include)$/i.test(words[0] ?? '') &&
+        directiveProblem(config, words)?.startsWith('Bad directive') === true,
+    )
+  );
+};
