@@ -21,12 +21,12 @@ export interface Pasted {
 
 /** The three parts are the whole text. Prompts between two outputs stay, since these may be of different servers. */
 export const splitPasted = (text: string): Pasted => {
-  const lines = text.split(/(?<=\n)/);
+  const lines = text.split(/(?<=\n|\r(?!\n))/);
   const isPrompt = (line: string): boolean =>
     PROMPTS.some((prompt) => prompt.test(line.slice(0, 300).replace(/^\uFEFF|\s+$/g, '')));
   const countIn = (end: readonly string[]): number => {
     const output = end.findIndex((line) => line.trim() !== '' && !isPrompt(line));
-    return (output < 0 ? end : end.slice(0, output)).findLastIndex(isPrompt) + 1;
+    return output < 0 ? 0 : end.slice(0, output).findLastIndex(isPrompt) + 1;
   };
   const first = countIn(lines.slice(0, LINES_MAX));
   const last = lines.length - countIn(lines.slice(first).slice(-LINES_MAX).reverse());
@@ -40,5 +40,5 @@ export const splitPasted = (text: string): Pasted => {
 /** The output, with the line numbers that it has in the text. */
 export const withoutPrompts = (text: string): string => {
   const { head, output } = splitPasted(text);
-  return head.replace(/[^\n]+/g, '') + output;
+  return head.replace(/[^\r\n]+/g, '') + output;
 };

@@ -42,7 +42,7 @@ const readNodes = ({ file, text }: DeploymentFile, warn: (warning: Sentence) => 
   if (text.length > CONF_SIZE_MAX)
     throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
   const nodes: Node[] = [];
-  for (const [index, line] of text.split('\n').entries()) {
+  for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
     const words = line.trim().split(/\s+/);
     if (line.trim() === '' || words[0] === 'vars' || line.startsWith('#')) continue;
     const node = readNode(words, { file, line: index + 1, key: (words[0] ?? '').slice(0, 12), text: line }, warn);

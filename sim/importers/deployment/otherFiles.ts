@@ -37,7 +37,7 @@ const INFO_LINES: readonly RegExp[] = [
 /** For a file that could not be imported; null if it may be in a supported format. */
 export const refusalOfOtherFile = ({ file, text }: DeploymentFile): ScenarioError | null => {
   const lines = withoutPrompts(text)
-    .split('\n', LINES_MAX)
+    .split(/\r\n?|\n/, LINES_MAX)
     .map((line) => line.slice(0, COLUMNS_MAX).replace(/\u001b\[[\d;]*m/g, ''));
   const refusal = (patterns: readonly RegExp[], message: Said): ScenarioError | null => {
     const index = lines.findIndex(

@@ -24,9 +24,9 @@ import { editOperated, isOperated } from './editOperated.ts';
 import { editPods } from './editPods.ts';
 import { editRelease } from './editRelease.ts';
 import { manifestEdits } from './manifestEdits.ts';
-import type { Mend } from './mend.ts';
+import { type Mend, directiveOfMend } from './mend.ts';
 import { pairLines } from './pairLines.ts';
-import { monitoredNames } from './takesEffect.ts';
+import { monitoredNames, takesEffect } from './takesEffect.ts';
 import { ValuesEdit } from './valuesEdit.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
@@ -46,6 +46,9 @@ export const editFiles = (
   chart?: string,
   imported: Imported = {},
 ): readonly DeploymentFile[] | null => {
+  const { topology } = imported;
+  // The files may have the value from a default.
+  if (topology !== undefined && directiveOfMend(mend) !== null && takesEffect(mend, topology, topology)) return null;
   const parts = files.map(({ text }) =>
     splitPasted(
       text

@@ -107,6 +107,13 @@ describe.each([
   });
 });
 
+test.each(['\r\n', '\r'])('a prompt ends at %j, and a prompt alone is no empty redis.conf', (ending) => {
+  expect(loadTexts({ a: `127.0.0.1:6379> cluster nodes\n${NODES}`.replaceAll('\n', ending) }).processes).toHaveLength(
+    3,
+  );
+  expect(refusal('a', `127.0.0.1:6379> cluster nodes${ending}`)).toContain('is not in a supported format');
+});
+
 test('a prompt between two files is not skipped, since they may be of different servers', () => {
   expect(refusal('all.conf', '$ cat a.conf\nport 1\n$ cat b.conf\nport 2\n')).toMatch(/^all\.conf:3: /);
 });

@@ -179,6 +179,7 @@ test.each<[string, Sample, Mend, string]>([
     { kind: 'appendOnly' },
     '-  redis-server: { image: "redis:${TAG:-7.4}" }\n+  redis-server: { image: "redis:${TAG:-7.4}", command: [redis-server, --appendonly, "yes"] }\n',
   ],
+  ['files whose chart has the value already', values('{}\n', 'bitnami/redis'), { kind: 'appendOnly' }, ''],
   [
     'the ending of each line',
     { files: { 'c.yaml': 'services:\r\n  a:\n    image: redis\r\n' } },
