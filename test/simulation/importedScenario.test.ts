@@ -121,6 +121,7 @@ describe('the main job fits', () => {
     expect(topology.processes.map(({ name }) => name)).toEqual(['queue', 'standby']);
     expect(topology.machines).toHaveLength(2);
     expect(topology.warnings).toEqual([
+      expect.stringContaining('declares no volume'),
       'mine.yaml: contains 2 independent primaries; this run covers queue, standby. Put cache in a separate file',
     ]);
   });

@@ -31,7 +31,7 @@ const WORD_MAX = 400;
 const WORDS_MAX = 64;
 
 /** Settings of the modules that come with Redis 8, and `module.setting` of any other. */
-const OF_MODULES = /^(?:(?:bf|cf|search|ts)-|\w+\.\w)/;
+const OF_MODULES = /^(?:(?:bf|cf|search|ts)-|[a-z]\w*\.[a-z][\w.-]*$)/i;
 /** Directives that name the user's scripts, which are not available here. */
 const SCRIPTS: readonly string[] = ['notification-script', 'client-reconfig-script'];
 

@@ -119,7 +119,9 @@ describe('configuration files that belong together', () => {
       ['user', 'bob', 'on', '+get'],
       ['port', '6379'],
     ]);
-    expect(() => load({ 'redis.conf': 'aclfile users.acl\n' })).toThrow("redis.conf:1: aclfile: 'users.acl' not found");
+    expect(load({ 'redis.conf': 'aclfile users.acl\n' }).warnings).toEqual([
+      expect.stringContaining("the users in 'users.acl' are not loaded"),
+    ]);
   });
 
   test('nodes of a cluster without a nodes.conf', () => {

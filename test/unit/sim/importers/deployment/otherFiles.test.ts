@@ -15,6 +15,7 @@ const refusal = (file: string, text: string): string => refusalOf(() => loadText
 describe.each([
   '',
   'redis-1  | ',
+  'shop_redis.1.k3x9@node-1    | ',
   '\u001b[36mredis_1  |\u001b[0m 2025-03-02T10:00:05.010203040Z ',
   '[pod/redis-node-0/sentinel] ',
   'Mar 02 10:00:05 db1 docker[812]: ',

@@ -370,7 +370,7 @@ describe('importDeployment', () => {
     expect(importOne(SEED, 'a.yaml').machines[0]?.name).toBe('redis-node-0');
     expect(importOne(readSeed('sentinel.compose.yaml'), 'b.yaml').machines[0]?.name).toBe('redis-main');
     expect(isHelmValues([{ file: 'c.yaml', text: 'services: {}\nsentinel: {}\n' }])).toBe(false);
-    expect(() => importOne('some: thing\n', 'd.yaml')).toThrow(/^d\.yaml:1: services: is missing$/);
+    expect(() => importOne('some: thing\n', 'd.yaml')).toThrow(/^d\.yaml:1: file: is not in a supported format/);
   });
 
   test('of a subchart `enabled` is a condition, and nothing that is not said is warned of', () => {

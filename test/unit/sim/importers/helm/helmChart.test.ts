@@ -64,7 +64,7 @@ describe('what is not for these charts', () => {
     [
       'where an application finds its Redis',
       'redis: { host: cache, port: 6379 }\n',
-      /^v\.yaml:1: services: is missing$/,
+      /^v\.yaml:1: file: is not in a supported format/,
     ],
     [
       'one that is switched off',
