@@ -1,0 +1,51 @@
+/**
+ * A chart that a release installs from a folder of its repository: a copy of a supported chart, or a chart that depends
+ * on one.
+ *
+ * Source: Helm's documentation, "The Chart.yaml File" and "Chart Dependencies".
+ */
+import { type YamlValue, itemsAt, readYaml, textAt } from '../yamlTree.ts';
+import { CHART_NAME, type ReleasedChart, makerOf } from './helmChart.ts';
+import { type FilesBeside, findValueFile } from './namedValueFiles.ts';
+import { type Part, readValues } from './valuesFiles.ts';
+
+export interface LocalChart {
+  readonly chart: ReleasedChart;
+  /** Its own values.yaml, which a copy may have changed. */
+  readonly values: readonly Part[];
+  /** The files that were read. */
+  readonly files: readonly string[];
+}
+
+/** Null: there is no Chart.yaml at that path, or it names no supported chart. Throws `ScenarioError`. */
+export const findLocalChart = (manifestFile: string, path: string, beside: FilesBeside): LocalChart | null => {
+  const described = path === '' ? null : findValueFile(manifestFile, path, 'Chart.yaml', beside);
+  if (described === null) return null;
+  const chart = chartDescribedBy(readYaml(described.text, described.file), path);
+  if (chart === null) return null;
+  // A file that the user passes matches by the end of its path, so it may be an override with the same name.
+  const own = described.file.replace(/Chart\.yaml$/, 'values.yaml');
+  const given = beside.given.filter(({ file }) => file === own);
+  const defaults = findValueFile(manifestFile, path, 'values.yaml', { ...beside, given });
+  if (defaults === null) return { chart, values: [], files: [described.file] };
+  const values = defaults.text.trim() === '' ? [] : [{ file: defaults.file, tree: readValues([defaults]).tree }];
+  return { chart, values, files: [described.file, defaults.file] };
+};
+
+const chartDescribedBy = (tree: YamlValue, path: string): ReleasedChart | null => {
+  const [dependency, second] = itemsAt(tree, 'dependencies').filter((one) => CHART_NAME.test(textAt(one, 'name')));
+  // Of several dependencies, the values tell which one is installed.
+  if (second !== undefined) return { name: `./${path}`, repository: '', version: '' };
+  const name = textAt(dependency ?? tree, 'name');
+  const version = textAt(dependency ?? tree, 'version');
+  if (dependency !== undefined)
+    return { name, version, key: textAt(dependency, 'alias') || name, repository: textAt(dependency, 'repository') };
+  const repository = [
+    textAt(tree, 'home'),
+    ...itemsAt(tree, 'sources').map((source) => (source.kind === 'scalar' ? String(source.value) : '')),
+    ...itemsAt(tree, 'maintainers').map((one) => `${textAt(one, 'name')} ${textAt(one, 'url')}`),
+  ].join(' ');
+  // Many charts of other makers are called redis too.
+  const isKnown = name === 'redis-ha' || (CHART_NAME.test(name) && makerOf(repository) !== undefined);
+  return isKnown ? { name, repository, version } : null;
+};
