@@ -122,6 +122,11 @@ const minReplicasUnset: FindingRule = {
       isBad: (outcome) => lostShareOf(outcome) > SHARE_OF_ISOLATED && (replicas.length > 1 || isUnbounded(outcome)),
       shows: showsLoss,
       mend: { kind: 'directive', words: ['min-replicas-to-write', '1'] },
+      // A lag of 0 turns the feature off.
+      alongWith:
+        directiveOf(primary, 'min-replicas-max-lag')?.[0] === '0'
+          ? [{ kind: 'directive', words: ['min-replicas-max-lag', '10'] }]
+          : [],
     };
   },
 };
