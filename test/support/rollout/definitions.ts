@@ -1,0 +1,100 @@
+/**
+ * What a platform would start, read without Faultline's importers: from configuration files, or from the output of
+ * `docker-compose config`, which needs no daemon. Of the images, only what the tests use is modelled.
+ */
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { promisify } from 'node:util';
+import type { Texts } from '../deploymentTexts.ts';
+
+export interface Definition {
+  readonly name: string;
+  readonly isSentinel: boolean;
+  /** Changes when the platform would replace the server. */
+  readonly hash: string;
+  /** The options of `redis-server`. */
+  readonly options: readonly string[];
+  /** Its configuration file. `isWrittenOnce`: one that the volume already has is used instead. */
+  readonly file: { readonly text: string; readonly isWrittenOnce: boolean } | null;
+  /** The name of the storage that outlives the process; null if a new one starts empty. */
+  readonly volume: string | null;
+}
+
+export const definedByFiles = (files: Texts): readonly Definition[] =>
+  Object.entries(files).map(([file, text]) => {
+    const name = file.replace(/\.conf$/, '');
+    const isSentinel = /^sentinel /m.test(text);
+    return { name, isSentinel, hash: text, options: [], file: { text, isWrittenOnce: false }, volume: name };
+  });
+
+const COMPOSE = resolve('build/tools/bin/docker-compose');
+export const hasCompose: boolean = existsSync(COMPOSE);
+
+/** A shell in a folder. */
+export interface Shell {
+  readonly folder: string;
+  readonly environment: Texts;
+}
+
+/** `invocation`: a line of the shell up to the subcommand, such as `TAG=7 docker compose -f a.yaml`. */
+export const definedByCompose = async (
+  invocation: string,
+  { folder, environment }: Shell,
+): Promise<readonly Definition[]> => {
+  const config = async (flags: string): Promise<string> => {
+    const line = `${invocation.replace('docker compose', '"$0"')} config ${flags}`;
+    const options = { cwd: folder, env: { ...environment, HOME: folder } };
+    return (await promisify(execFile)('/bin/sh', ['-c', line, COMPOSE], options)).stdout;
+  };
+  const [json, hashes] = await Promise.all([config('--format json'), config("--hash '*'")]);
+  const { services } = JSON.parse(json) as { readonly services: Readonly<Record<string, Service>> };
+  return hashes
+    .trim()
+    .split('\n')
+    .map((line) => {
+      const [name = '', hash = ''] = line.split(' ');
+      const service = services[name];
+      if (service === undefined) throw new Error(`docker-compose has a hash for ${name}, but no service`);
+      return { name, hash, ...containerOf(name, service) };
+    });
+};
+
+interface Service {
+  readonly image: string;
+  readonly command: readonly string[] | null;
+  readonly environment?: Texts;
+  readonly volumes?: readonly { readonly source: string; readonly target: string }[];
+}
+
+/** These images declare an anonymous volume, which Compose hands to the next container. */
+const WITH_VOLUME = /^redis:[67]\./;
+
+const containerOf = (
+  name: string,
+  { image, command, environment = {}, volumes = [] }: Service,
+): Omit<Definition, 'name' | 'hash'> => {
+  const mounted = (path: string): string | null => volumes.find(({ target }) => target === path)?.source ?? null;
+  if (image.startsWith('bitnami/redis-sentinel:')) {
+    const file = { text: bitnamiSentinelFile(environment), isWrittenOnce: true };
+    return { isSentinel: true, options: [], file, volume: mounted('/bitnami') };
+  }
+  const [program = '', ...options] = command ?? ['redis-server'];
+  if (!/^(?:redis|valkey\/valkey):/.test(image) || !program.endsWith('-server'))
+    throw new Error(`${name}: cannot run ${program} of ${image}`);
+  const volume = mounted('/data') ?? (WITH_VOLUME.test(image) ? `anonymous-${name}` : null);
+  return { isSentinel: false, options, file: null, volume };
+};
+
+const bitnamiSentinelFile = (environment: Texts): string => {
+  const value = (name: string): string => {
+    const text = environment[`REDIS_${name}`];
+    if (text === undefined) throw new Error(`REDIS_${name} is not set`);
+    return text;
+  };
+  const set = value('MASTER_SET');
+  return `sentinel monitor ${set} ${value('MASTER_HOST')} 6379 ${value('SENTINEL_QUORUM')}
+sentinel down-after-milliseconds ${set} ${value('SENTINEL_DOWN_AFTER_MILLISECONDS')}
+sentinel failover-timeout ${set} ${value('SENTINEL_FAILOVER_TIMEOUT')}
+`;
+};

@@ -1,0 +1,162 @@
+/**
+ * An operator who follows the printed steps of a rollout on real servers.
+ *
+ * Always holds: it knows only the text. It does what a sentence says and no more, so it waits for nothing that is not
+ * named and repeats no command that was refused. An error reply, or a sentence that it does not understand, fails the rollout.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect } from 'vitest';
+import type { Texts } from '../deploymentTexts.ts';
+import { type Shell, definedByCompose, definedByFiles } from './definitions.ts';
+import { NoReplyError, type Servers, forAll, until } from './servers.ts';
+import type { Writer } from './writer.ts';
+
+export interface Site {
+  readonly servers: Servers;
+  readonly writer: Writer;
+  /** The changed files, and a shell in the folder that has them. */
+  readonly changed: Texts;
+  readonly shell: Shell;
+}
+
+/** `last`: the servers that the previous sentence acted on, which "it" and "another address" refer to. */
+type Context = Site & { last: readonly string[] };
+type Reading = readonly [RegExp, (context: Context, ...parts: string[]) => unknown];
+
+export const followSteps = async (steps: readonly string[], site: Site): Promise<void> => {
+  const context: Context = { ...site, last: [] };
+  const actions = steps.flatMap((step) => step.split(/(?<=\.) (?=[A-Z])/)).map(actionOf);
+  for (const action of actions) await action(context);
+};
+
+const actionOf = (sentence: string): ((context: Context) => unknown) => {
+  const [reading, other] = READINGS.filter(([pattern]) => pattern.test(sentence));
+  if (reading === undefined || other !== undefined) throw new Error(`the operator does not understand: ${sentence}`);
+  const [pattern, act] = reading;
+  return (context) => act(context, ...(pattern.exec(sentence)?.slice(1) ?? []));
+};
+
+const called = async ({ servers }: Context, words: string): Promise<readonly string[]> => {
+  if (words === 'every data node') return servers.nodes;
+  if (words === 'every sentinel') return servers.sentinels;
+  if (words === 'the current primary') {
+    const primaries = await servers.primaries();
+    expect(primaries, words).toHaveLength(1);
+    return primaries;
+  }
+  const [, except, name = ''] = /^(every data node except )?(.*)$/.exec(words) ?? [];
+  expect([...servers.nodes, ...servers.sentinels]).toContain(name);
+  return except === undefined ? [name] : servers.nodes.filter((node) => node !== name);
+};
+
+/**
+ * All commands on one server, then on the next. A sentinel that reconfigures a replica disconnects its clients, the
+ * operator too, who then sends the command again.
+ */
+const send = async (context: Context, commands: readonly string[], whom: string): Promise<void> => {
+  context.last = await called(context, whom);
+  for (const name of context.last) {
+    for (const command of commands) {
+      const run = (): Promise<unknown> => context.servers.run(name, command);
+      await run().catch((error: unknown) => (error instanceof NoReplyError ? run() : Promise.reject(error)));
+    }
+  }
+};
+
+const replicasShow = ({ servers }: Context, line: string): Promise<void> =>
+  until(`every replica shows ${line}`, async () => {
+    const primaries = await servers.primaries();
+    const replicas = servers.nodes.filter((name) => !primaries.includes(name));
+    return forAll(replicas, (name) => servers.shows(name, 'replication', line));
+  });
+
+const seconds = (text: string | undefined): Promise<void> => sleep(Number(text ?? 0) * 1000);
+
+const READINGS: readonly Reading[] = [
+  [
+    /^Run (.*docker compose .*) up -d(?: --no-deps (.+))?\.$/,
+    async (context, invocation, named?: string) => {
+      const { servers, shell } = context;
+      const all = await definedByCompose(invocation, shell);
+      const names = named?.split(' ') ?? all.map(({ name }) => name);
+      expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining(names));
+      const outdated = all.filter(
+        ({ name, hash }) =>
+          names.includes(name) && !servers.definitions.some((old) => old.name === name && old.hash === hash),
+      );
+      context.last = outdated.map(({ name }) => name);
+      await servers.replace(outdated);
+    },
+  ],
+  [
+    /^Restart (.+) with the changed files\.$/,
+    (context, names) => {
+      context.last = names.split(', ');
+      const definitions = definedByFiles(context.changed).filter(({ name }) => context.last.includes(name));
+      expect(definitions).toHaveLength(context.last.length);
+      return context.servers.replace(definitions);
+    },
+  ],
+  [/^Run ([A-Z]+ [^,]+) on ([^,]+)\.$/, (context, command, whom) => send(context, [command], whom)],
+  [
+    /^Run ([A-Z]+ [^,]+) on ([^,]+), then (SENTINEL [^,]+) on (\S+)\.$/,
+    async (context, first, whom, second, sentinel) => {
+      await send(context, [first], whom);
+      await context.servers.run(sentinel, second);
+    },
+  ],
+  [
+    /^As soon as (SENTINEL .+) on (\S+) returns another address, run REPLICAOF with that address, (.+) on (.+)\.$/,
+    async (context, question, sentinel, commands, whom) => {
+      const { servers, last } = context;
+      const old = last.map((name) => `127.0.0.1 ${servers.portOf(name)}`);
+      let address = '';
+      await until(`${question} returns another address`, async () => {
+        address = (await servers.run(sentinel, question)).join(' ');
+        return !old.includes(address);
+      });
+      await send(context, [`REPLICAOF ${address}`, ...commands.split(', ')], whom);
+    },
+  ],
+  [
+    /^Check with ROLE that (\S+) is the primary\.$/,
+    async ({ servers }, name) => expect(await servers.primaries()).toEqual([name]),
+  ],
+  [
+    /^Wait until INFO (\w+) shows (.+)\.$/,
+    ({ servers, last }, section, lines) =>
+      until(lines, () => forAll(last, (name) => servers.shows(name, section, ...lines.split(/, | and /)))),
+  ],
+  [
+    /^Wait until (?:each|every) replica shows (\S+)(?:, and then (\d+) s more)?\.$/,
+    (context, line, more) => replicasShow(context, line).then(() => seconds(more)),
+  ],
+  [
+    /^Wait until it has rejoined as a replica and shows (\S+)\.$/,
+    ({ servers, last }, line) => {
+      expect(last, 'it').toHaveLength(1);
+      return until(line, () => forAll(last, (name) => servers.shows(name, 'replication', 'role:slave', line)));
+    },
+  ],
+  [
+    /^Wait until (SENTINEL .+) succeeds, and then (\d+) s more\.$/,
+    async ({ servers, last }, command, more) => {
+      await until(command, () => forAll(last, (name) => servers.run(name, command).then(() => true)));
+      await seconds(more);
+    },
+  ],
+  [/^Wait (\d+) s, so that the sentinels prefer it\.$/, (_context, time) => seconds(time)],
+  [/^Stop all clients that write\.$/, ({ writer }) => writer.stop()],
+  [
+    /^Start the clients again once all servers are ready\.$/,
+    async ({ servers, writer }) => {
+      await until('all servers are ready', () =>
+        forAll(servers.nodes, async (name) => (await servers.run(name, 'PING'))[0] === 'PONG'),
+      );
+      writer.start();
+    },
+  ],
+  // These ask for nothing now.
+  [/^Each keeps its own copy of the configuration\.$/, () => undefined],
+  [/^Deploy the changed files at the next planned restart, so that the setting lasts\.$/, () => undefined],
+];
