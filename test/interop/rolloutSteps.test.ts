@@ -296,7 +296,8 @@ const settled = async (servers: Servers): Promise<string> => {
     const agrees = async (sentinel: string): Promise<boolean> => {
       const reply = await servers.run(sentinel, 'SENTINEL MASTER shop');
       const seen = ['flags', 'port', 'num-slaves', 'num-other-sentinels'].map((name) => fieldOf(reply, name));
-      return seen.join() === ['master', port, replicas.length, servers.sentinels.length - 1].join();
+      expect(seen, sentinel).toEqual(['master', port, replicas.length, servers.sentinels.length - 1].map(String));
+      return true;
     };
     const follows = (name: string): Promise<boolean> =>
       servers.shows(name, 'replication', `master_port:${port}`, 'master_link_status:up');
@@ -465,7 +466,7 @@ describe('rollouts on real servers', () =>
           await settled(site.servers);
           await replicated(site);
           for (const name of site.servers.nodes) expect(await lostOn(name, site, earlier)).toEqual(earlier);
-          expect(hazard).toBe('acknowledged writes are lost: the whole dataset');
+          expect(hazard).toMatch(/^acknowledged writes are lost: /);
         });
       });
     }

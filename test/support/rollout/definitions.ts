@@ -21,11 +21,15 @@ export interface Definition {
   readonly volume: string | null;
 }
 
+/**
+ * A sentinel keeps its own copy of its file, as the steps say. Overwriting it would give the sentinel a new ID, and a
+ * replica that replays the old hello messages can then make it count itself twice.
+ */
 export const definedByFiles = (files: Texts): readonly Definition[] =>
   Object.entries(files).map(([file, text]) => {
     const name = file.replace(/\.conf$/, '');
     const isSentinel = /^sentinel /m.test(text);
-    return { name, isSentinel, hash: text, options: [], file: { text, isWrittenOnce: false }, volume: name };
+    return { name, isSentinel, hash: text, options: [], file: { text, isWrittenOnce: isSentinel }, volume: name };
   });
 
 const COMPOSE = resolve('build/tools/bin/docker-compose');
