@@ -12,7 +12,7 @@ import type { CellOutcome } from './cellRun.ts';
 import { type CheckPhase, type Runs, type Sample, type Wanted, isComplete } from './runs.ts';
 
 /** The seeds of a race, and how many are run before their outcomes are looked at. */
-export const RACE_SEEDS = 30;
+const RACE_SEEDS = 30;
 const BATCH_SEEDS = 6;
 /** From a restart policy's first delay to a container that waits for its network and volumes. */
 const CONTAINER_STARTS_MS: readonly number[] = [100, 1000, 2000, 3000];

@@ -410,7 +410,7 @@ const addShrink = (program: Command, finish: (status: number) => void): void => 
 };
 
 const addCheck = (program: Command, finish: (status: number) => void): void => {
-  program
+  const command = program
     .command('check')
     .description(say`Run every fault against your deployment, with several seeds, and report downtime and data loss`)
     .argument(
@@ -471,7 +471,16 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
       say`Write a patch and fixed copies with the fixes that can be rolled out safely and the settings that --require needs, and compare the results`,
     )
     .option('--migrate', say`With --fix: also write the fixes that need a migration of data or clients`)
-    .option('--show <fault>', say`Show one run of this fault in full, using --seed; works with --save and --html`)
+    .option('--show <fault>', say`Show one run of this fault in full, using --seed; works with --save and --html`);
+  addCheckInputsAndOutputs(command)
+    .addHelpText('after', CHECK_EXAMPLES())
+    .action(async (files: string[], flags: CheckFlags) =>
+      finish(await (await import('./check/checkCommand.ts')).checkCommand(files, flags)),
+    );
+};
+
+const addCheckInputsAndOutputs = (command: Command): Command =>
+  command
     .option(...FILE())
     .option(...PROFILE())
     .option(...CHART())
@@ -495,12 +504,7 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
     .option('--github', say`Print GitHub Actions annotations`)
     .option('--workers <count>', say`Use this many worker threads (default: number of cores)`)
     .option('--json', say`Print one JSON document to standard output`)
-    .option('--quiet', say`Print only the verdict lines`)
-    .addHelpText('after', CHECK_EXAMPLES())
-    .action(async (files: string[], flags: CheckFlags) =>
-      finish(await (await import('./check/checkCommand.ts')).checkCommand(files, flags)),
-    );
-};
+    .option('--quiet', say`Print only the verdict lines`);
 
 const addInit = (program: Command, finish: (status: number) => void): void => {
   program

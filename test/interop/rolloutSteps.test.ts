@@ -192,10 +192,10 @@ const withWritersStopped: Adviser = (given, { topology }) => {
 
 /** The form of each procedure's steps, so that a case cannot turn into another unnoticed. */
 const PROCEDURES = {
-  direct: /^(?:Run .*docker compose|Restart) .*$/,
+  direct: /^(?:Run .*docker compose|Restart|Stop \S+,) .*$/,
   'settings at run time': /^Run CONFIG SET .*\nDeploy the changed files at the next planned restart.*$/,
-  'CONFIG SET appendonly first': /^Run CONFIG SET appendonly .*\n(?:Run docker compose|Restart) .*$/,
-  'SENTINEL SET first': /^Run SENTINEL SET .*\n(?:Run docker compose|Restart) .*$/,
+  'CONFIG SET appendonly first': /^Run CONFIG SET appendonly .*\n(?:Run docker compose|Restart|Stop \S+,) .*$/,
+  'SENTINEL SET first': /^Run SENTINEL SET .*\n(?:Run docker compose|Restart|Stop \S+,) .*$/,
   'in stages, with a failback': /SENTINEL FAILOVER .* SENTINEL FAILOVER /s,
   'with the writers stopped': /^Stop all clients that write/m,
 } as const;
@@ -261,7 +261,7 @@ const CASES = ALL_CASES.filter(canRun);
 
 /** Fixes whose report warns against deploying them directly, and the step that ignores the warning. */
 const WARNINGS = [
-  { given: CONF.snapshots, advice: ofAllFixes, step: 'Restart main, copy1 with the changed files.' },
+  { given: CONF.snapshots, advice: ofAllFixes, step: 'Stop main, copy1, then start them with the changed files.' },
   { given: COMPOSE.withoutVolume, advice: ofFinding('no-volume'), step: 'Run docker compose -f compose.yaml up -d.' },
 ].filter(canRun);
 

@@ -84,7 +84,7 @@ export const briefFixWords = ({ mend, advice, phrases = {} }: Finding): Said => 
 };
 
 /** Null if the change can be deployed directly. */
-export const rolloutWarning = (rollout: Rollout | undefined): Said | null => {
+const rolloutWarning = (rollout: Rollout | undefined): Said | null => {
   if (rollout?.safety === 'direct') return null;
   if (rollout === undefined || (rollout.isSimulated === false && rollout.hazard === null))
     return said`Rollout: not simulated, so deploying this fix may lose data.`;

@@ -39,8 +39,7 @@ export const platformOf = (
 ): Platform => {
   const { processes } = topology;
   if (processes.some((process) => isPod(topology, process))) return ofKubernetes(files, topology);
-  if (!files.some((file) => deploymentKind(file) === 'yaml'))
-    return { kind: 'manual', deploy: (some) => said`Restart ${namesOf(some)} with the changed files.` };
+  if (!files.some((file) => deploymentKind(file) === 'yaml')) return { kind: 'manual', deploy: restart };
   // Only a swarm has restart delays of its own.
   const isSwarm = processes.some(({ restartDelays }) => restartDelays !== undefined);
   const projects = projectsOf(files, invocation);
@@ -73,6 +72,17 @@ export const platformOf = (
       : said`On the host of each file, run ${allOf(commands)}.`;
   };
   return { kind: isSwarm ? 'swarm' : 'compose', deploy };
+};
+
+/** A replica that returns before its primary has stopped begins a full sync, which delays that stop. */
+const restart = (processes: readonly ProcessSpec[]): Sentence => {
+  const text =
+    processes.length === 1
+      ? said`Restart ${namesOf(processes)} with the changed files.`
+      : said`Stop ${namesOf(processes)}, then start them with the changed files.`;
+  return processes.some(({ kind }) => kind === 'sentinel')
+    ? said`${text} Edit a sentinel's file instead of overwriting it, since it holds the sentinel's ID.`
+    : text;
 };
 
 /** Standard input has a name in brackets. */

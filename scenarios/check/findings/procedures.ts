@@ -131,6 +131,11 @@ const inStages = ({ before, after, changed, added }: Change): readonly Procedure
     to: own,
   });
   const replicas = dataNodesOf(after).filter((node) => node.name !== primary.name);
+  const rewrite: Step = {
+    kind: 'send',
+    argv: ['CONFIG', 'REWRITE'],
+    to: recipients(said`every data node`, dataNodesOf(after)),
+  };
   const back: Procedure = [
     { ...prefer('1'), wait: said`Wait 20 s, so that the sentinels prefer it.` },
     ...handOver(
@@ -138,6 +143,8 @@ const inStages = ({ before, after, changed, added }: Change): readonly Procedure
       recipients(said`every data node except ${primary.name}`, replicas),
     ),
     prefer(directiveOf(primary, PRIORITY)?.[0] ?? PRIORITY_DEFAULT),
+    // The sentinels have made the servers write their temporary roles and priority to their files.
+    ...(dataNodesOf(after).every((node) => configFileOf(node) === 'kept') ? [rewrite] : []),
   ];
   return [[...forth, ...back], forth];
 };

@@ -68,9 +68,9 @@ export const instructionOf = (step: Step, change: Change, platform: Platform): S
     case 'deploy':
       return followed(deployText(change, platform, step.only), step.wait);
     case 'failOver':
-      return said`Run ${typed(PAUSE)} on ${step.from.called}, then SENTINEL FAILOVER ${step.name} on ${step.sentinel.name}.`;
+      return said`Run ${typed(PAUSE)} on ${step.from.called}. Writes now wait until the end of the next step, so use a script. Wait until its INFO replication shows master_repl_offset as the offset of every replica. Run SENTINEL FAILOVER ${step.name} on ${step.sentinel.name}.`;
     case 'demote':
-      return said`As soon as SENTINEL GET-MASTER-ADDR-BY-NAME ${step.name} on ${step.sentinel.name} returns another address, run REPLICAOF with that address, ${RELEASE.map(typed).join(', ')} on ${step.old.called}. Wait until every replica shows master_link_status:up.`;
+      return said`As soon as SENTINEL GET-MASTER-ADDR-BY-NAME ${step.name} on ${step.sentinel.name} returns another address, run REPLICAOF with that address, ${RELEASE.map(typed).join(', ')} on ${step.old.called}. Repeat a command if a sentinel disconnects you. Wait until every replica shows master_link_status:up.`;
     case 'stopWriters':
       return said`Stop all clients that write.`;
   }

@@ -165,10 +165,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   '{0}; {1} may end as a replica': '{0}. {1:은} 복제본이 된 채 끝날 수 있음',
   'Choose a password, and set {0} to it in the environment.': '비밀번호를 정해 환경 변수 {0}에 설정하세요.',
   'Run {0} on {1}.': '{1}에서 {0} 명령을 실행하세요.',
-  'Run {0} on {1}, then SENTINEL FAILOVER {2} on {3}.':
-    '{1}에서 {0} 명령을 실행한 뒤 {3}에서 SENTINEL FAILOVER {2} 명령을 실행하세요.',
-  'As soon as SENTINEL GET-MASTER-ADDR-BY-NAME {0} on {1} returns another address, run REPLICAOF with that address, {2} on {3}. Wait until every replica shows master_link_status:up.':
-    '{1}에서 SENTINEL GET-MASTER-ADDR-BY-NAME {0} 명령이 다른 주소를 돌려주면 곧바로 {3}에서 그 주소로 REPLICAOF, 이어서 {2} 명령을 실행하세요. 모든 복제본에 master_link_status:up이 나올 때까지 기다리세요.',
   '--fix: rollouts are not simulated on this platform; nothing was written. Add --migrate to write the fixes anyway':
     '--fix: 이 플랫폼의 배포는 시뮬레이션하지 않아 아무것도 쓰지 않았습니다. 그래도 쓰려면 --migrate를 추가하세요',
   'The requirements stay unmet': '요구 사항을 여전히 충족하지 못함',
@@ -186,4 +182,11 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'Rollout: follow the steps below.': '배포: 아래 단계를 따르세요.',
   'Rollout: DO NOT DEPLOY THIS DIRECTLY, or {0}. Follow the steps below instead.':
     '배포: 바로 배포하지 마세요. 그 결과: {0}. 대신 아래 단계를 따르세요.',
+  'Stop {0}, then start them with the changed files.': '{0:을} 모두 멈춘 뒤 바뀐 파일로 시작하세요.',
+  "{0} Edit a sentinel's file instead of overwriting it, since it holds the sentinel's ID.":
+    '{0} 센티널의 파일에는 센티널 ID가 들어 있으므로 덮어쓰지 말고 편집하세요.',
+  'Run {0} on {1}. Writes now wait until the end of the next step, so use a script. Wait until its INFO replication shows master_repl_offset as the offset of every replica. Run SENTINEL FAILOVER {2} on {3}.':
+    '{1}에서 {0} 명령을 실행하세요. 다음 단계가 끝날 때까지 쓰기가 대기하므로 스크립트를 쓰세요. 그 노드의 INFO replication에서 모든 복제본의 offset이 master_repl_offset과 같아질 때까지 기다리세요. {3}에서 SENTINEL FAILOVER {2} 명령을 실행하세요.',
+  'As soon as SENTINEL GET-MASTER-ADDR-BY-NAME {0} on {1} returns another address, run REPLICAOF with that address, {2} on {3}. Repeat a command if a sentinel disconnects you. Wait until every replica shows master_link_status:up.':
+    '{1}에서 SENTINEL GET-MASTER-ADDR-BY-NAME {0} 명령이 다른 주소를 돌려주면 곧바로 {3}에서 그 주소로 REPLICAOF, 이어서 {2} 명령을 실행하세요. 센티널이 연결을 끊으면 명령을 다시 보내세요. 모든 복제본에 master_link_status:up이 나올 때까지 기다리세요.',
 };

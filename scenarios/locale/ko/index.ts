@@ -24,7 +24,6 @@ import { teachesKorean } from './teaches.ts';
 import { wordsKorean } from './words.ts';
 import { forReleasedCodes } from '../released.ts';
 import { fixesKorean } from './fixes.ts';
-import { openingKorean } from './opening.ts';
 import { platformsKorean } from './platforms.ts';
 import { operatorsKorean } from './operators.ts';
 import { chartsKorean } from './charts.ts';
@@ -38,7 +37,6 @@ export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
   reportsKorean,
   checksKorean,
   fixesKorean,
-  openingKorean,
   ciKorean,
   errorsKorean,
   runtimeKorean,

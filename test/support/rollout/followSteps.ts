@@ -89,7 +89,7 @@ const READINGS: readonly Reading[] = [
     },
   ],
   [
-    /^Restart (.+) with the changed files\.$/,
+    /^(?:Restart|Stop) (.+?)(?:, then start them)? with the changed files\.$/,
     (context, names) => {
       context.last = names.split(', ');
       const definitions = definedByFiles(context.changed).filter(({ name }) => context.last.includes(name));
@@ -97,13 +97,19 @@ const READINGS: readonly Reading[] = [
       return context.servers.replace(definitions);
     },
   ],
-  [/^Run ([A-Z]+ [^,]+) on ([^,]+)\.$/, (context, command, whom) => send(context, [command], whom)],
   [
-    /^Run ([A-Z]+ [^,]+) on ([^,]+), then (SENTINEL [^,]+) on (\S+)\.$/,
-    async (context, first, whom, second, sentinel) => {
-      await send(context, [first], whom);
-      await context.servers.run(sentinel, second);
-    },
+    /^Run (?!SENTINEL FAILOVER)([A-Z]+ [^,]+) on ([^,]+)\.$/,
+    (context, command, whom) => send(context, [command], whom),
+  ],
+  [/^Run (SENTINEL FAILOVER \S+) on (\S+)\.$/, ({ servers }, command, sentinel) => servers.run(sentinel, command)],
+  [
+    /^Wait until its INFO replication shows master_repl_offset as the offset of every replica\.$/,
+    ({ servers, last: [name = ''] }) =>
+      until('the replicas have caught up', async () => {
+        const [info = ''] = await servers.run(name, 'INFO replication');
+        const offsets = [...info.matchAll(/(?:,offset=|master_repl_offset:)(\d+)/g)].map(([, offset]) => offset);
+        return offsets.length === servers.nodes.length && new Set(offsets).size === 1;
+      }),
   ],
   [
     /^As soon as (SENTINEL .+) on (\S+) returns another address, run REPLICAOF with that address, (.+) on (.+)\.$/,
@@ -156,7 +162,10 @@ const READINGS: readonly Reading[] = [
       writer.start();
     },
   ],
-  // These ask for nothing now.
+  // These ask for nothing now, or for what `send` and `Servers` do anyway.
+  [/^Writes now wait until the end of the next step, so use a script\.$/, () => undefined],
+  [/^Repeat a command if a sentinel disconnects you\.$/, () => undefined],
+  [/^Edit a sentinel's file instead of overwriting it, since it holds the sentinel's ID\.$/, () => undefined],
   [/^Each keeps its own copy of the configuration\.$/, () => undefined],
   [/^Deploy the changed files at the next planned restart, so that the setting lasts\.$/, () => undefined],
 ];
