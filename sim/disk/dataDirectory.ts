@@ -67,6 +67,11 @@ export class DataDirectory {
     return names.sort(compare);
   }
 
+  /** Returns the paths of all files. */
+  paths(): readonly Bytes[] {
+    return [...this.files.keys()];
+  }
+
   makeDirectory(path: Bytes): void {
     const name = plain(path);
     if (this.files.has(name)) throw fileError('exists', path);

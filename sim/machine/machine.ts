@@ -13,6 +13,7 @@ import { KIND } from '../time/kinds.ts';
 import { MachineClock } from './clock.ts';
 import type { SimChild } from './simChild.ts';
 import type { SimProcess } from './simProcess.ts';
+import { ScriptState } from '../startup/scriptState.ts';
 
 export interface MachineOptions {
   readonly name: string;
@@ -39,6 +40,7 @@ export class Machine {
   readonly disk: Disk;
   readonly resolver: Resolver;
   readonly processes: SimProcess[] = [];
+  readonly scripts: ScriptState = new ScriptState();
   /** The platform's agent process, which supervises the other processes. It runs whenever the machine is on. */
   agent: SimProcess | null = null;
   /** Child processes that have outlived their parents. */
@@ -89,6 +91,7 @@ export class Machine {
     this.agent?.losePower();
     for (const orphan of [...this.orphans]) orphan.vanish();
     this.disk.losePower();
+    this.scripts.restartPod();
   }
 
   /**

@@ -35,7 +35,7 @@ const EVICT_EVERY_MS = 5000;
 interface Member {
   readonly machine: Machine;
   readonly spec: MachineSpec;
-  /** Null: nothing on this machine has probes or hooks. */
+  /** Null: nothing on this machine has probes, hooks or init containers. */
   readonly kubelet: Kubelet | null;
   /** The DNS names of its processes. */
   readonly names: readonly string[];
@@ -91,8 +91,8 @@ export class Pods {
     this.members = machines.flatMap((spec) => {
       const machine = machineOf(spec.name);
       const hasAgent = processes.some(
-        ({ machine: name, probes, preStop, sidecar }) =>
-          name === spec.name && (probes ?? preStop ?? sidecar) !== undefined,
+        ({ machine: name, probes, preStop, sidecar, entrypoint }) =>
+          name === spec.name && (probes ?? preStop ?? sidecar ?? entrypoint?.script?.init?.[0]) !== undefined,
       );
       if (machine === undefined) return [];
       const isAway = spec.pod?.isSpare === true;

@@ -28,6 +28,7 @@ import { type ProcessSpec, VERSION_DEFAULT, configFileOf } from '../topology/top
 import { CONFIG_FILE, configText, keepingAt, prepareConfigFile, writeAtStart } from './configFile.ts';
 import { limitMemory } from './memoryLimit.ts';
 import type { SimProcess } from './simProcess.ts';
+import { ScriptedStart, type ScriptPlatform } from '../startup/scriptedStart.ts';
 
 /** Bugs of the engine that a test can switch on, by name. */
 export type Bugs = PlantedBugs & SentinelBugs & ClusterBugs;
@@ -64,9 +65,24 @@ export const serverProgram = (
     const process = self();
     const spec =
       process.version === null ? platform.configured() : { ...platform.configured(), version: process.version };
-    const isPrepared =
-      (process.starts === 1 && !platform.isAdded) ||
-      (configFileOf(spec) === 'ofPod' && !process.isNewPod && !process.isInInit);
+    const common = { bugs, hasExactExpiry: platform.hasExactExpiry ?? true };
+    const isFirst = process.starts === 1 && !platform.isAdded;
+    const script = spec.entrypoint?.script;
+    if (script !== undefined) {
+      process.isInInit = true;
+      const start = new ScriptedStart(
+        host,
+        spec,
+        script,
+        scriptPlatform(process, spec, platform),
+        ({ directives, hasFile, isSaved }) => {
+          const own = { ...spec, configFile: hasFile ? 'rewritten' : 'none' } as const;
+          run(host, own, process, withPort(spec, directives), common, { isSaved, isChecked: isFirst });
+        },
+      );
+      return isFirst ? start.first() : start.later();
+    }
+    const isPrepared = isFirst || (configFileOf(spec) === 'ofPod' && !process.isNewPod && !process.isInInit);
     process.isInInit = spec.entrypoint?.ask?.forcesFailover === true;
     const container: Container = {
       address: process.machine.address,
@@ -86,8 +102,36 @@ export const serverProgram = (
     };
     runEntrypoint(host, spec, container, isPrepared, (directives) => {
       process.isInInit = false;
-      run(host, spec, process, withPort(spec, directives), { bugs, hasExactExpiry: platform.hasExactExpiry ?? true });
+      run(host, spec, process, withPort(spec, directives), common, { isSaved: false, isChecked: process.starts === 1 });
     });
+  };
+};
+
+const configFileIn = ({ kind }: ProcessSpec): Bytes => (kind === 'sentinel' ? SENTINEL_FILE : CONFIG_FILE);
+
+const scriptPlatform = (process: SimProcess, spec: ProcessSpec, { addressOf }: Platform): ScriptPlatform => {
+  const { address, scripts, network } = process.machine;
+  const read = (name: string): string | null => process.directory.find(bytes(name))?.content.read() ?? null;
+  return {
+    address,
+    addressOf,
+    state: scripts,
+    data: {
+      read,
+      list: () => process.directory.paths(),
+      write: (name, text) => writeAtStart(process.directory, bytes(name), bytes(text)),
+      remove: (name) => {
+        if (read(name) !== null) process.directory.remove(bytes(name));
+        process.directory.syncNames();
+      },
+    },
+    config: () => read(configFileIn(spec)),
+    knows: (name) => network.names.find(bytes(name)) !== null,
+    reach: (other) => other,
+    omitted: (message) => process.omissions.set(String(message), message),
+    initialised: () => {
+      process.isInInit = false;
+    },
   };
 };
 
@@ -101,11 +145,26 @@ interface RunWide {
   readonly hasExactExpiry: boolean;
 }
 
-const run = (host: Host, spec: ProcessSpec, process: SimProcess, given: Directives, common: RunWide): void => {
+/** What is known about the directives of one start. */
+interface Origin {
+  /** They include all that the server has saved in its configuration file. */
+  readonly isSaved: boolean;
+  /** They are the topology's own, so an error in them ends the run. */
+  readonly isChecked: boolean;
+}
+
+const run = (
+  host: Host,
+  spec: ProcessSpec,
+  process: SimProcess,
+  given: Directives,
+  common: RunWide,
+  { isSaved, isChecked }: Origin,
+): void => {
   const keeping = keepingAt(spec, process.isNewPod);
-  const path = spec.kind === 'sentinel' ? SENTINEL_FILE : CONFIG_FILE;
+  const path = configFileIn(spec);
   const givenText = configText(given);
-  process.hasNewConfig = keeping === 'rewritten' || process.directory.find(path) === null;
+  process.hasNewConfig = !isSaved && (keeping === 'rewritten' || process.directory.find(path) === null);
   const text = keeping === 'none' ? givenText : prepareConfigFile(process.directory, keeping, given, path);
   const isGiven = text === givenText;
   try {
@@ -123,7 +182,7 @@ const run = (host: Host, spec: ProcessSpec, process: SimProcess, given: Directiv
     // Wrong directives in the topology end the run at the first start. A file that was damaged later ends only the
     // process.
     if (!(failure instanceof ConfigError)) throw failure;
-    if (isGiven && process.starts === 1) throw refusal(spec, failure);
+    if (isGiven && isChecked) throw refusal(spec, failure);
     host.log('warning', failure.message);
     host.exit(1);
   }

@@ -19,6 +19,7 @@ import { Callback, Running } from './running.ts';
 import { SimHost } from './simHost.ts';
 import type { DataServerHandle, VersionName } from '../../engine/index.ts';
 import type { Revision } from '../topology/topology.ts';
+import type { Said } from '../../engine/core/said.ts';
 
 export type Program = (host: Host) => void;
 
@@ -99,6 +100,8 @@ export class SimProcess {
   readonly erasures: number[] = [];
   /** Whether its pod's init container has yet to finish, so that it is neither probed nor ready. */
   isInInit = false;
+  /** What its start script has done that is not modelled, by its English text. */
+  readonly omissions: Map<string, Said> = new Map();
   /** Whether its sidecar has seen it disagree with the sentinels, and may restart it. */
   isSuspected = false;
   /** Whether an operator stopped the process, so that the restart policy does not restart it. */
@@ -281,6 +284,7 @@ export class SimProcess {
     this.machine.disk.erase(this.directoryName);
     if (this.starts > 0) this.erasures.push(this.kernel.now);
     if (old.state !== 'dead') old.successions.push(this.kernel.now);
+    this.machine.scripts.succeed(old.machine.scripts);
     if (!keepsData) return;
     this.predecessor = old;
     this.directory.copyFrom(old.directory);
@@ -352,11 +356,13 @@ export class SimProcess {
   private renew(): boolean {
     const { next, keepsData } = this;
     this.isReplaced = true;
-    if (next === null) return keepsData;
+    const hasData = keepsData && next?.startsEmpty !== true;
+    this.machine.scripts.replaced(this.name, hasData);
+    if (next === null) return hasData;
     this.revision = next;
     this.next = null;
     this.keepsData = next.persistentData;
-    return keepsData && !next.startsEmpty;
+    return hasData;
   }
 
   private end(end: ProcessEnd): void {

@@ -8,6 +8,7 @@ import type { Phrase } from '../text/phrase.ts';
 import type { KubeOperator } from './kubeOperator.ts';
 import type { Dns, DockerDns } from './dns.ts';
 import type { HealthProbes, Pod, PreStop, RestartDelays, Sidecar } from './platform.ts';
+import type { StartScript } from './startScript.ts';
 
 /** The version of a process that does not set `version`. */
 export const VERSION_DEFAULT: VersionName = 'redis-7.0';
@@ -128,6 +129,8 @@ export interface Entrypoint {
    * `directives`.
    */
   readonly follows?: string | null;
+  /** The user's own start script. It replaces the other fields and `configFile`. */
+  readonly script?: StartScript;
 }
 
 /** The names of a cluster's nodes. The entrypoint waits for each of them to resolve. */

@@ -45,6 +45,7 @@ import {
   type Revision,
 } from './topology.ts';
 import { PROXY } from './writtenProxies.ts';
+import { START_SCRIPT } from './startScript.ts';
 
 /** The name of a version that can be simulated. */
 export const VERSION_FIELD: Field = text('the Redis or Valkey version (default: `redis-7.0`)', VERSION_NAMES);
@@ -131,6 +132,7 @@ const ENTRYPOINT: ObjectField = object<Entrypoint>(
     follows: orNull(
       place('the primary to replicate from after a restart, or null for none (default: the primary in `directives`)'),
     ),
+    script: START_SCRIPT,
   },
 );
 

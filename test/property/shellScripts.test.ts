@@ -1,9 +1,9 @@
 /** Whatever stands in a start script: it is followed, or refused in words. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ShellProblem } from '../../sim/importers/shell/shellSyntax.ts';
+import { ShellProblem } from '../../sim/shell/shellSyntax.ts';
 import { followStart } from '../../sim/importers/shell/startScript.ts';
-import { UnknownStatus } from '../../sim/importers/shell/shellTools.ts';
+import { UnknownStatus } from '../../sim/shell/shellTools.ts';
 
 const PIECES = [
   'redis-server',

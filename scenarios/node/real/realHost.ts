@@ -22,6 +22,8 @@ export interface RealHostOptions {
   readonly address: string;
   /** What a name means now, and when that is known; no addresses: it is unknown. */
   lookUp(name: string): LookedUp;
+  /** False: the program has been ended from outside, and its timers no longer fire. */
+  isAlive?(): boolean;
   noted?(note: Note): void;
   /** The program ends itself. */
   exited?(status: number): void;
@@ -65,6 +67,7 @@ export class RealHost extends NodeHost implements Host {
 
   override setTimer(delay: Ms, callback: () => void): Timer {
     return super.setTimer(delay, () => {
+      if (this.own.isAlive?.() === false) this.kill();
       if (!this.isDead) callback();
     });
   }

@@ -10,6 +10,7 @@ import type { LinkRules } from './net/linkRules.ts';
 import type { RealDisk } from './realDisk.ts';
 import type { RealMachine, WorldNetwork } from './net/worldNetwork.ts';
 import type { LivingProcess } from './livingProcess.ts';
+import { ScriptState } from '../../../sim/startup/scriptState.ts';
 
 export interface MachineParts {
   readonly rules: LinkRules;
@@ -25,6 +26,7 @@ export class RealMachineState {
   readonly real: RealMachine;
   readonly disk: RealDisk;
   readonly processes: LivingProcess[] = [];
+  readonly scripts: ScriptState = new ScriptState();
   private readonly parts: MachineParts;
   private isOn = true;
   private work: Promise<void> = Promise.resolve();
@@ -45,6 +47,7 @@ export class RealMachineState {
     const { rules, network, disk } = this.parts;
     this.isOn = false;
     rules.silence(this.real.name);
+    this.scripts.restartPod();
     for (const process of this.processes) process.losePower();
     this.enqueue(async () => {
       await network.removeMachine(this.real);

@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { bytes } from '../../../engine/core/bytes.ts';
+import { type Bytes, bytes } from '../../../engine/core/bytes.ts';
 import { keepingAt, preparedText } from '../../../sim/machine/configFile.ts';
 import { runEntrypoint } from '../../../sim/machine/entrypoint.ts';
 import type { Container } from '../../../sim/topology/nodeAddresses.ts';
@@ -20,6 +20,9 @@ import { LivingProcess, type ProcessPlace, type Start } from './livingProcess.ts
 import { RealHost } from './realHost.ts';
 import type { LookedUp } from './net/nameBook.ts';
 import type { Programs } from './programs.ts';
+import type { ScriptState } from '../../../sim/startup/scriptState.ts';
+import { type ScriptPlatform, ScriptedStart } from '../../../sim/startup/scriptedStart.ts';
+import { isLoopback } from '../../../sim/topology/addresses.ts';
 
 export interface RealProcessParts extends ProcessPlace {
   /** Where the machine's disk is. */
@@ -27,6 +30,9 @@ export interface RealProcessParts extends ProcessPlace {
   readonly programs: Programs;
   /** Address for the questions of its entrypoint. */
   readonly entrypointAddress: string;
+  readonly scripts: ScriptState;
+  /** Whether a machine of the run has this address. */
+  isOfRun(address: string): boolean;
   lookUp(name: string): LookedUp;
   readonly addressOf: Container['addressOf'];
   logged(line: string): void;
@@ -42,6 +48,8 @@ export class RealProcess extends LivingProcess {
   readonly spec: ProcessSpec;
   /** The last lines that it logged, for those who ask why it ended. */
   readonly lastLines: string[] = [];
+  /** What its start script has done that is not modelled. */
+  readonly omissions: Set<string> = new Set();
   private readonly parts: RealProcessParts;
 
   constructor(spec: ProcessSpec, parts: RealProcessParts) {
@@ -56,20 +64,32 @@ export class RealProcess extends LivingProcess {
   }
 
   protected override makeReady({ isCurrent, failed }: Start): void {
-    const host = new RealHost({ address: this.parts.entrypointAddress, lookUp: this.parts.lookUp, exited: failed });
+    const host = new RealHost({
+      address: this.parts.entrypointAddress,
+      lookUp: this.parts.lookUp,
+      exited: failed,
+      isAlive: isCurrent,
+    });
+    const launch = (directives: ProcessSpec['directives'], keeping: ReturnType<typeof keepingAt>): void => {
+      if (isCurrent())
+        this.launchWith(this.parts.network.directivesOn(this.machine, this.spec, this.withOwn(directives)), keeping);
+    };
+    const script = this.spec.entrypoint?.script;
+    if (script !== undefined) {
+      const start = new ScriptedStart(host, this.spec, script, this.scriptPlatform(), ({ directives, hasFile }) =>
+        launch(directives, hasFile ? 'rewritten' : 'none'),
+      );
+      return this.starts === 1 ? start.first() : start.later();
+    }
     const isPrepared = this.starts === 1 || (configFileOf(this.spec) === 'ofPod' && !this.isNewPod);
-    const pathOf = (file: string): string => join(this.parts.directory, this.name, file);
     runEntrypoint(
       host,
       this.spec,
       {
         address: bytes(this.machine.address),
         addressOf: this.parts.addressOf,
-        read: (file) => (existsSync(pathOf(file)) ? bytes(readFileSync(pathOf(file), 'latin1')) : null),
-        write: (file, text) => {
-          mkdirSync(dirname(pathOf(file)), { recursive: true });
-          writeDurably(pathOf(file), text);
-        },
+        read: (file) => this.read(file),
+        write: (file, text) => this.write(file, text),
         served: (places) => places,
         sentinelConf: () => {
           const found = readdirSync(this.parts.directory)
@@ -79,11 +99,49 @@ export class RealProcess extends LivingProcess {
         },
       },
       isPrepared,
-      (directives) => {
-        if (isCurrent())
-          this.launchWith(this.parts.network.directivesOn(this.machine, this.spec, this.withOwn(directives)));
-      },
+      (directives) => launch(directives, keepingAt(this.spec, this.isNewPod)),
     );
+  }
+
+  override recreate(): () => void {
+    this.parts.scripts.replaced(this.name, this.keepsData);
+    return super.recreate();
+  }
+
+  private pathOf(file: string): string {
+    return join(this.parts.directory, this.name, file);
+  }
+
+  private read(file: string): Bytes | null {
+    return existsSync(this.pathOf(file)) ? bytes(readFileSync(this.pathOf(file), 'latin1')) : null;
+  }
+
+  private write(file: string, text: string): void {
+    mkdirSync(dirname(this.pathOf(file)), { recursive: true });
+    writeDurably(this.pathOf(file), text);
+  }
+
+  private scriptPlatform(): ScriptPlatform {
+    const { scripts, addressOf, isOfRun, lookUp } = this.parts;
+    const address = bytes(this.machine.address);
+    return {
+      address,
+      addressOf,
+      state: scripts,
+      data: {
+        list: () =>
+          existsSync(this.pathOf('')) ? readdirSync(this.pathOf(''), { recursive: true, encoding: 'utf8' }) : [],
+        read: (file) => this.read(file),
+        write: (file, text) => this.write(file, text),
+        remove: (file) => rmSync(this.pathOf(file), { force: true }),
+      },
+      config: () => this.read(this.spec.kind === 'sentinel' ? 'sentinel.conf' : 'redis.conf'),
+      knows: (name) => lookUp(name).addresses.length > 0,
+      // A script must reach nothing but the machines of the run. Its loopback is its own machine.
+      reach: (other) => (isOfRun(other) ? other : isLoopback(other) ? address : null),
+      omitted: (message) => this.omissions.add(String(message)),
+      initialised: () => {},
+    };
   }
 
   protected override loseData(): void {
@@ -117,11 +175,10 @@ export class RealProcess extends LivingProcess {
     ];
   }
 
-  private launchWith(directives: ProcessSpec['directives']): void {
+  private launchWith(directives: ProcessSpec['directives'], keeping: ReturnType<typeof keepingAt>): void {
     const { programs, directory } = this.parts;
     const data = join(directory, this.name);
     mkdirSync(data, { recursive: true });
-    const keeping = keepingAt(this.spec, this.isNewPod);
     const words = [...(this.spec.kind === 'sentinel' ? programs.sentinel : programs.server)];
     if (keeping === 'none') words.push(...directives.flatMap(([name, ...values]) => [`--${name ?? ''}`, ...values]));
     else {

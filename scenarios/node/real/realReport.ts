@@ -66,6 +66,8 @@ export interface RealEnd extends EndOfRun {
   readonly zones: readonly ZoneOutage[];
   readonly apps: readonly RealAppReport[];
   readonly states: ReadonlyMap<string, NodeReport['state']>;
+  /** What start scripts have done that is not modelled. */
+  readonly omissions: readonly string[];
   readonly ranMs: number;
   readonly stallMs: number;
   readonly wallMs: number;
@@ -176,6 +178,7 @@ export const realReport = (
     failurePhrases: failures,
     warnings: [
       ...scenario.topology.warnings,
+      ...end.omissions,
       ...plan.unheard.map(
         ({ kind }) => `expects.order: '${kind}' does not appear in server logs, so it is not checked`,
       ),

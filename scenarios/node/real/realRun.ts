@@ -146,6 +146,7 @@ const endOf = async (world: RealWorld, ranMs: number, stalls: IntervalHistogram)
     apps: [...world.apps.values()].map((app) => app.report()),
     hasSentinels: scenario.topology.processes.some(({ kind }) => kind === 'sentinel'),
     zones: zoneOutages(probes, outageEnd),
+    omissions: [...new Set([...world.processes.values()].flatMap(({ omissions }) => [...omissions]))],
     ranMs: Math.round(ranMs),
     stallMs: Math.round(stalls.max / NANOS_PER_MS),
     states: new Map([...world.processes.values()].map((process) => [process.name, process.state] as const)),

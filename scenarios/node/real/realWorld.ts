@@ -291,6 +291,8 @@ export class RealWorld {
       directory: machine.disk.directory,
       programs: this.options.programs,
       entrypointAddress,
+      scripts: machine.scripts,
+      isOfRun: (address) => [...this.machines.values()].some(({ real }) => real.address === address),
       lookUp: (name) => this.network.names.lookUp(name),
       addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
       isUp: () => machine.isUp,

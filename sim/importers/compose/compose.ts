@@ -13,9 +13,9 @@ import { said } from '../../../engine/core/said.ts';
 import { withParts } from '../../topology/clusterSetup.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { LeftOut, ProcessSpec, PublishedPort, ReadText, Topology } from '../../topology/topology.ts';
-import type { YamlEntry, YamlMap } from '../yamlTree.ts';
+import type { YamlMap } from '../yamlTree.ts';
 import { checkReached } from './composeApplication.ts';
-import { type Build, withBaseImage, buildOf, withImage } from './composeBuild.ts';
+import { withBaseImage, buildOf, withImage } from './composeBuild.ts';
 import { type Bystander, bystanderOf, leftOut, tellBystanders } from './composeBystander.ts';
 import { announceNotes, checkAgainstEachOther, checkNames } from './composeChecks.ts';
 import { clusterOf } from './composeCluster.ts';
@@ -28,6 +28,7 @@ import {
   isClusterMember,
   isDataNode,
   namesOf,
+  portOf,
   readNode,
 } from './composeNode.ts';
 import { entrypointOf, followDirective } from './composePrimary.ts';
@@ -41,6 +42,8 @@ import { told } from '../warnings.ts';
 import { hasTls } from '../images/bitnamiVariables.ts';
 import { withTls } from '../tlsLines.ts';
 import { proxyServices, withComposeProxies } from './composeProxies.ts';
+import { FROZEN, Installation, type Member } from '../images/installation.ts';
+import { FirstStart, Postponed } from '../shell/firstStart.ts';
 
 const TOP_LEVEL: readonly string[] = ['version', 'name', 'services', 'networks', 'volumes', 'configs', 'secrets'];
 
@@ -104,7 +107,7 @@ export const deployNodes = (
 ): Pick<Topology, 'machines' | 'processes'> => {
   const { machines, machineOf } = placeContainers(reader, nodes);
   const processes = nodes.flatMap((node) => {
-    const deployed = deploy(reader, node, nodes);
+    const deployed = { ...deploy(reader, node, nodes), ...scriptOf(reader, node, nodes) };
     const version = versions.of(node.image);
     const secured = hasTls(node.service) ? withTls : (process: ProcessSpec): ProcessSpec => process;
     return containerNames(node.service).map((name): ProcessSpec =>
@@ -147,34 +150,67 @@ export const readNodes = (
     if (!TOP_LEVEL.includes(key) && !key.startsWith('x-')) unknown.push(key);
   }
   if (unknown.length > 0) reader.warn(tree.line, '(top)', said`ignored: ${unknown.join(', ')}`);
-  const { services, bystanders } = readServices(reader, tree, read, applications);
+  const { services, bystanders, built } = readServices(reader, tree, read, applications);
   checkAgainstEachOther(
     reader,
     tree,
     services,
     bystanders.map(({ name }) => name),
   );
-  const nodes: ComposeNode[] = [];
-  const tools: ClusterTool[] = [];
+  const installation = new Installation(reader);
   for (const service of services) {
     const [profile] = service.profiles;
     if (profile !== undefined && !service.profiles.some(({ text }) => profiles.includes(text))) {
       reader.warnAt(profile, said`${service.name} belongs to the profile '${profile.text}' and is not started`);
       continue;
     }
-    const found = readNode(reader, service, read);
-    if (found === null) continue;
-    const node = withExtraHosts(found);
-    if (service.replicas === 0) reader.warn(service.line, service.path, said`has no replicas and is not started`);
-    if (node.kind === 'tool') tools.push(node);
-    else nodes.push(node);
+    const unbuilt = built.get(service);
+    const giveUp =
+      unbuilt &&
+      ((error: ScenarioError): void => tellBystanders(reader, bystanders.slice(bystanders.push(unbuilt(error)) - 1)));
+    installation.add({ ...memberOf(reader, service, services, read), giveUp });
   }
-  return { nodes, tools, leftOut: bystanders.flatMap(({ leftOut }) => (leftOut === null ? [] : [leftOut])) };
+  const found = installation.finish().filter((one) => one !== null);
+  return {
+    nodes: found.filter((one) => one.kind !== 'tool'),
+    tools: found.filter((one) => one.kind === 'tool'),
+    leftOut: bystanders.flatMap(({ leftOut }) => (leftOut === null ? [] : [leftOut])),
+  };
+};
+
+const memberOf = (
+  reader: ComposeReader,
+  service: ComposeService,
+  all: readonly ComposeService[],
+  read: ReadText,
+): Member => {
+  const { name, line, path, place, dependsOn, extraHosts = [] } = service;
+  const owner = all.find((other) => other.name === place.beside?.text) ?? service;
+  return {
+    name,
+    at: { line, key: path },
+    isPod: false,
+    after: dependsOn.map(({ text }) => text),
+    hosts: [...extraHosts].map(([host, address]) => ({ name: host, address, kind: 'fixed' })),
+    machines: containerNames(service).map((container) => ({
+      name: place.isOnHost ? 'the host' : owner === service ? container : (containerNames(owner)[0] ?? container),
+      address: owner.addresses[0]?.text ?? null,
+      names: namesOf(service, container),
+      ownName: container,
+    })),
+    read: (firstStart) => {
+      const found = readNode(reader, { ...service, firstStart }, read);
+      if (found !== null && service.replicas === 0) reader.warn(line, path, said`has no replicas and is not started`);
+      return found && withExtraHosts(found);
+    },
+  };
 };
 
 interface KnownServices {
   readonly services: readonly ComposeService[];
-  readonly bystanders: readonly Bystander[];
+  readonly bystanders: Bystander[];
+  /** For each service that is built from sources: what it is if it cannot be understood. */
+  readonly built: ReadonlyMap<ComposeService, (error: ScenarioError) => Bystander>;
 }
 
 const readServices = (
@@ -190,6 +226,7 @@ const readServices = (
   }
   const services: ComposeService[] = [];
   const bystanders: Bystander[] = [];
+  const built = new Map<ComposeService, (error: ScenarioError) => Bystander>();
   for (const [name, service] of reader.map(entry, 'services').entries) {
     if (!/^[A-Za-z0-9._-]{1,63}$/.test(name))
       throw reader.error(service.line, `services.${name}`, said`is not a valid Compose service name`);
@@ -199,36 +236,54 @@ const readServices = (
       continue;
     }
     const build = buildOf(reader, map, `services.${name}`, read);
+    const unbuilt = (error: ScenarioError): Bystander =>
+      leftOut(reader, name, service.line, map, map.entries.get('build')?.value ?? map, read, error.said);
     const known =
       build === null
         ? (bystanderOf(reader, name, service.line, map, read) ?? readService(reader, tree, name, service, map, read))
-        : readBuilt(reader, tree, name, service, map, build, read);
+        : readBuilt(
+            reader,
+            () => withBaseImage(readService(reader, tree, name, service, withImage(map, build), read), build),
+            unbuilt,
+            read,
+          );
     if ('leftOut' in known) bystanders.push(known);
     else services.push(known);
+    if (build !== null && !('leftOut' in known)) built.set(known, unbuilt);
   }
   tellBystanders(reader, bystanders);
-  return { services, bystanders };
+  return { services, bystanders, built };
 };
 
 /** If a Dockerfile cannot be understood without building it, the service is left out. */
 const readBuilt = (
   reader: ComposeReader,
-  tree: YamlMap,
-  name: string,
-  entry: YamlEntry,
-  map: YamlMap,
-  build: Build,
+  serviceOf: () => ComposeService,
+  unbuilt: (error: ScenarioError) => Bystander,
   read: ReadText,
 ): ComposeService | Bystander => {
   try {
-    const service = withBaseImage(readService(reader, tree, name, entry, withImage(map, build), read), build);
-    readNode(reader, service, read);
+    const service = serviceOf();
+    readNode(reader, { ...service, firstStart: new FirstStart(null) }, read);
     return service;
   } catch (error) {
-    const value = map.entries.get('build')?.value;
-    if (!(error instanceof ScenarioError) || value === undefined) throw error;
-    return leftOut(reader, name, entry.line, map, value, read, error.said);
+    if (error instanceof Postponed) return serviceOf();
+    if (!(error instanceof ScenarioError)) throw error;
+    return unbuilt(error);
   }
+};
+
+/** A script would call the ports of the containers, which the simulation replaces with those of their host. */
+const scriptOf = (
+  reader: ComposeReader,
+  { script, service }: ComposeNode,
+  nodes: readonly ComposeNode[],
+): Pick<ProcessSpec, 'entrypoint'> => {
+  if (script === undefined) return {};
+  if (nodes.every((node) => servedPort(node) === portOf(node)))
+    return { entrypoint: { ask: null, waitForPrimaryMs: 0, script } };
+  reader.warn(service.line, service.path, FROZEN);
+  return {};
 };
 
 type Deployed = Pick<ProcessSpec, 'kind' | 'directives' | 'configFile' | 'entrypoint' | 'persistentData'>;

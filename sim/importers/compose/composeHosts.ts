@@ -18,6 +18,7 @@ import { readNodes } from './compose.ts';
 import { type ComposeNode, namesOf, portOf } from './composeNode.ts';
 import { type ComposeProject, readProject } from './composeProject.ts';
 import type { ComposeReader } from './composeReader.ts';
+import { FROZEN } from '../images/installation.ts';
 
 const PORT = 6379;
 
@@ -43,6 +44,7 @@ export const importComposeHosts = (
           node.service.path,
           said`has ${node.service.replicas} replicas; with one file per machine, each container needs its own service`,
         );
+      if (node.script !== undefined) reader.warn(node.service.line, node.service.path, FROZEN);
       servers.push(serverOnHost(reader, node, nodes, machine, versions));
     }
     for (const warning of reader.warnings) warnings.add(warning);

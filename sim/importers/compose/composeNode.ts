@@ -14,6 +14,7 @@ import { readOfficialImage } from '../images/officialImage.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';
+import type { StartScript } from '../../topology/startScript.ts';
 
 export interface DataNode {
   readonly kind: 'redis';
@@ -38,7 +39,10 @@ export interface ClusterMember {
 }
 
 /** One service. Each of its containers has a machine of its own, unless the file places it. */
-export type ComposeNode = DataNode | SentinelNode | ClusterMember;
+export type ComposeNode = (DataNode | SentinelNode | ClusterMember) & {
+  /** Its start script, if that runs again at later starts. */
+  readonly script?: StartScript;
+};
 
 /** A service without a node, which runs redis-cli to create the cluster. */
 export interface ClusterTool {

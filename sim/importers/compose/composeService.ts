@@ -9,8 +9,8 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import type { Mount } from '../images/mounts.ts';
-import type { Answer } from '../shell/shellRun.ts';
-import { splitShellWords } from '../shell/shellWords.ts';
+import type { FirstStart } from '../shell/firstStart.ts';
+import { splitShellWords } from '../../shell/shellWords.ts';
 import type { Placed } from '../placed.ts';
 import type { ReadText, RestartPolicy } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap } from '../yamlTree.ts';
@@ -39,8 +39,10 @@ export interface ComposeService {
   readonly fullName?: string;
   /** It is a container of a Kubernetes pod. */
   readonly isPod?: true;
-  /** What other servers say to its start script; missing: nobody knows. */
-  readonly answer?: Answer;
+  /** What the start script of a pod's container needs besides. */
+  readonly inPod?: InPod;
+  /** The attempt that its start script is part of. Missing: other servers are assumed to be there. */
+  readonly firstStart?: FirstStart;
   readonly environment: ReadonlyMap<string, Placed>;
   readonly replicas: number;
   readonly restart: RestartPolicy;
@@ -60,6 +62,16 @@ export interface ComposeService {
   readonly extraHosts?: ReadonlyMap<string, string>;
   readonly mounts: readonly Mount[];
   readonly hostPorts: readonly HostPort[];
+}
+
+interface InPod {
+  readonly name: string;
+  /** The variables that Kubernetes adds for Services. */
+  variables(): ReadonlyMap<string, string>;
+  /** The values of all Secrets. */
+  secrets(): readonly string[];
+  /** The same container with tokens for the pod's ordinal and address. */
+  template(): ComposeService;
 }
 
 /** The words of a command, with their place. */

@@ -6,7 +6,7 @@
  * here.
  * Source: Docker's reference of the Dockerfile.
  */
-import { splitShellWords } from '../shell/shellWords.ts';
+import { splitShellWords } from '../../shell/shellWords.ts';
 import { type ValueOf, interpolate } from '../shell/interpolation.ts';
 
 export interface BuiltImage {

@@ -5,18 +5,12 @@
  * Always holds: directives have their current names (`replicaof`).
  * Source: redis.conf and sentinel.conf of Redis 7.0.
  */
-import {
-  type Directive,
-  ConfigError,
-  configName,
-  parseConfigText,
-  utf8,
-  SENTINEL_DIRECTIVE,
-} from '../../../engine/index.ts';
+import { type Directive, ConfigError, parseConfigText, utf8 } from '../../../engine/index.ts';
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Placed, placedError } from '../placed.ts';
 import { UnreadableFileError } from '../../topology/topology.ts';
+import { canonical } from '../../startup/serverLines.ts';
 
 /** One directive. `at.key` is its name, or the place of the command that has it; `at.text` its values. */
 export interface ConfLine {
@@ -131,19 +125,6 @@ const parse = (text: string, file: string, key: string | null): readonly Directi
 };
 
 const lineOf = ({ written }: Directive): number => written?.number ?? 1;
-
-/** Valkey's new names, which the engine does not know. */
-const OF_VALKEY: Readonly<Record<string, string>> = { primaryauth: 'masterauth', primaryuser: 'masteruser' };
-
-/** `replicaof` may have host and port in one word. */
-const canonical = (name: string, values: readonly string[]): readonly string[] => {
-  const lower = name.toLowerCase();
-  const word = OF_VALKEY[lower] ?? configName(lower);
-  if (word === 'sentinel' && values[0]?.toLowerCase() === SENTINEL_DIRECTIVE.rebootPeriodNew)
-    return [word, SENTINEL_DIRECTIVE.rebootPeriod, ...values.slice(1)];
-  const isJoined = word === 'replicaof' && values.length === 1;
-  return [word, ...(isJoined ? values.flatMap((value) => value.split(' ').filter((part) => part !== '')) : values)];
-};
 
 /** A line that comes from a command or an image, not from a file. */
 export const lineOfWords = (words: readonly string[], at: Placed): ConfLine => {

@@ -26,6 +26,9 @@ export interface BitnamiStart {
 const SETUP_VARIABLE = 'BITNAMI_SETUP_RAN';
 const SETUP_FLAG = '--configured-by-setup';
 
+/** Whether this command of a server comes from the model of the image's setup. */
+export const isSetUpBy = (server: readonly string[]): boolean => server[1] === SETUP_FLAG;
+
 const OWN_ENTRYPOINT = /^(?:\/opt\/bitnami\/scripts\/[\w-]+)?\/entrypoint\.sh$/;
 const READ_BY_SETUP = /^(?:REDIS|VALKEY|ALLOW_EMPTY)_/;
 
@@ -50,7 +53,7 @@ export const bitnamiStart = (
   };
   const started = startedBy(reader, service, image.product, read);
   if (started.kind === 'tool' || !started.variables.has(SETUP_VARIABLE)) return { isSetUp: false, service };
-  if (started.words[1] !== SETUP_FLAG)
+  if (!isSetUpBy(started.words))
     throw reader.errorAt(at, said`starts its own server after the image's setup, which is not supported; call run.sh`);
   const edited = [...started.written.keys()].find((path) => /^(?:\/opt)?\/bitnami\/.*\.conf$/.test(path));
   if (edited !== undefined) reader.warnAt(at, omitted('script', said`its changes to ${edited} are not applied`));

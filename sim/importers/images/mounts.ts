@@ -20,6 +20,10 @@ export interface Mount {
   readonly isInMemory?: boolean;
   /** It belongs to the image's file system, so a server can write to it and replace it. */
   readonly isOfImage: boolean;
+  /** It is a file that an init container has written. */
+  readonly isWritten?: true;
+  /** The directory of a pod's volume that is mounted; missing or empty: all of it. */
+  readonly subPath?: string;
   readonly line: number;
   readonly key: string;
 }

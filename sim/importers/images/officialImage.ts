@@ -44,7 +44,8 @@ type Server = Extract<ServerCommand, { readonly kind: 'server' }>;
 /** The image's program has protected mode off by default; a configuration file can turn it on again. */
 const FIRST: Directives = Object.freeze([['protected-mode', 'no']]);
 /** Versions before 6.2 always resolve host names in Sentinel's configuration. */
-const OLD_SENTINELS = /^redis:(?:[2-5]|6\.0)(?:\.|$|-)/;
+export const alwaysResolves = ({ product, tag }: Pick<KnownImage, 'product' | 'tag'>): boolean =>
+  /^redis:(?:[2-5]|6\.0)(?:\.|$|-)/.test(`${product}:${tag}`);
 const PORT = 6379;
 const SENTINEL_PORT = 26_379;
 const DATA_DIRECTORY = '/data';
@@ -88,23 +89,8 @@ export const startedBy = (
 ): ServerCommand =>
   readServerCommand(reader, service, {
     program: `${product}-server`,
-    find: (path) => {
-      const found = findMounted(
-        reader,
-        service.mounts,
-        path,
-        read,
-        { ...((service.command ?? service.entrypoint)?.at ?? service.image), text: path },
-        true,
-      );
-      return found === null
-        ? null
-        : { file: found.file, key: null, text: found.text, isRewritten: found.access !== 'directory' };
-    },
-    paths: service.mounts.filter(({ content }) => content !== null).map(({ target }) => target),
-    hasDirectory: (path) =>
-      DIRECTORIES.includes(path) ||
-      service.mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
+    hasDirectory: (path) => DIRECTORIES.includes(path),
+    read,
   });
 
 export const readOfficialImage = (
@@ -120,7 +106,7 @@ export const readOfficialImage = (
   warnOfVariables(reader, service, command, layout);
   const { lines: own, keeping } = configurationOf(reader, service, command, read);
   const lines =
-    command.isSentinel && (command.looksUp || OLD_SENTINELS.test(`${product}:${tag}`))
+    command.isSentinel && (command.looksUp || alwaysResolves({ product, tag }))
       ? [lineOfWords(['sentinel', 'resolve-hostnames', 'yes'], command.at), ...own]
       : own;
   const checked = checkLines(lines, command.isSentinel ? 'sentinel' : 'redis', reader.file, (warning) =>

@@ -2,19 +2,19 @@
  * Takes a container's command in the official image apart: the program, the configuration file, and the options.
  *
  * Always holds: a command that cannot be understood is an error; it is never replaced by the image's default.
- * Source: docker-library/redis and valkey-io/valkey-container, `docker-entrypoint.sh`, read for their behaviour;
- * server.c of Redis 7.0 (main), for how options are distinguished from the file.
+ * Source: docker-library/redis and valkey-io/valkey-container, `docker-entrypoint.sh`, read for their behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
 import { type ConfLine, lineOfWords } from '../conf/redisConf.ts';
 import type { Placed } from '../placed.ts';
-import type { Container, Followed } from '../shell/shellRun.ts';
-import { ShellProblem } from '../shell/shellSyntax.ts';
-import { splitShellWords } from '../shell/shellWords.ts';
-import { type StartFile, followStart } from '../shell/startScript.ts';
-import { SENTINEL_PROGRAM, TOOL_PROGRAM, prefixed } from '../shell/programs.ts';
+import type { StartFile } from '../../shell/shellFiles.ts';
+import type { Followed } from '../../shell/shellRun.ts';
+import { ShellProblem } from '../../shell/shellSyntax.ts';
+import { TOOL_PROGRAM } from '../../shell/programs.ts';
+import { serverArguments } from '../../startup/serverLines.ts';
+import { type ImageFiles, commandOf, followContainer } from './followContainer.ts';
 
 export type ServerCommand =
   | {
@@ -38,31 +38,13 @@ export type ServerCommand =
 /** A script that only calls redis-cli, and starts no server. */
 const CLIENT_ONLY = /^(?!.*(?:redis|valkey)-(?:server|sentinel)).*(?:redis|valkey)-cli/s;
 
-/** What is in the container besides its image, and the server that this starts by default. */
-export type ContainerOfImage = Omit<Container, 'variables' | 'ownName' | 'fullName' | 'answer' | 'file' | 'key'>;
-
 /** Throws `ScenarioError` if the input is invalid. */
-export const readServerCommand = (
-  reader: ComposeReader,
-  service: ComposeService,
-  container: ContainerOfImage,
-): ServerCommand => {
+export const readServerCommand = (reader: ComposeReader, service: ComposeService, image: ImageFiles): ServerCommand => {
   const { entrypoint, command, environment } = service;
   const at = (command ?? entrypoint)?.at ?? { line: service.line, key: `${service.path}.command`, text: '' };
-  const given = command?.words ?? [];
-  // If a service has its own entrypoint, the image's default command is not used.
-  const words = entrypoint === null ? prefixed(given, container.program) : [...entrypoint.words, ...given];
+  const words = commandOf(service, image.program);
   try {
-    const ownName = (service.hostname ?? service.containerName)?.text ?? service.name;
-    const { server, order, files, looksUp, variables } = followStart(words, {
-      ...container,
-      variables: new Map([...environment].map(([name, placed]) => [name, placed.text])),
-      ownName,
-      ...(service.fullName === undefined ? {} : { fullName: service.fullName }),
-      ...(service.answer === undefined ? {} : { answer: service.answer }),
-      file: reader.placed(at).file ?? reader.file,
-      key: at.key,
-    });
+    const { server, order, files, looksUp, variables } = followContainer(reader, service, image, at, false);
     if (server !== null) return ofWords(reader, { at, words: server, written: files, looksUp, variables }, environment);
     if (order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word)))
       return { kind: 'tool', at, words: order ?? [] };
@@ -86,42 +68,22 @@ const ofWords = (
   { at, words, written, looksUp, variables }: StartedServer,
   environment: ReadonlyMap<string, Placed>,
 ): ServerCommand => {
-  const [program = '', ...rest] = words;
-  const extra = environment.get('VALKEY_EXTRA_FLAGS');
-  const flags = program.includes('valkey') ? (extra?.text.split(/\s+/).filter((word) => word !== '') ?? []) : [];
-  const args = [...rest, ...flags];
-  const hasFile = args[0] !== undefined && !args[0].startsWith('-');
-  if (args[0] === '-')
+  if (words[1] === '-')
     throw reader.errorAt(at, said`reads its configuration from standard input, which is not available`);
-  const configPath = hasFile ? absolute(args[0] ?? '') : null;
-  const options = optionLines(reader, at, hasFile ? args.slice(1) : args);
-  const isSentinel = SENTINEL_PROGRAM.test(program) || options.some(({ words: [name] }) => name === 'sentinel');
+  const { isSentinel, configPath, options, stray } = serverArguments(
+    words,
+    environment.get('VALKEY_EXTRA_FLAGS')?.text,
+  );
+  if (stray !== null) throw reader.errorAt(at, said`'${stray}' is not preceded by an --option`);
   return {
     kind: 'server',
     at,
     isSentinel,
     configPath,
-    // `--sentinel` alone chooses the mode; with a value it is a directive.
-    options: options.filter(({ words: line }) => line[0] !== 'sentinel' || line.length > 1),
+    options: options.map((line) => lineOfWords(line, at)),
     written,
     looksUp,
     words,
     variables,
   };
-};
-
-/** The image's working directory is the data directory. */
-const absolute = (path: string): string => (path.startsWith('/') ? path : `/data/${path.replace(/^\.\//, '')}`);
-
-/** `--name value …`; several words may be in one argument. */
-const optionLines = (reader: ComposeReader, at: Placed, args: readonly string[]): readonly ConfLine[] => {
-  const lines: string[][] = [];
-  for (const word of args) {
-    const last = lines.at(-1);
-    if (word.startsWith('--')) lines.push([...(splitShellWords(word.slice(2)) ?? [word.slice(2)])]);
-    else if (last === undefined) throw reader.errorAt(at, said`'${word}' is not preceded by an --option`);
-    else last.push(word);
-  }
-  // An empty `--save` turns snapshots off.
-  return lines.map((words) => lineOfWords(words.length === 1 && words[0] === 'save' ? ['save', ''] : words, at));
 };

@@ -4,17 +4,15 @@
  * Always holds: each pod is a machine with its own name; its first start is that of a new deployment. What an init
  * container makes it makes anew with the pod, and what a start script makes with each container.
  */
-import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { deployNodes } from '../compose/compose.ts';
 import { clusterOf } from '../compose/composeCluster.ts';
-import { type ClusterTool, type ComposeNode, portOf, readNode } from '../compose/composeNode.ts';
-import { containersAt, reachableByVersion } from '../compose/composeReach.ts';
+import { type ClusterTool, type ComposeNode, readNode } from '../compose/composeNode.ts';
+import { reachableByVersion } from '../compose/composeReach.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import { withParts } from '../../topology/clusterSetup.ts';
 import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import {
-  type Entrypoint,
   type MachineSpec,
   type ProcessSpec,
   type ReadText,
@@ -25,7 +23,8 @@ import type { ImageVersions } from '../imageVersions.ts';
 import { readUpdate, strategyAt } from '../podUpdate.ts';
 import { told } from '../warnings.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
-import { type Asked, firstAnswers, laterAnswers } from './answers.ts';
+import { Installation } from '../images/installation.ts';
+import { serviceHosts } from './clusterServices.ts';
 import { runInitContainers } from './initContainers.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
@@ -45,10 +44,6 @@ interface PodNode {
   readonly workload: Workload;
   readonly pod: Pod;
   readonly isFromInit: boolean;
-  /** Whom it asks for the primary when it starts again; null: no sentinel. */
-  readonly asked: Asked | null;
-  /** A sentinel whose script asks data nodes for the primary. */
-  readonly isToldByNodes: boolean;
   readonly container: YamlMap;
 }
 
@@ -137,8 +132,9 @@ interface ReadPods {
 }
 
 const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadText): ReadPods => {
-  const found: PodNode[] = [];
-  const tools: ClusterTool[] = [];
+  const installation = new Installation(objects.reader);
+  const hosts = serviceHosts(objects, workloads);
+  const servers: { readonly given: Omit<PodContainer, 'written'>; isFromInit: boolean }[] = [];
   let pods = 0;
   const isLate = (workload: Workload): boolean =>
     serversIn(workload.pod).every(isSentinel) || workload.manifest.kind === 'Job';
@@ -147,121 +143,41 @@ const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadTe
     warnOfSharing(objects.reader, workload);
     for (const [ordinal, pod] of podsOf(objects, workload, pods).entries()) {
       pods++;
+      const { name, address, ownNames, sharedNames } = pod;
       for (const [index, container] of serversIn(workload.pod).entries()) {
-        const given = {
-          objects,
-          workload,
-          pod,
-          container,
-          beside: index === 0 ? null : pod.name,
-          zone: zoneOf(ordinal),
-        };
-        const node = readServer(given, found, read);
-        if (node === null) continue;
-        if ('order' in node) tools.push(node);
-        else found.push(node);
+        const given = { objects, workload, pod, container, beside: index === 0 ? null : name, zone: zoneOf(ordinal) };
+        const server = { given, isFromInit: false };
+        servers.push(server);
+        installation.add({
+          name,
+          at: { line: container.line, key: pathOf(container) },
+          isPod: true,
+          after: [],
+          hosts,
+          machines: [{ name, address, names: [...ownNames, ...sharedNames], ownName: ownNames[0] ?? address }],
+          read: (firstStart) => {
+            const own: PodContainer = { ...given, written: new Map(), firstStart };
+            runInitContainers(own, serversIn(workload.pod), read);
+            server.isFromInit = own.written.size > 0;
+            return readNode(objects.reader, serviceOf(own), read);
+          },
+        });
       }
     }
   }
-  return { found, tools };
-};
-
-/** Followed as at the first start, and if it missed somebody there, as later too, to learn whom it asks. */
-const readServer = (
-  given: Omit<PodContainer, 'written' | 'answer'>,
-  found: readonly PodNode[],
-  read: ReadText,
-): PodNode | ClusterTool | null => {
-  const { objects, workload, pod, container } = given;
-  const known = found.map(({ node }) => node);
-  const heard = new Set<boolean>();
-  const strangers: string[] = [];
-  const answer = firstAnswers(known, pod.name, (host, isThere) => {
-    heard.add(isThere);
-    if (!isThere && !isNamed(objects, host)) strangers.push(host);
-  });
-  const first = startKnowing(
-    () => start({ ...given, written: new Map(), answer }, read),
-    () => strangers,
-    given,
-  );
-  if (first.node === null || first.node.kind === 'tool') return first.node;
-  let asked: Asked | null = null;
-  if (heard.has(false)) {
-    try {
-      const primary = found.find(({ workload: own }) => own === workload)?.pod ?? pod;
-      start(
-        {
-          ...given,
-          written: new Map(),
-          answer: laterAnswers(primary.fullName, (question) => {
-            asked = question;
-          }),
-        },
-        read,
-      );
-    } catch (error) {
-      if (!(error instanceof ScenarioError)) throw error;
-      if (asked === null)
-        objects.reader.warn(
-          container.line,
-          pathOf(container),
-          omitted(
-            'script',
-            said`queries other servers at startup, but its handling of the replies is not modelled: every start behaves like the first`,
-          ),
-        );
-    }
-  }
+  const nodes = installation.finish();
   return {
-    node: first.node,
-    workload,
-    pod,
-    container,
-    isFromInit: first.isFromInit,
-    asked,
-    isToldByNodes: first.node.kind === 'sentinel' && heard.has(true),
+    found: servers.flatMap(({ given, isFromInit }, index) => {
+      const node = nodes[index] ?? null;
+      return node === null || node.kind === 'tool' ? [] : [{ ...given, isFromInit, node }];
+    }),
+    tools: nodes.filter((node) => node?.kind === 'tool'),
   };
-};
-
-/** Whether a service or a set of these files has that name, or a part of it. */
-const isNamed = ({ manifests }: Objects, host: string): boolean =>
-  host
-    .split('.')
-    .some((part) => manifests.some(({ name }) => name !== '' && (part === name || part.replace(/-\d+$/, '') === name)));
-
-/** What a script makes of nobody's answer may be wrong because the file of somebody is missing. */
-const startKnowing = <Result>(
-  begin: () => Result,
-  strangers: () => readonly string[],
-  { objects: { reader }, container }: Pick<PodContainer, 'objects' | 'container'>,
-): Result => {
-  try {
-    return begin();
-  } catch (error) {
-    const [host] = strangers();
-    if (!(error instanceof ScenarioError) || host === undefined) throw error;
-    throw reader.error(
-      container.line,
-      pathOf(container),
-      said`queries ${host}, which is not in these files; pass its file too`,
-    );
-  }
-};
-
-const start = (
-  container: PodContainer,
-  read: ReadText,
-): { readonly node: ReturnType<typeof readNode>; readonly isFromInit: boolean } => {
-  const { objects, workload, written } = container;
-  runInitContainers(container, serversIn(workload.pod), read);
-  return { node: readNode(objects.reader, serviceOf(container), read), isFromInit: written.size > 0 };
 };
 
 /** What only pods have. */
 const ofPod = (reader: ComposeReader, process: ProcessSpec, own: PodNode, all: readonly PodNode[]): ProcessSpec => {
   const { isFromInit, pod, container, node } = own;
-  const entrypoint = askOthers(own, all);
   const probes = probesOf(reader, container);
   const preStop = preStopOf(reader, container);
   const isFirst = all.find((other) => other.pod === pod) === own;
@@ -272,35 +188,9 @@ const ofPod = (reader: ComposeReader, process: ProcessSpec, own: PodNode, all: r
     ...(isFromInit && process.configFile === 'kept'
       ? { configFile: 'ofPod', ...(node.kind === 'sentinel' ? { persistentData: false } : {}) }
       : {}),
-    ...(entrypoint === null ? {} : { entrypoint }),
     ...(Object.keys(probes).length === 0 ? {} : { probes }),
     ...(preStop === null ? {} : { preStop }),
     ...(isFirst && pod.readyNames.length > 0 ? { services: pod.readyNames } : {}),
-  };
-};
-
-/** A sentinel that asks data nodes hears of the primary that the other sentinels have made. */
-const askOthers = ({ node, pod, asked, isToldByNodes }: PodNode, all: readonly PodNode[]): Entrypoint | null => {
-  const others = all.filter((other) => other.node.kind === 'sentinel' && other.pod !== pod);
-  const sentinels = isToldByNodes
-    ? others
-    : asked === null
-      ? []
-      : others.filter((other) => portOf(other.node) === asked.port && containersAt(other.node, asked.host).length > 0);
-  const watched = node.kind === 'sentinel' ? node.sentinel.watches[0]?.name.text : undefined;
-  const primaryName = watched ?? asked?.primaryName;
-  if (sentinels.length === 0 || primaryName === undefined) return null;
-  const password = node.kind === 'sentinel' ? (node.sentinel.password?.text ?? null) : (asked?.password ?? null);
-  return {
-    ask: {
-      primaryName,
-      sentinels: sentinels.map((other) => `${other.node.service.name}:${portOf(other.node)}`),
-      password,
-      tries: 1,
-      pauseMs: 0,
-      otherwise: 'directives',
-    },
-    waitForPrimaryMs: 0,
   };
 };
 

@@ -6,10 +6,13 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
-import { findMounted } from '../images/mounts.ts';
+import { followContainer } from '../images/followContainer.ts';
+import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { ReadText } from '../../topology/topology.ts';
-import { ShellProblem } from '../shell/shellSyntax.ts';
-import { type StartFile, followStart } from '../shell/startScript.ts';
+import { ShellProblem } from '../../shell/shellSyntax.ts';
+import type { StartFile } from '../../shell/shellFiles.ts';
+import { askedBy } from '../shell/startScript.ts';
+import { commandOf } from './podServers.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
 import { type PodContainer, serviceOf } from './podContainer.ts';
 import type { Written } from './podMounts.ts';
@@ -21,57 +24,77 @@ export const runInitContainers = (
   servers: readonly YamlMap[],
   read: ReadText,
 ): void => {
-  const { reader } = pod.objects;
   const needed = new Set(
     servers.flatMap((server) => itemsAt(server, 'volumeMounts').map((mount) => textAt(mount, 'name'))),
   );
   for (const container of itemsAt(pod.workload.pod, 'initContainers')) {
     if (container.kind !== 'map') continue;
-    const given = itemsAt(container, 'volumeMounts').filter((mount) => needed.has(textAt(mount, 'name')));
-    // Whatever others do, it does not reach the servers.
-    if (given.length === 0) continue;
-    const key = `initContainers.${textAt(container, 'name')}`;
-    const service = serviceOf({ ...pod, container, isInit: true });
-    const words = [...(service.entrypoint?.words ?? []), ...(service.command?.words ?? [])];
-    const at = (service.command ?? service.entrypoint)?.at ?? { line: container.line, key, text: '' };
-    if (words.length === 0) {
-      reader.warn(
-        container.line,
-        key,
-        omitted('script', said`runs its image's default command, which is not modelled`),
-      );
-      continue;
+    if (itemsAt(container, 'volumeMounts').some((mount) => needed.has(textAt(mount, 'name'))))
+      run({ ...pod, container }, read);
+    // Any other reaches the servers only by making them wait.
+    else if (textAt(container, 'restartPolicy') !== 'Always' && mayWait({ ...pod, container }))
+      runWaiting({ ...pod, container }, read);
+  }
+};
+
+/** Whether its command, or a script in a ConfigMap that it names, asks others. */
+const mayWait = ({ objects, workload, container }: PodContainer): boolean => {
+  const command = commandOf(container);
+  const scripts = itemsAt(workload.pod, 'volumes')
+    .flatMap((volume) => [...(objects.textsOf('ConfigMap', textAt(volume, 'configMap', 'name')) ?? [])])
+    .filter(([name]) => command.includes(name));
+  return askedBy([command.replace(/ -\w*c /, '\n'), ...scripts.map(([, { text }]) => text)]) !== null;
+};
+
+const runWaiting = (pod: PodContainer, read: ReadText): void => {
+  const { container, firstStart } = pod;
+  try {
+    run(pod, read);
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    firstStart?.omit(
+      { line: container.line, key: keyOf(container) },
+      said`cannot be interpreted, and is assumed to end immediately`,
+    );
+  }
+};
+
+const keyOf = (container: YamlMap): string => `initContainers.${textAt(container, 'name')}`;
+
+const run = (pod: PodContainer, read: ReadText): void => {
+  const {
+    objects: { reader },
+    container,
+  } = pod;
+  const key = keyOf(container);
+  const service = serviceOf({ ...pod, isInit: true });
+  const { entrypoint, command } = service;
+  const at = (command ?? entrypoint)?.at;
+  if (at === undefined) {
+    reader.warn(container.line, key, omitted('script', said`runs its image's default command, which is not modelled`));
+    return;
+  }
+  const program = `${knownImage(service.image.text)?.product ?? 'redis'}-server`;
+  try {
+    const { files } = followContainer(
+      reader,
+      service,
+      { program, hasDirectory: (path) => DIRECTORY.test(path), read },
+      at,
+      true,
+    );
+    for (const [path, file] of files) {
+      const unknown = /\.(?:conf|acl)$/.test(path) ? file.unknown : undefined;
+      if (unknown !== undefined)
+        throw reader.errorAt(
+          at,
+          said`'${path}' contains the runtime output of '${unknown}', which the importer cannot determine`,
+        );
+      keep(container, path, file, pod.written);
     }
-    try {
-      const { files } = followStart(words, {
-        find: (path) => {
-          const found = findMounted(reader, service.mounts, path, read, { ...at, text: path }, true);
-          return found === null ? null : { file: found.file, key: null, text: found.text, isRewritten: true };
-        },
-        paths: service.mounts.filter(({ content }) => content !== null).map(({ target }) => target),
-        hasDirectory: (path) =>
-          DIRECTORY.test(path) || service.mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
-        variables: new Map([...service.environment].map(([name, { text }]) => [name, text])),
-        ownName: pod.pod.name,
-        fullName: pod.pod.fullName,
-        program: `${knownImage(service.image.text)?.product ?? 'redis'}-server`,
-        answer: pod.answer,
-        file: reader.placed(at).file ?? reader.file,
-        key: at.key,
-      });
-      for (const [path, file] of files) {
-        const unknown = /\.(?:conf|acl)$/.test(path) ? file.unknown : undefined;
-        if (unknown !== undefined)
-          throw reader.errorAt(
-            at,
-            said`'${path}' contains the runtime output of '${unknown}', which the importer cannot determine`,
-          );
-        keep(container, path, file, pod.written);
-      }
-    } catch (error) {
-      if (!(error instanceof ShellProblem)) throw error;
-      throw reader.errorAt(at, said`line ${error.line} of the script: ${error.said}`);
-    }
+  } catch (error) {
+    if (!(error instanceof ShellProblem)) throw error;
+    throw reader.errorAt(at, said`line ${error.line} of the script: ${error.said}`);
   }
 };
 

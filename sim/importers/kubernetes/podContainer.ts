@@ -8,7 +8,9 @@ import { said } from '../../../engine/core/said.ts';
 import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
 import { knownImage } from '../images/images.ts';
 import type { Placed } from '../placed.ts';
-import type { Answer } from '../shell/shellRun.ts';
+import type { FirstStart } from '../shell/firstStart.ts';
+import { OWN_ADDRESS, OWN_INDEX } from '../../topology/startScript.ts';
+import { serviceVariables } from './clusterServices.ts';
 import { type YamlMap, entryAt, textAt } from '../yamlTree.ts';
 import type { Objects } from './objects.ts';
 import { memoryMaxOf } from './podMemory.ts';
@@ -25,7 +27,7 @@ export interface PodContainer {
   readonly beside: string | null;
   readonly zone: string;
   readonly written: Written;
-  readonly answer: Answer;
+  readonly firstStart?: FirstStart;
   readonly isInit?: true;
 }
 
@@ -33,17 +35,8 @@ export interface PodContainer {
 export const pathOf = (container: YamlMap): string => `containers.${textAt(container, 'name')}`;
 
 /** Throws `ScenarioError` if the input is invalid. */
-export const serviceOf = ({
-  objects,
-  workload,
-  pod,
-  container,
-  beside,
-  zone,
-  written,
-  answer,
-  isInit,
-}: PodContainer): ComposeService => {
+export const serviceOf = (given: PodContainer): ComposeService => {
+  const { objects, workload, pod, container, beside, zone, written, firstStart, isInit } = given;
   const { reader } = objects;
   const path = isInit === true ? `initContainers.${textAt(container, 'name')}` : pathOf(container);
   const { line } = container;
@@ -63,7 +56,13 @@ export const serviceOf = ({
     containerName: null,
     hostname: own,
     fullName: pod.fullName,
-    answer,
+    ...(firstStart === undefined ? {} : { firstStart }),
+    inPod: {
+      name: pod.name,
+      variables: () => serviceVariables(objects, workload),
+      secrets: () => secretsOf(objects),
+      template: () => serviceOf({ ...given, beside: null, pod: anyPod(pod, workload) }),
+    },
     environment,
     replicas: 1,
     restart: 'always',
@@ -79,6 +78,17 @@ export const serviceOf = ({
     hostPorts: [],
   };
 };
+
+/** Any pod of the same set. */
+const anyPod = (pod: Pod, { name: set }: Workload): Pod => {
+  const name = pod.name === set ? set : `${set}-${OWN_INDEX}`;
+  return { ...pod, name, fullName: name + pod.fullName.slice(pod.name.length), address: OWN_ADDRESS };
+};
+
+const secretsOf = (objects: Objects): readonly string[] =>
+  objects.manifests
+    .filter(({ kind }) => kind === 'Secret')
+    .flatMap(({ name }) => [...(objects.textsOf('Secret', name)?.values() ?? [])].map(({ text }) => text.trim()));
 
 /** Companies have copies of the official images in registries of their own, under any path. */
 const imageOf = ({ reader }: Objects, container: YamlMap, path: string): Placed => {

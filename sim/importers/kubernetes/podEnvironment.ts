@@ -9,6 +9,7 @@ import type { Placed } from '../placed.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import type { HolderKind, Objects } from './objects.ts';
 import type { Pod } from './workloads.ts';
+import { OWN_INDEX } from '../../topology/startScript.ts';
 
 export type Environment = ReadonlyMap<string, Placed>;
 
@@ -71,7 +72,7 @@ const referred = (objects: Objects, item: YamlValue, key: string, pod: Pod): str
   }
   const field = textAt(item, 'valueFrom', 'fieldRef', 'fieldPath');
   const fields: Readonly<Record<string, string>> = {
-    "metadata.labels['apps.kubernetes.io/pod-index']": /-(\d+)$/.exec(pod.name)?.[1] ?? '0',
+    "metadata.labels['apps.kubernetes.io/pod-index']": new RegExp(`-(\\d+|${OWN_INDEX})$`).exec(pod.name)?.[1] ?? '0',
     "metadata.labels['statefulset.kubernetes.io/pod-name']": pod.name,
     'metadata.name': pod.name,
     'metadata.namespace': objects.namespace,

@@ -8,7 +8,7 @@ import { said } from '../../../engine/core/said.ts';
 import { FILE_LINES } from '../compose/composeReader.ts';
 import type { Mount } from '../images/mounts.ts';
 import { type Placed, movedToLine } from '../placed.ts';
-import type { StartFile } from '../shell/startScript.ts';
+import type { StartFile } from '../../shell/shellFiles.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import type { HeldText, HolderKind, Objects } from './objects.ts';
 import type { Workload } from './workloads.ts';
@@ -62,6 +62,7 @@ export const mountsOf = (
       ...NONE,
       target,
       volume: name,
+      subPath,
       isReadOnly,
       isTemporary: volume !== undefined && isOfPod(volume),
       line: item.line,
@@ -75,6 +76,7 @@ export const mountsOf = (
         content: text,
         isReadOnly,
         isOfImage: true,
+        isWritten: true,
         line: item.line,
         key: at.key,
       }),

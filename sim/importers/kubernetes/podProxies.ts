@@ -84,7 +84,7 @@ const groupOf = (
   const [first] = pods;
   if (first === undefined) return null;
   const zoneOf = zonesOf(reader, workload);
-  const given = { objects, workload, container, beside: null, zone: zoneOf(0), written: new Map(), answer: () => null };
+  const given = { objects, workload, container, beside: null, zone: zoneOf(0), written: new Map() };
   const { at, lines, tag } = configOf(reader, serviceOf({ ...given, pod: first }), read);
   const strategy = strategyAt(
     manifest.kind === 'Deployment' ? 'spec.strategy' : 'spec.updateStrategy',

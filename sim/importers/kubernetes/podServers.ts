@@ -10,7 +10,8 @@ export const serversIn = (pod: YamlValue | undefined): readonly YamlMap[] => {
   return [...servers.filter((one) => !isSentinel(one)), ...servers.filter(isSentinel)];
 };
 
-const commandOf = (container: YamlMap): string =>
+/** Its command and arguments in one text. */
+export const commandOf = (container: YamlMap): string =>
   [...itemsAt(container, 'command'), ...itemsAt(container, 'args')]
     .map((word) => (word.kind === 'scalar' ? String(word.value) : ''))
     .join(' ');

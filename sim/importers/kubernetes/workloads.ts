@@ -111,6 +111,14 @@ const isMet = (expression: YamlValue, labels: ReadonlyMap<string, string>): bool
   }
 };
 
+/** The forms of a name that resolve in a namespace. */
+export const withDomains = (host: string, namespace: string): readonly string[] => [
+  host,
+  `${host}.${namespace}`,
+  `${host}.${namespace}.svc`,
+  `${host}.${namespace}.svc.cluster.local`,
+];
+
 /** `first`: the number of pods before these. */
 export const podsOf = (
   { manifests, namespace }: Objects,
@@ -118,12 +126,6 @@ export const podsOf = (
   first: number,
 ): readonly Pod[] => {
   const domain = `${namespace}.svc.cluster.local`;
-  const withDomains = (host: string): readonly string[] => [
-    host,
-    `${host}.${namespace}`,
-    `${host}.${namespace}.svc`,
-    `${host}.${domain}`,
-  ];
   const governing = kind === 'StatefulSet' ? textAt(tree, 'spec', 'serviceName') : '';
   const start = Number(textAt(tree, 'spec', 'ordinals', 'start') || 0);
   const services = manifests.filter(
@@ -132,16 +134,16 @@ export const podsOf = (
   const selective = services.filter((service) => textAt(service.tree, 'spec', 'publishNotReadyAddresses') !== 'true');
   return Array.from({ length: replicas }, (_, index): Pod => {
     const pod = kind === 'StatefulSet' || replicas > 1 ? `${name}-${start + index}` : name;
-    const ownNames = governing === '' ? [] : withDomains(`${pod}.${governing}`);
+    const ownNames = governing === '' ? [] : withDomains(`${pod}.${governing}`, namespace);
     return {
       name: pod,
       address: addressAt(first + index),
       fullName: governing === '' ? pod : `${pod}.${governing}.${domain}`,
       ownNames,
-      sharedNames: services.flatMap((service) => withDomains(service.name)),
+      sharedNames: services.flatMap((service) => withDomains(service.name, namespace)),
       readyNames: [
         ...(selective.some((service) => service.name === governing) ? ownNames : []),
-        ...selective.flatMap((service) => withDomains(service.name)),
+        ...selective.flatMap((service) => withDomains(service.name, namespace)),
       ],
     };
   });

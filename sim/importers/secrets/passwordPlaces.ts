@@ -15,7 +15,7 @@ export type MapPassword = (password: string, user?: string) => string;
 const PARAMETER = /^(?:requirepass|(?:master|primary)auth|tls-(?:client-)?key-file-pass|auth-pass|sentinel-pass)$/i;
 
 /** A password as ACL rules give it by its SHA-256. */
-const isPasswordHash = (text: string): boolean => /^#[0-9a-f]{64}$/.test(text);
+export const isPasswordHash = (text: string): boolean => /^#[0-9a-f]{64}$/.test(text);
 
 /** An empty value means that there is no password. */
 const mapValue = (value: string, map: MapPassword, user?: string): string =>

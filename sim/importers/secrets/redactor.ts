@@ -88,21 +88,25 @@ export class Redactor {
     );
   }
 
-  text(text: string): string {
-    const known = this.sorted().reduce(
+  /** Replaces the secrets that it was given. */
+  known(text: string, replacement: string): string {
+    return this.sorted().reduce(
       (rest, [form, strength]) =>
         !rest.includes(form)
           ? rest
           : rest.replaceAll(form, (_, at: number) => {
-              if (strength === 'distinctive') return REDACTED;
+              if (strength === 'distinctive') return replacement;
               const before = rest.slice(Math.max(0, at - CONTEXT_LENGTH), at);
               const isWhole =
                 !WORD_BEFORE.test(before) && !WORD_AFTER.test(rest.slice(at + form.length, at + form.length + 2));
-              return isWhole && (strength === 'word' || ANNOUNCED.test(before)) ? REDACTED : form;
+              return isWhole && (strength === 'word' || ANNOUNCED.test(before)) ? replacement : form;
             }),
       text,
     );
-    return known
+  }
+
+  text(text: string): string {
+    return this.known(text, REDACTED)
       .replace(URL_TOKEN, `$1${REDACTED}`)
       .replace(URL_PASSWORD, (whole, start: string, password: string) =>
         isPlaceholder(password) || /^\$[({]/.test(password) ? whole : `${start}${REDACTED}`,

@@ -1,31 +1,38 @@
-/** What a container's command starts, at its first start and at later ones. */
+/** What a container's command starts if other servers are assumed to be there, and what it leaves for later starts. */
 import { said } from '../../../engine/core/said.ts';
-import { type Container, type Followed, ShellRun } from './shellRun.ts';
-import { ShellProblem } from './shellSyntax.ts';
+import { ASKING } from '../../shell/networkTools.ts';
+import type { Container } from '../../shell/shellCommands.ts';
+import { type Followed, ShellRun } from '../../shell/shellRun.ts';
+import { ShellProblem } from '../../shell/shellSyntax.ts';
+import { finished } from '../../shell/surroundings.ts';
 
-/** A file in a container as its server finds it. */
-export interface StartFile {
-  /** The place of the text for messages; `key`: it is the value of that key. */
-  readonly file: string;
-  readonly key: string | null;
-  readonly text: string;
-  /** It is made anew at every start. */
-  readonly isRewritten: boolean;
-  /** The command whose output is in it, which nobody knows before it runs. */
-  readonly unknown?: string;
-}
+/** The result of a script depends on the files of an earlier start. */
+export class DiffersLater extends ShellProblem {}
 
-/** Throws `ShellProblem`. */
-export const followStart = (words: readonly string[], container: Container): Followed => {
-  const first = new ShellRun(container).follow(words);
+const OF_SERVER = '# written by the server\n';
+
+/** Throws `ShellProblem`. `scripts` gets the texts of the scripts that are read until then. */
+export const followStart = (
+  words: readonly string[],
+  container: Container,
+  scripts: Set<string> = new Set(),
+): Followed => {
+  const follow = (files?: Followed['files']): Followed => {
+    const run = new ShellRun(container, files);
+    try {
+      return finished(run.follow(words));
+    } finally {
+      for (const text of run.scripts) scripts.add(text);
+    }
+  };
+  const first = follow();
   if (first.server === null || first.files.size === 0) return first;
   // Until the next start the server writes to its files. A script may make them anew, change them, or leave them.
-  const changed = new Map(
-    [...first.files].map(([path, file]) => [path, { ...file, text: `${file.text}${OF_SERVER}` }]),
+  const later = follow(
+    new Map([...first.files].map(([path, file]) => [path, { ...file, text: `${file.text}${OF_SERVER}` }])),
   );
-  const later = new ShellRun(container, changed).follow(words);
   if (later.server?.join('\0') !== first.server.join('\0'))
-    throw new ShellProblem(
+    throw new DiffersLater(
       said`starts a different server on its second run, which the importer cannot model; specify the server command directly`,
       1,
     );
@@ -40,4 +47,16 @@ export const followStart = (words: readonly string[], container: Container): Fol
   };
 };
 
-const OF_SERVER = '# written by the server\n';
+/** Where a command can begin. */
+const BEGIN = String.raw`(?:^|[;&|(\x60!{=/]|\b(?:if|elif|then|else|do|while|until|timeout +\S+))[ \t"']*`;
+const CLIENT = /\b(?:redis|valkey)-cli\b/;
+const OTHER = new RegExp(
+  String.raw`${BEGIN}(?:(?:${ASKING.join('|')}) +[^\s=]|wait[-_]?for(?:[-_]?it)?(?:\.sh)? )|/dev/tcp/`,
+  'm',
+);
+
+/** What these scripts may ask on any of their branches: a server with redis-cli, only DNS and ports, or nothing. */
+export const askedBy = (scripts: Iterable<string>): 'server' | 'network' | null => {
+  const code = [...scripts].join('\n').replace(/(?:^|[ \t])#.*/gm, '');
+  return CLIENT.test(code) ? 'server' : OTHER.test(code) ? 'network' : null;
+};

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { deploymentKind } from '../../../../../sim/importers/deployment/deploymentFile.ts';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
-import { splitShellWords } from '../../../../../sim/importers/shell/shellWords.ts';
+import { splitShellWords } from '../../../../../sim/shell/shellWords.ts';
 import { besideFile } from '../../../../../sim/importers/placed.ts';
 import { versionNotes } from '../../../../../sim/importers/versionNotes.ts';
 

@@ -1,7 +1,7 @@
 /** Start scripts of containers as published Compose files have them. */
 import { describe, expect, test } from 'vitest';
-import type { Followed } from '../../../../../sim/importers/shell/shellRun.ts';
-import { ShellProblem } from '../../../../../sim/importers/shell/shellSyntax.ts';
+import type { Followed } from '../../../../../sim/shell/shellRun.ts';
+import { ShellProblem } from '../../../../../sim/shell/shellSyntax.ts';
 import { type StartFile, followStart } from '../../../../../sim/importers/shell/startScript.ts';
 
 const FILES: Readonly<Record<string, string>> = {

@@ -58,3 +58,24 @@ export const without = (text: string, operator: string, pattern: string, work: S
   }
   return text;
 };
+
+/** `${text/pattern/put}`. `operator`: `/` for the first match, `//` for all, `/#` and `/%` at the beginning and the end. */
+export const replaced = (text: string, operator: string, pattern: string, put: string, work: ShellWork): string => {
+  const signs = readPattern(pattern, work);
+  const lengthMax = signs.includes(STAR) ? text.length : signs.length;
+  const longestEnd = (start: number): number => {
+    const endMin = operator === '/%' ? text.length : start + Math.max(1, signs.length - pattern.split(STAR).length + 1);
+    for (let end = Math.min(text.length, start + lengthMax); end >= endMin; end--)
+      if (fitsSigns(text.slice(start, end), signs, work)) return end;
+    return -1;
+  };
+  let done = '';
+  for (let at = 0; at < text.length;) {
+    const end = operator === '/#' && at > 0 ? -1 : longestEnd(at);
+    done += end < 0 ? text.charAt(at) : put;
+    work.made(end < 0 ? 0 : put.length);
+    if (end >= 0 && operator !== '//') return done + text.slice(end);
+    at = Math.max(end, at + 1);
+  }
+  return done;
+};

@@ -3,10 +3,12 @@
  *
  * Always holds: what it returns is bounded by the script's length; a construct that it does not know is a
  * `ShellProblem`.
- * Source: POSIX shell command language; of Bash, what start scripts of containers use (`[[`, `function`, `<<<`).
+ * Source: POSIX shell command language; of Bash, what start scripts of containers use (`[[`, `((`, `function`, `<<<`, arrays).
  */
 
-import { type Sentence, said } from '../../../engine/core/said.ts';
+import { type Sentence, said } from '../../engine/core/said.ts';
+import { escaped } from './shellText.ts';
+import type { Assignment, Command, Part, Redirection, Script, Step, Word } from './shellTree.ts';
 
 /** Why a script cannot be followed. `line` counts within the script, from 1. */
 export class ShellProblem extends Error {
@@ -20,67 +22,18 @@ export class ShellProblem extends Error {
   }
 }
 
-/** A piece of a word. What is quoted is never split. */
-export type Part =
-  | { readonly kind: 'text'; readonly text: string; readonly isQuoted: boolean }
-  /** `${name}` with an operator such as `:-` and the word behind it; both may be empty. */
-  | {
-      readonly kind: 'variable';
-      readonly name: string;
-      readonly operator: string;
-      readonly word: Word;
-      readonly isQuoted: boolean;
-    }
-  | { readonly kind: 'command'; readonly script: Script; readonly isQuoted: boolean }
-  | { readonly kind: 'arithmetic'; readonly word: Word; readonly isQuoted: boolean };
-
-export type Word = readonly Part[];
-
-export interface Redirection {
-  /** `<`, `>`, `>>`, `<<` (a text), or `>&`. */
-  readonly operator: string;
-  readonly descriptor: number;
-  readonly target: Word;
-}
-
-export type Command = { readonly line: number; readonly redirections: readonly Redirection[] } & (
-  | {
-      readonly kind: 'simple';
-      readonly assignments: readonly (readonly [string, Word])[];
-      readonly words: readonly Word[];
-    }
-  | { readonly kind: 'if'; readonly branches: readonly (readonly [Script, Script])[]; readonly otherwise: Script }
-  | { readonly kind: 'while'; readonly isUntil: boolean; readonly condition: Script; readonly body: Script }
-  | { readonly kind: 'for'; readonly name: string; readonly words: readonly Word[] | null; readonly body: Script }
-  | {
-      readonly kind: 'case';
-      readonly word: Word;
-      readonly branches: readonly { readonly patterns: readonly Word[]; readonly body: Script }[];
-    }
-  | { readonly kind: 'group'; readonly body: Script }
-  | { readonly kind: 'function'; readonly name: string; readonly body: Script }
-);
-
-/** Commands joined by pipes, and how they depend on the one before. */
-export interface Step {
-  readonly operator: ';' | '&&' | '||';
-  readonly isNegated: boolean;
-  readonly commands: readonly Command[];
-  readonly isBackground: boolean;
-}
-
-export type Script = readonly Step[];
-
 /** Characters of a script, and how deeply constructs may stand in each other. */
 const LENGTH_MAX = 100_000;
 const DEPTH_MAX = 40;
 
 const CLOSING: ReadonlySet<string> = new Set(['then', 'elif', 'else', 'fi', 'do', 'done', 'esac', '}']);
+/** Their arguments are assignments. */
+export const DECLARING: readonly string[] = ['export', 'local', 'readonly', 'declare', 'typeset'];
 const NAME = /[A-Za-z_]\w*/y;
 const BLANK = /(?:[ \t\r]|\\\r?\n)+/y;
 const OPERATOR = /&&|\|\||;;&?|;&|[;&|()\n]/y;
 const REDIRECTION = /(\d*)(&>>?|<<<|<<-?|>>|>\||[<>]&|[<>])/y;
-const EXPANSION = /:?[-=?+]|##?|%%?|\/\/?/y;
+const EXPANSION = /:?[-=?+]|##?|%%?|\/[/#%]?|,,|\^\^|:/y;
 
 export const readScript = (text: string): Script => {
   if (text.length > LENGTH_MAX) throw new ShellProblem(said`script is longer than ${LENGTH_MAX} characters`, 1);
@@ -92,7 +45,7 @@ interface Awaited {
   readonly end: string;
   readonly isLiteral: boolean;
   readonly isIndented: boolean;
-  readonly redirection: { operator: string; descriptor: number; target: Word };
+  readonly redirection: { target: Word };
 }
 
 class ShellReader {
@@ -175,14 +128,14 @@ class ShellReader {
       const text = lines.join('');
       redirection.target = isLiteral
         ? [{ kind: 'text', text, isQuoted: true }]
-        : new ShellReader(text, this.line - lines.length, this.depth + 1).document();
+        : this.document(text, this.line - lines.length);
     }
     this.awaited = [];
   }
 
   /** The text of a here-document: like one in double quotes, without their end. */
-  private document(): Word {
-    return this.quoted(null);
+  private document(text: string, line: number = this.line): Word {
+    return this.inner(() => new ShellReader(text, line, this.depth).quoted(null));
   }
 
   /** Reads what stands in another construct. */
@@ -257,7 +210,9 @@ class ShellReader {
 
   private compound(line: number): Command | null {
     const place = { line, redirections: [] };
-    const word = this.peek(/(?:if|while|until|for|case|function)(?=\s)|\{(?=\s)|\(|[\w-]+\s*\(\s*\)/y);
+    if (this.peek(/\(\((?!\s*\()[^\n]*\)\)/y) !== null)
+      return { ...place, kind: 'calculation', word: this.calculation() };
+    const word = this.peek(/(?:if|while|until|for|case|function)(?=\s)|for(?=\(\()|\{(?=\s)|\(|[\w-]+\s*\(\s*\)/y);
     if (word === null) return null;
     if (word.endsWith(')') || word === 'function') {
       this.take(/function\s+/y);
@@ -275,7 +230,8 @@ class ShellReader {
       case 'if':
         return { ...place, ...this.branches() };
       case 'for':
-        return { ...place, ...this.loop() };
+        this.blanks();
+        return { ...place, ...(this.peek(/\(\(/y) === null ? this.loop() : this.counting()) };
       case 'case':
         return { ...place, ...this.cases() };
       case '{':
@@ -283,7 +239,7 @@ class ShellReader {
         const body = this.script();
         if (word === '{') this.expect('\\}');
         else this.close(')');
-        return { ...place, kind: 'group', body };
+        return { ...place, kind: 'group', body, isSubshell: word === '(' };
       }
       default: {
         const condition = this.script();
@@ -309,7 +265,6 @@ class ShellReader {
   }
 
   private loop(): Pick<Extract<Command, { kind: 'for' }>, 'kind' | 'name' | 'words' | 'body'> {
-    this.blanks();
     const [name] = this.take(NAME) ?? [];
     if (name === undefined) throw this.problem(said`'for' without a variable`);
     this.separators();
@@ -317,14 +272,41 @@ class ShellReader {
     if (this.takes(/in(?=[\s;])/y)) {
       words = [];
       for (this.blanks(); this.peek(OPERATOR) === null && this.at < this.text.length; this.blanks())
-        words.push(this.readWord());
+        words.push(this.nextWord());
     }
+    return { kind: 'for', name, words, body: this.body() };
+  }
+
+  private counting(): Pick<Extract<Command, { kind: 'counting' }>, 'kind' | 'first' | 'condition' | 'next' | 'body'> {
+    const [first = [], condition = [], next = []] = this.parenthesised()
+      .split(';')
+      .map((text) => this.document(text));
+    return { kind: 'counting', first, condition, next, body: this.body() };
+  }
+
+  private body(): Script {
     this.blanks();
     this.take(/;/y);
     this.expect('do');
     const body = this.script();
     this.expect('done');
-    return { kind: 'for', name, words, body };
+    return body;
+  }
+
+  private calculation(): Word {
+    return this.document(this.parenthesised());
+  }
+
+  /** The text in `(( … ))`. */
+  private parenthesised(): string {
+    const begin = this.at;
+    let open = 0;
+    do {
+      const character = this.text[this.at++];
+      if (character === undefined) throw this.problem(said`'${')'}' is missing`);
+      open += character === '(' ? 1 : character === ')' ? -1 : 0;
+    } while (open > 0);
+    return this.text.slice(begin + 2, this.at - 2);
   }
 
   private cases(): Pick<Extract<Command, { kind: 'case' }>, 'kind' | 'word' | 'branches'> {
@@ -356,36 +338,55 @@ class ShellReader {
   }
 
   private simple(line: number): Command {
-    const assignments: (readonly [string, Word])[] = [];
+    const assignments: Assignment[] = [];
     const words: Word[] = [];
     const redirections: Redirection[] = [];
     // In `[[ … ]]` signs of the language are words.
     const isTest = this.peek(/\[\[(?=\s)/y) !== null;
     for (this.blanks(); this.at < this.text.length; this.blanks()) {
-      const assigned = words.length > 0 ? null : (this.take(/([A-Za-z_]\w*)=/y)?.[1] ?? null);
+      const mayAssign = words.length === 0 || DECLARING.some((name) => isSign(words[0], name));
+      const assigned = mayAssign ? this.take(/([A-Za-z_]\w*)(?:\[([^\]\s]+)\])?(\+?)=/y) : null;
       const expression =
         isTest && isSign(words.at(-1), '=~') ? this.take(/(?!["'$])(?:\\[^]|[^\s\\])+/y)?.[0] : undefined;
       const sign =
         isTest && expression === undefined && !isClosed(words) ? this.take(/&&|\|\||[()<>]/y)?.[0] : undefined;
-      if (assigned !== null)
-        assignments.push([assigned, /[\s;&|)]/.test(this.text[this.at] ?? ' ') ? [] : this.readWord()]);
+      if (assigned !== null) assignments.push(this.assignment(assigned));
       else if (expression !== undefined) words.push([{ kind: 'text', text: expression, isQuoted: true }]);
       else if (sign !== undefined) words.push([{ kind: 'text', text: sign, isQuoted: false }]);
       else if (this.peek(REDIRECTION) !== null) redirections.push(this.redirection());
       else if (this.peek(OPERATOR) !== null) break;
-      else words.push(this.readWord());
+      else words.push(this.nextWord());
     }
     if (words.length + assignments.length + redirections.length === 0)
       throw this.problem(said`expected a command, found '${this.text.slice(this.at, this.at + 20).trim()}'`);
     return { kind: 'simple', line, assignments, words, redirections };
   }
 
+  private assignment([, name = '', index, plus]: RegExpExecArray): Assignment {
+    const target = { name, index: index === undefined ? null : this.document(index), isAppended: plus === '+' };
+    if (this.take(/\(/y) === null) return { ...target, isList: false, words: [this.readWord()] };
+    const words: Word[] = [];
+    for (this.separators(); /[^;&|<>()]/.test(this.text[this.at] ?? ')'); this.separators())
+      words.push(this.nextWord());
+    this.close(')');
+    return { ...target, isList: true, words };
+  }
+
+  /** A word that must be there. */
+  private nextWord(): Word {
+    const { at } = this;
+    const word = this.readWord();
+    if (this.at === at) throw this.problem(said`expected a command, found '${this.text.slice(at, at + 20).trim()}'`);
+    return word;
+  }
+
   private redirection(): Redirection {
     const [, number = '', operator = ''] = this.take(REDIRECTION) ?? [];
     this.blanks();
+    const isPiped = this.take(/<\(/y) !== null;
     const redirection = {
       operator: operator.replace('>|', '>').replace('&>', '>'),
-      descriptor: number === '' ? (operator.startsWith('<') ? 0 : 1) : Number(number),
+      descriptor: operator.startsWith('&') ? ('both' as const) : Number(number || Number(!operator.startsWith('<'))),
       target: [] as Word,
     };
     if (operator === '<<' || operator === '<<-') {
@@ -393,8 +394,11 @@ class ShellReader {
       if (mark === undefined) throw this.problem(said`'<<' without a delimiter`);
       redirection.operator = '<<';
       this.awaited.push({ end, isLiteral: mark !== '', isIndented: operator === '<<-', redirection });
+    } else if (operator === '<' && isPiped) {
+      redirection.target = [{ kind: 'command', script: this.script(), isQuoted: true }];
+      this.close(')');
     } else redirection.target = this.readWord();
-    if (operator === '<<<') {
+    if (operator === '<<<' || (operator === '<' && isPiped)) {
       redirection.operator = '<<';
       redirection.target = [...redirection.target, { kind: 'text', text: '\n', isQuoted: true }];
     }
@@ -414,8 +418,8 @@ class ShellReader {
       if (stop.test(character)) break;
       if (character === '\\') {
         flush();
-        const escaped = this.text.slice(this.at + 1, this.at + 2);
-        if (escaped !== '\n') parts.push({ kind: 'text', text: escaped, isQuoted: true });
+        const next = this.text.slice(this.at + 1, this.at + 2);
+        if (next !== '\n') parts.push({ kind: 'text', text: next, isQuoted: true });
         this.at += 2;
       } else if (character === "'") {
         flush();
@@ -456,8 +460,8 @@ class ShellReader {
         flush();
         return parts;
       }
-      const [, escaped] = this.take(end === null ? /\\([$`\\\n])/y : /\\(["$`\\\n])/y) ?? [];
-      if (escaped !== undefined) text += escaped === '\n' ? '' : escaped;
+      const [, next] = this.take(end === null ? /\\([$`\\\n])/y : /\\(["$`\\\n])/y) ?? [];
+      if (next !== undefined) text += next === '\n' ? '' : next;
       else if (character === '$' || character === '`') {
         flush();
         parts.push(this.expansion(true));
@@ -479,36 +483,29 @@ class ShellReader {
         isQuoted,
       };
     }
-    const variable = (name: string, operator: string = '', word: Word = []): Part => ({
-      kind: 'variable',
-      name,
-      operator,
-      word,
-      isQuoted,
-    });
-    if (this.take(/\$\(\(/y) !== null) {
-      const word = this.inner(() => this.readWord(/\)/));
-      if (this.take(/\)\)/y) === null) throw this.problem(said`arithmetic with parentheses is not supported`);
-      return { kind: 'arithmetic', word, isQuoted };
-    }
+    const [, literal] = (isQuoted ? null : this.take(/\$'((?:\\[^]|[^'\\])*)'/y)) ?? [];
+    if (literal !== undefined) return { kind: 'text', text: escaped(literal), isQuoted: true };
+    if (this.take(/\$(?=\(\()/y) !== null) return { kind: 'arithmetic', word: this.calculation(), isQuoted };
     if (this.take(/\$\(/y) !== null) {
       const script = this.script();
       this.close(')');
       return { kind: 'command', script, isQuoted };
     }
     const [, plain] = this.take(/\$([A-Za-z_]\w*|[@*#?$!\d-])/y) ?? [];
-    if (plain !== undefined) return variable(plain);
+    if (plain !== undefined) return { kind: 'variable', name: plain, index: null, operator: '', word: [], isQuoted };
     if (this.take(/\$\{/y) === null) {
       this.at++;
       return { kind: 'text', text: '$', isQuoted: true };
     }
     const isLength = this.take(/#(?=\w)/y) !== null;
-    const [name] = this.take(/[A-Za-z_]\w*(?:\[\d+\])?|[@*#?$!]|\d+/y) ?? [];
+    const [, name, subscript] = this.take(/([A-Za-z_]\w*|[@*#?$!]|\d+)(?:\[([^\]]+)\])?/y) ?? [];
     if (name === undefined) throw this.problem(said`'\${' without a name`);
     const [operator = ''] = this.take(EXPANSION) ?? [];
     const word = operator === '' ? [] : this.inner(() => this.readWord(/\}/));
     if (this.take(/\}/y) === null) throw this.problem(said`unsupported parameter expansion starting with '\${${name}'`);
-    return variable(name, isLength ? 'length' : operator, word);
+    const index =
+      subscript === undefined ? null : subscript === '@' || subscript === '*' ? subscript : this.document(subscript);
+    return { kind: 'variable', name, index, operator: isLength ? 'length' : operator, word, isQuoted };
   }
 }
 

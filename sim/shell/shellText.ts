@@ -7,17 +7,32 @@ export const withoutLineEnds = (text: string): string => {
   return text.slice(0, end);
 };
 
+export const linesOf = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
+
+export const textOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
+
+/** The text with the characters that its backslashes stand for. */
+export const escaped = (text: string): string =>
+  text.replace(/\\([ntr\\"]|0[0-7]{2})/g, (_whole, sign: string) =>
+    sign.length > 1 ? String.fromCharCode(Number.parseInt(sign, 8)) : (ESCAPES[sign] ?? sign),
+  );
+
 /** Private characters around the number of the source. */
 const MARK = /\uE000(\d+)\uE001/;
 const OWN_ADDRESS = 'hostname -i';
+
+/** Whether a command succeeds depends on an unknown text. The message is the source of that text. */
+export class UnknownStatus extends Error {}
 
 export class UnknownTexts {
   private readonly sources: string[] = [];
 
   /** `source`: the command that would print it. */
   mark(source: string): string {
-    this.sources.push(source);
-    return `\uE000${this.sources.length - 1}\uE001`;
+    if (!this.sources.includes(source)) this.sources.push(source);
+    return `\uE000${this.sources.indexOf(source)}\uE001`;
   }
 
   markOwnAddress(): string {

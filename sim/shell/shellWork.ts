@@ -2,9 +2,9 @@
  * What it may cost to follow a script: steps, and characters of text.
  *
  * Always holds: whoever looks through a text says so while doing it, and whoever makes one before it is there. So every
- * script comes to an end.
+ * script comes to an end, or waits.
  */
-import { said } from '../../../engine/core/said.ts';
+import { said } from '../../engine/core/said.ts';
 import { ShellProblem } from './shellSyntax.ts';
 
 const STEPS_MAX = 20_000;
@@ -17,6 +17,12 @@ export class ShellWork {
   line = 1;
   private steps = 0;
   private length = 0;
+
+  /** The script has waited. The limits apply to the work between two waits. */
+  rested(): void {
+    this.steps = 0;
+    this.length = 0;
+  }
 
   /** A command is followed. Throws `ShellProblem`, as the others do. */
   step(): void {

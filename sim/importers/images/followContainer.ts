@@ -1,0 +1,79 @@
+/** Follows the command of a Compose service, or of a pod's container, with its variables and mounted files. */
+import { prefixed } from '../../shell/programs.ts';
+import type { Container } from '../../shell/shellCommands.ts';
+import type { Followed } from '../../shell/shellRun.ts';
+import type { ReadText } from '../../topology/topology.ts';
+import type { ComposeReader } from '../compose/composeReader.ts';
+import type { ComposeService } from '../compose/composeService.ts';
+import { type Placed, placeOf } from '../placed.ts';
+import type { Template } from '../shell/recordedContainer.ts';
+import { followStart } from '../shell/startScript.ts';
+import { findMounted } from './mounts.ts';
+
+/** What a container has from its image, and the reader of what is mounted. */
+export interface ImageFiles {
+  /** The server that the image starts by default. */
+  readonly program: string;
+  hasDirectory(path: string): boolean;
+  readonly read: ReadText;
+}
+
+/** If a service has its own entrypoint, the image's default command is not used. */
+export const commandOf = ({ entrypoint, command }: ComposeService, program: string): readonly string[] =>
+  entrypoint === null ? prefixed(command?.words ?? [], program) : [...entrypoint.words, ...(command?.words ?? [])];
+
+const templateOf = (service: ComposeService, program: string): Template => {
+  const ownName = (service.hostname ?? service.containerName)?.text ?? service.name;
+  return {
+    words: commandOf(service, program),
+    variables: new Map([...service.environment].map(([name, { text }]) => [name, text])),
+    ownName,
+    fullName: service.fullName ?? ownName,
+  };
+};
+
+/** `at`: the place of the command. Throws what `FirstStart.follow` throws, and `ScenarioError`. */
+export const followContainer = (
+  reader: ComposeReader,
+  service: ComposeService,
+  { program, hasDirectory, read }: ImageFiles,
+  at: Placed,
+  isInit: boolean,
+): Followed => {
+  const { mounts, firstStart, inPod } = service;
+  const { words, ...own } = templateOf(service, program);
+  const container: Container = {
+    ...own,
+    program,
+    file: reader.placed(at).file ?? reader.file,
+    key: at.key,
+    find: (path) => {
+      const found = findMounted(reader, mounts, path, read, { ...at, text: path }, true);
+      if (found === null) return null;
+      // Empty lines put a text at its line in the deployment's file. A script that reads a single value must not see them.
+      const text = /^\n+\S+\n?$/.test(found.text) ? found.text.trimStart() : found.text;
+      return { file: found.file, key: null, text, isRewritten: found.access !== 'directory' };
+    },
+    paths: () => mounts.filter(({ content }) => content !== null).map(({ target }) => target),
+    hasDirectory: (path) =>
+      hasDirectory(path) || mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
+  };
+  if (firstStart === undefined) return followStart(words, container);
+  return firstStart.follow(words, container, {
+    at,
+    origin: placeOf(reader.placed(at), reader.file),
+    isInit,
+    mounts,
+    pod: inPod?.name ?? null,
+    platformVariables: () => inPod?.variables() ?? new Map(),
+    secrets: () => inPod?.secrets() ?? [],
+    template: () => {
+      const common = inPod?.template();
+      // A Bitnami image supplies the entrypoint.
+      return templateOf(
+        common === undefined ? service : { ...common, entrypoint: common.entrypoint ?? service.entrypoint },
+        program,
+      );
+    },
+  });
+};

@@ -1,0 +1,253 @@
+/**
+ * The first start of a deployment whose start scripts ask each other. Containers without such a script start first, the
+ * others in their order, and sentinels of their own after the data nodes. One that fails or keeps waiting is tried again
+ * when the others have started, as its restart policy or its loop would do.
+ *
+ * Always holds: a container whose script cannot run again at later starts has the omission `script`.
+ * Source: Kubernetes, "Deployment and Scaling Guarantees" of StatefulSets; compose-spec, "depends_on".
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { isAddress } from '../../topology/addresses.ts';
+import type { ScriptHost } from '../../topology/startScript.ts';
+import type { ClusterTool, ComposeNode } from '../compose/composeNode.ts';
+import type { ComposeReader } from '../compose/composeReader.ts';
+import { isSetUpBy } from './bitnamiStart.ts';
+import { alwaysResolves } from './officialImage.ts';
+import { omitted } from '../omitted.ts';
+import type { Place } from '../placed.ts';
+import { FirstStart, type Neighbours, Postponed } from '../shell/firstStart.ts';
+import { type NewServer, Stalled } from '../shell/rehearsal.ts';
+
+/** A Compose service, or a container of a pod. */
+export interface Member {
+  readonly name: string;
+  readonly at: Place;
+  /** Its machines: those of a service's replicas, or that of a pod. */
+  readonly machines: readonly MemberMachine[];
+  readonly isPod: boolean;
+  /** The members that start before it. */
+  readonly after: readonly string[];
+  /** The names that it resolves without DNS. */
+  readonly hosts: readonly ScriptHost[];
+  /** Throws `ScenarioError`. */
+  read(start: FirstStart): ComposeNode | ClusterTool | null;
+  /** Present if the deployment is read without a member whose script cannot be followed. */
+  readonly giveUp?: ((error: ScenarioError) => void) | undefined;
+}
+
+export interface MemberMachine {
+  readonly name: string;
+  /** Null: it gets one later. */
+  readonly address: string | null;
+  /** Its names in DNS. */
+  readonly names: readonly string[];
+  /** What stands for its address in directives: a name that only it has. */
+  readonly ownName: string;
+}
+
+/** `first`: others may still come. `again`: all that can start have started. `assumed`: waits are assumed to end. */
+type Round = 'first' | 'again' | 'assumed';
+
+type Result = ReturnType<Member['read']>;
+
+/** Addresses for benchmarks (RFC 2544), which no deployment has. */
+const provisional = (network: 18 | 19, index: number): string =>
+  `198.${network}.${Math.floor(index / 250)}.${(index % 250) + 1}`;
+
+export class Installation {
+  private readonly reader: ComposeReader;
+  private readonly members: Member[] = [];
+  private readonly results: Map<Member, Result> = new Map();
+  /** The members whose directives have names in place of addresses. */
+  private readonly byAddress: Set<Member> = new Set();
+  private readonly addresses: Map<string, string> = new Map();
+
+  constructor(reader: ComposeReader) {
+    this.reader = reader;
+  }
+
+  /** Reads a member now, unless its script asks others. */
+  add(member: Member): void {
+    this.members.push(member);
+    try {
+      const start = new FirstStart(null);
+      this.keep(member, member.read(start), start);
+    } catch (error) {
+      if (!(error instanceof Postponed)) throw error;
+    }
+  }
+
+  /** The results of all members, in their order. Throws `ScenarioError`. */
+  finish(): readonly Result[] {
+    const pending = (): readonly Member[] => this.members.filter((member) => !this.results.has(member));
+    const isFree = ({ after }: Member): boolean => !pending().some(({ name }) => after.includes(name));
+    for (const tried = new Set<Member>(); ;) {
+      const left = pending().filter((member) => !tried.has(member));
+      const member = left.find(isFree) ?? left[0];
+      if (member === undefined) break;
+      tried.add(member);
+      this.attempt(member, 'first');
+    }
+    for (let left = pending(); left.length > 0; left = pending()) {
+      const failures = left.map((member) => this.attempt(member, 'again'));
+      if (failures.includes(null)) continue;
+      const [[member], [failure]] = [left as [Member], failures];
+      const assumed = this.attempt(member, 'assumed');
+      const error = failure instanceof ScenarioError && assumed !== null ? failure : assumed;
+      if (error === null) continue;
+      if (member.giveUp === undefined || !(error instanceof ScenarioError)) throw error;
+      member.giveUp(error);
+      this.results.set(member, null);
+    }
+    return this.members.map((member) => this.results.get(member) ?? null);
+  }
+
+  /** Null: the member has started. */
+  private attempt(member: Member, round: Round): Error | null {
+    const neighbours = this.neighboursOf(member, round);
+    const start = new FirstStart(round === 'assumed' ? 'assumed' : neighbours);
+    try {
+      this.keep(member, member.read(start), start);
+      return null;
+    } catch (error) {
+      if (error instanceof Stalled) return error;
+      if (!(error instanceof ScenarioError)) throw error;
+      // What a script makes of no reply may be wrong because a file is missing.
+      const outside = start.asksServer ? neighbours.hosts.find(({ kind }) => kind === 'outside') : undefined;
+      return outside === undefined || !member.isPod
+        ? error
+        : this.reader.errorAt(member.at, said`queries ${outside.name}, which is not in these files; pass its file too`);
+    }
+  }
+
+  private keep(member: Member, node: Result, start: FirstStart): void {
+    this.results.set(member, node === null || node.kind === 'tool' ? node : this.withScript(member, node, start));
+    if (start.looksUp) this.byAddress.add(member);
+  }
+
+  private withScript(
+    member: Member,
+    node: ComposeNode,
+    { script, isLive, omissions, looksUp }: FirstStart,
+  ): ComposeNode {
+    for (const [at, message] of omissions) this.reader.warnAt(at, omitted('script', message));
+    if (!isLive) return node;
+    if (script === null || isSetUpBy(script.server)) {
+      this.reader.warnAt(member.at, FROZEN);
+      return node;
+    }
+    // The importer has added this line for the names that stand for addresses.
+    const added =
+      looksUp && node.kind === 'sentinel' && !alwaysResolves(node.image)
+        ? [['sentinel', 'resolve-hostnames', 'yes']]
+        : [];
+    return { ...node, script: { ...script, directives: [...added, ...script.directives] } };
+  }
+
+  private addressOf({ name, address }: MemberMachine): string {
+    const known = address ?? this.addresses.get(name) ?? provisional(18, this.addresses.size);
+    this.addresses.set(name, known);
+    return known;
+  }
+
+  private neighboursOf(member: Member, round: Round): Neighbours {
+    const [own] = member.machines;
+    const address = own === undefined ? provisional(19, 0) : this.addressOf(own);
+    const hosts = [...member.hosts];
+    const names = new Map<string, string>(own === undefined || own.address !== null ? [] : [[address, own.ownName]]);
+    const all = this.members.flatMap((one) => one.machines.map((machine) => ({ member: one, machine })));
+    const named = (name: string): typeof all => all.filter(({ machine }) => machine.names.includes(name));
+    const lookUp = (name: string): readonly string[] => {
+      const found = named(name);
+      if (found.length === 0 && !hosts.some((host) => host.name === name)) {
+        // A pod beyond the size of its set, or one that is called by its bare name, does not exist.
+        const isAbsent =
+          name === '' || all.some(({ machine }) => [machine.name, ...machine.names].some((one) => isAlike(one, name)));
+        if (isAbsent && !all.some(({ machine }) => machine.name === name)) return [];
+        hosts.push({ name, address: provisional(19, hosts.length + 1), kind: isAbsent ? 'absent' : 'outside' });
+      }
+      const host = hosts.find((one) => one.name === name);
+      if (host !== undefined && host.kind !== 'fixed' && !names.has(host.address)) names.set(host.address, name);
+      if (host !== undefined) return host.kind === 'absent' ? [] : [host.address];
+      const isOnly = new Set(found.map(({ machine }) => machine.name)).size === 1;
+      const there = found.filter(
+        (one) => !member.isPod || round !== 'first' || one.machine.name === own?.name || this.results.has(one.member),
+      );
+      return [
+        ...new Set(
+          there.map(({ machine }) => {
+            const one = this.addressOf(machine);
+            if (!names.has(one) && one !== address) names.set(one, isOnly ? name : machine.ownName);
+            return one;
+          }),
+        ),
+      ];
+    };
+    const serverAt = (at: string, port: number, isInit: boolean): NewServer | string | null => {
+      const host = hosts.find((one) => one.address === at && one.kind !== 'fixed');
+      if (host?.kind === 'outside') return host.name;
+      const there = host === undefined ? all.filter(({ machine }) => this.addressOf(machine) === at) : named(host.name);
+      if (there.length === 0 && at !== address) hosts.push({ name: at, address: at, kind: 'outside' });
+      if (there.length === 0) return at === address ? null : at;
+      const wanted = host?.ports?.find((one) => one.port === port)?.target ?? port;
+      const up = there.filter(
+        (one) => !(isInit && one.machine.name === own?.name) && this.isUp(one.member, member, round),
+      );
+      return up.map((one) => this.serverOf(one.member, lookUp)).find((server) => server?.port === wanted) ?? null;
+    };
+    return { address, hosts, names, lookUp, serverAt };
+  }
+
+  /** Sentinels that have machines of their own are the last to start. */
+  private isUp(other: Member, asking: Member, round: Round): boolean {
+    const isBeside = (one: Member): boolean =>
+      one.machines[0]?.name === other.machines[0]?.name && this.results.get(one)?.kind === 'redis';
+    return (
+      round !== 'first' ||
+      this.results.get(other)?.kind !== 'sentinel' ||
+      asking.after.includes(other.name) ||
+      this.members.some(isBeside)
+    );
+  }
+
+  private serverOf(member: Member, lookUp: Neighbours['lookUp']): NewServer | null {
+    const node = this.results.get(member) ?? null;
+    if (node === null || node.kind === 'tool') return null;
+    const reported = (host: string, isByAddress: boolean): string =>
+      isByAddress && !isAddress(host) ? (lookUp(host)[0] ?? host) : host;
+    if (node.kind === 'cluster') return { port: node.cluster.port, password: node.cluster.password?.text ?? null };
+    if (node.kind === 'redis') {
+      const { port, password, primaryHost, primaryPort } = node.redis;
+      const host = primaryHost === null ? null : reported(primaryHost.text, this.byAddress.has(member));
+      return {
+        port,
+        password: password?.text ?? null,
+        ...(host === null ? {} : { primary: [host, primaryPort?.text ?? '6379'] }),
+      };
+    }
+    const { port, password, watches, configure } = node.sentinel;
+    const announcesNames = configure('127.0.0.1', 1).some(
+      (words) => words.join(' ') === 'sentinel announce-hostnames yes',
+    );
+    const monitors = watches.flatMap(({ name, host, port: own }) =>
+      host === null
+        ? []
+        : [
+            [
+              name.text,
+              [reported(host.text, !announcesNames || this.byAddress.has(member)), own?.text ?? '6379'],
+            ] as const,
+          ],
+    );
+    return { port, password: password?.text ?? null, monitors: new Map(monitors) };
+  }
+}
+
+const isAlike = (one: string, other: string): boolean => one.replace(/\d+/g, '0') === other.replace(/\d+/g, '0');
+
+/** The warning for a script that does not run again. */
+export const FROZEN: ReturnType<typeof omitted> = omitted(
+  'script',
+  said`queries other servers at startup, but its handling of the replies is not modelled: every start behaves like the first`,
+);

@@ -1,0 +1,57 @@
+/**
+ * The Services with a cluster IP, as start scripts find them: by name, and in variables.
+ *
+ * Source: Kubernetes, "Service: Discovering services".
+ */
+import type { ScriptHost } from '../../topology/startScript.ts';
+import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
+import type { Manifest } from './manifests.ts';
+import type { Objects } from './objects.ts';
+import { type Workload, isSelected, withDomains } from './workloads.ts';
+
+const SERVICES_MAX = 250;
+
+const servicesOf = ({ manifests }: Objects): readonly (readonly [Manifest, address: string])[] =>
+  manifests
+    .filter(({ kind, tree }) => kind === 'Service' && textAt(tree, 'spec', 'clusterIP') !== 'None')
+    .slice(0, SERVICES_MAX)
+    .map((service, index) => [service, `10.96.0.${index + 2}`]);
+
+/** Those that lead to pods of these workloads. */
+export const serviceHosts = (objects: Objects, workloads: readonly Workload[]): readonly ScriptHost[] =>
+  servicesOf(objects).flatMap(([{ name, tree }, address]) => {
+    const workload = workloads.find(({ labels }) => isSelected(entryAt(tree, 'spec', 'selector')?.value, labels));
+    if (workload === undefined) return [];
+    const declared = itemsAt(workload.pod, 'containers').flatMap((container) => itemsAt(container, 'ports'));
+    const ports = itemsAt(tree, 'spec', 'ports')
+      .map((item) => {
+        const target = textAt(item, 'targetPort');
+        const named = declared.find((one) => target !== '' && textAt(one, 'name') === target);
+        return {
+          port: Number(textAt(item, 'port')),
+          target: Number(named === undefined ? target : textAt(named, 'containerPort')),
+        };
+      })
+      .filter(
+        ({ port, target }) =>
+          port !== target && [port, target].every((one) => Number.isInteger(one) && one > 0 && one < 65_536),
+      );
+    return withDomains(name, objects.namespace).map((host) => ({
+      name: host,
+      address,
+      kind: 'service',
+      ...(ports.length === 0 ? {} : { ports }),
+    }));
+  });
+
+/** `NAME_SERVICE_HOST` and `NAME_SERVICE_PORT`. */
+export const serviceVariables = (objects: Objects, { pod }: Workload): ReadonlyMap<string, string> =>
+  new Map(
+    (textAt(pod, 'enableServiceLinks') === 'false' ? [] : servicesOf(objects)).flatMap(([{ name, tree }, address]) => {
+      const prefix = `${name.toUpperCase().replaceAll('-', '_')}_SERVICE`;
+      return [
+        [`${prefix}_HOST`, address],
+        [`${prefix}_PORT`, textAt(itemsAt(tree, 'spec', 'ports')[0], 'port')],
+      ];
+    }),
+  );

@@ -1,0 +1,196 @@
+/**
+ * One attempt at the first start of a server: its init containers, then its own command. If a script asks others, it is
+ * followed in a rehearsal of the installation, and stored so that it runs again at later starts.
+ *
+ * Always holds: the importer sees names in place of the addresses that a script has found.
+ */
+import { type Said, said } from '../../../engine/core/said.ts';
+import type { Container } from '../../shell/shellCommands.ts';
+import { type Followed, ShellRun, withoutAnnounced, withoutAnnouncedLines } from '../../shell/shellRun.ts';
+import { ShellProblem } from '../../shell/shellSyntax.ts';
+import { finished } from '../../shell/surroundings.ts';
+import { type Lines, serverArguments, serverLines } from '../../startup/serverLines.ts';
+import { OWN_ADDRESS, type ScriptHost, type StartScript, addressToken } from '../../topology/startScript.ts';
+import { SERVER_PROGRAM } from '../../shell/programs.ts';
+import type { Place } from '../placed.ts';
+import { type NewServer, Rehearsal, Stalled } from './rehearsal.ts';
+import { RecordedContainer, type ScriptSource } from './recordedContainer.ts';
+import { DiffersLater, askedBy, followStart } from './startScript.ts';
+import { storeScript } from './storeScript.ts';
+
+/** What the rest of the deployment is to the containers of one server. */
+export interface Neighbours {
+  readonly address: string;
+  /** The names that it has resolved without the deployment's DNS. */
+  readonly hosts: readonly ScriptHost[];
+  /** The name that stands for each address that it has found. */
+  readonly names: ReadonlyMap<string, string>;
+  lookUp(name: string): readonly string[];
+  serverAt(address: string, port: number, isInit: boolean): NewServer | string | null;
+}
+
+/** The script asks others, and these have not been read yet. */
+export class Postponed extends Error {}
+
+const ADDRESS = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?!\w|\.\d)/g;
+const SENTINEL_PORT = 26_379;
+
+export class FirstStart {
+  /** Whether later starts may differ from this one. */
+  isLive = false;
+  asksServer = false;
+  /** Whether names stand for addresses in the result. */
+  looksUp = false;
+  /** Null: it is not live, or could not be stored. */
+  script: StartScript | null = null;
+  readonly omissions: (readonly [Place, Said])[] = [];
+  private readonly neighbours: Neighbours | 'assumed' | null;
+  private readonly init: RecordedContainer[] = [];
+  private readonly passwords: string[] = [];
+
+  /** `neighbours`: null if the others are not known yet. */
+  constructor(neighbours: Neighbours | 'assumed' | null) {
+    this.neighbours = neighbours;
+  }
+
+  /** Its init containers include one that cannot be followed. */
+  omit(at: Place, message: Said): void {
+    this.omissions.push([at, message]);
+  }
+
+  /** Throws `ShellProblem`, `Postponed` and `Stalled`. */
+  follow(words: readonly string[], given: Container, source: ScriptSource): Followed {
+    const recorded = new RecordedContainer(given, source);
+    const scripts = new Set<string>();
+    const assumed = attempted(() => followStart(words, recorded.container, scripts));
+    const asked = askedBy([
+      ...scripts,
+      ...(scripts.size > 0 || SERVER_PROGRAM.test(words[0] ?? '') ? [] : [words.join(' ')]),
+    ]);
+    const isTool = !source.isInit && !(assumed instanceof ShellProblem) && assumed.order !== null;
+    const isAsking = !isTool && (asked !== null || assumed instanceof DiffersLater);
+    const { neighbours } = this;
+    if (isAsking && neighbours === null) throw new Postponed();
+    this.asksServer ||= asked === 'server';
+    const rehearsed =
+      isAsking && typeof neighbours === 'object' && neighbours !== null
+        ? this.rehearse(words, recorded, neighbours, asked)
+        : null;
+    this.isLive ||= rehearsed !== null || (isAsking && neighbours === 'assumed');
+    const followed = rehearsed ?? assumed;
+    if (followed instanceof ShellProblem) throw followed;
+    if (source.isInit) this.init.push(recorded);
+    else if (this.isLive && followed.server !== null && typeof neighbours === 'object' && neighbours !== null)
+      this.script = this.store(recorded, followed.server, followed.files, neighbours);
+    return { ...followed, looksUp: followed.looksUp || this.looksUp };
+  }
+
+  /** Null: it asks only for hosts that are not simulated, which are assumed to be there. */
+  private rehearse(
+    words: readonly string[],
+    recorded: RecordedContainer,
+    neighbours: Neighbours,
+    asked: ReturnType<typeof askedBy>,
+  ): Followed | null {
+    const { at, isInit } = recorded.source;
+    const platformVariables = recorded.source.platformVariables();
+    const written = new Map<string, string | null>();
+    const textAt = (path: string): string | null => written.get(path) ?? recorded.container.find(path)?.text ?? null;
+    const rehearsal = rehearsalOf(neighbours, isInit, textAt);
+    const run = new ShellRun({
+      ...recorded.container,
+      variables: new Map([...platformVariables, ...recorded.container.variables]),
+      changed: (path, text) => written.set(path, text),
+      surroundings: rehearsal,
+    });
+    const followed = finished(run.follow(words));
+    if (asked === 'network' && rehearsal.hasAskedOutside && !rehearsal.hasAskedInside) return null;
+    if (isInit ? followed.status !== 0 : followed.server === null) throw new Stalled();
+    this.passwords.push(...rehearsal.passwords);
+    for (const message of rehearsal.omissions) this.omissions.push([at, message]);
+    if (rehearsal.isEndless)
+      this.omissions.push([at, said`keeps running beside its server, which is simulated only after a restart`]);
+    const isOwn = (text: string): boolean => text === neighbours.address;
+    const named = (text: string): string => this.named(text, neighbours);
+    return {
+      ...followed,
+      server: followed.server && withoutAnnounced([...followed.server, ...rehearsal.options], isOwn).map(named),
+      files: new Map(
+        [...followed.files].map(([path, file]) => [
+          path,
+          { ...file, text: named(withoutAnnouncedLines(file.text, isOwn)) },
+        ]),
+      ),
+      variables: new Map(
+        [...followed.variables]
+          .filter(([name]) => !platformVariables.has(name))
+          .map(([name, text]) => [name, text && named(text)]),
+      ),
+    };
+  }
+
+  private named(text: string, { names, hosts }: Neighbours): string {
+    return text.replace(ADDRESS, (address) => {
+      const name =
+        names.get(address) ?? hosts.find((host) => host.kind === 'service' && host.address === address)?.name;
+      this.looksUp ||= name !== undefined;
+      return name ?? address;
+    });
+  }
+
+  private store(
+    main: RecordedContainer,
+    server: readonly string[],
+    files: Followed['files'],
+    neighbours: Neighbours,
+  ): StartScript | null {
+    const { container } = main;
+    const lines = serverLines(
+      serverArguments(server, container.variables.get('VALKEY_EXTRA_FLAGS')),
+      (path) => (files.get(path) ?? container.find(path))?.text ?? null,
+    );
+    const seen = (all: Lines): Lines =>
+      all
+        .filter((words) => withoutAnnounced(words, (text) => text === neighbours.address).length === words.length)
+        .map((words) => words.map((word) => this.named(word, neighbours)));
+    const isOfMachine = (address: string): boolean => !neighbours.hosts.some((host) => host.address === address);
+    return storeScript({
+      init: this.init,
+      main,
+      lines: lines ?? [],
+      passwords: this.passwords,
+      hosts: neighbours.hosts,
+      address: neighbours.address,
+      rehearsal: (isInit, textAt) => rehearsalOf(neighbours, isInit, textAt),
+      isSame: (other) => JSON.stringify(seen(other)) === JSON.stringify(seen(lines ?? [])),
+      withTokens: (text) =>
+        text.replace(ADDRESS, (address) => {
+          const name = isOfMachine(address) ? neighbours.names.get(address) : undefined;
+          return address === neighbours.address ? OWN_ADDRESS : name === undefined ? address : addressToken(name);
+        }),
+    });
+  }
+}
+
+const rehearsalOf = (neighbours: Neighbours, isInit: boolean, textAt: (path: string) => string | null): Rehearsal =>
+  new Rehearsal(
+    {
+      address: neighbours.address,
+      lookUp: neighbours.lookUp,
+      serverAt: (address, port) => neighbours.serverAt(address, port, isInit),
+    },
+    (server) => {
+      const given = serverArguments(server);
+      const port = serverLines(given, textAt)?.findLast(([name]) => name === 'port')?.[1];
+      return port === undefined ? (given.isSentinel ? SENTINEL_PORT : null) : Number(port);
+    },
+  );
+
+const attempted = (follow: () => Followed): Followed | ShellProblem => {
+  try {
+    return follow();
+  } catch (error) {
+    if (error instanceof ShellProblem) return error;
+    throw error;
+  }
+};

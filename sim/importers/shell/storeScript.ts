@@ -1,0 +1,201 @@
+/**
+ * Makes the `StartScript` of a topology from the containers of a first start, with tokens in place of their passwords.
+ *
+ * Always holds: the stored script has been run, and has given the same configuration as the original. A script that
+ * computes a password fails that test, and is not stored.
+ */
+import { utf8 } from '../../../engine/core/bytes.ts';
+import { ShellProblem } from '../../shell/shellSyntax.ts';
+import { finished } from '../../shell/surroundings.ts';
+import { ScriptState } from '../../startup/scriptState.ts';
+import { type Lines, absolute, serverArguments, serverLines } from '../../startup/serverLines.ts';
+import { StoredContainer } from '../../startup/storedScript.ts';
+import {
+  SCRIPT_LIST_MAX,
+  type ScriptContainer,
+  type ScriptHost,
+  type StartScript,
+  secretToken,
+} from '../../topology/startScript.ts';
+import { secretsInFiles, secretsInVariable } from '../secrets/findSecrets.ts';
+import { isPasswordHash, mapDirective, passwordsOf } from '../secrets/passwordPlaces.ts';
+import { Redactor } from '../secrets/redactor.ts';
+import type { RecordedContainer } from './recordedContainer.ts';
+import { type Rehearsal, Stalled } from './rehearsal.ts';
+
+/** The first start of a server, as the importer has followed it. */
+export interface Original {
+  readonly init: readonly RecordedContainer[];
+  readonly main: RecordedContainer;
+  readonly lines: Lines;
+  /** Those that it has logged in with. */
+  readonly passwords: readonly string[];
+  readonly hosts: readonly ScriptHost[];
+  readonly address: string;
+  rehearsal(isInit: boolean, textAt: (path: string) => string | null): Rehearsal;
+  /** Whether these lines are the same, apart from addresses and their names. */
+  isSame(lines: Lines): boolean;
+  /** The text with tokens in place of the addresses that are not final. */
+  withTokens(text: string): string;
+}
+
+/** A password, and a way in which the texts spell it. */
+type Secret = readonly [password: string, spelling: string];
+
+const GUESSES_MAX = 32;
+/** A blank that no command has. */
+const GAP = '\u2028';
+const NO_DATA = { list: () => [], read: () => null, write: () => {}, remove: () => {} };
+
+/** Null: its passwords cannot be separated from its texts, or it is too large. */
+export const storeScript = (original: Original): StartScript | null => {
+  const { init, main, lines } = original;
+  const containers = [...init, main].map((one) => one.stored());
+  const texts = containers.flatMap(({ command, files }) => [command.join(' '), ...files.map(({ text = '' }) => text)]);
+  const variables = containers.flatMap(({ environment }) =>
+    environment.map((pair) => pair.split(/=(.*)/s) as [string, string]),
+  );
+  const values = [...variables.map(([, value]) => value), ...texts.map((text) => text.trim())];
+  const used = new Set([...passwordsOf({ directives: lines }), ...original.passwords.map(utf8)]);
+  const possible = [
+    ...variables.flatMap(([name, value]) => secretsInVariable(name, value)),
+    ...main.source.secrets().filter((secret) => values.includes(secret)),
+    ...containers.flatMap(({ files }) =>
+      files.filter(({ path }) => /secret|pass/i.test(path)).map(({ text = '' }) => text.trim()),
+    ),
+    ...secretsInFiles(texts, Object.fromEntries(variables)).filter(
+      (text) => values.includes(text) || !/(?<!\\)[$`]/.test(text),
+    ),
+  ].filter((text) => !/^(?:true|false|yes|no|on|off|[01]?)$|\n/i.test(text));
+  // Directives have the bytes of a password, and a script may have it with backslashes.
+  const meant = (text: string): string =>
+    [utf8(text), utf8(text.replace(/\\(.)/g, '$1'))].find((one) => used.has(one)) ?? utf8(text);
+  const all = [...new Set([...used, ...values.filter((value) => used.has(utf8(value))), ...possible])].map(
+    (text): Secret => [used.has(text) ? text : meant(text), text],
+  );
+  const words = lines.flatMap((line) => mapDirective(line, () => ''));
+  const tried = (secrets: readonly Secret[], hidesValues: boolean): StartScript | null => {
+    const passwords = [...new Set(secrets.map(([password]) => password))];
+    const hide = hider(secrets, passwords, words, hidesValues);
+    return verified(original, containers.map(hide), passwords);
+  };
+  // A variable may equal a password such as `redis` by chance.
+  for (const hidesValues of [false, true]) {
+    const whole = tried(all, hidesValues);
+    if (whole !== null) return whole;
+  }
+  // What only looks like a password may matter to the script.
+  const certain = all.filter(([password]) => used.has(password));
+  for (const hidesValues of [false, true]) {
+    if (tried(certain, hidesValues) === null || all.length > GUESSES_MAX) continue;
+    const kept = all.reduce<readonly Secret[]>(
+      (known, one) => (known.includes(one) || tried([...known, one], hidesValues) === null ? known : [...known, one]),
+      certain,
+    );
+    return tried(kept, hidesValues);
+  }
+  return null;
+};
+
+/** `hidesValues`: a variable or a file that equals a weak password is one, whatever its name. */
+const hider = (
+  secrets: readonly Secret[],
+  passwords: readonly string[],
+  words: readonly string[],
+  hidesValues: boolean,
+): ((container: ScriptContainer) => ScriptContainer) => {
+  const redactors = secrets
+    .toSorted(([, left], [, right]) => right.length - left.length || (left < right ? -1 : 1))
+    .map(([password, spelling]) => ({
+      spelling,
+      token: `${isPasswordHash(password) ? '>' : ''}${secretToken(passwords.indexOf(password))}`,
+      redactor: new Redactor([spelling], words),
+    }));
+  const hidden = (text: string): string =>
+    redactors.reduce((rest, { redactor, token }) => redactor.known(rest, token), text);
+  const value = (name: string, text: string): string => {
+    const whole =
+      hidesValues || /secret|pass|auth/i.test(name)
+        ? redactors.find(({ spelling }) => spelling === text.trim())
+        : undefined;
+    return whole === undefined ? hidden(text) : text.replace(whole.spelling, whole.token);
+  };
+  return (container) => ({
+    ...container,
+    command: hidden(container.command.join(GAP)).split(GAP),
+    environment: container.environment.map((pair) =>
+      pair.replace(/^([^=]*)=(.*)$/s, (_pair, name: string, text: string) => `${name}=${value(name, text)}`),
+    ),
+    files: container.files.map((file) =>
+      file.text === undefined ? file : { ...file, text: value(file.path, file.text) },
+    ),
+  });
+};
+
+/** The script with the results of its first start; null if these are not those of the original. */
+const verified = (
+  original: Original,
+  containers: readonly ScriptContainer[],
+  passwords: readonly string[],
+): StartScript | null => {
+  const { main, lines, hosts, address } = original;
+  const { pod } = main.source;
+  const { ownName, fullName } = main.source.template();
+  const scriptOf = (all: readonly ScriptContainer[], server: readonly string[]): StartScript => ({
+    ...(pod === null ? {} : { init: all.slice(0, -1) }),
+    container: all.at(-1) as ScriptContainer,
+    ownName,
+    fullName,
+    program: main.container.program,
+    dataPath: absolute(lines.findLast(([name]) => name === 'dir')?.[1] ?? '.').replace(/(?:\/\.?)+$/, ''),
+    hosts: [...hosts],
+    secrets: passwords.map((password) => ({ password })),
+    server,
+    directives: lines,
+  });
+  const script = scriptOf(containers, []);
+  const place = {
+    script,
+    state: new ScriptState(),
+    data: NO_DATA,
+    address,
+    process: '',
+    machine: pod ?? '',
+    unknown: () => {},
+  };
+  const done: ScriptContainer[] = [];
+  for (const container of containers) {
+    const stored = new StoredContainer(container, place);
+    const rehearsal = original.rehearsal(container !== script.container, (path) => stored.files.textAt(path));
+    const followed = attempted(() => finished(stored.run(rehearsal)));
+    if (followed === null || !rehearsal.passwords.every((sent) => isHidden(sent, script))) return null;
+    done.push({
+      ...container,
+      written: [...followed.files].map(([path, { text }]) => ({ path, text: original.withTokens(text) })),
+    });
+    if (container !== script.container || followed.server === null) continue;
+    const server = [...followed.server, ...rehearsal.options];
+    const given = serverLines(serverArguments(server), (path) => stored.files.textAt(path)) ?? [];
+    const isSafe = passwordsOf({ directives: given }).every((word) => isHidden(word, script));
+    const isSmall = [hosts, server, ...done.flatMap((one) => Object.values(one) as unknown[])].every(
+      (list) => !Array.isArray(list) || list.length <= SCRIPT_LIST_MAX,
+    );
+    return isSafe && isSmall && original.isSame(stored.configuration(server).lines ?? [])
+      ? scriptOf(done, server.map(original.withTokens))
+      : null;
+  }
+  return null;
+};
+
+/** Whether a password is a whole token, which another password can take the place of. */
+const isHidden = (word: string, { secrets }: StartScript): boolean =>
+  word === '' || secrets.some((_secret, index) => word === secretToken(index));
+
+const attempted = <Result>(follow: () => Result): Result | null => {
+  try {
+    return follow();
+  } catch (error) {
+    if (error instanceof ShellProblem || error instanceof Stalled) return null;
+    throw error;
+  }
+};

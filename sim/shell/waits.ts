@@ -1,0 +1,71 @@
+/** The waits of one script, and the deadline that `timeout` sets for them. */
+import { said } from '../../engine/core/said.ts';
+import { ShellProblem } from './shellSyntax.ts';
+import type { ShellWork } from './shellWork.ts';
+import type { Cancel, Running, Surroundings } from './surroundings.ts';
+
+/** Hours of a loop that asks once a second. */
+const WAITS_MAX = 200_000;
+
+/** Ends the commands under a time limit. */
+class TimedOut extends Error {}
+
+export class Waits {
+  readonly around: Surroundings;
+  private readonly work: ShellWork;
+  private deadlineMs = Infinity;
+  private count = 0;
+
+  constructor(around: Surroundings, work: ShellWork) {
+    this.around = around;
+    this.work = work;
+  }
+
+  *sleep(durationMs: number): Running<void> {
+    const leftMs = Math.max(0, this.deadlineMs - this.around.nowMs());
+    yield* this.until<void>((done) => this.around.sleep(Math.min(durationMs, leftMs), done), Infinity);
+    if (durationMs > leftMs) throw new TimedOut();
+  }
+
+  /** The result of an operation. */
+  *for<Result>(begin: (done: (result: Result) => void) => Cancel): Running<Result> {
+    return yield* this.until(begin, this.deadlineMs);
+  }
+
+  /** Null: the time was over first. A limit of 0 is none. */
+  *within<Result>(limitMs: number, running: Running<Result>): Running<Result | null> {
+    const outer = this.deadlineMs;
+    const own = limitMs > 0 ? this.around.nowMs() + limitMs : Infinity;
+    this.deadlineMs = Math.min(outer, own);
+    try {
+      return yield* running;
+    } catch (error) {
+      if (error instanceof TimedOut && own < outer) return null;
+      throw error;
+    } finally {
+      this.deadlineMs = outer;
+    }
+  }
+
+  private *until<Result>(begin: (done: (result: Result) => void) => Cancel, deadlineMs: number): Running<Result> {
+    const { around } = this;
+    if (++this.count > WAITS_MAX) throw new ShellProblem(said`waits more than ${WAITS_MAX} times`, this.work.line);
+    const results: Result[] = [];
+    yield (resume) => {
+      let cancelTimer: Cancel | null = null;
+      const cancel = begin((result) => {
+        results.push(result);
+        cancelTimer?.();
+        resume();
+      });
+      if (results.length > 0 || deadlineMs === Infinity) return;
+      cancelTimer = around.sleep(Math.max(0, deadlineMs - around.nowMs()), () => {
+        cancel();
+        resume();
+      });
+    };
+    this.work.rested();
+    if (results.length === 0) throw new TimedOut();
+    return results[0] as Result;
+  }
+}

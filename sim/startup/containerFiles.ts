@@ -1,0 +1,139 @@
+/**
+ * The files of a container whose script runs in a simulation: those of the deployment, those that earlier starts have
+ * left, and the server's data files.
+ */
+import type { ContainerFiles, StartFile } from '../shell/shellFiles.ts';
+import type { ScriptContainer, ScriptVolume, StartScript } from '../topology/startScript.ts';
+import { type ScriptState, keyOf } from './scriptState.ts';
+
+/** The server's data directory. */
+export interface DataFiles {
+  list(): readonly string[];
+  read(name: string): string | null;
+  write(name: string, text: string): void;
+  remove(name: string): void;
+}
+
+/** Where a container runs. */
+export interface FilesPlace {
+  readonly script: StartScript;
+  readonly state: ScriptState;
+  /** The name of the process. */
+  readonly process: string;
+  readonly data: DataFiles;
+  /** The script has used a file in a way that is not modelled. */
+  unknown(path: string): void;
+}
+
+/** The files that only the server makes. */
+export const DATA_FILE: RegExp = /(?:\.rdb|\.aof|\.manifest|(?:^|\/)nodes[\w-]*\.conf)$/;
+
+export const isWithin = (path: string, directory: string): boolean =>
+  `${path}/`.startsWith(`${directory.replace(/\/$/, '')}/`);
+
+export class KeptFiles implements ContainerFiles {
+  readonly file = '';
+  readonly key = '';
+  private readonly container: ScriptContainer;
+  private readonly place: FilesPlace;
+  private readonly dataKey: string;
+
+  constructor(container: ScriptContainer, place: FilesPlace) {
+    this.container = container;
+    this.place = place;
+    this.dataKey = this.keyIn(place.script.container, `${place.script.dataPath}/`);
+  }
+
+  /** The name of the container among those of its machine. */
+  get owner(): string {
+    return this.container === this.place.script.container ? this.place.process : 'init container';
+  }
+
+  keyOf(path: string): string {
+    return this.keyIn(this.container, path);
+  }
+
+  /** The text of the deployment's own file. */
+  given(path: string): string | null {
+    return this.container.files.find((file) => file.path === path)?.text ?? null;
+  }
+
+  find(path: string): StartFile | null {
+    const text = this.textAt(path);
+    return text === null ? null : { file: '', key: null, text, isRewritten: false };
+  }
+
+  hasDirectory(path: string): boolean {
+    const { directories, volumes } = this.container;
+    return (
+      directories.includes(path) ||
+      [...volumes.map((volume) => `${volume.path}/`), ...this.paths()].some((one) => one.startsWith(`${path}/`))
+    );
+  }
+
+  paths(): readonly string[] {
+    const { container, place } = this;
+    const { files } = place.state;
+    const keys = [
+      ...files.keys(),
+      ...place.data
+        .list()
+        .filter((name) => DATA_FILE.test(name))
+        .map((name) => this.dataKey + name),
+    ];
+    const kept = ['', place.script.dataPath, ...container.volumes.map(({ path }) => path)].flatMap((directory) => {
+      const prefix = this.keyOf(`${directory}/`);
+      return keys.filter((key) => key.startsWith(prefix)).map((key) => `${directory}/${key.slice(prefix.length)}`);
+    });
+    return [...container.files.map(({ path }) => path), ...kept].filter(
+      (path) => files.get(this.keyOf(path))?.text !== null,
+    );
+  }
+
+  changed(path: string, text: string | null): void {
+    const { data, state } = this.place;
+    const name = this.dataName(path);
+    if (name === null)
+      state.files.set(this.keyOf(path), { ...state.files.get(this.keyOf(path)), text, over: this.given(path) });
+    else if (text === null) data.remove(name);
+    else if (name.endsWith('.conf')) data.write(name, text);
+    else this.place.unknown(path);
+  }
+
+  textAt(path: string): string | null {
+    const { container, place } = this;
+    const name = this.dataName(path);
+    if (name?.endsWith('.conf') === true) return place.data.read(name);
+    // A script can only tell that a snapshot or an AOF is there.
+    if (name !== null) return place.data.list().includes(name) ? 'data\n' : null;
+    const kept = place.state.files.get(this.keyOf(path));
+    if (kept !== undefined && kept.over === this.given(path)) return kept.text;
+    const file = container.files.find((one) => one.path === path);
+    const isUnknown =
+      file === undefined
+        ? container.unlisted.some((directory) => path.startsWith(`${directory}/`)) && !container.missing.includes(path)
+        : file.text === undefined;
+    if (isUnknown) place.unknown(path);
+    return file === undefined ? null : (file.text ?? '');
+  }
+
+  /** The name of a data file in the data directory; null: the path is none. */
+  private dataName(path: string): string | null {
+    const key = this.keyOf(path);
+    return DATA_FILE.test(path) && key.startsWith(this.dataKey) ? key.slice(this.dataKey.length) : null;
+  }
+
+  private keyIn(container: ScriptContainer, path: string): string {
+    const { script, process } = this.place;
+    const volume = container.volumes.reduce<ScriptVolume | undefined>(
+      (deepest, one) => (isWithin(path, one.path) && one.path.length > (deepest?.path.length ?? 0) ? one : deepest),
+      undefined,
+    );
+    const owner = container === script.container ? process : 'init container';
+    if (volume?.lasts === 'start' || (volume === undefined && script.init !== undefined))
+      return keyOf('start', owner, path);
+    if (script.init === undefined)
+      return keyOf(isWithin(path, script.dataPath) ? 'data' : volume === undefined ? 'layer' : 'volume', owner, path);
+    return keyOf(volume?.lasts === 'pod' ? 'pod' : 'volume', volume?.name ?? '', path.slice(volume?.path.length));
+  }
+}
