@@ -6,7 +6,7 @@ import { type RunReport, type WorkloadFactory, runScenario } from '../../sim/ind
 import type { Operation } from '../../sim/client/history.ts';
 import type { ProbeRecord } from '../../sim/client/probe.ts';
 import { worstDowntime, worstGroup } from '../../sim/outcome/availability.ts';
-import type { ClientGroup, Downtime, Measurement, RunOutcome } from '../../sim/outcome/outcome.ts';
+import type { ClientGroup, Downtime, Measurement, RunOmission, RunOutcome } from '../../sim/outcome/outcome.ts';
 import { LATE_MS, lengthWithin } from '../../sim/outcome/spans.ts';
 import type { Phrase, Wording } from '../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
@@ -14,6 +14,7 @@ import { STRIKE_MS } from './cellScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
+import { runOmissionsOf } from '../../sim/outcome/scope.ts';
 
 /**
  * Downtime category, as written to JSON reports:
@@ -76,6 +77,8 @@ export interface CellOutcome {
   readonly leftBehind: readonly string[];
   /** As in the scope of the run. */
   readonly unmodelled?: readonly string[];
+  /** What start scripts did in the run that is not modelled. Absent if there is nothing. */
+  readonly omissions?: readonly RunOmission[];
 }
 
 export interface Unserved {
@@ -216,6 +219,7 @@ const outcomeOf = (
       .map(({ name }) => name),
     leftBehind: leftBehindIn(report),
     ...unmodelledOf([outcome.scope]),
+    ...runOmissionsOf([outcome.scope]),
     switches: failovers.filter(({ switchedMs }) => switchedMs !== null).length,
     ...(report.sentinels?.some(({ hasTilted }) => hasTilted) === true ? { hasTilted: true } : {}),
     strikes: report.strikes.map(({ outcome }) => outcome),

@@ -16,7 +16,7 @@ import {
   notMeasured,
   statement,
 } from '../../sim/outcome/outcome.ts';
-import { scopeOf } from '../../sim/outcome/scope.ts';
+import { runOmissionsOf, scopeOf, withRunOmissions } from '../../sim/outcome/scope.ts';
 import {
   type Severity,
   compareSeverity,
@@ -106,7 +106,7 @@ const namesOf = (rows: readonly CheckRow[]): Wording => listed(rows.map(({ cell 
 export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
   const { topology, rows, coverage, unserved } = facts;
   const hosts = sharedHosts(topology);
-  const { containers: _containers, ...separate } = scopeOf(wholeScenario(topology));
+  const { containers: _containers, ...separate } = withRunOmissions(scopeOf(wholeScenario(topology)), rows);
   const scope = {
     ...separate,
     machines: hosts.reduce((count, { machines }) => count - machines.length + 1, separate.machines),
@@ -184,6 +184,7 @@ const omissionLines = ({ omissions }: Scope): readonly Line[] =>
           'warning',
           phrase('gate.omissions', { names: [...new Set(omissions.map(({ name }) => name))].join(', ') }),
         ),
+        ...(runOmissionsOf([{ omissions }]).omissions ?? []).map((one) => line('omissions', 'warning', one.phrase)),
       ];
 
 const resultLines = (facts: CheckFacts): readonly Line[] => [

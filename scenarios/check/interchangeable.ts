@@ -168,7 +168,10 @@ const definitionOf = (
       if (owner !== undefined) named.push(owner);
       return owner !== undefined ? 'NAME' : RUN_ID.test(word) ? 'ID' : word;
     });
-    for (const owner of named) references.set(owner, [...(references.get(owner) ?? []), `${owner === own} ${place}`]);
+    // A start script may do something else with each name in it.
+    const isOrdered = place === 'entrypoint' && process.entrypoint?.script !== undefined;
+    for (const [at, owner] of named.entries())
+      references.set(owner, [...(references.get(owner) ?? []), `${owner === own} ${place}${isOrdered ? at : ''}`]);
     return text;
   };
   const { directives, ...rest } = process;

@@ -3,7 +3,7 @@
  *
  * Always holds: a row is as bad as its worst run, and names the seed that shows it.
  */
-import { type Downtime, type Measurement, measured } from '../../sim/outcome/outcome.ts';
+import { type Downtime, type Measurement, type RunOmission, measured } from '../../sim/outcome/outcome.ts';
 import {
   type Severity,
   compareSeverity,
@@ -22,6 +22,7 @@ import { PER_CENT } from '../../engine/core/units.ts';
 import type { Twin } from './interchangeable.ts';
 import { type Harms, worstHarms } from '../../sim/outcome/appFigures.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
+import { runOmissionsOf } from '../../sim/outcome/scope.ts';
 
 export type CheckVerdict = 'serves on' | 'recovers' | 'needs a hand' | 'loses data';
 
@@ -76,6 +77,8 @@ export interface CheckRow {
   readonly isMarginal?: true;
   /** Unmodelled server behaviour that the runs depend on; see `Scope`. Absent if there is none. */
   readonly unmodelled?: readonly string[];
+  /** What start scripts did in the runs that is not modelled. Absent if there is nothing. */
+  readonly omissions?: readonly RunOmission[];
   /** Problems with the check itself. */
   readonly problems: readonly string[];
   /** `problems` in localisable form. Absent if there are none. */
@@ -143,6 +146,7 @@ export const rowOf = ({ name, failures }: Cell, outcomes: readonly CellOutcome[]
     seed: worst.seed,
     cell: name,
     ...unmodelledOf(outcomes),
+    ...runOmissionsOf(outcomes),
     problems: [...problems.keys()],
     ...(problems.size === 0 ? {} : { problemPhrases: [...problems.values()] }),
   };

@@ -118,6 +118,11 @@ export type Redundancy =
       readonly missing: readonly string[];
     };
 
+/** Something that a start script has done in a run, and that is not modelled. */
+export interface RunOmission extends Omission {
+  readonly phrase: Phrase;
+}
+
 /** The assumptions behind a result. */
 export interface Scope {
   readonly versions: readonly string[];
@@ -140,7 +145,8 @@ export interface Scope {
   readonly operationsPerSecond: number;
   /** Set if the only clients were outside the simulation. */
   readonly isOutsideOnly?: true;
-  readonly omissions: readonly Omission[];
+  /** Those of the importer, then those that start scripts have met in a run. */
+  readonly omissions: readonly (Omission | RunOmission)[];
   /**
    * Behaviour of these versions, and settings, that the result depends on and that are not modelled, by their names in
    * docs/versions.md. Absent if there are none.

@@ -5,7 +5,7 @@ import { dataLossOf } from './dataLoss.ts';
 import { type Ended, acknowledgedWrites, clientServices, probeService, probedWrites } from './evidence.ts';
 import { type RunOutcome, notMeasured } from './outcome.ts';
 import { type Events, summarise } from './runSummary.ts';
-import { scopeOf } from './scope.ts';
+import { scopeOf, withRunOmissions } from './scope.ts';
 import { unmodelledIn } from './unmodelled.ts';
 import { phrase } from '../text/phrase.ts';
 import { instant } from '../text/wording.ts';
@@ -55,6 +55,9 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   const idle = done.every((step) => step.phrase?.code === 'strike.notUpdated') ? done[0]?.phrase : undefined;
   const unmodelled = unmodelledIn(world, events, ended.firstStepMs);
   const upgrades = done.flatMap(({ entry }) => (entry.do === 'upgrade' ? [String(entry.with?.['to'])] : []));
+  const omissions = world.servers.flatMap((server) =>
+    [...server.omissions].map(([text, phrase]) => ({ name: 'script' as const, text, phrase })),
+  );
   const size = world.sized?.outcome();
   const facts = {
     data:
@@ -85,7 +88,10 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
       endMs,
     }),
     redundancy: world.nodeLog.redundancy(ended.firstStepMs, scenario.durationMs, serving.primaries),
-    scope: { ...scopeOf(scenario, upgrades), ...(unmodelled.length === 0 ? {} : { unmodelled }) },
+    scope: {
+      ...withRunOmissions(scopeOf(scenario, upgrades), [{ omissions }]),
+      ...(unmodelled.length === 0 ? {} : { unmodelled }),
+    },
     restarted,
     ...(size === undefined ? {} : { size }),
   };

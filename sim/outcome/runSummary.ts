@@ -31,6 +31,7 @@ import {
   unmodelledPhrases,
 } from '../text/wording.ts';
 import { describeHarms, harmsOf } from './appFigures.ts';
+import { runOmissionsOf } from './scope.ts';
 
 type Facts = Omit<RunOutcome, 'summary'>;
 /** What a summary needs of the report. */
@@ -83,6 +84,7 @@ export const summarise = (facts: Facts, events: Events, servers: Servers): reado
         names: omitted.join(', '),
       }),
     ),
+    ...(runOmissionsOf([scope]).omissions ?? []).map((omission) => line('scope', 'warning', omission.phrase)),
     ...[...speedPhrases(scope), ...unmodelledPhrases(scope)].map((message) => line('scope', 'neutral', message)),
   ];
 };

@@ -4,7 +4,7 @@ import type { ResolvedScenario } from '../scenario.ts';
 import { sizeModelOf } from '../topology/size.ts';
 import { operatorSoftware } from '../topology/kubeOperator.ts';
 import { VERSION_DEFAULT } from '../topology/topology.ts';
-import type { Scope } from './outcome.ts';
+import type { RunOmission, Scope } from './outcome.ts';
 
 /** `upgrades`: the versions that steps of the plan have introduced. */
 export const scopeOf = (
@@ -41,3 +41,17 @@ export const scopeOf = (
         }),
   };
 };
+
+/** The omissions that these results have from their runs, each once. The field is absent if there are none. */
+export const runOmissionsOf = (
+  results: readonly Partial<Pick<Scope, 'omissions'>>[],
+): { readonly omissions?: readonly RunOmission[] } => {
+  const all = results.flatMap(({ omissions = [] }) => omissions).filter((omission) => 'phrase' in omission);
+  return all.length === 0 ? {} : { omissions: [...new Map(all.map((one) => [one.text, one])).values()] };
+};
+
+/** The scope with the omissions of these runs too. */
+export const withRunOmissions = (scope: Scope, results: Parameters<typeof runOmissionsOf>[0]): Scope => ({
+  ...scope,
+  omissions: [...scope.omissions, ...(runOmissionsOf(results).omissions ?? [])],
+});
