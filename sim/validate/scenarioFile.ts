@@ -160,6 +160,8 @@ interface Entrypoint {
   readonly nodes?: NodeNames;
   /** The primary to replicate from after a restart, or null for none (default: the primary in `directives`). */
   readonly follows?: string | null;
+  /** A start script that runs at every start after the first; set by importers. */
+  readonly script?: StartScript;
 }
 
 /** The sentinels that the entrypoint asks for the primary. */
@@ -216,6 +218,98 @@ interface NodeNames {
   readonly pauseMs: number;
   /** Only running containers resolve. */
   readonly whileRunning: boolean;
+}
+
+/** A start script that runs at every start after the first; set by importers. */
+interface StartScript {
+  /** The init containers of its pod. */
+  readonly init?: readonly ScriptContainer[];
+  /** A container that runs a script. */
+  readonly container: ScriptContainer;
+  /** The container's host name. */
+  readonly ownName: string;
+  /** That name with its domain. */
+  readonly fullName: string;
+  /** The server that the image's own entrypoint starts. */
+  readonly program: string;
+  /** The path of the data directory. */
+  readonly dataPath: string;
+  /** The names that it resolves without DNS. */
+  readonly hosts: readonly ScriptHost[];
+  /** The passwords that its texts refer to. */
+  readonly secrets: readonly ScriptSecret[];
+  /** The server's command at the first start. */
+  readonly server: readonly string[];
+  /** The configuration that the first start produced. */
+  readonly directives: readonly (readonly string[])[];
+}
+
+/** A container that runs a script. */
+interface ScriptContainer {
+  /** The key of its command, for use in messages. */
+  readonly key: string;
+  /** Its command. */
+  readonly command: readonly string[];
+  /** Its variables. */
+  readonly environment: readonly string[];
+  /** The files that it may read. */
+  readonly files: readonly ScriptFile[];
+  /** Its directories. */
+  readonly directories: readonly string[];
+  /** Its mounted directories. */
+  readonly volumes: readonly ScriptVolume[];
+  /** The directories that may have other files. */
+  readonly unlisted: readonly string[];
+  /** The paths that are known not to exist. */
+  readonly missing: readonly string[];
+  /** The files that its first start wrote. */
+  readonly written: readonly ScriptFile[];
+}
+
+/** A file of a container. */
+interface ScriptFile {
+  /** Its path. */
+  readonly path: string;
+  /** Its text (default: unknown). */
+  readonly text?: string;
+  /** A server cannot replace it. */
+  readonly isPinned?: boolean;
+}
+
+/** A mounted directory. */
+interface ScriptVolume {
+  /** Its path. */
+  readonly path: string;
+  /** The volume and the directory in it. */
+  readonly name: string;
+  /** How long its files last. */
+  readonly lasts: 'always' | 'pod' | 'start';
+}
+
+/** A name that a script resolves without DNS. */
+interface ScriptHost {
+  /** The name. */
+  readonly name: string;
+  /** Its address. */
+  readonly address: string;
+  /** What the address leads to. */
+  readonly kind: 'fixed' | 'service' | 'outside' | 'absent';
+  /** The ports that lead to other ports. */
+  readonly ports?: readonly ScriptPort[];
+}
+
+/** A port of a Service. */
+interface ScriptPort {
+  /** The port of the Service. */
+  readonly port: number;
+  /** The port of its pods. */
+  readonly target: number;
+}
+
+/** A password that a script uses. */
+interface ScriptSecret {
+  /** The password. */
+  readonly password: string;
 }
 
 /** It is a container in a Docker network, so its names resolve only while it runs. */
