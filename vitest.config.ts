@@ -27,7 +27,7 @@ const LONG = [
     'simulation',
     `
     chaos clients clusterScenarios consistency crossedMoves determinism drawnSettings eviction explore findings incidents lessons memory
-    mutants plantedBugs quorum reshardingScenarios sentinelFailover sentinelScenarios size sizeFindings stories valkeyCluster`,
+    mutants plantedBugs quorum reshardingScenarios sentinelFailover sentinelScenarios size sizeFindings startScripts stories valkeyCluster`,
   ),
   ...named('property', 'appCounts linearizability'),
   ...named('unit/viz/model/sandbox', 'console grade'),
@@ -51,7 +51,7 @@ const REAL_TIME = named(
   clusterFailover clusterFunctions clusterLoading clusterOwners clusterRedirect clusterReplies clusterVersions coordinatedFailover dualChannel
   disklessLoad examples haproxy hashExpiry libraryDeployments live liveCommand operatorsTools realApps realWorld redis6 replicaLinks rolloutSteps sentinelAuth sentinelClients sentinelDown
   sentinelEvents sentinelFull sentinelGarbage sentinelMixed sentinelNodeRedis sentinelOvertaken sentinelReplies sentinelScripts
-  sentinelSwap sentinelTiming serverReplication sharedSearch silentNames snapshotChannel swapInPlace valkeyCluster`,
+  sentinelSwap sentinelTiming serverReplication sharedSearch silentNames snapshotChannel startScripts swapInPlace valkeyCluster`,
 );
 
 /** It loads a second, altered copy of the sources, which only Vitest's own module runner can do. */

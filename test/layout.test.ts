@@ -41,6 +41,8 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/wireWords.ts',
   'sim/client',
   'sim/trace',
+  'sim/shell',
+  'sim/startup',
   'sim/machine',
   'sim/operators',
   'sim/check',

@@ -42,7 +42,7 @@ const WIRE_FILES: Readonly<Record<string, string>> = {
   'sim/importers/images/bitnamiVariables.ts': "the image's own variables and values",
   'sim/importers/images/bitnamiDefaults.ts': "the image's own variables and values",
   'sim/importers/images/bitnamiSentinel.ts': "the image's own variables and values",
-  'sim/importers/kubernetes/answers.ts': 'what INFO and ROLE say, word for word',
+  'sim/importers/shell/rehearsal.ts': 'what INFO and ROLE say, word for word',
   'sim/importers/ownProbes.ts': 'what PING is answered, word for word',
   'sim/importers/kubernetes/redisFailover.ts': "the operator's own values",
   'sim/importers/kubernetes/redisReplication.ts': "the operator's own values",

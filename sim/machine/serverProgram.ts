@@ -74,12 +74,13 @@ export const serverProgram = (
         host,
         spec,
         script,
-        scriptPlatform(process, spec, platform),
+        scriptPlatform(process, spec),
         ({ directives, hasFile, isSaved }) => {
           const own = { ...spec, configFile: hasFile ? 'rewritten' : 'none' } as const;
           run(host, own, process, withPort(spec, directives), common, { isSaved, isChecked: isFirst });
         },
       );
+      process.script = start;
       return isFirst ? start.first() : start.later();
     }
     const isPrepared = isFirst || (configFileOf(spec) === 'ofPod' && !process.isNewPod && !process.isInInit);
@@ -109,12 +110,11 @@ export const serverProgram = (
 
 const configFileIn = ({ kind }: ProcessSpec): Bytes => (kind === 'sentinel' ? SENTINEL_FILE : CONFIG_FILE);
 
-const scriptPlatform = (process: SimProcess, spec: ProcessSpec, { addressOf }: Platform): ScriptPlatform => {
+const scriptPlatform = (process: SimProcess, spec: ProcessSpec): ScriptPlatform => {
   const { address, scripts, network } = process.machine;
   const read = (name: string): string | null => process.directory.find(bytes(name))?.content.read() ?? null;
   return {
     address,
-    addressOf,
     state: scripts,
     data: {
       read,
@@ -126,7 +126,7 @@ const scriptPlatform = (process: SimProcess, spec: ProcessSpec, { addressOf }: P
       },
     },
     config: () => read(configFileIn(spec)),
-    knows: (name) => network.names.find(bytes(name)) !== null,
+    recorded: (name) => network.names.find(bytes(name))?.addresses[0] ?? null,
     reach: (other) => other,
     omitted: (message) => process.omissions.set(String(message), message),
     initialised: () => {

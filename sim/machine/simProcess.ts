@@ -100,6 +100,8 @@ export class SimProcess {
   readonly erasures: number[] = [];
   /** Whether its pod's init container has yet to finish, so that it is neither probed nor ready. */
   isInInit = false;
+  /** The start script of its last start, or `null` if it has none. */
+  script: { readonly isOver: boolean } | null = null;
   /** What its start script has done that is not modelled, by its English text. */
   readonly omissions: Map<string, Said> = new Map();
   /** Whether its sidecar has seen it disagree with the sentinels, and may restart it. */

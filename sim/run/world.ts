@@ -256,6 +256,7 @@ export class World {
   isSettled(process: SimProcess): boolean {
     const { state, machine, isStoppedByHand } = process;
     if (state === 'dead') return machine.isUp && !isStoppedByHand && this.restarts.stateOf(process).policy === 'no';
+    if (process.script?.isOver === false) return false;
     return state === 'running' && !process.isSuspected && (!this.pods.isPod(machine) || this.pods.isReady(machine));
   }
 

@@ -137,11 +137,10 @@ export class NetworkTools {
       return printed(
         `Server:\t\t127.0.0.11\nAddress:\t127.0.0.11#53\n\n${lines((address) => `Name:\t${name}\nAddress: ${address}`)}\n`,
       );
-    const canonical = isAddress(name ?? '') ? this.place.unknown.mark('getent') : name;
-    if (args[0] === 'hosts') return printed(lines((address) => `${address.padEnd(15)} ${canonical}`));
+    if (args[0] === 'hosts') return printed(lines((address) => `${address.padEnd(15)} ${name}`));
     return printed(
       lines((address) =>
-        [`STREAM ${canonical}`, 'DGRAM  ', 'RAW    '].map((kind) => `${address.padEnd(15)} ${kind}`).join('\n'),
+        [`STREAM ${name}`, 'DGRAM  ', 'RAW    '].map((kind) => `${address.padEnd(15)} ${kind}`).join('\n'),
       ),
     );
   }

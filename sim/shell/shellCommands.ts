@@ -227,9 +227,9 @@ export class ShellCommands {
 
   private read(text: string): Script {
     const known = this.scripts.get(text) ?? null;
-    // A text that is no script is remembered too.
+    // A text that is no script is remembered too. Empty lines before a mounted one only give it its place in a file.
     this.scripts.set(text, known);
-    const script = known ?? readScript(text);
+    const script = known ?? readScript(this.place.isExact ? text.replace(/^\n+/, '') : text);
     this.scripts.set(text, script);
     return script;
   }

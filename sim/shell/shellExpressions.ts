@@ -7,7 +7,9 @@
  */
 import type { ShellWork } from './shellWork.ts';
 
-const LENGTH_MAX = 1000;
+const LENGTH_MAX = 2000;
+/** Parts of an expression, with each repetition of a group counted. A search needs stack for each. */
+const PARTS_MAX = 2000;
 /** A search, or a group in it, costs as much as to look at so many characters. */
 const CHARACTERS_OF_CALL = 20;
 
@@ -111,10 +113,11 @@ export class Expression {
   /** What does not fit at one place fits nowhere behind it. */
   private readonly isAtBegin: boolean;
   private text = '';
+  private parts = 0;
 
   /**
    * `signs`: each as JavaScript writes it. Throws `SyntaxError` for what is no expression, and for groups that are
-   * repeated.
+   * repeated without a limit.
    */
   constructor(signs: readonly string[], ignoresCase: boolean, work: ShellWork) {
     this.ignoresCase = ignoresCase;
@@ -188,7 +191,11 @@ export class Expression {
       left.pop();
       parts.push(this.part(sign, left, groups));
     }
-    return (next) => parts.reduceRight((rest, part) => part(rest), next);
+    return (next) => {
+      this.parts += parts.length + 1;
+      if (this.parts > PARTS_MAX) throw new SyntaxError('too many parts');
+      return parts.reduceRight((rest, part) => part(rest), next);
+    };
   }
 
   private part(sign: string, left: string[], groups: { count: number }): Part {
@@ -197,10 +204,15 @@ export class Expression {
       if (left.pop() !== ')') throw new SyntaxError('unclosed bracket');
       const repeat = repeatOf(left);
       if (repeat === null) return group;
-      if (repeat !== REPEATS['?']) throw new SyntaxError('repeated groups are not supported');
+      const [min, max] = repeat;
+      if (max === Infinity) throw new SyntaxError('groups without a limit are not supported');
       return (next) => {
-        const inside = group(next);
-        return (at) => inside(at) || next(at);
+        let rest = next;
+        for (let count = max; count > 0; count--) {
+          const inside = group(rest);
+          rest = count > min ? (at) => inside(at) || next(at) : inside;
+        }
+        return rest;
       };
     }
     if (sign === '^') return (next) => (at) => at === 0 && next(at);

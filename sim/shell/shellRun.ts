@@ -31,6 +31,8 @@ export interface Followed {
   readonly looksUp: boolean;
   /** The variables that it has set; null: the value is known only at run time. Its own address is left out. */
   readonly variables: ReadonlyMap<string, string | null>;
+  /** The texts of the scripts that it has run. */
+  readonly scripts: readonly string[];
 }
 
 type Of<Kind extends Command['kind']> = Extract<Command, { kind: Kind }>;
@@ -131,7 +133,15 @@ export class ShellRun {
         .filter(([name, value]) => value !== this.container.variables.get(name) && !isOwn(value))
         .map(([name, value]) => [name, unknown.sourceIn(value) === null ? value : null]),
     );
-    return { server, status, order: commands.order, files, looksUp: commands.looksUp, variables };
+    return {
+      server,
+      status,
+      order: commands.order,
+      files,
+      looksUp: commands.looksUp,
+      variables,
+      scripts: this.scripts,
+    };
   }
 
   private depends(source: string): ShellProblem {
@@ -352,14 +362,15 @@ export class ShellRun {
     }
   }
 
-  /** Without surroundings, a loop that changes nothing waits for others, and its time comes. */
+  /** Without surroundings, a loop that changes nothing waits for others, and its time comes. With them, `ShellWork` and `Waits` bound it. */
   private *loop(goesOn: () => Running<boolean>, body: Script, io: Io): Running<number> {
     const { values, files, isExact, work } = this.place;
     const changes = (): number => values.changes + files.changes - io.input.text.length;
     let status = 0;
-    for (let [rounds, before] = [0, Number.NaN]; isExact || (rounds < ROUNDS_MAX && changes() !== before); rounds++) {
+    const roundsMax = isExact ? Infinity : ROUNDS_MAX;
+    for (let [rounds, before] = [0, Number.NaN]; rounds < roundsMax && changes() !== before; rounds++) {
       work.looked(1);
-      before = changes();
+      if (!isExact) before = changes();
       const ended = (yield* goesOn()) ? yield* this.round(body, io) : undefined;
       if (ended === undefined) break;
       status = isExact ? (ended ?? 0) : 0;

@@ -41,7 +41,11 @@ export const outsideLink = (asked: () => void): Link => ({
   close: nothing,
 });
 
-export const hostNetwork = (host: Host, { hosts, secrets }: StartScript, place: NetworkPlace): ScriptNetwork => {
+export const hostNetwork = (
+  host: Host,
+  { hosts, secrets }: Pick<StartScript, 'hosts' | 'secrets'>,
+  place: NetworkPlace,
+): ScriptNetwork => {
   const random = (): number => (host.entropy(1).charCodeAt(0) % 128) * 256 + host.entropy(1).charCodeAt(0);
   // Name servers rotate the addresses of a name, and a Service chooses one of its pods.
   const resolve: ScriptNetwork['lookUp'] = (name, done) => {

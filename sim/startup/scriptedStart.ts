@@ -20,7 +20,6 @@ import {
 import type { Followed } from '../shell/shellRun.ts';
 import { ShellProblem } from '../shell/shellSyntax.ts';
 import { drive } from '../shell/surroundings.ts';
-import type { Container } from '../topology/nodeAddresses.ts';
 import { ADDRESS_TOKEN, type StartScript } from '../topology/startScript.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../topology/topology.ts';
 import type { DataFiles } from './containerFiles.ts';
@@ -31,13 +30,15 @@ import type { Lines } from './serverLines.ts';
 import { StoredContainer } from './storedScript.ts';
 
 /** What the platform gives to a start script. */
-export interface ScriptPlatform extends Pick<Container, 'address' | 'addressOf'> {
+export interface ScriptPlatform {
+  /** The machine's current address. */
+  readonly address: Bytes;
   readonly state: ScriptState;
   readonly data: DataFiles;
   /** The configuration file of this process's server, as it is now. */
   config(): string | null;
-  /** Whether DNS has a record for this name, even if it has no address now. */
-  knows(name: string): boolean;
+  /** The address in the DNS record of a name, even if lookups do not return it now; null: there is no record. */
+  recorded(name: string): string | null;
   /** The address at which the Host reaches this one; null: it must not be called. */
   reach(address: Bytes): Bytes | null;
   omitted(message: Said): void;
@@ -64,6 +65,8 @@ export const askedOutside = (host: string): Said =>
   said`queries ${host}, which is not simulated and is assumed not to reply`;
 
 export class ScriptedStart {
+  /** Whether the scripts of this start have nothing more to do. */
+  isOver = false;
   private readonly host: Host;
   private readonly spec: ProcessSpec;
   private readonly script: StartScript;
@@ -105,14 +108,22 @@ export class ScriptedStart {
   /** The deployment has been running for long: its files are as its installation left them. */
   first(): void {
     const { main, init, platform } = this;
-    const { state } = platform;
-    const filled = (text: string): string =>
-      main.filled(text).replace(ADDRESS_TOKEN, (_token, name: string) => platform.addressOf(name, false) ?? name);
-    for (const { container, files } of [...init.slice(state.initsDone), main])
-      for (const { path, text = '' } of container.written) files.changed(path, filled(text));
-    state.initsDone = init.length;
+    for (const stored of [...init.slice(platform.state.initsDone), main]) this.restore(stored);
+    platform.state.initsDone = init.length;
+    this.isOver = true;
     platform.initialised();
-    this.launch(this.script.server.map(filled));
+    this.launch(this.script.server.map((word) => this.filled(word)));
+  }
+
+  /** Writes the files that the container has written at its first start. */
+  private restore({ container, files }: StoredContainer): void {
+    for (const { path, text = '' } of container.written) files.changed(path, this.filled(text));
+  }
+
+  private filled(text: string): string {
+    return this.main
+      .filled(text)
+      .replace(ADDRESS_TOKEN, (_token, name: string) => this.platform.recorded(name) ?? name);
   }
 
   later(): void {
@@ -122,6 +133,7 @@ export class ScriptedStart {
     if (next === undefined) {
       platform.initialised();
       this.run(this.main, (followed) => {
+        this.isOver = true;
         if (followed === null) this.launch(null);
         else if (followed.server !== null) this.launch(followed.server);
         if (followed !== null && (followed.server === null || followed.status !== 0)) this.exit(followed.status);
@@ -132,11 +144,17 @@ export class ScriptedStart {
       this.run(next, (followed) => {
         // The restart policy runs a failed init container again.
         if (followed !== null && followed.status !== 0) return this.exit(followed.status);
+        const isUnknown = [...(followed?.files ?? [])].some(
+          ([path, { unknown }]) => unknown !== undefined && path.endsWith('.conf'),
+        );
+        if (isUnknown)
+          this.omit(
+            next.container,
+            said`writes an unknown value to the configuration at a later start, which then behaves like the first`,
+          );
+        if (followed === null || isUnknown) this.restore(next);
         state.initsDone++;
-        if (followed !== null) return this.later();
-        state.initsDone = this.init.length;
-        platform.initialised();
-        this.launch(null);
+        this.later();
       });
   }
 
@@ -152,7 +170,7 @@ export class ScriptedStart {
           .join(' ')
           .split(/[^\w.-]+/);
         // A pod beyond the size of its set is rightly unknown, and so is a name that the script has computed.
-        const isKnown = platform.knows(name) || platform.knows(name.replace(/\d+/, '0'));
+        const isKnown = (platform.recorded(name) ?? platform.recorded(name.replace(/\d+/, '0'))) !== null;
         if (name !== '' && !isKnown && words.includes(name)) this.omit(container, askedOutside(name));
       },
     });
@@ -244,8 +262,9 @@ export class ScriptedStart {
     this.host.exit(status);
   }
 
-  private omit({ origin }: StartScript['container'], message: Said): void {
-    this.host.log('warning', `${origin}: ${String(message)}`);
-    this.platform.omitted(said`${origin}: ${message}`);
+  private omit({ key }: StartScript['container'], message: Said): void {
+    const placed = said`${`${this.spec.origin}: ${key}`}: ${message}`;
+    this.host.log('warning', String(placed));
+    this.platform.omitted(placed);
   }
 }

@@ -29,8 +29,8 @@ export interface ScriptVolume {
 
 /** A container that runs a script. */
 export interface ScriptContainer {
-  /** Where its command is defined, for use in messages. */
-  readonly origin: string;
+  /** The key of its command in the deployment's file, for use in messages. */
+  readonly key: string;
   readonly command: readonly string[];
   /** The variables that it uses, as `NAME=value`. */
   readonly environment: readonly string[];
@@ -52,7 +52,7 @@ export interface ScriptHost {
   readonly name: string;
   readonly address: string;
   /**
-   * - `fixed`: an entry of `/etc/hosts`.
+   * - `fixed`: an entry of `/etc/hosts`, or a Kubernetes Service of a single pod.
    * - `service`: a Kubernetes Service whose cluster IP leads to one of its pods.
    * - `outside`: a host that is not simulated, and is assumed to accept connections.
    * - `absent`: a name that does not resolve.
@@ -134,7 +134,7 @@ const VOLUME: ObjectField = object<ScriptVolume>('ScriptVolume', 'a mounted dire
 });
 
 const CONTAINER: ObjectField = object<ScriptContainer>('ScriptContainer', 'a container that runs a script', {
-  origin: needed(free('where it was defined, for use in messages')),
+  key: needed(free('the key of its command, for use in messages')),
   command: all('its command', free('a word')),
   environment: all('its variables', free('`NAME=value`')),
   files: all('the files that it may read', FILE),

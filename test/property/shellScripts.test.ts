@@ -3,7 +3,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ShellProblem } from '../../sim/shell/shellSyntax.ts';
 import { followStart } from '../../sim/importers/shell/startScript.ts';
-import { UnknownStatus } from '../../sim/shell/shellTools.ts';
+import { UnknownStatus } from '../../sim/shell/shellText.ts';
+import { Rehearsal, Stalled } from '../../sim/importers/shell/rehearsal.ts';
+import { ShellRun } from '../../sim/shell/shellRun.ts';
+import { finished } from '../../sim/shell/surroundings.ts';
 
 const PIECES = [
   'redis-server',
@@ -68,6 +71,24 @@ const PIECES = [
   'tr a b',
   'grep -q a',
   'redis-cli ping',
+  'redis-cli -h a --csv role',
+  'timeout 1',
+  'sleep 2',
+  'nc -z a 6379',
+  'set -eu',
+  'read x y',
+  'local x=1',
+  'x=(a b)',
+  '"${x[@]}"',
+  '${A:1:2}',
+  '${A//b/c}',
+  '((i++))',
+  'for ((i=0;i<2;i++)); do ',
+  "awk '/a/{getline; print $NF}'",
+  "sed -n '/a/,$p'",
+  'grep -oE "(a|b){2}"',
+  ' < <(echo a)',
+  'break 2',
   'true',
   'false',
   'exit 1',
@@ -102,5 +123,20 @@ test('any words of a shell in any order', () => {
       }
     }),
     { seed: 7, numRuns: 3000 },
+  );
+}, 60_000);
+
+test('the same with servers that reply', () => {
+  const peers = { address: '10.0.0.1', lookUp: () => ['10.0.0.2'], serverAt: () => ({ port: 6379, password: null }) };
+  fc.assert(
+    fc.property(fc.array(fc.constantFrom(...PIECES), { maxLength: 12 }), (pieces) => {
+      try {
+        const run = new ShellRun({ ...container, surroundings: new Rehearsal(peers, () => null) });
+        finished(run.follow(['sh', '-c', pieces.join(' ')]));
+      } catch (error) {
+        if (!(error instanceof Stalled)) expect(error).toBeInstanceOf(ShellProblem);
+      }
+    }),
+    { seed: 7, numRuns: 10_000 },
   );
 }, 60_000);

@@ -380,7 +380,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "expected a command, found '{0}'": "명령이 와야 할 곳에 '{0}'{:이} 있습니다",
   "'<<' without a delimiter": "'<<'에 텍스트를 끝내는 단어가 없습니다",
   'unterminated backquote': '백쿼트가 닫히지 않았습니다',
-  'arithmetic with parentheses is not supported': '괄호가 있는 계산은 지원하지 않습니다',
   "'${' without a name": "'${'에 이름이 없습니다",
   "unsupported parameter expansion starting with '${{0}'": "'${{0}'{:과} 그 뒤의 내용은 지원하지 않습니다",
 

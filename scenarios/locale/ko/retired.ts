@@ -1,5 +1,6 @@
 /** Inline messages that the sources no longer have, but that saved runs and check reports of earlier versions store. */
 export const retiredKorean: Readonly<Record<string, string>> = {
+  'arithmetic with parentheses is not supported': '괄호가 있는 계산은 지원하지 않습니다',
   'each container is taken to be a machine of its own, in one zone; labels faultline.machine and faultline.zone, or check --place, say otherwise':
     '컨테이너마다 다른 서버에 있고 존은 하나라고 가정합니다. faultline.machine, faultline.zone 레이블이나 check --place로 바꿀 수 있습니다',
   'is not modelled: simulated clients query the sentinels and connect directly to Redis':

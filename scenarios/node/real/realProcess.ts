@@ -122,11 +122,10 @@ export class RealProcess extends LivingProcess {
   }
 
   private scriptPlatform(): ScriptPlatform {
-    const { scripts, addressOf, isOfRun, lookUp } = this.parts;
+    const { scripts, addressOf, isOfRun } = this.parts;
     const address = bytes(this.machine.address);
     return {
       address,
-      addressOf,
       state: scripts,
       data: {
         list: () =>
@@ -136,7 +135,7 @@ export class RealProcess extends LivingProcess {
         remove: (file) => rmSync(this.pathOf(file), { force: true }),
       },
       config: () => this.read(this.spec.kind === 'sentinel' ? 'sentinel.conf' : 'redis.conf'),
-      knows: (name) => lookUp(name).addresses.length > 0,
+      recorded: (name) => addressOf(name, false),
       // A script must reach nothing but the machines of the run. Its loopback is its own machine.
       reach: (other) => (isOfRun(other) ? other : isLoopback(other) ? address : null),
       omitted: (message) => this.omissions.add(String(message)),

@@ -177,8 +177,7 @@ export const realReport = (
     failures: failures.map((failure) => inWords(failure)),
     failurePhrases: failures,
     warnings: [
-      ...scenario.topology.warnings,
-      ...end.omissions,
+      ...scenario.topology.warnings.concat(end.omissions),
       ...plan.unheard.map(
         ({ kind }) => `expects.order: '${kind}' does not appear in server logs, so it is not checked`,
       ),

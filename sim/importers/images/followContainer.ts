@@ -5,7 +5,7 @@ import type { Followed } from '../../shell/shellRun.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
-import { type Placed, placeOf } from '../placed.ts';
+import type { Placed } from '../placed.ts';
 import type { Template } from '../shell/recordedContainer.ts';
 import { followStart } from '../shell/startScript.ts';
 import { findMounted } from './mounts.ts';
@@ -61,7 +61,6 @@ export const followContainer = (
   if (firstStart === undefined) return followStart(words, container);
   return firstStart.follow(words, container, {
     at,
-    origin: placeOf(reader.placed(at), reader.file),
     isInit,
     mounts,
     pod: inPod?.name ?? null,

@@ -56,6 +56,8 @@ const provisional = (network: 18 | 19, index: number): string =>
   `198.${network}.${Math.floor(index / 250)}.${(index % 250) + 1}`;
 
 export class Installation {
+  /** The names that scripts have looked up. */
+  readonly lookedUp: Set<string> = new Set();
   private readonly reader: ComposeReader;
   private readonly members: Member[] = [];
   private readonly results: Map<Member, Result> = new Map();
@@ -137,6 +139,14 @@ export class Installation {
       this.reader.warnAt(member.at, FROZEN);
       return node;
     }
+    if (member.machines.length > 1 && node.kind === 'redis' && node.redis.role === 'primary')
+      this.reader.warnAt(
+        member.at,
+        omitted(
+          'script',
+          said`all its containers are assumed to start as primaries, like the first; give each one its own service`,
+        ),
+      );
     // The importer has added this line for the names that stand for addresses.
     const added =
       looksUp && node.kind === 'sentinel' && !alwaysResolves(node.image)
@@ -159,6 +169,7 @@ export class Installation {
     const all = this.members.flatMap((one) => one.machines.map((machine) => ({ member: one, machine })));
     const named = (name: string): typeof all => all.filter(({ machine }) => machine.names.includes(name));
     const lookUp = (name: string): readonly string[] => {
+      this.lookedUp.add(name);
       const found = named(name);
       if (found.length === 0 && !hosts.some((host) => host.name === name)) {
         // A pod beyond the size of its set, or one that is called by its bare name, does not exist.

@@ -306,7 +306,7 @@ const warnOfVariables = (reader: ComposeReader, service: ComposeService, command
       /^(?:REDIS|VALKEY|ALLOW_EMPTY)_/.test(name) &&
       name !== 'VALKEY_EXTRA_FLAGS' &&
       name !== command.at.key.split('.').at(-1) &&
-      !command.at.text.includes(name),
+      ![command.at.text, ...command.scripts].some((text) => text.includes(name)),
   );
   if (ignored.length === 0) return;
   reader.warn(

@@ -15,6 +15,8 @@ import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { TOOL_PROGRAM } from '../../shell/programs.ts';
 import { serverArguments } from '../../startup/serverLines.ts';
 import { type ImageFiles, commandOf, followContainer } from './followContainer.ts';
+import { omitted } from '../omitted.ts';
+import { OnlyAsks } from '../shell/firstStart.ts';
 
 export type ServerCommand =
   | {
@@ -31,6 +33,7 @@ export type ServerCommand =
       /** The server's command, and the variables that a start script has set. */
       readonly words: readonly string[];
       readonly variables: Followed['variables'];
+      readonly scripts: Followed['scripts'];
     }
   /** `redis-cli`, which does something once and ends. */
   | { readonly kind: 'tool'; readonly at: Placed; readonly words: readonly string[] };
@@ -44,14 +47,19 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
   const at = (command ?? entrypoint)?.at ?? { line: service.line, key: `${service.path}.command`, text: '' };
   const words = commandOf(service, image.program);
   try {
-    const { server, order, files, looksUp, variables } = followContainer(reader, service, image, at, false);
-    if (server !== null) return ofWords(reader, { at, words: server, written: files, looksUp, variables }, environment);
+    const { server, order, files, looksUp, variables, scripts } = followContainer(reader, service, image, at, false);
+    if (server !== null)
+      return ofWords(reader, { at, words: server, written: files, looksUp, variables, scripts }, environment);
     if (order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word)))
       return { kind: 'tool', at, words: order ?? [] };
     throw reader.errorAt(at, said`'${words.join(' ')}' does not start a server that the importer recognises`);
   } catch (error) {
-    if (!(error instanceof ShellProblem)) throw error;
+    if (!(error instanceof ShellProblem || error instanceof OnlyAsks)) throw error;
     if (words.some((word) => CLIENT_ONLY.test(word))) return { kind: 'tool', at, words: [] };
+    if (error instanceof OnlyAsks) {
+      reader.warnAt(at, omitted('script', said`runs a script with redis-cli and no server, which is not simulated`));
+      return { kind: 'tool', at, words: [] };
+    }
     const isLong = words.some((word) => word.trim().includes('\n'));
     throw reader.errorAt(at, isLong ? said`line ${error.line} of the script: ${error.said}` : error.said);
   }
@@ -61,13 +69,15 @@ interface StartedServer extends PlacedWords {
   readonly written: ReadonlyMap<string, StartFile>;
   readonly looksUp: boolean;
   readonly variables: Followed['variables'];
+  readonly scripts: Followed['scripts'];
 }
 
 const ofWords = (
   reader: ComposeReader,
-  { at, words, written, looksUp, variables }: StartedServer,
+  started: StartedServer,
   environment: ReadonlyMap<string, Placed>,
 ): ServerCommand => {
+  const { at, words } = started;
   if (words[1] === '-')
     throw reader.errorAt(at, said`reads its configuration from standard input, which is not available`);
   const { isSentinel, configPath, options, stray } = serverArguments(
@@ -75,15 +85,5 @@ const ofWords = (
     environment.get('VALKEY_EXTRA_FLAGS')?.text,
   );
   if (stray !== null) throw reader.errorAt(at, said`'${stray}' is not preceded by an --option`);
-  return {
-    kind: 'server',
-    at,
-    isSentinel,
-    configPath,
-    options: options.map((line) => lineOfWords(line, at)),
-    written,
-    looksUp,
-    words,
-    variables,
-  };
+  return { ...started, kind: 'server', isSentinel, configPath, options: options.map((line) => lineOfWords(line, at)) };
 };

@@ -7,9 +7,10 @@ import type { ScriptHost } from '../../topology/startScript.ts';
 import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import type { Manifest } from './manifests.ts';
 import type { Objects } from './objects.ts';
-import { type Workload, isSelected, withDomains } from './workloads.ts';
+import { type Pod, type Workload, isSelected, withDomains } from './workloads.ts';
 
 const SERVICES_MAX = 250;
+const POD_NAME = 'statefulset.kubernetes.io/pod-name';
 
 const servicesOf = ({ manifests }: Objects): readonly (readonly [Manifest, address: string])[] =>
   manifests
@@ -42,6 +43,21 @@ export const serviceHosts = (objects: Objects, workloads: readonly Workload[]): 
       kind: 'service',
       ...(ports.length === 0 ? {} : { ports }),
     }));
+  });
+
+/**
+ * Those that select one pod by its name. Their addresses never change, so the pod's address stands for them, and the pod
+ * keeps it.
+ */
+export const podServiceHosts = (
+  objects: Objects,
+  { labels }: Workload,
+  { name: pod, address }: Pod,
+): readonly ScriptHost[] =>
+  servicesOf(objects).flatMap(([{ name, tree }]) => {
+    const selector = entryAt(tree, 'spec', 'selector')?.value;
+    const isOwn = !isSelected(selector, labels) && isSelected(selector, new Map([...labels, [POD_NAME, pod]]));
+    return isOwn ? withDomains(name, objects.namespace).map((host) => ({ name: host, address, kind: 'fixed' })) : [];
   });
 
 /** `NAME_SERVICE_HOST` and `NAME_SERVICE_PORT`. */

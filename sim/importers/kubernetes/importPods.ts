@@ -24,7 +24,7 @@ import { readUpdate, strategyAt } from '../podUpdate.ts';
 import { told } from '../warnings.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
 import { Installation } from '../images/installation.ts';
-import { serviceHosts } from './clusterServices.ts';
+import { podServiceHosts, serviceHosts } from './clusterServices.ts';
 import { runInitContainers } from './initContainers.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
@@ -44,6 +44,8 @@ interface PodNode {
   readonly workload: Workload;
   readonly pod: Pod;
   readonly isFromInit: boolean;
+  /** Start scripts find its pod at the cluster IP of a Service of its own. */
+  readonly keepsAddress: boolean;
   readonly container: YamlMap;
 }
 
@@ -133,7 +135,8 @@ interface ReadPods {
 
 const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadText): ReadPods => {
   const installation = new Installation(objects.reader);
-  const hosts = serviceHosts(objects, workloads);
+  // Scripts run after all pods have been added.
+  const hosts = [...serviceHosts(objects, workloads)];
   const servers: { readonly given: Omit<PodContainer, 'written'>; isFromInit: boolean }[] = [];
   let pods = 0;
   const isLate = (workload: Workload): boolean =>
@@ -143,6 +146,7 @@ const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadTe
     warnOfSharing(objects.reader, workload);
     for (const [ordinal, pod] of podsOf(objects, workload, pods).entries()) {
       pods++;
+      hosts.push(...podServiceHosts(objects, workload, pod));
       const { name, address, ownNames, sharedNames } = pod;
       for (const [index, container] of serversIn(workload.pod).entries()) {
         const given = { objects, workload, pod, container, beside: index === 0 ? null : name, zone: zoneOf(ordinal) };
@@ -166,10 +170,13 @@ const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadTe
     }
   }
   const nodes = installation.finish();
+  const fixed = hosts.filter(({ name, kind }) => kind === 'fixed' && installation.lookedUp.has(name));
   return {
     found: servers.flatMap(({ given, isFromInit }, index) => {
       const node = nodes[index] ?? null;
-      return node === null || node.kind === 'tool' ? [] : [{ ...given, isFromInit, node }];
+      return node === null || node.kind === 'tool'
+        ? []
+        : [{ ...given, isFromInit, node, keepsAddress: fixed.some(({ address }) => address === given.pod.address) }];
     }),
     tools: nodes.filter((node) => node?.kind === 'tool'),
   };
@@ -212,5 +219,8 @@ const machineOf = (
     hasVolume: servers.some(({ persistentData }) => persistentData),
     isCluster: servers.some(isClusterNode),
   });
-  return { ...machine, pod: { ...memberOf(objects, own.workload), ...update } };
+  return {
+    ...machine,
+    pod: { ...memberOf(objects, own.workload), ...update, ...(own.keepsAddress ? { keepsAddress: true } : {}) },
+  };
 };

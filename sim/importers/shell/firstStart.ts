@@ -32,6 +32,10 @@ export interface Neighbours {
 /** The script asks others, and these have not been read yet. */
 export class Postponed extends Error {}
 
+/** The script calls redis-cli, and has no way to start a server. */
+export class OnlyAsks extends Error {}
+
+const MAY_START = /(?:redis(?:-stack)?|valkey)-(?:server|sentinel)|entrypoint|\bexec +(?!(?:redis|valkey)-cli)|\$[@*]/;
 const ADDRESS = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?!\w|\.\d)/g;
 const SENTINEL_PORT = 26_379;
 
@@ -58,7 +62,7 @@ export class FirstStart {
     this.omissions.push([at, message]);
   }
 
-  /** Throws `ShellProblem`, `Postponed` and `Stalled`. */
+  /** Throws `ShellProblem`, `Postponed`, `OnlyAsks` and `Stalled`. */
   follow(words: readonly string[], given: Container, source: ScriptSource): Followed {
     const recorded = new RecordedContainer(given, source);
     const scripts = new Set<string>();
@@ -68,6 +72,8 @@ export class FirstStart {
       ...(scripts.size > 0 || SERVER_PROGRAM.test(words[0] ?? '') ? [] : [words.join(' ')]),
     ]);
     const isTool = !source.isInit && !(assumed instanceof ShellProblem) && assumed.order !== null;
+    const hasServer = !(assumed instanceof ShellProblem) && assumed.server !== null;
+    if (!source.isInit && !isTool && !hasServer && asked === 'server' && !mayStart(recorded)) throw new OnlyAsks();
     const isAsking = !isTool && (asked !== null || assumed instanceof DiffersLater);
     const { neighbours } = this;
     if (isAsking && neighbours === null) throw new Postponed();
@@ -171,6 +177,11 @@ export class FirstStart {
     });
   }
 }
+
+const mayStart = (recorded: RecordedContainer): boolean => {
+  const { command, files } = recorded.stored();
+  return [...command, ...files.map(({ text = '' }) => text)].some((text) => MAY_START.test(text));
+};
 
 const rehearsalOf = (neighbours: Neighbours, isInit: boolean, textAt: (path: string) => string | null): Rehearsal =>
   new Rehearsal(

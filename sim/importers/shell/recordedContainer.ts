@@ -22,7 +22,6 @@ export interface Template {
 /** What the importer knows of a container besides what its script sees. */
 export interface ScriptSource {
   readonly at: Place;
-  readonly origin: string;
   readonly isInit: boolean;
   /** The name of its pod; null: it is in none. */
   readonly pod: string | null;
@@ -63,13 +62,16 @@ export class RecordedContainer {
 
   /** With the passwords in its texts, and without the results of its first start. */
   stored(): ScriptContainer {
-    const { origin, mounts, platformVariables } = this.source;
+    const { at, mounts, platformVariables } = this.source;
     const { words, variables } = this.source.template();
     const all = new Map([...platformVariables(), ...variables]);
     const texts = (): string => [...words, ...this.files().map(({ text = '' }) => withoutComments(text))].join('\n');
     const usedIn = (text: string): readonly string[] => {
       const names = new Set([...(text.match(/\w+/g) ?? []), ...IMPLICIT]);
-      return [...all].filter(([name]) => names.has(name)).map(([name, value]) => `${name}=${value}`);
+      // With eval, a script may compute the name of a variable.
+      return [...all]
+        .filter(([name]) => names.has(name) || names.has('eval'))
+        .map(([name, value]) => `${name}=${value}`);
     };
     for (let count = -1; count < this.files().length && count < FILES_MAX;) {
       count = this.files().length;
@@ -94,7 +96,7 @@ export class RecordedContainer {
       .filter(({ hostPath, target }) => hostPath !== null && !files.some(({ path }) => path === target))
       .map(({ target }) => target);
     return {
-      origin,
+      key: at.key.replace(/^services\..*\./, ''),
       command: words.map((word) => (keepsComments || !word.includes('\n') ? word : withoutComments(word))),
       environment: usedIn(texts()),
       files: [...files, ...listed.map(({ target }) => ({ path: target }))],
@@ -132,7 +134,8 @@ export class RecordedContainer {
         : [...names].filter((name) => /^\w[\w.-]*\.(?:sh|conf|acl)$/.test(name)).map((name) => `${target}/${name}`)),
     ]);
     for (const path of [...paths, ...[...words].filter((word) => /^(?:\/\w[\w.-]*)+$/.test(word))]) {
-      if (this.read.has(path) || DATA_FILE.test(path)) continue;
+      const isInFile = Boolean(this.read.get(path.replace(/\/[^/]*$/, '')));
+      if (this.read.has(path) || isInFile || DATA_FILE.test(path)) continue;
       this.container.hasDirectory(path);
       try {
         this.container.find(path);

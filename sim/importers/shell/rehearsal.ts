@@ -32,7 +32,7 @@ export interface Peers {
 /** The script waits for something that does not come before it has started. */
 export class Stalled extends Error {}
 
-const WAITS_MAX = 5000;
+const WAITS_MAX = 1500;
 const START_MS = 1_700_000_000_000;
 const PORT = 6379;
 
@@ -131,6 +131,8 @@ export class Rehearsal implements Surroundings {
     const { primary, monitors } = server;
     if (name === 'ping') return PONG;
     if (name === 'select') return OK;
+    // A new sentinel has nothing to forget.
+    if (monitors !== undefined && name === 'sentinel' && second === 'reset') return monitors.size;
     if (
       monitors !== undefined &&
       name === 'sentinel' &&

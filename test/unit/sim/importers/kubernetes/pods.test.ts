@@ -159,20 +159,16 @@ volumes: [{ name: etc, emptyDir: {} }, { name: config, configMap: { name: script
     ]);
   });
 
-  test('ask the sentinels when a pod is made anew', () => {
-    const ask = {
-      primaryName: 'jobs',
-      sentinels: ['watch-0:26379', 'watch-1:26379', 'watch-2:26379'],
-      password: null,
-      tries: 1,
-      pauseMs: 0,
-      otherwise: 'directives',
-    };
-    expect(of(topology, 'cache-0')).toMatchObject({ configFile: 'ofPod', entrypoint: { ask } });
-    expect(of(topology, 'watch-1')).toMatchObject({
-      configFile: 'ofPod',
-      entrypoint: { ask: { ...ask, sentinels: ['watch-0:26379', 'watch-2:26379'] } },
-    });
+  test('are kept for later pods, with the files that they read', () => {
+    const [init] = of(topology, 'cache-0').entrypoint?.script?.init ?? [];
+    expect(init?.command).toEqual(['sh', '/config/prepare.sh']);
+    expect(init?.files).toEqual([
+      { path: '/config/prepare.sh', text: PREPARE, isPinned: true },
+      { path: '/config/redis.conf', text: 'appendonly yes\n', isPinned: true },
+      { path: '/config/watch.sh' },
+    ]);
+    expect(topology.processes.map(({ entrypoint }) => entrypoint?.ask)).toEqual([null, null, null, null, null]);
+    expect(topology.omissions?.filter(({ name }) => name === 'script') ?? []).toEqual([]);
   });
 });
 

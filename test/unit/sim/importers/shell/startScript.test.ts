@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Followed } from '../../../../../sim/shell/shellRun.ts';
 import { ShellProblem } from '../../../../../sim/shell/shellSyntax.ts';
-import { type StartFile, followStart } from '../../../../../sim/importers/shell/startScript.ts';
+import type { StartFile } from '../../../../../sim/shell/shellFiles.ts';
+import { followStart } from '../../../../../sim/importers/shell/startScript.ts';
 
 const FILES: Readonly<Record<string, string>> = {
   '/run/secrets/password': 'geheim\n',
@@ -71,6 +72,11 @@ describe('the command of the server', () => {
     ['redis-server ${HOST#redis-} ${HOST%%-*} ${#HOST} ${HOST/main/x} ${NONE:+no}', ['main', 'redis', '10', 'redis-x']],
     ['exec gosu redis redis-server --port 1', ['--port', '1']],
     ['/own.sh x redis-server --port 1', ['--port', '1']],
+    [
+      'redis-server $(cat /proc/sys/kernel/hostname /etc/hostname) $(uname -n) $(< /etc/hostname) $(hostname -s) $(sysctl -n kernel.hostname) $(printenv HOSTNAME)',
+      ['me', 'me', 'me', 'me', 'me', 'me', 'me'],
+    ],
+    ['read -r name < /etc/hostname; redis-server $name', ['me']],
     ['docker-entrypoint.sh --port 1', ['--port', '1']],
     ['redis-server --port 1 &\nredis-cli config set maxmemory 1mb\nwait', ['--port', '1', '--maxmemory', '1mb']],
     ['redis-server --port 1 --daemonize yes; sleep 2; tail -f /dev/null', ['--port', '1']],
@@ -168,11 +174,11 @@ describe('whatever a script says, it comes to an end', () => {
     ['a text in each place of another', `${long} b=\${a//x/$a}`, tooLong],
     ['a text in a calculation', `${long} b=$((a+a+a+a+a+a+a+a+a+a))`, tooLong],
     ['a file that grows by itself', `${long} echo $a > /e; while true; do cp /e /f; cat /f >> /e; done`, tooLong],
-    ['lines between lines', `echo x | sed "${'a x\n'.repeat(40)}"`, tooLong],
+    ['lines between lines', `echo x${' | sed "a x"'.repeat(40)}`, tooLong],
     ['a beginning that is looked for', `${long} b=\${a#*y}`, endless],
     ['many ways to fit', 'a=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa; echo $a$a$a | sed "s/a*a*a*a*a*a*a*b/c/"', endless],
     ['many choices', `echo a | grep -E "${'(|)'.repeat(40)}b"`, endless],
-    ['a long text read again and again', `${long} echo $a | while true; do i=$((i+1)); wc; done`, endless],
+    ['a long text read again and again', `${long} echo $a > /e; while true; do i=$((i+1)); wc /e; done`, endless],
     ['a text that runs itself', 'a=\'eval "$a"\'; eval "$a"', nested],
     ['exec exec', `${'exec '.repeat(1000)}a`, nested],
     ['a long condition', `[ ${'a -a '.repeat(9000)} a ]`, "1: the importer cannot interpret '[ a -a a"],
