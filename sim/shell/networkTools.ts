@@ -97,12 +97,15 @@ export class NetworkTools {
     return true;
   }
 
-  /** The container's own names are in its /etc/hosts. */
+  /**
+   * The container's own names are in its /etc/hosts. Shorter forms of a pod's name are assumed to resolve before it is ready,
+   * as they must have done at its installation.
+   */
   private *addressesOf(name: string): Running<readonly string[]> {
     const { waits, place } = this;
     if (isAddress(name)) return [name];
     if (name === 'localhost') return ['127.0.0.1'];
-    if (name === place.ownName || name === place.fullName) return [waits.around.address];
+    if (name === place.ownName || `${place.fullName}.`.startsWith(`${name}.`)) return [waits.around.address];
     return yield* waits.for<readonly string[]>((done) => waits.around.lookUp(name.replace(/\.$/, ''), done));
   }
 

@@ -157,6 +157,13 @@ leader=$(${ASK} | head -n 1)
     ]);
   });
 
+  test('resolves the name of its own pod, which is not ready yet', () => {
+    const own = `getent hosts $(hostname).store || exit 1\n${init}`;
+    const { when } = run(load(scriptedPods({ script: server, init: own })), 18, step(8, 'deletePod', 'store-0'));
+    expect(when('store-0', 'has ended')).toEqual([]);
+    expect(when('store-0', READY)).toHaveLength(2);
+  });
+
   test('that fails is run again with a back-off, and keeps its server from starting', () => {
     const failing = `[ "$(hostname)" = store-0 ] || redis-cli -h store-0.store ping || exit 1\n${init.replace('sleep 4', '')}`;
     const plan = [step(1, 'terminate', 'store-0', { forMs: 4000 }), step(2, 'deletePod', 'store-1')];
