@@ -29,7 +29,6 @@ import { operatorsKorean } from './operators.ts';
 import { chartsKorean } from './charts.ts';
 import { liveKorean } from './live.ts';
 import { sizesKorean } from './sizes.ts';
-import { startScriptsKorean } from './startScripts.ts';
 
 /** Sentences that are known by their English. */
 export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
@@ -53,7 +52,6 @@ export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
   operatorsKorean,
   chartsKorean,
   sizesKorean,
-  startScriptsKorean,
   liveKorean,
 ];
 
