@@ -10,6 +10,7 @@ import {
   type ClientGroup,
   type Downtime,
   type Measurement,
+  type RunOmission,
   type RunOutcome,
   notMeasured,
 } from '../../sim/outcome/outcome.ts';
@@ -23,6 +24,7 @@ import { STRIKE_MS, WAITING_CLIENT } from './cellScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
+import { runOmissionsOf } from '../../sim/outcome/scope.ts';
 
 /**
  * Downtime category, as written to JSON reports:
@@ -91,6 +93,8 @@ export interface CellOutcome {
   readonly leftBehind: readonly string[];
   /** As in the scope of the run. */
   readonly unmodelled?: readonly string[];
+  /** What start scripts did in the run that is not modelled. Absent if there is nothing. */
+  readonly omissions?: readonly RunOmission[];
 }
 
 export interface Unserved {
@@ -267,6 +271,7 @@ const outcomeOf = (
       .map(({ name }) => name),
     leftBehind: leftBehindIn(report),
     ...unmodelledOf([outcome.scope]),
+    ...runOmissionsOf([outcome.scope]),
     switches: failovers.filter(({ switchedMs }) => switchedMs !== null).length,
     ...(report.sentinels?.some(({ hasTilted }) => hasTilted) === true ? { hasTilted: true } : {}),
     strikes: report.strikes.map(({ outcome }) => outcome),

@@ -46,7 +46,8 @@ type Server = Extract<ServerCommand, { readonly kind: 'server' }>;
 /** The image's program has protected mode off by default; a configuration file can turn it on again. */
 const FIRST: Directives = Object.freeze([['protected-mode', 'no']]);
 /** Versions before 6.2 always resolve host names in Sentinel's configuration. */
-const OLD_SENTINELS = /^redis:(?:[2-5]|6\.0)(?:\.|$|-)/;
+export const alwaysResolves = ({ product, tag }: Pick<KnownImage, 'product' | 'tag'>): boolean =>
+  /^redis:(?:[2-5]|6\.0)(?:\.|$|-)/.test(`${product}:${tag}`);
 /** Redis 8 and Valkey removed the volume from their images, at tags that are not known. */
 const WITH_VOLUME = /^redis:[2-7](?:\.|$|-)/;
 const PORT = 6379;
@@ -108,23 +109,8 @@ export const startedBy = (
 ): ServerCommand =>
   readServerCommand(reader, service, {
     program: `${product}-server`,
-    find: (path) => {
-      const found = findMounted(
-        reader,
-        service.mounts,
-        path,
-        read,
-        { ...((service.command ?? service.entrypoint)?.at ?? service.image), text: path },
-        true,
-      );
-      return found === null
-        ? null
-        : { file: found.file, key: null, text: found.text, isRewritten: found.access !== 'directory' };
-    },
-    paths: service.mounts.filter(({ content }) => content !== null).map(({ target }) => target),
-    hasDirectory: (path) =>
-      DIRECTORIES.includes(path) ||
-      service.mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
+    hasDirectory: (path) => DIRECTORIES.includes(path),
+    read,
   });
 
 export const readOfficialImage = (
@@ -141,7 +127,7 @@ export const readOfficialImage = (
   warnOfVariables(reader, service, command, layout);
   const { lines: own, keeping } = configurationOf(reader, service, command, read);
   const lines =
-    command.isSentinel && (command.looksUp || OLD_SENTINELS.test(`${product}:${tag}`))
+    command.isSentinel && (command.looksUp || alwaysResolves({ product, tag }))
       ? [lineOfWords(['sentinel', 'resolve-hostnames', 'yes'], command.at), ...own]
       : own;
   const checked = checkLines(lines, command.isSentinel ? 'sentinel' : 'redis', reader.file, (warning) =>
@@ -339,7 +325,7 @@ const warnOfVariables = (reader: ComposeReader, service: ComposeService, command
       name !== 'VALKEY_EXTRA_FLAGS' &&
       (name !== 'REDIS_DATA_DIR' || service.environment.get(name)?.text !== layout.workingDirectory) &&
       name !== command.at.key.split('.').at(-1) &&
-      !command.at.text.includes(name),
+      ![command.at.text, ...command.scripts].some((text) => text.includes(name)),
   );
   if (ignored.length === 0) return;
   reader.warn(
