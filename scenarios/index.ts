@@ -82,7 +82,7 @@ export { checkDeployment } from './check/checkHere.ts';
 export type { CheckDeploymentOptions, DeploymentCheck } from './check/checkDeployment.ts';
 export type { CheckProgress } from './check/faultTable.ts';
 export type { CheckJob, CheckPhase, CheckRunner } from './check/runs.ts';
-export type { CheckOutcome } from './check/checkOutcome.ts';
+export type { CheckOutcome } from './check/summary/checkOutcome.ts';
 export type { Finding, FindingSeverity, FoldedFinding, Rollout } from './check/findings/finding.ts';
 export type { Judgement } from './check/requirements.ts';
 export type { CheckReport, CheckRow } from './check/table.ts';

@@ -19,7 +19,7 @@ import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { APPS_CHECK } from '../../sim/check/evidence/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
-import { type Causes, causesOf } from './causes.ts';
+import { type Causes, causesOf } from './summary/causes.ts';
 import { STRIKE_MS, WAITING_CLIENT } from './cellScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';

@@ -9,7 +9,7 @@ import type { Topology } from '../../sim/topology/topology.ts';
 import type { Finding } from './findings/finding.ts';
 import { isCheckDocument } from './isCheckDocument.ts';
 import { withOutcomes } from './olderReport.ts';
-import type { OpeningLine } from './opening.ts';
+import type { OpeningLine } from './summary/opening.ts';
 import type { CheckReport } from './table.ts';
 
 /** Raised when an older document could no longer be read. */

@@ -10,7 +10,7 @@ import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import type { CellApp, CellOutcome, Unserved } from './cellRun.ts';
 import { cellScenario, wholeScenario, withinOf } from './cellScenario.ts';
-import { checkOutcomeOf } from './checkOutcome.ts';
+import { checkOutcomeOf } from './summary/checkOutcome.ts';
 import { COMPONENT_KINDS } from './components.ts';
 import { type Cell, type PlacedApp, operatorFailures, pairedFailures, singleFailures } from './failures.ts';
 import type { Found } from './findings/findFindings.ts';

@@ -6,7 +6,7 @@ import { type DataLoss, type Downtime, type Measurement, measured, notMeasured }
 import { phrase } from '../../sim/text/phrase.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { STRIKE_MS } from './cellScenario.ts';
-import { checkOutcomeOf } from './checkOutcome.ts';
+import { checkOutcomeOf } from './summary/checkOutcome.ts';
 import type { Finding } from './findings/finding.ts';
 import type { CheckReport, CheckRow } from './table.ts';
 

@@ -14,7 +14,7 @@ import {
 } from '../../sim/outcome/severity.ts';
 import { type Phrase, type Wording, inWords, phrase } from '../../sim/text/phrase.ts';
 import type { Availability, CellOutcome, RowOutcome } from './cellRun.ts';
-import type { CheckOutcome } from './checkOutcome.ts';
+import type { CheckOutcome } from './summary/checkOutcome.ts';
 import type { Headroom } from './headroom.ts';
 import type { ComponentKind } from './components.ts';
 import { type Cell, timedName } from './failures.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type NodeCheckOptions, checkDeployment } from '../../scenarios/api/libraryCheck.ts';
 import type { DeploymentCheck } from '../../scenarios/check/checkDeployment.ts';
-import { openingOf } from '../../scenarios/check/opening.ts';
+import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { isEmptying } from '../../scenarios/check/races.ts';
 import { isSurvived } from '../../scenarios/check/table.ts';
 import { compareSeverity, lossSeverity } from '../../sim/outcome/severity.ts';

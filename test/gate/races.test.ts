@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { checkDeployment } from '../../scenarios/api/libraryCheck.ts';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
 import { scenarioCalled } from '../../scenarios/check/cellScenario.ts';
-import { openingOf } from '../../scenarios/check/opening.ts';
+import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { isEmptying } from '../../scenarios/check/races.ts';
 import { shownNameOf } from '../../scenarios/check/table.ts';
 import { deploymentNumber } from '../races/deployments.ts';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { type NodeCheckOptions, checkDeployment } from '../../scenarios/api/libraryCheck.ts';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
 import { findingOf, suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
-import { openingOf } from '../../scenarios/check/opening.ts';
+import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { shownVerdict } from '../../scenarios/check/rowLabels.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { shareOf } from '../support/shares.ts';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
-import { dnsScopePhrases } from '../../scenarios/check/dnsSummary.ts';
+import { dnsScopePhrases } from '../../scenarios/check/summary/dnsSummary.ts';
 import { type Suspect, findingOf, suspectsOf, verificationOf } from '../../scenarios/check/findings/findingRules.ts';
 import { withMend } from '../../scenarios/check/findings/fixes.ts';
 import { slowDns } from '../../scenarios/check/findings/slowDns.ts';

@@ -6,7 +6,7 @@ import type { Sentence } from '../../engine/core/said.ts';
 import { scenarioCalled } from '../../scenarios/check/cellScenario.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
 import type { Cell } from '../../scenarios/check/failures.ts';
-import { openingOf } from '../../scenarios/check/opening.ts';
+import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { retimed } from '../../scenarios/check/races.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
 import { SLOWER } from '../../scenarios/check/marginal.ts';

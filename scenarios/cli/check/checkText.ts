@@ -1,7 +1,7 @@
 /** What `faultline check` prints: the opening, a row for each fault, the findings, and the rows that fixes changed. */
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
-import { type CheckTopic, gistOf } from '../../check/checkOutcome.ts';
-import type { OpeningLine } from '../../check/opening.ts';
+import { type CheckTopic, gistOf } from '../../check/summary/checkOutcome.ts';
+import type { OpeningLine } from '../../check/summary/opening.ts';
 import { unmodelledPhrases } from '../../../sim/text/wording.ts';
 import { byDowntime, shownVerdict, byHarm } from '../../check/rowLabels.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';

@@ -2,7 +2,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
-import { type OpeningFacts, type OpeningLine, openingOf } from '../../check/opening.ts';
+import { type OpeningFacts, type OpeningLine, openingOf } from '../../check/summary/opening.ts';
 import type { Gate } from './gate.ts';
 
 /** `require`: the requirements as they were given. */

@@ -13,7 +13,7 @@ import type { QuorumReport } from '../../catalog/quorum/table.ts';
 import type { Finding, FindingSeverity, Rollout } from '../../check/findings/finding.ts';
 import type { RequirementSearch } from '../../check/findings/meetRequirements.ts';
 import type { SideEffect } from '../../check/findings/sideEffects.ts';
-import type { OpeningLine } from '../../check/opening.ts';
+import type { OpeningLine } from '../../check/summary/opening.ts';
 import type { Judgement } from '../../check/requirements.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import type { UpgradeRow } from '../../check/upgrade.ts';

@@ -3,7 +3,7 @@
  *
  * Source: server.c of Redis 7.0 (main): `--name value` is a line at the end of the configuration.
  */
-import { SENTINEL_PROGRAM, SERVER_PROGRAM } from '../shell/programs.ts';
+import { SENTINEL_PROGRAM, SERVER_PROGRAM } from '../../shell/programs.ts';
 import { replaces } from './mend.ts';
 
 /** A word with its quotes, and where it is in its text. */

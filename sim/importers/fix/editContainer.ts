@@ -3,7 +3,7 @@
  * start scripts, its variables, or the files that the deployment contains for it.
  */
 import type { KnownImage } from '../images/images.ts';
-import { TOOL_PROGRAM, prefixed } from '../shell/programs.ts';
+import { TOOL_PROGRAM, prefixed } from '../../shell/programs.ts';
 import {
   type Word,
   hasOption,

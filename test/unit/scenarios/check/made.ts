@@ -1,6 +1,6 @@
 /** Runs, rows and reports made by hand, for tests of what a check concludes from them. */
 import type { CellOutcome, RowOutcome } from '../../../../scenarios/check/cellRun.ts';
-import { type FaultCoverage, checkOutcomeOf } from '../../../../scenarios/check/checkOutcome.ts';
+import { type FaultCoverage, checkOutcomeOf } from '../../../../scenarios/check/summary/checkOutcome.ts';
 import type { Component, ComponentKind } from '../../../../scenarios/check/components.ts';
 import type { Cell } from '../../../../scenarios/check/failures.ts';
 import type { Finding } from '../../../../scenarios/check/findings/finding.ts';

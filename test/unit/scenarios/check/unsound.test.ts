@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { type CellOutcome, runCheckCell } from '../../../../scenarios/check/cellRun.ts';
 import { checkDeployment } from '../../../../scenarios/check/checkDeployment.ts';
-import { openingOf } from '../../../../scenarios/check/opening.ts';
+import { openingOf } from '../../../../scenarios/check/summary/opening.ts';
 import { shownVerdict } from '../../../../scenarios/check/rowLabels.ts';
 import type { CheckJob } from '../../../../scenarios/check/runs.ts';
 

@@ -1,7 +1,7 @@
 /** Results of checks that are written down instead of run. */
 import { gateOpening } from '../../../../../scenarios/cli/ci/gateOpening.ts';
 import { type CheckDeploymentOptions, loadDeployment } from '../../../../../scenarios/check/checkDeployment.ts';
-import { type FaultCoverage, checkOutcomeOf } from '../../../../../scenarios/check/checkOutcome.ts';
+import { type FaultCoverage, checkOutcomeOf } from '../../../../../scenarios/check/summary/checkOutcome.ts';
 import type { Cell } from '../../../../../scenarios/check/failures.ts';
 import type { Finding, FindingSeverity } from '../../../../../scenarios/check/findings/finding.ts';
 import { judgeRequirements, parseRequirements } from '../../../../../scenarios/check/requirements.ts';

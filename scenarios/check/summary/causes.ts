@@ -4,20 +4,26 @@
  * Always holds: a cause restates what the run recorded: the ledger's chain for a lost write, the times of a failover,
  * the replies that clients got. Where these do not account for the harm, there is no cause.
  */
-import { type Said, said } from '../../engine/core/said.ts';
-import { lossClass } from '../../sim/check/ledger/lossExplanation.ts';
-import { groupBy } from '../../sim/groupBy.ts';
-import { worstGroup } from '../../sim/outcome/availability.ts';
-import { type ClientGroup, type RunOutcome, type Span, type Statement, statement } from '../../sim/outcome/outcome.ts';
-import { worstOf } from '../../sim/outcome/severity.ts';
-import { LATE_MS, covers, endOf, lengthWithin } from '../../sim/outcome/spans.ts';
-import type { LostWrite, RunReport } from '../../sim/report.ts';
-import { SERVICE_CHECK } from '../../sim/run/judge.ts';
-import { type Phrase, phrase } from '../../sim/text/phrase.ts';
-import { duration, loopPhrase } from '../../sim/text/wording.ts';
-import { type ProcessSpec, type Topology, downAfterMsOf } from '../../sim/topology/topology.ts';
-import { nodeTimeoutMsOf } from './cellScenario.ts';
-import { clusterPrimariesOf, primaryOf, runningNodesOf } from './findings/proofs.ts';
+import { type Said, said } from '../../../engine/core/said.ts';
+import { lossClass } from '../../../sim/check/ledger/lossExplanation.ts';
+import { groupBy } from '../../../sim/groupBy.ts';
+import { worstGroup } from '../../../sim/outcome/availability.ts';
+import {
+  type ClientGroup,
+  type RunOutcome,
+  type Span,
+  type Statement,
+  statement,
+} from '../../../sim/outcome/outcome.ts';
+import { worstOf } from '../../../sim/outcome/severity.ts';
+import { LATE_MS, covers, endOf, lengthWithin } from '../../../sim/outcome/spans.ts';
+import type { LostWrite, RunReport } from '../../../sim/report.ts';
+import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
+import { type Phrase, phrase } from '../../../sim/text/phrase.ts';
+import { duration, loopPhrase } from '../../../sim/text/wording.ts';
+import { type ProcessSpec, type Topology, downAfterMsOf } from '../../../sim/topology/topology.ts';
+import { nodeTimeoutMsOf } from '../cellScenario.ts';
+import { clusterPrimariesOf, primaryOf, runningNodesOf } from '../findings/proofs.ts';
 
 /** What caused the harm of a run. Each is absent if there was no such harm, or if the run does not show its cause. */
 export interface Causes {

@@ -5,7 +5,7 @@
  * Always holds: the summary claims nothing about faults that were not run, and names every finding that shows worse
  * than the rows.
  */
-import { groupBy } from '../../sim/groupBy.ts';
+import { groupBy } from '../../../sim/groupBy.ts';
 import {
   type DataLoss,
   type Downtime,
@@ -15,8 +15,8 @@ import {
   type SummaryLine,
   notMeasured,
   statement,
-} from '../../sim/outcome/outcome.ts';
-import { runOmissionsOf, scopeOf, withRunOmissions } from '../../sim/outcome/scope.ts';
+} from '../../../sim/outcome/outcome.ts';
+import { runOmissionsOf, scopeOf, withRunOmissions } from '../../../sim/outcome/scope.ts';
 import {
   type Severity,
   compareSeverity,
@@ -24,7 +24,7 @@ import {
   lossSeverity,
   redundancySeverity,
   worstOf,
-} from '../../sim/outcome/severity.ts';
+} from '../../../sim/outcome/severity.ts';
 import {
   described,
   downtimePhrase,
@@ -34,19 +34,19 @@ import {
   scopePhrase,
   speedPhrases,
   unmodelledPhrases,
-} from '../../sim/text/wording.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../sim/text/phrase.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
-import { wholeScenario } from './cellScenario.ts';
-import { sharedHosts } from './components.ts';
+} from '../../../sim/text/wording.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../../sim/text/phrase.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { wholeScenario } from '../cellScenario.ts';
+import { sharedHosts } from '../components.ts';
 import { dnsScopePhrases, slowDnsPhrases } from './dnsSummary.ts';
-import { LAG_MS } from './failures.ts';
-import type { Finding } from './findings/finding.ts';
+import { LAG_MS } from '../failures.ts';
+import type { Finding } from '../findings/finding.ts';
 import { sizeMessages } from './sizeSummary.ts';
-import type { Headroom } from './headroom.ts';
-import { type CheckRow, isSurvived } from './table.ts';
-import { HARM_NAMES, worstHarms } from '../../sim/outcome/appFigures.ts';
-import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
+import type { Headroom } from '../headroom.ts';
+import { type CheckRow, isSurvived } from '../table.ts';
+import { HARM_NAMES, worstHarms } from '../../../sim/outcome/appFigures.ts';
+import { unmodelledOf } from '../../../sim/outcome/unmodelled.ts';
 
 /** Which faults a deployment check has run. */
 export interface FaultCoverage {

@@ -1,10 +1,10 @@
 /** What the summary of a check says about the declared size. */
-import { groupBy } from '../../sim/groupBy.ts';
-import type { Measurement, SizeCause, SizeOutcome } from '../../sim/outcome/outcome.ts';
-import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
-import { listed } from '../../sim/text/wording.ts';
-import { type Headroom, headroomPhrases } from './headroom.ts';
-import type { CheckRow } from './table.ts';
+import { groupBy } from '../../../sim/groupBy.ts';
+import type { Measurement, SizeCause, SizeOutcome } from '../../../sim/outcome/outcome.ts';
+import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
+import { listed } from '../../../sim/text/wording.ts';
+import { type Headroom, headroomPhrases } from '../headroom.ts';
+import type { CheckRow } from '../table.ts';
 
 type Message = readonly [tone: 'neutral' | 'warning' | 'bad', Phrase];
 

@@ -4,17 +4,17 @@
  *
  * Always holds: there are at most six, and each restates a row, a finding or the scope.
  */
-import { type Said, said } from '../../engine/core/said.ts';
-import { type DataLoss, type Statement, type SummaryLine, statement } from '../../sim/outcome/outcome.ts';
-import { downtimeSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
-import { type Phrase, type Wording, allOf } from '../../sim/text/phrase.ts';
-import { amountText, chartPhrases, duration, extentPhrase, listed } from '../../sim/text/wording.ts';
-import { type Topology, directiveOf } from '../../sim/topology/topology.ts';
-import type { Finding } from './findings/finding.ts';
-import { wordsIn } from './findings/fixWords.ts';
-import { clusterPrimariesOf, isSpare } from './findings/proofs.ts';
-import { withStartTime } from './races.ts';
-import { type CheckReport, type CheckRow, isSurvived, runsIn } from './table.ts';
+import { type Said, said } from '../../../engine/core/said.ts';
+import { type DataLoss, type Statement, type SummaryLine, statement } from '../../../sim/outcome/outcome.ts';
+import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
+import { type Phrase, type Wording, allOf } from '../../../sim/text/phrase.ts';
+import { amountText, chartPhrases, duration, extentPhrase, listed } from '../../../sim/text/wording.ts';
+import { type Topology, directiveOf } from '../../../sim/topology/topology.ts';
+import type { Finding } from '../findings/finding.ts';
+import { wordsIn } from '../findings/fixWords.ts';
+import { clusterPrimariesOf, isSpare } from '../findings/proofs.ts';
+import { withStartTime } from '../races.ts';
+import { type CheckReport, type CheckRow, isSurvived, runsIn } from '../table.ts';
 
 export type OpeningLine = SummaryLine<'verdict' | 'read' | 'loss' | 'downtime' | 'change' | 'limits'>;
 

@@ -1,12 +1,12 @@
 /** What the summary of a check says about DNS, which no deployment file describes. */
-import { type Phrase, phrase } from '../../sim/text/phrase.ts';
-import { duration } from '../../sim/text/wording.ts';
-import { ownNamesOf } from '../../sim/topology/dns.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
-import { MS_PER_SECOND } from '../../engine/core/units.ts';
-import { isPod } from './findings/change.ts';
-import type { Finding } from './findings/finding.ts';
-import { SLOW_DNS_MS, hostsOf, slowDns } from './findings/slowDns.ts';
+import { type Phrase, phrase } from '../../../sim/text/phrase.ts';
+import { duration } from '../../../sim/text/wording.ts';
+import { ownNamesOf } from '../../../sim/topology/dns.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { isPod } from '../findings/change.ts';
+import type { Finding } from '../findings/finding.ts';
+import { SLOW_DNS_MS, hostsOf, slowDns } from '../findings/slowDns.ts';
 
 /** The finding that the table does not show, because its runs assume fast DNS. */
 export const slowDnsPhrases = (findings: readonly Finding[]): readonly Phrase[] =>
