@@ -3,7 +3,7 @@
  * a quorum.
  * Source: sentinelCommand (is-master-down-by-addr), sentinelIsQuorumReachable in sentinel.c of Redis 7.0.
  */
-import { type Bytes, bytes } from '../core/bytes.ts';
+import { type Bytes, bytes, lower } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';
 import { mark } from '../core/marks.ts';
 import { ErrorReply, NOT_AN_INTEGER, type Reply, Status } from '../protocol/reply.ts';
@@ -43,9 +43,12 @@ const voteOf = (sentinel: Sentinel, primary: WatchedPrimary, epoch: number, cand
   return given;
 };
 
+/** The same name matches even if it now resolves to another address, as that of a replaced pod does. */
 const primaryAt = (sentinel: Sentinel, hostname: Bytes, port: number): WatchedPrimary | null => {
   for (const primary of sentinel.primaries.values()) {
-    if (primary.address.port === port && sentinel.isAt(primary.address, hostname)) return primary;
+    const { address } = primary;
+    if (address.port === port && (sentinel.isAt(address, hostname) || lower(address.hostname) === lower(hostname)))
+      return primary;
   }
   return null;
 };

@@ -35,16 +35,21 @@ const directory = mkdtempSync(join(tmpdir(), 'faultline-names-'));
 const programs: ChildProcess[] = [];
 let names: Socket;
 
-const launchWith = (settings: string, ...words: readonly string[]): ChildProcess => {
-  const resolver = join(directory, `resolv-${programs.length}.conf`);
-  writeFileSync(resolver, settings);
+/** Starts a program that sees `file` in the place of `target`. */
+const launchSeeing = (file: string, target: string, words: readonly string[]): ChildProcess => {
   const program = spawn(
     'unshare',
-    ['--mount', 'sh', '-c', 'mount --bind "$0" /etc/resolv.conf && exec "$@"', resolver, ...words],
+    ['--mount', 'sh', '-c', `mount --bind "$0" ${target} && exec "$@"`, file, ...words],
     { stdio: 'ignore' },
   );
   programs.push(program);
   return program;
+};
+
+const launchWith = (settings: string, ...words: readonly string[]): ChildProcess => {
+  const resolver = join(directory, `resolv-${programs.length}.conf`);
+  writeFileSync(resolver, settings);
+  return launchSeeing(resolver, '/etc/resolv.conf', words);
 };
 
 const launch = (...words: readonly string[]): ChildProcess => launchWith(RESOLVER, ...words);
@@ -99,6 +104,43 @@ describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-serve
     launch(...(kind === 'redis' ? ['redis-server', file, '--sentinel'] : [process.execPath, SENTINEL, file]));
     expect(await standstill(port, 'SENTINEL', 'MONITOR', 'mymain', NAME, '7001', '1')).toBeGreaterThan(STILL_MS);
   });
+
+  it.each(KINDS)(
+    'a sentinel votes on its primary by name, after the name has got another address: %s',
+    async (kind) => {
+      const [primary, port] = [await freePort(), await freePort()];
+      const [hosts, file] = [join(directory, `hosts-${port}`), join(directory, `${port}.conf`)];
+      launch('redis-server', '--bind', '127.0.0.1', '--dir', directory, '--save', '', '--port', String(primary));
+      (await connected(primary)).close();
+      writeFileSync(hosts, `127.0.0.1 ${NAME}\n`);
+      writeFileSync(
+        file,
+        `port ${port}\nbind 127.0.0.1\nsentinel resolve-hostnames yes\nsentinel monitor m ${NAME} ${primary} 2\n`,
+      );
+      const words = kind === 'redis' ? ['redis-server', file, '--sentinel'] : [process.execPath, SENTINEL, file];
+      const program = launchSeeing(hosts, '/etc/hosts', words);
+      onTestFinished(() => void program.kill('SIGKILL'));
+      const sentinel = await connected(port);
+      await until(
+        async () => String(await sentinel.run('SENTINEL', 'MASTER', 'm')),
+        (text) => text.includes('flags,master,'),
+      );
+      // Its links stay up, so it only resolves this address and never connects to it.
+      writeFileSync(hosts, `127.0.0.2 ${NAME}\n`);
+      const candidate = 'a'.repeat(40);
+      const ask = async (name: string, epoch: number): Promise<string> =>
+        String(
+          await sentinel.run('SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', name, String(primary), String(epoch), candidate),
+        );
+      // Ours resolves the name in the background, for the next question.
+      for (const epoch of [1, 2, 3]) {
+        expect(await ask(NAME, epoch)).toBe(`0,${candidate},${epoch}`);
+        await new Promise((resolve) => setTimeout(resolve, 200));
+      }
+      expect(await ask('127.0.0.3', 4)).toBe('0,*,0');
+      sentinel.close();
+    },
+  );
 
   it.each(KINDS.flatMap((kind) => [[kind, 0, 'master', '0'] as const, [kind, 3000, 'slave', '1'] as const]))(
     'a sentinel (%s) whose primary is denied after %i ms leaves its replica a %s',
