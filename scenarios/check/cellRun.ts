@@ -10,6 +10,7 @@ import {
   type ClientGroup,
   type Downtime,
   type Measurement,
+  type Race,
   type RunOmission,
   type RunOutcome,
   notMeasured,
@@ -66,8 +67,8 @@ export interface CellOutcome {
   readonly waitingOutageMs?: number;
   /** Number of failovers that reached the point of announcing a new primary to clients. */
   readonly switches: number;
-  /** Set if the run came close to losing a dataset: see `Race`. */
-  readonly hasRace?: true;
+  /** What the run's race was about, if it had one. */
+  readonly race?: Race['about'];
   /** Set if the run violated the simulator's own invariants. Nothing is measured then, and it supports no statement. */
   readonly isUnsound?: true;
   /** Set if a sentinel entered TILT mode. */
@@ -255,7 +256,7 @@ const outcomeOf = (
       ...(size === undefined ? {} : { size }),
       ...causesOf(scenario.topology, report, outcome),
     },
-    ...(outcome.race === undefined ? {} : { hasRace: true }),
+    ...(outcome.race === undefined ? {} : { race: outcome.race.about }),
     availability: isBrief ? 'serves on' : known.measured ? AVAILABILITY[known.value.recovery] : 'not even repaired',
     acknowledged: ledger.acknowledged,
     lost: ledger.lost,

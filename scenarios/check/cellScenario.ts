@@ -11,8 +11,8 @@ import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { RECONCILE_EVERY_MS } from '../../sim/topology/kubeOperator.ts';
 import { evictedAfterMs, patienceMs } from '../../sim/topology/platform.ts';
 import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../../sim/topology/topology.ts';
-import { type Cell, type PlacedApp, cellCalled, isUpkeep, parseTimedName, planOf, timedName } from './failures.ts';
-import { retimed, startTimesOf } from './races.ts';
+import { type Cell, type PlacedApp, cellCalled, isUpkeep, planOf } from './failures.ts';
+import { parseVariedName, varied, variantsOf, variedName } from './variants.ts';
 import { onEveryShard } from './largeClusters.ts';
 import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 import { allProcesses, proxiesNoticeWithinMs } from '../../sim/topology/proxies.ts';
@@ -160,11 +160,11 @@ export const scenarioCalled = (
   withinMs: number,
   apps: readonly PlacedApp[] = [],
 ): ResolvedScenario => {
-  const { name, startMs } = parseTimedName(text);
+  const { name, variant } = parseVariedName(text);
   const scenario = cellScenario(topology, cellCalled(topology, name), withinMs, apps);
-  if (startMs !== undefined && startTimesOf(scenario).length === 0)
-    throw new ScenarioError(said`'${text}': only a restart, a replacement, a drain or an update has a start time`);
-  return { ...retimed(scenario, startMs), name: timedName(scenario.name, startMs) };
+  if (variant !== undefined && variantsOf(scenario).length === 0)
+    throw new ScenarioError(said`'${text}': only a restart, a replacement, a drain or an update has variants`);
+  return { ...varied(scenario, variant), name: variedName(scenario.name, variant) };
 };
 
 /** The deployment with its clients and nothing broken. Throws `ScenarioError` as `cellScenario` does. */

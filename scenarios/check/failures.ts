@@ -7,7 +7,6 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { GRACE_MS } from '../../sim/fault/containerKinds.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
@@ -171,16 +170,6 @@ const overlap = (left: Failure, right: Failure): boolean => {
   if (left.component.kind === 'process' && right.component.kind === 'process')
     return left.component.name === right.component.name;
   return shares;
-};
-
-/** The name of a fault whose servers take `startMs` to start, such as `store-0/replace@1.5s`. */
-export const timedName = (name: string, startMs: number | undefined): string =>
-  startMs === undefined ? name : `${name}@${startMs / MS_PER_SECOND}s`;
-
-/** The parts of such a name. */
-export const parseTimedName = (text: string): { readonly name: string; readonly startMs: number | undefined } => {
-  const [, name = text, seconds] = /^(.*)@(\d{1,3}(?:\.\d{1,3})?)s$/.exec(text) ?? [];
-  return { name, startMs: seconds === undefined ? undefined : Number(seconds) * MS_PER_SECOND };
 };
 
 /** The cell of that name. Throws `ScenarioError` where there is none. */

@@ -1,79 +1,51 @@
 /**
- * Looks for races on purpose. If a run came close to losing a dataset (`Race`), a few seeds prove nothing: the scenario
- * gets many more, and is then repeated with the other start times that its containers may have.
+ * Looks for races on purpose. If a run came close to losing a dataset, a few seeds prove nothing: the scenario gets many
+ * more, and is then repeated in its variants. If a new pod only came before its failover, it is repeated in the variant
+ * in which the others notice it sooner.
  *
  * Always holds: runs at other start times count only for data loss. Downtime is that of the assumed start time.
  */
-import { type Said, type SaidValue, said } from '../../engine/core/said.ts';
-import { duration } from '../../sim/text/wording.ts';
-import { compareSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import { type Severity, compareSeverity, downtimeSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
 import type { CellOutcome } from './cellRun.ts';
 import { type CheckPhase, type Runs, type Sample, type Wanted, isComplete } from './runs.ts';
+import { type Variant, varied, variantsOf } from './variants.ts';
 
 /** The seeds of a race, and how many are run before their outcomes are looked at. */
 const RACE_SEEDS = 30;
 const BATCH_SEEDS = 6;
-/** From a restart policy's first delay to a container that waits for its network and volumes. */
-const CONTAINER_STARTS_MS: readonly number[] = [100, 1000, 2000, 3000];
-/** From a pod on a node that has its image to one whose volumes must be attached. */
-const POD_STARTS_MS: readonly number[] = [1000, 1500, 3000, 4000, 6000, 10_000];
-const SEEDS_PER_START = 2;
+const SEEDS_PER_VARIANT = 2;
+/** Times that differ by less are alike. */
+const ALIKE_MS = 2000;
 
-/** A run in which restarted containers or new pods took `startMs` to start. */
-export interface RetimedOutcome extends CellOutcome {
-  readonly startMs?: number;
+export interface VariedOutcome extends CellOutcome {
+  readonly variant?: Variant;
 }
 
 export interface RaceSample extends Sample {
-  /** Present if a run had a race, and no seed lost a shard or the dataset. */
+  /** Present if a run had a race that its seeds did not decide. */
   readonly race?:
     | undefined
     | {
-        /** The number of runs at other start times. */
+        /** The number of runs in variants. */
         readonly runs: number;
-        /** The one with the worst loss, if that is worse than the loss of every seed. */
-        readonly worst: RetimedOutcome | null;
+        /** Of these, the one with the worst loss and the one with the worst downtime, if worse than every seed. */
+        readonly worse: readonly VariedOutcome[];
       };
 }
 
+type Outcomes = Omit<RaceSample, 'planned'>;
+
 /** The runs that count for data loss. */
-export const lossRunsOf = ({ outcomes, race }: Omit<RaceSample, 'planned'>): readonly RetimedOutcome[] =>
-  race === undefined || race.worst === null ? outcomes : [...outcomes, race.worst];
+export const lossRunsOf = ({ outcomes, race }: Outcomes): readonly VariedOutcome[] => [
+  ...outcomes,
+  ...(race?.worse ?? []),
+];
 
-const startsPod = (entry: PlanEntry): boolean => ['deletePod', 'rollingUpdate', 'drain'].includes(entry.do);
-const startsContainer = (entry: PlanEntry): boolean =>
-  ['kill', 'recreate'].includes(entry.do) && entry.forMs !== undefined;
-
-/** The scenario with another start time for the servers that its plan replaces or restarts. */
-export const retimed = (scenario: ResolvedScenario, startMs: number | undefined): ResolvedScenario =>
-  startMs === undefined || !Array.isArray(scenario.plan)
-    ? scenario
-    : {
-        ...scenario,
-        plan: scenario.plan.map((entry: PlanEntry) => {
-          if (startsPod(entry)) return { ...entry, with: { ...entry.with, startMs } };
-          return startsContainer(entry) ? { ...entry, forMs: startMs } : entry;
-        }),
-      };
-
-/** The other start times of a scenario; none if its plan starts nothing, or sets the time itself. */
-export const startTimesOf = ({ plan }: ResolvedScenario): readonly number[] => {
-  const entries: readonly PlanEntry[] = Array.isArray(plan) ? plan : [];
-  if (entries.some((entry) => entry.with?.['startMs'] !== undefined)) return [];
-  return entries.some(startsPod) ? POD_STARTS_MS : entries.some(startsContainer) ? CONTAINER_STARTS_MS : [];
-};
-
-/** A statement about such a run. */
-export const withStartTime = (statement: SaidValue, startMs: number): Said =>
-  said`${statement}, if a server takes ${duration(startMs)} to start`;
+export const countsForDowntime = ({ variant = 'refused' }: VariedOutcome): boolean => variant === 'refused';
 
 /** Whether a run lost a shard or the dataset. */
 export const isEmptying = ({ outcome: { data } }: Pick<CellOutcome, 'outcome'>): boolean =>
   data.measured && ['shard', 'dataset'].includes(data.value.extent);
-
-const isOpenRace = (outcomes: readonly CellOutcome[]): boolean =>
-  outcomes.some(({ hasRace }) => hasRace) && !outcomes.some(isEmptying);
 
 export interface RaceWanted extends Wanted {
   /** Whether a race adds no seeds, because their number was given. */
@@ -82,6 +54,14 @@ export interface RaceWanted extends Wanted {
   readonly isDecided?: (outcomes: readonly CellOutcome[]) => boolean;
 }
 
+const mayLoseAll = ({ isDecided }: RaceWanted, outcomes: readonly CellOutcome[]): boolean =>
+  outcomes.some(({ race }) => race === 'data') && !outcomes.some(isEmptying) && isDecided?.(outcomes) !== true;
+
+const variantsFor = (wanted: RaceWanted, { outcomes }: Sample): readonly Variant[] => {
+  if (outcomes.every(({ race }) => race === undefined) || wanted.isDecided?.(outcomes) === true) return [];
+  return variantsOf(wanted.scenario).filter((variant) => variant === 'refused' || mayLoseAll(wanted, outcomes));
+};
+
 /** Like `Runs.sample`, with further runs for the scenarios that have a race. */
 export const sampleRaces = async (
   runs: Runs,
@@ -89,36 +69,36 @@ export const sampleRaces = async (
   phase: CheckPhase,
   changed?: (index: number, sample: RaceSample) => void,
 ): Promise<readonly RaceSample[]> => {
-  const isOpen = (index: number, outcomes: readonly CellOutcome[]): boolean =>
-    isOpenRace(outcomes) && wanted[index]?.isDecided?.(outcomes) !== true;
-  const startsOf = (index: number, { outcomes }: Sample): readonly number[] =>
-    isOpen(index, outcomes) ? startTimesOf((wanted[index] as RaceWanted).scenario) : [];
+  const at = (index: number): RaceWanted => wanted[index] as RaceWanted;
   const samples = await runs.sample(
-    wanted.map(({ scenario, seeds, isExact }, index) => ({
-      scenario,
+    wanted.map((one) => ({
+      scenario: one.scenario,
       seeds: (outcomes) =>
-        isExact === true || !isOpen(index, outcomes)
-          ? seeds(outcomes)
-          : Math.max(seeds(outcomes), Math.min(RACE_SEEDS, outcomes.length + BATCH_SEEDS)),
+        one.isExact === true || !mayLoseAll(one, outcomes)
+          ? one.seeds(outcomes)
+          : Math.max(one.seeds(outcomes), Math.min(RACE_SEEDS, outcomes.length + BATCH_SEEDS)),
     })),
     phase,
-    (index, sample) => changed?.(index, startsOf(index, sample).length > 0 ? unfinished(sample) : sample),
+    (index, sample) => changed?.(index, variantsFor(at(index), sample).length > 0 ? unfinished(sample) : sample),
   );
   const variants = samples.flatMap((sample, index) =>
-    startsOf(index, sample).map((startMs) => ({
+    variantsFor(at(index), sample).map((variant) => ({
       index,
-      startMs,
-      scenario: retimed((wanted[index] as RaceWanted).scenario, startMs),
-      seeds: () => SEEDS_PER_START,
+      variant,
+      scenario: varied(at(index).scenario, variant),
+      seeds: () => SEEDS_PER_VARIANT,
     })),
   );
-  const varied = await runs.sample(variants, phase);
+  const further = await runs.sample(variants, phase);
   return samples.map((sample, index) => {
-    if (!isOpen(index, sample.outcomes)) return sample;
-    const own = variants.flatMap((one, at) => (one.index === index ? [{ ...one, ...(varied[at] as Sample) }] : []));
-    const others = own.flatMap(({ outcomes, startMs }) => outcomes.map((outcome) => ({ ...outcome, startMs })));
-    const result = withRace(own.every(isComplete) ? sample : unfinished(sample), others);
-    if (own.length > 0) changed?.(index, result);
+    const own = variants.flatMap((one, place) =>
+      one.index === index ? [{ ...one, ...(further[place] as Sample) }] : [],
+    );
+    if (own.length === 0) return sample;
+    const others = own.flatMap(({ outcomes, variant }) => outcomes.map((outcome) => ({ ...outcome, variant })));
+    const race = { runs: others.length, worse: worseOf(others, sample.outcomes) };
+    const result = { ...(own.every(isComplete) ? sample : unfinished(sample)), race };
+    changed?.(index, result);
     return result;
   });
 };
@@ -128,10 +108,16 @@ const unfinished = (sample: Sample): Sample => ({
   planned: Math.max(sample.planned, sample.outcomes.length + 1),
 });
 
-const withRace = (sample: Sample, others: readonly RetimedOutcome[]): RaceSample => {
-  const severityOf = ({ outcome: { data } }: CellOutcome): ReturnType<typeof lossSeverity> => lossSeverity(data);
-  const worst = worstOf(others, severityOf);
-  const isWorse =
-    worst !== undefined && sample.outcomes.every((one) => compareSeverity(severityOf(worst), severityOf(one)) > 0);
-  return { ...sample, race: { runs: others.length, worst: isWorse ? worst : null } };
+const worseOf = (others: readonly VariedOutcome[], outcomes: readonly CellOutcome[]): readonly VariedOutcome[] => {
+  const lossOf = ({ outcome }: CellOutcome): Severity => lossSeverity(outcome.data);
+  const downtimeOf = ({ outcome }: CellOutcome): Severity => downtimeSeverity(outcome.downtime);
+  const beyond = (some: readonly VariedOutcome[], of: typeof lossOf, marginMs: number): readonly VariedOutcome[] => {
+    const worst = worstOf(some, of);
+    const isWorse = (run: CellOutcome, [kind, amount]: Severity): boolean =>
+      compareSeverity(of(run), [kind, kind === 0 ? amount + marginMs : Infinity]) > 0;
+    return worst !== undefined && outcomes.every((one) => isWorse(worst, of(one))) ? [worst] : [];
+  };
+  return [
+    ...new Set([...beyond(others, lossOf, 0), ...beyond(others.filter(countsForDowntime), downtimeOf, ALIKE_MS)]),
+  ];
 };

@@ -17,8 +17,9 @@ import type { Availability, CellOutcome, RowOutcome } from './cellRun.ts';
 import type { CheckOutcome } from './summary/checkOutcome.ts';
 import type { Headroom } from './headroom.ts';
 import type { ComponentKind } from './components.ts';
-import { type Cell, timedName } from './failures.ts';
-import { type RaceSample, isEmptying, lossRunsOf } from './races.ts';
+import type { Cell } from './failures.ts';
+import { type Variant, variedName } from './variants.ts';
+import { type RaceSample, type VariedOutcome, countsForDowntime, isEmptying, lossRunsOf } from './races.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
 import type { Twin } from './interchangeable.ts';
 import { type Harms, worstHarms } from '../../sim/outcome/appFigures.ts';
@@ -68,10 +69,10 @@ export interface CheckRow {
   /** The seed of the worst run. */
   readonly seed: number;
   /**
-   * Set if a run came close to losing a dataset and no seed lost one. `runs` counts further runs with other start
-   * times, which count only for data loss. `startMs` is the start time of the worst run, if it is one of these.
+   * Set if the fault was also run under other assumptions, because of a race. `runs` counts those of these runs that the
+   * row's own `runs` does not. `variant` is that of the worst run, and `downtimeVariant` that of the worst downtime.
    */
-  readonly race?: { readonly runs: number; readonly startMs?: number };
+  readonly race?: { readonly runs: number; readonly variant?: Variant; readonly downtimeVariant?: Variant };
   /** Set if a run violated the simulator's own invariants. That run contributes to no verdict. */
   readonly isUnsound?: true;
   /** The name that `--show` accepts for this fault. */
@@ -126,14 +127,11 @@ export const runsIn = (rows: readonly CheckRow[]): number =>
   );
 
 /** The name with which `--show` makes the worst run of a row. */
-export const shownNameOf = ({ cell, sameAs = cell, race }: CheckRow): string => timedName(sameAs, race?.startMs);
+export const shownNameOf = ({ cell, sameAs = cell, race }: CheckRow): string => variedName(sameAs, race?.variant);
 
-export const rowOf = (
-  { name, failures }: Cell,
-  outcomes: readonly CellOutcome[],
-  race?: RaceSample['race'],
-): CheckRow => {
-  const losses = lossRunsOf({ outcomes, race });
+export const rowOf = ({ name, failures }: Cell, seeds: readonly CellOutcome[], race?: RaceSample['race']): CheckRow => {
+  const losses = lossRunsOf({ outcomes: seeds, race });
+  const outcomes = losses.filter(countsForDowntime);
   const [worst] = [...losses].sort(byHarm);
   if (worst === undefined) throw new RangeError('a row needs at least one run');
   const availability =
@@ -164,15 +162,26 @@ export const rowOf = (
     readOutageMs: spreadOf(outcomes.map(({ readOutageMs }) => readOutageMs)),
     ...appSpreadOf(outcomes),
     seed: worst.seed,
-    ...(race === undefined
-      ? {}
-      : { race: { runs: race.runs, ...(worst.startMs === undefined ? {} : { startMs: worst.startMs }) } }),
+    ...(race === undefined ? {} : { race: raceOf(race.runs + seeds.length - outcomes.length, outcomes, worst) }),
     ...(losses.some(({ isUnsound }) => isUnsound) ? { isUnsound: true } : {}),
     cell: name,
     ...unmodelledOf(outcomes),
-    ...runOmissionsOf(outcomes),
+    ...runOmissionsOf(losses),
     problems: [...problems.keys()],
     ...(problems.size === 0 ? {} : { problemPhrases: [...problems.values()] }),
+  };
+};
+
+const raceOf = (
+  runs: number,
+  outcomes: readonly VariedOutcome[],
+  { variant }: VariedOutcome,
+): NonNullable<CheckRow['race']> => {
+  const downtimeVariant = worstOf(outcomes, ({ outcome }) => downtimeSeverity(outcome.downtime))?.variant;
+  return {
+    runs,
+    ...(variant === undefined ? {} : { variant }),
+    ...(downtimeVariant === undefined ? {} : { downtimeVariant }),
   };
 };
 

@@ -78,16 +78,18 @@ export class Pods {
   private readonly outdated: Map<Machine, { readonly since: number; readonly startMs: number }> = new Map();
   /** By set: the number of pods that it was scaled to. */
   private readonly sizes: Map<string, number> = new Map();
+  private readonly refusesOldAddresses: boolean;
   private addresses = 0;
 
   constructor(
     kernel: Kernel,
     network: Network,
-    { machines, processes }: Topology,
+    { machines, processes, refusesOldAddresses = false }: Topology,
     machineOf: (name: string) => Machine | undefined,
   ) {
     this.kernel = kernel;
     this.network = network;
+    this.refusesOldAddresses = refusesOldAddresses;
     this.members = machines.flatMap((spec) => {
       const machine = machineOf(spec.name);
       const hasAgent = processes.some(
@@ -409,6 +411,7 @@ export class Pods {
     const living = new Set(processes.filter(({ state }) => state !== 'dead'));
     const leave = (): void => {
       machine.leave();
+      if (this.refusesOldAddresses) this.network.refusing.add(machine.address);
       for (const process of processes) process.replace();
       gone(member);
     };
@@ -519,6 +522,7 @@ export class Pods {
     const { machine, spec } = member;
     const address = spec.pod?.keepsAddress === true ? machine.address : this.freeAddress(machine);
     this.network.names.move(machine.address, address);
+    this.network.refusing.delete(address);
     machine.boot(address);
     for (const process of starting) {
       process.isStoppedByHand = false;

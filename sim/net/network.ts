@@ -55,6 +55,8 @@ export class Network {
   readonly certificatesEndMicros: number;
   /** Undefined if no size is declared. */
   readonly size: RunSize | undefined;
+  /** Addresses that no machine serves, and to which the network refuses connections instead of dropping them. */
+  readonly refusing: Set<Bytes> = new Set();
   private readonly options: NetworkOptions;
   private readonly stacks: NetStack[] = [];
   private readonly addresses: Map<Bytes, NetStack> = new Map();

@@ -16,6 +16,7 @@ import { SYN_FIRST_WAIT_MICROS, SYN_LINEAR_RETRIES, SYN_RETRIES_MAX } from './li
 import type { NetStack } from './netStack.ts';
 import { SimSocket } from './simSocket.ts';
 
+const ROUTER_MICROS = 200;
 /** Random draws of handshakes are separate from those of segments. */
 const SYN_DRAWS = 0x10000000;
 const ANSWER_DRAWS = 0x11000000;
@@ -101,6 +102,7 @@ export class Opening {
     this.attempts++;
     this.retry = new Later(KIND.synRetry, socket.node, socket.id, this.attempts, () => this.retryDue());
     stack.kernel.schedule(this.retry, micros(departure + wait));
+    if (stack.network.refusing.has(socket.remoteAddress)) return this.refuse(departure);
     if (target === null) return stack.observeDrop(socket, 'noHost');
     const link = stack.linkTo(target);
     const draw = nextDraw(flowDraw(stack.kernel.seedLanes, link.hash, this.connection), SYN_DRAWS + this.attempts);
@@ -114,6 +116,20 @@ export class Opening {
       () => ({ connection: socket.id, from: socket.nodeName, port: socket.remotePort }),
     );
     stack.kernel.schedule(syn, micros(departure + link.latencyMicros(draw)));
+  }
+
+  /** A router answers in the place of the other machine. */
+  private refuse(departure: Micros): void {
+    const { socket } = this;
+    const answer = new Later(
+      KIND.synAnswer,
+      socket.node,
+      socket.id,
+      0,
+      () => (socket.stack.boot === socket.boot && !socket.isClosed() ? this.decide('refused') : undefined),
+      () => ({ connection: socket.id, result: 'refused' }),
+    );
+    socket.stack.kernel.schedule(answer, micros(departure + ROUTER_MICROS));
   }
 
   /** Called when the SYN reaches the other machine. */

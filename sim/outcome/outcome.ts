@@ -200,13 +200,18 @@ export interface SizeOutcome extends SyncsAtSize {
 }
 
 /**
- * A server returned without all its data while the role of primary was changing hands. Whether the others then copy it
- * depends on the order of these events, so another seed or start time may lose what this run kept.
+ * A server returned while the role of primary was changing hands. What follows depends on the order of these events, so
+ * another seed or start time may end differently.
  */
 export interface Race {
   readonly node: string;
   /** When it returned. */
   readonly atMs: number;
+  /**
+   * - `data`: it lacked data, so the others may copy that state.
+   * - `failover`: a primary was back, with its data, before the failover that replaced it.
+   */
+  readonly about: 'data' | 'failover';
 }
 
 /** One line of a summary. */

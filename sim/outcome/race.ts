@@ -1,7 +1,7 @@
 /**
- * Finds out whether a run came close to losing a dataset: see `Race`.
+ * Finds out whether the outcome of a run depended on the order of two events: see `Race`.
  *
- * Always holds: it reports the chance of a loss, never a loss. Only further runs can show one.
+ * Always holds: it reports the chance of harm, never harm. Only further runs can show that.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { PositionChange } from '../check/ledger/positionLog.ts';
@@ -11,7 +11,7 @@ import type { Race } from './outcome.ts';
 /** The order of two events can change if they are this close: a full sync waits 5 s, and sentinels poll every 10 s. */
 const CLOSE_MS = 10_000;
 
-/** The first race of the run; null if it had none. */
+/** A race of the run, about data if it had one; null if it had none. */
 export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstStepMs }: Ended): Race | null => {
   if (views.length < 2) return null;
   const logs = views.map((view) => ({ node: view.name, changes: observers.ledger.positions.changes(view) }));
@@ -23,17 +23,21 @@ export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstSt
   const races = logs.flatMap(({ node, changes }) =>
     changes.flatMap((start, index): readonly Race[] => {
       const [end, atMs] = [changes[index - 1], msOf(start)];
-      if (atMs < firstStepMs || !lacksData(start, end)) return [];
+      if (atMs < firstStepMs) return [];
+      if (!lacksData(start, end)) {
+        const isEarly = handovers.some((change) => reasonOf(change) === 'promotion' && msOf(change) > atMs);
+        return isEndOfPrimary(end) && isEarly ? [{ node, atMs, about: 'failover' }] : [];
+      }
       const synced = changes.slice(index).find((later) => reasonOf(later)?.endsWith('-sync'));
       const untilMs = synced === undefined ? Infinity : msOf(synced);
       // After a split vote a failover takes minutes, so a primary that returns automatically can always precede it.
       const isRace =
         (isEndOfPrimary(end) && atMs < scenario.durationMs) ||
         handovers.some((change) => msOf(change) > atMs - CLOSE_MS && msOf(change) < untilMs + CLOSE_MS);
-      return isRace ? [{ node, atMs }] : [];
+      return isRace ? [{ node, atMs, about: 'data' }] : [];
     }),
   );
-  return races.reduce<Race | null>((first, race) => (first === null || race.atMs < first.atMs ? race : first), null);
+  return races.find(({ about }) => about === 'data') ?? races[0] ?? null;
 };
 
 const msOf = ({ at }: PositionChange): number => at / MICROS_PER_MS;

@@ -310,6 +310,8 @@ export interface Topology {
   readonly tlsExpiresMs?: number;
   /** Default: nothing is cached, and every answer is immediate. */
   readonly dns?: Dns;
+  /** Whether connections to the address of a deleted pod are refused. Default: they are dropped, and time out. */
+  readonly refusesOldAddresses?: boolean;
   /** What the importer assumed or ignored, one line each, with the file and key. */
   readonly warnings: readonly string[];
   readonly leftOut?: readonly LeftOut[];

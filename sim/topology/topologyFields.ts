@@ -337,6 +337,7 @@ const FIELDS: Described<WrittenTopology> = {
   chart: text('the Helm chart whose behaviour is modelled'),
   chartVersion: text('the version of that chart'),
   chartAssumed: text('what the files do not identify: the chart, or only its version', ['chart', 'version']),
+  refusesOldAddresses: flag("whether connections to a deleted pod's address are refused instead of dropped"),
   isLocal: flag('whether the servers accept only clients on their own machine'),
   unplaced: list(
     'containers in one Compose project that have no host specified',

@@ -88,6 +88,8 @@ interface Topology {
   readonly chartVersion?: string;
   /** What the files do not identify: the chart, or only its version. */
   readonly chartAssumed?: 'chart' | 'version';
+  /** Whether connections to a deleted pod's address are refused instead of dropped. */
+  readonly refusesOldAddresses?: boolean;
   /** Whether the servers accept only clients on their own machine. */
   readonly isLocal?: boolean;
   /** Containers in one Compose project that have no host specified. */

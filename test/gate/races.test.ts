@@ -23,14 +23,12 @@ describe('a primary that returns empty at about the time of its failover', () =>
     expect(report.faults.map(isEmptying)).toEqual([true]);
   });
 
-  test('is tried with other start times, and the losing one can be shown again', async () => {
+  test('is tried in variants, and the losing one can be shown again', async () => {
     const options = { only: 'rolling', findings: false, seeds: 1 };
     const result = await checkDeployment([{ file: 'pods.yaml', text: ORDINAL }], options);
     const [row = expect.fail('no row')] = result.report.faults;
-    expect(row).toMatchObject({ verdict: 'loses data', runs: 1, race: { runs: 12, startMs: expect.any(Number) } });
-    expect(openingOf(result)[2]?.text).toMatch(
-      /whole dataset, after mem\/rolling-update, if a server takes .* to start/,
-    );
+    expect(row).toMatchObject({ verdict: 'loses data', race: { variant: expect.any(String) } });
+    expect(openingOf(result)[2]?.text).toMatch(/whole dataset, after mem\/rolling-update, if a /);
     const again = scenarioCalled(result.topology, shownNameOf(row), result.report.withinMs);
     expect(runCheckCell(again, row.seed, [], true).outcome.data).toEqual(row.outcome.data);
   });
@@ -45,6 +43,18 @@ describe('a primary that returns empty at about the time of its failover', () =>
     expect(report.faults.map(({ race }) => race)).toEqual([undefined]);
     expect(required?.line).toContain(`in the name, ${report.faults[0]?.runs} runs)`);
   });
+});
+
+test('a pod that returns as a replica of itself delays the failover, if the sentinels notice its return', async () => {
+  const text = readFileSync(new URL('cases/asks-sentinel.yaml', import.meta.url), 'utf8');
+  const options = { only: 'store-0/replace', findings: false, seeds: 1, require: 'rto<=10s' };
+  const result = await checkDeployment([{ file: 'pods.yaml', text }], options);
+  expect(result.required?.ok).toBe(false);
+  expect(result.report.faults).toMatchObject([{ verdict: 'recovers', race: { downtimeVariant: 'refused' } }]);
+  // Real servers need 25 to 38 s.
+  expect(openingOf(result)[3]?.text).toMatch(
+    /^Worst downtime: (?:2[5-9]|3[0-7])\.\d s, .* address refuses connections/,
+  );
 });
 
 test.each([

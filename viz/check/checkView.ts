@@ -7,7 +7,7 @@ import { scenarioCalled } from '../../scenarios/check/cellScenario.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
 import type { Cell } from '../../scenarios/check/failures.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
-import { retimed } from '../../scenarios/check/races.ts';
+import { varied } from '../../scenarios/check/variants.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
 import { SLOWER } from '../../scenarios/check/marginal.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -344,9 +344,7 @@ const evidenceLink = (
   const scenario = (marginal === 'slower' ? suspect?.atSpeed?.(SLOWER) : suspect)?.proof.scenario;
   if (scenario === undefined) return null;
   const made = element('button', { type: 'button', class: 'link evidence-run' }, text('test.evidence'));
-  made.addEventListener('click', () =>
-    open(`${id}.json`, JSON.stringify(retimed(scenario, proof.startMs)), proof.seed),
-  );
+  made.addEventListener('click', () => open(`${id}.json`, JSON.stringify(varied(scenario, proof.variant)), proof.seed));
   return made;
 };
 

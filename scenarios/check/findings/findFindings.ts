@@ -11,7 +11,7 @@ import { unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
 import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import type { CellOutcome } from '../cellRun.ts';
-import { type RaceSample, type RetimedOutcome, lossRunsOf, sampleRaces } from '../races.ts';
+import { type RaceSample, type VariedOutcome, lossRunsOf, sampleRaces } from '../races.ts';
 import { isComplete } from '../runs.ts';
 import { FASTER, SLOWER } from '../marginal.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
@@ -62,7 +62,7 @@ interface Problem {
   readonly suspect: Suspect;
   readonly finding: Omit<Finding, 'mend'>;
   /** The runs of its proof. */
-  readonly runs: readonly RetimedOutcome[];
+  readonly runs: readonly VariedOutcome[];
   readonly mends: Mend[];
   /** Problems that its fix brings up. */
   readonly folded: Problem[];

@@ -7,6 +7,7 @@ import type { Statement } from '../../../sim/outcome/outcome.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { ProcessKind, Topology } from '../../../sim/topology/topology.ts';
+import type { Variant } from '../variants.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import type { Edit } from '../../../sim/importers/fix/editFiles.ts';
 import type { Mend } from '../../../sim/importers/fix/mend.ts';
@@ -121,8 +122,8 @@ export interface Finding {
     readonly failure: string;
     /** The first seed that shows the problem. */
     readonly seed: number;
-    /** Set if only a run with this start time of the servers shows it. */
-    readonly startMs?: number;
+    /** Set if it shows only under this other assumption. */
+    readonly variant?: Variant;
     readonly evidence: string;
     /** The number of runs. */
     readonly runs: number;

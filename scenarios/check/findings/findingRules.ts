@@ -5,7 +5,8 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
-import { type RetimedOutcome, isEmptying, withStartTime } from '../races.ts';
+import { type VariedOutcome, isEmptying } from '../races.ts';
+import { assuming } from '../variants.ts';
 import { rowChanges } from '../rowChanges.ts';
 import { isSurvived, rowOf } from '../table.ts';
 import { CLUSTER_RULES } from './clusterRules.ts';
@@ -101,11 +102,10 @@ const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): 
 export const badRuns = <Run extends CellOutcome>({ suspicion }: Suspect, runs: readonly Run[]): readonly Run[] =>
   runs.filter((run) => run.isUnsound !== true && suspicion.isBad(run));
 
-const shownBy = ({ suspicion }: Suspect, run: RetimedOutcome): Sentence =>
-  run.startMs === undefined ? suspicion.shows(run) : withStartTime(suspicion.shows(run), run.startMs);
+const shownBy = ({ suspicion }: Suspect, run: VariedOutcome): Sentence => assuming(suspicion.shows(run), run.variant);
 
 /** The finding, as far as its runs show one; null: nothing happened, so nothing is claimed. */
-export const findingOf = (suspect: Suspect, outcomes: readonly RetimedOutcome[]): Omit<Finding, 'mend'> | null => {
+export const findingOf = (suspect: Suspect, outcomes: readonly VariedOutcome[]): Omit<Finding, 'mend'> | null => {
   const { id, severity, isAdvisory, suspicion, proof } = suspect;
   const bad = badRuns(suspect, outcomes);
   const [first] = bad;
@@ -122,7 +122,7 @@ export const findingOf = (suspect: Suspect, outcomes: readonly RetimedOutcome[])
     proof: {
       failure: inWords(proof.name),
       seed: first.seed,
-      ...(first.startMs === undefined ? {} : { startMs: first.startMs }),
+      ...(first.variant === undefined ? {} : { variant: first.variant }),
       evidence: inWords(evidence),
       runs: outcomes.length,
       bad: bad.length,
@@ -142,7 +142,7 @@ export interface Verification {
 export const verificationOf = (
   suspect: Suspect,
   before: readonly CellOutcome[],
-  after: readonly RetimedOutcome[],
+  after: readonly VariedOutcome[],
 ): Verification => {
   const [bad] = badRuns(suspect, after);
   const shown = bad ?? after[0];
@@ -150,7 +150,7 @@ export const verificationOf = (
   const unsound = after.find(({ isUnsound }) => isUnsound)?.outcome.data;
   if (unsound?.measured === false) return { verified: false, evidence: said`${unsound.reason.phrase}`, worse: [] };
   const cell = { name: '', failures: [] };
-  const same = after.filter(({ seed, startMs }) => startMs === undefined && before.some((run) => run.seed === seed));
+  const same = after.filter(({ seed, variant }) => variant === undefined && before.some((run) => run.seed === seed));
   const [then, now] = [rowOf(cell, before), rowOf(cell, same)];
   const worse = rowChanges({ loss: then, downtime: then, invariant: then }, now, suspect.proof.name).flatMap((change) =>
     change.direction === 'worse' && (change.kind !== 'downtime' || isSurvived(then)) ? [change] : [],

@@ -18,7 +18,8 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import { isUpkeep, singleFailures } from '../failures.ts';
 import type { Seeds } from '../faultTable.ts';
-import { type RaceSample, type RetimedOutcome, lossRunsOf, sampleRaces, withStartTime } from '../races.ts';
+import { type RaceSample, type VariedOutcome, countsForDowntime, lossRunsOf, sampleRaces } from '../races.ts';
+import { assuming } from '../variants.ts';
 import { type Runs, isComplete } from '../runs.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
 import { type Change, changeOf } from './change.ts';
@@ -143,9 +144,8 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
   const { release, change, platform, harmAtSize } = attempt;
   const [procedure = [], ...others] = attempt.untried;
   const isDirect = procedure.length === 1 && procedure[0] === DIRECTLY;
-  const own = lossRunsOf(sample)
-    .map(harmOf)
-    .find((one) => one !== null);
+  const all = lossRunsOf(sample);
+  const [own] = all.flatMap((run) => [harmOf(run) ?? []].flat().map((one) => assuming(one, run.variant)));
   const harm = own ?? (isDirect ? attempt.shown.map(lostWrites)[0] : null) ?? null;
   const runs = sample.outcomes.length + (sample.race?.runs ?? 0);
   attempt.untried = others;
@@ -160,7 +160,7 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
         said`Choose a time with few writes. These steps passed only with a tiny dataset; at the declared size, ${harmAtSize}.`,
       );
     const safety = isDirect && harmAtSize === undefined ? 'direct' : 'steps';
-    const evidence = evidenceOf(change, procedure, sample.outcomes);
+    const evidence = evidenceOf(change, procedure, all.filter(countsForDowntime));
     attempt.result = rolloutOf(safety, steps, attempt.hazard ?? harmAtSize ?? null, evidence, runs);
   } else if (others.length === 0 && release.before.size !== undefined && !needsNewClients(attempt)) {
     // A problem of the size, which may be the one to fix, is no reason to migrate the data.
@@ -187,12 +187,11 @@ const onSwarm = (attempt: Attempt, shown: DataLoss | undefined): Rollout => {
 const lostWrites = (loss: DataLoss): Sentence => said`acknowledged writes are lost: ${extentPhrase(loss)}`;
 
 /** Null if the run shows none. */
-const harmOf = (run: RetimedOutcome): Sentence | null => {
+const harmOf = (run: VariedOutcome): Sentence | null => {
   const { data, redundancy } = run.outcome;
-  if (run.startMs === undefined && isDown(run)) return said`existing clients can no longer write`;
+  if (countsForDowntime(run) && isDown(run)) return said`existing clients can no longer write`;
   if (!data.measured) return said`data loss cannot be ruled out: ${data.reason.phrase}`;
-  if (run.lost > 0)
-    return run.startMs === undefined ? lostWrites(data.value) : withStartTime(lostWrites(data.value), run.startMs);
+  if (run.lost > 0) return lostWrites(data.value);
   if (run.isPlanOpen === true) return said`the rollout does not finish`;
   return redundancy.measured && redundancy.value.state === 'degraded' ? said`replicas stay out of sync` : null;
 };

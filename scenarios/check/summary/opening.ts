@@ -13,7 +13,7 @@ import { type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
 import { wordsIn } from '../findings/fixWords.ts';
 import { clusterPrimariesOf, isSpare } from '../findings/proofs.ts';
-import { withStartTime } from '../races.ts';
+import { assuming } from '../variants.ts';
 import { type CheckReport, type CheckRow, isSurvived, runsIn } from '../table.ts';
 
 export type OpeningLine = SummaryLine<'verdict' | 'read' | 'loss' | 'downtime' | 'change' | 'limits'>;
@@ -164,8 +164,7 @@ const briefExtent = (loss: DataLoss): Phrase => {
 
 const lossAfter = ({ cell, race, outcome: { data } }: CheckRow, extent: Phrase): Said => {
   if (data.measured && data.value.extent === 'evicted') return said`${extent}`;
-  const harm = said`${extent}, after ${cell}`;
-  return race?.startMs === undefined ? harm : withStartTime(harm, race.startMs);
+  return assuming(said`${extent}, after ${cell}`, race?.variant);
 };
 
 const downtimeLine = (report: CheckReport): OpeningLine => {
@@ -174,14 +173,14 @@ const downtimeLine = (report: CheckReport): OpeningLine => {
       rows.filter(({ outcome }) => outcome.downtime.measured && outcome.downtime.value.recovery !== 'uninterrupted'),
       ({ outcome }) => downtimeSeverity(outcome.downtime),
     );
-  const lengthOf = ({ cell, outcome: { downtime, application } }: CheckRow): Said => {
+  const lengthOf = ({ cell, race, outcome: { downtime, application } }: CheckRow): Said => {
     const harm =
       downtime.measured && 'totalMs' in downtime.value
         ? said`${duration(downtime.value.totalMs)}, after ${cell}`
         : downtime.measured && downtime.value.recovery === 'never'
           ? said`permanent, after ${cell}`
           : said`as long as ${cell} lasts (over ${duration(report.withinMs)})`;
-    return application === null ? harm : said`${harm}, for ${application}`;
+    return assuming(application === null ? harm : said`${harm}, for ${application}`, race?.downtimeVariant);
   };
   const worst = worstIn(ownRows(report));
   const told = worst && because(lengthOf(worst), worst.outcome.downtimeCause);

@@ -12,7 +12,7 @@ import {
   verdictLabel,
   byHarm,
 } from '../../check/rowLabels.ts';
-import { timedName } from '../../check/failures.ts';
+import { variedName } from '../../check/variants.ts';
 import { type CheckReport, type CheckRow, runsIn } from '../../check/table.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Colours, type Style, indent, plural, table, wrap } from '../output/tables.ts';
@@ -82,7 +82,7 @@ const section = (style: Style, title: string, rows: readonly CheckRow[], order: 
     .sort(([left], [right]) => order(left, right))
     .map(([row, ...twins]) => [
       twins.length === 0 ? row.component : `${row.component} (+${twins.length})`,
-      timedName(faultText(row.fault), row.race?.startMs),
+      variedName(faultText(row.fault), row.race?.variant),
       `${verdictText(colours, row)}${row.isMarginal === true ? ' ~' : ''}`,
       `${row.recovered}/${row.runs}`,
       lossText(row),
@@ -158,8 +158,8 @@ const signs = (rows: readonly CheckRow[]): readonly string[] => [
   ...(rows.some(({ isMarginal }) => isMarginal === true)
     ? [say`~: marginal; the result changes at half or twice the assumed speeds.`]
     : []),
-  ...(rows.some(({ race }) => race?.startMs !== undefined)
-    ? [say`@: a race; the loss occurs if the server takes that long to start.`]
+  ...(rows.some(({ race }) => race?.variant !== undefined)
+    ? [say`@: a race; the worst run had that start time, or a deleted pod's address refused connections.`]
     : []),
   ...(rows.some((row) => row.sameAs !== undefined && !isHarmless(row))
     ? [say`(+N): the row also stands for N interchangeable faults, which --json lists.`]

@@ -198,8 +198,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'all servers lost power': '모든 서버의 전원이 꺼짐',
   'no failover took place': '페일오버가 일어나지 않음',
   'there are no sentinels to promote a replica': '복제본을 승격할 센티널이 없음',
-  "'{0}': only a restart, a replacement, a drain or an update has a start time":
-    "'{0}': 시작 시간은 재시작, 교체, 드레인, 업데이트에만 지정할 수 있습니다",
   '--finding: {0}': '--finding: {0}',
   '{0} {0|loses|lose} data': '데이터 유실 {0}가지',
   '{0} {0|needs|need} manual recovery': '수동 복구 필요 {0}가지',
@@ -250,8 +248,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'Add --verbose for the assumptions and all details.': '가정과 모든 세부 내용은 --verbose로 볼 수 있습니다.',
   "Add --finding ID for a fix's diff and rollout, or --verbose for all details.":
     '수정의 diff와 배포 절차는 --finding ID로, 모든 세부 내용은 --verbose로 볼 수 있습니다.',
-  '@: a race; the loss occurs if the server takes that long to start.':
-    '@: 경합. 서버 시작에 그만큼 걸리면 유실됩니다.',
   'these findings are undecided, because time ran out or a run violated an invariant: {0}':
     '시간이 모자라거나 실행이 불변 조건을 위반해 판정하지 못한 문제점: {0}',
   '{0} is not met, as in the baseline': '기준선과 마찬가지로 {0} 미충족',
@@ -278,4 +274,9 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'writes were acknowledged, but later discarded': 'OK로 응답한 쓰기가 나중에 버려짐',
   'writes waited for a failover': '쓰기가 페일오버를 기다림',
   '{0} (cause not determined)': '{0}(원인을 알아내지 못함)',
+  "{0}, if a deleted pod's address refuses connections": '{0}(삭제된 파드의 주소가 연결을 거부할 때)',
+  "'{0}': only a restart, a replacement, a drain or an update has variants":
+    "'{0}': 변형은 재시작, 교체, 드레인, 업데이트에만 지정할 수 있습니다",
+  "@: a race; the worst run had that start time, or a deleted pod's address refused connections.":
+    '@: 경합. 최악의 실행에서는 시작에 그만큼 걸렸거나 삭제된 파드의 주소가 연결을 거부했습니다.',
 };
