@@ -1,7 +1,7 @@
 /**
  * The English that releases 7248f32 and fa176cb had for the inline messages that files store: warnings and notes of importers, and findings.
  * Keys are today's templates; values are the released ones, with today's placeholder numbers. Stored messages find their Korean through
- * it, and the state of a search its digest.
+ * it.
  *
  * Invariant: no value changes. When you reword one of these messages, change its key.
  */
@@ -205,8 +205,6 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
   'a disruption budget with maxUnavailable {0}': 'a disruption budget: maxUnavailable {0}',
   'liveness probe failureThreshold {0}': '{0} failures of the liveness probe in a row',
   'a different placement': 'another placement',
-  'redis-ha checks every minute that each Redis server and the sentinels report the same primary, and restarts the server if not: this is not modelled':
-    'redis-ha looks each minute whether a Redis and the sentinels name the same primary, and starts it anew if not: that is not modelled',
   "does not identify its chart; assuming Bitnami's {0}": 'says not which chart it is for; taken to be {0} of Bitnami',
   'spreads the pods across zones; assuming {0} zones': 'spreads the pods over zones; taken to be {0} of them',
   'is off, so pods may share a machine; assuming one machine per pod':
@@ -234,19 +232,10 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     'is not used: with sentinels all pods are as replica.configuration says',
   'is {0}, so replicas connect to that port, but the primary listens on {1}: they never reach it':
     'is {0}, where replicas look for their primary, and it listens on {1}: they never find it',
-  'additional data types, and changes to eviction and I/O threads':
-    'further data types, and other eviction and I/O threads',
-  'vector sets and arrays, atomic slot migration, and changes to eviction and I/O threads':
-    'vector sets and arrays, atomic slot migration, and other eviction and I/O threads',
-  'replicated slot migration state, and changes to I/O threads':
-    'slot moves that replicas take part in, and other I/O threads',
-  'atomic slot migration, multiple databases in a cluster, and changes to I/O threads':
-    'atomic slot migration, several databases in a cluster, and other I/O threads',
   'everything runs as {0}: no file specifies a version; use --as to choose one':
     'everything runs as {0}: no file names a version, but --as can',
   'runs as {0}, based on the images': 'runs as {0}, as the images say',
   '{0} does not identify a version; assuming {1}': '{0} does not say which version that is; taken to be {1}',
-  'not modelled in {0}: {1}': 'of {0} is not modelled: {1}',
   'the mount at {0} is not read': 'what is mounted at {0} is not read',
   'is not used on a primary: the image queries the sentinel only on replicas':
     'is not used by a primary: the image asks for replicas only',
@@ -271,12 +260,6 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     '{0}: nothing keeps the pods of {1} apart: two may share a node and lose power together; taken to have one each, and check --place shows the other case',
   '{0}: only prefers a separate node for each pod of {1}: if nodes are scarce, two share one and lose power together; assuming one node per pod (use check --place to test a shared node)':
     '{0}: only prefers a node for each pod of {1}: where nodes are few, two share one and lose power together; taken to have one each, and check --place shows the other case',
-  "OT-CONTAINER-KIT's redis-operator re-adds nodes that the cluster has lost: this is not modelled":
-    'the redis-operator of OT-CONTAINER-KIT joins nodes anew that the cluster has lost: that is not modelled',
-  "spotahome's redis-operator reconciles every 30 s and promotes the oldest pod when the sentinels cannot elect a primary: this is not modelled, nor is the failover that it triggers before a pod terminates":
-    'the redis-operator of spotahome looks every 30 s, and makes the oldest pod the primary where the sentinels cannot: that is not modelled, nor is its order to fail over before a pod ends',
-  "OT-CONTAINER-KIT's redis-operator reconciles every 30 s, reattaches nodes that have lost their primary, and resets the sentinels when pods change: this is not modelled":
-    'the redis-operator of OT-CONTAINER-KIT looks every 30 s, links nodes that have lost their primary, and resets the sentinels when pods change: that is not modelled',
   'is not true, so nodes.conf is lost with its pod: the cluster does not recognise a recreated pod':
     'is not true, so nodes.conf ends with its pod: one that is made anew is a stranger to its cluster',
   '{0}: {1} {2} is not in these files, so its values are missing; pass its file too':

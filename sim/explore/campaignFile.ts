@@ -78,10 +78,20 @@ const SUMMARY = like({
   excuses: [],
 });
 
-const CAMPAIGNS = listOf(
-  record({ scenario: TEXT, digest: TEXT, state: STATE }, { begun: listOf(orNull(SUMMARY)) }),
-  CAMPAIGNS_MAX,
-);
+const SOURCES = record({
+  flags: TEXT,
+  variables: TEXT,
+  files: listOf(record({ file: FREE_TEXT, hash: orNull(TEXT) })),
+});
+
+const campaignsOf = (version: number): Field =>
+  listOf(
+    record(
+      { scenario: TEXT, digest: TEXT, ...(version === 1 ? {} : { sources: SOURCES, run: ANYTHING }), state: STATE },
+      { begun: listOf(orNull(SUMMARY)), unverifiedRuns: count() },
+    ),
+    CAMPAIGNS_MAX,
+  );
 
 /** Takes the result of JSON.parse. Throws a `ScenarioError` that names the file. */
 export const readCampaignFile = (value: unknown, origin: string): CampaignFile =>
@@ -92,9 +102,9 @@ export const readCampaignFile = (value: unknown, origin: string): CampaignFile =
       value,
       '',
     );
-    if (explore !== CAMPAIGN_VERSION)
+    if (explore < 1 || explore > CAMPAIGN_VERSION)
       throw new ScenarioError(
-        said`explore: the file has version ${explore}, but this build can only resume version ${CAMPAIGN_VERSION}`,
+        said`explore: the file has version ${explore}, but this build can only resume versions 1 to ${CAMPAIGN_VERSION}`,
       );
-    return { explore, campaigns: readAs(CAMPAIGNS, campaigns, 'campaigns') };
+    return { explore, campaigns: readAs(campaignsOf(explore), campaigns, 'campaigns') };
   });

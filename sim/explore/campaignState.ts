@@ -11,7 +11,7 @@ import type { RunSummary } from './runSummary.ts';
 import { proxiesWithoutOrigins } from '../topology/proxies.ts';
 
 /** Version of the file; it changes with the file's content, or when the search would continue differently. */
-export const CAMPAIGN_VERSION: number = 1;
+export const CAMPAIGN_VERSION: number = 2;
 
 export interface FailedRun extends Candidate {
   readonly traceHash: string;
@@ -111,33 +111,9 @@ const textWithout = (setup: unknown, fields: readonly string[]): string =>
 /** Fields of a topology that describe the scope of a result or an application's `localhost`, and change no other run. */
 const OF_SCOPE: readonly string[] = ['omissions', 'chart', 'chartVersion', 'chartAssumed', 'unplaced', 'published'];
 
-/** What importers of deployment files did not tell at first. */
-const TOLD_LATER: readonly string[] = ['isContainer', 'phrases'];
-
-/** Prose of scenarios and importers that was reworded, and what a release had in its place; the oldest change first. */
-const WORDS: readonly (readonly [now: string, before: string])[] = [
-  [
-    'everything runs as Redis 7.0.15, whatever the images say; --as has another version',
-    'the engine is that of Redis 7.0.15, whatever the images say',
-  ],
-  [' differs from it: ', ' differs from it, and is not modelled: '],
-  [
-    'each container fails independently, and check also fails their shared Docker host unless you separate them with the labels faultline.machine and faultline.zone, --place or --spread',
-    'each container is taken to be a machine of its own, in one zone; labels faultline.machine and faultline.zone, or check --place, say otherwise',
-  ],
-];
-
-/** A state can be continued only with the setup that it was begun with. */
-export const isOfSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean => {
-  if (digest === setupDigest(setup, more)) return true;
-  // Releases 7248f32 and fa176cb hashed the prose too.
-  const texts = [textWithout(setup, OF_SCOPE), textWithout(setup, [...OF_SCOPE, ...TOLD_LATER])];
-  // Each release has the words of those after it undone too.
-  const before = WORDS.flatMap((_, first) =>
-    texts.map((text) => WORDS.slice(first).reduce((changed, [now, then]) => changed.replaceAll(now, then), text)),
-  );
-  return [...texts, ...before].some((text) => digest === digestOf([text, ...more]));
-};
+/** Whether a state was begun with exactly this setup. Releases 7248f32 and fa176cb hashed the prose too. */
+export const isOfSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean =>
+  digest === setupDigest(setup, more) || digest === digestOf([textWithout(setup, OF_SCOPE), ...more]);
 
 const digestOf = (texts: readonly string[]): string => {
   const lanes: Lanes = { lo: 1, hi: 2 };
@@ -151,9 +127,23 @@ export interface CampaignFile {
   readonly campaigns: readonly SavedCampaign[];
 }
 
+/** Hashes of what a search was given. */
+export interface SearchSources {
+  readonly flags: string;
+  readonly variables: string;
+  /** The file that was named, then those that its import looked for. `hash`: null if it could not be read. */
+  readonly files: readonly { readonly file: string; readonly hash: string | null }[];
+}
+
 export interface SavedCampaign {
   readonly scenario: string;
   readonly digest: string;
+  /** Version 1 has neither this nor `run`. */
+  readonly sources?: SearchSources;
+  /** The scenario, as a saved run. It is validated where it is used. */
+  readonly run?: unknown;
+  /** The number of runs that came from a state of version 1 whose digest did not match. */
+  readonly unverifiedRuns?: number;
   readonly state: CampaignState;
   /** What is known of the round behind that state, which was not finished; null: a run that is not made yet. */
   readonly begun?: readonly (RunSummary | null)[];

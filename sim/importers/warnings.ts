@@ -55,20 +55,6 @@ export const withWarnings = (topology: Topology, warnings: readonly Sentence[]):
   };
 };
 
-/** The topology without the warnings that match. */
-export const withoutWarnings = (topology: Topology, matches: (text: string) => boolean): Topology => {
-  const { warnings, phrases = {}, omissions } = topology;
-  const removed = warnings.filter(matches);
-  if (removed.length === 0) return topology;
-  const isKept = (text: string): boolean => !removed.includes(text);
-  return {
-    ...topology,
-    warnings: warnings.filter(isKept),
-    phrases: Object.fromEntries(Object.entries(phrases).filter(([text]) => isKept(text))),
-    ...(omissions === undefined ? {} : { omissions: omissions.filter(({ text }) => isKept(text)) }),
-  };
-};
-
 /** By their English words. */
 export const phrasesOf = (sentences: readonly Sentence[]): Readonly<Record<string, Phrase>> =>
   Object.fromEntries(

@@ -1,7 +1,7 @@
 /**
  * Files of earlier builds, opened by this one: they mean what they meant, and runs of them come to the same verdicts.
  */
-import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Option } from 'commander';
@@ -110,31 +110,34 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     });
   }
 
-  // No further runs: installed.test.ts makes those.
-  test.each(read<readonly Line[]>('lines.json').filter(({ line }) => line.includes('--resume')))(
-    'the state of $line resumes with all that it had',
-    async ({ line }) => {
-      const scratch = mkdtempSync(join(tmpdir(), 'faultline-compat-'));
-      onTestFinished(() => rmSync(scratch, { recursive: true }));
-      const words = line.split(' ').map((word) => (has(word) ? join(directory, word) : word));
-      const [kept, copy] = [words[words.indexOf('--resume') + 1] ?? '', join(scratch, 'state.json')];
-      const savedIn = (file: string): CampaignFile['campaigns'] =>
-        (JSON.parse(readFileSync(file, 'utf8')) as CampaignFile).campaigns;
-      cpSync(kept, copy);
-      const { state, begun } = savedIn(kept)[0] ?? expect.unreachable();
-      // The last value of a flag counts. One seed is left where a round was begun, and its result is known.
-      const more = ['--resume', copy, '--seeds', line.includes('--shard') ? '2' : '1', '--no-shrink', '--out', scratch];
-      const silenced = [process.stdout, process.stderr].map((stream) =>
-        vi.spyOn(stream, 'write').mockReturnValue(true),
-      );
-      const status = await runProgram([...words, ...more]).finally(() => silenced.forEach((one) => one.mockRestore()));
-      const after = savedIn(copy)[0]?.state;
-      expect(status).toBe(after?.failedRuns === 0 ? 0 : 1);
-      expect(after).toMatchObject(
-        begun === undefined ? state : { runs: 1, groups: [{ runs: [{ seed: 1, traceHash: begun[0]?.traceHash }] }] },
-      );
-    },
-  );
+  // No further runs: installed.test.ts makes those. Another digest stands for an importer that has changed since.
+  test.each(
+    read<readonly Line[]>('lines.json')
+      .filter(({ line }) => line.includes('--resume'))
+      .flatMap(({ line }) => [
+        { line, digest: 'its own' },
+        { line, digest: 'another' },
+      ]),
+  )('the state of $line resumes with all that it had, with $digest digest', async ({ line, digest }) => {
+    const scratch = mkdtempSync(join(tmpdir(), 'faultline-compat-'));
+    onTestFinished(() => rmSync(scratch, { recursive: true }));
+    const words = line.split(' ').map((word) => (has(word) ? join(directory, word) : word));
+    const [kept, copy] = [words[words.indexOf('--resume') + 1] ?? '', join(scratch, 'state.json')];
+    const savedIn = (file: string): CampaignFile['campaigns'] =>
+      (JSON.parse(readFileSync(file, 'utf8')) as CampaignFile).campaigns;
+    const text = readFileSync(kept, 'utf8');
+    writeFileSync(copy, digest === 'another' ? text.replace(/"digest":"\w+"/, '"digest":"0"') : text);
+    const { state, begun } = savedIn(kept)[0] ?? expect.unreachable();
+    // The last value of a flag counts. One seed is left where a round was begun, and its result is known.
+    const more = ['--resume', copy, '--seeds', line.includes('--shard') ? '2' : '1', '--no-shrink', '--out', scratch];
+    const silenced = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true));
+    const status = await runProgram([...words, ...more]).finally(() => silenced.forEach((one) => one.mockRestore()));
+    const after = savedIn(copy)[0]?.state;
+    expect(status).toBe(after?.failedRuns === 0 ? 0 : 1);
+    expect(after).toMatchObject(
+      begun === undefined ? state : { runs: 1, groups: [{ runs: [{ seed: 1, traceHash: begun[0]?.traceHash }] }] },
+    );
+  });
 
   if (has('routes.json'))
     test('the control API answers as it did', async () =>

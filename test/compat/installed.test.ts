@@ -39,7 +39,7 @@ interface Sharded {
 const WORDED: ReadonlySet<string> = new Set(['detail', 'cause', 'detailPhrase', 'means', 'wallMs']);
 
 /** What a command says on standard error without anything being wrong. */
-const NOTICES = /^faultline: checking .*\n/gm;
+const NOTICES = /^faultline: (?:checking |--resume: an earlier release made ).*\n/gm;
 
 const project = inject('fromTarball');
 

@@ -10,9 +10,8 @@ import { type ExploreFlags, type Search, parseExploreFlags } from '../options/ex
 import { printExplored } from './exploreOutput.ts';
 import { Exploration, type Explored, exploreSetup } from './exploreRun.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
-import { asBegun } from './asBegun.ts';
-import type { DeploymentFlags } from '../options/deploymentFlags.ts';
-import { type Input, loadInputs } from '../options/inputs.ts';
+import { searchStarts } from './resumeSearch.ts';
+import { loadInputs } from '../options/inputs.ts';
 import { say } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { ownModules } from '../../node/runner/ownModules.ts';
@@ -37,25 +36,24 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
     apps: await appsOf(flags, () => deploymentIn(targets, chart)),
   };
   const progress = new ExploreProgress(options.quiet);
-  const load = (choice: DeploymentFlags): Promise<readonly Input[]> =>
-    loadInputs(targets, own, { ...chart, ...choice, ...sizeFlagsIn(flags) });
-  const loaded = await load(flags.as === undefined ? {} : { as: flags.as });
+  const loading = { ...chart, ...(flags.as === undefined ? {} : { as: flags.as }), ...sizeFlagsIn(flags) };
+  const inputs = await loadInputs(targets, own, loading);
   const search: Search = {
     ...options,
     own: {
       ...own,
       apps: withSecretNames(
         own.apps,
-        loaded.map(({ scenario }) => scenario.topology),
+        inputs.map(({ scenario }) => scenario.topology),
       ),
     },
   };
-  const inputs = await asBegun(loaded, search, load, flags.as);
+  const starts = await searchStarts(inputs, search, loading);
   const queue =
     options.queue === null
       ? null
-      : await (await import('./queue/queuePool.ts')).openQueue(options.queue, exploreSetup(inputs, search), progress);
-  const exploration = await explorationOf(() => new Exploration(inputs, search, progress, queue), queue);
+      : await (await import('./queue/queuePool.ts')).openQueue(options.queue, exploreSetup(starts, search), progress);
+  const exploration = new Exploration(starts, search, progress, queue);
   const started = performance.now();
   const runsBefore = exploration.runs;
   const explored = await untilInterrupted(exploration);
@@ -74,19 +72,6 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
     wallMs: Math.round(performance.now() - started),
     runs: exploration.runs - runsBefore,
   });
-};
-
-/** A state that cannot be gone on from leaves no connection behind. */
-const explorationOf = async (
-  make: () => Exploration,
-  queue: { close(): Promise<void> } | null,
-): Promise<Exploration> => {
-  try {
-    return make();
-  } catch (error) {
-    await queue?.close();
-    throw error;
-  }
 };
 
 /** Null where the user had enough of it: the workers are ended in the middle of their runs. */

@@ -203,7 +203,7 @@ const failedRow = async (
   };
 };
 
-/** A seed as it is runs again by its number; a plan of the search's own, and planted bugs, need a file. */
+/** A seed as it is runs again by its number; a plan of the search's own, a stored scenario and planted bugs need a file. */
 const worstRow = async (
   { input, state }: Explored,
   objective: Objective,
@@ -215,6 +215,7 @@ const worstRow = async (
   const { seed, plan, lost, unavailableMs, entries, signature } = worst;
   const needsFile =
     plan !== undefined ||
+    input.isStored === true ||
     options.planted.length > 0 ||
     options.modules.length > 0 ||
     options.property !== null ||

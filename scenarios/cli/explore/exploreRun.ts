@@ -6,36 +6,20 @@
  * are known: who goes on makes the other runs, and comes to what an uninterrupted search would have found. Wall time
  * decides when a search ends, never what it runs.
  */
-import { existsSync } from 'node:fs';
-import { ConfigError } from '../../../engine/core/errors.ts';
-import { said } from '../../../engine/core/said.ts';
-import { Campaign, type CampaignSetup, ROUND_RUNS } from '../../../sim/explore/campaign.ts';
+import { Campaign, type CampaignSetup } from '../../../sim/explore/campaign.ts';
 import type { Candidate } from '../../../sim/explore/candidate.ts';
-import {
-  CAMPAIGN_VERSION,
-  type CampaignFile,
-  type CampaignState,
-  NEW_CAMPAIGN,
-  type SavedCampaign,
-  isOfSetup,
-  setupDigest,
-} from '../../../sim/explore/campaignState.ts';
+import { CAMPAIGN_VERSION, type CampaignFile, type CampaignState } from '../../../sim/explore/campaignState.ts';
 import type { RunSummary } from '../../../sim/explore/runSummary.ts';
 import { Budget } from '../../node/io/budget.ts';
 import type { Search } from '../options/exploreOptions.ts';
-import { readTextFile } from '../../node/io/files.ts';
 import type { Input } from '../options/inputs.ts';
-import { parseJson } from '../../node/io/parseJson.ts';
 import { Outputs } from '../../node/io/outputs.ts';
-import { appFlags } from '../../node/runner/savedOwn.ts';
 import type { ExploreProgress } from '../output/progress.ts';
 import { type ExploredFailure, shrinkGroups } from './shrinkGroups.ts';
 import type { JobPool } from '../../node/io/workerPool.ts';
-import { revealSecrets } from '../../../sim/importers/secrets/placeholders.ts';
 import { type ExploreJob, type ExploreResult } from '../../node/runner/exploreJob.ts';
 import { type SeedSetup, seedPool } from '../../node/runner/seedPool.ts';
-import { readCampaignFile } from '../../../sim/explore/campaignFile.ts';
-import { withReleasedProse } from './releasedProse.ts';
+import type { SearchStart } from './resumeSearch.ts';
 
 /** One campaign, at its end. */
 export interface Explored {
@@ -47,50 +31,9 @@ export interface Explored {
   readonly failures: readonly ExploredFailure[];
 }
 
-export const setupOf = (
-  scenario: Input['scenario'],
-  { seed, shard, objective, mutates, machines }: Search,
-): CampaignSetup => ({
-  scenario,
-  firstSeed: seed,
-  shard: shard.index - 1,
-  shards: shard.count,
-  objective,
-  mutates,
-  ...(machines === 1 ? {} : { roundRuns: ROUND_RUNS * machines }),
-});
-
-/** What decides a search beside its setup. */
-const decisiveFlags = (
-  { planted, modules, property, own: { apps = [] } }: Search,
-  ofApps: readonly string[] = appFlags(apps),
-): readonly string[] => [
-  ...planted,
-  ...modules,
-  ...(property === null ? [] : [`property ${property}`]),
-  // Digests keep the flag's earlier name.
-  ...ofApps.map((flag) => flag.replace(/^--mocks /, '--stand-ins ')),
-];
-
-/** Whether a state with this digest was started by the same search. The releases hashed their own prose, and the real passwords. */
-export const isOfSearch = (digest: string, setup: CampaignSetup, search: Search): boolean => {
-  const isOf = (scenario: CampaignSetup['scenario'], flags: readonly string[]): boolean =>
-    [scenario, withReleasedProse(scenario)].some((one) => isOfSetup(digest, { ...setup, scenario: one }, flags));
-  return (
-    isOf(setup.scenario, decisiveFlags(search)) ||
-    isOf(
-      revealSecrets(setup.scenario),
-      decisiveFlags(
-        search,
-        appFlags(search.own.apps ?? [], () => false),
-      ),
-    )
-  );
-};
-
 /** What workers are started with. */
-export const exploreSetup = (inputs: readonly Input[], { planted, own }: Search): SeedSetup => ({
-  scenarios: inputs.map(({ scenario }) => scenario),
+export const exploreSetup = (starts: readonly SearchStart[], { planted, own }: Search): SeedSetup => ({
+  scenarios: starts.map(({ setup }) => setup.scenario),
   planted,
   own,
 });
@@ -102,38 +45,30 @@ interface BegunRound {
 }
 
 export class Exploration {
-  private readonly inputs: readonly Input[];
+  private readonly starts: readonly SearchStart[];
   private readonly options: Search;
   private readonly progress: ExploreProgress;
-  private readonly setups: readonly CampaignSetup[];
   private readonly campaigns: readonly Campaign[];
   /** By campaign: the round that was not finished. */
   private readonly begun: (BegunRound | null)[];
   private readonly pool: JobPool<ExploreJob, ExploreResult>;
 
-  /** Throws `ScenarioError` or `ConfigError` for a state file that is none, or is one of something else. */
   /** A search goes on if its state cannot be written, and says so at the end. */
   readonly outputs: Outputs = new Outputs();
 
   /** `elsewhere`: makes the runs in the place of threads of this process. */
   constructor(
-    inputs: readonly Input[],
+    starts: readonly SearchStart[],
     options: Search,
     progress: ExploreProgress,
     elsewhere: JobPool<ExploreJob, ExploreResult> | null = null,
   ) {
-    this.inputs = inputs;
+    this.starts = starts;
     this.options = options;
     this.progress = progress;
-    this.setups = inputs.map(({ scenario }) => setupOf(scenario, options));
-    const saved =
-      options.resume !== null && existsSync(options.resume)
-        ? readCampaignFile(parseJson(readTextFile(options.resume), options.resume), options.resume)
-        : null;
-    const known = this.setups.map((setup) => (saved === null ? null : this.savedIn(saved, setup)));
-    this.campaigns = this.setups.map((setup, place) => new Campaign(setup, known[place]?.state ?? NEW_CAMPAIGN));
-    this.begun = known.map((one) => (one?.begun === undefined ? null : { state: one.state, results: one.begun }));
-    this.pool = elsewhere ?? seedPool<'explore'>(exploreSetup(inputs, options), options.workers);
+    this.campaigns = starts.map(({ setup, saved }) => new Campaign(setup, saved.state));
+    this.begun = starts.map(({ saved: { state, begun } }) => (begun === undefined ? null : { state, results: begun }));
+    this.pool = elsewhere ?? seedPool<'explore'>(exploreSetup(starts, options), options.workers);
   }
 
   /** Runs that are finished, of all campaigns. */
@@ -159,12 +94,8 @@ export class Exploration {
           budget,
           progress: this.progress,
         });
-        explored.push({
-          input: this.inputs[place] as Input,
-          setup: this.setups[place] as CampaignSetup,
-          state,
-          failures,
-        });
+        const { input, setup } = this.starts[place] as SearchStart;
+        explored.push({ input, setup, state, failures });
       }
       return explored;
     } finally {
@@ -182,7 +113,7 @@ export class Exploration {
     const { index, count } = options.shard;
     // Of all runs those whose number falls to this shard.
     const runsMax = Math.floor((options.seeds - index) / count) + 1;
-    this.progress.start(this.inputs[place]?.scenario.name ?? '', runsMax, budget.ms);
+    this.progress.start(this.starts[place]?.saved.scenario ?? '', runsMax, budget.ms);
     let isStopped = false;
     while (!isStopped && !budget.isSearchOver(campaign.state.failedRuns > 0)) {
       const { state } = campaign;
@@ -244,34 +175,14 @@ export class Exploration {
     const file: CampaignFile = {
       explore: CAMPAIGN_VERSION,
       campaigns: this.campaigns.map((campaign, place) => {
-        const setup = this.setups[place] as CampaignSetup;
+        const { state: _state, begun: _begun, ...saved } = (this.starts[place] as SearchStart).saved;
         const begun = this.begun[place] ?? null;
-        const saved = {
-          scenario: setup.scenario.name,
-          digest: setupDigest(setup, decisiveFlags(this.options)),
-          state: begun?.state ?? campaign.state,
-        };
-        return begun === null ? saved : { ...saved, begun: begun.results };
+        return begun === null
+          ? { ...saved, state: campaign.state }
+          : { ...saved, state: begun.state, begun: begun.results };
       }),
     };
     this.outputs.write(this.options.resume, () => JSON.stringify(file));
-  }
-
-  private savedIn(file: CampaignFile, setup: CampaignSetup): SavedCampaign {
-    const { name } = setup.scenario;
-    const saved = file.campaigns.find(({ scenario }) => scenario === name);
-    if (saved === undefined) {
-      const known = file.campaigns.map(({ scenario }) => scenario).join(', ');
-      throw new ConfigError(
-        said`--resume: ${this.options.resume ?? ''} was saved for ${known === '' ? '(none)' : known}, not for ${name}`,
-      );
-    }
-    if (!isOfSearch(saved.digest, setup, this.options)) {
-      throw new ConfigError(
-        said`--resume: ${this.options.resume ?? ''} was saved by a different search of ${name}: the scenario, --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property or --app has changed`,
-      );
-    }
-    return saved;
   }
 }
 

@@ -118,8 +118,9 @@ const mergeAll = async (searches: readonly Shards[], search: Search): Promise<re
         progress,
         known: (group) => shrunkIn(shards, group),
       });
+      const isStored = shards.some((shard) => shard.isStored === true);
       explored.push({
-        input: { scenario, argument: target, seed: null, planted: [], failure: null, own: search.own },
+        input: { scenario, argument: target, seed: null, planted: [], failure: null, own: search.own, isStored },
         setup: null,
         state,
         failures,

@@ -29,6 +29,8 @@ export interface ShardPart extends ShardHead {
   readonly shrinks: boolean;
   /** The scenario, as a saved run. */
   readonly run: SavedRun;
+  /** Whether the scenario came from the file of `--resume`, and `target` now loads as another. */
+  readonly isStored?: boolean;
   /** The state of the search, as far as `merge` needs it. */
   readonly state: CampaignState;
   /** The shrunk run for each group of failures. */
@@ -54,6 +56,7 @@ export const shardPart = (
     own: code,
     shrinks,
     run: saveRun(setup.scenario, seed, '', { planted }),
+    ...(input.isStored === true ? { isStored: true } : {}),
     state: { ...state, best: { loss: loss.slice(0, 1), outage: outage.slice(0, 1), rare: [] } },
     shrunk: failures.map(({ shrunk }) => shrunk),
   };
@@ -62,19 +65,26 @@ export const shardPart = (
 /** Takes the field `shard` of a report. Throws a `ScenarioError` of one line that names the file. */
 export const readShardPart = (value: unknown, origin: string): ShardPart =>
   readingFile(origin, () => {
-    const part = readShard<ShardPart>(value, {
-      target: TEXT,
-      own: listOf(like({}, { flag: TEXT, hash: TEXT }), OWN_MAX),
-      shrinks: flag(''),
-      run: made('', (run, path) => inOrderOf(run, readSavedRun(run, path))),
-      state: STATE,
-      shrunk: ANYTHING,
-    });
+    const part = readShard<ShardPart>(
+      value,
+      {
+        target: TEXT,
+        own: listOf(like({}, { flag: TEXT, hash: TEXT }), OWN_MAX),
+        shrinks: flag(''),
+        run: made('', readRunInOrder),
+        state: STATE,
+        shrunk: ANYTHING,
+      },
+      { isStored: flag('') },
+    );
     return {
       ...part,
       shrunk: readAs(listOf(orNull(made('', readShrunk)), part.state.groups.length), part.shrunk, 'shard.shrunk'),
     };
   });
+
+/** A saved run within another file. Throws `ScenarioError`. */
+export const readRunInOrder = (run: unknown, path: string): SavedRun => inOrderOf(run, readSavedRun(run, path));
 
 const SHRUNK = classLike({
   seed: 0,

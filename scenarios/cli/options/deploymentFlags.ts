@@ -1,7 +1,6 @@
 /** `-f`, `--profile`, `--env`, `--chart` and `--as`: a deployment as `docker compose` and `helm` are given it. */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import type { VersionName } from '../../../engine/index.ts';
 import type { DeploymentChoice, DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { holdsSecret } from '../../node/app/js/appSecrets.ts';
@@ -17,9 +16,6 @@ export interface DeploymentFlags extends SizeFlags {
   readonly env?: readonly string[];
   readonly as?: string;
   readonly chart?: string;
-  /** No flags: see `asBegun.ts`. */
-  readonly newest?: VersionName;
-  readonly without?: readonly VersionName[];
 }
 
 /** `files` stand alone; those of `-f` belong together, and change what was given before. Throws `ScenarioError`. */
@@ -38,18 +34,9 @@ export const versionChoice = ({ as }: { readonly as?: string | undefined }): Pic
   as === undefined ? {} : { as: versionNamed('--as', as) };
 
 /** Variables come from the shell, as they do for `docker compose`. Throws `ConfigError`. */
-export const choiceOf = ({
-  env = [],
-  profile = [],
-  as,
-  chart,
-  newest,
-  without,
-}: DeploymentFlags): DeploymentChoice => ({
+export const choiceOf = ({ env = [], profile = [], as, chart }: DeploymentFlags): DeploymentChoice => ({
   ...versionChoice({ as }),
   ...(chart === undefined ? {} : { chart }),
-  ...(newest === undefined ? {} : { newest }),
-  ...(without === undefined ? {} : { without }),
   profiles: profile,
   variables: Object.fromEntries([
     ...Object.entries(process.env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])),

@@ -14,7 +14,7 @@ import { nearest } from '../../../sim/text/nearest.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
 import { redactSecrets, redactTopology } from '../../../sim/importers/secrets/placeholders.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { ReadText, Topology } from '../../../sim/topology/topology.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor, scenarios } from '../../index.ts';
 import type { SavedRun } from '../../index.ts';
 import { placedIn, servicesIn } from './appFlags.ts';
@@ -47,6 +47,10 @@ export interface Input {
   readonly appFiles?: readonly string[];
   /** Why a saved run cannot be judged here. */
   readonly unjudged?: Sentence | null;
+  /** The text of its file, then of those that its import looked for, by name; null: it could not be read. */
+  readonly texts?: ReadonlyMap<string, string | null>;
+  /** The scenario comes from the state of a search, and `argument` now loads as another. */
+  readonly isStored?: boolean;
 }
 
 /** As a scenario that is no saved run comes. */
@@ -134,14 +138,21 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
 
 const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Input => {
   const text = readTextFile(path);
+  const texts = new Map<string, string | null>([[basename(path), text]]);
+  const read = /\.json$/i.test(path) ? readerIn(dirname(path)) : readerBeside(dirname(path));
+  const noting: ReadText = (file) => {
+    if (!texts.has(file)) texts.set(file, null);
+    const found = read(file);
+    texts.set(file, found);
+    return found;
+  };
+  return { ...loadText(path, text, noting, given, flags), texts };
+};
+
+const loadText = (path: string, text: string, read: ReadText, given: OwnModules, flags: DeploymentFlags): Input => {
   if (!/\.json$/i.test(path)) {
     const input = deployed(
-      importDeployment(
-        [{ file: basename(path), text }],
-        readerBeside(dirname(path)),
-        servicesIn(given.apps ?? []),
-        choiceOf(flags),
-      ),
+      importDeployment([{ file: basename(path), text }], read, servicesIn(given.apps ?? []), choiceOf(flags)),
       path,
       given,
     );
@@ -156,7 +167,7 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
     return savedInput(readSavedRun(value, path), path, given);
   }
   const isAlone = given.workloads.length + (given.apps ?? []).length === 0;
-  const scenario = redactSecrets(readScenario(value, path, readerIn(dirname(path)), isAlone, versionChoice(flags)));
+  const scenario = redactSecrets(readScenario(value, path, read, isAlone, versionChoice(flags)));
   const own = given.apps === undefined ? given : { ...given, apps: withSecretNames(given.apps, [scenario.topology]) };
   return asWanted({ scenario, argument: path, ...FRESH, own }, flags);
 };

@@ -103,18 +103,21 @@ const inOrder = <Part extends ShardHead>(shards: readonly Told<Part>[]): readonl
 
 const SHARDS_MAX = 99_999;
 
-/** A shard's part of a report: the fields of `ShardHead`, and `more`. */
-export const readShard = <Part extends ShardHead>(value: unknown, more: Fields): Part => {
+/** A shard's part of a report: the fields of `ShardHead`, `more`, and perhaps `optional`. */
+export const readShard = <Part extends ShardHead>(value: unknown, more: Fields, optional: Fields = {}): Part => {
   const part = readAs<Part>(
-    record({
-      index: ANYTHING,
-      count: count(2, SHARDS_MAX),
-      build: TEXT,
-      seed: count(),
-      seeds: count(1),
-      search: TEXT,
-      ...more,
-    }),
+    record(
+      {
+        index: ANYTHING,
+        count: count(2, SHARDS_MAX),
+        build: TEXT,
+        seed: count(),
+        seeds: count(1),
+        search: TEXT,
+        ...more,
+      },
+      optional,
+    ),
     value,
     'shard',
   );

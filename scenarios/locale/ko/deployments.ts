@@ -164,13 +164,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '센티널이 호스트 이름을 한 번만 조회함, 스크립트가 min-replicas-to-write를 무시함, 클러스터 수동 페일오버 뒤에도 쓰기가 멈춰 있음',
   '{0} is simulated as Redis 7.0; the real version differs: {1}':
     '{0}{:은} Redis 7.0으로 실행되며 실제와 다른 점은 다음과 같습니다: {1}',
-  'not modelled in {0}: {1}': '{0}에서 모델링되지 않은 것: {1}',
-  'additional data types, and changes to eviction and I/O threads': '새 데이터 타입, 달라진 축출 방식과 I/O 스레드',
-  'replicated slot migration state, and changes to I/O threads': '복제본이 참여하는 슬롯 이동, 달라진 I/O 스레드',
-  'vector sets and arrays, atomic slot migration, and changes to eviction and I/O threads':
-    '벡터 집합과 배열, 원자적 슬롯 마이그레이션, 달라진 축출 방식과 I/O 스레드',
-  'atomic slot migration, multiple databases in a cluster, and changes to I/O threads':
-    '원자적 슬롯 마이그레이션, 클러스터의 여러 데이터베이스, 달라진 I/O 스레드',
   "'{0}' is not a valid duration, such as 30s or 1m30s": "'{0}'{:은} 30s나 1m30s 같은 시간 길이가 아닙니다",
   "'{0}' is not one of {1}": "'{0}'{:은} 다음 중 하나가 아닙니다: {1}",
   "'{0}' is not a valid memory size": "'{0}'{:은} 메모리 크기가 아닙니다",
@@ -404,8 +397,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '모델에 없습니다. 여기서 클라이언트는 프라이머리 파드의 레이블이 아니라 센티널에 묻습니다',
   'the file does not set cluster-enabled yes and the image does not add it, so the node is not part of a cluster':
     '파일에 cluster-enabled yes가 없고 이미지도 넣어 주지 않아서 노드가 클러스터에 들어가지 않습니다',
-  'redis-ha checks every minute that each Redis server and the sentinels report the same primary, and restarts the server if not: this is not modelled':
-    'redis-ha는 Redis와 센티널이 같은 프라이머리를 가리키는지 1분마다 확인해서 다르면 다시 시작합니다. 이것은 모델에 없습니다',
   'is true without auth.aclUsers or auth.aclConfig, which the chart rejects':
     'true인데 auth.aclUsers도 auth.aclConfig도 없어서 차트가 거부합니다',
   'is missing, and the chart does not install replicas without it':

@@ -101,8 +101,16 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '--html: this run uses injected bugs ({0}), which HTML reports do not support':
     '--html: 이 실행에는 심어 둔 버그({0})가 있는데, 페이지에는 없습니다',
   '--resume: {0} was saved for {1}, not for {2}': '--resume: {0:은} {2:이} 아니라 {1}의 탐색입니다',
-  '--resume: {0} was saved by a different search of {1}: the scenario, --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property or --app has changed':
-    '--resume: {0:은} {1}의 다른 탐색입니다. 시나리오, --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app 중 다른 것이 있습니다',
+  '--resume: {0} was saved by a different search of {1}: --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --chart, --as or the size has changed':
+    '--resume: {0:은} {1}의 다른 탐색입니다. --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --chart, --as, 데이터 크기 중 다른 것이 있습니다',
+  '--resume: {0} was saved by a different search of {1}: {2} has changed':
+    '--resume: {0:은} {1}의 다른 탐색입니다. {2:이} 바뀌었습니다',
+  'a shell variable that its files use': '파일에서 쓰는 셸 변수',
+  '--resume: {0} has a plan for a different deployment: {1}': '--resume: {0}에 다른 배포의 계획이 있습니다: {1}',
+  '--resume: this build reads {0} differently; continuing with the scenario stored in {1}':
+    '--resume: 이 빌드는 {0:을} 다르게 읽습니다. {1}에 저장된 시나리오로 이어 갑니다',
+  '--resume: an earlier release made {0} {0|run|runs} in {1}, with a deployment and flags that could not be verified; the results are kept, but may not replay':
+    '--resume: {1}의 실행 {0}회는 이전 릴리스가 만든 것이라 배포와 플래그가 같은지 확인할 수 없습니다. 결과는 유지하지만 재현되지 않을 수 있습니다',
   '--seed: {0} is a saved run and already has seed {1}':
     '--seed: {0:은} 저장한 실행이라 시드가 {1:으로} 정해져 있습니다',
   '--check: {0} with seed {1} does not fail': '--check: {0:은} 시드 {1}에서 실패하지 않습니다',
@@ -229,8 +237,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   "'{0}': with.{1} must be a number": "'{0}'에는 수인 with.{1:이} 필요합니다",
   'scenario.topology: must be inline in a saved run, not a file reference':
     'scenario.topology: 저장한 실행에는 토폴로지가 그대로 들어 있어야 합니다',
-  'explore: the file has version {0}, but this build can only resume version {1}':
-    'explore: 버전 {0}의 파일입니다. 이 빌드는 버전 {1:을} 이어 갑니다',
+  'explore: the file has version {0}, but this build can only resume versions 1 to {1}':
+    'explore: 버전 {0}의 파일입니다. 이 빌드는 버전 1부터 {1}까지 이어 갑니다',
   "{0}: not a shard report; create one with 'npx faultline explore … --shard I/N --json'":
     "{0}: 샤드의 보고서가 아닙니다. 'npx faultline explore … --shard I/N --json'이 출력하는 보고서가 필요합니다",
   '{0}: contains no report': '{0}: 보고서가 없습니다',

@@ -78,12 +78,6 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
     '{1}의 {0:은} 아직 지원하지 않습니다. spotahome과 OT-CONTAINER-KIT의 redis-operator 리소스를 지원합니다',
   'a cluster needs {0} primaries, but this one has {1}':
     '클러스터에는 프라이머리가 {0}개 필요한데 여기에는 {1}개 있습니다',
-  "OT-CONTAINER-KIT's redis-operator re-adds nodes that the cluster has lost: this is not modelled":
-    'OT-CONTAINER-KIT의 redis-operator는 클러스터가 잃은 노드를 다시 합류시킵니다. 이것은 모델에 없습니다',
-  "spotahome's redis-operator reconciles every 30 s and promotes the oldest pod when the sentinels cannot elect a primary: this is not modelled, nor is the failover that it triggers before a pod terminates":
-    'spotahome의 redis-operator는 30초마다 살펴보고 센티널이 정하지 못하면 가장 오래된 파드를 프라이머리로 만듭니다. 이것과 파드 종료 전의 페일오버 명령은 모델에 없습니다',
-  "OT-CONTAINER-KIT's redis-operator reconciles every 30 s, reattaches nodes that have lost their primary, and resets the sentinels when pods change: this is not modelled":
-    'OT-CONTAINER-KIT의 redis-operator는 30초마다 살펴보고 프라이머리를 잃은 노드를 다시 연결하며 파드가 바뀌면 센티널을 재설정합니다. 이것은 모델에 없습니다',
   'is not true, so nodes.conf is lost with its pod: the cluster does not recognise a recreated pod':
     'true가 아니므로 nodes.conf가 파드와 함께 사라집니다. 새로 만들어진 파드는 클러스터가 모르는 노드입니다',
   'must be down-after-milliseconds, failover-timeout or parallel-syncs, followed by a number: other settings are not supported yet':

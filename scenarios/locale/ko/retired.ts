@@ -6,6 +6,24 @@ export const retiredKorean: Readonly<Record<string, string>> = {
     '모델에 없습니다. 여기서 클라이언트는 센티널에 묻고 Redis에 바로 연결합니다',
   'is not modelled: clients here ask the sentinels, and nobody stands between them and Redis':
     '모델에 없습니다. 여기서 클라이언트는 센티널에 묻고 Redis에 바로 연결합니다',
+  'not modelled in {0}: {1}': '{0}에서 모델링되지 않은 것: {1}',
+  'of {0} is not modelled: {1}': '{0}에서 모델링되지 않은 것: {1}',
+  'additional data types, and changes to eviction and I/O threads': '새 데이터 타입, 달라진 축출 방식과 I/O 스레드',
+  'further data types, and other eviction and I/O threads': '새 데이터 타입, 달라진 축출 방식과 I/O 스레드',
+  'replicated slot migration state, and changes to I/O threads': '복제본이 참여하는 슬롯 이동, 달라진 I/O 스레드',
+  'slot moves that replicas take part in, and other I/O threads': '복제본이 참여하는 슬롯 이동, 달라진 I/O 스레드',
+  'vector sets and arrays, atomic slot migration, and changes to eviction and I/O threads':
+    '벡터 집합과 배열, 원자적 슬롯 마이그레이션, 달라진 축출 방식과 I/O 스레드',
+  'vector sets and arrays, atomic slot migration, and other eviction and I/O threads':
+    '벡터 집합과 배열, 원자적 슬롯 마이그레이션, 달라진 축출 방식과 I/O 스레드',
+  'atomic slot migration, multiple databases in a cluster, and changes to I/O threads':
+    '원자적 슬롯 마이그레이션, 클러스터의 여러 데이터베이스, 달라진 I/O 스레드',
+  'atomic slot migration, several databases in a cluster, and other I/O threads':
+    '원자적 슬롯 마이그레이션, 클러스터의 여러 데이터베이스, 달라진 I/O 스레드',
+  'redis-ha checks every minute that each Redis server and the sentinels report the same primary, and restarts the server if not: this is not modelled':
+    'redis-ha는 Redis와 센티널이 같은 프라이머리를 가리키는지 1분마다 확인해서 다르면 다시 시작합니다. 이것은 모델에 없습니다',
+  'redis-ha looks each minute whether a Redis and the sentinels name the same primary, and starts it anew if not: that is not modelled':
+    'redis-ha는 Redis와 센티널이 같은 프라이머리를 가리키는지 1분마다 확인해서 다르면 다시 시작합니다. 이것은 모델에 없습니다',
   '{0} of {1} acknowledged writes lost ({2})': 'OK로 응답한 쓰기 {1,}건 중 {0,}건 유실({2})',
   "OT-CONTAINER-KIT's redis-operator re-adds nodes that the cluster has lost: this is not modelled":
     'OT-CONTAINER-KIT의 redis-operator는 클러스터가 잃은 노드를 다시 합류시킵니다. 이것은 모델에 없습니다',

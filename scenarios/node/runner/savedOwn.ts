@@ -37,7 +37,7 @@ export const ownFlags = ({ checks, workloads, property, apps = [] }: OwnModules)
  * What the command line said of all applications alike; what a deployment file says of a service stands there. Secrets
  * are only named.
  */
-export const appFlags = (apps: readonly AppSpec[], isSecret: typeof isSecretOf = isSecretOf): readonly string[] => {
+export const appFlags = (apps: readonly AppSpec[]): readonly string[] => {
   const said = apps.map(({ env, instances, service }) => ({
     env: Object.entries(env).filter(([name, value]) => service?.env[name] !== value),
     instances: instances === (service?.instances ?? 1) ? [] : [instances],
@@ -51,7 +51,7 @@ export const appFlags = (apps: readonly AppSpec[], isSecret: typeof isSecretOf =
     ...[
       ...new Set(
         said.flatMap(({ env }) =>
-          env.map(([name, value]) => envFlag(name, apps.some((app) => isSecret(app, name)) ? null : value)),
+          env.map(([name, value]) => envFlag(name, apps.some((app) => isSecretOf(app, name)) ? null : value)),
         ),
       ),
     ],

@@ -25,9 +25,17 @@ export interface DeploymentChoice {
   readonly chart?: string;
   /** Run all servers as this version. Default: the version of each server's image. */
   readonly as?: VersionName;
-  /** The newest Redis version that an image may run as. Default: the newest supported version. */
+  /**
+   * The newest Redis version that an image may run as. Default: the newest supported version.
+   *
+   * @deprecated Use `as` to choose a version.
+   */
   readonly newest?: VersionName;
-  /** Images of `redis-6.2` or `valkey-8.1`, if listed, run as `redis-7.0` or `valkey-8`, as in earlier releases. */
+  /**
+   * Images of `redis-6.2` or `valkey-8.1`, if listed, run as `redis-7.0` or `valkey-8`, as in earlier releases.
+   *
+   * @deprecated Use `as` to choose a version.
+   */
   readonly without?: readonly VersionName[];
 }
 

@@ -16,14 +16,11 @@ import {
 import { mergeCampaigns } from '../../../../sim/explore/mergeCampaigns.ts';
 import type { Candidate } from '../../../../sim/explore/candidate.ts';
 import type { Excuse, RunSummary } from '../../../../sim/explore/runSummary.ts';
-import { readerIn } from '../../../../scenarios/node/io/files.ts';
-import { findScenario, resolve } from '../../../../scenarios/index.ts';
-import type { Scenario } from '../../../../sim/index.ts';
+import { resolve } from '../../../../scenarios/index.ts';
+import { noOtherFiles } from '../../../../sim/importers/deployment/importDeployment.ts';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 import { entry, scenarioWith, summaryWith } from './reports.ts';
 import { readCampaignFile } from '../../../../sim/explore/campaignFile.ts';
-import { withoutDockerDns } from '../../../../scenarios/cli/explore/asBegun.ts';
-import { withReleasedProse } from '../../../../scenarios/cli/explore/releasedProse.ts';
 
 const PLAN = [
   entry('pause', 5000, { target: 'n1', forMs: 4000 }),
@@ -176,7 +173,7 @@ describe('a campaign', () => {
 describe('a state file', () => {
   const played = new Campaign(setupOf());
   play(played, 130);
-  const file = { explore: CAMPAIGN_VERSION, campaigns: [{ scenario: 's', digest: 'd', state: played.state }] };
+  const file = { explore: 1, campaigns: [{ scenario: 's', digest: 'd', state: played.state }] };
 
   test('comes back as it was', () => {
     expect(readCampaignFile(JSON.parse(JSON.stringify(file)), 'f')).toEqual(JSON.parse(JSON.stringify(file)));
@@ -185,6 +182,7 @@ describe('a state file', () => {
   test.each<[string, unknown]>([
     ['no object', 7],
     ['another version', { ...file, explore: 99 }],
+    ['a current version without its scenario', { ...file, explore: CAMPAIGN_VERSION }],
     ['no list', { ...file, campaigns: {} }],
     [
       'a state without rounds',
@@ -231,14 +229,8 @@ describe('a state file', () => {
     expect(setupDigest(setupOf(), ['bug'])).not.toBe(digest);
   });
 
-  /** As `asBegun` offers it to a search that predates Docker's DNS. */
-  const asReleased = (scenario: CampaignSetup['scenario']): CampaignSetup['scenario'] =>
-    withoutDockerDns({ scenario, argument: '', seed: null, planted: [], failure: null }).at(-1)?.scenario ?? scenario;
-
-  // By the scenario: what version 1 wrote for `explore FILE --seeds 1`.
+  // What release 7248f32 wrote for `explore FILE --seeds 1`.
   test.each([
-    ['by-hand', '44cfb4f0b61682b0'],
-    ['drawn', 'fc77b16a28f605a9'],
     ['environment', '475c35df7b8876b4'],
     ['isolated', 'e19896a873bb05ca'],
     ['pair', '1c64b97aab4c3ce4'],
@@ -246,23 +238,10 @@ describe('a state file', () => {
     ['short', '0f68ce0f24f6e9e0'],
     ['slots', '092e67d78626c43c'],
   ])('one of version 1 still belongs to its search: %s', (name, digest) => {
-    const readText = (file: string): string =>
-      readFileSync(new URL(`../../../compat/v1/scenarios/${file}`, import.meta.url), 'utf8');
-    const scenario = asReleased(resolve(validateScenario(JSON.parse(readText(`${name}.json`)), name), readText));
+    const text = readFileSync(new URL(`../../../compat/v1/scenarios/${name}.json`, import.meta.url), 'utf8');
+    const scenario = resolve(validateScenario(JSON.parse(text), name), noOtherFiles);
     const setup: CampaignSetup = { scenario, firstSeed: 1, shard: 0, shards: 1, objective: null, mutates: true };
     expect(isOfSetup(digest, setup, [])).toBe(true);
     expect(isOfSetup(digest, { ...setup, firstSeed: 2 }, [])).toBe(false);
-  });
-
-  test('one that was begun when importers used other words still belongs to its search', () => {
-    const setup: CampaignSetup = {
-      scenario: asReleased(resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null))),
-      firstSeed: 1,
-      shard: 0,
-      shards: 1,
-      objective: null,
-      mutates: true,
-    };
-    expect(isOfSetup('8dc102f3bf428f30', { ...setup, scenario: withReleasedProse(setup.scenario) }, [])).toBe(true);
   });
 });

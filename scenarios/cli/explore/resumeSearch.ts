@@ -1,0 +1,201 @@
+/**
+ * Decides how each search of `explore` starts: anew, or from its state in the file of `--resume`.
+ *
+ *   the state                               the search
+ *   is of the same scenario and flags       continues
+ *   is of the same files and flags          continues with the scenario that the state stores
+ *   stores no scenario (version 1)          continues with today's scenario and a warning, if its seeds and plans fit
+ *   otherwise                               is refused
+ *
+ * Always holds: a state that continues keeps all its counts, seeds and failures.
+ */
+import { existsSync } from 'node:fs';
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { type CampaignSetup, ROUND_RUNS } from '../../../sim/explore/campaign.ts';
+import { readCampaignFile } from '../../../sim/explore/campaignFile.ts';
+import {
+  NEW_CAMPAIGN,
+  type SavedCampaign,
+  type SearchSources,
+  isOfSetup,
+  setupDigest,
+} from '../../../sim/explore/campaignState.ts';
+import { scenarioOf } from '../../../sim/explore/candidate.ts';
+import { readingFile } from '../../../sim/schema/problems.ts';
+import { saveRun } from '../../index.ts';
+import { readTextFile } from '../../node/io/files.ts';
+import { say, shown } from '../../node/io/language.ts';
+import { parseJson } from '../../node/io/parseJson.ts';
+import { appFlags } from '../../node/runner/savedOwn.ts';
+import { type DeploymentFlags, choiceOf } from '../options/deploymentFlags.ts';
+import type { Search } from '../options/exploreOptions.ts';
+import { type Input, checkInput } from '../options/inputs.ts';
+import { sizeChoiceOf } from '../options/sizeFlags.ts';
+import { changedSource, sourcesOf } from './searchSources.ts';
+import { readRunInOrder } from './shardPart.ts';
+
+/** A search before its next round. */
+export interface SearchStart {
+  readonly input: Input;
+  readonly setup: CampaignSetup;
+  /** Its entry in the state file. */
+  readonly saved: SavedCampaign;
+}
+
+const setupOf = (
+  scenario: Input['scenario'],
+  { seed, shard, objective, mutates, machines }: Search,
+): CampaignSetup => ({
+  scenario,
+  firstSeed: seed,
+  shard: shard.index - 1,
+  shards: shard.count,
+  objective,
+  mutates,
+  ...(machines === 1 ? {} : { roundRuns: ROUND_RUNS * machines }),
+});
+
+/** What decides a search beside its setup. */
+const decisiveFlags = ({ planted, modules, property, own: { apps = [] } }: Search): readonly string[] => [
+  ...planted,
+  ...modules,
+  ...(property === null ? [] : [`property ${property}`]),
+  // Digests keep the flag's earlier name.
+  ...appFlags(apps).map((flag) => flag.replace(/^--mocks /, '--stand-ins ')),
+];
+
+/** Stored states have the hash of this list, so it may not change for the flags that exist. */
+const allFlags = (search: Search, flags: DeploymentFlags): readonly unknown[] => {
+  const { seed, shard, objective, mutates, machines } = search;
+  const { chart, as, data, writeRate, keys, speeds } = flags;
+  const info = (sizeChoiceOf(flags).info ?? []).map(({ text }) => text);
+  return [
+    [seed, shard.index, shard.count, objective, mutates, machines],
+    decisiveFlags(search),
+    [chart, as, data, writeRate, keys, speeds, info],
+  ];
+};
+
+const startOf = (
+  input: Input,
+  search: Search,
+  sources: SearchSources,
+  progress: Pick<SavedCampaign, 'state' | 'begun' | 'unverifiedRuns'>,
+): SearchStart => {
+  const { scenario } = input;
+  const setup = setupOf(scenario, search);
+  const digest = setupDigest(setup, decisiveFlags(search));
+  const run = saveRun(scenario, search.seed, '');
+  return { input, setup, saved: { scenario: scenario.name, digest, sources, run, ...progress } };
+};
+
+const tell = (line: string): void => void process.stderr.write(`faultline: ${shown(line)}\n`);
+
+/**
+ * `flags`: those that the inputs were loaded with. Rejects with `ScenarioError` or `ConfigError` if the state file is
+ * invalid, or belongs to another search.
+ */
+export const searchStarts = async (
+  inputs: readonly Input[],
+  search: Search,
+  flags: DeploymentFlags,
+): Promise<readonly SearchStart[]> => {
+  const { resume: file } = search;
+  const campaigns =
+    file !== null && existsSync(file) ? readCampaignFile(parseJson(readTextFile(file), file), file).campaigns : null;
+  const starts: SearchStart[] = [];
+  for (const input of inputs) {
+    const sources = sourcesOf(input, allFlags(search, flags), choiceOf(flags).variables ?? {});
+    starts.push(
+      file === null || campaigns === null
+        ? startOf(input, search, sources, { state: NEW_CAMPAIGN })
+        : await resumed(input, search, sources, file, campaigns),
+    );
+  }
+  return starts;
+};
+
+const resumed = async (
+  input: Input,
+  search: Search,
+  sources: SearchSources,
+  file: string,
+  campaigns: readonly SavedCampaign[],
+): Promise<SearchStart> => {
+  const { name } = input.scenario;
+  const place = campaigns.findIndex(({ scenario }) => scenario === name);
+  const saved = campaigns[place];
+  if (saved === undefined) {
+    const known = campaigns.map(({ scenario }) => scenario).join(', ');
+    throw new ConfigError(said`--resume: ${file} was saved for ${known === '' ? '(none)' : known}, not for ${name}`);
+  }
+  const { scenario: _name, digest, sources: before, run, ...progress } = saved;
+  const setup = setupOf(input.scenario, search);
+  let start = startOf(input, search, sources, progress);
+  if (!isOfSetup(digest, setup, decisiveFlags(search))) {
+    if (before === undefined) {
+      await checkUnverified(input, setup, saved, file);
+      const runs = saved.state.runs + (saved.begun ?? []).filter((result) => result !== null).length;
+      start = startOf(input, search, sources, { ...progress, unverifiedRuns: runs });
+    } else {
+      checkSources(before, sources, file, name);
+      const { scenario } = readingFile(file, () => readRunInOrder(run, `campaigns[${place}].run`));
+      start = startOf(await withStored(input, scenario, file), search, sources, progress);
+      tell(
+        say`--resume: this build reads ${input.argument} differently; continuing with the scenario stored in ${file}`,
+      );
+    }
+  }
+  const { unverifiedRuns = 0 } = start.saved;
+  if (unverifiedRuns > 0)
+    tell(
+      say`--resume: an earlier release made ${unverifiedRuns} {0|run|runs} in ${file}, with a deployment and flags that could not be verified; the results are kept, but may not replay`,
+    );
+  return start;
+};
+
+const ofOtherSearch = (file: string, name: string): ConfigError =>
+  new ConfigError(
+    said`--resume: ${file} was saved by a different search of ${name}: --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --chart, --as or the size has changed`,
+  );
+
+const checkSources = (before: SearchSources, now: SearchSources, file: string, name: string): void => {
+  if (before.flags !== now.flags) throw ofOtherSearch(file, name);
+  const changed = changedSource(before, now);
+  if (changed !== null)
+    throw new ConfigError(said`--resume: ${file} was saved by a different search of ${name}: ${changed} has changed`);
+};
+
+/** No file has the real passwords, which applications need: they come from today's import. */
+const withStored = async (input: Input, stored: Input['scenario'], file: string): Promise<Input> => {
+  const { redacted } = input.scenario.topology;
+  const scenario = redacted === undefined ? stored : { ...stored, topology: { ...stored.topology, redacted } };
+  await checkInput({ ...input, scenario, argument: file });
+  return { ...input, scenario, isStored: true };
+};
+
+/** What can be verified without the earlier scenario: its seeds are this search's, and its plans can run. */
+const checkUnverified = async (
+  input: Input,
+  { scenario, firstSeed, shard, shards }: CampaignSetup,
+  { state: { best, firsts, groups, fresh } }: SavedCampaign,
+  file: string,
+): Promise<void> => {
+  const runs = [
+    ...Object.values(best).flat(),
+    ...firsts,
+    ...groups.flatMap((group) => [...group.runs, group.smallest]),
+  ];
+  const ordinals = runs.map(({ seed }) => (seed - firstSeed - shard) / shards);
+  if (ordinals.some((ordinal) => !Number.isInteger(ordinal) || ordinal < 0 || ordinal >= fresh))
+    throw ofOtherSearch(file, scenario.name);
+  for (const run of new Map(runs.map((one) => [JSON.stringify(one.plan), one])).values()) {
+    try {
+      await checkInput({ ...input, scenario: scenarioOf(scenario, run) });
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      throw new ConfigError(said`--resume: ${file} has a plan for a different deployment: ${error.said}`);
+    }
+  }
+};

@@ -1,2 +1,0 @@
-services:
-  a: { image: 'redis:7.4', restart: on-failure }

@@ -1,0 +1,286 @@
+/**
+ * A search resumes whatever has become of its importer, and only with the files and flags that it began with. A state
+ * whose stored scenario was altered stands for one of a build with another importer.
+ */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { exploreCommand } from '../../../../../scenarios/cli/explore/exploreCommand.ts';
+import type { ExploreReport } from '../../../../../scenarios/cli/explore/exploreReport.ts';
+import { mergeCommand } from '../../../../../scenarios/cli/explore/mergeCommand.ts';
+import { searchStarts } from '../../../../../scenarios/cli/explore/resumeSearch.ts';
+import { sourcesOf } from '../../../../../scenarios/cli/explore/searchSources.ts';
+import { type ExploreFlags, parseExploreFlags } from '../../../../../scenarios/cli/options/exploreOptions.ts';
+import { loadInput } from '../../../../../scenarios/cli/options/inputs.ts';
+import type { DeploymentFlags } from '../../../../../scenarios/cli/options/deploymentFlags.ts';
+import { type SavedRun, readSavedRun, scenarios } from '../../../../../scenarios/index.ts';
+import { NOTHING_OWN } from '../../../../../scenarios/node/runner/ownModules.ts';
+import type { CampaignFile, SavedCampaign } from '../../../../../sim/explore/campaignState.ts';
+import { realPasswords } from '../../../../../sim/importers/secrets/placeholders.ts';
+import { runScenario } from '../../../../../sim/index.ts';
+
+const PASSWORD = 'correct-horse-42';
+const compose = (primary = PASSWORD, replica = primary): string => `services:
+  primary:
+    image: 'redis:\${CACHE_TAG:-7.2}'
+    command: redis-server /etc/redis.conf --requirepass ${primary}
+    volumes: ['./redis.conf:/etc/redis.conf']
+  replica:
+    image: redis:7.2
+    command: redis-server --replicaof primary 6379 --requirepass ${replica} --masterauth ${primary}
+`;
+
+/** For tests that make runs. */
+const SHORT = {
+  name: 'short',
+  topology: { file: 'compose.yaml' },
+  plan: [{ when: { atMs: 1000 }, do: 'pause', target: 'replica', forMs: 100 }],
+  durationMs: 2000,
+  settlingMs: 6000,
+};
+
+let directory = '';
+const at = (name: string): string => join(directory, name);
+const write = (name: string, text: string): void => writeFileSync(at(name), text);
+
+const setUp = (): void => {
+  directory = mkdtempSync(join(tmpdir(), 'faultline-resume-'));
+  write('compose.yaml', compose());
+  write('redis.conf', 'appendonly yes\n');
+  write('short.json', JSON.stringify(SHORT));
+};
+const cleanUp = (): void => {
+  rmSync(directory, { recursive: true });
+  vi.unstubAllEnvs();
+};
+beforeEach(setUp);
+afterEach(cleanUp);
+
+const printedBy = async <Result>(command: () => Promise<Result>) => {
+  const spies = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true));
+  try {
+    const result = await command();
+    const [out = '', errors = ''] = spies.map(({ mock }) => mock.calls.map(([text]) => String(text)).join(''));
+    return { result, out, errors };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+  }
+};
+
+type Flags = ExploreFlags & DeploymentFlags;
+
+const explore = async (flags: Flags, target = at('short.json')) => {
+  const usual = { resume: at('state.json'), workers: '1', shrink: false, json: true, quiet: true, out: at('out') };
+  const { out, errors } = await printedBy(() => exploreCommand([target], { ...usual, ...flags }));
+  return { report: JSON.parse(out) as ExploreReport, errors };
+};
+
+/** Decides how the search starts, and makes no run. */
+const start = async (flags: Flags = {}, target = at('compose.yaml')) => {
+  const search = { ...parseExploreFlags({ resume: at('state.json'), ...flags }), own: NOTHING_OWN };
+  const { result, errors } = await printedBy(() =>
+    searchStarts([loadInput(target, NOTHING_OWN, flags)], search, flags),
+  );
+  return { ...(result[0] ?? expect.unreachable()), errors };
+};
+
+const startShort = (flags: Flags = {}) => start(flags, at('short.json'));
+
+const stateIn = (name = 'state.json'): SavedCampaign =>
+  (JSON.parse(readFileSync(at(name), 'utf8')) as CampaignFile).campaigns[0] ?? expect.unreachable();
+const save = (campaign: object, explore = 2, name = 'state.json'): void =>
+  write(name, JSON.stringify({ explore, campaigns: [campaign] }));
+
+/** As if the importer had turned the AOF off. */
+const ofOtherImporter = (saved: SavedCampaign): SavedCampaign => ({
+  ...saved,
+  digest: '0'.repeat(16),
+  run: JSON.parse(JSON.stringify(saved.run).replace('["appendonly","yes"]', '["appendonly","no"]')) as unknown,
+});
+
+const ofVersion1 = ({ sources: _sources, run: _run, ...saved }: SavedCampaign): SavedCampaign => saved;
+
+describe('with the same importer', () => {
+  test('comments and passwords may change, and the state has no trace of a password', async () => {
+    const { saved } = await start();
+    save(saved);
+    write('compose.yaml', compose('another-horse-43'));
+    expect(JSON.stringify((await start()).saved)).toBe(JSON.stringify(saved));
+    expect(JSON.stringify(saved)).not.toContain('horse');
+    write('compose.yaml', `# Reviewed.\n${compose()}`);
+    expect(await start()).toMatchObject({ errors: '', saved: { digest: saved.digest } });
+  });
+
+  test('no hash depends on a short password, in a file or in a variable', () => {
+    const hashes = (text: string, variables: Record<string, string>): unknown => {
+      write('compose.yaml', text);
+      for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
+      return sourcesOf(loadInput(at('compose.yaml')), [], variables);
+    };
+    expect(hashes(compose('abc'), {})).toEqual(hashes(compose('xyz'), {}));
+    expect(hashes(compose('${WORD}'), { WORD: 'abc' })).toEqual(hashes(compose('${WORD}'), { WORD: 'xyz' }));
+  });
+});
+
+describe.each([
+  ['the same importer', (saved: SavedCampaign): SavedCampaign => saved],
+  ['another importer', ofOtherImporter],
+])('a change by the user is refused, with %s', (_, alter) => {
+  beforeEach(async () => save(alter((await start()).saved)));
+
+  test.each<[string, () => unknown]>([
+    ['compose.yaml', () => write('compose.yaml', compose().replace('redis:7.2', 'redis:7.4'))],
+    ['compose.yaml', () => write('compose.yaml', compose(PASSWORD, 'its-own-horse-42'))],
+    ['redis.conf', () => write('redis.conf', 'appendonly no\n')],
+    ['.env', () => write('.env', 'CACHE_TAG=7.4\n')],
+    ['a shell variable that its files use', () => vi.stubEnv('CACHE_TAG', '7.4')],
+  ])('of %s', async (name, change) => {
+    change();
+    await expect(start()).rejects.toThrow(`was saved by a different search of compose.yaml: ${name} has changed`);
+  });
+
+  test.each<Flags>([
+    { seed: '2' },
+    { shard: '1/2' },
+    { machines: '2' },
+    { objective: 'loss' },
+    { mutate: false },
+    { plant: 'votesTwice' },
+    { as: 'valkey-9' },
+    { data: '1GB' },
+  ])('of the flag %o', async (flags) => {
+    await expect(explore(flags, at('compose.yaml'))).rejects.toThrow(
+      /different search of compose\.yaml: --seed, .* has changed$/,
+    );
+  });
+});
+
+describe('with another importer', () => {
+  test('the search continues with the stored scenario, and its replay commands run that', async () => {
+    save(ofOtherImporter((await startShort()).saved));
+    const { report, errors } = await explore({ seeds: '1' });
+    expect(errors).toMatch(/^faultline: --resume: this build reads .*short\.json differently; continuing with /);
+    const file = /replay (\S+)$/.exec(report.worst.rare?.replay ?? '')?.[1] ?? '';
+    const { scenario, seed, traceHash } = readSavedRun(JSON.parse(readFileSync(file, 'utf8')), file);
+    expect(scenario.topology.processes[0]?.directives).toContainEqual(['appendonly', 'no']);
+    expect(runScenario(scenario, seed).traceHash).toBe(traceHash);
+    const again = await startShort();
+    expect(again.saved).toEqual(expect.objectContaining({ digest: stateIn().digest, state: stateIn().state }));
+    expect(again.input.isStored).toBe(true);
+    // An application logs in with it.
+    expect([...realPasswords(again.setup.scenario.topology).values()]).toEqual([PASSWORD]);
+  });
+
+  test('it may read other files, and the shell may have other variables', async () => {
+    const { sources, ...saved } = ofOtherImporter((await start()).saved);
+    const files = [...(sources?.files ?? []).filter(({ file }) => file !== 'redis.conf'), { file: 'gone', hash: 'a' }];
+    save({ ...saved, sources: { ...sources, files } });
+    vi.stubEnv('UNRELATED', '1');
+    expect((await start()).input.isStored).toBe(true);
+  });
+
+  test('resumed shards merge, but not with a shard of the new import', async () => {
+    const shard = async (index: number, alter: (saved: SavedCampaign) => SavedCampaign): Promise<string> => {
+      rmSync(at('state.json'), { force: true });
+      const flags = { shard: `${index}/2`, seeds: '2', mutate: false };
+      save(alter((await startShort(flags)).saved));
+      const name = `${index}-${alter.name}.json`;
+      write(name, JSON.stringify((await explore(flags)).report));
+      return at(name);
+    };
+    const merge = (...files: string[]) => printedBy(() => mergeCommand(files, { json: true, out: at('out') }));
+    const first = await shard(1, ofOtherImporter);
+    const merged = JSON.parse((await merge(first, await shard(2, ofOtherImporter))).out) as ExploreReport;
+    expect(merged.runs).toBe(2);
+    expect(merged.worst.rare?.replay).toContain(' replay ');
+    await expect(merge(first, await shard(2, (saved) => saved))).rejects.toThrow(/search/);
+  });
+
+  test('a stored scenario that is invalid is refused by its place', async () => {
+    const saved = ofOtherImporter((await start()).saved);
+    const run = saved.run as SavedRun;
+    save({ ...saved, run: { ...run, scenario: { ...run.scenario, durationMs: 'long' } } });
+    await expect(start()).rejects.toThrow(/state\.json: campaigns\[0\]\.run: scenario: durationMs: /);
+  });
+
+  test('every built-in scenario comes back from a state as it was stored', async () => {
+    for (const { name } of scenarios) {
+      rmSync(at('state.json'), { force: true });
+      const { saved, setup } = await start({}, name);
+      save({ ...saved, digest: '' });
+      expect(JSON.parse(JSON.stringify((await start({}, name)).setup)), name).toEqual(
+        JSON.parse(JSON.stringify(setup)),
+      );
+    }
+  });
+
+  // Users' states hold these hashes.
+  test('the hashes of the same files and flags never change', async () => {
+    vi.stubEnv('CACHE_TAG', '7.4');
+    const { sources } = (await start({ seed: '5', as: 'redis-7.2', plant: 'votesTwice' })).saved;
+    expect({ ...sources, files: sources?.files.filter(({ hash }) => hash !== null) }).toMatchInlineSnapshot(`
+      {
+        "files": [
+          {
+            "file": "compose.yaml",
+            "hash": "505782cb57cbe9f7",
+          },
+          {
+            "file": "redis.conf",
+            "hash": "6c165315c151d8b9",
+          },
+        ],
+        "flags": "b34155a057ab4d05",
+        "variables": "2f2f5d2c3c4a8283",
+      }
+    `);
+  });
+});
+
+describe('a state of version 1', () => {
+  const flags = { plant: 'acknowledgedWriteDropped', seed: '4' };
+  let saved: SavedCampaign;
+  beforeAll(async () => {
+    setUp();
+    await explore({ ...flags, seeds: '1' });
+    await explore({ ...flags, seeds: '3' });
+    saved = ofVersion1(stateIn());
+    cleanUp();
+  });
+
+  test('whose digest matches continues without a warning', async () => {
+    save(saved, 1);
+    expect(await startShort(flags)).toMatchObject({ errors: '', saved });
+  });
+
+  test('whose digest differs keeps all that it has, in the new format, and is never taken for verified', async () => {
+    save({ ...saved, digest: '0'.repeat(16) }, 1);
+    const { report, errors } = await explore({ ...flags, seeds: '3' });
+    expect(errors).toMatch(/^faultline: --resume: an earlier release made 3 runs in .*state\.json, .*\n$/);
+    expect(report).toMatchObject({
+      runs: 3,
+      failedRuns: 3,
+      failed: [{ seeds: saved.state.groups[0]?.runs.map(({ seed }) => seed) }],
+    });
+    expect(stateIn()).toMatchObject({ ...saved, unverifiedRuns: 3, run: { scenario: { name: 'short' } } });
+    expect((await startShort(flags)).errors).toBe(errors);
+  });
+
+  test.each<Flags>([{ seed: '1' }, { seed: '5' }, { shard: '1/2' }])(
+    'is refused if its seeds are not those of %o',
+    async (other) => {
+      save(saved, 1);
+      await expect(startShort({ ...flags, ...other })).rejects.toThrow(/was saved by a different search/);
+    },
+  );
+
+  test('is refused, and left as it is, if a plan names a server that is gone', async () => {
+    const [first] = saved.state.firsts;
+    const plan = [{ when: { atMs: 1000 }, do: 'kill', target: 'third' }];
+    const old = { ...saved, digest: '', state: { ...saved.state, firsts: [{ ...first, plan }] } };
+    save(old, 1);
+    await expect(explore(flags)).rejects.toThrow(/state\.json has a plan for a different deployment: .*'third'/);
+    expect(stateIn()).toEqual(old);
+  });
+});
