@@ -8,7 +8,7 @@ import { shown } from '../../node/io/language.ts';
 import { type Outputs, checkOutput } from '../../node/io/outputs.ts';
 import type { Printed } from '../check/checkText.ts';
 import type { CheckOptions } from '../options/checkOptions.ts';
-import { annotation, junitBuilder } from '../output/ciReports.ts';
+import { annotation, failWith, junitBuilder, withOutput } from '../output/ciReports.ts';
 import { packageVersion } from '../output/packageVersion.ts';
 import { type Diagnostic, type Sources, diagnosticsOf } from './diagnostics.ts';
 import type { Gate } from './gate.ts';
@@ -72,15 +72,15 @@ export const checkJunitText = (
   const suite = builder.testSuite().name(topology);
   const add = (name: string): ReturnType<typeof suite.testCase> => suite.testCase().className(topology).name(name);
   const textsOf = (all: readonly { readonly text: string }[]): readonly string[] => all.map(({ text }) => text);
-  const whole = add(required === null ? 'summary' : 'requirements').standardOutput(textsOf(outcome.summary).join('\n'));
+  const whole = withOutput(add(required === null ? 'summary' : 'requirements'), textsOf(outcome.summary));
   if (required !== null && failsRequirements)
-    whole.failure([required.line, ...textsOf(required.reasons)].join('\n'), 'requirement');
-  else if (unserved !== undefined) whole.failure(unserved, 'unserved');
-  if (missing.length > 0) add('evidence').failure(textsOf(missing).join('\n'), 'incomplete');
+    failWith(whole, 'requirement', [required.line, ...textsOf(required.reasons)]);
+  else if (unserved !== undefined) failWith(whole, 'unserved', [unserved]);
+  if (missing.length > 0) failWith(add('evidence'), 'incomplete', textsOf(missing));
   if (comparison !== null) {
     const { regressions, improvements, gaps } = comparison;
-    const compared = add('baseline').standardOutput(textsOf([...improvements, ...gaps]).join('\n'));
-    if (regressions.length > 0) compared.failure(textsOf(regressions).join('\n'), 'regression');
+    const compared = withOutput(add('baseline'), textsOf([...improvements, ...gaps]));
+    if (regressions.length > 0) failWith(compared, 'regression', textsOf(regressions));
   }
   for (const {
     cell,
@@ -90,24 +90,24 @@ export const checkJunitText = (
   } of faults) {
     const regressions = comparison?.regressions.filter(({ subject }) => subject === cell) ?? [];
     const lines = [
+      ...problems,
       ...textsOf(regressions).map((text) => `This change ${text}`),
       inWords(phrase('summary.data', { loss: described(data, extentPhrase) })),
       inWords(phrase('summary.downtime', { downtime: described(downtime, downtimePhrase) })),
-      ...problems,
       `reproduce: ${show(cell)} --seed ${seed}`,
-    ].join('\n');
+    ];
     const type = problems.length > 0 ? 'invariant' : regressions.length > 0 ? 'regression' : 'requirement';
-    if (failingFaults.includes(cell)) add(cell).failure(lines, type);
-    else add(cell).standardOutput(lines);
+    if (failingFaults.includes(cell)) failWith(add(cell), type, lines);
+    else withOutput(add(cell), lines);
   }
   for (const cell of leftOut) add(cell).skipped();
   for (const { rule, severity, message, locations, fails, judged } of diagnostics) {
     if (judged === undefined) continue;
-    const lines = `${message}\nSeverity: ${severity}\nLocation: ${locations[0].file}:${locations[0].line}`;
+    const lines = [message, `Severity: ${severity}`, `Location: ${locations[0].file}:${locations[0].line}`];
     const one = add(`finding: ${rule}`);
-    if (fails) one.failure(lines, 'finding');
-    else if (judged.accepted === null) one.standardOutput(lines);
-    else one.standardOutput(`${lines}\nAccepted: ${shown(judged.accepted)}`).skipped();
+    if (fails) failWith(one, 'finding', lines);
+    else if (judged.accepted === null) withOutput(one, lines);
+    else withOutput(one, [...lines, `Accepted: ${shown(judged.accepted)}`]).skipped();
   }
   return builder.build();
 };

@@ -5,19 +5,27 @@
  * scanning".
  */
 import { createHash } from 'node:crypto';
-import type { FindingSeverity } from '../../check/findings/finding.ts';
 import { shown } from '../../node/io/language.ts';
 import { type Diagnostic, OTHER_RULES, findingWords } from './diagnostics.ts';
 import type { Location } from './locations.ts';
 import { STDIN_NAME } from './standardInput.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
-const LEVELS: Readonly<Record<FindingSeverity, string>> = {
-  critical: 'error',
-  high: 'error',
-  medium: 'warning',
-  low: 'note',
+/** Code scanning fails a pull request on an `error`, so only what fails the check is one. It ignores suppressions. */
+const levelOf = ({ fails, severity, judged }: Diagnostic): string =>
+  fails ? 'error' : severity === 'low' || (judged?.accepted ?? null) !== null ? 'note' : 'warning';
+
+/**
+ * Code scanning reads only `primaryLocationLineHash`. Without it, the upload hashes the text at the location, and an edit
+ * there reopens a dismissed alert.
+ */
+const fingerprintsOf = ({ rule, subject, locations: [{ file }] }: Diagnostic): object => {
+  const hash = createHash('sha256')
+    .update(JSON.stringify([rule, subject, file]))
+    .digest('hex');
+  return { 'faultline/v1': hash, primaryLocationLineHash: hash };
 };
 
 /** In a message, `[text](target)` is a link and `{0}` a placeholder. */
@@ -35,15 +43,16 @@ const locationOf = ({ file, line }: Location): object => ({
   physicalLocation: { artifactLocation: { uri: uriOf(file), uriBaseId: '%SRCROOT%' }, region: { startLine: line } },
 });
 
-const ruleOf = ({ rule: id, severity, judged }: Diagnostic): object => {
+const ruleOf = (diagnostic: Diagnostic): object => {
+  const { rule: id, judged } = diagnostic;
   const description =
     judged === undefined
       ? OTHER_RULES[id as keyof typeof OTHER_RULES]
       : findingWords(judged.finding, judged.finding.says);
   const help =
     judged === undefined
-      ? 'Run `npx faultline check` for the full report.'
-      : `Run \`npx faultline check\` for the evidence and the fix. To accept the finding, list ${id} with a reason under accept.findings in faultline.yaml.`;
+      ? `Run \`${FAULTLINE} check\` for the full report.`
+      : `Run \`${FAULTLINE} check\` for the evidence and the fix. To accept the finding, list ${id} with a reason under accept.findings in faultline.yaml.`;
   const title = id.replaceAll('-', ' ').replace(/^./, (first) => first.toUpperCase());
   return {
     id,
@@ -51,29 +60,23 @@ const ruleOf = ({ rule: id, severity, judged }: Diagnostic): object => {
     shortDescription: { text: judged === undefined ? description : title },
     fullDescription: message(description),
     help: { text: help },
-    defaultConfiguration: { level: LEVELS[severity] },
+    defaultConfiguration: { level: levelOf(diagnostic) },
     properties: { tags: ['reliability', 'redis'] },
   };
 };
 
-const resultOf = (
-  { rule, subject, severity, locations, fails, judged, ...diagnostic }: Diagnostic,
-  ruleIndex: number,
-): object => {
+const resultOf = (diagnostic: Diagnostic, ruleIndex: number): object => {
+  const { rule, severity, locations, fails, judged } = diagnostic;
   const [first, ...others] = locations;
   const accepted = judged?.accepted ?? null;
   return {
     ruleId: rule,
     ruleIndex,
-    level: LEVELS[severity],
+    level: levelOf(diagnostic),
     message: message(diagnostic.message),
     locations: [locationOf(first)],
     ...(others.length === 0 ? {} : { relatedLocations: others.map((place, id) => ({ id, ...locationOf(place) })) }),
-    partialFingerprints: {
-      'faultline/v1': createHash('sha256')
-        .update(JSON.stringify([rule, subject, first.file]))
-        .digest('hex'),
-    },
+    partialFingerprints: fingerprintsOf(diagnostic),
     ...(accepted === null
       ? {}
       : { suppressions: [{ kind: 'external', status: 'accepted', justification: shown(accepted) }] }),

@@ -4,7 +4,7 @@
  *
  * Source: "Workflow commands for GitHub Actions" (escaping of messages and properties).
  */
-import builderOf, { type Builder } from 'junit-report-builder';
+import builderOf, { type Builder, type TestCase } from 'junit-report-builder';
 import type { ExploreReport } from '../explore/exploreReport.ts';
 
 /** The package's module is a builder itself; its types say that it had one as `default`. */
@@ -13,32 +13,31 @@ const module = builderOf as unknown as Builder;
 /** An empty JUnit document. */
 export const junitBuilder = (): Builder => module.newBuilder();
 
+/** The builder escapes only the first `]]>` of a text. */
+const junitBody = (lines: readonly string[]): string => lines.join('\n').replaceAll(']]>', ']] >');
+
+/** Some CI systems show only the message of a failure, which is the first line, and others only its body. */
+export const failWith = (testCase: TestCase, type: string, lines: readonly string[]): TestCase =>
+  testCase.failure(lines[0]?.split('\n', 1)[0], type).stacktrace(junitBody(lines));
+
+/** Adds text to a case without failing it. */
+export const withOutput = (testCase: TestCase, lines: readonly string[]): TestCase =>
+  testCase.standardOutput(junitBody(lines));
+
 /** The text of a JUnit file. A search that found nothing is one case that passed. */
 export const junitText = (results: readonly ExploreReport[]): string => {
   const builder = junitBuilder();
   for (const { scenario, runs, failed, neverTrue = [] } of results) {
     const suite = builder.testSuite().name(scenario);
-    for (const name of neverTrue)
-      suite
-        .testCase()
-        .className(scenario)
-        .name(`sometimes: ${name}`)
-        .failure(`never true in ${runs} runs`, 'sometimes');
-    if (failed.length + neverTrue.length === 0)
-      suite.testCase().className(scenario).name(`no failures in ${runs} runs`);
+    const add = (name: string): TestCase => suite.testCase().className(scenario).name(name);
+    for (const name of neverTrue) failWith(add(`sometimes: ${name}`), 'sometimes', [`never true in ${runs} runs`]);
+    if (failed.length + neverTrue.length === 0) add(`no failures in ${runs} runs`);
     for (const { check, cause, detail, seed, replay, shrunk, entries } of failed) {
-      suite
-        .testCase()
-        .className(scenario)
-        .name(`${check}: ${cause}`)
-        .failure(
-          [
-            `seed ${seed}: ${detail}`,
-            `plan with ${entries} steps${shrunk === null ? '' : ' (shrunk)'}`,
-            `reproduce: ${replay}`,
-          ].join('\n'),
-          check,
-        );
+      failWith(add(`${check}: ${cause}`), check, [
+        `seed ${seed}: ${detail}`,
+        `plan with ${entries} steps${shrunk === null ? '' : ' (shrunk)'}`,
+        `reproduce: ${replay}`,
+      ]);
     }
   }
   return builder.build();

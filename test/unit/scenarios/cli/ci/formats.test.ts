@@ -14,7 +14,8 @@ import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
 import { type DeploymentFile, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { COMPOSE, baselineOf, finding, judged, row } from './handBuilt.ts';
 
-const AWKWARD = 'a|b `c` <img src=x> 100% [x](https://e.example) @me\n::error::forged\u001b[31m {0} ##[error] ]]>';
+const AWKWARD =
+  'a|b `c` <img src=x> 100% [x](https://e.example) @me\n::error::forged\u001b[31m {0} ##[error] ]]> ]]><img>';
 const FILE = 'my dir/a,b%#.yaml';
 
 const formats = (text: string = COMPOSE, down: number = 63_000) => {
@@ -53,7 +54,7 @@ interface Result {
   readonly locations: readonly {
     readonly physicalLocation: { readonly artifactLocation: { uri: string }; readonly region: { startLine: number } };
   }[];
-  readonly partialFingerprints: object;
+  readonly partialFingerprints: { readonly primaryLocationLineHash: string };
   readonly suppressions?: readonly object[];
 }
 
@@ -92,7 +93,7 @@ describe('SARIF', () => {
       'no-restart-policy error my%20dir/a%2Cb%25%23.yaml:5 0',
       'requirement error faultline.yaml:2 0',
       'regression error compose.yaml:3 0',
-      'no-volume error my%20dir/a%2Cb%25%23.yaml:3 1',
+      'no-volume note my%20dir/a%2Cb%25%23.yaml:3 1',
       'no-sentinels warning compose.yaml:3 0',
     ]);
     expect(results.map(({ ruleIndex }) => tool.driver.rules[ruleIndex]?.id)).toEqual(
@@ -101,9 +102,24 @@ describe('SARIF', () => {
     expect(results[0]?.message.text).toContain(String.raw`\[x\](https://e.example)`);
   });
 
+  test.each([
+    ['high', 'critical', {}, 'warning'],
+    ['low', 'low', {}, 'error'],
+    ['low', 'high', {}, 'note'],
+    ['high', 'high', { isAdvisory: true }, 'warning'],
+  ] as const)('a %s finding with failOn %s and %o is an error only if it fails', (severity, failOn, more, level) => {
+    const { printed, gate } = judged({ findings: [finding('no-volume', severity, more)] }, { failOn });
+    const locator = new Locator([{ file: 'compose.yaml', text: COMPOSE }], noOtherFiles);
+    const diagnostics = diagnosticsOf(printed, gate, { locator, config: null, root: '.' });
+    expect(gate.ok).toBe(level !== 'error');
+    expect(JSON.parse(sarifText(diagnostics, '1')).runs).toMatchObject([
+      { results: [{ level }], tool: { driver: { rules: [{ defaultConfiguration: { level } }] } } },
+    ]);
+  });
+
   test('has fingerprints that survive moved lines and other measurements', () => {
     const prints = ({ runs: [{ results }] }: Log): readonly string[] =>
-      results.map(({ partialFingerprints }) => JSON.stringify(partialFingerprints));
+      results.map(({ partialFingerprints }) => partialFingerprints.primaryLocationLineHash);
     expect(prints(logOf(`\n\n${COMPOSE}`, 70_000))).toEqual(prints(logOf()));
     expect(new Set(prints(logOf())).size).toBe(5);
   });
@@ -141,6 +157,11 @@ test('JUnit fails what fails the check, and skips what is accepted', () => {
   const having = (tag: string): readonly unknown[] =>
     [...text.matchAll(new RegExp(`<testcase [^>]*\\bname="([^"]+)"[^>]*>\\s*<${tag}`, 'g'))].map(([, name]) => name);
   expect(having('failure')).toEqual(['requirements', 'baseline', 'main/power', 'finding: no-restart-policy']);
+  const failures = [...text.matchAll(/<failure message="([^"]*)"[^>]*><!\[CDATA\[(.*?)\]\]><\/failure>/gs)];
+  expect(failures.map(([, message = '']) => /\n|&#xA;/i.test(message))).toEqual([false, false, false, false]);
+  expect(failures[2]?.[1]).toBe('This change raises the downtime of main/power from 6.0 s to 63.0 s');
+  expect(failures[2]?.[2]).toMatch(/^This change .*\nreproduce: .* --show 'main\/power' --seed \d+$/s);
+  expect(failures[3]?.[2]).toMatch(/\nEvidence: .*\nLocation: /s);
   expect(having('skipped')).toEqual(['finding: no-volume']);
   expect(text.replace(/<!\[CDATA\[.*?\]\]>/gs, '')).not.toMatch(/<img|\u001b|\]\]>\s*\nAcc/);
 });
