@@ -7,6 +7,7 @@ import { existsSync, lstatSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { pathFrom, readTextFile, shownPath } from '../../node/io/files.ts';
 import { say, shown } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory, writeTextFiles } from '../../node/io/outputs.ts';
@@ -14,6 +15,7 @@ import { withFoldersSearched } from './checkSettings.ts';
 import { CONFIG_NAMES, configHere } from './configFile.ts';
 import { pathWords } from './findDeployment.ts';
 import { configText, workflowText } from './initTexts.ts';
+import { type InstallSource, installSource } from './installSource.ts';
 import { foldersAbove, repositoryRoot } from './repository.ts';
 import { STDIN_ARGUMENT } from './standardInput.ts';
 
@@ -38,34 +40,52 @@ export const initCommand = (named: readonly string[], { file = [], workflow, for
   const paths = { files: found.files.map(shownPath), overrides: found.overrides.map(shownPath) };
   const root = repositoryRoot();
   const inRepository = foldersAbove().slice(0, foldersAbove().indexOf(root) + 1);
-  const project = inRepository.find(locksFaultline);
-  const folders = { check: pathFrom(root, '.'), install: pathFrom(root, project ?? '.') };
+  const source = workflow === false ? null : installSource(inRepository);
+  const workflowPath = shownPath(join(root, WORKFLOW));
   const written = [
     { path: configHere() ?? CONFIG_NAMES[0], text: configText(paths, schemaPath()) },
-    ...(workflow === false ? [] : [{ path: shownPath(join(root, WORKFLOW)), text: workflowText(folders) }]),
+    ...(workflow === false ? [] : [{ path: workflowPath, text: workflowText(pathFrom(root, '.'), source) }]),
   ];
   writeAll(written, force === true);
   const lines = [
     ...written.map(({ path }) => say`Created ${path}`),
     '',
     say`To check ${pathWords(paths)}:`,
-    '  npx faultline check',
-    ...(workflow === false || project !== undefined
-      ? []
-      : [
-          '',
-          say`The workflow installs Faultline with npm ci. Add it to this folder, and commit package.json and package-lock.json:`,
-          '  npm install --save-dev --allow-git=root git+https://HOST/PATH/faultline.git',
-        ]),
+    `  ${FAULTLINE} check`,
+    ...(workflow === false ? [] : ['', ...sourceLines(source, workflowPath)]),
   ];
   process.stdout.write(`${shown(lines.join('\n'))}\n`);
   return 0;
 };
 
-/** Whether `npm ci` in this folder installs Faultline. */
-const locksFaultline = (folder: string): boolean => {
-  const lock = join(folder, 'package-lock.json');
-  return existsSync(lock) && readTextFile(lock).includes('"node_modules/faultline"');
+/** Where the workflow gets Faultline, and what it lacks for that. */
+const sourceLines = (source: InstallSource | null, workflow: string): readonly string[] => {
+  const remedy =
+    (source?.npmFolder ?? null) === null
+      ? [
+          say`Set FAULTLINE_SOURCE in ${workflow} to a git URL with a commit, or to a tarball that you commit:`,
+          '  git+https://HOST/PATH/faultline.git#COMMIT',
+          '  ./vendor/faultline.tgz',
+        ]
+      : [
+          say`Install it from a git URL or from a tarball that you commit, and commit package-lock.json:`,
+          '  npm install --save-dev --allow-git=root git+https://HOST/PATH/faultline.git',
+          '  npm install --save-dev ./vendor/faultline.tgz',
+        ];
+  if (source === null) return [say`The workflow will fail: no package.json here depends on Faultline.`, ...remedy];
+  const { spec } = source;
+  switch (source.kind) {
+    case 'local':
+      return [say`The workflow will fail: a runner cannot install Faultline from ${spec}.`, ...remedy];
+    case 'registry':
+      return [say`Faultline is not on the npm registry, so ${spec} may be someone else's package.`, ...remedy];
+    case 'ssh':
+      return [say`The workflow will fail: it has no SSH key for ${spec}. Add one before it installs Faultline.`];
+    case 'https':
+      return [say`The workflow installs Faultline from ${spec}. If that is private, give the workflow access to it.`];
+    case 'tarball':
+      return [say`The workflow installs Faultline from ${spec}. Commit that file too.`];
+  }
 };
 
 /** The schema in the project's own copy of Faultline, whose path is the same for the whole team. */

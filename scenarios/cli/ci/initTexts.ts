@@ -1,5 +1,7 @@
 /** The files that `faultline init` writes. */
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import type { DeploymentPaths } from './findDeployment.ts';
+import { type InstallSource, LOCKED } from './installSource.ts';
 
 /** A path as a YAML scalar. One without a dot or a slash could be read as a number or a boolean. */
 const scalar = (path: string): string =>
@@ -11,7 +13,7 @@ const listUnder = (key: string, paths: readonly string[]): string =>
 /** `faultline.yaml`. `schema` is the path of its JSON Schema, for editors. */
 export const configText = ({ files, overrides }: DeploymentPaths, schema: string): string =>
   `# yaml-language-server: $schema=${schema}
-# Settings for \`npx faultline check\`. Flags override them, and paths are relative to this file.
+# Settings for \`${FAULTLINE} check\`. Flags override them, and paths are relative to this file.
 
 ${listUnder('files', files)}${listUnder('overrides', overrides)}
 # Fail on findings of at least this severity: critical, high, medium, low or none.
@@ -29,22 +31,36 @@ failOn: high
 #     - id: no-volume
 #       reason: This is a cache that the application refills.
 
-# Fail only on regressions. To write the report: npx faultline check --no-baseline --json > faultline.baseline.json
+# Fail only on regressions. To write the report: ${FAULTLINE} check --no-baseline --json > faultline.baseline.json
 # baseline: faultline.baseline.json`;
-
-/** Folders relative to the root of the repository, which is ''. */
-export interface WorkflowFolders {
-  /** The folder of `faultline.yaml`. */
-  readonly check: string;
-  /** The folder of the `package.json` that depends on Faultline. */
-  readonly install: string;
-}
 
 const workingIn = (folder: string): string =>
   folder === '' ? '' : `\n        working-directory: ${JSON.stringify(folder)}`;
 
-/** The GitHub Actions workflow. */
-export const workflowText = ({ check, install }: WorkflowFolders): string => `name: Faultline
+/** Faultline alone is installed there, whatever the project's language and package manager. */
+const PREFIX = '$RUNNER_TEMP/faultline';
+
+/** npm's lock file is read in each run, so that an upgrade needs no second edit. */
+const installStep = (source: InstallSource | null): string => {
+  const install = `npm install --prefix "${PREFIX}" --no-audit --no-fund`;
+  const allowed = `
+          # npm 12 and later install from git or a URL only with these settings.
+          npm_config_allow_git: root
+          npm_config_allow_remote: root`;
+  if (source !== null && source.npmFolder !== null)
+    return `run: |
+          source=$(node -p "require('./package-lock.json').packages['${LOCKED}'].resolved")
+          ${install} "$source"${workingIn(source.npmFolder)}
+        env:${allowed}`;
+  const isUsable = source !== null && source.kind !== 'local' && source.kind !== 'registry';
+  return `run: ${install} "\${FAULTLINE_SOURCE:?is not set in the workflow}"
+        env:
+          # A git URL with a commit, or a tarball in this repository. Change it when you upgrade Faultline.
+          FAULTLINE_SOURCE: ${JSON.stringify(isUsable ? source.spec : '')}${allowed}`;
+};
+
+/** The GitHub Actions workflow. `check`: the folder of `faultline.yaml` from the root of the repository, which is ''. */
+export const workflowText = (check: string, source: InstallSource | null): string => `name: Faultline
 
 on:
   pull_request:
@@ -66,19 +82,16 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v6
         with:
           node-version: 22
+          package-manager-cache: false
       - name: Install Faultline
-        run: npm ci${workingIn(install)}
-        env:
-          # Faultline is installed from git, which npm 12 and later do only with this setting.
-          npm_config_allow_git: root
+        ${installStep(source)}
       - name: Check the deployment
-        run: npx faultline check --github --sarif "$GITHUB_WORKSPACE/faultline.sarif" --markdown "$GITHUB_STEP_SUMMARY"${workingIn(check)}
-        env:
-          # If the project lacks Faultline, fail instead of fetching a package of that name.
-          npm_config_yes: 'false'
+        run: >-
+          "${PREFIX}/node_modules/.bin/faultline" check --github
+          --sarif "$GITHUB_WORKSPACE/faultline.sarif" --markdown "$GITHUB_STEP_SUMMARY"${workingIn(check)}
       - name: Upload the findings to code scanning
         if: \${{ !cancelled() && hashFiles('faultline.sarif') != '' }}
         # The upload fails in a repository without code scanning.

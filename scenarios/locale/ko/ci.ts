@@ -95,8 +95,22 @@ export const ciKorean: Readonly<Record<string, string>> = {
     'init: 워크플로에는 표준 입력이 없으므로 파일이 필요합니다',
   'Created {0}': '만든 파일: {0}',
   'To check {0}:': '{0} 검사 명령:',
-  'The workflow installs Faultline with npm ci. Add it to this folder, and commit package.json and package-lock.json:':
-    '워크플로는 npm ci로 Faultline을 설치합니다. 이 폴더에 추가한 뒤 package.json과 package-lock.json을 커밋하세요:',
+  'Set FAULTLINE_SOURCE in {0} to a git URL with a commit, or to a tarball that you commit:':
+    '{0}의 FAULTLINE_SOURCE에 커밋을 명시한 git URL이나 저장소에 커밋한 tarball을 지정하세요:',
+  'Install it from a git URL or from a tarball that you commit, and commit package-lock.json:':
+    'git URL이나 저장소에 커밋한 tarball에서 설치한 뒤 package-lock.json을 커밋하세요:',
+  'The workflow will fail: no package.json here depends on Faultline.':
+    '워크플로가 실패합니다. Faultline에 의존하는 package.json이 없습니다.',
+  'The workflow will fail: a runner cannot install Faultline from {0}.':
+    '워크플로가 실패합니다. 러너는 {0}에서 Faultline을 설치할 수 없습니다.',
+  "Faultline is not on the npm registry, so {0} may be someone else's package.":
+    'Faultline은 npm 레지스트리에 없으므로 {0:은} 다른 사람의 패키지일 수 있습니다.',
+  'The workflow will fail: it has no SSH key for {0}. Add one before it installs Faultline.':
+    '워크플로가 실패합니다. {0}에 쓸 SSH 키가 없습니다. Faultline을 설치하는 단계 앞에서 키를 추가하세요.',
+  'The workflow installs Faultline from {0}. If that is private, give the workflow access to it.':
+    '워크플로는 {0}에서 Faultline을 설치합니다. 비공개라면 워크플로에 접근 권한을 주세요.',
+  'The workflow installs Faultline from {0}. Commit that file too.':
+    '워크플로는 {0}에서 Faultline을 설치합니다. 이 파일도 커밋하세요.',
   'init: {0} already exists; pass --force to replace it': 'init: {0:이} 이미 있습니다. 덮어쓰려면 --force를 지정하세요',
   'the whole length of the fault': '장애가 지속되는 내내',
   'a permanent outage': '영구 중단',
@@ -109,8 +123,8 @@ export const ciKorean: Readonly<Record<string, string>> = {
   'raises the data loss of {0} from {1} to {2}': '{0}의 데이터 유실 증가: {1} → {2}',
   'lowers the data loss of {0} from {1} to {2}': '{0}의 데이터 유실 감소: {1} → {2}',
   'violates an invariant in {0}: {1}': '{0}에서 불변식을 위반하게 됨: {1}',
-  'standard input is a terminal; pipe the deployment into the command, as in: helm template CHART | npx faultline check -':
-    '표준 입력이 터미널입니다. 배포를 파이프로 넘기세요. 예: helm template CHART | npx faultline check -',
+  'standard input is a terminal; pipe the deployment into the command, as in: helm template CHART | {0} check -':
+    '표준 입력이 터미널입니다. 배포를 파이프로 넘기세요. 예: helm template CHART | {0} check -',
   'standard input is empty; did the command before the pipe fail?':
     '표준 입력이 비어 있습니다. 파이프 앞의 명령이 실패하지 않았는지 확인하세요',
   'Check each pull request with GitHub Actions': 'GitHub Actions로 풀 리퀘스트마다 검사',

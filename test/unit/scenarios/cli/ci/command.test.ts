@@ -1,6 +1,6 @@
 /** `init`, and `check` as a CI job runs it. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -35,12 +35,17 @@ const read = (name: string): string => readFileSync(join(root, name), 'utf8');
 const typed = (line: string, folder: string = '.', input: string = ''): Said => {
   const { status, stdout, stderr } = spawnSync(
     'sh',
-    ['-c', line.replace('npx faultline', `'${process.execPath}' '${COMMAND}'`)],
+    ['-c', line.replace(/npx (?:--no -- )?faultline/, `'${process.execPath}' '${COMMAND}'`)],
     {
       cwd: join(root, folder),
       encoding: 'utf8',
       input,
-      env: { ...process.env, GITHUB_WORKSPACE: root, GITHUB_STEP_SUMMARY: join(root, 'summary.md') },
+      env: {
+        ...process.env,
+        RUNNER_TEMP: join(root, 'temp'),
+        GITHUB_WORKSPACE: root,
+        GITHUB_STEP_SUMMARY: join(root, 'summary.md'),
+      },
     },
   );
   return { status, out: stdout, errors: stderr };
@@ -53,11 +58,12 @@ interface Step {
 
 test('the workflow of init fails on a finding, and passes once that is accepted', () => {
   write('deploy/compose.yaml', DURABLE.replace('always', "'no'"));
-  write('package-lock.json', '{"packages": {"node_modules/faultline": {}}}');
-  expect(typed('npx faultline init', 'deploy')).toMatchObject({ status: 0, out: expect.not.stringContaining('npm') });
+  expect(typed('npx faultline init', 'deploy').status).toBe(0);
   const { jobs } = parse(read('.github/workflows/faultline.yml')) as { jobs: { check: { steps: readonly Step[] } } };
-  const [install, check] = jobs.check.steps.filter(({ run }) => run !== undefined);
-  expect([install?.run, install?.['working-directory']]).toEqual(['npm ci', undefined]);
+  // init.test.ts runs the step that installs it.
+  mkdirSync(join(root, 'temp/faultline/node_modules/.bin'), { recursive: true });
+  symlinkSync(COMMAND, join(root, 'temp/faultline/node_modules/.bin/faultline'));
+  const check = jobs.check.steps.findLast(({ run }) => run !== undefined);
   const job = (): Said =>
     typed(`${check?.run} ${QUICK} --seeds 1 --json --junit ../junit.xml`, check?.['working-directory']);
 
@@ -84,7 +90,7 @@ test('init writes all files or none, and replaces them only with --force', () =>
   write('.github/workflows/faultline.yml', 'mine');
   expect(typed('npx faultline init')).toMatchObject({ status: 2, errors: expect.stringContaining('--force') });
   expect(readdirSync(root).sort()).toEqual(['.git', '.github', 'compose.yaml']);
-  expect(typed('npx faultline init --force').out).toContain('npm install --save-dev');
+  expect(typed('npx faultline init --force').out).toContain('Set FAULTLINE_SOURCE');
   expect(read('.github/workflows/faultline.yml')).toContain('upload-sarif');
 });
 

@@ -1,0 +1,85 @@
+/**
+ * Where a project gets Faultline from, and whether a CI runner can get it there too. It reads the files of npm, pnpm
+ * and Yarn, and contacts no host.
+ *
+ * Always holds: no credentials of a URL are returned.
+ */
+import { existsSync } from 'node:fs';
+import { isAbsolute, join, resolve } from 'node:path';
+import { pathFrom, readTextFile } from '../../node/io/files.ts';
+import { parseJson } from '../../node/io/parseJson.ts';
+
+/** The source of a project's dependency on Faultline. */
+export interface InstallSource {
+  /**
+   *   https      a git repository or a tarball; it may be private
+   *   ssh        a git repository that needs a key
+   *   tarball    a file in the repository
+   *   local      only this machine has it, or it is a folder that is not built
+   *   registry   a version, and so whatever has this name on the registry
+   */
+  readonly kind: 'https' | 'ssh' | 'tarball' | 'local' | 'registry';
+  /** As npm installs it in the root of the repository. */
+  readonly spec: string;
+  /** The folder of the `package-lock.json` that has it, from the root of the repository; null: there is none. */
+  readonly npmFolder: string | null;
+}
+
+/** The key of Faultline under `packages` in `package-lock.json`. */
+export const LOCKED = 'node_modules/faultline';
+
+const textIn = (file: string, ...path: readonly string[]): string | undefined => {
+  const json = existsSync(file) ? parseJson(readTextFile(file), file) : null;
+  const found = path.reduce((value, name) => (Object(value) as Readonly<Record<string, unknown>>)[name], json);
+  return typeof found === 'string' ? found : undefined;
+};
+
+/** `folders`: the current one and those above it, up to the root of the repository. Null: no project depends on Faultline. */
+export const installSource = (folders: readonly string[]): InstallSource | null => {
+  const root = folders.at(-1) ?? '.';
+  for (const folder of folders) {
+    const resolved = textIn(join(folder, 'package-lock.json'), 'packages', LOCKED, 'resolved');
+    if (resolved !== undefined) return { ...classified(resolved, folder, root), npmFolder: pathFrom(root, folder) };
+  }
+  for (const folder of folders) {
+    const [declared] = ['devDependencies', 'dependencies', 'optionalDependencies'].flatMap(
+      (section) => textIn(join(folder, 'package.json'), section, 'faultline') ?? [],
+    );
+    if (declared !== undefined) return { ...classified(pinned(declared, folders), folder, root), npmFolder: null };
+  }
+  return null;
+};
+
+const GIT = /^(?:git[+@:]|ssh:|(?:github|gitlab|bitbucket):)|\.git(?:#|$)|^\w[\w-]*\/[\w.-]+(?<!\.tgz|\.gz)(?:#|$)/;
+
+/** The lock files of pnpm and Yarn have the commit on the package's first line, or within the next two. */
+const COMMIT = /^\s*["']?faultline@.*?(?:\n.*?){0,2}?\b([0-9a-f]{40})\b/m;
+
+/** A git source with the commit of its lock file. */
+const pinned = (declared: string, folders: readonly string[]): string => {
+  if (!GIT.test(declared)) return declared;
+  const [commit] = folders
+    .flatMap((folder) => ['pnpm-lock.yaml', 'yarn.lock'].map((name) => join(folder, name)))
+    .flatMap((lock) => (existsSync(lock) ? (COMMIT.exec(readTextFile(lock))?.[1] ?? []) : []));
+  // Yarn takes a URL for a git repository by its ending.
+  const spec = declared.replace(/^(?=https?:|ssh:)/, 'git+');
+  return commit === undefined ? spec : `${spec.replace(/#.*/s, '')}#${commit}`;
+};
+
+const classified = (given: string, folder: string, root: string): Pick<InstallSource, 'kind' | 'spec'> => {
+  const spec = given.replace(/^((?:git\+)?https?:\/\/)[^/]*@/, '$1').replace(/^([^?]*:\/\/[^?]*)\?[^#]*/, '$1');
+  if (/^(?:[\d~^<>=*]|npm:|\w*$)|^https?:\/\/registry\.(?:npmjs\.org|yarnpkg\.com)\//.test(spec))
+    return { kind: 'registry', spec };
+  if (/^git\+file:|^[\w+]+:\/\/(?:[^/]*@)?(?:localhost|127\.[\d.]+|\[::1\])[:/]/.test(spec))
+    return { kind: 'local', spec };
+  // npm writes SSH addresses for these hosts, and tries HTTPS first.
+  if (/^(?:git\+ssh:\/\/|git@)(?!(?:git@)?(?:github\.com|gitlab\.com|bitbucket\.org)[:/])/.test(spec))
+    return { kind: 'ssh', spec };
+  const written = spec.replace(/^file:/, '');
+  const isPath = /^(?:file:|[./])/.test(spec) || existsSync(resolve(folder, written));
+  if (/^https?:/.test(spec) || (GIT.test(spec) && !isPath)) return { kind: 'https', spec };
+  const path = pathFrom(root, resolve(folder, written));
+  const isShared =
+    /\.(?:tgz|tar\.gz)$/.test(path) && !isAbsolute(written) && !isAbsolute(path) && !path.startsWith('../');
+  return isShared ? { kind: 'tarball', spec: `./${path}` } : { kind: 'local', spec };
+};
