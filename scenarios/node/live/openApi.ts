@@ -71,7 +71,7 @@ const REPLIES: Readonly<Record<Route['returns'] | 'Event' | 'Server' | 'Error', 
       outcome: typed('object', 'data loss, downtime and the summary'),
       ledger: typed('object', 'the fate of each write'),
     }),
-    description: 'The report of `npx faultline run --json`.',
+    description: 'The report of `run --json`.',
   },
   Recording: having({
     run: typed('integer', 'the number of resets so far'),
@@ -112,12 +112,15 @@ export const openApi = (): Schema => ({
   info: {
     title: 'Faultline control API',
     version: '1',
+    license: { name: 'MIT', identifier: 'MIT' },
     description:
-      'Controls a deployment of `npx faultline up`. Append the paths to FAULTLINE_URL, which contains the token.',
+      'Controls a deployment of the `up` command. Append the paths to FAULTLINE_URL, which contains the token.',
   },
   servers: [
     { url: 'http://127.0.0.1:{port}/{token}', variables: { port: { default: '0' }, token: { default: 'TOKEN' } } },
   ],
+  // The token is part of the server's URL, which no security scheme can express.
+  security: [],
   paths: Object.fromEntries(
     ROUTES.map(({ method, path, summary, takes, returns }) => [
       path,
