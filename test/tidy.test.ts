@@ -236,14 +236,23 @@ const checkMarks = (): readonly string[] => {
   return [...missing, ...past];
 };
 
-/** The package is among a project's own, not on anybody's PATH: what people are told to type begins with npx. */
+const COMMAND_FILE = 'sim/text/command.ts';
+
+/** `--help` and the manual, whose readers have installed Faultline, and the Korean of their texts and of stored ones. */
+const HELP =
+  /^(?:scenarios\/cli\/(?:helpExamples|program|liveCommands|main)|engine\/node\/(?:commandLine|serverMain)|scenarios\/tools\/(?:\w+\/)?\w+(?:Page|Section)|scenarios\/locale\/ko\/(?:help|live|retired))\.ts$/;
+
+/** The package is not on anybody's PATH, and plain npx would fetch a stranger's where it is not installed. */
 const checkTypedCommands = (source: Source): readonly string[] =>
-  findAll(
-    source,
-    source.withStrings,
-    /(?<!npx )\bfaultline (?:run|replay|shrink|explore|check|view|quorum|claims|compare|server|list|--help)\b/g,
-    ([command]) => `'${command}': npx ${command}`,
-  );
+  source.path === COMMAND_FILE
+    ? []
+    : findAll(
+        source,
+        source.withStrings,
+        /npx\W+(?:[\w-]+\W+){0,2}?faultline\b|\bfaultline (?:run|replay|shrink|explore|check|init|up|inject|merge|worker|new|schema|view|quorum|claims|compare|server|list|--help)\b/g,
+        ([found]) =>
+          found.startsWith('npx') && HELP.test(source.path) ? null : `'${found}': use FAULTLINE of ${COMMAND_FILE}`,
+      );
 
 const LOCKS: readonly string[] = ['package-lock.json', 'test/installed/commonjs/package-lock.json'];
 
@@ -285,6 +294,6 @@ describe('conventions', () => {
   });
   test('npm ci finds all that it needs in the lock file', () => expect(checkLock()).toEqual([]));
   test('lock files name no registry but the public one', () => expect(checkRegistries()).toEqual([]));
-  test('commands are told as people type them', () => expect(complaintsOf(checkTypedCommands)).toEqual([]));
+  test('no printed command can fetch a package', () => expect(complaintsOf(checkTypedCommands)).toEqual([]));
   test("the wire's old words stand in one place", () => expect(complaintsOf(checkWireWords)).toEqual([]));
 });

@@ -5,6 +5,7 @@
  */
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
+import { FAULTLINE } from '../../sim/text/command.ts';
 import type { OwnNames } from './savedRun.ts';
 
 /** An application that took part. */
@@ -58,7 +59,7 @@ export const regressionTestText = ({
   const property = own.property === undefined ? null : exported(own.property, 'property');
   return [
     '/**',
-    ` * Found by \`npx faultline explore\` in ${commentSafe(scenario.name)} and shrunk:`,
+    ` * Found by \`${FAULTLINE} explore\` in ${commentSafe(scenario.name)} and shrunk:`,
     ` * ${commentSafe(detail)}`,
     ` * Reproduce: ${commentSafe(replay)}`,
     ' */',

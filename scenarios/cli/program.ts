@@ -16,6 +16,7 @@ import type { ClaimsFlags } from './catalog/claimsCommand.ts';
 import type { CompareFlags } from './compare/compareCommand.ts';
 import { compileLightly } from './compiling.ts';
 import { addSizeOptions } from './sizeOptions.ts';
+import { FAULTLINE } from '../../sim/text/command.ts';
 import { nearest } from '../../sim/text/nearest.ts';
 import { OMISSION_NAMES } from '../../sim/topology/topology.ts';
 import { LANGUAGE_FLAG, say, worded } from '../node/io/language.ts';
@@ -94,7 +95,7 @@ const unknownCommand = (name: string): ConfigError => {
   const names = nearest(name, BUILT);
   return new ConfigError(
     names.length === 0
-      ? said`unknown command '${name}'; run 'npx faultline --help' to see all commands`
+      ? said`unknown command '${name}'; run '${FAULTLINE} --help' to see all commands`
       : said`unknown command '${name}'; did you mean ${oneOf(names)}?`,
   );
 };

@@ -1,5 +1,6 @@
 /** The page of the incidents, `docs/incidents.md`: made of the data alone, so the same data give the same bytes. */
 import type { Incident } from '../catalog/incidents/incident.ts';
+import { FAULTLINE } from '../../sim/text/command.ts';
 
 const HEAD = `# Public reports as scenarios
 
@@ -21,7 +22,7 @@ const section = ({ scenario, reports, says, today, notes = [] }: Incident): stri
     `${says} ${TODAY[today]}`,
     `**${scenario.teaches}**`,
     ...notes,
-    `${reports.map((report) => `<${report}>`).join(', ')}. To reproduce: \`npx faultline run ${scenario.name}\`.`,
+    `${reports.map((report) => `<${report}>`).join(', ')}. To reproduce: \`${FAULTLINE} run ${scenario.name}\`.`,
   ]
     .map((paragraph) => `${paragraph}\n`)
     .join('\n');

@@ -120,7 +120,7 @@ export const EVENTS: { readonly [Kind in Note['kind']]: EventRow<FieldsOf<Kind>>
     says: 'a sentinel selected the replica to promote',
     fields: { name: true, replica: true, priority: true, replOffset: true, runId: true, because: true },
   },
-  mark: { says: 'the engine reached a coverage point; `npx faultline explore` counts these', fields: { name: true } },
+  mark: { says: 'the engine reached a coverage point; `explore` counts these', fields: { name: true } },
 };
 
 const PREFIX = 'note.';

@@ -37,7 +37,7 @@ const bounds = (what: string): ObjectField => ({ ...BOUNDS, says: what });
 
 const TOLERANCE: ObjectField = object<Tolerance>(
   'Tolerance',
-  'the allowed difference between the medians of the simulation and real Redis in `npx faultline compare`',
+  'the allowed difference between the medians of the simulation and real Redis in the `compare` command',
   {
     percent: whole('%', 'relative tolerance for a metric', { max: TOLERANCE_MAX }),
     ms: whole('ms', 'absolute tolerance for a duration', { max: TOLERANCE_MAX }),

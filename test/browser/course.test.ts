@@ -171,7 +171,7 @@ describeInChromium('the ways in', () => {
     await page.goto(server.address);
     const saved = saveRun(resolvedScenario('lessons/one-write'), 1, 'abc', { planted: ['votesTwice'] });
     await handOver('failure.json', JSON.stringify(saved));
-    expect(await page.textContent('#alert p')).toContain('npx faultline replay');
+    expect(await page.textContent('#alert p')).toContain('npx --no -- faultline replay');
     await page.click('#alert button');
     expect(await page.locator('#alert').count()).toBe(0);
   });

@@ -103,7 +103,7 @@ describeInChromium('the timeline in the browser', () => {
     expect(await page.textContent('.comparison')).toContain('until 4.000001 s');
     expect(await page.locator('.fork').count()).toBe(2);
 
-    forkFile = await save('Save as: run for npx faultline replay (JSON)');
+    forkFile = await save('Save as: run for the replay command (JSON)');
     const saved = JSON.parse(readFileSync(forkFile, 'utf8')) as SavedRun;
     expect(saved.scenario.plan).toContainEqual({
       when: { atMicros: FORK_MICROS + 1 },

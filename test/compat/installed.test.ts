@@ -7,6 +7,7 @@ import { cpSync, existsSync, readFileSync, readdirSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
+import { FAULTLINE } from '../../sim/text/command.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
 import { type Line, brokenIn, judgedIn, shapeOf } from './shape.ts';
 
@@ -127,7 +128,10 @@ describe.each(GENERATIONS)('for %s', (generation) => {
       expect(brokenIn(shapeOf(JSON.parse(out)), shapeOf(read('merged')))).toEqual([]);
       expect(JSON.parse(out)).toMatchObject(
         JSON.parse(
-          JSON.stringify(read('merged'), (name, value: unknown) => (WORDED.has(name) ? undefined : value)),
+          JSON.stringify(read('merged'), (name, value: unknown) => (WORDED.has(name) ? undefined : value)).replaceAll(
+            'npx faultline',
+            FAULTLINE,
+          ),
         ) as object,
       );
     });

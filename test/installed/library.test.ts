@@ -178,7 +178,7 @@ describe('the installed library', () => {
     expect(told.worked).toEqual(
       [1, 2].map((seed) => [
         'Error: idle',
-        `npx faultline replay kept/replication-link-cut-seed-${seed}.json --module work.mjs`,
+        `npx --no -- faultline replay kept/replication-link-cut-seed-${seed}.json --module work.mjs`,
       ]),
     );
     expect(told.failed).toEqual([3, 5]);
@@ -189,7 +189,7 @@ describe('the installed library', () => {
       'seed 3',
       'nobody-ever-writes: violated',
       '\n  plan:',
-      'npx faultline replay kept/replication-link-cut-seed-3.json --module own.mjs',
+      'npx --no -- faultline replay kept/replication-link-cut-seed-3.json --module own.mjs',
     ]) {
       expect(told.message).toContain(part);
     }

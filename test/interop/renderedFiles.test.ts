@@ -186,7 +186,9 @@ describe('kubectl kustomize', () =>
         'patches: [{ target: { kind: StatefulSet }, patch: "- { op: add, path: /spec/replicas, value: 2 }" }]',
       );
       const [, words = ''] =
-        /kubectl (.*) \| npx faultline check -$/.exec(refusalOf(() => load(folder, 'live/kustomization.yaml'))) ?? [];
+        /kubectl (.*) \| npx --no -- faultline check -$/.exec(
+          refusalOf(() => load(folder, 'live/kustomization.yaml')),
+        ) ?? [];
       expect(loadOutput(folder, run(folder, words.split(' '))).processes.map(({ name }) => name)).toEqual([
         'cache-0',
         'cache-1',

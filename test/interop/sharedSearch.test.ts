@@ -182,7 +182,7 @@ describe('a search on several machines', () =>
         (errors) => errors.includes('waiting for workers'),
       );
       expect(search.errors()).toBe(
-        `faultline: waiting for workers: run npx faultline worker ${address} on one or more machines\n`,
+        `faultline: waiting for workers: run npx --no -- faultline worker ${address} on one or more machines\n`,
       );
       expect(await worker('--property', 'other.mjs').ended).toMatchObject({
         status: 2,

@@ -11,6 +11,7 @@ import { VERSION_NAMES } from '../../engine/versions.ts';
 import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
 import { type Scenario, runScenario } from '../../sim/index.ts';
+import { FAULTLINE } from '../../sim/text/command.ts';
 import { withDrawnSettings } from '../support/drawnSettings.ts';
 import { flagsOf, positiveOf } from '../support/flags.ts';
 
@@ -113,7 +114,7 @@ for (const { name, words } of NIGHTS) {
     runs,
     failed.map(({ check, cause, file }) => ({
       id: `${name}: ${check}: ${cause}`,
-      again: file === undefined ? '' : `npx faultline replay ${file}`,
+      again: file === undefined ? '' : `${FAULTLINE} replay ${file}`,
     })),
   );
 }
@@ -139,7 +140,7 @@ for (const name of CHAOS) {
     // What a check says differs from run to run, by its names and numbers.
     found.push({
       id: `${name} settings: ${failure.replace(/[0-9]+/g, 'N')}`,
-      again: `npx faultline run ${file} --seed ${seed}`,
+      again: `${FAULTLINE} run ${file} --seed ${seed}`,
     });
   }
   reached[name] = seed;

@@ -5,6 +5,7 @@
 import { UNKNOWN, shownFigures } from '../../sim/outcome/appFigures.ts';
 import { phrase } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
+import { FAULTLINE } from '../../sim/text/command.ts';
 import { targetText } from '../texts/actionTexts.ts';
 import { figureText } from '../texts/figureTexts.ts';
 import { number, phrased, text } from '../texts/text.ts';
@@ -173,7 +174,7 @@ const readsAndSyncs = ({ staleness, syncs }: RunReport): readonly HTMLElement[] 
 ];
 
 /** A command is the same in every language. */
-const REPLAY = 'npx faultline replay run.json';
+const REPLAY = `${FAULTLINE} replay run.json`;
 
 const footer = (report: RunReport, isNamed: boolean): readonly HTMLElement[] => [
   element(
@@ -191,7 +192,7 @@ const footer = (report: RunReport, isNamed: boolean): readonly HTMLElement[] => 
     ? element(
         'p',
         `${text('report.again')} `,
-        element('code', `npx faultline run ${report.scenario} --seed ${report.seed}`),
+        element('code', `${FAULTLINE} run ${report.scenario} --seed ${report.seed}`),
       )
     : element('p', `${text('report.againSaved')} `, element('code', REPLAY)),
 ];

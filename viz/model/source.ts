@@ -17,6 +17,7 @@ import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/i
 import { redactSecrets } from '../../sim/importers/secrets/placeholders.ts';
 import type { ReadText } from '../../sim/topology/topology.ts';
 import { validateScenario } from '../../sim/validate/validateScenario.ts';
+import { FAULTLINE } from '../../sim/text/command.ts';
 import { type TraceFile, readTraceHeader } from './traceFile.ts';
 
 /** Characters of a file. */
@@ -68,12 +69,12 @@ const fromSavedRun = (value: unknown, name: string): Source => {
   const { scenario, seed, traceHash, planted = [], own: { workloads = [] } = {} } = readSavedRun(value, name);
   if (planted.length > 0) {
     throw new ScenarioError(
-      said`${name}: was recorded with injected bugs (${planted.join(', ')}), which the web UI does not support; use npx faultline replay`,
+      said`${name}: was recorded with injected bugs (${planted.join(', ')}), which the web UI does not support; use ${FAULTLINE} replay`,
     );
   }
   if (workloads.length > 0) {
     throw new ScenarioError(
-      said`${name}: was recorded with custom workloads (${workloads.join(', ')}), which the web UI does not support; use npx faultline replay`,
+      said`${name}: was recorded with custom workloads (${workloads.join(', ')}), which the web UI does not support; use ${FAULTLINE} replay`,
     );
   }
   return { scenario, seed, traceHash, trace: null };

@@ -129,7 +129,7 @@ export const useEnglish = {
   'files.svg': 'image (SVG)',
   'files.png': 'image (PNG)',
   'files.report': 'report and plan (JSON)',
-  'files.run': 'run for npx faultline replay (JSON)',
+  'files.run': 'run for the replay command (JSON)',
   'files.perfetto': 'trace for Perfetto (JSON)',
   'files.shiviz': 'log for ShiViz (visible range)',
   'files.tooLong': '{name} is too large.',

@@ -129,7 +129,7 @@ export const useKorean: Readonly<Record<keyof typeof useEnglish, string>> = {
   'files.svg': '그림 (SVG)',
   'files.png': '그림 (PNG)',
   'files.report': '보고서와 계획 (JSON)',
-  'files.run': 'npx faultline replay용 실행 (JSON)',
+  'files.run': 'replay 명령용 실행 (JSON)',
   'files.perfetto': 'Perfetto용 트레이스 (JSON)',
   'files.shiviz': 'ShiViz용 로그 (보이는 구간)',
   'files.tooLong': '{name}: 너무 큽니다.',

@@ -3,6 +3,7 @@ import type { Sentence } from '../../../engine/core/said.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { Scenario } from '../../../sim/scenario.ts';
 import type { ReadText } from '../../../sim/topology/topology.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { resolve } from '../../authoring/resolve.ts';
 import { runClusterCell } from '../quorum/clusterCellRun.ts';
 import { clusterRow } from '../quorum/clusterTable.ts';
@@ -89,11 +90,11 @@ const observe = (one: ClaimCase, runOf: (scenario: Scenario, seed: number) => Se
 const replayOf = (one: ClaimCase): string => {
   if (one.sentinelCells !== undefined) {
     const sentinels = Math.max(...one.sentinelCells.map((cell) => cell.sentinels));
-    return `npx faultline quorum --only sentinel --sentinels ${sentinels} --seeds ${CELL_SEEDS}`;
+    return `${FAULTLINE} quorum --only sentinel --sentinels ${sentinels} --seeds ${CELL_SEEDS}`;
   }
   if (one.clusterCells !== undefined) {
     const primaries = Math.max(...one.clusterCells.map((cell) => cell.primaries));
-    return `npx faultline quorum --only cluster --primaries ${primaries} --seeds ${CLUSTER_CELL_SEEDS}`;
+    return `${FAULTLINE} quorum --only cluster --primaries ${primaries} --seeds ${CLUSTER_CELL_SEEDS}`;
   }
-  return `npx faultline run ${one.scenario.name} --seed ${SEED}${one.seeds === undefined ? '' : ` --seeds ${one.seeds}`}`;
+  return `${FAULTLINE} run ${one.scenario.name} --seed ${SEED}${one.seeds === undefined ? '' : ` --seeds ${one.seeds}`}`;
 };

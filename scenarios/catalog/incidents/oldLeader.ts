@@ -6,6 +6,7 @@
  * sentinels tell each to follow the other.
  */
 import type { PlanEntry } from '../../../sim/scenario.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { everythingHolds, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
@@ -54,7 +55,7 @@ const MAINTAINERS: readonly string[] = [
   "Root cause: a hello message with a newer config epoch makes a sentinel adopt that epoch (`sentinelProcessHelloMessage`), but the sentinel resets its state only if the primary's address differs from the one it has stored. While a sentinel leads a failover from A to B, its stored address is still A. If the other sentinels have meanwhile failed over from B back to A, nothing is reset. The failover to B stays open until B returns, and B then becomes the primary under the epoch of the failover to A. Hello messages with equal epochs have no effect.",
   "Fix: also reset when the address is the same, a failover is in progress, and the received epoch is greater than that failover's epoch. The option is `sentinel end-overtaken-failovers yes`, and only this engine's sentinels support it.",
   'Effect: in 160 runs of this plan and variations of it, the median downtime was 38.1 s without the fix (maximum 104.5 s) and 8.8 s with it (maximum 14.8 s). In 400 runs of `sentinel/chaos` with a `failover-timeout` of 60 s, it made no difference.',
-  'To reproduce it on real Redis, run `npx faultline run incidents/redis-7145 --world real`; add `--server` and `--sentinel-server` to use another version. To reproduce it manually:',
+  `To reproduce it on real Redis, run \`${FAULTLINE} run incidents/redis-7145 --world real\`; add \`--server\` and \`--sentinel-server\` to use another version. To reproduce it manually:`,
   [
     '1. Start A, its replicas B (`replica-priority 10`) and C, and three sentinels with quorum 2, `down-after-milliseconds 3000` and' +
       ' `failover-timeout 60000`.',

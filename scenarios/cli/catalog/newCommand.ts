@@ -8,6 +8,7 @@ import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { readScenario, scenarioFor } from '../../index.ts';
 import { codeOf, pathFrom, readTextFile, readerBeside, readerIn, reasonOf } from '../../node/io/files.ts';
 import { say } from '../../node/io/language.ts';
@@ -36,12 +37,12 @@ export const newCommand = (name: string, deployment?: string): number => {
   process.stdout.write(
     [
       say`Created ${path}. To run it:`,
-      `  npx faultline run ${quoteArgument(path)}`,
+      `  ${FAULTLINE} run ${quoteArgument(path)}`,
       '',
       say`Your editor can describe its fields and autocomplete names. To list the names in the terminal:`,
-      '  npx faultline list --faults',
-      '  npx faultline list --targets',
-      '  npx faultline list --checks',
+      `  ${FAULTLINE} list --faults`,
+      `  ${FAULTLINE} list --targets`,
+      `  ${FAULTLINE} list --checks`,
       '',
     ].join('\n'),
   );

@@ -6,6 +6,7 @@ import type { QuorumReport, QuorumRow } from '../../catalog/quorum/table.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, table, wrap } from '../output/tables.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 
 export const quorumText = (style: Style, report: QuorumReport, seeds: number, quiet: boolean): string => {
   const { bold, dim, green, red } = style.colours;
@@ -43,7 +44,7 @@ export const quorumText = (style: Style, report: QuorumReport, seeds: number, qu
         .slice(0, DIFFERENCES_SHOWN)
         .map(({ seed, what }) =>
           red(
-            say`${row.sentinels} {0|sentinel|sentinels}, quorum ${row.quorum}, ${row.failed} failed, seed ${seed}: ${what}; reproduce: ${`npx faultline quorum --only sentinel --sentinels ${row.sentinels} --seed ${seed} --seeds 1`}`,
+            say`${row.sentinels} {0|sentinel|sentinels}, quorum ${row.quorum}, ${row.failed} failed, seed ${seed}: ${what}; reproduce: ${`${FAULTLINE} quorum --only sentinel --sentinels ${row.sentinels} --seed ${seed} --seeds 1`}`,
           ),
         ),
     ),

@@ -6,6 +6,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { SourceTexts } from '../../../sim/importers/secrets/sourceTexts.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { cellScenario, withinOf } from '../../check/cellScenario.ts';
 import { type LoadOptions, checkDeployment, loadDeployment } from '../../check/checkDeployment.ts';
 import { checkDocument } from '../../check/checkDocument.ts';
@@ -153,7 +154,7 @@ const commandLine = (
   topology: Topology,
 ): string =>
   [
-    'npx faultline check',
+    `${FAULTLINE} check`,
     ...deploymentWords(settings.paths.files, { ...given, file: settings.paths.overrides }, apps.length > 0, topology),
     ...sizeWords(given),
     ...configWords(settings),

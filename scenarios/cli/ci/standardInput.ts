@@ -1,6 +1,7 @@
 /** A deployment on standard input: `helm template … | npx faultline check -`. */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { decodeText, reasonOf } from '../../node/io/files.ts';
 
 /** The argument that stands for standard input. */
@@ -19,7 +20,7 @@ export const readStandardInput = async (
 ): Promise<string> => {
   if (input.isTTY === true)
     throw new ConfigError(
-      said`standard input is a terminal; pipe the deployment into the command, as in: helm template CHART | npx faultline check -`,
+      said`standard input is a terminal; pipe the deployment into the command, as in: helm template CHART | ${FAULTLINE} check -`,
     );
   const chunks: Uint8Array[] = [];
   let size = 0;

@@ -21,6 +21,7 @@ import { replayLine } from '../../node/io/replayLine.ts';
 import { styleFor } from '../output/tables.ts';
 import { WorkerPool } from '../../node/io/workerPool.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 export interface CompareFlags {
@@ -60,7 +61,7 @@ export interface CompareOptions {
 
 export const compareCommand = async (targets: readonly string[], flags: CompareFlags): Promise<number> => {
   if (targets.length === 0)
-    throw new ConfigError(said`compare: specify a scenario; run 'npx faultline list' to see them`);
+    throw new ConfigError(said`compare: specify a scenario; run '${FAULTLINE} list' to see them`);
   const inputs = await loadInputs(targets, undefined, flags.as === undefined ? {} : { as: flags.as });
   const count = (text: string | undefined, flag: string, otherwise: number, max: number): number =>
     text === undefined ? otherwise : parseCount(text, flag, max);

@@ -5,6 +5,7 @@
 import { sizeFlagsIn } from '../options/sizeFlags.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { type ExploreFlags, type Search, parseExploreFlags } from '../options/exploreOptions.ts';
 import { printExplored } from './exploreOutput.ts';
@@ -23,7 +24,7 @@ const INTERRUPTED_STATUS = 130;
 export const exploreCommand = async (targets: readonly string[], flags: ExploreFlags): Promise<number> => {
   const options = parseExploreFlags(flags);
   if (targets.length === 0)
-    throw new ConfigError(said`explore: specify a scenario or a file; run 'npx faultline list' to see the scenarios`);
+    throw new ConfigError(said`explore: specify a scenario or a file; run '${FAULTLINE} list' to see the scenarios`);
   const twice = targets.find((target, index) => targets.indexOf(target) !== index);
   if (twice !== undefined) throw new ConfigError(said`explore: ${twice} is specified twice`);
   const { junit } = options;

@@ -7,6 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import { NO_ENGINE_BUGS } from '../../../sim/machine/serverProgram.ts';
 import { OBJECTIVES, type Objective } from '../../../sim/explore/objectives.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import type { AppFlags } from './appFlags.ts';
 import type { RunWith } from '../../node/runner/runWith.ts';
 import { durationMsOf, type Shard, WORKERS_MAX, parseCount, parseSeed, parseShard } from './options.ts';
@@ -117,7 +118,7 @@ export const parseExploreFlags = (flags: ExploreFlags): ExploreOptions => {
     );
   if (flags.queue !== undefined && flags.workers !== undefined)
     throw new ConfigError(
-      said`--workers: cannot be used with --queue, which runs nothing locally; pass it to npx faultline worker`,
+      said`--workers: cannot be used with --queue, which runs nothing locally; pass it to ${FAULTLINE} worker`,
     );
   return {
     seed,

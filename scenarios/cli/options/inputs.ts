@@ -27,6 +27,7 @@ import { quoteArgument } from '../../node/io/replayLine.ts';
 import { ownFlags, ownFor, unjudged } from '../../node/runner/savedOwn.ts';
 import { type SizeFlags, sizeChoiceOf, sizeWords } from './sizeFlags.ts';
 import { applySize } from '../../../sim/importers/deployment/applySize.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { runAs, versionNamed } from './versionFlag.ts';
 
 export interface Input {
@@ -94,7 +95,7 @@ const sized = (input: Input, flags: SizeFlags): Input => {
   const { scenario, argument, seed, own = NOTHING_OWN } = input;
   if (words.length === 0) return input;
   if (seed !== null) throw new ConfigError(said`${argument} is a saved run, so its size cannot be changed`);
-  const again = input.again ?? ['npx faultline run', quoteArgument(argument), ...ownFlags(own)].join(' ');
+  const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...ownFlags(own)].join(' ');
   const topology = applySize(scenario.topology, sizeChoiceOf(flags));
   return { ...input, scenario: { ...scenario, topology }, again: [again, ...words].join(' ') };
 };
@@ -131,8 +132,8 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
   );
   throw new ScenarioError(
     names.length === 0
-      ? said`unknown scenario '${argument}'; run 'npx faultline list' to see all scenarios`
-      : said`unknown scenario '${argument}'; did you mean ${oneOf(names)}? Run 'npx faultline list' to see all scenarios`,
+      ? said`unknown scenario '${argument}'; run '${FAULTLINE} list' to see all scenarios`
+      : said`unknown scenario '${argument}'; did you mean ${oneOf(names)}? Run '${FAULTLINE} list' to see all scenarios`,
   );
 };
 
@@ -180,7 +181,7 @@ const asWanted = (input: Input, { as }: DeploymentFlags): Input =>
         ...input,
         scenario: runAs(input.scenario, versionNamed('--as', as)),
         again: [
-          'npx faultline run',
+          `${FAULTLINE} run`,
           quoteArgument(input.argument),
           `--as ${as}`,
           ...ownFlags(input.own ?? NOTHING_OWN),
@@ -217,7 +218,7 @@ const withAgain = (input: Input, files: readonly string[], flags: DeploymentFlag
   return {
     ...input,
     again: [
-      'npx faultline run',
+      `${FAULTLINE} run`,
       ...deploymentWords(files, flags, (own.apps ?? []).length > 0, topology),
       ...ownFlags(own),
     ].join(' '),
@@ -228,6 +229,6 @@ const withAgain = (input: Input, files: readonly string[], flags: DeploymentFlag
 export const loadSavedRun = (path: string): SavedRun => {
   const value = parseJson(readTextFile(path), path);
   if (!isSavedRun(value))
-    throw new ScenarioError(said`${path}: not a saved run; create one with 'npx faultline run --save FILE'`);
+    throw new ScenarioError(said`${path}: not a saved run; create one with '${FAULTLINE} run --save FILE'`);
   return readSavedRun(value, path);
 };

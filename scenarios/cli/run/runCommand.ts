@@ -10,6 +10,7 @@ import { verifyScenario } from '../../../sim/index.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import { SHOWN_EVENTS_MAX } from '../../../sim/trace/traceEvent.ts';
 import { failureClasses } from '../../../sim/explore/failureClass.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { type SavedRun, saveRun, savedRunText } from '../../index.ts';
 import { openAppLog } from './appLog.ts';
 import { campaignSeeds, runCampaign } from './campaign.ts';
@@ -63,7 +64,7 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
   }
   const options = parseRunFlags(flags);
   if (targets.length === 0 && flags.file === undefined)
-    throw new ConfigError(said`run: specify a scenario or a file; run 'npx faultline list' to see the scenarios`);
+    throw new ConfigError(said`run: specify a scenario or a file; run '${FAULTLINE} list' to see the scenarios`);
   if (
     targets.length + (flags.file === undefined ? 0 : 1) > 1 &&
     (options.trace !== null || options.save !== null || options.html !== null)
@@ -123,7 +124,7 @@ const replayOf = ({ argument, seed: savedSeed, again, own = NOTHING_OWN }: Input
   if (again !== undefined) return `${again} --seed ${seed}`;
   if (savedSeed !== null && (own.apps ?? []).length === 0) return replayFile(argument, own);
   return [
-    savedSeed === null ? replayLine(argument, seed) : `npx faultline run ${quoteArgument(argument)}`,
+    savedSeed === null ? replayLine(argument, seed) : `${FAULTLINE} run ${quoteArgument(argument)}`,
     ...ownFlags(own),
   ].join(' ');
 };

@@ -27,6 +27,7 @@ import { appLineText } from '../output/appOutputText.ts';
 import { secretsOf } from '../../node/app/js/appSecrets.ts';
 import type { AppSpec } from '../../node/app/appSpec.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 
 export interface RealFlags extends AppFlags {
   readonly world?: string;
@@ -44,7 +45,7 @@ export interface RealFlags extends AppFlags {
 export const runReal = async (targets: readonly string[], flags: RealFlags): Promise<number> => {
   if (flags.world !== 'real') throw new ConfigError(said`--world: must be virtual or real, not '${flags.world ?? ''}'`);
   if (targets.length === 0)
-    throw new ConfigError(said`run: specify a scenario or a file; run 'npx faultline list' to see the scenarios`);
+    throw new ConfigError(said`run: specify a scenario or a file; run '${FAULTLINE} list' to see the scenarios`);
   if (flags.standIns !== undefined)
     throw new ConfigError(said`--mocks: supported only in the simulation; a real process uses the real modules`);
   const apps = await appsOf(flags, () => deploymentIn(targets));

@@ -8,6 +8,7 @@ import type { Shard } from '../options/options.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { ANYTHING, TEXT, count, record } from '../../../sim/schema/stored.ts';
 import type { Fields } from '../../../sim/schema/field.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 
 /** A campaign tells of each run. */
 const REPORT_BYTES_MAX = 500 * 1024 * 1024;
@@ -38,7 +39,7 @@ export const shardDocuments = (files: readonly string[]): readonly (readonly Sha
     const reports = (Array.isArray(document) ? document : [document]).map((report: unknown): ShardDocument => {
       if (typeof report !== 'object' || report === null || !('shard' in report) || !('scenario' in report)) {
         throw new ScenarioError(
-          said`${file}: not a shard report; create one with 'npx faultline explore … --shard I/N --json'`,
+          said`${file}: not a shard report; create one with '${FAULTLINE} explore … --shard I/N --json'`,
         );
       }
       return { file, scenario: String(report.scenario), shard: report.shard };

@@ -7,6 +7,7 @@ import { findKind } from '../../../sim/fault/kinds.ts';
 import type { LiveEvent, PlanValue, Step, StrikeReport } from '../../../sim/index.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
 import { AWAITED } from '../../node/live/waits.ts';
 import { durationMsOf } from '../options/options.ts';
@@ -70,19 +71,19 @@ const controlUrl = (given: string | undefined = process.env['FAULTLINE_URL']): s
   const found = given === undefined || given === '' ? registered() : [given];
   const [url] = found;
   if (url === undefined)
-    throw new ConfigError(said`no deployment is running; start one with 'npx faultline up sentinel'`);
+    throw new ConfigError(said`no deployment is running; start one with '${FAULTLINE} up sentinel'`);
   if (found.length > 1)
     throw new ConfigError(
       said`${found.length} deployments are running; set FAULTLINE_URL or --url to the one that you mean`,
     );
   if (!CONTROL_URL.test(url))
-    throw new ConfigError(said`FAULTLINE_URL: expected http://127.0.0.1:PORT/TOKEN, as 'npx faultline up' prints it`);
+    throw new ConfigError(said`FAULTLINE_URL: expected http://127.0.0.1:PORT/TOKEN, as '${FAULTLINE} up' prints it`);
   return url.replace(/\/$/, '');
 };
 
 const post = async <Reply>(url: string, path: string, body: object): Promise<Reply> => {
   const unreachable = (): ConfigError =>
-    new ConfigError(said`no deployment answers at ${url.replace(/\/\w+$/, '')}; is 'npx faultline up' still running?`);
+    new ConfigError(said`no deployment answers at ${url.replace(/\/\w+$/, '')}; is '${FAULTLINE} up' still running?`);
   const [status, reply] = await new Promise<[number | undefined, Reply & { phrase?: Phrase | string; error?: string }]>(
     (resolve, reject) => {
       const sent = request(url + path, { method: 'POST', agent: false }, (response) => {

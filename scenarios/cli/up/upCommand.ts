@@ -5,6 +5,7 @@
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { SHOWN_EVENTS_MAX } from '../../../sim/trace/traceEvent.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { savedRunText } from '../../index.ts';
 import { FILE_BYTES_MAX } from '../../node/io/files.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
@@ -46,7 +47,7 @@ export const upCommand = async (
   const { save, html } = flags;
   if (save !== undefined) outputs.write(save, () => savedText(save, result));
   if (html !== undefined && page !== null) outputs.write(html, () => htmlText(html, page, result));
-  const replay = save === undefined || result.saved === null ? '' : `npx faultline run ${quoteArgument(save)}`;
+  const replay = save === undefined || result.saved === null ? '' : `${FAULTLINE} run ${quoteArgument(save)}`;
   const isOk = hasCommand ? result.ok : result.requirement?.ok !== false;
   display.result({ ...result, ok: isOk && status === 0, report: { ...result.report, replay } }, status);
   const own = outputs.finish(isOk ? 0 : 1);

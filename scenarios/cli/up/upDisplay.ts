@@ -2,6 +2,7 @@
 import type { LiveEvent, ServerState } from '../../../sim/index.ts';
 import { wrongWay } from '../../../sim/topology/serviceWay.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { inTheirWords, say, shown, worded } from '../../node/io/language.ts';
 import { quoteArgument } from '../../node/io/replayLine.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
@@ -72,7 +73,7 @@ const warningsOf = (live: LiveDeployment): readonly string[] => {
   const { isHealthy, nowMs } = live.state();
   const unready =
     wrong === undefined
-      ? say`the deployment is not healthy after ${seconds(nowMs)}; run 'npx faultline check' on it to see why`
+      ? say`the deployment is not healthy after ${seconds(nowMs)}; run '${FAULTLINE} check' on it to see why`
       : say`the deployment is not healthy: ${wrong}`;
   return [
     ...omissions.map(({ text }) => inTheirWords(text, phrases)),
@@ -113,7 +114,7 @@ const bannerText = (live: LiveDeployment, flags: UpFlags, { colours }: Style): s
     ),
     variables(live.env),
     ...live.clients.slice(1).map(({ name, env }) => `${say`For the client ${name}:`}\n${variables(env)}`),
-    indent(`${shown(cliLine(live, flags))}\nnpx faultline inject kill primary`),
+    indent(`${shown(cliLine(live, flags))}\n${FAULTLINE} inject kill primary`),
     '',
   ].join('\n\n');
 };

@@ -9,6 +9,7 @@ import { said } from '../../../engine/core/said.ts';
 import { TRACE_VERSION } from '../../../sim/trace/traceEvent.ts';
 import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
 import { redactSecrets, redactTopology } from '../../../sim/importers/secrets/placeholders.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { isSavedRun, readSavedRun, readScenario, scenarioFor } from '../../index.ts';
 import { readTextFile, readerBeside, readerIn } from '../../node/io/files.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
@@ -36,12 +37,12 @@ export const readOpened = (path: string): OpenedFile => {
     const { planted = [], own: { workloads = [] } = {} } = readSavedRun(value, path);
     if (planted.length > 0) {
       throw new ScenarioError(
-        said`${path}: uses injected bugs (${planted.join(', ')}), which the web UI does not support; use 'npx faultline replay'`,
+        said`${path}: uses injected bugs (${planted.join(', ')}), which the web UI does not support; use '${FAULTLINE} replay'`,
       );
     }
     if (workloads.length > 0) {
       throw new ScenarioError(
-        said`${path}: uses custom workloads (${workloads.join(', ')}), which the web UI does not support; use 'npx faultline replay'`,
+        said`${path}: uses custom workloads (${workloads.join(', ')}), which the web UI does not support; use '${FAULTLINE} replay'`,
       );
     }
     return { name, text };
@@ -78,7 +79,7 @@ const checkTrace = (text: string, path: string): void => {
   };
   if (trace !== 'faultline' || version !== TRACE_VERSION) {
     throw new ScenarioError(
-      said`${path}: not a version ${TRACE_VERSION} trace; create one with 'npx faultline run --trace FILE'`,
+      said`${path}: not a version ${TRACE_VERSION} trace; create one with '${FAULTLINE} run --trace FILE'`,
     );
   }
 };

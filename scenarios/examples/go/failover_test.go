@@ -1,4 +1,4 @@
-// Run with: npx faultline up sentinel -- go test
+// Run with: npx --no -- faultline up sentinel -- go test
 package failover
 
 import (

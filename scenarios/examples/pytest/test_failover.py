@@ -1,4 +1,4 @@
-"""Run with: pip install -r requirements.txt && npx faultline up sentinel -- pytest"""
+"""Run with: pip install -r requirements.txt && npx --no -- faultline up sentinel -- pytest"""
 import json
 import os
 import time

@@ -43,8 +43,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   // The command line.
   "{0}: language '{1}' is not supported; expected one of {2}":
     "{0}: '{1}'{:은} 지원하지 않는 언어입니다. 지원하는 언어: {2}",
-  "unknown command '{0}'; run 'npx faultline --help' to see all commands":
-    "'{0}'{:이라}는 명령은 없습니다. 'npx faultline --help'로 볼 수 있습니다",
+  "unknown command '{0}'; run '{1} --help' to see all commands":
+    "'{0}'{:이라}는 명령은 없습니다. '{1} --help'로 볼 수 있습니다",
   "unknown command '{0}'; did you mean {1}?": "'{0}'{:이라}는 명령은 없습니다. 혹시 {1}인가요?",
   '{0} (Did you mean {1}?)': '{0}. 혹시 {1}인가요?',
   "unknown option '{0}'": "'{0}'{:이라}는 옵션은 없습니다",
@@ -76,12 +76,12 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '--seed: {0} is too large to be the first of {1} seeds': '--seed: {0}부터는 시드 {1}개가 남지 않습니다',
   '--seed: {0} is too large to be the first of a range of seeds': '--seed: {0} 다음에는 남은 시드가 없습니다',
   '--shard: this shard is empty with only {0} {0|seed|seeds}': '--shard: 시드 {0}개 중 해당하는 것이 없습니다',
-  "run: specify a scenario or a file; run 'npx faultline list' to see the scenarios":
-    "run: 시나리오나 파일을 지정하세요. 시나리오 목록은 'npx faultline list'로 볼 수 있습니다",
-  "explore: specify a scenario or a file; run 'npx faultline list' to see the scenarios":
-    "explore: 시나리오나 파일을 지정하세요. 시나리오 목록은 'npx faultline list'로 볼 수 있습니다",
-  "compare: specify a scenario; run 'npx faultline list' to see them":
-    "compare: 시나리오를 지정하세요. 시나리오 목록은 'npx faultline list'로 볼 수 있습니다",
+  "run: specify a scenario or a file; run '{0} list' to see the scenarios":
+    "run: 시나리오나 파일을 지정하세요. 시나리오 목록은 '{0} list'로 볼 수 있습니다",
+  "explore: specify a scenario or a file; run '{0} list' to see the scenarios":
+    "explore: 시나리오나 파일을 지정하세요. 시나리오 목록은 '{0} list'로 볼 수 있습니다",
+  "compare: specify a scenario; run '{0} list' to see them":
+    "compare: 시나리오를 지정하세요. 시나리오 목록은 '{0} list'로 볼 수 있습니다",
   'shrink: specify a saved run or a scenario': 'shrink: 저장한 실행이나 시나리오를 지정하세요',
   'explore: {0} is specified twice': 'explore: {0:이} 두 번 지정되었습니다',
   '--trace, --save and --html require a single scenario': '--trace, --save, --html은 시나리오 하나에만 쓸 수 있습니다',
@@ -140,21 +140,21 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   'cannot be accessed': '사용할 수 없습니다',
   'cannot be accessed ({0})': '사용할 수 없습니다({0})',
   '{0}: not a writable directory ({1})': '{0}: 쓸 수 있는 디렉터리가 아닙니다({1})',
-  "unknown scenario '{0}'; run 'npx faultline list' to see all scenarios":
-    "'{0}'{:이라}는 시나리오는 없습니다. 'npx faultline list'로 목록을 볼 수 있습니다",
-  "unknown scenario '{0}'; did you mean {1}? Run 'npx faultline list' to see all scenarios":
-    "'{0}'{:이라}는 시나리오는 없습니다. 혹시 {1}인가요? 'npx faultline list'로 목록을 볼 수 있습니다",
-  "{0}: not a saved run; create one with 'npx faultline run --save FILE'":
-    "{0}: 저장한 실행이 아닙니다. 'npx faultline run --save FILE'로 저장할 수 있습니다",
+  "unknown scenario '{0}'; run '{1} list' to see all scenarios":
+    "'{0}'{:이라}는 시나리오는 없습니다. '{1} list'로 목록을 볼 수 있습니다",
+  "unknown scenario '{0}'; did you mean {1}? Run '{2} list' to see all scenarios":
+    "'{0}'{:이라}는 시나리오는 없습니다. 혹시 {1}인가요? '{2} list'로 목록을 볼 수 있습니다",
+  "{0}: not a saved run; create one with '{1} run --save FILE'":
+    "{0}: 저장한 실행이 아닙니다. '{1} run --save FILE'로 저장할 수 있습니다",
   '{0}: invalid JSON: {1}': '{0}: JSON이 아닙니다: {1}',
-  "{0}: uses injected bugs ({1}), which the web UI does not support; use 'npx faultline replay'":
-    "{0}: 버그({1})를 심고 만든 실행입니다. 페이지에는 그런 버그가 없으니 'npx faultline replay'로 재생하세요",
-  "{0}: uses custom workloads ({1}), which the web UI does not support; use 'npx faultline replay'":
-    "{0}: 사용자 워크로드({1})로 만든 실행입니다. 페이지에는 없으니 'npx faultline replay'로 재생하세요",
-  "{0}: not a version {1} trace; create one with 'npx faultline run --trace FILE'":
-    "{0}: 버전 {1}의 트레이스가 아닙니다. 'npx faultline run --trace FILE'로 만들 수 있습니다",
-  '{0}: uses custom code, which is never loaded automatically; review the code, then run: npx faultline replay {1} {2}':
-    '{0}: 사용자 코드로 만든 실행입니다. 파일이 코드를 저절로 불러오지는 않으니, 코드를 확인한 뒤 실행하세요: npx faultline replay {1} {2}',
+  "{0}: uses injected bugs ({1}), which the web UI does not support; use '{2} replay'":
+    "{0}: 버그({1})를 심고 만든 실행입니다. 페이지에는 그런 버그가 없으니 '{2} replay'로 재생하세요",
+  "{0}: uses custom workloads ({1}), which the web UI does not support; use '{2} replay'":
+    "{0}: 사용자 워크로드({1})로 만든 실행입니다. 페이지에는 없으니 '{2} replay'로 재생하세요",
+  "{0}: not a version {1} trace; create one with '{2} run --trace FILE'":
+    "{0}: 버전 {1}의 트레이스가 아닙니다. '{2} run --trace FILE'로 만들 수 있습니다",
+  '{0}: uses custom code, which is never loaded automatically; review the code, then run: {1} replay {2} {3}':
+    '{0}: 사용자 코드로 만든 실행입니다. 파일이 코드를 저절로 불러오지는 않으니, 코드를 확인한 뒤 실행하세요: {1} replay {2} {3}',
   '{0}: does not export a check or a workload': '{0}: 검사도 워크로드도 내보내지 않습니다',
   '{0}: does not export a check or a workload; to use its property, pass --property {1}':
     '{0}: 검사도 워크로드도 내보내지 않습니다. 속성은 --property {1:으로} 지정하세요',
@@ -239,8 +239,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
     'scenario.topology: 저장한 실행에는 토폴로지가 그대로 들어 있어야 합니다',
   'explore: the file has version {0}, but this build can only resume versions 1 to {1}':
     'explore: 버전 {0}의 파일입니다. 이 빌드는 버전 1부터 {1}까지 이어 갑니다',
-  "{0}: not a shard report; create one with 'npx faultline explore … --shard I/N --json'":
-    "{0}: 샤드의 보고서가 아닙니다. 'npx faultline explore … --shard I/N --json'이 출력하는 보고서가 필요합니다",
+  "{0}: not a shard report; create one with '{1} explore … --shard I/N --json'":
+    "{0}: 샤드의 보고서가 아닙니다. '{1} explore … --shard I/N --json'이 출력하는 보고서가 필요합니다",
   '{0}: contains no report': '{0}: 보고서가 없습니다',
   '{0}: covers {1}, but {2} covers {3}': '{0:은} {1}의 보고서인데 {2:은} {3}의 보고서입니다',
   '{0}: was created by build {1}, but this is build {2}; merge with the build that created it':
@@ -262,8 +262,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   'merge: {0} applies only to explore reports': 'merge: {0:은} explore의 보고서에 씁니다',
   '--shard: cannot be used with {0}, because shards run independently':
     '--shard: 서로 모르는 컴퓨터끼리 나눌 때 씁니다. {0:을} 빼세요',
-  '--workers: cannot be used with --queue, which runs nothing locally; pass it to npx faultline worker':
-    '--workers: --queue를 쓰면 여기서는 실행하지 않습니다. npx faultline worker에 지정하세요',
+  '--workers: cannot be used with --queue, which runs nothing locally; pass it to {0} worker':
+    '--workers: --queue를 쓰면 여기서는 실행하지 않습니다. {0} worker에 지정하세요',
   "{0}: expected an address such as redis://host:6379, redis://:PASSWORD@host:6379/0 or rediss://host:6379, got '{1}'":
     "{0}: '{1}'{:은} 주소가 아닙니다. redis://host:6379, redis://:PASSWORD@host:6379/0, rediss://host:6379처럼 쓰세요",
   'password required: redis://:PASSWORD@host:6379': '암호가 필요합니다: redis://:PASSWORD@host:6379',

@@ -64,14 +64,14 @@ export const liveKorean: Readonly<Record<string, string>> = {
   'Test an application in any language:': '어떤 언어의 애플리케이션이든 테스트:',
   "{0}: expected a duration such as 500ms, 5s or 2m, got '{1}'":
     "{0}: 500ms, 5s, 2m 같은 시간이 필요합니다. 받은 값: '{1}'",
-  "no deployment is running; start one with 'npx faultline up sentinel'":
-    "실행 중인 배포가 없습니다. 'npx faultline up sentinel'로 시작하세요",
+  "no deployment is running; start one with '{0} up sentinel'":
+    "실행 중인 배포가 없습니다. '{0} up sentinel'로 시작하세요",
   '{0} deployments are running; set FAULTLINE_URL or --url to the one that you mean':
     '배포 {0}개가 실행 중입니다. FAULTLINE_URL이나 --url로 하나를 지정하세요',
-  "FAULTLINE_URL: expected http://127.0.0.1:PORT/TOKEN, as 'npx faultline up' prints it":
-    "FAULTLINE_URL: 'npx faultline up'이 출력하는 http://127.0.0.1:PORT/TOKEN 형식이어야 합니다",
-  "no deployment answers at {0}; is 'npx faultline up' still running?":
-    "{0}에서 응답하는 배포가 없습니다. 'npx faultline up'이 아직 실행 중인가요?",
+  "FAULTLINE_URL: expected http://127.0.0.1:PORT/TOKEN, as '{0} up' prints it":
+    "FAULTLINE_URL: '{0} up'이 출력하는 http://127.0.0.1:PORT/TOKEN 형식이어야 합니다",
+  "no deployment answers at {0}; is '{1} up' still running?":
+    "{0}에서 응답하는 배포가 없습니다. '{1} up'이 아직 실행 중인가요?",
   '--wait: {0}': '--wait: {0}',
   'the deployment is healthy': '배포가 정상입니다',
   '{0}: command not found': '{0}: 명령을 찾을 수 없습니다',
@@ -80,8 +80,8 @@ export const liveKorean: Readonly<Record<string, string>> = {
     '{0}: 기록이 한도에 도달하여 쓰지 않았습니다. --max-recording으로 한도를 높이세요',
   '{0}: not written, because a saved run can have at most {1} bytes':
     '{0}: 저장된 실행은 최대 {1}바이트이므로 쓰지 않았습니다',
-  "the deployment is not healthy after {0}; run 'npx faultline check' on it to see why":
-    "{0} 뒤에도 배포가 정상이 아닙니다. 이유는 'npx faultline check'로 확인하세요",
+  "the deployment is not healthy after {0}; run '{1} check' on it to see why":
+    "{0} 뒤에도 배포가 정상이 아닙니다. 이유는 '{1} check'로 확인하세요",
   'the deployment is not healthy: {0}': '배포가 정상이 아닙니다: {0}',
   '{0} is up on 127.0.0.1. Press Ctrl-C to stop it and get the report.':
     '{0:이} 127.0.0.1에서 실행 중입니다. Ctrl-C를 누르면 중지하고 보고서를 출력합니다.',

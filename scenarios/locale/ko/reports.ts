@@ -250,8 +250,8 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'accepting runs from {0} with {1}': '{0}에서 실행을 받아 {1:으로} 처리합니다',
   'finishing current runs before exiting; interrupt again to exit immediately':
     '하던 실행이 끝나면 종료합니다. 한 번 더 누르면 바로 종료합니다',
-  'waiting for workers: run npx faultline worker {0} on one or more machines':
-    '아직 작업자가 없습니다. 원하는 만큼 많은 컴퓨터에서 npx faultline worker {0:을} 실행하세요',
+  'waiting for workers: run {0} worker {1} on one or more machines':
+    '아직 작업자가 없습니다. 원하는 만큼 많은 컴퓨터에서 {0} worker {1:을} 실행하세요',
 
   '(empty)': '(빈 값)',
 

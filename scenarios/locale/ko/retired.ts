@@ -24,6 +24,8 @@ export const retiredKorean: Readonly<Record<string, string>> = {
     'redis-ha는 Redis와 센티널이 같은 프라이머리를 가리키는지 1분마다 확인해서 다르면 다시 시작합니다. 이것은 모델에 없습니다',
   'redis-ha looks each minute whether a Redis and the sentinels name the same primary, and starts it anew if not: that is not modelled':
     'redis-ha는 Redis와 센티널이 같은 프라이머리를 가리키는지 1분마다 확인해서 다르면 다시 시작합니다. 이것은 모델에 없습니다',
+  'check its manifests instead: helm template RELEASE CHART -f VALUES | npx faultline check -':
+    '렌더링한 매니페스트를 검사하세요: helm template RELEASE CHART -f VALUES | npx --no -- faultline check -',
   '{0} of {1} acknowledged writes lost ({2})': 'OK로 응답한 쓰기 {1,}건 중 {0,}건 유실({2})',
   "OT-CONTAINER-KIT's redis-operator re-adds nodes that the cluster has lost: this is not modelled":
     'OT-CONTAINER-KIT의 redis-operator는 클러스터가 잃은 노드를 다시 합류시킵니다. 이것은 모델에 없습니다',

@@ -1,4 +1,5 @@
 /** The one command that does a run again, as a shell takes it. */
+import { FAULTLINE } from '../../../sim/text/command.ts';
 
 export const quoteArgument = (argument: string): string =>
   /^[\w./:-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", "'\\''")}'`;
@@ -8,8 +9,8 @@ export const envFlag = (name: string, value: string | null): string =>
   `--env ${quoteArgument(value === null ? name : `${name}=${value}`)}`;
 
 export const replayLine = (argument: string, seed: number): string =>
-  `npx faultline run ${quoteArgument(argument)} --seed ${seed}`;
+  `${FAULTLINE} run ${quoteArgument(argument)} --seed ${seed}`;
 
 /** The command that makes a saved failure smaller, from the one that plays it, and the flags of applications. */
 export const shrinkLine = (replay: string, apps: readonly string[] = []): string =>
-  [replay.replace('npx faultline replay ', 'npx faultline shrink '), ...apps].join(' ');
+  [replay.replace(`${FAULTLINE} replay `, `${FAULTLINE} shrink `), ...apps].join(' ');

@@ -9,6 +9,7 @@ import { said } from '../../../engine/core/said.ts';
 import type { FailureClass } from '../../../sim/explore/failureClass.ts';
 import { PROPERTY_CHECK } from '../../../sim/run/property.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { saveRun, savedRunText } from '../../index.ts';
 import { regressionTestText } from '../../authoring/regressionTest.ts';
 import { codeOf, pathFrom } from '../io/files.ts';
@@ -107,7 +108,7 @@ export const writeInteresting = async (
 
 /** Applications are on their tapes. */
 export const replayFile = (file: string, own: OwnModules = NOTHING_OWN): string =>
-  ['npx faultline replay', quoteArgument(file), ...ownFlags({ ...own, apps: [] })].join(' ');
+  [`${FAULTLINE} replay`, quoteArgument(file), ...ownFlags({ ...own, apps: [] })].join(' ');
 
 export const makeDirectory = (directory: string): void => {
   try {

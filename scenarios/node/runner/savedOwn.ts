@@ -6,6 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Said, said } from '../../../engine/core/said.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import type { OwnNames } from '../../index.ts';
 import { isSecretOf } from '../app/js/appSecrets.ts';
 import type { AppSpec } from '../app/appSpec.ts';
@@ -100,7 +101,7 @@ export const ownFor = (path: string, names: OwnNames, given: OwnModules): OwnMod
   const here = (name: string): string => shownPath(join(dirname(path), name));
   const flags = flagsOf(files.map(here), property === null ? null : here(property));
   throw new ConfigError(
-    said`${path}: uses custom code, which is never loaded automatically; review the code, then run: npx faultline replay ${quoteArgument(path)} ${flags.join(' ')}`,
+    said`${path}: uses custom code, which is never loaded automatically; review the code, then run: ${FAULTLINE} replay ${quoteArgument(path)} ${flags.join(' ')}`,
   );
 };
 

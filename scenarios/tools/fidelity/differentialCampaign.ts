@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { VersionName } from '../../../engine/index.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { virtualRuns } from '../../cli/compare/compareCommand.ts';
 import { loadInput } from '../../cli/options/inputs.ts';
 import type { Programs } from '../../node/real/programs.ts';
@@ -44,7 +45,7 @@ export const runDifferential = async (options: DifferentialOptions): Promise<boo
       real === null
         ? ['not measured: the real run failed or was disturbed by load']
         : unexplained(real, simulated[index] ?? []);
-    const again = `npx faultline compare ${argument} --server ${programs.server.join(' ')}`;
+    const again = `${FAULTLINE} compare ${argument} --server ${programs.server.join(' ')}`;
     process.stdout.write(
       lines.length === 0 ? `${scenario.name}: the same\n` : `${scenario.name}: ${lines.join('; ')}\n    ${again}\n`,
     );

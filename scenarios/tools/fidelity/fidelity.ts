@@ -13,6 +13,7 @@ import type { Programs } from '../../node/real/programs.ts';
 import type { RealReport } from '../../node/real/realReport.ts';
 import { Interrupted, type RealRunner, runTogether } from '../../node/real/realRunner.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 
 /** A run is made at most so many times for each that counts. */
 const ATTEMPTS_PER_RUN = 2;
@@ -121,7 +122,7 @@ const record = async (
       seed: 1,
       programs: world.programs,
       network: 'namespaces',
-      replay: `npx faultline run ${argument} --world real`,
+      replay: `${FAULTLINE} run ${argument} --world real`,
       onProgress,
     });
     state.add({ ...common(), stallMs: report.stallMs, run: measured(report), details: detailsOf(report) });

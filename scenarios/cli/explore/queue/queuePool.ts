@@ -15,6 +15,7 @@ import type { Redis } from 'ioredis';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { ApplicationError } from '../../../../sim/app/applicationError.ts';
+import { FAULTLINE } from '../../../../sim/text/command.ts';
 import { shown, worded } from '../../../node/io/language.ts';
 import type { ExploreProgress } from '../../output/progress.ts';
 import type { JobPool, Stop } from '../../../node/io/workerPool.ts';
@@ -208,7 +209,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     this.progress.setMachines(this.machines);
     if (this.machines === 0)
       this.say(
-        worded(said`waiting for workers: run npx faultline worker ${this.address.shown} on one or more machines`),
+        worded(said`waiting for workers: run ${FAULTLINE} worker ${this.address.shown} on one or more machines`),
       );
     for (const worker of await refusedBy(this.client, queueName(this.able))) this.say(shown(worker));
   }

@@ -23,7 +23,7 @@ describe('SurvivalService', () => {
     const found = await explore({ scenario: 'replication/primary-power-loss', seeds: 1 });
     expect(found).toHold();
     expect(found).not.toLoseNoWrites();
-    expect(() => expect(found).toLoseNoWrites()).toThrow('reproduce: npx faultline run replication/primary-power-loss --seed 1');
+    expect(() => expect(found).toLoseNoWrites()).toThrow('reproduce: npx --no -- faultline run replication/primary-power-loss --seed 1');
     expect(() => expect({ ...found, runs: 0, outcomes: [] }).not.toRecoverWithin('10s')).toThrow('there were no runs');
     // @ts-expect-error: a time has a unit
     expect(() => expect(found).toLoseAtMost(1)).toThrow('with its unit');

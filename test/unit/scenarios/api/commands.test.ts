@@ -33,7 +33,7 @@ test('an async assertion fails a run and a campaign, and is shrunk and replayed'
     const { status, out } = faultline(`run short.json --property kept.mjs ${seeds}`);
     expect(status).toBe(1);
     expect(out).toMatch(/property: \d+ writes are gone; at [^;]*kept\.mjs:4:/);
-    expect(out).toContain('npx faultline run short.json --seed 1 --property kept.mjs');
+    expect(out).toContain('npx --no -- faultline run short.json --seed 1 --property kept.mjs');
   }
   const [found] = (
     JSON.parse(faultline('explore short.json --seeds 1 --property kept.mjs --json').out) as ExploreReport
@@ -61,9 +61,9 @@ console.log(JSON.stringify(results.map((result) => matchers.toLoseNoWrites.call(
   const { out, errors } = project.type('node matchers.mjs');
   expect(errors).toBe('');
   for (const message of JSON.parse(out) as readonly string[]) {
-    const [, seed, lost, command] = /seed (\d+): lost (\d+) .*\nreproduce: npx faultline (.*)$/.exec(message) ?? [
+    const [, seed, lost, command] = /seed (\d+): lost (\d+) .*\nreproduce: npx --no -- faultline (.*)$/.exec(
       message,
-    ];
+    ) ?? [message];
     expect(command, message).toBeDefined();
     expect(JSON.parse(faultline(`${command} --json`).out)).toMatchObject({
       seed: Number(seed),

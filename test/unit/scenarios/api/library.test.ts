@@ -77,7 +77,7 @@ describe('a property', () => {
     const saveTo = `${write('saved', '')}-runs`;
     const found = await run({ seeds: [7], saveTo, property: () => Promise.reject(cause) });
     expect(() => expectHolds(found)).toThrow(
-      /seed 7\n {2}property: expected 1 to be 0\n.*reproduce: npx faultline replay /s,
+      /seed 7\n {2}property: expected 1 to be 0\n.*reproduce: npx --no -- faultline replay /s,
     );
     expect(new library.FoundFailure(found).cause).toBe(cause);
   });
@@ -110,7 +110,7 @@ test('a scenario is a name, a file or an object with defaults', () => {
   const { traceHash } = runScenario(scenario, 1);
   expect(runScenario(file('short.json', JSON.stringify(SHORT))).traceHash).toBe(traceHash);
   expect(runScenario(SHORT as library.Scenario).traceHash).toBe(traceHash);
-  expect(runScenario('replication/link-cut', 2).replay).toBe('npx faultline run replication/link-cut --seed 2');
+  expect(runScenario('replication/link-cut', 2).replay).toBe('npx --no -- faultline run replication/link-cut --seed 2');
   expect(expandScenario('sentinel/chaos', 1).plan.length).toBeGreaterThan(0);
 });
 

@@ -86,7 +86,7 @@ describe('faultline', () => {
       scenario: SCENARIO,
       seed: 7,
       ok: true,
-      replay: `npx faultline run ${SCENARIO} --seed 7`,
+      replay: `npx --no -- faultline run ${SCENARIO} --seed 7`,
     });
     const ledger = first['ledger'] as Record<string, number>;
     const sum = (...names: readonly string[]): number =>
@@ -115,7 +115,7 @@ describe('faultline', () => {
       'Availability probes',
       'Final node state',
       'trace hash',
-      'reproduce: npx faultline run',
+      'reproduce: npx --no -- faultline run',
     ])
       expect(verbose).toContain(words);
     expect(said.out).not.toContain('\u001b');

@@ -56,12 +56,10 @@ beforeEach(() => {
 
 /** Runs a command line in a shell, as it is printed. */
 const typed = (line: string, env: Readonly<Record<string, string>> = {}): Said => {
-  const { status, stdout, stderr } = spawnSync(line.replace('npx faultline', `'${process.execPath}' '${COMMAND}'`), {
-    shell: true,
-    cwd: directory,
-    encoding: 'utf8',
-    env: { ...process.env, ...env },
-  });
+  const { status, stdout, stderr } = spawnSync(
+    line.replace(/npx (?:--no -- )?faultline/, `'${process.execPath}' '${COMMAND}'`),
+    { shell: true, cwd: directory, encoding: 'utf8', env: { ...process.env, ...env } },
+  );
   printed.push(stdout, stderr);
   return { status, out: stdout, errors: stderr };
 };

@@ -28,7 +28,7 @@ describe('faultline claims', () => {
     expect(results[0]).toMatchObject({
       statement: 'The offset advances with the stream of writes.',
       verdict: 'holds',
-      replay: 'npx faultline run claims/offset-moves --seed 1',
+      replay: 'npx --no -- faultline run claims/offset-moves --seed 1',
     });
     expect(results[0]?.['evidence']).toMatch(/one SET advanced it from \d+ to \d+/);
   });

@@ -154,7 +154,7 @@ describe('explore', () => {
     );
     const source = readFileSync(join(directory, file.replace('.json', '.test.ts')), 'utf8');
     expect(source).toContain("from 'faultline'");
-    expect(source).toContain(`npx faultline replay ${file}`);
+    expect(source).toContain(`npx --no -- faultline replay ${file}`);
   });
 
   test('goes on from its state as if it had not stopped, and from no other', async () => {
@@ -275,9 +275,9 @@ describe('explore', () => {
       'ci',
     );
     expect(said.status).toBe(1);
-    expect(said.out).toMatch(/^ {2}shrink: npx faultline shrink ci\/\S+\.json$/m);
+    expect(said.out).toMatch(/^ {2}shrink: npx --no -- faultline shrink ci\/\S+\.json$/m);
     // Whole, however long: people paste it.
-    expect(said.out).toMatch(/^ {2}worst loss, reproduce: npx faultline replay \S+-loss\.json$/m);
+    expect(said.out).toMatch(/^ {2}worst loss, reproduce: npx --no -- faultline replay \S+-loss\.json$/m);
     for (const words of [
       'ledger-no-bugs',
       'not shrunk: 2 plan steps',
@@ -289,7 +289,7 @@ describe('explore', () => {
       expect(said.out).toContain(words);
     }
     expect(said.out).toMatch(
-      /^::error title=test\/small%3A ledger-no-bugs::seed \d: .*%0Areproduce: npx faultline replay ci\//m,
+      /^::error title=test\/small%3A ledger-no-bugs::seed \d: .*%0Areproduce: npx --no -- faultline replay ci\//m,
     );
     expect(readFileSync(join(directory, 'r.xml'), 'utf8')).toMatch(
       /<testsuite name="test\/small" tests="1" failures="1"/,
@@ -362,5 +362,6 @@ describe('reports for continuous integration', () => {
     expect(text).toContain('<testsuites tests="2" failures="1"');
     expect(text).toContain('&lt;x> 100% &amp;');
     expect(text).toContain('name="no failures in 5 runs"');
+    expect(text).toMatch(/<failure message="seed 7: [^"#]*" type="a,b"><!\[CDATA\[seed 7: .*\nreproduce: npx x\]\]>/s);
   });
 });

@@ -41,7 +41,7 @@ describe('planted bugs are found, saved, shrunk, and replayed by the printed lin
     const shrunk = JSON.parse(faultline(`shrink ${found.failed[0]?.file ?? ''} --runs 3 --json --out smaller`).out) as {
       readonly replay: string;
     };
-    expect(shrunk.replay).toMatch(/^npx faultline replay smaller\//);
+    expect(shrunk.replay).toMatch(/^npx --no -- faultline replay smaller\//);
     const again = project.type(shrunk.replay);
     expect(again.status).toBe(1);
     expect(again.out).toContain('NOT OK');
@@ -75,7 +75,7 @@ describe('a failure that a property found', () => {
   });
 
   test('is named in the saved run and in the printed line, which plays it again', () => {
-    expect(replay).toBe(`npx faultline replay ${file} --property few.mjs`);
+    expect(replay).toBe(`npx --no -- faultline replay ${file} --property few.mjs`);
     expect(savedIn(file).own).toEqual({ property: '../few.mjs' });
     const again = project.type(replay);
     expect(again).toMatchObject({ status: 1 });
@@ -87,7 +87,9 @@ describe('a failure that a property found', () => {
       expect(faultline(`${command} ${file}`)).toMatchObject({
         status: 2,
         out: '',
-        errors: expect.stringContaining(`then run: npx faultline replay ${file} --property few.mjs\n`) as string,
+        errors: expect.stringContaining(
+          `then run: npx --no -- faultline replay ${file} --property few.mjs\n`,
+        ) as string,
       });
     }
   });
@@ -114,7 +116,7 @@ describe('a failure that a property found', () => {
     const written = file.replace('.json', '.test.ts');
     const vitest = (): Said => project.type(`node node_modules/vitest/vitest.mjs run --root . ${written}`);
     expect(read(written)).toContain("import * as own from '../few.mjs';");
-    expect(vitest().errors).toMatch(/reproduce: npx faultline replay .* --property few\.mjs/);
+    expect(vitest().errors).toMatch(/reproduce: npx --no -- faultline replay .* --property few\.mjs/);
     write('few.mjs', PROPERTY.replace('LIMIT', '1000'));
     expect(vitest()).toMatchObject({ status: 0, out: expect.stringContaining('1 passed') as string });
     rmSync(join(project.directory, 'few.mjs'));
@@ -159,7 +161,7 @@ describe("in somebody's own test", () => {
     }[];
     expect(failed).toMatchObject({
       failures: ['property: never right'],
-      replay: 'npx faultline replay faultline-failures/small-seed-4.json',
+      replay: 'npx --no -- faultline replay faultline-failures/small-seed-4.json',
     });
     const again = project.type(failed?.replay ?? '');
     expect(again.status).toBe(1);
@@ -192,7 +194,7 @@ describe("in somebody's own test", () => {
     );
     const told = project.type('node thrown.js').out;
     expect(told).toContain('  Error: idle\n    at program (work.mjs:1:31)\n  plan:');
-    const again = project.type(/npx faultline replay .*/.exec(told)?.[0] ?? '');
+    const again = project.type(/npx --no -- faultline replay .*/.exec(told)?.[0] ?? '');
     expect(again).toEqual({
       status: 1,
       errors: '',

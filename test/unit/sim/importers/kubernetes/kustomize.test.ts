@@ -80,7 +80,7 @@ test.each([
   ['namePrefix: prod-', 'StatefulSet cache'],
 ])('%s is refused, with the command that applies it', (change, what) => {
   expect(refusalOf(() => both(change))).toContain(
-    `is not applied, but affects ${what}; check the result instead: kubectl kustomize prod | npx faultline check -`,
+    `is not applied, but affects ${what}; check the result instead: kubectl kustomize prod | npx --no -- faultline check -`,
   );
 });
 

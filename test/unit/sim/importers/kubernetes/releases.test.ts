@@ -168,12 +168,12 @@ describe('what is refused, at its place', () => {
     [
       'none of them',
       [flux('podinfo', 'replicaCount: 2\n')],
-      'a.yaml:6: spec.chart.spec.chart: installs podinfo, but no supported Redis chart; check its manifests instead: helm template RELEASE CHART -f VALUES | npx faultline check -',
+      'a.yaml:6: spec.chart.spec.chart: installs podinfo, but no supported Redis chart; check its manifests instead: helm template RELEASE CHART -f VALUES | npx --no -- faultline check -',
     ],
     [
       'the chart of somebody else',
       [flux('redis', ''), REPOSITORY.replace('registry-1.docker.io/bitnamicharts', 'ghcr.io/groundhog2k/charts')],
-      'a.yaml:6: spec.chart.spec.chart: is the redis chart from groundhog2k, whose values are not supported; check its manifests instead: helm template RELEASE CHART -f VALUES | npx faultline check -',
+      'a.yaml:6: spec.chart.spec.chart: is the redis chart from groundhog2k, whose values are not supported; check its manifests instead: helm template RELEASE CHART -f VALUES | npx --no -- faultline check -',
     ],
     [
       'another server',

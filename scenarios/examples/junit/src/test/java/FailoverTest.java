@@ -1,4 +1,4 @@
-// Run with: npx faultline up sentinel -- mvn -q test
+// Run with: npx --no -- faultline up sentinel -- mvn -q test
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.lettuce.core.*;

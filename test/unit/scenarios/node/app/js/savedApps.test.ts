@@ -49,7 +49,7 @@ test('a search runs the program, and what it finds is made smaller with it', () 
     faultline('explore small.json --seeds 1 --no-mutate --no-shrink --app app.cjs --property few.mjs --json').out,
   ) as ExploreReport;
   const failed = found.failed.find(({ check }) => check === 'property');
-  expect(failed?.replay).toBe(`npx faultline replay ${failed?.file} --property few.mjs`);
+  expect(failed?.replay).toBe(`npx --no -- faultline replay ${failed?.file} --property few.mjs`);
   expect(project.type(failed?.replay ?? '').out).toContain('\nreproduces the saved failure: property (it visits)');
   const { status, errors } = faultline(`shrink ${failed?.file} --property few.mjs`);
   expect({ status, errors }).toEqual({
