@@ -858,7 +858,7 @@ interface Expectations {
   readonly violated?: Bounds;
   /** Downtime ms. */
   readonly downtimeMs?: Bounds;
-  /** The allowed difference between the medians of the simulation and real Redis in `npx faultline compare`. */
+  /** The allowed difference between the medians of the simulation and real Redis in the `compare` command. */
   readonly tolerance?: Tolerance;
   /** Events that must occur in this order; other events may occur in between, and the same events may also occur earlier. */
   readonly order?: readonly Event[];
@@ -890,7 +890,7 @@ interface LogExpectation {
   readonly times?: Bounds;
 }
 
-/** The allowed difference between the medians of the simulation and real Redis in `npx faultline compare`. */
+/** The allowed difference between the medians of the simulation and real Redis in the `compare` command. */
 interface Tolerance {
   /** Relative tolerance for a metric. */
   readonly percent?: number;
