@@ -5,14 +5,14 @@
 import { sizeFlagsIn } from '../options/sizeFlags.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { type ExploreFlags, type Search, parseExploreFlags } from '../options/exploreOptions.ts';
 import { printExplored } from './exploreOutput.ts';
 import { Exploration, type Explored, exploreSetup } from './exploreRun.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
-import { asBegun } from './asBegun.ts';
-import type { DeploymentFlags } from '../options/deploymentFlags.ts';
-import { type Input, loadInputs } from '../options/inputs.ts';
+import { searchStarts } from './resumeSearch.ts';
+import { loadInputs } from '../options/inputs.ts';
 import { say } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { ownModules } from '../../node/runner/ownModules.ts';
@@ -24,7 +24,7 @@ const INTERRUPTED_STATUS = 130;
 export const exploreCommand = async (targets: readonly string[], flags: ExploreFlags): Promise<number> => {
   const options = parseExploreFlags(flags);
   if (targets.length === 0)
-    throw new ConfigError(said`explore: specify a scenario or a file; run 'npx faultline list' to see the scenarios`);
+    throw new ConfigError(said`explore: specify a scenario or a file; run '${FAULTLINE} list' to see the scenarios`);
   const twice = targets.find((target, index) => targets.indexOf(target) !== index);
   if (twice !== undefined) throw new ConfigError(said`explore: ${twice} is specified twice`);
   const { junit } = options;
@@ -37,25 +37,24 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
     apps: await appsOf(flags, () => deploymentIn(targets, chart)),
   };
   const progress = new ExploreProgress(options.quiet);
-  const load = (choice: DeploymentFlags): Promise<readonly Input[]> =>
-    loadInputs(targets, own, { ...chart, ...choice, ...sizeFlagsIn(flags) });
-  const loaded = await load(flags.as === undefined ? {} : { as: flags.as });
+  const loading = { ...chart, ...(flags.as === undefined ? {} : { as: flags.as }), ...sizeFlagsIn(flags) };
+  const inputs = await loadInputs(targets, own, loading);
   const search: Search = {
     ...options,
     own: {
       ...own,
       apps: withSecretNames(
         own.apps,
-        loaded.map(({ scenario }) => scenario.topology),
+        inputs.map(({ scenario }) => scenario.topology),
       ),
     },
   };
-  const inputs = await asBegun(loaded, search, load, flags.as);
+  const starts = await searchStarts(inputs, search, loading);
   const queue =
     options.queue === null
       ? null
-      : await (await import('./queue/queuePool.ts')).openQueue(options.queue, exploreSetup(inputs, search), progress);
-  const exploration = await explorationOf(() => new Exploration(inputs, search, progress, queue), queue);
+      : await (await import('./queue/queuePool.ts')).openQueue(options.queue, exploreSetup(starts, search), progress);
+  const exploration = new Exploration(starts, search, progress, queue);
   const started = performance.now();
   const runsBefore = exploration.runs;
   const explored = await untilInterrupted(exploration);
@@ -74,19 +73,6 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
     wallMs: Math.round(performance.now() - started),
     runs: exploration.runs - runsBefore,
   });
-};
-
-/** A state that cannot be gone on from leaves no connection behind. */
-const explorationOf = async (
-  make: () => Exploration,
-  queue: { close(): Promise<void> } | null,
-): Promise<Exploration> => {
-  try {
-    return make();
-  } catch (error) {
-    await queue?.close();
-    throw error;
-  }
 };
 
 /** Null where the user had enough of it: the workers are ended in the middle of their runs. */

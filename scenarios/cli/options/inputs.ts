@@ -14,7 +14,7 @@ import { nearest } from '../../../sim/text/nearest.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
 import { redactSecrets, redactTopology } from '../../../sim/importers/secrets/placeholders.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import type { ReadText, Topology } from '../../../sim/topology/topology.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor, scenarios } from '../../index.ts';
 import type { SavedRun } from '../../index.ts';
 import { deploymentFileOf } from '../../authoring/resolve.ts';
@@ -28,6 +28,7 @@ import { quoteArgument } from '../../node/io/replayLine.ts';
 import { ownFlags, ownFor, unjudged } from '../../node/runner/savedOwn.ts';
 import { type SizeFlags, sizeChoiceOf, sizeWords } from './sizeFlags.ts';
 import { applySize } from '../../../sim/importers/deployment/applySize.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import { runAs, versionNamed } from './versionFlag.ts';
 
 export interface Input {
@@ -48,6 +49,10 @@ export interface Input {
   readonly appFiles?: readonly string[];
   /** Why a saved run cannot be judged here. */
   readonly unjudged?: Sentence | null;
+  /** The text of its file, then of those that its import looked for, by name; null: it could not be read. */
+  readonly texts?: ReadonlyMap<string, string | null>;
+  /** The scenario comes from the state of a search, and `argument` now loads as another. */
+  readonly isStored?: boolean;
 }
 
 /** As a scenario that is no saved run comes. */
@@ -91,7 +96,7 @@ const sized = (input: Input, flags: SizeFlags): Input => {
   const { scenario, argument, seed, own = NOTHING_OWN } = input;
   if (words.length === 0) return input;
   if (seed !== null) throw new ConfigError(said`${argument} is a saved run, so its size cannot be changed`);
-  const again = input.again ?? ['npx faultline run', quoteArgument(argument), ...ownFlags(own)].join(' ');
+  const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...ownFlags(own)].join(' ');
   const topology = applySize(scenario.topology, sizeChoiceOf(flags));
   return { ...input, scenario: { ...scenario, topology }, again: [again, ...words].join(' ') };
 };
@@ -127,8 +132,8 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
   );
   throw new ScenarioError(
     names.length === 0
-      ? said`unknown scenario '${argument}'; run 'npx faultline list' to see all scenarios`
-      : said`unknown scenario '${argument}'; did you mean ${oneOf(names)}? Run 'npx faultline list' to see all scenarios`,
+      ? said`unknown scenario '${argument}'; run '${FAULTLINE} list' to see all scenarios`
+      : said`unknown scenario '${argument}'; did you mean ${oneOf(names)}? Run '${FAULTLINE} list' to see all scenarios`,
   );
 };
 
@@ -136,14 +141,21 @@ const withoutValues = (argument: string): ConfigError => new ConfigError(said`--
 
 const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Input => {
   const text = readTextFile(path);
+  const texts = new Map<string, string | null>([[basename(path), text]]);
+  const read = /\.json$/i.test(path) ? readerIn(dirname(path)) : readerBeside(dirname(path));
+  const noting: ReadText = (file) => {
+    if (!texts.has(file)) texts.set(file, null);
+    const found = read(file);
+    texts.set(file, found);
+    return found;
+  };
+  return { ...loadText(path, text, noting, given, flags), texts };
+};
+
+const loadText = (path: string, text: string, read: ReadText, given: OwnModules, flags: DeploymentFlags): Input => {
   if (!/\.json$/i.test(path)) {
     const input = deployed(
-      importDeployment(
-        [{ file: basename(path), text }],
-        readerBeside(dirname(path)),
-        servicesIn(given.apps ?? []),
-        choiceOf(flags),
-      ),
+      importDeployment([{ file: basename(path), text }], read, servicesIn(given.apps ?? []), choiceOf(flags)),
       path,
       given,
     );
@@ -161,7 +173,7 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
   }
   const isAlone = given.workloads.length + (given.apps ?? []).length === 0;
   const scenario = redactSecrets(
-    readScenario(value, path, readerIn(dirname(path)), isAlone, {
+    readScenario(value, path, read, isAlone, {
       ...versionChoice(flags),
       ...(chart === undefined ? {} : { chart }),
     }),
@@ -178,7 +190,7 @@ const asWanted = (input: Input, { as, chart }: DeploymentFlags): Input =>
         ...input,
         scenario: as === undefined ? input.scenario : runAs(input.scenario, versionNamed('--as', as)),
         again: [
-          'npx faultline run',
+          `${FAULTLINE} run`,
           quoteArgument(input.argument),
           ...(chart === undefined ? [] : [`--chart ${quoteArgument(chart)}`]),
           ...(as === undefined ? [] : [`--as ${as}`]),
@@ -216,7 +228,7 @@ const withAgain = (input: Input, files: readonly string[], flags: DeploymentFlag
   return {
     ...input,
     again: [
-      'npx faultline run',
+      `${FAULTLINE} run`,
       ...deploymentWords(files, flags, (own.apps ?? []).length > 0, topology),
       ...ownFlags(own),
     ].join(' '),
@@ -227,6 +239,6 @@ const withAgain = (input: Input, files: readonly string[], flags: DeploymentFlag
 export const loadSavedRun = (path: string): SavedRun => {
   const value = parseJson(readTextFile(path), path);
   if (!isSavedRun(value))
-    throw new ScenarioError(said`${path}: not a saved run; create one with 'npx faultline run --save FILE'`);
+    throw new ScenarioError(said`${path}: not a saved run; create one with '${FAULTLINE} run --save FILE'`);
   return readSavedRun(value, path);
 };

@@ -6,6 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Said, said } from '../../../engine/core/said.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
 import type { OwnNames } from '../../index.ts';
 import { isSecretOf } from '../app/js/appSecrets.ts';
 import type { AppSpec } from '../app/appSpec.ts';
@@ -37,7 +38,7 @@ export const ownFlags = ({ checks, workloads, property, apps = [] }: OwnModules)
  * What the command line said of all applications alike; what a deployment file says of a service stands there. Secrets
  * are only named.
  */
-export const appFlags = (apps: readonly AppSpec[], isSecret: typeof isSecretOf = isSecretOf): readonly string[] => {
+export const appFlags = (apps: readonly AppSpec[]): readonly string[] => {
   const said = apps.map(({ env, instances, service }) => ({
     env: Object.entries(env).filter(([name, value]) => service?.env[name] !== value),
     instances: instances === (service?.instances ?? 1) ? [] : [instances],
@@ -51,7 +52,7 @@ export const appFlags = (apps: readonly AppSpec[], isSecret: typeof isSecretOf =
     ...[
       ...new Set(
         said.flatMap(({ env }) =>
-          env.map(([name, value]) => envFlag(name, apps.some((app) => isSecret(app, name)) ? null : value)),
+          env.map(([name, value]) => envFlag(name, apps.some((app) => isSecretOf(app, name)) ? null : value)),
         ),
       ),
     ],
@@ -100,7 +101,7 @@ export const ownFor = (path: string, names: OwnNames, given: OwnModules): OwnMod
   const here = (name: string): string => shownPath(join(dirname(path), name));
   const flags = flagsOf(files.map(here), property === null ? null : here(property));
   throw new ConfigError(
-    said`${path}: uses custom code, which is never loaded automatically; review the code, then run: npx faultline replay ${quoteArgument(path)} ${flags.join(' ')}`,
+    said`${path}: uses custom code, which is never loaded automatically; review the code, then run: ${FAULTLINE} replay ${quoteArgument(path)} ${flags.join(' ')}`,
   );
 };
 
