@@ -175,7 +175,7 @@ export class Ledger {
       counts.acknowledged++;
       if (isWaited(operation)) waited.acknowledged++;
       const removal = removed.get(operation);
-      if (state.serving.of(operation.key) === null) counts.unknown++;
+      if (state.serving.of(operation.key) === null && !this.isNowhere(operation)) counts.unknown++;
       else if (survives && (operation.kind !== 'register' || current.has(operation))) counts.survived++;
       else if (
         survives ||
@@ -194,6 +194,16 @@ export class Ledger {
       }
     }
     return { ...counts, waited, lostWrites };
+  }
+
+  /** Whether every server is up and has loaded its data, and none has the write. It is lost then, even if none serves. */
+  private isNowhere(operation: Operation): boolean {
+    const write = this.write(operation);
+    return (
+      write !== undefined &&
+      operation.kind !== 'command' &&
+      this.views.every((view) => view.process.starts === 0 || (view.id !== null && !this.holds(view, write)))
+    );
   }
 
   /**
