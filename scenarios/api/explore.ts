@@ -6,6 +6,7 @@
  *
  * Always holds: results are in the order of their seeds, whatever the number of workers.
  */
+import { guarded, unguarded } from '../../sim/text/command.ts';
 import { availableParallelism } from 'node:os';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -153,7 +154,7 @@ export const explore = async (options: ExploreOptions): Promise<Exploration> => 
     {
       reproduce: (seed) => {
         const command = failed.find((run) => run.seed === seed)?.replay ?? commandFor(setup, seed);
-        return [command === null ? `to reproduce in this test: seeds: [${seed}]` : `reproduce: ${command}`];
+        return [command === null ? `to reproduce in this test: seeds: [${seed}]` : `reproduce: ${guarded(command)}`];
       },
     },
   );
@@ -250,7 +251,7 @@ const failedRun = ({ scenario, code, saveTo }: Setup, result: SeedResult, proper
           ...(result.report.outcome === undefined ? {} : { outcome: result.report.outcome }),
         }
       : { failures: [result.error], frames: result.frames }),
-    replay: saveTo === null || !canBeSaved(code) ? null : saveSeed(saveTo, expanded, result, code, property),
+    replay: saveTo === null || !canBeSaved(code) ? null : unguarded(saveSeed(saveTo, expanded, result, code, property)),
     appFlags: appFlags(withSecretNames(code.modules.apps ?? [], [scenario.topology])),
   };
 };

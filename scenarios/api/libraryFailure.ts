@@ -3,6 +3,7 @@ import type { NeverExercised } from '../../sim/explore/coverage.ts';
 import type { RunOutcome } from '../../sim/outcome/outcome.ts';
 import type { PlanEntry, PlanTime } from '../../sim/scenario.ts';
 import { describeTarget } from '../authoring/describeEntry.ts';
+import { guarded } from '../../sim/text/command.ts';
 import { shrinkLine } from '../node/io/replayLine.ts';
 import { MICROS_PER_SECOND, MS_PER_SECOND } from '../../engine/core/units.ts';
 
@@ -68,9 +69,9 @@ const runLines = ({
     .map(({ text }) => `  ${text}`),
   '  plan:',
   ...plan.map((entry) => `    ${planLine(entry)}`),
-  ...(replay === null ? [] : [`  reproduce: ${replay}`]),
+  ...(replay === null ? [] : [`  reproduce: ${guarded(replay)}`]),
   // Without functions that took part nobody could say whether a smaller run still fails.
-  ...(replay === null || hasOwn || frames.length > 0 ? [] : [`  shrink: ${shrinkLine(replay, appFlags)}`]),
+  ...(replay === null || hasOwn || frames.length > 0 ? [] : [`  shrink: ${shrinkLine(guarded(replay), appFlags)}`]),
   ...(hasOwn || replay === null ? [`  to reproduce in this test, with your custom code: seeds: [${seed}]`] : []),
 ];
 

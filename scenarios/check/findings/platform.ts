@@ -14,7 +14,7 @@ import { isKustomization } from '../../../sim/importers/kubernetes/kustomize.ts'
 import { type Manifest, isManifest, readManifests } from '../../../sim/importers/kubernetes/manifests.ts';
 import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
 import { isSecretName } from '../../../sim/importers/secrets/secretNames.ts';
-import { quoteArgument } from '../../../sim/text/quoteArgument.ts';
+import { quoteArgument } from '../../../sim/text/command.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { isPod } from './change.ts';
 

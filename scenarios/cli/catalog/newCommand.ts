@@ -8,11 +8,10 @@ import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { readScenario, scenarioFor } from '../../index.ts';
 import { codeOf, pathFrom, readTextFile, readerBeside, readerIn, reasonOf } from '../../node/io/files.ts';
 import { say } from '../../node/io/language.ts';
-import { quoteArgument } from '../../node/io/replayLine.ts';
 import { SENTINEL_EXAMPLE } from './scenarioExamples.ts';
 import { scenarioText } from './scenarioText.ts';
 

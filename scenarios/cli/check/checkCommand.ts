@@ -6,7 +6,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { SourceTexts } from '../../../sim/importers/secrets/sourceTexts.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { scenarioCalled, withinOf } from '../../check/cellScenario.ts';
 import { type LoadOptions, checkDeployment, loadDeployment } from '../../check/checkDeployment.ts';
 import { checkDocument } from '../../check/checkDocument.ts';
@@ -39,7 +39,6 @@ import { choiceOf, deploymentWords, inheritedNames } from '../options/deployment
 import { sizeWords } from '../options/sizeFlags.ts';
 import { readerBeside, shownPath } from '../../node/io/files.ts';
 import { Outputs } from '../../node/io/outputs.ts';
-import { quoteArgument } from '../../node/io/replayLine.ts';
 import { appFlags } from '../../node/runner/savedOwn.ts';
 import { readSinglePage, withCheck } from '../output/singlePage.ts';
 import { styleFor } from '../output/tables.ts';

@@ -10,7 +10,7 @@ import { rolloutWords } from '../../check/findings/fixWords.ts';
 import { pathFrom } from '../../node/io/files.ts';
 import { say } from '../../node/io/language.ts';
 import { checkOutput, writeTextFiles } from '../../node/io/outputs.ts';
-import { quoteArgument } from '../../node/io/replayLine.ts';
+import { quoteArgument } from '../../../sim/text/command.ts';
 import { styleFor } from '../output/tables.ts';
 import { fixText } from './findingsText.ts';
 

@@ -21,7 +21,7 @@ import { rulesFor } from '../../check/findings/findingRules.ts';
 import { withOutcomes } from '../../check/olderReport.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { readTextFile } from '../../node/io/files.ts';
-import { quoteArgument } from '../../node/io/replayLine.ts';
+import { quoteArgument } from '../../../sim/text/command.ts';
 import { proxiesWithoutOrigins } from '../../../sim/topology/proxies.ts';
 
 /** The inputs of a check, for later comparisons. */

@@ -9,7 +9,7 @@ import { said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { say, shown } from '../../node/io/language.ts';
-import { quoteArgument } from '../../node/io/replayLine.ts';
+import { quoteArgument } from '../../../sim/text/command.ts';
 import type { CheckFlags } from '../options/checkOptions.ts';
 import { deploymentFiles } from '../options/deploymentFlags.ts';
 import { sizeChoiceOf } from '../options/sizeFlags.ts';

@@ -13,7 +13,7 @@ import { isHelmValues } from '../../../sim/importers/helm/helm.ts';
 import { isKustomization } from '../../../sim/importers/kubernetes/kustomize.ts';
 import { isManifest } from '../../../sim/importers/kubernetes/manifests.ts';
 import { readTextFile, reasonOf } from '../../node/io/files.ts';
-import { quoteArgument } from '../../node/io/replayLine.ts';
+import { quoteArgument } from '../../../sim/text/command.ts';
 
 /** The paths of one deployment. `overrides` are merged into `files`, as with `-f`. */
 export interface DeploymentPaths {

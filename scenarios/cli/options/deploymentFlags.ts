@@ -5,7 +5,8 @@ import type { DeploymentChoice, DeploymentFile } from '../../../sim/importers/de
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { holdsSecret } from '../../node/app/js/appSecrets.ts';
 import { readTextFile } from '../../node/io/files.ts';
-import { envFlag, quoteArgument } from '../../node/io/replayLine.ts';
+import { envFlag } from '../../node/io/replayLine.ts';
+import { quoteArgument } from '../../../sim/text/command.ts';
 import type { SizeFlags } from './sizeFlags.ts';
 import { versionNamed } from './versionFlag.ts';
 

@@ -24,11 +24,10 @@ import { withoutTapes } from '../../node/runner/taped.ts';
 import { type DeploymentFlags, choiceOf, deploymentFiles, deploymentWords, versionChoice } from './deploymentFlags.ts';
 import { readerBeside, readerIn, readTextFile, shownPath } from '../../node/io/files.ts';
 import { NOTHING_OWN, type OwnModules, loadOwn } from '../../node/runner/ownModules.ts';
-import { quoteArgument } from '../../node/io/replayLine.ts';
 import { ownFlags, ownFor, unjudged } from '../../node/runner/savedOwn.ts';
 import { type SizeFlags, sizeChoiceOf, sizeWords } from './sizeFlags.ts';
 import { applySize } from '../../../sim/importers/deployment/applySize.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { runAs, versionNamed } from './versionFlag.ts';
 
 export interface Input {
@@ -173,10 +172,7 @@ const loadText = (path: string, text: string, read: ReadText, given: OwnModules,
   }
   const isAlone = given.workloads.length + (given.apps ?? []).length === 0;
   const scenario = redactSecrets(
-    readScenario(value, path, read, isAlone, {
-      ...versionChoice(flags),
-      ...(chart === undefined ? {} : { chart }),
-    }),
+    readScenario(value, path, read, isAlone, { ...versionChoice(flags), ...(chart === undefined ? {} : { chart }) }),
   );
   const own = given.apps === undefined ? given : { ...given, apps: withSecretNames(given.apps, [scenario.topology]) };
   return asWanted({ scenario, argument: path, ...FRESH, own }, flags);

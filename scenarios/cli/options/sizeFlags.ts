@@ -5,7 +5,7 @@ import type { SizeChoice } from '../../../sim/importers/deployment/applySize.ts'
 import { unknownName } from '../../../sim/text/nearest.ts';
 import { SPEED_NAMES } from '../../../sim/topology/size.ts';
 import { readTextFile } from '../../node/io/files.ts';
-import { quoteArgument } from '../../node/io/replayLine.ts';
+import { quoteArgument } from '../../../sim/text/command.ts';
 
 /** As commander hands them over. */
 export interface SizeFlags {

@@ -10,7 +10,7 @@ import { verifyScenario } from '../../../sim/index.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import { SHOWN_EVENTS_MAX } from '../../../sim/trace/traceEvent.ts';
 import { failureClasses } from '../../../sim/explore/failureClass.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { type SavedRun, saveRun, savedRunText } from '../../index.ts';
 import { openAppLog } from './appLog.ts';
 import { campaignSeeds, runCampaign } from './campaign.ts';
@@ -32,7 +32,7 @@ import { type LoadedOwn, NOTHING_OWN, loadOwn, ownModules } from '../../node/run
 import { parseRunFlags } from '../options/options.ts';
 import { FileWriter, Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { progressBar } from '../output/progress.ts';
-import { quoteArgument, replayLine } from '../../node/io/replayLine.ts';
+import { replayLine } from '../../node/io/replayLine.ts';
 import { harmOf, runReportText } from '../output/runReport.ts';
 import { runsPart } from './runsPart.ts';
 import { namesFrom, ownFlags } from '../../node/runner/savedOwn.ts';

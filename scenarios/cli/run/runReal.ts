@@ -12,7 +12,7 @@ import { type Input, loadInputs } from '../options/inputs.ts';
 import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
 import { parseSeed } from '../options/options.ts';
 import { progressBar } from '../output/progress.ts';
-import { quoteArgument, replayLine } from '../../node/io/replayLine.ts';
+import { replayLine } from '../../node/io/replayLine.ts';
 import { runReportText } from '../output/runReport.ts';
 import { ownFlags } from '../../node/runner/savedOwn.ts';
 import { type Style, indent, styleFor, wrap } from '../output/tables.ts';
@@ -27,7 +27,7 @@ import { appLineText } from '../output/appOutputText.ts';
 import { secretsOf } from '../../node/app/js/appSecrets.ts';
 import type { AppSpec } from '../../node/app/appSpec.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 
 export interface RealFlags extends AppFlags {
   readonly world?: string;

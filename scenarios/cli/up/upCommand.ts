@@ -5,11 +5,10 @@
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { SHOWN_EVENTS_MAX } from '../../../sim/trace/traceEvent.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { savedRunText } from '../../index.ts';
 import { FILE_BYTES_MAX } from '../../node/io/files.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
-import { quoteArgument } from '../../node/io/replayLine.ts';
 import { LiveDeployment } from '../../node/live/liveDeployment.ts';
 import type { LiveResult } from '../../node/live/liveResults.ts';
 import { readSinglePage, withRun } from '../output/singlePage.ts';

@@ -2,9 +2,8 @@
 import type { LiveEvent, ServerState } from '../../../sim/index.ts';
 import { wrongWay } from '../../../sim/topology/serviceWay.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { inTheirWords, say, shown, worded } from '../../node/io/language.ts';
-import { quoteArgument } from '../../node/io/replayLine.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
 import type { LiveResult } from '../../node/live/liveResults.ts';
 import { runReportText } from '../output/runReport.ts';

@@ -1,8 +1,5 @@
 /** The one command that does a run again, as a shell takes it. */
-import { FAULTLINE } from '../../../sim/text/command.ts';
-
-export const quoteArgument = (argument: string): string =>
-  /^[\w./:-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", "'\\''")}'`;
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 
 /** `value`: null for a secret, which the command then takes from the environment. */
 export const envFlag = (name: string, value: string | null): string =>

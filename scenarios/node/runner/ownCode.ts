@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { AppModule, AppSpec } from '../app/appSpec.ts';
 import { shownPath } from '../io/files.ts';
 import type { OwnModules } from './ownModules.ts';
-import { quoteArgument } from '../io/replayLine.ts';
+import { quoteArgument } from '../../../sim/text/command.ts';
 import { appFlags } from './savedOwn.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { redactedEnv } from '../app/js/appSecrets.ts';

@@ -6,13 +6,13 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Said, said } from '../../../engine/core/said.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import type { OwnNames } from '../../index.ts';
 import { isSecretOf } from '../app/js/appSecrets.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { pathFrom, shownPath } from '../io/files.ts';
 import type { OwnModules } from './ownModules.ts';
-import { envFlag, quoteArgument } from '../io/replayLine.ts';
+import { envFlag } from '../io/replayLine.ts';
 
 /** As a file in `directory` names them. */
 export const namesFrom = (directory: string, { checks, workloads, property, apps = [] }: OwnModules): OwnNames => {

@@ -28,7 +28,7 @@ assert.deepEqual(found.failed.map(({ seed }) => seed), [2, 3]);
 const [{ failures, plan, replay, hasOwn }] = found.failed;
 assert.match(failures.join('\n'), /within-budget: violated[\s\S]*property: \d+ writes are too many/);
 assert.equal(plan[0].do, 'pause');
-assert.ok(replay.startsWith(`npx --no -- faultline replay ${saveTo}/compat-short-seed-2.json --module programs/own.mjs`));
+assert.ok(replay.startsWith(`npx faultline replay ${saveTo}/compat-short-seed-2.json --module programs/own.mjs`));
 assert.equal(hasOwn, true);
 assert.ok(existsSync(`${saveTo}/compat-short-seed-2.json`));
 assert.throws(() => expectHolds(found), (failure) => failure instanceof FoundFailure && failure.exploration === found && failure.message.includes('seed 2'));
