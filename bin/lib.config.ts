@@ -50,7 +50,7 @@ const AS_WRITTEN = { mangle: false, compress: false } as const;
  * The largest ones, that no error of a user's leaves from, are put on one line. The rest keep their
  * lines: Node prints that of an error that nobody catches.
  */
-const ON_ONE_LINE: readonly string[] = ['engine', 'ciReports', 'sharedSearch'];
+const ON_ONE_LINE: readonly string[] = ['engine', 'ciReports', 'checkCommand', 'realRun', 'ko'];
 
 const shortened = (): Plugin => ({
   name: 'shortened',

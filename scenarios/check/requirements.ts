@@ -137,7 +137,8 @@ export const judgeRequirements = (
   });
   const evidence = ok
     ? phrase(omitted.length === 0 ? 'require.inAll' : 'require.inAllAccepting', {
-        faults: phrase('require.runs', { faults: counted, runs: runsIn(rows) }),
+        // Programs read `count` and `only` at this place of the JSON.
+        faults: phrase('require.runs', { ...counted.values, faults: counted, runs: runsIn(rows) }),
         names: omitted.join(', '),
       })
     : broken.length > 0

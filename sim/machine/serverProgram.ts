@@ -121,7 +121,9 @@ const scriptPlatform = (process: SimProcess, spec: ProcessSpec): ScriptPlatform 
       list: () => process.directory.paths(),
       write: (name, text) => writeAtStart(process.directory, bytes(name), bytes(text)),
       remove: (name) => {
-        if (read(name) !== null) process.directory.remove(bytes(name));
+        if (read(name) === null) return;
+        process.directory.remove(bytes(name));
+        if (!name.endsWith('.conf')) process.removals.push(process.kernel.now);
         process.directory.syncNames();
       },
     },

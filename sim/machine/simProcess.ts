@@ -98,6 +98,8 @@ export class SimProcess {
   predecessor: SimProcess | null = null;
   /** The times at which the data directory was lost with its container, in simulated microseconds. */
   readonly erasures: number[] = [];
+  /** The times at which its start script removed a snapshot or an AOF. */
+  readonly removals: number[] = [];
   /** Whether its pod's init container has yet to finish, so that it is neither probed nor ready. */
   isInInit = false;
   /** The start script of its last start, or `null` if it has none. */

@@ -5,6 +5,7 @@
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { PositionChange } from '../check/ledger/positionLog.ts';
+import { isClusterNode } from '../topology/topology.ts';
 import type { Ended } from './evidence.ts';
 import type { Race } from './outcome.ts';
 
@@ -17,9 +18,11 @@ export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstSt
   const logs = views.map((view) => ({ node: view.name, changes: observers.ledger.positions.changes(view) }));
   const isEndOfPrimary = (change: PositionChange | undefined): boolean =>
     change?.what.kind === 'ended' && nodeLog.crashed.get(change.fromId ?? '') === msOf(change);
+  const { processes, operator } = scenario.topology;
+  const failsOver = operator !== undefined || processes.some((one) => one.kind === 'sentinel' || isClusterNode(one));
   const handovers = logs
     .flatMap(({ changes }) => changes)
-    .filter((change) => reasonOf(change) === 'promotion' || isEndOfPrimary(change));
+    .filter((change) => reasonOf(change) === 'promotion' || (failsOver && isEndOfPrimary(change)));
   const races = logs.flatMap(({ node, changes }) =>
     changes.flatMap((start, index): readonly Race[] => {
       const [end, atMs] = [changes[index - 1], msOf(start)];
@@ -32,7 +35,7 @@ export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstSt
       const untilMs = synced === undefined ? Infinity : msOf(synced);
       // After a split vote a failover takes minutes, so a primary that returns automatically can always precede it.
       const isRace =
-        (isEndOfPrimary(end) && atMs < scenario.durationMs) ||
+        (failsOver && isEndOfPrimary(end) && atMs < scenario.durationMs) ||
         handovers.some((change) => msOf(change) > atMs - CLOSE_MS && msOf(change) < untilMs + CLOSE_MS);
       return isRace ? [{ node, atMs, about: 'data' }] : [];
     }),

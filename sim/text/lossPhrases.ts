@@ -83,6 +83,7 @@ export const LOSS_RULES = {
   'rule.diskLied': 'the disk reported an fsync that it did not perform',
   'rule.syncFailed': 'an fsync failed: the kernel dropped those pages, and no later fsync covers them',
   'rule.diskDamaged': 'the disk corrupted the file',
+  'rule.removedByScript': 'the write was on its disk, but its start script removed the file',
   'rule.containerReplaced': 'its data directory was not on a volume, so it was lost with the container',
   'rule.resynchronised': "in a full sync, a replica replaces its own data with its primary's",
   'rule.emptied':

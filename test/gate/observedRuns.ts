@@ -21,24 +21,36 @@ export interface ObservedCheck extends DeploymentCheck {
   readonly truths: ReadonlyMap<string, Truth>;
 }
 
-/** Checks a deployment with one seed and no findings. The report and the truths are of the same runs. */
+/**
+ * Checks a deployment with one seed and no findings. The report and the truths are of the same runs: the first of each
+ * fault, and for the loss the variant that its row shows.
+ */
 export const observedCheck = async (file: DeploymentFile, options: CheckDeploymentOptions): Promise<ObservedCheck> => {
-  const truths = new Map<string, Truth>();
+  const runs: { readonly name: string; readonly data: unknown; readonly truth: Truth }[] = [];
   const runner: CheckRunner = async (jobs, phase, done) => {
     for (const [index, job] of jobs.entries()) {
       const { scenario, writers } = withWriters(job.scenario);
       const seen = noObservations();
-      done(index, runCheckCell(scenario, job.seed, phase === 'faults' ? observers(writers, seen) : []));
+      const result = runCheckCell(scenario, job.seed, phase === 'faults' ? observers(writers, seen) : []);
+      done(index, result);
       if (phase === 'faults')
-        truths.set(
-          scenario.name.slice(`${scenario.topology.name}: `.length),
-          truthOf(seen, writers, STRIKE_MS, scenario.durationMs),
-        );
+        runs.push({
+          name: scenario.name.slice(`${scenario.topology.name}: `.length),
+          data: result.outcome.data,
+          truth: truthOf(seen, writers, STRIKE_MS, scenario.durationMs),
+        });
       // Vitest's worker must reply to its parent during a long check.
       await new Promise(setImmediate);
     }
   };
-  return { ...(await checkDeployment([file], { ...options, seeds: 1, findings: false, runner })), truths };
+  const checked = await checkDeployment([file], { ...options, seeds: 1, findings: false, runner });
+  const truths = new Map<string, Truth>();
+  for (const { name, data, truth } of runs) {
+    const isShown = checked.report.faults.some(({ cell, outcome }) => cell === name && outcome.data === data);
+    const first = truths.get(name) ?? truth;
+    truths.set(name, isShown ? { ...first, loss: truth.loss } : first);
+  }
+  return { ...checked, truths };
 };
 
 /** Calls the command with `words` and the oracle's witness as a module. `scenario` is what those words run. */

@@ -24,11 +24,12 @@ describe('a primary that returns empty at about the time of its failover', () =>
   });
 
   test('is tried in variants, and the losing one can be shown again', async () => {
-    const options = { only: 'rolling', findings: false, seeds: 1 };
-    const result = await checkDeployment([{ file: 'pods.yaml', text: ORDINAL }], options);
+    const settings = { persistence: 'none', hasVolumes: false, restart: 'always', downAfterMs: 500 } as const;
+    const options = { only: 'main/replace', findings: false, seeds: 1 };
+    const result = await checkDeployment([composeFile({ kind: 'sentinel', ...settings })], options);
     const [row = expect.fail('no row')] = result.report.faults;
     expect(row).toMatchObject({ verdict: 'loses data', race: { variant: expect.any(String) } });
-    expect(openingOf(result)[2]?.text).toMatch(/whole dataset, after mem\/rolling-update, if a /);
+    expect(openingOf(result)[2]?.text).toMatch(/whole dataset, after main\/replace, if a server takes /);
     const again = scenarioCalled(result.topology, shownNameOf(row), result.report.withinMs);
     expect(runCheckCell(again, row.seed, [], true).outcome.data).toEqual(row.outcome.data);
   });

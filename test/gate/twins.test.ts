@@ -235,7 +235,7 @@ const TWINS: readonly Twins[] = [
   omitted('patch', 'overlay/live/kustomization.yaml', 'node-0/power'),
   {
     name: 'a budget that ends before the faults do',
-    reason: /Incomplete: only 1 of \d+ faults was run.* were not run with all seeds: raise --budget/,
+    reason: /INCOMPLETE, 4 of 5 faults were not run in full.* were not run with all seeds: raise --budget/,
     bad: check(`${CASES}/fix-sentinels.values.yaml`, 'replicas-0/p', 'lost<=0%', '--budget', '1ms'),
     repaired: check(`${CASES}/fix-sentinels.values.yaml`, 'replicas-0/p', 'lost<=0%', '--budget', '10m'),
   },

@@ -74,9 +74,11 @@ const cell = (topology: Topology, name: string) =>
 describe('a script that asks Sentinel', () => {
   test('makes the primary a replica of itself, so its empty directory loses nothing', () => {
     const topology = load(scriptedPods({ script: ASKS_SENTINEL, isEphemeral: true }));
-    const { lost, writeOutageMs, problems } = cell(topology, 'store-0/replace');
+    // As on real servers that keep their addresses, the sentinels notice the return before their failover.
+    const { lost, writeOutageMs, problems } = cell({ ...topology, refusesOldAddresses: true }, 'store-0/replace');
     expect([lost, problems, topology.omissions]).toEqual([0, [], undefined]);
     expect(writeOutageMs).toBeGreaterThan(25_000);
+    expect(cell(topology, 'store-0/replace').lost).toBe(0);
   });
 
   test('waits as long as it says, and follows the new primary', () => {
@@ -235,6 +237,22 @@ describe('a mounted entrypoint', () => {
       'redis-cli -h main ping\n[ ! -f dump.rdb ] || { rm dump.rdb; sleep 2; }\n[ ! -f dump.rdb ] || exit 1\nexec redis-server --replicaof main 6379',
     );
     expect(run(topology, 12, step(8, 'kill', 'copy')).when('copy', READY)).toEqual([0, 10]);
+  });
+
+  test.each([
+    ['rm -f /data/dump.rdb', 'no', true],
+    ['rm -rf /data/*', 'yes', true],
+    ['[ ! -d appendonlydir ] || rm -r appendonlydir', 'yes', true],
+    ['rm -f /data/dump.rdb', 'yes', false],
+    ['rm -f /tmp/dump.pid', 'no', false],
+  ])('that asks nothing runs %s again; with appendonly %s, the data is lost: %s', (line, aof, isLost) => {
+    const topology = load(
+      'services: { main: { image: "redis:7.0", entrypoint: /start.sh, volumes: ["./start.sh:/start.sh"] } }',
+      { 'start.sh': `${line}\nexec redis-server --appendonly ${aof}` },
+    );
+    const { lost, problems, outcome } = cell(topology, 'main/replace');
+    expect([lost > 0, problems, topology.omissions]).toEqual([isLost, [], undefined]);
+    expect(outcome.lossCause?.text).toBe(isLost ? "the primary's start script removes its data files" : undefined);
   });
 
   test('whose server differs at its second start is followed', () => {

@@ -135,3 +135,6 @@ const freeAddress = (wanted: string, taken: ReadonlySet<string>): string => {
 
 export const isPod = ({ machines }: Topology, { machine }: ProcessSpec): boolean =>
   machines.some(({ name, pod }) => name === machine && pod !== undefined);
+
+/** The Compose service of a process. */
+export const serviceOf = ({ origin, name }: ProcessSpec): string => /\bservices\.(\S+)$/.exec(origin)?.[1] ?? name;

@@ -16,7 +16,7 @@ import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
 import { isSecretName } from '../../../sim/importers/secrets/secretNames.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
-import { isPod } from './change.ts';
+import { isPod, serviceOf } from './change.ts';
 
 export interface Platform {
   /** `helm` includes the controllers that install charts. `manual`: plain configuration files. */
@@ -157,5 +157,3 @@ const namespaceOf = ({ namespace }: Manifest): readonly string[] =>
   namespace === '' ? [] : [`-n ${quoteArgument(namespace)}`];
 
 export const namesOf = (processes: readonly ProcessSpec[]): string => processes.map(({ name }) => name).join(', ');
-
-export const serviceOf = ({ origin, name }: ProcessSpec): string => /\bservices\.(\S+)$/.exec(origin)?.[1] ?? name;

@@ -11,8 +11,8 @@ import { isForwarded } from '../../../sim/net/names.ts';
 import { resolverOf, withDns } from '../../../sim/topology/dns.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { CellOutcome } from '../cellRun.ts';
+import { serviceOf } from './change.ts';
 import type { FindingRule } from './finding.ts';
-import { serviceOf } from './platform.ts';
 import { dataNodesOf, isDown, originsOf, planProof, sentinelsOf, showsOutage } from './proofs.ts';
 import { dataNodeAt } from '../../../sim/importers/services.ts';
 

@@ -70,6 +70,7 @@ const PROMOTIONS: readonly string[] = ['rule.asynchronous', 'rule.notTold', 'rul
 /** Why the disk of the server that acknowledged a write did not keep it. */
 const onDisk = (rule: string): Said | null => {
   if (rule === 'rule.containerReplaced') return said`the primary has no volume`;
+  if (rule === 'rule.removedByScript') return said`the primary's start script removes its data files`;
   if (rule === 'rule.memoryOnly') return said`the primary has no AOF`;
   return rule === 'rule.everysecPower' ? said`appendfsync everysec had not yet synced them` : null;
 };

@@ -188,6 +188,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'it had already been replaced': '이미 다른 노드로 교체된 뒤였음',
   'every server that had the writes went down': '그 쓰기를 가진 서버가 모두 멈춤',
   'the primary has no volume': '프라이머리에 볼륨이 없음',
+  "the primary's start script removes its data files": '프라이머리의 시작 스크립트가 데이터 파일을 지움',
   'the primary has no AOF': '프라이머리에 AOF가 없음',
   'appendfsync everysec had not yet synced them': 'appendfsync everysec가 아직 디스크에 기록하지 않음',
   'writes were rejected with {0}': '쓰기가 {0} 오류로 거부됨',

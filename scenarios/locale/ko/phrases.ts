@@ -89,6 +89,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'rule.diskLied': '디스크가 하지 않은 동기화를 했다고 알렸음',
   'rule.syncFailed': '동기화가 실패했음: 커널이 그 페이지를 포기해서 이후의 동기화에도 들어가지 않음',
   'rule.diskDamaged': '디스크가 파일을 손상시킴',
+  'rule.removedByScript': '쓰기가 디스크에 있었지만 시작 스크립트가 그 파일을 지움',
   'rule.containerReplaced': '데이터 디렉터리가 볼륨에 없어서 컨테이너와 함께 사라짐',
   'rule.resynchronised': '전체 재동기화 때 복제본은 자기 데이터를 버리고 프라이머리의 데이터를 받음',
   'rule.emptied':

@@ -219,10 +219,12 @@ class CopySearch {
   }
 
   /**
-   * The write was on the disk. So it can be lost only if the node never started again, or if the disk damaged the file.
+   * The write was on the disk. So it can be lost only if its start script removed the file, the node never started
+   * again, or the disk damaged the file.
    */
   private heldByDisk(end: PositionChange, what: Phrase): LostCopy {
     const { isAlive, process } = this.holder;
+    if (this.isBeforeStart(process.removals, end, true)) return this.diedBy('rule.removedByScript', end, what);
     return this.diedBy(isAlive ? diskRule(process.machine.disk.trouble) : 'rule.notStarted', end, what);
   }
 

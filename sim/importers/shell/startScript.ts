@@ -55,8 +55,18 @@ const OTHER = new RegExp(
   'm',
 );
 
-/** What these scripts may ask on any of their branches: a server with redis-cli, only DNS and ports, or nothing. */
-export const askedBy = (scripts: Iterable<string>): 'server' | 'network' | null => {
+const DATA_FILE = String.raw`\.rdb\b|\.aof\b|appendonlydir`;
+const ON_DATA = new RegExp(
+  String.raw`${BEGIN}(?:rm|mv) [^\n;&|]{0,300}(?:${DATA_FILE}|nodes[\w-]{0,20}\.conf|(?:data|\}|\$\w{1,40})"?/\*| \*)| -[efsd] +\S{0,200}(?:${DATA_FILE})`,
+  'm',
+);
+
+/**
+ * What these scripts may ask on any of their branches: a server with redis-cli, only DNS and ports, only the server's
+ * data files (which they test for or remove), or nothing.
+ */
+export const askedBy = (scripts: Iterable<string>): 'server' | 'network' | 'disk' | null => {
   const code = [...scripts].join('\n').replace(/(?:^|[ \t])#.*/gm, '');
-  return CLIENT.test(code) ? 'server' : OTHER.test(code) ? 'network' : null;
+  if (CLIENT.test(code)) return 'server';
+  return OTHER.test(code) ? 'network' : ON_DATA.test(code) ? 'disk' : null;
 };

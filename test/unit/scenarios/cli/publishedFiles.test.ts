@@ -64,7 +64,7 @@ describe('charts', () => {
       summary({ ...AMBIGUOUS, 'faultline.yaml': 'files: [v.yaml]\nchart: cloudpirates/redis\n' }, '1/kill'),
     ).toContain('chart cloudpirates/redis (version 0.34.18 assumed)');
     expect(summary(AMBIGUOUS, '1/kill', 'v.yaml', '--chart', 'bitnami/redis@18.6.3')).toContain(
-      'Scope: redis-7.2, chart bitnami/redis 18.6.3;',
+      '; redis-7.2, chart bitnami/redis 18.6.3;',
     );
   });
 
@@ -137,7 +137,7 @@ networks: { shop: { name: shop } }
   const found = rows(files, 'main/kill');
   expect(found).toEqual({ 'main/kill': ['recovers', between(3000, 6000)] });
   expect(summary(files, 'main/kill', '-f', 'servers.yaml', '-f', 'sentinels.yaml')).toContain(
-    `${((found['main/kill']?.[1] ?? 0) / 1000).toFixed(1)} s of downtime`,
+    `Worst downtime: ${((found['main/kill']?.[1] ?? 0) / 1000).toFixed(1)} s`,
   );
 });
 
@@ -167,7 +167,7 @@ describe('servers on the loopback', () => {
       },
     ],
   ])('serve clients as %s on one machine', (_what, files) => {
-    expect(summary(files, '7101/pause', ...Object.keys(files))).toMatch(
+    expect(summary(files, '7101/pause', ...Object.keys(files), '--verbose')).toMatch(
       /Writes continue or recover in \d of 1 fault.* 1 machine in 1 zone/,
     );
   });

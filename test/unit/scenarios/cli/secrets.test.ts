@@ -161,7 +161,9 @@ test('explore, merge, shrink and new write no password', () => {
 test('check: only the fixed file has the password', () => {
   const check = 'npx faultline check compose.yaml --only redis/kill --seeds 1 --within 5s --workers 1';
   writeFileSync(join(directory, 'compose.yaml'), compose(PASSWORD).replace('--appendonly yes', '--save ""'));
-  expect(typed(`${check} --fix --html out/check.html --junit out/junit.xml`).out).toContain('--requirepass [redacted]');
+  expect(typed(`${check} --verbose --fix --html out/check.html --junit out/junit.xml`).out).toContain(
+    '--requirepass [redacted]',
+  );
   expect(typed(`${check} --json`).out).toContain('--requirepass [redacted]');
   expect(readFileSync(join(directory, 'compose.mended.yaml'), 'utf8')).toContain(`--requirepass ${PASSWORD}`);
   expect(expectNoLeak()).toHaveLength(2);

@@ -161,7 +161,7 @@ describe("in somebody's own test", () => {
     }[];
     expect(failed).toMatchObject({
       failures: ['property: never right'],
-      replay: 'npx --no -- faultline replay faultline-failures/small-seed-4.json',
+      replay: 'npx faultline replay faultline-failures/small-seed-4.json',
     });
     const again = project.type(failed?.replay ?? '');
     expect(again.status).toBe(1);
