@@ -19,18 +19,19 @@ import {
   sentinelsOf,
   showsLoss,
   showsOutage,
-  clusterPrimariesOf,
+  primariesOf,
 } from './proofs.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { replicationsOf } from '../replications.ts';
 
 /** Of what was acknowledged before the failure: what no replication lag explains. */
 const SHARE_OF_EMPTIED = 0.5;
-const isEmptied = ({ before: { acknowledged, lost } }: CellOutcome): boolean => lost > acknowledged * SHARE_OF_EMPTIED;
 /** A primary of a cluster has only its part of the writes. */
-const isShardEmptied = ({ before, outcome: { data } }: CellOutcome, topology: Topology): boolean =>
-  (data.measured && data.value.extent === 'shard') ||
-  before.lost * clusterPrimariesOf(topology).length > before.acknowledged * SHARE_OF_EMPTIED;
+const isEmptiedIn =
+  (topology: Topology) =>
+  ({ before, outcome: { data } }: CellOutcome): boolean =>
+    (data.measured && data.value.extent === 'shard') ||
+    before.lost * primariesOf(topology).length > before.acknowledged * SHARE_OF_EMPTIED;
 const showsEmptied = ({ before: { acknowledged, lost } }: CellOutcome): Said =>
   said`${lost} of the ${acknowledged} writes from the ${STRIKE_MS / MS_PER_SECOND} s before the fault were lost`;
 /** What an isolated primary may lose that refuses writes in time: a few seconds' worth. */
@@ -51,9 +52,7 @@ const restartsEmpty: FindingRule = {
   meaning: 'A primary that crashes restarts empty or from an old snapshot, and its replicas copy that state.',
   fix: 'Set `appendonly yes`.',
   suspect: (topology) => {
-    const primary = [primaryOf(topology) ?? [], clusterPrimariesOf(topology)]
-      .flat()
-      .find((one) => !keepsData(one) && one.restart !== 'no');
+    const primary = primariesOf(topology).find((one) => !keepsData(one) && one.restart !== 'no');
     if (primary === undefined) return null;
     const hasReplicas = replicationsOf(topology).some((link) => link.primary === primary);
     const comesBack = savesSnapshots(primary)
@@ -63,7 +62,7 @@ const restartsEmpty: FindingRule = {
       says: !hasReplicas ? comesBack : said`${comesBack}, and its replicas then copy that state`,
       where: originsOf([primary]),
       proof: cellProof(`${primary.name}/kill`),
-      isBad: (outcome) => isEmptied(outcome) || (topology.cluster !== undefined && isShardEmptied(outcome, topology)),
+      isBad: isEmptiedIn(topology),
       shows: showsEmptied,
       mend: { kind: 'appendOnly' },
     };
@@ -78,10 +77,10 @@ const noVolume: FindingRule = {
   meaning: 'The data directory is not on a volume, so replacing the container deletes its data.',
   fix: 'Mount a volume on the data directory.',
   suspect: (topology) => {
-    const primary = primaryOf(topology);
-    if (primary === null || primary.persistentData || !(keepsData(primary) || savesSnapshots(primary))) return null;
+    const primary = primariesOf(topology).find((one) => !one.persistentData && (keepsData(one) || savesSnapshots(one)));
+    if (primary === undefined) return null;
     // A pod may hand over to a replica before it is replaced.
-    const areAllHit = isPod(topology, primary) && replicasOf(topology).length > 0;
+    const areAllHit = isPod(topology, primary) && replicationsOf(topology).some((link) => link.primary === primary);
     return {
       says: areAllHit
         ? said`the data directory is not on a volume that outlives its pod: if all pods are lost together, so is the dataset`
@@ -92,7 +91,7 @@ const noVolume: FindingRule = {
             runningNodesOf(one).map(({ machine }) => ({ do: 'deletePod', target: machine })),
           )
         : cellProof(`${primary.name}/replace`),
-      isBad: isEmptied,
+      isBad: isEmptiedIn(topology),
       shows: showsEmptied,
       mend: { kind: 'volume' },
     };

@@ -137,6 +137,10 @@ export const clusterPrimariesOf = ({ cluster, processes }: Topology): readonly P
   return cluster.create.slice(0, count).flatMap((name) => processes.filter((process) => process.name === name));
 };
 
+/** `primaryOf`, or the primaries of a cluster. */
+export const primariesOf = (topology: Topology): readonly ProcessSpec[] =>
+  [primaryOf(topology) ?? [], clusterPrimariesOf(topology)].flat();
+
 /** The quorum of the first sentinel that watches anything; null without one. */
 export const quorumOf = (topology: Topology): number | null => {
   const words = sentinelsOf(topology)

@@ -26,7 +26,7 @@ import { type Change, changeOf } from './change.ts';
 import type { Rollout } from './finding.ts';
 import { type Platform, namesOf } from './platform.ts';
 import { DIRECTLY, preparations, proceduresOf } from './procedures.ts';
-import { clusterPrimariesOf, isDown, primaryOf } from './proofs.ts';
+import { isDown, primariesOf } from './proofs.ts';
 import { type Procedure, instructionOf, rolloutScenario, touchesServers } from './steps.ts';
 
 /** A change to be rolled out. */
@@ -206,8 +206,7 @@ const evidenceOf = ({ before }: Change, procedure: Procedure, outcomes: readonly
     : waitingMs > usualMs
       ? said`${usual} (${duration(waitingMs)} for a client without a timeout)`
       : usual;
-  const former = [primaryOf(before) ?? [], clusterPrimariesOf(before)]
-    .flat()
+  const former = primariesOf(before)
     .map(({ name }) => name)
     .filter((name) => outcomes.some(({ primaries }) => !primaries.includes(name)));
   const hasFailedOver = outcomes.some(({ switches }) => switches > 0);
