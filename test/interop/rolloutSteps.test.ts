@@ -216,7 +216,7 @@ const DOWN_AFTER = { 'down-after-milliseconds': /^5000$/ };
 
 /** The longest come first. */
 const ALL_CASES: readonly Case[] = [
-  ...shareOf([...new Set(['redis-7.0', ...REAL_VERSIONS] as const)], 2).map((version): Case => ({
+  ...shareOf([...new Set(['redis-7.0', ...REAL_VERSIONS] as const)]).map((version): Case => ({
     procedure: 'in stages, with a failback',
     given: inMemory(version),
     advice: ofAllFixes,
