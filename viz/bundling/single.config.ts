@@ -70,7 +70,7 @@ const config: UserConfig = {
     plugins: () => [withoutNode(), luaOnDemand()],
     rolldownOptions: { output: { codeSplitting: false }, checks: { pluginTimings: false } },
   },
-  plugins: [withoutNode(), withInlineWorker(), intoOneFile()],
+  plugins: [withoutNode(), luaOnDemand(), withInlineWorker(), intoOneFile()],
 };
 
 export default config;

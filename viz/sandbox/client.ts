@@ -1,9 +1,10 @@
 /** The page's hold on the sandbox worker: one question, one promise. */
 import type { Speak } from '../texts/spoken.ts';
 import type { SandboxAnswer, SandboxQuestion, SandboxQuestions } from '../worker/sandboxMessages.ts';
+import { startWorker } from '../worker/startWorker.ts';
 
 export class SandboxClient {
-  private readonly worker = new Worker(new URL('../worker/sandboxWorker.ts', import.meta.url), { type: 'module' });
+  private readonly worker = startWorker('sandbox');
   private readonly waiting: Map<number, (answer: SandboxAnswer) => void> = new Map();
   private readonly speak: Promise<Speak>;
   private questions = 0;

@@ -1,4 +1,6 @@
-/**
- * The worker of the page as it is hosted: a file beside it. The one-file page has `startWorkerInline.ts` in its place.
- */
-export const startWorker = (): Worker => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
+/** The workers of the hosted page. The one-file page has `startWorkerInline.ts` in the place of this module. */
+
+export type WorkerName = 'runs' | 'sandbox';
+
+export const startWorker = (name: WorkerName = 'runs'): Worker =>
+  new Worker(new URL('./entry.ts', import.meta.url), { type: 'module', name });
