@@ -23,7 +23,7 @@ const WIRING = 'engine/server/server.ts';
 const WIRE_FILES: Readonly<Record<string, string>> = {
   'engine/protocol/wireNames.ts': 'the one place for them',
   'engine/protocol/sentinelNames.ts': "the same for Sentinel's events, replies and directives",
-  'engine/server/catalogue/commandDocs.ts': 'what COMMAND DOCS says, word for word',
+  'engine/server/catalogue/commandDocs.ts': 'the names of commands and arguments',
   'sim/importers/deployment/infoSize.ts': "the fields of users' INFO output",
   'sim/importers/deployment/managedServices.ts': "the provider's own arguments",
   'sim/importers/images/bitnamiRedis.ts': "the image's own variables and values",

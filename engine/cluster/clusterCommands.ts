@@ -6,10 +6,9 @@
 import type { Bytes } from '../core/bytes.ts';
 import type { Client } from '../commands/client.ts';
 import { type Call, type CommandFlag, type CommandRow, NO_KEYS } from '../commands/command.ts';
-import { OK, type Reply, Status, error } from '../protocol/reply.ts';
+import { OK, type Reply, error } from '../protocol/reply.ts';
 import { CLUSTER_REPLICAS_OLD } from '../protocol/wireNames.ts';
 import type { Cluster } from './cluster.ts';
-import { CLUSTER_HELP } from './clusterHelp.ts';
 import { asText, clusterInfo, clusterLinks, clusterShards, clusterSlots } from './clusterReplies.ts';
 import type { ClusterState } from './clusterState.ts';
 import {
@@ -27,6 +26,7 @@ import { describeNodes } from './nodesConf.ts';
 import { setSlot } from './setSlot.ts';
 import { assignSlots, countKeysInSlot, flushSlots, getKeysInSlot } from './slotCommands.ts';
 import { keySlot } from './slots.ts';
+import { helpRow } from '../commands/help.ts';
 
 export const NO_CLUSTER: Reply = error('ERR This instance has cluster support disabled');
 
@@ -67,7 +67,7 @@ export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] 
     row('getkeysinslot', 4, '3.0.0', OPEN, (_state, argv, call) =>
       getKeysInSlot(call.keyspace, argv[2] as Bytes, argv[3] as Bytes),
     ),
-    row('help', 2, '5.0.0', ['loading', 'stale'], () => CLUSTER_HELP.map((line) => new Status(line))),
+    helpRow('cluster', '5.0.0'),
     row('replicas', 3, '5.0.0', ADMIN, listReplicas),
     row(CLUSTER_REPLICAS_OLD, 3, '3.0.0', ADMIN, listReplicas),
     row('count-failure-reports', 3, '3.0.0', ADMIN, (state, argv) => countFailureReports(state, argv[2] as Bytes)),

@@ -109,13 +109,6 @@ export const CLUSTER_TEXT = {
   resetWithKeys: "ERR CLUSTER RESET can't be called with master nodes containing keys",
 } as const;
 
-/** Lines of CLUSTER HELP that carry the word. */
-export const CLUSTER_HELP_TEXT = {
-  failover: '    Promote current replica node to being a master.',
-  nodes: '    <id> <ip:port> <flags> <master> <pings> <pongs> <epoch> <link> <slot> ...',
-  slots: '    start, end, master and replicas IP addresses, ports and ids',
-} as const;
-
 /** CLIENT LIST and CLIENT KILL types. */
 export const CLIENT_TYPE_PRIMARY = 'master';
 export const CLIENT_TYPE_REPLICA = 'replica';

@@ -4,8 +4,8 @@
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { type Call, type CommandRow, NO_KEYS } from '../commands/command.ts';
-import { NULL_ARRAY, type Reply, Status, error } from '../protocol/reply.ts';
-import { SENTINEL_COMMAND, SENTINEL_HELP } from '../protocol/sentinelNames.ts';
+import { NULL_ARRAY, type Reply, error } from '../protocol/reply.ts';
+import { SENTINEL_COMMAND } from '../protocol/sentinelNames.ts';
 import { checkQuorum, isDownByAddress } from './agreementCommands.ts';
 import { saveAndReply, withPrimary } from './commandSupport.ts';
 import { HELLO_CHANNEL, processHello } from './hello.ts';
@@ -16,18 +16,12 @@ import { sentinelConfig } from './sentinelConfigCommand.ts';
 import { infoCache, pendingScripts, sentinelDebug, simulateFailure } from './sentinelDebug.ts';
 import { sentinelSet } from './sentinelSet.ts';
 import type { Sentinel } from './sentinel.ts';
+import { helpRow } from '../commands/help.ts';
 
 export const sentinelCommands = (sentinel: Sentinel): readonly CommandRow[] => [
   ...lookingCommands(sentinel),
   ...changingCommands(sentinel),
-  {
-    name: 'sentinel|help',
-    arity: 2,
-    flags: ['loading', 'stale'],
-    keys: NO_KEYS,
-    since: '6.2.0',
-    handler: () => SENTINEL_HELP.map((line) => new Status(line)),
-  },
+  helpRow('sentinel', '6.2.0'),
   {
     name: 'publish',
     arity: 3,

@@ -253,7 +253,6 @@ describe('ACL beside redis-server 7.0', () =>
       await expectSame([
         ['ACL'],
         ['ACL', 'NOSUCH'],
-        ['ACL', 'HELP'],
         ['ACL', 'WHOAMI'],
         ['ACL', 'WHOAMI', 'x'],
         ['ACL', 'USERS'],

@@ -267,7 +267,6 @@ const changing = (text: string): string =>
 
 const ONE_NODE: readonly string[] = [
   'CLUSTER',
-  'CLUSTER HELP',
   'CLUSTER HELP me',
   'CLUSTER NOTHING',
   'CLUSTER INFO',

@@ -188,7 +188,6 @@ const generic: readonly fc.Arbitrary<Words>[] = [
   command('FLUSHDB', maybe(word('SYNC', 'foo'))),
   command('OBJECT', 'REFCOUNT', key),
   command('OBJECT', 'ENCODING', key),
-  command('OBJECT', 'HELP'),
   command('OBJECT', 'x', key),
   command(
     'SCAN',

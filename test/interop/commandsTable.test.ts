@@ -1,6 +1,6 @@
 /**
- * COMMAND beside redis-server's, for all commands that we have: every field of INFO and DOCS, the lists, and which
- * words are keys.
+ * COMMAND beside redis-server's, for all commands that we have: every fact of INFO and DOCS, the lists, and which
+ * words are keys. The prose is our own.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type RespVersion, encodeReply } from '../../engine/protocol/encode.ts';
@@ -14,12 +14,16 @@ const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 /** Commands that ours lacks or knows otherwise; the list of what is left out in `docs/server.md`. */
 const LEFT_OUT: readonly string[] = ['module', 'acl'];
 
+const PROSE: readonly string[] = ['summary', 'complexity', 'history', 'replaced_by', 'notes'];
+
 /** Sets have no order, nor have maps by name. */
 const plain = (reply: Reply): unknown => {
   if (reply instanceof Status) return `+${reply.text}`;
   if (reply instanceof SetReply) return { set: reply.items.map((item) => JSON.stringify(plain(item))).toSorted() };
   if (reply instanceof MapReply)
-    return Object.fromEntries(reply.entries.map(([name, value]) => [String(name), plain(value)]));
+    return Object.fromEntries(
+      reply.entries.flatMap(([name, value]) => (PROSE.includes(String(name)) ? [] : [[String(name), plain(value)]])),
+    );
   return Array.isArray(reply) ? (reply as readonly Reply[]).map(plain) : reply;
 };
 
@@ -104,7 +108,6 @@ describe('COMMAND beside redis-server 7.0', () =>
       ['NOTHING'],
       ['LIST', 'FILTERBY', 'x', 'y'],
       ['LIST', 'FILTERBY', 'MODULE', 'x'],
-      ['HELP'],
     ])('COMMAND %s %s %s', async (...words) => {
       const [theirs, ours] = await ask('COMMAND', ...words);
       const shown = (reply: Reply | undefined): unknown => plainOrText(reply as Reply, 3);

@@ -47,7 +47,9 @@ const UNCOMPARED: readonly unknown[] = [
 const sorted = (reply: Reply): unknown => {
   if (reply instanceof Status) return reply.text;
   return Array.isArray(reply)
-    ? (reply as readonly Reply[])
+    ? // Our key specifications have no notes.
+      (reply as readonly Reply[])
+        .slice(reply[0] === 'notes' ? 2 : 0)
         .map(sorted)
         .filter((word) => !UNCOMPARED.includes(word))
         .toSorted()

@@ -134,7 +134,6 @@ describe('pub/sub beside redis-server 7.0', () =>
           ['a', 'PUBSUB', 'NOTHING'],
           ['a', 'PUBSUB', 'CHANNELS', 'a', 'b'],
           ['a', 'PUBSUB', 'NUMPAT', 'x'],
-          ['a', 'PUBSUB', 'HELP'],
           ['a', 'SPUBLISH', 'x'],
           ['a', 'PSUBSCRIBE'],
           ['a', 'PUBSUB', 'CHANNELS'],

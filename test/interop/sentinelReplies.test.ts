@@ -71,7 +71,6 @@ const HELLO = `127.0.0.1,1,${PEER},0,${NAME},127.0.0.1,{primary},0`;
 const LOOKING: readonly string[] = [
   'SENTINEL',
   'SENTINEL NOTHING',
-  'SENTINEL HELP',
   'SENTINEL HELP me',
   'SENTINEL MASTERS',
   'SENTINEL MASTERS x',

@@ -140,7 +140,6 @@ const reading: fc.Arbitrary<Words> = fc.oneof(
   command('XINFO', 'GROUPS', key),
   command('XINFO', 'CONSUMERS', key, group),
   command('XINFO', 'x', key),
-  command('XINFO', 'HELP'),
   command('TYPE', key),
   command('OBJECT', 'ENCODING', key),
   command('SCAN', '0', 'COUNT', '100', 'TYPE', 'stream'),
@@ -170,7 +169,7 @@ const grouping: fc.Arbitrary<Words> = fc.oneof(
   command('XGROUP', 'DESTROY', key, group),
   command('XGROUP', 'CREATECONSUMER', key, group, consumer),
   command('XGROUP', 'DELCONSUMER', key, group, consumer),
-  command('XGROUP', words('HELP', 'x')),
+  command('XGROUP', 'x'),
   command('XGROUP', 'CREATE', key, group),
 );
 

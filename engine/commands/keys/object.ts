@@ -5,9 +5,9 @@
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { parseInt64, parseSafeInteger } from '../../core/integers.ts';
 import type { Entry } from '../../keyspace/entry.ts';
-import { Status, type Reply, error } from '../../protocol/reply.ts';
+import { type Reply, error } from '../../protocol/reply.ts';
 import type { Call, CommandRow, Handler, KeyRange } from '../command.ts';
-import { NO_KEYS } from '../command.ts';
+import { helpRow } from '../help.ts';
 
 const NO_LFU = error(
   'ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that when switching between ' +
@@ -55,24 +55,6 @@ const about =
     return entry === undefined ? null : show(entry, call);
   };
 
-const HELP: readonly string[] = [
-  'OBJECT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'ENCODING <key>',
-  '    Return the kind of internal representation used in order to store the value',
-  '    associated with a <key>.',
-  'FREQ <key>',
-  '    Return the access frequency index of the <key>. The returned integer is',
-  '    proportional to the logarithm of the recent access frequency of the key.',
-  'IDLETIME <key>',
-  '    Return the idle time of the <key>, that is the approximated number of',
-  '    seconds elapsed since the last access to the key.',
-  'REFCOUNT <key>',
-  '    Return the number of references of the value associated with the specified',
-  '    <key>.',
-  'HELP',
-  '    Prints this help.',
-];
-
 const KEY_AT_TWO: KeyRange = { first: 2, last: 2, step: 1 };
 const READ = ['readonly'] as const;
 
@@ -92,12 +74,5 @@ export const objectCommands: readonly CommandRow[] = [
     call.keyspace.lfu !== null ? NO_IDLE_TIME : Math.max(0, Math.floor((call.nowMs - entry.accessedMs) / 1000)),
   ),
   row('refcount', '2.2.3', referencesOf),
-  {
-    name: 'object|help',
-    arity: 2,
-    flags: ['loading', 'stale'],
-    keys: NO_KEYS,
-    since: '6.2.0',
-    handler: () => HELP.map((line) => new Status(line)),
-  },
+  helpRow('object', '6.2.0'),
 ];

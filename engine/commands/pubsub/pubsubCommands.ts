@@ -4,10 +4,11 @@
  * Source: pubsub.c of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
-import { NO_REPLY, OK, type Reply, Status, error } from '../../protocol/reply.ts';
+import { NO_REPLY, OK, type Reply, error } from '../../protocol/reply.ts';
 import type { Client, SubscriptionKind } from '../client.ts';
 import { ALL_KEYS, type Call, type CommandRow, type KeyRange, NO_KEYS, ONE_KEY } from '../command.ts';
 import type { PubSub } from './pubsub.ts';
+import { helpRow } from '../help.ts';
 
 const subscribe = (pubsub: PubSub, kind: SubscriptionKind, call: Call, argv: readonly Bytes[]): Reply => {
   const { client } = call;
@@ -62,23 +63,6 @@ const subscriberCounts = (pubsub: PubSub, kind: SubscriptionKind, argv: readonly
 const wrongArguments = (argv: readonly Bytes[]): Reply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${argv[1] as Bytes}'. Try PUBSUB HELP.`);
 
-const HELP: readonly string[] = [
-  'PUBSUB <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'CHANNELS [<pattern>]',
-  "    Return the currently active channels matching a <pattern> (default: '*').",
-  'NUMPAT',
-  '    Return number of subscriptions to patterns.',
-  'NUMSUB [<channel> ...]',
-  '    Return the number of subscribers for the specified channels, excluding',
-  '    pattern subscriptions(default: no channels).',
-  'SHARDCHANNELS [<pattern>]',
-  "    Return the currently active shard level channels matching a <pattern> (default: '*').",
-  'SHARDNUMSUB [<shardchannel> ...]',
-  '    Return the number of subscribers for the specified shard level channel(s)',
-  'HELP',
-  '    Prints this help.',
-];
-
 /** `peers`: null if the process is not a node of a cluster. */
 export const pubsubCommands = (pubsub: PubSub, peers: PublishToPeers | null = null): readonly CommandRow[] => {
   const listen = (name: string, kind: SubscriptionKind, since: string, keys: KeyRange): readonly CommandRow[] => [
@@ -132,13 +116,6 @@ export const pubsubCommands = (pubsub: PubSub, peers: PublishToPeers | null = nu
     ask('numsub', -2, '2.8.0', (_call, argv) => subscriberCounts(pubsub, 'channel', argv)),
     ask('shardnumsub', -2, '7.0.0', (_call, argv) => subscriberCounts(pubsub, 'shard', argv)),
     ask('numpat', 2, '2.8.0', () => pubsub.count('pattern')),
-    {
-      name: 'pubsub|help',
-      arity: 2,
-      flags: ['loading', 'stale'],
-      keys: NO_KEYS,
-      since: '6.2.0',
-      handler: () => HELP.map((line) => new Status(line)),
-    },
+    helpRow('pubsub', '6.2.0'),
   ];
 };

@@ -7,9 +7,9 @@ import { narrow } from '../../core/integers.ts';
 import { ENTRIES_READ_UNKNOWN, StreamGroup } from '../../keyspace/streamGroup.ts';
 import { ID_MIN, type StreamId, type Wide } from '../../keyspace/streamId.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
-import { ErrorReply, OK, type Reply, Status, error } from '../../protocol/reply.ts';
+import { ErrorReply, OK, error } from '../../protocol/reply.ts';
 import { type Writable, isWord, readInt64, writeKind } from '../arguments.ts';
-import { type Call, type CommandRow, type Handler, type KeyRange, NO_KEYS, ONE_KEY } from '../command.ts';
+import { type Call, type CommandRow, type Handler, type KeyRange, ONE_KEY } from '../command.ts';
 import {
   askForStream,
   cText,
@@ -19,6 +19,7 @@ import {
   readLooseId,
   subcommandSyntaxError,
 } from './streamArguments.ts';
+import { helpRow } from '../help.ts';
 
 const NO_STREAM = error(
   'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the ' +
@@ -165,28 +166,6 @@ const xack: Handler = (call, argv) => {
   return acknowledged;
 };
 
-const HELP: readonly string[] = [
-  'XGROUP <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'CREATE <key> <groupname> <id|$> [option]',
-  '    Create a new consumer group. Options are:',
-  '    * MKSTREAM',
-  '      Create the empty stream if it does not exist.',
-  '    * ENTRIESREAD entries_read',
-  "      Set the group's entries_read counter (internal use).",
-  'CREATECONSUMER <key> <groupname> <consumer>',
-  '    Create a new consumer in the specified group.',
-  'DELCONSUMER <key> <groupname> <consumer>',
-  '    Remove the specified consumer.',
-  'DESTROY <key> <groupname>',
-  '    Remove the specified group.',
-  'SETID <key> <groupname> <id|$> [ENTRIESREAD entries_read]',
-  '    Set the current group ID and entries_read counter.',
-  'HELP',
-  '    Prints this help.',
-];
-
-const help: Handler = (): Reply => HELP.map((line) => new Status(line));
-
 const KEY_AT_TWO: KeyRange = { first: 2, last: 2, step: 1 };
 const WRITE = ['write'] as const;
 const GROW = ['write', 'denyoom'] as const;
@@ -197,6 +176,6 @@ export const streamGroupCommands: readonly CommandRow[] = [
   { name: 'xgroup|destroy', arity: 4, flags: WRITE, keys: KEY_AT_TWO, since: '5.0.0', handler: destroy },
   { name: 'xgroup|createconsumer', arity: 5, flags: GROW, keys: KEY_AT_TWO, since: '6.2.0', handler: createconsumer },
   { name: 'xgroup|delconsumer', arity: 5, flags: WRITE, keys: KEY_AT_TWO, since: '5.0.0', handler: delconsumer },
-  { name: 'xgroup|help', arity: 2, flags: ['loading', 'stale'], keys: NO_KEYS, since: '5.0.0', handler: help },
+  helpRow('xgroup', '5.0.0'),
   { name: 'xack', arity: -4, flags: ['write', 'fast'], keys: ONE_KEY, since: '5.0.0', handler: xack },
 ];

@@ -12,12 +12,13 @@ import {
 import { ID_MAX, ID_MIN, idText, rawId } from '../../keyspace/streamId.ts';
 import type { ProducerLimits, StreamProducers } from '../../keyspace/streamProducers.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
-import { ErrorReply, MapReply, NO_SUCH_KEY, type Reply, Status } from '../../protocol/reply.ts';
+import { ErrorReply, MapReply, NO_SUCH_KEY, type Reply } from '../../protocol/reply.ts';
 import { isWord, readKind, readLong } from '../arguments.ts';
-import { type Call, type CommandRow, type Handler, type KeyRange, NO_KEYS } from '../command.ts';
+import { type Call, type CommandRow, type Handler, type KeyRange } from '../command.ts';
 import { radixNodes } from '../../keyspace/radixNodes.ts';
 import type { Version } from '../../versions.ts';
 import { cText, entryReply, noGroup, subcommandSyntaxError } from './streamArguments.ts';
+import { helpRow } from '../help.ts';
 
 /** Default number of entries that FULL shows of each list. */
 const FULL_COUNT = 10;
@@ -179,18 +180,6 @@ const consumersInfo = about((stream, argv, call) => {
   );
 });
 
-const HELP: readonly string[] = [
-  'XINFO <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'CONSUMERS <key> <groupname>',
-  '    Show consumers of <groupname>.',
-  'GROUPS <key>',
-  '    Show the stream consumer groups.',
-  'STREAM <key> [FULL [COUNT <count>]',
-  '    Show information about the stream.',
-  'HELP',
-  '    Prints this help.',
-];
-
 const KEY_AT_TWO: KeyRange = { first: 2, last: 2, step: 1 };
 const READ = ['readonly'] as const;
 
@@ -198,12 +187,5 @@ export const streamInfoCommands: readonly CommandRow[] = [
   { name: 'xinfo|stream', arity: -3, flags: READ, keys: KEY_AT_TWO, since: '5.0.0', handler: streamInfo },
   { name: 'xinfo|groups', arity: 3, flags: READ, keys: KEY_AT_TWO, since: '5.0.0', handler: groupsInfo },
   { name: 'xinfo|consumers', arity: 4, flags: READ, keys: KEY_AT_TWO, since: '5.0.0', handler: consumersInfo },
-  {
-    name: 'xinfo|help',
-    arity: 2,
-    flags: ['loading', 'stale'],
-    keys: NO_KEYS,
-    since: '5.0.0',
-    handler: () => HELP.map((line) => new Status(line)),
-  },
+  helpRow('xinfo', '5.0.0'),
 ];

@@ -16,8 +16,8 @@ import { User } from './aclUser.ts';
 import { hasArity } from '../catalogue/commandLookup.ts';
 import type { Command } from '../catalogue/commandTable.ts';
 import type { AccessSettings } from './accessSettings.ts';
-import { ACL_HELP, helpRow } from '../catalogue/helpTexts.ts';
 import type { ProcessState } from '../state/processState.ts';
+import { helpRow } from '../../commands/help.ts';
 
 export interface AclParts {
   readonly host: Host;
@@ -219,6 +219,6 @@ export const aclCommands = (parts: AclParts): readonly CommandRow[] => {
     row('genpass', -2, '6.0.0', false, (_call, argv) => generatePassword(parts, argv)),
     row('load', 2, '6.0.0', true, (call) => load(parts, call)),
     row('save', 2, '6.0.0', true, () => save(parts)),
-    helpRow('acl', ACL_HELP, '6.0.0'),
+    helpRow('acl', '6.0.0'),
   ];
 };

@@ -12,7 +12,7 @@ import { type CommandFact, type KeySpec, factOf, keysAndFlags } from './commandF
 import { keysOf } from './commandKeys.ts';
 import { hasArity } from './commandLookup.ts';
 import type { Command } from './commandTable.ts';
-import { COMMAND_HELP, helpRow } from './helpTexts.ts';
+import { helpRow } from '../../commands/help.ts';
 
 /** Flags that COMMAND does not show. */
 const UNSHOWN_FLAGS: readonly CommandFlag[] = ['touches_arbitrary_keys', 'may_replicate'];
@@ -23,9 +23,8 @@ const statuses = (words: readonly string[]): SetReply => new SetReply(words.map(
 const pairs = (entries: readonly (readonly [string, Reply])[]): MapReply =>
   new MapReply(entries.map(([name, value]) => [bytes(name), value]));
 
-const specReply = ({ flags, begin, find, notes }: KeySpec): Reply =>
+const specReply = ({ flags, begin, find }: KeySpec): Reply =>
   pairs([
-    ...(notes === null ? [] : [['notes', bytes(notes)] as const]),
     ['flags', statuses(flags)],
     ['begin_search', stepReply(begin)],
     ['find_keys', stepReply(find)],
@@ -154,6 +153,6 @@ export const commandCommands = (table: () => Table, docLines: readonly string[])
     row('docs', -2, '7.0.0', (words) => docs(table(), docLines, words)),
     row('getkeys', -4, '2.8.13', (words) => getKeys(table(), words, keysOf)),
     row('getkeysandflags', -4, '7.0.0', (words) => getKeys(table(), words, showFlags)),
-    helpRow('command', COMMAND_HELP, '5.0.0'),
+    helpRow('command', '5.0.0'),
   ];
 };

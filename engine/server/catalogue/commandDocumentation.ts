@@ -5,6 +5,7 @@
 import { bytes } from '../../core/bytes.ts';
 import { MapReply, type Reply, SetReply, Status } from '../../protocol/reply.ts';
 import type { Command } from './commandTable.ts';
+import { subcommandSummary } from '../../commands/help.ts';
 
 type Json = string | number | boolean | null | readonly Json[] | { readonly [name: string]: Json };
 
@@ -27,12 +28,15 @@ const field = (name: string, value: Json, command: Command | null): Reply => {
 const fields = (value: Json, command: Command | null): Reply =>
   new MapReply(Object.entries(value ?? {}).map(([name, one]) => [bytes(name), field(name, one as Json, command)]));
 
+const subcommand = (name: string, value: Json): Reply =>
+  fields({ summary: subcommandSummary(name) ?? '', ...(value as object) }, null);
+
 /** Only subcommands that we have. */
 const subcommands = (value: Json, command: Command | null): Reply =>
   new MapReply(
     Object.entries(value ?? {}).flatMap(([name, one]) =>
       command?.subcommands?.has(name.slice(name.indexOf('|') + 1)) === true
-        ? [[bytes(name), fields(one as Json, null)] as const]
+        ? [[bytes(name), subcommand(name, one as Json)] as const]
         : [],
     ),
   );
@@ -46,6 +50,6 @@ export const documentation = (lines: readonly string[]): ((command: Command) => 
     if (whole === undefined) return null;
     if (container === command.name) return fields(whole, command);
     const parts = (whole as { readonly subcommands?: { readonly [name: string]: Json } }).subcommands?.[command.name];
-    return parts === undefined ? null : fields(parts, null);
+    return parts === undefined ? null : subcommand(command.name, parts);
   };
 };

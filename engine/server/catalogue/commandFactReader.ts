@@ -25,7 +25,6 @@ export interface KeySpec {
   readonly flags: readonly string[];
   readonly begin: SpecStep;
   readonly find: SpecStep;
-  readonly notes: string | null;
 }
 
 export interface CommandFact {
@@ -56,8 +55,8 @@ const readStep = (text: string): SpecStep => {
 };
 
 const readSpec = (text: string): KeySpec => {
-  const [flags = '', begin = '', find = '', notes] = text.split(' > ');
-  return { flags: readWords(flags), begin: readStep(begin), find: readStep(find), notes: notes ?? null };
+  const [flags = '', begin = '', find = ''] = text.split(' > ');
+  return { flags: readWords(flags), begin: readStep(begin), find: readStep(find) };
 };
 
 const readLine = (line: string): CommandFact => {

@@ -45,7 +45,7 @@ const LATER_COMMANDS: Readonly<Partial<Record<ChangeName, readonly string[]>>> =
   ),
   setsExpiringFields: [
     'hgetdel; write hash fast; ; RW access delete > index 1 > range 0 1 0',
-    'hgetex; write hash fast; ; RW access update > index 1 > range 0 1 0 > RW and UPDATE because it changes the TTL',
+    'hgetex; write hash fast; ; RW access update > index 1 > range 0 1 0',
     'hsetex; write hash fast; ; RW update > index 1 > range 0 1 0',
   ],
   setsKeysTogether: [

@@ -8,9 +8,9 @@ import { ErrorReply, NO_REPLY, OK, type Reply, SYNTAX_ERROR, VerbatimReply, erro
 import { CLIENT_TYPE_PRIMARY, CLIENT_TYPE_REPLICA, CLIENT_TYPE_REPLICA_OLD } from '../../protocol/wireNames.ts';
 import type { Acl } from '../access/acl.ts';
 import { describeClient, localAddress } from '../state/clientDescription.ts';
-import { CLIENT_HELP, helpRow } from '../catalogue/helpTexts.ts';
 import type { ProcessState } from '../state/processState.ts';
 import { isClientName } from './sessionCommands.ts';
+import { helpRow } from '../../commands/help.ts';
 
 type Drop = (client: Client, reason: string) => void;
 
@@ -191,6 +191,6 @@ export const clientCommands = (acl: Acl, state: ProcessState, drop: Drop): reado
       return OK;
     }),
     row('setinfo', 4, '7.2.0', (call, argv) => setInfo(call.client, argv[2] as Bytes, detach(argv[3] as Bytes))),
-    helpRow('client', CLIENT_HELP, '5.0.0'),
+    helpRow('client', '5.0.0'),
   ];
 };

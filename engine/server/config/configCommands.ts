@@ -15,9 +15,9 @@ import { namedErrors } from '../state/namedErrors.ts';
 import { type Config, LOADING_PROBLEM } from './config.ts';
 import { configLines, optionOf } from './configLines.ts';
 import type { Dispatch, DispatchParts } from '../dispatch.ts';
-import { CONFIG_HELP, helpRow } from '../catalogue/helpTexts.ts';
 import type { Listening, ListeningDirective } from '../clients/listening.ts';
 import type { Pace } from '../observe/machineInfo.ts';
+import { helpRow } from '../../commands/help.ts';
 
 export interface ConfigParts extends DispatchParts {
   readonly dispatch: Dispatch;
@@ -172,6 +172,6 @@ export const configCommands = (parts: ConfigParts): readonly CommandRow[] => {
     row('set', -4, '2.0.0', (call, argv) => configSet(parts, call, argv)),
     row('rewrite', 2, '2.8.0', () => configRewrite(parts)),
     row('resetstat', 2, '2.0.0', () => resetStatistics(parts)),
-    helpRow('config', CONFIG_HELP, '5.0.0'),
+    helpRow('config', '5.0.0'),
   ];
 };

@@ -17,8 +17,8 @@ import {
   VerbatimReply,
 } from '../../protocol/reply.ts';
 import { STATS_MEMORY_OF_REPLICAS } from '../../protocol/wireNames.ts';
-import { MEMORY_HELP, helpRow } from '../catalogue/helpTexts.ts';
 import type { MemoryUse } from './memoryUse.ts';
+import { helpRow } from '../../commands/help.ts';
 
 const usage = (call: Call, argv: readonly Bytes[]): Reply => {
   let samples = SAMPLES_DEFAULT;
@@ -78,19 +78,14 @@ const percent = (part: number, whole: number): number => (whole <= 0 ? 0 : (part
 
 /** Below this size MEMORY DOCTOR gives no diagnosis. */
 const TOO_LITTLE_BYTES = 5_242_880;
-const EMPTY_REPORT =
-  "Hi Sam, this instance is empty or is using very little memory, my issues detector can't be used in these conditions. " +
-  'Please, leave for your mission on Earth and fill it with some data. The new Sam and I will be back to our programming as soon as I ' +
-  'finished rebooting.\n';
-const GOOD_REPORT =
-  "Hi Sam, I can't find any memory issue in your instance. I can only account for what occurs on this base.\n";
-const ISSUES = 'Sam, I detected a few issues in this Redis instance memory implants:\n\n';
-const PEAK = ' * Peak memory: In the past this instance used more than 150% the memory that is currently using.\n\n';
+const EMPTY_REPORT = 'Too little memory is in use for a diagnosis.\n';
+const GOOD_REPORT = 'No problem with memory was found.\n';
+const PEAK_REPORT = 'The peak was more than 1.5 times the memory that is in use now.\n';
 
 const doctor = (use: MemoryUse): string => {
   const { total, peak } = use.figures();
   if (total < TOO_LITTLE_BYTES) return EMPTY_REPORT;
-  return peak > total * 1.5 ? `${ISSUES}${PEAK}` : GOOD_REPORT;
+  return peak > total * 1.5 ? PEAK_REPORT : GOOD_REPORT;
 };
 
 export const memoryCommands = (use: MemoryUse): readonly CommandRow[] => [
@@ -124,5 +119,5 @@ export const memoryCommands = (use: MemoryUse): readonly CommandRow[] => [
         bytes('The memory of this process is managed by its JavaScript engine: no statistics.\n'),
       ),
   },
-  helpRow('memory', MEMORY_HELP, '4.0.0'),
+  helpRow('memory', '4.0.0'),
 ];

@@ -35,6 +35,7 @@ import { parseMemory } from '../config/configValues.ts';
 import { protocolSample } from './debugReplies.ts';
 import { databaseStatistics, valueStatistics } from './debugTables.ts';
 import type { Dispatch, DispatchParts } from '../dispatch.ts';
+import { helpReply } from '../../commands/help.ts';
 
 export interface DebugParts extends DispatchParts {
   readonly dispatch: Dispatch;
@@ -49,7 +50,7 @@ interface Subcommand {
   /** Smallest number of arguments after the subcommand. */
   readonly least: number;
   readonly most: number;
-  readonly help: readonly string[];
+  readonly help: readonly [syntax: string, summary: string];
   readonly run: (parts: DebugParts, call: Call, words: readonly Bytes[]) => Reply;
 }
 
@@ -186,7 +187,7 @@ const sleep = ({ host }: DebugParts, seconds: Bytes): Reply => {
 /** Like atoi: whatever is not a number is 0. */
 const isOn = (word: Bytes | undefined): boolean => word !== undefined && (parseInt64(word) ?? 0n) !== 0n;
 
-const setting = (help: readonly string[], set: (parts: DebugParts, on: boolean) => void): Subcommand => ({
+const setting = (help: Subcommand['help'], set: (parts: DebugParts, on: boolean) => void): Subcommand => ({
   least: 1,
   most: 1,
   help,
@@ -200,7 +201,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   'aof-flush-sleep': {
     least: 1,
     most: 1,
-    help: ['AOF-FLUSH-SLEEP <microsec>', '    Sleep so long before the AOF is written, for tests.'],
+    help: ['AOF-FLUSH-SLEEP <microsec>', 'Delays each write to the AOF.'],
     run: ({ state }, _call, [word]) => {
       state.aofFlushSleepMicros = Number(/^[0-9]{1,9}/.exec(word as Bytes)?.[0] ?? 0);
       return OK;
@@ -210,68 +211,59 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     least: 0,
     most: 0,
     run: (parts) => crash(parts, '=== ASSERTION FAILED ===', true),
-    help: ['ASSERT', '    End the process as a failed assertion does.'],
+    help: ['ASSERT', 'Ends the process as a failed assertion does.'],
   },
   'config-rewrite-force-all': {
     least: 0,
     most: 0,
     run: (parts) => rewriteAll(parts),
-    help: ['CONFIG-REWRITE-FORCE-ALL', '    CONFIG REWRITE with every directive, default values included.'],
+    help: ['CONFIG-REWRITE-FORCE-ALL', 'CONFIG REWRITE, including directives that have their default.'],
   },
   htstats: {
     least: 1,
     most: 1,
     run: (parts, _call, [word]) => htstats(parts, word as Bytes),
-    help: ['HTSTATS <dbid>', '    Statistics of the hash table of a database.'],
+    help: ['HTSTATS <dbid>', 'Describes the hash table of a database.'],
   },
   'htstats-key': {
     least: 1,
     most: 1,
     run: (_parts, call, [key]) => htstatsKey(call, key as Bytes),
-    help: ['HTSTATS-KEY <key>', '    The same for the value of a key.'],
+    help: ['HTSTATS-KEY <key>', 'Describes the hash table of a value.'],
   },
-  leak: {
-    least: 1,
-    most: 1,
-    run: () => OK,
-    help: ['LEAK <string>', '    Nothing leaks here: the string is forgotten.'],
-  },
+  leak: { least: 1, most: 1, run: () => OK, help: ['LEAK <string>', 'Has no effect here.'] },
   panic: {
     least: 0,
     most: 0,
     run: (parts) => crash(parts, 'Guru Meditation: called by user', true),
-    help: ['PANIC', '    End the process as a panic does.'],
+    help: ['PANIC', 'Ends the process as a panic does.'],
   },
   protocol: {
     least: 1,
     most: 1,
     run: (_parts, { client }, [type]) => protocolSample(type as Bytes, client.protocol, (reply) => client.reply(reply)),
-    help: [
-      'PROTOCOL <type>',
-      '    A reply of that type: string, integer, double, bignum, null, array, set,',
-      '    map, attrib, push, verbatim, true, false.',
-    ],
+    help: ['PROTOCOL <type>', 'Replies with a sample of a RESP type.'],
   },
   'quicklist-packed-threshold': {
     least: 1,
     most: 1,
     run: (_parts, _call, [word]) => packedThreshold(word as Bytes),
-    help: ['QUICKLIST-PACKED-THRESHOLD <size>', '    Accepted; lists are kept in one way here.'],
+    help: ['QUICKLIST-PACKED-THRESHOLD <size>', 'Has no effect here.'],
   },
   replicate: {
     least: 1,
     most: Infinity,
     run: (parts, _call, words) => replicate(parts, words),
-    help: ['REPLICATE <string>', '    Sends the words to replicas, and executes nothing: data may part.'],
+    help: ['REPLICATE <string>', 'Sends a command to the replicas without running it.'],
   },
   segfault: {
     least: 0,
     most: 0,
     run: (parts) => crash(parts, 'Redis crashed by signal: 11, si_code: 0', false),
-    help: ['SEGFAULT', '    End the process by SIGSEGV.'],
+    help: ['SEGFAULT', 'Ends the process with SIGSEGV.'],
   },
   'set-disable-deny-scripts': setting(
-    ['SET-DISABLE-DENY-SCRIPTS <0|1>', '    1 lets scripts run commands that are not for scripts.'],
+    ['SET-DISABLE-DENY-SCRIPTS <0|1>', 'With 1, scripts may run any command.'],
     ({ state }, on) => {
       state.scriptsMayRunAll = on;
     },
@@ -281,49 +273,38 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     most: 2,
     run: (parts, _call, words) => replyBuffer(parts, words) ?? unknown(bytes('REPLYBUFFER')),
     help: [
-      'REPLYBUFFER PEAK-RESET-TIME <NEVER|RESET|time>',
-      'REPLYBUFFER RESIZING <0|1>',
-      '    How the buffers that CLIENT LIST shows as rbs follow their use.',
+      'REPLYBUFFER (PEAK-RESET-TIME (NEVER|RESET|<milliseconds>)|RESIZING (0|1))',
+      'Controls how reply buffers are resized.',
     ],
   },
   clusterlink: {
     least: 3,
     most: 3,
     run: ({ cluster }, _call, words) => killClusterLink(cluster, words),
-    help: [
-      'CLUSTERLINK KILL <to|from|all> <node-id>',
-      '    Kills the link based on the direction to/from (both) with the provided node.',
-    ],
+    help: ['CLUSTERLINK KILL <to|from|all> <node-id>', 'Closes connections of the cluster bus.'],
   },
   'drop-cluster-packet-filter': {
     least: 1,
     most: 1,
     run: ({ cluster }, _call, [type]) => dropClusterPackets(cluster, type as Bytes),
-    help: [
-      'DROP-CLUSTER-PACKET-FILTER <packet-type>',
-      '    Drop all packets that match the filtered type. Set to -1 allow all packets.',
-    ],
+    help: ['DROP-CLUSTER-PACKET-FILTER <packet-type>', 'Ignores bus messages of one type; -1 ignores none.'],
   },
   'change-repl-id': {
     least: 0,
     most: 0,
     run: changeReplicationId,
-    help: [
-      'CHANGE-REPL-ID',
-      '    Change the replication IDs of the instance.',
-      '    Dangerous: should be used only for testing the replication subsystem.',
-    ],
+    help: ['CHANGE-REPL-ID', 'Starts a new replication history, so that replicas need a full sync.'],
   },
   digest: {
     least: 0,
     most: 0,
-    help: ['DIGEST', '    Output a hex signature representing the current DB content.'],
+    help: ['DIGEST', 'Hashes the whole dataset.'],
     run: ({ keyspace }) => new Status(redisDigest(keyspace)),
   },
   'digest-value': {
     least: 0,
     most: Infinity,
-    help: ['DIGEST-VALUE <key> [<key> ...]', '    Output a hex signature of the values of all the specified keys.'],
+    help: ['DIGEST-VALUE <key> [<key> ...]', 'Hashes the value of each key.'],
     run: (_parts, call, keys) =>
       keys.map((key) => new Status(redisValueDigest(call.db.peek(key), call.keyspace.version))),
   },
@@ -331,16 +312,12 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     least: 1,
     most: 1,
     run: (_parts, _call, [text]) => error((text as Bytes).replace(/[\r\n]/g, ' ')),
-    help: [
-      'ERROR <string>',
-      '    Return a Redis protocol error with <string> as message. Useful for clients',
-      '    unit tests to simulate Redis errors.',
-    ],
+    help: ['ERROR <string>', 'Replies with this error.'],
   },
   log: {
     least: 1,
     most: 1,
-    help: ['LOG <message>', '    Write <message> to the server log.'],
+    help: ['LOG <message>', 'Adds a line to the log.'],
     run: ({ host }, _call, [text]) => {
       host.log('warning', `DEBUG LOG: ${text as Bytes}`);
       return OK;
@@ -350,13 +327,13 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     least: 0,
     most: Infinity,
     run: loadAof,
-    help: ['LOADAOF', '    Flush the AOF buffers on disk and reload the AOF in memory.'],
+    help: ['LOADAOF', 'Writes out the AOF, and replaces the data with its contents.'],
   },
   object: {
     least: 1,
     most: 2,
     run: (_parts, call, [key]) => object(call, key as Bytes),
-    help: ['OBJECT <key>', '    Show low level info about `key` and associated value.'],
+    help: ['OBJECT <key>', 'Shows how a value is stored.'],
   },
   populate: {
     least: 1,
@@ -364,10 +341,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     run: (_parts, call, words) => populate(call, words),
     help: [
       'POPULATE <count> [<prefix>] [<size>]',
-      '    Create <count> string keys named key:<num>. If <prefix> is specified then',
-      "    it is used instead of the 'key' prefix. These are not propagated to",
-      '    replicas. Cluster slots are not respected so keys not belonging to the',
-      '    current node can be created in cluster mode.',
+      'Adds string keys named <prefix>:0 and up. They are not replicated, and ignore slots.',
     ],
   },
   reload: {
@@ -376,26 +350,17 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     run: (parts, _call, words) => reload(parts, words),
     help: [
       'RELOAD [NOSAVE] [NOFLUSH] [MERGE]',
-      '    Save the RDB on disk and reload it back to memory; with NOSAVE reload',
-      '    what was saved before, with NOFLUSH beside the data that are there: a key that',
-      '    both have ends the server, unless MERGE lets that of the file win.',
+      'Saves a snapshot and loads it. With NOFLUSH, a duplicate key ends the server unless MERGE is given.',
     ],
   },
   'set-active-expire': setting(
-    [
-      'SET-ACTIVE-EXPIRE <0|1>',
-      '    Setting it to 0 disables expiring keys (and hash-fields) in background',
-      '    when they are not accessed.',
-    ],
+    ['SET-ACTIVE-EXPIRE <0|1>', 'With 0, keys and fields expire only when they are accessed.'],
     ({ state }, on) => {
       state.activeExpiry = on;
     },
   ),
   'set-skip-checksum-validation': setting(
-    [
-      'SET-SKIP-CHECKSUM-VALIDATION <0|1>',
-      "    Enables or disables checksum checks for RDB files and RESTORE's payload",
-    ],
+    ['SET-SKIP-CHECKSUM-VALIDATION <0|1>', 'With 1, snapshots and RESTORE payloads may have wrong checksums.'],
     ({ keyspace }, on) => {
       keyspace.skipsChecksums = on;
     },
@@ -404,9 +369,9 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     least: 1,
     most: 1,
     run: (parts, _call, [seconds]) => sleep(parts, seconds as Bytes),
-    help: ['SLEEP <seconds>', '    Stop the server for <seconds>. Decimals allowed.'],
+    help: ['SLEEP <seconds>', 'Blocks the server for this long.'],
   },
-  'pause-cron': setting(['PAUSE-CRON <0|1>', '    Stop periodic cron job processing.'], ({ state }, on) => {
+  'pause-cron': setting(['PAUSE-CRON <0|1>', 'With 1, periodic tasks do not run.'], ({ state }, on) => {
     state.isCronPaused = on;
   }),
 };
@@ -414,18 +379,11 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
 const unknown = (spelled: Bytes): Reply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${spelled}'. Try DEBUG HELP.`);
 
-const helpLines = (): Reply =>
-  [
-    'DEBUG <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-    ...Object.values(SUBCOMMANDS).flatMap(({ help }) => help),
-    'HELP',
-    '    Prints this help.',
-  ].map((line) => new Status(line));
-
 const debug = (parts: DebugParts, call: Call, argv: readonly Bytes[]): Reply => {
   const name = lower(argv[1] as Bytes) as string;
   const words = argv.slice(2);
-  if (name === 'help' && words.length === 0) return helpLines();
+  if (name === 'help' && words.length === 0)
+    return helpReply('debug', Object.fromEntries(Object.values(SUBCOMMANDS).map(({ help }) => help)));
   if (name === 'slotmigration' && words.length === 2 && parts.behaviour.migratesSlots)
     return preventMigrationStep(parts.slotMigrations, words);
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;

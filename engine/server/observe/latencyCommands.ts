@@ -7,8 +7,8 @@ import { type Call, type CommandRow, NO_KEYS } from '../../commands/command.ts';
 import type { Settings } from '../../commands/settings.ts';
 import { MapReply, type Reply, VerbatimReply, error } from '../../protocol/reply.ts';
 import type { Command } from '../catalogue/commandTable.ts';
-import { LATENCY_HELP, helpRow } from '../catalogue/helpTexts.ts';
 import type { LatencyMonitor, LatencySample } from './latencyMonitor.ts';
+import { helpRow } from '../../commands/help.ts';
 
 export interface LatencyParts {
   readonly monitor: LatencyMonitor;
@@ -98,58 +98,27 @@ const graph = ({ monitor }: LatencyParts, call: Call, event: Bytes): Reply => {
   return new VerbatimReply('txt', bytes(`${title}\n${'-'.repeat(GRAPH_COLUMNS)}\n${shown}`));
 };
 
-const DISABLED =
-  "I'm sorry, Dave, I can't do that. Latency monitoring is disabled in this Redis instance. You may use \"CONFIG SET " +
-  "latency-monitor-threshold <milliseconds>.\" in order to enable it. If we weren't in a deep space mission I'd suggest to take a look " +
-  'at https://redis.io/topics/latency-monitor.\n';
-const NO_SPIKES =
-  'Dave, no latency spike was observed during the lifetime of this Redis instance, not in the slightest bit. I honestly ' +
-  'think you ought to sit down calmly, take a stress pill, and think things over.\n';
-const GREETING =
-  "Dave, I have observed latency spikes in this Redis instance. You don't mind talking about it, do you Dave?\n";
-const CHECK_SLOWLOG =
-  '- Check your Slow Log to understand what are the commands you are running which are too slow to execute. Please ' +
-  'check https://redis.io/commands/slowlog for more information.\n';
-const LARGE_OBJECTS =
-  '- Deleting, expiring or evicting (because of maxmemory policy) large objects is a blocking operation. If you have ' +
-  'very large objects that are often deleted, expired, or evicted, try to fragment those objects into multiple smaller objects.\n';
+const DISABLED = 'Spikes are not recorded. To record them, set latency-monitor-threshold.\n';
+const NO_SPIKES = 'No spike has been recorded.\n';
 
 /** Advice about slow commands. There is none for other events. */
 const advice = ({ monitor, settings }: LatencyParts): string => {
   if (!monitor.events.includes('command')) return '';
   const slowerThan = settings.number('slowlog-log-slower-than');
   const limitMicros = monitor.thresholdMs * 1000;
-  const what =
-    slowerThan < 0 || settings.number('slowlog-max-len') === 0
-      ? "- You should enable the Slow Log. Please use 'CONFIG SET slowlog-log-slower-than "
-      : slowerThan > limitMicros
-        ? '- Your current Slow Log configuration only logs events that are slower than your configured latency monitor threshold. Please ' +
-          "use 'CONFIG SET slowlog-log-slower-than "
-        : null;
-  return `${what === null ? '' : `${what}${limitMicros}'.\n`}${CHECK_SLOWLOG}${LARGE_OBJECTS}`;
+  return slowerThan < 0 || slowerThan > limitMicros || settings.number('slowlog-max-len') === 0
+    ? `The slow log may miss these commands: it needs slowlog-log-slower-than ${limitMicros}, and slowlog-max-len above 0.\n`
+    : 'SLOWLOG GET shows the slow commands.\n';
 };
 
 const doctor = (parts: LatencyParts, call: Call): string => {
   const { monitor } = parts;
   if (monitor.events.length === 0) return monitor.thresholdMs === 0 ? DISABLED : NO_SPIKES;
-  const spikes = monitor.events
-    .map((event, index) => {
-      const found = monitor.analyse(event, call.nowMs);
-      const hundredths = Math.floor(found.periodSeconds * 100 + 0.5);
-      const period = `${Math.floor(hundredths / 100)}.${String(hundredths % 100).padStart(2, '0')}`;
-      return (
-        `${index + 1}. ${event}: ${found.samples} latency spikes (average ${found.averageMs}ms, mean deviation ${found.deviationMs}ms, ` +
-        `period ${period} sec). Worst all time event ${found.highestMs}ms.\n`
-      );
-    })
-    .join('');
-  const advised = advice(parts);
-  const end =
-    advised === ''
-      ? "\nWhile there are latency events logged, I'm not able to suggest any easy fix. Please use the Redis " +
-        'community to get some help, providing this report in your help request.\n'
-      : `\nI have a few advices for you:\n\n${advised}`;
-  return `${GREETING}\n${spikes}${end}`;
+  const lines = monitor.events.map((event) => {
+    const { samples, averageMs, deviationMs, periodSeconds, highestMs } = monitor.analyse(event, call.nowMs);
+    return `${event}: spikes ${samples}, average ${averageMs} ms, mean deviation ${deviationMs} ms, period ${periodSeconds.toFixed(2)} s, longest ${highestMs} ms.\n`;
+  });
+  return `${lines.join('')}${advice(parts)}`;
 };
 
 export const latencyCommands = (parts: LatencyParts): readonly CommandRow[] => {
@@ -170,6 +139,6 @@ export const latencyCommands = (parts: LatencyParts): readonly CommandRow[] => {
     row('graph', 3, (call, argv) => graph(parts, call, argv[2] as Bytes)),
     row('doctor', 2, (call) => new VerbatimReply('txt', bytes(doctor(parts, call)))),
     row('histogram', -2, (_call, argv) => histogram(parts, argv.slice(2)), '7.0.0'),
-    helpRow('latency', LATENCY_HELP, '2.8.13'),
+    helpRow('latency', '2.8.13'),
   ];
 };

@@ -8,7 +8,7 @@ import type { Client } from '../../commands/client.ts';
 import { type CommandRow, NO_KEYS } from '../../commands/command.ts';
 import type { Settings } from '../../commands/settings.ts';
 import { ErrorReply, OK, type Reply, error } from '../../protocol/reply.ts';
-import { SLOWLOG_HELP, helpRow } from '../catalogue/helpTexts.ts';
+import { helpRow } from '../../commands/help.ts';
 
 interface Cut {
   readonly argumentsMax: number;
@@ -116,6 +116,6 @@ export const slowlogCommands = (slowlog: Slowlog): readonly CommandRow[] => {
       slowlog.reset();
       return OK;
     }),
-    helpRow('slowlog', SLOWLOG_HELP),
+    helpRow('slowlog', '6.2.0'),
   ];
 };

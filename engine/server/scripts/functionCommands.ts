@@ -14,6 +14,7 @@ import type { FunctionLibraries, Library, RestorePolicy } from './functionLibrar
 import { RUNNING_FLAGS, declaredKeys, splitKeys } from './scriptCommands.ts';
 import { type ScriptFlag, effectsOf } from './scriptFlags.ts';
 import type { ScriptRunner } from './scriptRunner.ts';
+import { helpRow } from '../../commands/help.ts';
 
 const NO_FUNCTION = error('ERR Function not found');
 const NO_LIBRARY = error('ERR Library not found');
@@ -125,49 +126,6 @@ const restore = (libraries: FunctionLibraries, call: Call, argv: readonly Bytes[
   return OK;
 };
 
-const HELP: readonly string[] = [
-  'FUNCTION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'LOAD [REPLACE] <FUNCTION CODE>',
-  '    Create a new library with the given library name and code.',
-  'DELETE <LIBRARY NAME>',
-  '    Delete the given library.',
-  'LIST [LIBRARYNAME PATTERN] [WITHCODE]',
-  '    Return general information on all the libraries:',
-  '    * Library name',
-  '    * The engine used to run the Library',
-  '    * Library description',
-  '    * Functions list',
-  '    * Library code (if WITHCODE is given)',
-  '    It also possible to get only function that matches a pattern using LIBRARYNAME argument.',
-  'STATS',
-  '    Return information about the current function running:',
-  '    * Function name',
-  '    * Command used to run the function',
-  '    * Duration in MS that the function is running',
-  '    If no function is running, return nil',
-  '    In addition, returns a list of available engines.',
-  'KILL',
-  '    Kill the current running function.',
-  'FLUSH [ASYNC|SYNC]',
-  '    Delete all the libraries.',
-  '    When called without the optional mode argument, the behavior is determined by the',
-  '    lazyfree-lazy-user-flush configuration directive. Valid modes are:',
-  '    * ASYNC: Asynchronously flush the libraries.',
-  '    * SYNC: Synchronously flush the libraries.',
-  'DUMP',
-  '    Return a serialized payload representing the current libraries, can be restored using FUNCTION RESTORE command',
-  'RESTORE <PAYLOAD> [FLUSH|APPEND|REPLACE]',
-  '    Restore the libraries represented by the given payload, it is possible to give a restore policy to',
-  '    control how to handle existing libraries (default APPEND):',
-  '    * FLUSH: delete all existing libraries.',
-  '    * APPEND: appends the restored libraries to the existing libraries. On collision, abort.',
-  '    * REPLACE: appends the restored libraries to the existing libraries, On collision, replace the old',
-  '      libraries with the new libraries (notice that even on this option there is a chance of failure',
-  '      in case of functions name collision with another library).',
-  'HELP',
-  '    Prints this help.',
-];
-
 export const functionCommands = (
   libraries: FunctionLibraries,
   runner: ScriptRunner,
@@ -226,7 +184,7 @@ export const functionCommands = (
     ),
     row('dump', 2, ({ keyspace }) => sealPayload(libraries.dump(), keyspace.version)),
     row('flush', -2, (call, argv) => flush(libraries, call, argv), ['write', 'noscript']),
-    row('help', 2, () => HELP.map((line) => new Status(line)), ['loading', 'stale']),
+    helpRow('function', '7.0.0'),
     row('kill', 2, () => runner.kill('function'), ['noscript', 'allow_busy']),
     row('list', -2, (_call, argv) => list(libraries, argv)),
     row('load', -3, (call, argv) => load(libraries, call, argv), ['write', 'denyoom', 'noscript']),

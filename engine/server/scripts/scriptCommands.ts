@@ -2,16 +2,17 @@
  * EVAL and its like, and SCRIPT: scripts by their text and by its SHA-1.
  * Source: eval.c of Redis 7.0 (evalGenericCommand, scriptCommand), for behaviour and messages.
  */
-import { type Bytes, bytes, lower, toHex } from '../../core/bytes.ts';
+import { type Bytes, lower, toHex } from '../../core/bytes.ts';
 import { sha1 } from '../../core/sha1.ts';
 import { isWord, readInt64 } from '../../commands/arguments.ts';
 import { type Call, type CommandFlag, type CommandRow, type Handler, NO_KEYS } from '../../commands/command.ts';
-import { ErrorReply, OK, type Reply, Status, error } from '../../protocol/reply.ts';
+import { ErrorReply, OK, type Reply, error } from '../../protocol/reply.ts';
 import type { ScriptEngine } from '../../scripting/scriptEngine.ts';
 import { namedErrors } from '../state/namedErrors.ts';
 import { NO_ENGINE } from './functionLibraries.ts';
 import { type ScriptFlags, effectsOf, readScriptHead } from './scriptFlags.ts';
 import type { ScriptRunner } from './scriptRunner.ts';
+import { helpRow } from '../../commands/help.ts';
 
 const SHA_LENGTH = 40;
 const WRONG_FLUSH = error('ERR SCRIPT FLUSH only support SYNC|ASYNC option');
@@ -77,26 +78,6 @@ export const declaredKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
   const split = splitKeys(argv);
   return split instanceof ErrorReply ? [] : split.keys;
 };
-
-const HELP: readonly string[] = [
-  'SCRIPT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'DEBUG (YES|SYNC|NO)',
-  '    Set the debug mode for subsequent scripts executed.',
-  'EXISTS <sha1> [<sha1> ...]',
-  '    Return information about the existence of the scripts in the script cache.',
-  'FLUSH [ASYNC|SYNC]',
-  '    Flush the Lua scripts cache. Very dangerous on replicas.',
-  '    When called without the optional mode argument, the behavior is determined by the',
-  '    lazyfree-lazy-user-flush configuration directive. Valid modes are:',
-  '    * ASYNC: Asynchronously flush the scripts cache.',
-  '    * SYNC: Synchronously flush the scripts cache.',
-  'KILL',
-  '    Kill the currently executing Lua script.',
-  'LOAD <script>',
-  '    Load a script into the scripts cache without executing it.',
-  'HELP',
-  '    Prints this help.',
-];
 
 const flush = (cache: ScriptCache, argv: readonly Bytes[]): Reply => {
   const isGood = argv.length === 2 || (argv.length === 3 && (isWord(argv[2], 'sync') || isWord(argv[2], 'async')));
@@ -195,13 +176,6 @@ export const scriptCommands = (
     row('debug', 3, (_call, argv) =>
       ['yes', 'sync', 'no'].includes(lower(argv[2] as Bytes)) ? NO_DEBUGGER : WRONG_DEBUG,
     ),
-    {
-      name: 'script|help',
-      arity: 2,
-      flags: ['loading', 'stale'],
-      keys: NO_KEYS,
-      since: '5.0.0',
-      handler: () => HELP.map((line) => new Status(bytes(line))),
-    },
+    helpRow('script', '5.0.0'),
   ];
 };
