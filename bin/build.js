@@ -25,7 +25,7 @@ const ENVIRONMENT = { ...process.env, VITE_CONFIG_NATIVE_IGNORE_WARNING: 'true' 
 /** What each is made of (files and directories) and by what. @type {Readonly<Record<string, Part>>} */
 const PARTS = {
   lib: {
-    from: [...SOURCES, 'viz/bundling/luaBuild.ts'],
+    from: [...SOURCES, 'viz/bundling'],
     command: [VITE, 'build', '--config', 'bin/lib.config.ts', '--logLevel', 'warn'],
   },
   types: { from: SOURCES, command: [ROLLDOWN, '--config', 'bin/types.config.ts', '--log-level', 'warn'] },

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { minifySync } from 'rolldown/utils';
 import type { Plugin, UserConfig } from 'vite';
 import { withoutNode } from '../viz/bundling/luaBuild.ts';
+import { notices } from '../viz/bundling/notices.ts';
 
 const ROOT: string = fileURLToPath(new URL('..', import.meta.url));
 
@@ -65,7 +66,7 @@ const shortened = (): Plugin => ({
 const config: UserConfig = {
   root: ROOT,
   publicDir: false,
-  plugins: [withoutNode(), shortened()],
+  plugins: [withoutNode(), shortened(), notices().emit()],
   // The one that asks for nothing of Node: the library's simulator runs in browsers too.
   resolve: { alias: [{ find: /^yaml$/, replacement: `${ROOT}node_modules/yaml/browser/index.js` }] },
   ssr: { noExternal: true, external: ['fast-check'] },
@@ -74,7 +75,6 @@ const config: UserConfig = {
     target: 'node20',
     outDir: 'dist/lib',
     emptyOutDir: true,
-    license: { fileName: 'licenses.md' },
     rolldownOptions: {
       input: {
         ...Object.fromEntries(Object.entries(ENTRIES).map(([name, module]) => [name, `${ROOT}${module}.ts`])),

@@ -6,6 +6,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { describe, expect, inject, test } from 'vitest';
@@ -54,6 +55,20 @@ describe('the installed package', () => {
     const files = filesOf(FROM_TARBALL);
     expect(files.filter((file) => /\.map$|\.tsbuildinfo$|\.cache$|\.test\.|(?:^|\/)\./.test(file))).toEqual([]);
     expect(files.reduce((sum, file) => sum + statSync(join(FROM_TARBALL, file)).size, 0)).toBeLessThan(BYTES_MAX);
+  });
+
+  test.each([
+    ['dist/lib/licenses.md', 'bullmq commander fengari ioredis seedrandom sprintf-js yaml'],
+    ['dist/page/licenses.md', 'd3-scale diff fengari seedrandom sprintf-js yaml'],
+    ['dist/single/index.html.gz', 'd3-scale diff fengari seedrandom sprintf-js yaml'],
+  ])('has the licences of the bundled packages in %s', (file, names) => {
+    const content = readFileSync(join(FROM_TARBALL, file));
+    const sections = String(file.endsWith('.gz') ? gunzipSync(content) : content).split(/^## /m);
+    for (const name of names.split(' '))
+      expect(
+        sections.find((text) => text.startsWith(`${name} - `)),
+        name,
+      ).toMatch(/copyright/i);
   });
 
   test('has all pages that the README names', () => {

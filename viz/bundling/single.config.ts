@@ -1,11 +1,12 @@
 /**
- * The build of the one-file page, `dist/single/index.html.gz`: scripts, style and worker are in it, so that it opens
+ * The build of the one-file page, `dist/single/index.html.gz`: scripts, style, worker and licences are in it, so that it opens
  * from `file://`. `faultline run --html` puts a run into a copy of it (`scenarios/cli/output/singlePage.ts`);
  * `given.ts` finds it there.
  */
 import { gzipSync } from 'node:zlib';
 import type { Plugin, UserConfig } from 'vite';
 import { luaOnDemand, withoutNode } from './luaBuild.ts';
+import { NOTICES_FILE, notices } from './notices.ts';
 
 /**
  * Everything that the page would load is put where it loads it. Whatever is left over is an error: the page would lack
@@ -20,7 +21,13 @@ const intoOneFile = (): Plugin => ({
     handler(_options, bundle) {
       const page = bundle['index.html'];
       if (page === undefined || page.type !== 'asset') throw new Error('the build did not produce index.html');
-      let html = String(page.source);
+      const licences = bundle[NOTICES_FILE];
+      if (licences?.type !== 'asset') throw new Error(`the build did not produce ${NOTICES_FILE}`);
+      delete bundle[NOTICES_FILE];
+      let html = String(page.source).replace(
+        '</body>',
+        () => `<script type="text/plain" id="licenses">${inScript(String(licences.source))}</script></body>`,
+      );
       for (const [file, made] of Object.entries(bundle)) {
         if (file === 'index.html') continue;
         const place = new RegExp(
@@ -52,6 +59,8 @@ const withInlineWorker = (): Plugin => ({
   },
 });
 
+const { collect, emit } = notices();
+
 const config: UserConfig = {
   base: './',
   define: { 'import.meta.env.IS_ONE_FILE': 'true' },
@@ -67,10 +76,10 @@ const config: UserConfig = {
   },
   worker: {
     format: 'iife',
-    plugins: () => [withoutNode(), luaOnDemand()],
+    plugins: () => [withoutNode(), luaOnDemand(), collect()],
     rolldownOptions: { output: { codeSplitting: false }, checks: { pluginTimings: false } },
   },
-  plugins: [withoutNode(), luaOnDemand(), withInlineWorker(), intoOneFile()],
+  plugins: [withoutNode(), luaOnDemand(), withInlineWorker(), emit(), intoOneFile()],
 };
 
 export default config;

@@ -2,7 +2,10 @@
 import { fileURLToPath } from 'node:url';
 import type { UserConfig } from 'vite';
 import { luaOnDemand, withoutNode } from './luaBuild.ts';
+import { notices } from './notices.ts';
 import { recordedOpening } from './openingBuild.ts';
+
+const { collect, emit } = notices();
 
 const config: UserConfig = {
   base: './',
@@ -12,7 +15,6 @@ const config: UserConfig = {
     emptyOutDir: true,
     target: 'es2022',
     chunkSizeWarningLimit: 1200,
-    license: { fileName: 'licenses.md' },
     rolldownOptions: {
       input: ['index', 'sandbox'].map((page) => fileURLToPath(new URL(`../${page}.html`, import.meta.url))),
       checks: { pluginTimings: false },
@@ -20,10 +22,10 @@ const config: UserConfig = {
   },
   worker: {
     format: 'es',
-    plugins: () => [withoutNode(), luaOnDemand()],
+    plugins: () => [withoutNode(), luaOnDemand(), collect()],
     rolldownOptions: { checks: { pluginTimings: false } },
   },
-  plugins: [withoutNode(), luaOnDemand(), recordedOpening()],
+  plugins: [withoutNode(), luaOnDemand(), recordedOpening(), emit()],
   server: { host: '127.0.0.1' },
 };
 

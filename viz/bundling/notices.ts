@@ -1,0 +1,65 @@
+/**
+ * The licences of the packages in a build, including those that only its workers have.
+ *
+ * Always holds: a package without a licence text fails the build.
+ */
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Plugin } from 'vite';
+
+export const NOTICES_FILE = 'licenses.md';
+
+const PACKAGE = /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/;
+const OPENING_COMMENT = /^(?:\/\*[^]*?\*\/|(?:\/\/.*\n|\n)+)/;
+
+interface Manifest {
+  readonly name: string;
+  readonly version: string;
+  readonly license?: string;
+}
+
+/** A package without a licence file may have the text at the top of the module that was bundled. */
+const licenceOf = (folder: string, module: string): string => {
+  const files = readdirSync(folder).filter((name) => /^(?:licen[cs]e|copying|notice)/i.test(name));
+  if (files.length > 0) return files.map((name) => readFileSync(join(folder, name), 'utf8').trim()).join('\n\n');
+  const [comment = ''] = OPENING_COMMENT.exec(readFileSync(module, 'utf8')) ?? [];
+  if (!/copyright/i.test(comment)) throw new Error(`${folder}: is bundled, but has no licence text`);
+  return comment.replace(/^\/\/ ?|^\/\*|\*\/$/gm, '').trim();
+};
+
+const noticesOf = (modules: ReadonlyMap<string, string>): string => {
+  const sections = [...modules].map(([folder, module]) => {
+    const {
+      name,
+      version,
+      license = 'see below',
+    } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
+    return `## ${name} - ${version} (${license})\n\n${licenceOf(folder, module)}\n`;
+  });
+  return ['# Licences\n\nThis build of Faultline contains these packages.\n', ...[...new Set(sections)].sort()].join(
+    '\n',
+  );
+};
+
+export interface Notices {
+  /** For the builds of workers, which end before the main build does. */
+  readonly collect: () => Plugin;
+  /** For the main build, to which it adds `NOTICES_FILE`. */
+  readonly emit: () => Plugin;
+}
+
+export const notices = (): Notices => {
+  /** One bundled module of each package, by the package's folder. */
+  const modules = new Map<string, string>();
+  const plugin = (isMain: boolean): Plugin => ({
+    name: 'notices',
+    generateBundle(_options, bundle) {
+      for (const id of Object.values(bundle).flatMap((made) => (made.type === 'chunk' ? made.moduleIds : []))) {
+        const [folder] = PACKAGE.exec(id) ?? [];
+        if (folder !== undefined) modules.set(folder, id);
+      }
+      if (isMain) this.emitFile({ type: 'asset', fileName: NOTICES_FILE, source: noticesOf(modules) });
+    },
+  });
+  return { collect: () => plugin(false), emit: () => plugin(true) };
+};
