@@ -24,6 +24,7 @@ import { PlanError } from './planError.ts';
 import { type KindRow, type KindTraits, action } from './strikes.ts';
 import { resolveProcess } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
+import type { ActionName } from './kindName.ts';
 
 /** Upper limits of parameters. */
 const PAUSE_MS_MAX = 600_000;
@@ -91,7 +92,7 @@ const adminParts = (parts: WorldParts): AdminParts => ({
 /** Makes the script for an entry; null: a node that the entry names does not exist. */
 type ScriptOf = (parts: AdminParts, entry: PlanEntry, target: Bytes) => (() => Script<Wording | AdminFailure>) | null;
 
-const clusterAction = (name: string, scriptOf: ScriptOf, traits: KindTraits): KindRow =>
+const clusterAction = (name: ActionName, scriptOf: ScriptOf, traits: KindTraits): KindRow =>
   action(
     name,
     (parts, entry, report) => {

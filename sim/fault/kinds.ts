@@ -123,7 +123,7 @@ export const KINDS: readonly KindRow[] = [
       };
     }),
     {
-      says: "Cuts the machine's power. Data that is not on disk is lost. With forMs, the machine reboots automatically, and starts only the processes whose restart policy is always or unless-stopped.",
+      says: "Cuts the machine's power. Data that is not on disk is lost. With forMs, the machine reboots automatically, and starts only the processes that have a restart policy.",
       label: 'Cut the power',
     },
   ),

@@ -14,6 +14,7 @@ import type { Parameters } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
+import type { ActionName, FaultName, KindName } from './kindName.ts';
 
 /**
  * The result of injecting a fault or performing an action. `null` instead means that the target matched nothing, so
@@ -40,7 +41,7 @@ export type Report = (outcome: Wording, isRefused?: boolean) => void;
  * kinds are supported with real processes.
  */
 export interface KindRow {
-  readonly name: string;
+  readonly name: KindName;
   /** A one-sentence description. */
   readonly says: string;
   readonly isFault: boolean;
@@ -92,7 +93,7 @@ const exampleOf = (
   };
 };
 
-const kind = (name: string, isFault: boolean, strike: KindRow['strike'], traits: KindTraits): KindRow => {
+const kind = (name: KindName, isFault: boolean, strike: KindRow['strike'], traits: KindTraits): KindRow => {
   const {
     says,
     needs = {},
@@ -120,11 +121,11 @@ const kind = (name: string, isFault: boolean, strike: KindRow['strike'], traits:
 };
 
 /** A fault: it lasts until its time is over or settling begins. */
-export const fault = (name: string, strike: KindRow['strike'], traits: KindTraits): KindRow =>
+export const fault = (name: FaultName, strike: KindRow['strike'], traits: KindTraits): KindRow =>
   kind(name, true, strike, traits);
 
 /** An action of a human: its effect stays. */
-export const action = (name: string, strike: KindRow['strike'], traits: KindTraits): KindRow =>
+export const action = (name: ActionName, strike: KindRow['strike'], traits: KindTraits): KindRow =>
   kind(name, false, strike, { isOver: 'it runs once and its effect is permanent', ...traits });
 
 export const textOf = (entry: PlanEntry, name: string): string => {

@@ -2,6 +2,8 @@
  * The steps of explanations, in English: `story.CODE` says what happened, and `story.CODE.why` adds a detail or reason.
  * A step of the plan has the name of its kind as its code.
  */
+import type { Covering, KindName } from '../fault/kindName.ts';
+
 export const STEPS = {
   'story.begins': '{primaries} is the primary.',
   'story.begins.why': 'The deployment has {replicas} {replicas|replica|replicas} and no running sentinel.',
@@ -277,6 +279,7 @@ export const STEPS = {
 
 type CodeOf<Key> = Key extends `story.${infer Code}.why` ? Code : never;
 
-export type StepCode = CodeOf<keyof typeof STEPS>;
+/** `repair` is told as `injected`. */
+export type StepCode = Covering<CodeOf<keyof typeof STEPS>, Exclude<KindName, 'repair'>>;
 
 export const isStepCode = (code: string): code is StepCode => Object.hasOwn(STEPS, `story.${code}.why`);

@@ -3,11 +3,12 @@
  * an eye. A badge marks a node that is loading, syncing, blocked or empty, and a frame marks a pod.
  */
 import type { BoardServer } from '../model/story/boardState.ts';
-import { TABLES, text, textOf } from '../texts/text.ts';
+import { TABLES, text } from '../texts/text.ts';
 import { say, set, svg } from '../ui/svg.ts';
 import type { BoardLayout, Place } from './boardLayout.ts';
 import { LINE, type Labels, type Spot, boxAround } from './labels.ts';
 import { STRIP_HEIGHT, newStrip, stripText, stripWordings, updateStrip } from './writeStrip.ts';
+import type { FaultName } from '../../sim/fault/kindName.ts';
 
 /** A name of so many letters has room in a circle of this radius. */
 const INSIDE_MAX = 3;
@@ -140,8 +141,15 @@ const drawPod = (
   });
 };
 
-const troubleText = (kind: string): string =>
-  Object.hasOwn(TABLES.en, `trouble.${kind}`) ? textOf(`trouble.${kind}`) : text('board.trouble', { what: kind });
+/** The board draws the other faults, and needs no label for them. */
+type TroubleKey = `trouble.${Exclude<FaultName, 'power' | 'kill' | 'pause' | 'partition'>}`;
+
+const isTroubleKey = (key: string): key is TroubleKey => Object.hasOwn(TABLES.en, key);
+
+const troubleText = (kind: string): string => {
+  const key = `trouble.${kind}`;
+  return isTroubleKey(key) ? text(key) : text('board.trouble', { what: kind });
+};
 
 /** The node's role, from the longest wording to the shortest. */
 const roleWordings = (server: BoardServer): readonly string[] => {

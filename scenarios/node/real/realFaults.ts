@@ -6,7 +6,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { bytes } from '../../../engine/core/bytes.ts';
 import type { AdminTask } from '../../../sim/client/cluster/clusterAdmin.ts';
-import { adminScript, isAdminKind } from '../../../sim/fault/clusterKinds.ts';
+import { adminScript } from '../../../sim/fault/clusterKinds.ts';
 import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
 import { isNodeIdOf, wordsToSend } from '../../../sim/schema/commandWords.ts';
 import { findKind } from '../../../sim/fault/kinds.ts';
@@ -19,6 +19,7 @@ import type { RealMachineState } from './realMachines.ts';
 import type { LivingProcess } from './livingProcess.ts';
 import type { RealProcess } from './realProcess.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
+import type { KindName } from '../../../sim/fault/kindName.ts';
 
 /** What a strike did. */
 export interface RealStrike {
@@ -60,20 +61,12 @@ export interface FaultParts {
 
 type Strike = (parts: FaultParts, entry: PlanEntry, report: Report) => StrikeResult;
 
-/** Kinds that no real process, kernel or disk can be made to show here. */
-const UNABLE: Readonly<Record<string, string>> = {
-  clockJump: "all processes share the kernel's clock",
-  drift: "all processes share the kernel's clock",
-  slowNames: 'lookups in a hosts file cannot be delayed',
-  slow: 'a real process cannot be slowed by a fixed factor',
-  lyingFsync: 'the disk cannot be made to ignore fsync',
-  slowDisk: 'the disk cannot be slowed down',
-  stuckDisk: 'the disk cannot be made to hang',
-  ioError: 'I/O errors cannot be injected',
-  tornWrites: 'disk writes cannot be reordered',
-  bitRot: 'disk corruption cannot be injected',
-  undoneRename: 'renames cannot be undone',
-};
+/** For a kind that no real process, kernel or disk can be made to show here. */
+const unable =
+  (notDone: string): Strike =>
+  () => ({ notDone });
+
+const simulatedOnly: Strike = (_parts, entry) => ({ notDone: `'${entry.do}' is supported only in the simulation` });
 
 /** Faults that are the environment's, and end with settling. */
 export const endsWithSettling = (entry: PlanEntry): boolean => findKind(entry.do)?.isFault === true;
@@ -294,7 +287,7 @@ const fullDisk: Strike = onMachines((machine, entry) => {
 
 const IPV4 = /^[0-9]{1,3}(?:\.[0-9]{1,3}){3}$/;
 
-const STRIKES: Readonly<Record<string, Strike>> = {
+const STRIKES: Readonly<Record<KindName, Strike>> = {
   power: onMachines((machine) => {
     machine.losePower();
     return { outcome: 'power lost', undo: () => machine.powerOn('by itself') };
@@ -366,11 +359,33 @@ const STRIKES: Readonly<Record<string, Strike>> = {
   follow: operated(followWords),
   point,
   heal: () => ({ resolved: 'world', outcome: 'partitions and link faults cleared' }),
+  moveSlots: clusterAction,
+  fixSlots: clusterAction,
+  addNode: clusterAction,
+  moveReplica: clusterAction,
+  removeNode: clusterAction,
+  clockJump: unable("all processes share the kernel's clock"),
+  drift: unable("all processes share the kernel's clock"),
+  slowNames: unable('lookups in a hosts file cannot be delayed'),
+  slow: unable('a real process cannot be slowed by a fixed factor'),
+  lyingFsync: unable('the disk cannot be made to ignore fsync'),
+  slowDisk: unable('the disk cannot be slowed down'),
+  stuckDisk: unable('the disk cannot be made to hang'),
+  ioError: unable('I/O errors cannot be injected'),
+  tornWrites: unable('disk writes cannot be reordered'),
+  bitRot: unable('disk corruption cannot be injected'),
+  undoneRename: unable('renames cannot be undone'),
+  jitter: simulatedOnly,
+  upgrade: simulatedOnly,
+  deletePod: simulatedOnly,
+  rollingUpdate: simulatedOnly,
+  drain: simulatedOnly,
+  scale: simulatedOnly,
+  repair: simulatedOnly,
 };
 
 /** Does what the entry says, now. */
 export const strike = (parts: FaultParts, entry: PlanEntry, report: Report): StrikeResult => {
-  const act = isAdminKind(entry.do) ? clusterAction : Object.hasOwn(STRIKES, entry.do) ? STRIKES[entry.do] : undefined;
-  if (act !== undefined) return act(parts, entry, report);
-  return { notDone: UNABLE[entry.do] ?? `'${entry.do}' is supported only in the simulation` };
+  const kind = findKind(entry.do);
+  return (kind === undefined ? simulatedOnly : STRIKES[kind.name])(parts, entry, report);
 };

@@ -17,30 +17,29 @@ import {
   lengthFrom,
   timeIn,
 } from './ground.ts';
+import type { FaultName } from '../kindName.ts';
 
 const always = (): boolean => true;
 
+type Drawing = (name: string) => ChaosRow;
+
 /** A fault with a length, at a drawn time. */
-const lasting = (
-  name: string,
-  fits: ChaosRow['fits'],
-  parts: (draws: RandomStream, ground: Ground) => Parts,
-): ChaosRow => ({
-  name,
-  fits,
-  draw: (draws, ground) => {
-    const at = timeIn(draws, ground);
-    const drawn = parts(draws, ground);
-    return [entry(at, name, { forMs: lengthFrom(draws), ...drawn })];
-  },
-});
+const lasting =
+  (fits: ChaosRow['fits'], parts: (draws: RandomStream, ground: Ground) => Parts): Drawing =>
+  (name) => ({
+    name,
+    fits,
+    draw: (draws, ground) => {
+      const at = timeIn(draws, ground);
+      const drawn = parts(draws, ground);
+      return [entry(at, name, { forMs: lengthFrom(draws), ...drawn })];
+    },
+  });
 
 /** A fault without a length. */
-const momentary = (
-  name: string,
-  fits: ChaosRow['fits'],
-  parts: (draws: RandomStream, ground: Ground) => Parts,
-): ChaosRow => ({ name, fits, draw: (draws, ground) => [entry(timeIn(draws, ground), name, parts(draws, ground))] });
+const momentary =
+  (fits: ChaosRow['fits'], parts: (draws: RandomStream, ground: Ground) => Parts): Drawing =>
+  (name) => ({ name, fits, draw: (draws, ground) => [entry(timeIn(draws, ground), name, parts(draws, ground))] });
 
 /** A machine, a zone, or several machines. */
 const anyMachines = (draws: RandomStream, ground: Ground): string => {
@@ -77,19 +76,18 @@ const hasNoVotes = ({ hasPlainDisks }: Shape): boolean => hasPlainDisks;
 /** Faults that could make a disk forget a vote are for data nodes without votes only. */
 const nodeDisk = (draws: RandomStream, ground: Ground): string => draws.pick(ground.diskMachines);
 
-export const FAULT_ROWS: readonly ChaosRow[] = [
-  lasting('power', always, (draws, ground) => ({ target: anyMachines(draws, ground), forMs: lengthFrom(draws, 500) })),
-  momentary('kill', always, (draws, ground) => ({ target: anybody(draws, ground) })),
-  lasting('pause', always, (draws, ground) => ({ target: anybody(draws, ground) })),
-  lasting('slow', always, (draws, ground) => ({
+const DRAWINGS: Readonly<Record<FaultName, Drawing | null>> = {
+  power: lasting(always, (draws, ground) => ({ target: anyMachines(draws, ground), forMs: lengthFrom(draws, 500) })),
+  kill: momentary(always, (draws, ground) => ({ target: anybody(draws, ground) })),
+  pause: lasting(always, (draws, ground) => ({ target: anybody(draws, ground) })),
+  slow: lasting(always, (draws, ground) => ({
     target: anybody(draws, ground),
     with: { times: draws.pick([5, 20, 100]) },
   })),
-  lasting('recreate', always, (draws, ground) => ({ target: anybody(draws, ground), forMs: lengthFrom(draws, 500) })),
+  recreate: lasting(always, (draws, ground) => ({ target: anybody(draws, ground), forMs: lengthFrom(draws, 500) })),
   // If two nodes change their addresses while they cannot reach each other, they never find each other again. Redis 7.0
   // has this flaw.
-  lasting(
-    'newAddress',
+  newAddress: lasting(
     ({ deployment }) => deployment === 'cluster',
     (draws, { damaged }) => ({
       target: damaged.machine,
@@ -97,52 +95,52 @@ export const FAULT_ROWS: readonly ChaosRow[] = [
       with: { address: addressAt(200 + draws.below(50)) },
     }),
   ),
-  lasting('partition', always, sides),
-  lasting('clog', always, (draws, ground) => ({
+  partition: lasting(always, sides),
+  clog: lasting(always, (draws, ground) => ({
     target: anyEnd(draws, ground),
     with: { delayMs: draws.pick([10, 100, 500, 2000]) },
   })),
-  lasting('lossy', always, (draws, ground) => ({
+  lossy: lasting(always, (draws, ground) => ({
     target: anyEnd(draws, ground),
     with: { percent: draws.pick([1, 10, 30, 60]) },
   })),
-  lasting('bandwidth', always, (draws, ground) => ({
+  bandwidth: lasting(always, (draws, ground) => ({
     target: anyEnd(draws, ground),
     with: { bytesPerSecond: draws.pick([1000, 10_000, 100_000]) },
   })),
-  momentary('reset', always, (draws, ground) => ({ target: anyEnd(draws, ground) })),
-  momentary('clockJump', always, (draws, ground) => {
+  reset: momentary(always, (draws, ground) => ({ target: anyEnd(draws, ground) })),
+  clockJump: momentary(always, (draws, ground) => {
     const byMs = draws.pick([100, 500, 2000, 10_000, 60_000, CHAOS_BOUNDS.clockJumpMsMax]);
     return { target: anybody(draws, ground), with: { byMs: draws.below(2) === 0 ? byMs : -byMs } };
   }),
-  lasting('drift', always, (draws, ground) => {
+  drift: lasting(always, (draws, ground) => {
     const ppm = draws.pick([100, 1000, 10_000, CHAOS_BOUNDS.driftPpmMax]);
     return { target: anybody(draws, ground), with: { ppm: draws.below(2) === 0 ? ppm : -ppm } };
   }),
-  lasting('silentNames', always, () => ({})),
-  lasting('slowNames', always, (draws) => ({ with: { delayMs: draws.pick([100, 1000, 4000]) } })),
-  lasting('wrongName', always, (draws, ground) => {
+  silentNames: lasting(always, () => ({})),
+  slowNames: lasting(always, (draws) => ({ with: { delayMs: draws.pick([100, 1000, 4000]) } })),
+  wrongName: lasting(always, (draws, ground) => {
     const name = draws.pick([...ground.nodes, ...ground.sentinels]);
     return { with: draws.below(2) === 0 ? { name } : { name, to: draws.pick(ground.nodes) } };
   }),
-  lasting('slowDisk', always, (draws, ground) => ({
+  slowDisk: lasting(always, (draws, ground) => ({
     target: anybody(draws, ground),
     with: { byMs: draws.pick([50, 500, 3000]) },
   })),
-  lasting('stuckDisk', always, (draws, ground) => ({ target: anybody(draws, ground) })),
-  lasting('fullDisk', hasDisks, (draws, ground) => ({
+  stuckDisk: lasting(always, (draws, ground) => ({ target: anybody(draws, ground) })),
+  fullDisk: lasting(hasDisks, (draws, ground) => ({
     target: nodeDisk(draws, ground),
     with: { roomBytes: draws.pick([0, 1000]) },
   })),
-  lasting('ioError', hasNoVotes, (draws, ground) => ({
+  ioError: lasting(hasNoVotes, (draws, ground) => ({
     target: nodeDisk(draws, ground),
     with: { on: draws.pick(['write', 'sync']) },
   })),
-  lasting('undoneRename', hasDisks, (draws, ground) => ({ target: nodeDisk(draws, ground) })),
-  withPower('lyingFsync', hasNoVotes),
-  withPower('tornWrites', hasDisks),
-  {
-    name: 'bitRot',
+  undoneRename: lasting(hasDisks, (draws, ground) => ({ target: nodeDisk(draws, ground) })),
+  lyingFsync: withPower(hasNoVotes),
+  tornWrites: withPower(hasDisks),
+  bitRot: (name) => ({
+    name,
     fits: ({ hasAof }) => hasAof,
     draw: (draws, ground) => {
       const at = timeIn(draws, ground);
@@ -151,12 +149,17 @@ export const FAULT_ROWS: readonly ChaosRow[] = [
         entry(at, 'power', { target: hit(ground), forMs: lengthFrom(draws, 500) }),
       ];
     },
-  },
-];
+  }),
+  jitter: null,
+  terminate: null,
+};
+
+/** Seeds depend on this order. */
+export const FAULT_ROWS: readonly ChaosRow[] = Object.entries(DRAWINGS).flatMap(([name, row]) => row?.(name) ?? []);
 
 /** A bad disk is noticed only after a power loss, so one follows. */
-function withPower(name: string, fits: ChaosRow['fits']): ChaosRow {
-  return {
+function withPower(fits: ChaosRow['fits']): Drawing {
+  return (name) => ({
     name,
     fits,
     draw: (draws, ground) => {
@@ -168,7 +171,7 @@ function withPower(name: string, fits: ChaosRow['fits']): ChaosRow {
         entry(powerAt, 'power', { target: hit(ground), forMs: lengthFrom(draws, 500) }),
       ];
     },
-  };
+  });
 }
 
 /** Any lasting fault, for pairs. */
