@@ -26,6 +26,7 @@ export const DEPLOYMENT_OPTIONS: Described<Omit<CheckDeploymentOptions, 'apps' |
   headroom: FLAG,
   info: listOf(DEPLOYMENT_TEXT),
   inherited: listOf(FREE_TEXT),
+  unreadOverride: FREE_TEXT,
   migrate: FLAG,
   newest: VERSION_FIELD,
   only: FREE_TEXT,

@@ -86,6 +86,8 @@ export interface CheckDeploymentOptions extends LoadOptions {
   readonly cache?: boolean;
   /** The names of the `variables` that come from the environment. Printed commands never show their values. */
   readonly inherited?: readonly string[];
+  /** An override file that Compose reads by default, but that is not among the files. Rollouts warn of it. */
+  readonly unreadOverride?: string | undefined;
   /** Requirements, such as `survives=1machine,rpo<=1s,rto<=15s`. */
   readonly require?: string;
   /** Unmodelled parts of the deployment to accept, so that they do not cause the requirements to fail. */
@@ -167,10 +169,10 @@ export const checkDeployment = async (
       : { fixed: null, search: null };
   const worse = fixed === null ? [] : await sideEffectsOf(table, fixed.report);
   const wantsHeadroom = options.headroom === true && table.unserved === null;
-  const report = table.report(
-    { ...found, findings },
-    wantsHeadroom ? await findHeadroom(topology, plan.runs) : undefined,
-  );
+  const report = {
+    ...table.report({ ...found, findings }, wantsHeadroom ? await findHeadroom(topology, plan.runs) : undefined),
+    ...(files.length > 1 ? { files: files.length } : {}),
+  };
   const judged = (one: CheckReport, { cells }: FaultTable): Judgement | null =>
     requirements && judgeRequirements(requirements, one, cells, options.accept);
   const required = judged(report, table);

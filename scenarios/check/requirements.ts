@@ -204,11 +204,13 @@ export const lossBreach = (
 ): Phrase | null => {
   if (lostMax === null && rpoMsMax === null) return null;
   if (!data.measured) return phrase('require.lossUnknown', { why: data.reason.phrase });
-  const { rpoMs } = data.value;
+  const { rpoMs, allowedMs = 0 } = data.value;
   const extent = extentPhrase(data.value);
   if (rpoMsMax !== null && rpoMs === null) return phrase('require.rpoUnbounded', { extent });
   if (rpoMsMax !== null && rpoMs !== null && rpoMs > rpoMsMax)
     return phrase('require.rpo', { extent, seconds: rpoMs / MS_PER_SECOND });
+  if (rpoMsMax !== null && allowedMs > rpoMsMax)
+    return phrase('require.rpoAllowed', { extent, seconds: allowedMs / MS_PER_SECOND });
   return lostMax !== null && share > lostMax
     ? phrase('require.lost', { extent, percent: (share * PER_CENT).toFixed(2) })
     : null;

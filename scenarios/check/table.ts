@@ -306,6 +306,8 @@ export interface CheckReport {
   /** Seeds per fault. With `asNeeded` these are upper limits, and `runs` has the number for each row. */
   readonly seeds: { readonly singles: number; readonly pairs: number; readonly asNeeded?: true };
   readonly faults: readonly CheckRow[];
+  /** The number of files that were passed, if there are several. `topology` names only one. */
+  readonly files?: number;
   /** Set if the data was declared to be a cache, which can be rebuilt. */
   readonly isCache?: true;
   /** Names of the faults that were skipped because the time budget ran out. */

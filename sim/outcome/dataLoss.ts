@@ -170,7 +170,20 @@ const lossOf = (
   const rpoMs = evidence.isIrregular === true ? spanMs : windowMs(episode, last, shard, evidence);
   if (partition === undefined) return { ...known, extent: 'recent', rpoMs };
   // If the primary accepted writes until the partition ended, a longer partition loses more.
-  return { ...known, extent: 'isolated', rpoMs: last.acknowledgedMs > partition.toMs - LATE_MS ? null : rpoMs };
+  if (last.acknowledgedMs > partition.toMs - LATE_MS) return { ...known, extent: 'isolated', rpoMs: null };
+  return { ...known, extent: 'isolated', rpoMs, ...allowedBy(spec, rpoMs) };
+};
+
+/** Redis counts a replica's lag in whole seconds, and checks it once a second. */
+export const LAG_EXCESS_SECONDS = 2;
+const MAX_LAG_DEFAULT = 10;
+
+/** The timers of a run's servers begin together, so seeds do not show how late this limit can act. */
+const allowedBy = (spec: ProcessSpec | undefined, rpoMs: number): Pick<DataLoss, 'allowedMs'> => {
+  if (spec === undefined || Number(directiveOf(spec, 'min-replicas-to-write')?.[0] ?? 0) === 0) return {};
+  const lag = Number(directiveOf(spec, 'min-replicas-max-lag')?.[0] ?? MAX_LAG_DEFAULT);
+  const allowedMs = (lag + LAG_EXCESS_SECONDS) * MS_PER_SECOND;
+  return lag > 0 && rpoMs > (lag - 1) * MS_PER_SECOND && rpoMs < allowedMs ? { allowedMs } : {};
 };
 
 /**

@@ -49,6 +49,8 @@ export interface DataLoss {
    * met. `null` if it is unbounded.
    */
   readonly rpoMs: number | null;
+  /** If `min-replicas-max-lag` ended the loss: the period that it allows with the least favourable timing, in ms. */
+  readonly allowedMs?: number;
   /** The server that acknowledged the lost writes, or `null` if none were lost. */
   readonly node: string | null;
   readonly clients: readonly string[];

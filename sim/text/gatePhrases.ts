@@ -75,6 +75,8 @@ export const GATE = {
     'data loss is not measured: {why}. Run the fault with --show to see why the deployment does not recover',
   'require.downtimeUnknown': 'downtime is not measured: {why}. The application must keep working after an error',
   'require.rpoUnbounded': 'the loss is not bounded in time, at worst {extent}',
+  'require.rpoAllowed':
+    'the RPO is up to {seconds} s, since min-replicas-max-lag can act 2 s late; in these runs, {extent}',
   'require.rpo': 'the RPO is up to {seconds} s: {extent}',
   'require.lost': 'up to {percent} % of the acknowledged writes are lost: {extent}',
   'require.host':

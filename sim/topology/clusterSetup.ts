@@ -41,7 +41,7 @@ export const withParts = (cluster: ClusterSetup, processes: readonly ProcessSpec
   );
   if (closed !== undefined)
     throw new ScenarioError(
-      said`${closed.origin}: has requirepass but no masterauth, so the cluster's replicas could not authenticate with their primaries`,
+      said`${closed.origin}: has a password but no masterauth, so the cluster's replicas could not authenticate with their primaries`,
     );
   const machines = new Set(processes.filter(({ name }) => cluster.create.includes(name)).map(({ machine }) => machine));
   return machines.size === cluster.create.length

@@ -154,8 +154,19 @@ describe('findings and rollouts', () => {
 });
 
 describe('--fix with --require', () => {
+  test('adds the lowest min-replicas-max-lag, and says that even it allows more than 2 s', async () => {
+    const settings = { ...SENTINEL, persistence: 'always', needsReplica: true } as const;
+    const options = { only: 'main/partition-with', require: 'rpo<=2s', fix: true, seeds: 1 };
+    const { fixed, requirementSearch } = await check(composeFile(settings), options);
+    expect(requirementSearch).toMatchObject({
+      added: [{ text: expect.stringMatching(/^min-replicas-max-lag 1\. /) }],
+      remaining: [{ text: expect.stringContaining('WAIT') }],
+    });
+    expect(fixed?.required).toMatchObject({ ok: false, reasons: [{ text: expect.stringContaining('up to 3 s') }] });
+  });
+
   test('adds min-replicas-max-lag, with its cost', async () => {
-    const options = { only: '0/partition-with', require: 'rpo<=2s', fix: true };
+    const options = { only: '0/partition-with', require: 'rpo<=3s', fix: true };
     const { fixed, requirementSearch } = await check(caseFile('gate.values.yaml'), options);
     expect(requirementSearch).toMatchObject({
       added: [{ text: expect.stringMatching(/^min-replicas-max-lag 1\. Cost: /) }],

@@ -6,7 +6,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
+import { ErrorReply } from '../../engine/protocol/reply.ts';
 import {
   type ServerKind,
   type ServerProcess,
@@ -148,6 +150,31 @@ describe('links between primaries and replicas', () =>
             while ((await field(replica, 'master_link_status')) !== 'up');
             expect([...answers]).toEqual(['OK']);
           });
+        });
+      },
+      TEST_MS,
+    );
+
+    it.each(KINDS)(
+      'a primary can accept writes for between one and two seconds beyond min-replicas-max-lag: %s',
+      async (kind) => {
+        const fenced = ['--min-replicas-to-write', '1', '--min-replicas-max-lag', '1'];
+        await withServers([startServerProcess(kind, [...PRIMARY, ...fenced])], async (primary) => {
+          if (primary === undefined) return;
+          const [replica, client] = [connect(primary.port, '127.0.0.1').resume(), await RawClient.open(primary.port)];
+          replica.write('PSYNC ? -1\r\n');
+          const isAccepted = async (): Promise<boolean> => !((await client.run('INCR', 'n')) instanceof ErrorReply);
+          while (!(await isAccepted())) await sleep(20);
+          // The last acknowledgement comes early in a second.
+          await sleep(1150 - (Date.now() % 1000));
+          replica.write('REPLCONF ACK 0\r\n');
+          const silentSince = Date.now();
+          do await sleep(50);
+          while (await isAccepted());
+          const acceptedMs = Date.now() - silentSince;
+          replica.destroy();
+          client.close();
+          expect(acceptedMs).toSatisfy((ms: number) => ms > 1700 && ms < 3300);
         });
       },
       TEST_MS,

@@ -252,6 +252,9 @@ const noMasterauth: FindingRule = {
       shows: (outcome) =>
         isLeftOut(outcome) ? said`${primary.name} never gets back in sync` : said`${primary.name} rejoins as a replica`,
       mend: { kind: 'masterauth' },
+      ...(dataNodesOf(topology).some((node) => directiveOf(node, 'masteruser') !== null)
+        ? { advice: said`masteruser and masterauth on every data node` }
+        : {}),
     };
   },
 };

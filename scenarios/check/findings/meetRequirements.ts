@@ -2,7 +2,7 @@
  * Looks for settings with which a deployment meets its requirements. Each candidate is an experiment on the faults that
  * break them.
  *
- * Always holds: a setting is kept only if it ends a breach, causes no new one in the whole table, and can be rolled out.
+ * Always holds: a setting is kept only if it ends a breach in the runs, causes no new one in the whole table, and can be rolled out.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
@@ -43,6 +43,9 @@ interface RowBreach extends Breach {
 
 const keyOf = ({ cell, about }: Breach): string => `${cell} ${about}`;
 
+/** The runs are within the limit, but the setting allows more. */
+const isOnlyAllowed = ({ reason }: Breach): boolean => reason.code === 'require.rpoAllowed';
+
 const describe = (remedy: Remedy): Said => said`${allOf(remedy.map(describeMend), 'list')}`;
 
 /** Returns the files with the settings that help, these settings, and what to report. */
@@ -73,8 +76,10 @@ export const meetRequirements = async (
     const aimed = breaches.filter((one) => remediesOf(one, current).some((other) => JSON.stringify(other) === key));
     const names = aimed.map(({ cell }) => cell);
     const partial = await tools.tableOf(loaded.topology, names);
-    const left = breachesIn(partial).map(keyOf);
-    if (!isFinished(partial) || aimed.every((one) => left.includes(keyOf(one)))) continue;
+    const left = breachesIn(partial);
+    const stays = (one: Breach): boolean =>
+      left.some((other) => keyOf(other) === keyOf(one) && (isOnlyAllowed(one) || !isOnlyAllowed(other)));
+    if (!isFinished(partial) || aimed.every(stays)) continue;
     const report = await tools.tableOf(loaded.topology);
     const fresh = breachesIn(report).filter((one) => !breaches.map(keyOf).includes(keyOf(one)));
     if (fresh.length > 0) tried.set(key, said`helps, but breaks them in ${listed(fresh.map(({ cell }) => cell))}`);

@@ -29,6 +29,7 @@ export interface Platform {
 export interface Invocation extends DeploymentChoice {
   /** The names of the `variables` that come from the environment. Their values are never printed. */
   readonly inherited?: readonly string[];
+  readonly unreadOverride?: string | undefined;
 }
 
 export const platformOf = (
@@ -67,6 +68,9 @@ export const platformOf = (
         ].join(' '),
       );
     if (isSwarm) return said`Run ${allOf(commands)}, with the name of your stack.`;
+    const { unreadOverride } = invocation;
+    if (unreadOverride !== undefined)
+      return said`Only if you deploy without ${unreadOverride}, run ${allOf(commands)}: it drops the settings of that file. Otherwise repeat the check with it.`;
     return projects.length === 1
       ? said`Run ${allOf(commands)}.`
       : said`On the host of each file, run ${allOf(commands)}.`;

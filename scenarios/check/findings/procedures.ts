@@ -1,7 +1,7 @@
 /** Ways to apply a change to a running deployment, as lists of steps. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Mend, isSetAtRuntime } from '../../../sim/importers/fix/mend.ts';
-import { type ProcessSpec, configFileOf, directiveOf } from '../../../sim/topology/topology.ts';
+import { type ProcessSpec, type Topology, configFileOf, directiveOf } from '../../../sim/topology/topology.ts';
 import { type Change, isPod } from './change.ts';
 import { dataNodesOf, primaryOf, runningNodesOf, sentinelsOf } from './proofs.ts';
 import type { Procedure, Recipients, Step } from './steps.ts';
@@ -15,6 +15,20 @@ const recipients = (called: Sentence, processes: readonly ProcessSpec[]): Recipi
   called,
   targets: processes.map(({ name }) => name),
 });
+
+const everyNode = (topology: Topology): Recipients => recipients(said`every data node`, runningNodesOf(topology));
+
+type DirectiveMend = Mend & { readonly kind: 'directive' };
+
+const setOn = (topology: Topology, { words: [name = '', ...values] }: DirectiveMend): Step => ({
+  kind: 'send',
+  argv: ['CONFIG', 'SET', name, values.join(' ')],
+  to: everyNode(topology),
+});
+
+/** These can be set on running servers, if no way to replace the servers is safe. */
+const isFence = (mend: Mend): mend is DirectiveMend =>
+  mend.kind === 'directive' && mend.words[0]?.startsWith('min-replicas-') === true;
 
 /**
  * The procedures to try if `DIRECTLY` alone will not do, the simplest first. `mends`: what the change consists of.
@@ -32,17 +46,17 @@ export const proceduresOf = (change: Change, mends: readonly Mend[], hazard: Sen
     ...(first.length === 0 ? [] : [[...first, DIRECTLY]]),
     ...staged.map((steps) => [...first, ...steps]),
     [...first, { kind: 'stopWriters' }, DIRECTLY, note(said`Start the clients again once all servers are ready.`)],
+    ...(mends.every(isFence) ? [[...mends.map((mend) => setOn(change.before, mend)), note(later)]] : []),
   ];
 };
 
 /** Steps that the change needs however it is applied. */
 export const preparations = ({ before, changed }: Change, mends: readonly Mend[]): Procedure => {
   const has = (kind: Mend['kind']): boolean => mends.some((mend) => mend.kind === kind);
-  const nodes = recipients(said`every data node`, runningNodesOf(before));
   const enableAof: Step = {
     kind: 'send',
     argv: ['CONFIG', 'SET', 'appendonly', 'yes'],
-    to: nodes,
+    to: everyNode(before),
     wait: said`Wait until INFO persistence shows aof_enabled:1, aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok.`,
   };
   const releasePods = note(
@@ -65,16 +79,9 @@ export const preparations = ({ before, changed }: Change, mends: readonly Mend[]
         )
       : [],
   );
-  const setServers = mends
-    .filter(isSetAtRuntime)
-    .map(({ words: [name = '', ...values] }): Step => ({
-      kind: 'send',
-      argv: ['CONFIG', 'SET', name, values.join(' ')],
-      to: nodes,
-    }));
   return [
     ...checkMemory,
-    ...setServers,
+    ...mends.filter(isSetAtRuntime).map((mend) => setOn(before, mend)),
     ...setSentinels,
     ...(has('appendOnly') ? [enableAof] : []),
     ...(has('volume') && changed.some((process) => isPod(before, process)) ? [releasePods] : []),

@@ -7,6 +7,7 @@ import { nodeTimeoutMsOf } from '../cellScenario.ts';
 import type { Breach, Requirements } from '../requirements.ts';
 import type { CheckRow } from '../table.ts';
 import { dataNodesOf, sentinelsOf } from './proofs.ts';
+import { LAG_EXCESS_SECONDS } from '../../../sim/outcome/dataLoss.ts';
 
 /** Changes that work only together. */
 export type Remedy = readonly Mend[];
@@ -43,8 +44,7 @@ const forLoss = (
   const always = unless('appendfsync', (value) => value === 'always', directive('appendfsync', 'always'));
   const volume: Remedy = nodes.every(({ persistentData }) => persistentData) ? [] : [{ kind: 'volume' }];
   const quorum = unless('min-replicas-to-write', (value) => Number(value) > 0, directive('min-replicas-to-write', '1'));
-  // Replicas acknowledge once a second, so a primary may write for a second longer than the lag that it allows.
-  const lag = Math.max(1, Math.floor((rpoMsMax ?? 0) / MS_PER_SECOND) - 1);
+  const lag = Math.max(1, Math.floor((rpoMsMax ?? 0) / MS_PER_SECOND) - LAG_EXCESS_SECONDS);
   const fenced = [...new Set([lag, 1])].map((seconds): Remedy => [
     ...quorum,
     ...unless(

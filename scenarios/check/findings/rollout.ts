@@ -177,10 +177,10 @@ const onSwarm = (attempt: Attempt, shown: DataLoss | undefined): Rollout => {
   const steps =
     shown !== undefined || needsNewClients(attempt)
       ? migrationOf(attempt)
-      : preparations(change, release.mends).map((step) => instructionOf(step, change, platform));
+      : [...preparations(change, release.mends), DIRECTLY].map((step) => instructionOf(step, change, platform));
   const hazard = shown === undefined ? null : lostWrites(shown);
   const why = said`the way in which a swarm updates its services is not modelled`;
-  const rollout = rolloutOf('migration', [...steps, instructionOf(DIRECTLY, change, platform)], hazard, why, 0);
+  const rollout = rolloutOf('migration', steps, hazard, why, 0);
   return { ...rollout, isSimulated: false };
 };
 
@@ -254,16 +254,24 @@ const migrationOf = (attempt: Attempt): readonly Sentence[] => {
     said`Install the changed files as a second release, copy the data to it, and switch the clients to its sentinels.`,
   ];
   const losesData = change.changed.some(({ kind, persistentData }) => kind === 'redis' && !persistentData);
-  const copied = said`Stop the clients and copy the data out of the servers. Apply the change, and restore the data before the clients start.`;
-  const enablesAof = release.mends.some(({ kind }) => kind === 'appendOnly');
-  const restored = enablesAof
-    ? [
-        copied,
-        said`Restore with commands, such as RESTORE or MIGRATE: a server that starts with appendonly yes ignores dump.rdb.`,
-      ]
-    : [copied];
+  const deploy = instructionOf(DIRECTLY, change, platform);
+  const restored = [
+    said`Stop the clients, and copy the data out of the servers.`,
+    deploy,
+    said`Restore the data before the clients start.`,
+    ...(release.mends.some(({ kind }) => kind === 'appendOnly')
+      ? [
+          said`Restore with commands, such as RESTORE or MIGRATE: a server that starts with appendonly yes ignores dump.rdb.`,
+        ]
+      : []),
+  ];
+  const inPlace = [
+    said`Stop the writers: replicas cannot sync until every server has the password.`,
+    deploy,
+    said`Start the clients again once all servers are ready.`,
+  ];
   return [
     ...(setsPassword(release) ? password : []),
-    ...(change.removed.length > 0 ? moved : losesData || !setsPassword(release) ? restored : []),
+    ...(change.removed.length > 0 ? moved : losesData || !setsPassword(release) ? restored : inPlace),
   ];
 };

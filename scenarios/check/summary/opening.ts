@@ -97,7 +97,9 @@ const readLine = ({ topology, report }: OpeningFacts): OpeningLine => {
   ];
   const software = allOf([...scope.versions, ...chartPhrases(scope)], 'list');
   const data = scope.size === undefined ? said`a tiny dataset` : said`${amountText(scope.size.data)} of data`;
-  return line('read', 'neutral', said`Read ${report.topology}: ${allOf(servers, 'list')}; ${software}; ${data}.`);
+  const more = (report.files ?? 1) - 1;
+  const name = more === 0 ? report.topology : said`${report.topology} and ${more} more {1|file|files}`;
+  return line('read', 'neutral', said`Read ${name}: ${allOf(servers, 'list')}; ${software}; ${data}.`);
 };
 
 const because = (harm: Said, cause: Statement | undefined): Said =>

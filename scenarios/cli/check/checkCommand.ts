@@ -48,6 +48,7 @@ import { NOTHING_WRITTEN, fixTargets, writeFixed } from './fixedFiles.ts';
 import { rowLine } from './faultsText.ts';
 import type { CheckProgress } from '../../check/faultTable.ts';
 import { shown } from '../../node/io/language.ts';
+import { unreadOverride } from '../ci/findDeployment.ts';
 
 /** Returns the exit status. Rejects with `ConfigError` or `ScenarioError` for invalid usage and unreadable input. */
 export const checkCommand = async (named: readonly string[], given: CheckFlags): Promise<number> => {
@@ -96,7 +97,13 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const baseline = options.baseline === null ? null : readBaseline(options.baseline, topology);
   const page = options.html === null ? null : readSinglePage();
   const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), apps });
-  const asked = { ...loading, ...options.asked, apps: placesOf(apps), inherited: inheritedNames(flags) };
+  const asked = {
+    ...loading,
+    ...options.asked,
+    apps: placesOf(apps),
+    inherited: inheritedNames(flags),
+    unreadOverride: unreadOverride(settings.paths),
+  };
   const result = await checkDeployment(files, { ...asked, runner: runs.runner, onProgress: showRows(options) }).finally(
     () => runs.close(),
   );

@@ -15,7 +15,7 @@ import { deploymentFiles } from '../options/deploymentFlags.ts';
 import { sizeChoiceOf } from '../options/sizeFlags.ts';
 import type { SizeChoice } from '../../../sim/importers/deployment/applySize.ts';
 import { type ConfigFile, configHere, pathIn, readConfig } from './configFile.ts';
-import { type DeploymentPaths, findDeployment, pathWords } from './findDeployment.ts';
+import { type DeploymentPaths, findDeployment, pathWords, unreadOverride } from './findDeployment.ts';
 import { STDIN_ARGUMENT, STDIN_NAME, readStandardInput } from './standardInput.ts';
 import type { LoadOptions } from '../../check/checkDeployment.ts';
 
@@ -46,7 +46,12 @@ export const checkSettings = (named: readonly string[], given: CheckFlags): Chec
       : words === pathWords(typed)
         ? null
         : say`checking ${words}`;
-  return { config, paths, flags: { ...flags, env }, chosen: chosen === null ? null : shown(chosen) };
+  const unread = unreadOverride(paths);
+  const notice =
+    unread === undefined
+      ? chosen
+      : say`${chosen ?? say`checking ${words}`}, without ${unread}; to include it as docker compose does, add -f ${quoteArgument(unread)}`;
+  return { config, paths, flags: { ...flags, env }, chosen: notice === null ? null : shown(notice) };
 };
 
 /** Replaces each folder by the deployment in it. Throws `ConfigError`. */

@@ -4,8 +4,8 @@
  * Always holds: of several deployments none is chosen, and the copies that `--fix` writes are never considered.
  * Source: compose-go, the default names of a project's file and of its override file, in order of preference.
  */
-import { readdirSync } from 'node:fs';
-import { basename, join, sep } from 'node:path';
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, dirname, join, sep } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
@@ -48,6 +48,13 @@ const LISTED_MAX = 6;
 /** The paths as arguments of a command. */
 export const pathWords = ({ files, overrides }: DeploymentPaths): string =>
   [...files.map(quoteArgument), ...overrides.map((path) => `-f ${quoteArgument(path)}`)].join(' ');
+
+/** The override file that Compose would read by default, beside a single file with a default name. */
+export const unreadOverride = ({ files, overrides }: DeploymentPaths): string | undefined => {
+  const [file = '', ...others] = [...files, ...overrides];
+  if (others.length > 0 || !COMPOSE_NAMES.some((name) => name === basename(file))) return undefined;
+  return OVERRIDE_NAMES.map((name) => join(dirname(file), name).split(sep).join('/')).find((path) => existsSync(path));
+};
 
 /** Throws `ConfigError` if the folder has no deployment, or several. */
 export const findDeployment = (folder: string): DeploymentPaths => {

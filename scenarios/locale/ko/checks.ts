@@ -280,4 +280,9 @@ export const checksKorean: Readonly<Record<string, string>> = {
     "'{0}': 변형은 재시작, 교체, 드레인, 업데이트에만 지정할 수 있습니다",
   "@: a race; the worst run had that start time, or a deleted pod's address refused connections.":
     '@: 경합. 최악의 실행에서는 시작에 그만큼 걸렸거나 삭제된 파드의 주소가 연결을 거부했습니다.',
+  '{0} and {1} more {1|file|files}': '{0} 외 파일 {1}개',
+  '{0}, without {1}; to include it as docker compose does, add -f {2}':
+    '{0}. {1:은} 읽지 않습니다. docker compose처럼 포함하려면 -f {2:을} 추가하세요',
+  "{0} servers write the same data files, so they can overwrite each other's; in the simulation, each has its own. Give each a separate volume":
+    '서버 {0}개가 같은 데이터 파일에 쓰므로 서로의 파일을 덮어쓸 수 있습니다. 시뮬레이션에서는 각자 자기 파일을 씁니다. 서버마다 별도의 볼륨을 주세요',
 };

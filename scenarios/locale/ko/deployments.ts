@@ -404,8 +404,8 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '{0}입니다. 복제본은 이 포트에서 프라이머리를 찾지만 프라이머리는 {1}번 포트를 쓰므로 찾지 못합니다',
   '{0} To use a hostname, add this before that line: sentinel resolve-hostnames yes':
     '{0} 이름을 쓰려면 이 줄 앞에 sentinel resolve-hostnames yes가 있어야 합니다',
-  "{0}: has requirepass but no masterauth, so the cluster's replicas could not authenticate with their primaries":
-    '{0}: requirepass는 있는데 masterauth가 없어서 클러스터의 복제본이 프라이머리에 로그인할 수 없습니다',
+  "{0}: has a password but no masterauth, so the cluster's replicas could not authenticate with their primaries":
+    '{0}: 비밀번호는 있는데 masterauth가 없어서 클러스터의 복제본이 프라이머리에 로그인할 수 없습니다',
   'is disabled: this release does not install Redis, and these values do not describe the one it uses':
     '꺼져 있습니다. 이 릴리스는 Redis를 설치하지 않고, 사용하는 Redis는 이 값 파일에 없습니다',
   "does not identify its chart; assuming Bitnami's {0}": '어느 차트의 값인지 알 수 없어서 Bitnami의 {0:으로} 봅니다',

@@ -57,8 +57,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '{0} 및 그 Service가 삭제됩니다. {1:은} 비어 있는 새 볼륨으로 시작하며, 그 크기와 영속성은 따로 설정합니다.',
   'Install the changed files as a second release, copy the data to it, and switch the clients to its sentinels.':
     '바뀐 파일을 별도의 릴리스로 설치하고, 데이터를 복사한 뒤, 클라이언트가 그 센티널을 쓰도록 바꾸세요.',
-  'Stop the clients and copy the data out of the servers. Apply the change, and restore the data before the clients start.':
-    '클라이언트를 중지하고 서버의 데이터를 복사해 두세요. 변경을 적용하고, 클라이언트를 시작하기 전에 데이터를 복원하세요.',
   '--migrate: requires --fix': '--migrate: --fix와 함께 사용해야 합니다',
   '--fix: check reads the new {0} only with --place, or with placement in faultline.yaml':
     '--fix: 새 {0} 파일은 --place나 faultline.yaml의 placement로 지정해야 check가 읽습니다',
@@ -189,4 +187,11 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '{1}에서 {0} 명령을 실행하세요. 다음 단계가 끝날 때까지 쓰기가 대기하므로 스크립트를 쓰세요. 그 노드의 INFO replication에서 모든 복제본의 offset이 master_repl_offset과 같아질 때까지 기다리세요. {3}에서 SENTINEL FAILOVER {2} 명령을 실행하세요.',
   'As soon as SENTINEL GET-MASTER-ADDR-BY-NAME {0} on {1} returns another address, run REPLICAOF with that address, {2} on {3}. Repeat a command if a sentinel disconnects you. Wait until every replica shows master_link_status:up.':
     '{1}에서 SENTINEL GET-MASTER-ADDR-BY-NAME {0} 명령이 다른 주소를 돌려주면 곧바로 {3}에서 그 주소로 REPLICAOF, 이어서 {2} 명령을 실행하세요. 센티널이 연결을 끊으면 명령을 다시 보내세요. 모든 복제본에 master_link_status:up이 나올 때까지 기다리세요.',
+  'Stop the clients, and copy the data out of the servers.': '클라이언트를 멈추고 서버에서 데이터를 복사해 두세요.',
+  'Restore the data before the clients start.': '클라이언트를 시작하기 전에 데이터를 복원하세요.',
+  'Stop the writers: replicas cannot sync until every server has the password.':
+    '쓰기를 멈추세요. 모든 서버에 비밀번호가 설정될 때까지 복제본은 동기화할 수 없습니다.',
+  'Only if you deploy without {0}, run {1}: it drops the settings of that file. Otherwise repeat the check with it.':
+    '{0} 없이 배포하는 경우에만 다음을 실행하세요: {1}. 이 명령은 그 파일의 설정을 버립니다. 그렇지 않다면 그 파일을 포함해 다시 검사하세요.',
+  'masteruser and masterauth on every data node': '모든 데이터 노드에 masteruser와 masterauth 설정',
 };

@@ -58,4 +58,6 @@ export const retiredKorean: Readonly<Record<string, string>> = {
   'Run kubectl apply.': 'kubectl apply를 실행하세요.',
   'the time ran out before these findings were decided: {0}': '시간이 모자라 판정하지 못한 문제점: {0}',
   'Run CONFIG SET {0} {1} on every data node.': '모든 데이터 노드에서 다음을 실행하세요: CONFIG SET {0} {1}',
+  'Stop the clients and copy the data out of the servers. Apply the change, and restore the data before the clients start.':
+    '클라이언트를 중지하고 서버의 데이터를 복사해 두세요. 변경을 적용하고, 클라이언트를 시작하기 전에 데이터를 복원하세요.',
 };

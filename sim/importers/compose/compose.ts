@@ -45,6 +45,7 @@ import { withTls } from '../tlsLines.ts';
 import { proxyServices, withComposeProxies } from './composeProxies.ts';
 import { FROZEN, Installation, type Member } from '../images/installation.ts';
 import { FirstStart, Postponed } from '../shell/firstStart.ts';
+import { warnOfSharedFiles } from '../images/dataDirectory.ts';
 
 const TOP_LEVEL: readonly string[] = ['version', 'name', 'services', 'networks', 'volumes', 'configs', 'secrets'];
 
@@ -76,6 +77,19 @@ export const importCompose = (
   const cluster = clusterOf(reader, nodes, tools);
   for (const name of applications) checkReached(reader, tree, name, nodes, read);
   const placed = { unplaced: unplacedMachines(nodes, processes), published: nodes.flatMap(publishedBy) };
+  // Only a swarm has restart delays of its own.
+  const isOnHost = ({ service }: ComposeNode): boolean =>
+    processes.some(
+      ({ name, machine, restartDelays }) =>
+        name === containerNames(service)[0] && placed.unplaced.includes(machine) && restartDelays === undefined,
+    );
+  warnOfSharedFiles(
+    reader,
+    nodes
+      .filter(isDataNode)
+      .filter(isOnHost)
+      .map(({ service, redis }) => ({ service, ...redis })),
+  );
   const { unplaced, published, ...deployed } = withComposeProxies(reader, { machines, processes, ...placed }, proxies);
   return {
     name: file,

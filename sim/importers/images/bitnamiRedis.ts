@@ -31,7 +31,7 @@ import {
   variableKey,
 } from './bitnamiVariables.ts';
 import type { AskedSentinel, DataContainer, Directives } from './containers.ts';
-import { keepsData, storageOf } from './dataDirectory.ts';
+import { dataFilesOf, keepsData, storageOf } from './dataDirectory.ts';
 
 type Role = DataContainer['role'];
 
@@ -79,11 +79,8 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
   const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
   const flags = [...flagLines(reader, given(variables, 'EXTRA_FLAGS')), ...flagLines(reader, commandFlags(service))];
-  const persistentData = keepsData(
-    reader,
-    service,
-    storageOf(service, (target) => DATA_DIRECTORY.test(target)),
-  );
+  const storage = storageOf(service, (target) => DATA_DIRECTORY.test(target));
+  const persistentData = keepsData(reader, service, storage);
   if (replaced !== null) {
     // At each start the image copies the mounted file over its own, and ignores the environment.
     return containerOfLines(reader, service, [...replaced, ...overrides, ...flags], {
@@ -132,6 +129,7 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
     keys: primaryKeys(service),
     unreachable: null,
     persistentData,
+    dataFiles: dataFilesOf(storage),
   };
 };
 

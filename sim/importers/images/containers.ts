@@ -46,6 +46,8 @@ export interface DataContainer {
   readonly unreachable: Unreachable | null;
   /** The data outlive the container. */
   readonly persistentData: boolean;
+  /** The same text for containers that write the same data files; null or absent: they are its own. */
+  readonly dataFiles?: string | null;
 }
 
 export interface AskedSentinel {

@@ -7,6 +7,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
 import type { Mount } from './mounts.ts';
+import { groupBy } from '../../groupBy.ts';
 
 /** Where a directory of a container is. */
 export interface Storage {
@@ -63,3 +64,33 @@ export const IN_MEMORY: Said = omitted(
   'storage',
   said`the data directory is in memory, so a power loss or a restart can empty it; in the simulation, only a new container or pod does`,
 );
+
+/** See `DataContainer.dataFiles`. `names`: whatever else decides the paths of the files. */
+export const dataFilesOf = ({ mount }: Storage, names: readonly string[] = []): string | null => {
+  const source = mount?.volume ?? mount?.hostPath?.replace(/^\.\/|\/$/g, '') ?? null;
+  return source === null ? null : JSON.stringify([source, ...names]);
+};
+
+/** `writers`: the data nodes on one host. */
+export const warnOfSharedFiles = (
+  reader: ComposeReader,
+  writers: readonly { readonly service: ComposeService; readonly dataFiles?: string | null }[],
+): void => {
+  const groups = groupBy(
+    writers.filter(({ dataFiles }) => typeof dataFiles === 'string'),
+    ({ service, dataFiles }) => `${reader.projectAt(service.line)} ${dataFiles}`,
+  );
+  for (const group of groups) {
+    const count = group.reduce((sum, { service }) => sum + service.replicas, 0);
+    const { line, path } = group[0].service;
+    if (count > 1)
+      reader.warn(
+        line,
+        `${path}.volumes`,
+        omitted(
+          'storage',
+          said`${count} servers write the same data files, so they can overwrite each other's; in the simulation, each has its own. Give each a separate volume`,
+        ),
+      );
+  }
+};

@@ -32,7 +32,7 @@ import type {
 import type { KnownImage } from './images.ts';
 import { type MountedFile, findMounted } from './mounts.ts';
 import { type ServerCommand, readServerCommand } from './serverCommand.ts';
-import { type Storage, keepsData, outlivesContainer, storageOf } from './dataDirectory.ts';
+import { type Storage, dataFilesOf, keepsData, outlivesContainer, storageOf } from './dataDirectory.ts';
 
 export type OfficialContainer =
   | { readonly kind: 'redis'; readonly redis: DataContainer }
@@ -179,7 +179,10 @@ export const readOfficialImage = (
     persistentData,
     first: layout.first,
   });
-  return { kind: 'redis', redis };
+  const names = ['dir', 'dbfilename', 'appenddirname', 'appendfilename'].map(
+    (name) => lastValue(checked, name)?.text ?? '',
+  );
+  return { kind: 'redis', redis: { ...redis, dataFiles: dataFilesOf(storage, names) } };
 };
 
 /** What the entrypoint of Redis Stack starts. */

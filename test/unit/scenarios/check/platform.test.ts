@@ -34,6 +34,13 @@ describe('Compose', () => {
         "docker compose -f compose.yaml -f 'my files/prod.yaml' --profile data up -d.",
     ));
 
+  test('warns that it drops an override file that was not checked', () =>
+    expect(
+      commandFor([{ file: 'compose.yaml', text: service() }], { unreadOverride: 'compose.override.yaml' }),
+    ).toMatch(
+      /^Only if you deploy without compose\.override\.yaml, run docker compose -f compose\.yaml up -d: it drops/,
+    ));
+
   test('names the services of one stage', () =>
     expect(commandFor(files, invocation, true)).toMatch(/--profile data up -d --no-deps db\.$/));
 

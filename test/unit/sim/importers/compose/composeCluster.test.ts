@@ -142,7 +142,7 @@ describe('a cluster of a Compose file', () => {
     const said = [`REDIS_NODES=${six.join(' ')}`, 'REDIS_PASSWORD=pw'];
     const text = `services:\n${six.map((name) => service(name, name === 'f' ? [...said, 'REDIS_CLUSTER_CREATOR=yes'] : said)).join('\n')}\n`;
     expect(() => load(text)).toThrow(
-      /^c\.yaml: services\.a: has requirepass but no masterauth, so the cluster's replicas/,
+      /^c\.yaml: services\.a: has a password but no masterauth, so the cluster's replicas/,
     );
   });
 
