@@ -28,6 +28,7 @@ export const view = (name: string, state: SimProcess['state'] = 'running'): Node
       machine: { disk },
       startedAt: 0,
       erasures: [],
+      removals: [],
       successions: [],
       orders: [],
       kernel: { now: 0 },
