@@ -1,6 +1,6 @@
 /**
- * How many seeds a fault needs: one if it disturbed nothing, a few if their outcomes agree, and all if they differ or
- * lie near a limit.
+ * How many seeds a fault needs: one if it disturbed nothing, a few if their outcomes agree, and all if they differ,
+ * lie near a limit, or must certify a race.
  */
 import { LATE_MS } from '../../sim/outcome/spans.ts';
 import type { CellOutcome } from './cellRun.ts';
@@ -20,16 +20,19 @@ export interface SeedLimits {
   readonly disturbs?: boolean;
   /** The requirements that apply to the fault. */
   readonly requirements?: Requirements | null;
+  /** Whether a pass will rest on these runs. Default: if there are requirements. */
+  readonly certifies?: boolean;
 }
 
 /** `outcomes`: those of the first seeds. */
 export const seedsNeeded = (
   outcomes: readonly CellOutcome[],
-  { max, disturbs = false, requirements = null }: SeedLimits,
+  { max, disturbs = false, requirements = null, certifies = requirements !== null }: SeedLimits,
 ): number => {
   if (!disturbs && outcomes.every(isUndisturbed)) return 1;
   if (outcomes.length < SEEDS_FEW) return Math.min(max, SEEDS_FEW);
   if (new Set(outcomes.map(kindOf)).size > 1 || isNearLimit(outcomes, requirements)) return max;
+  if (certifies && outcomes.some(({ race }) => race !== undefined)) return max;
   // Times that vary reveal a race, which may now and then end in a worse verdict. None is worse than a loss.
   return Math.min(max, !isSpread(outcomes) ? SEEDS_FEW : outcomes.some(({ lost }) => lost > 0) ? 2 * SEEDS_FEW : max);
 };

@@ -69,3 +69,10 @@ test.each([
   expect(rates).toMatchObject({ found: rates.losses, passed: rates.passes, falsePasses: 0 });
   expect(byDefault.losesAll || !plain.losesAll).toBe(true);
 });
+
+test('a requirement on a race about the failover gets the seeds that show a permanent outage', async () => {
+  const options = { only: 'mem/rolling-update', findings: false, require: 'rto<=20s' };
+  const { report, required } = await checkDeployment([deploymentNumber(42).file], options);
+  expect(report.faults).toMatchObject([{ runs: 12, recovered: expect.toSatisfy((count: number) => count >= 3) }]);
+  expect(required?.ok).toBe(false);
+});

@@ -76,7 +76,7 @@ export const findRollouts = async (
   const isDecided = (outcomes: readonly CellOutcome[]): boolean => outcomes.some((run) => harmOf(run) !== null);
   const seeds = (outcomes: readonly CellOutcome[]): number => {
     if (outcomes.length === 0 || isDecided(outcomes)) return 1;
-    return isExact ? max : seedsNeeded(outcomes, { max, disturbs: true });
+    return isExact ? max : seedsNeeded(outcomes, { max, disturbs: true, certifies: true });
   };
   const attempts = releases.map((release) => attemptOf(release, tools));
   for (;;) {
