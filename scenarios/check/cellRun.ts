@@ -1,4 +1,5 @@
 /** One run of a cell, and what of it the table needs. */
+import { said } from '../../engine/core/said.ts';
 import { assert } from '../../engine/core/errors.ts';
 import { lastErrorOf } from '../../sim/app/appRun.ts';
 import { SERVED_CHECK, SERVICE_CHECK } from '../../sim/run/judge.ts';
@@ -14,13 +15,14 @@ import {
   type RunOmission,
   type RunOutcome,
   notMeasured,
+  statement,
 } from '../../sim/outcome/outcome.ts';
 import { LATE_MS, lengthWithin } from '../../sim/outcome/spans.ts';
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { APPS_CHECK } from '../../sim/check/evidence/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
-import { type Causes, causesOf } from './summary/causes.ts';
+import { type Causes, causesOf, usualError } from './summary/causes.ts';
 import { STRIKE_MS, WAITING_CLIENT } from './cellScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';
@@ -215,7 +217,7 @@ const outcomeOf = (
   probes: readonly ProbeRecord[],
   before: CellOutcome['before'],
 ): CellOutcome => {
-  const { outcome, ledger, seed, failures, failurePhrases = failures, verdicts, failovers = [] } = report;
+  const { outcome, ledger, seed, failures, failurePhrases = failures, failovers = [] } = report;
   assert(outcome !== undefined, 'a simulated run must have an outcome');
   const {
     data,
@@ -266,7 +268,7 @@ const outcomeOf = (
     ...(waiting === undefined ? {} : { waitingOutageMs: outageMsOf(waiting) }),
     readOutageMs: Math.ceil(Math.max(0, ...readOutages) / MICROS_PER_MS),
     problems: failurePhrases,
-    unserved: unservedIn(verdicts),
+    unserved: unservedIn(report),
     primaries: report.nodes
       .filter(({ state, role }) => state === 'running' && role === 'primary')
       .map(({ name }) => name),
@@ -297,11 +299,13 @@ const strangersIn = ({ code, values }: Phrase): readonly string[] =>
     ? [String(values['node'])]
     : Object.values(values).flatMap((value) => (typeof value === 'object' ? strangersIn(value) : []));
 
-const unservedIn = (verdicts: RunReport['verdicts']): Unserved | null => {
-  const found = verdicts.find(
+const unservedIn = (report: RunReport): Unserved | null => {
+  const found = report.verdicts.find(
     ({ name, verdict }) => verdict === 'violated' && (name === SERVED_CHECK || name === SERVICE_CHECK),
   );
-  return found === undefined
-    ? null
-    : { text: found.detail, ...(found.phrase === undefined ? {} : { phrase: found.phrase }) };
+  if (found === undefined) return null;
+  const error = usualError(report, { members: (report.clients ?? []).map(({ name }) => name) });
+  if (error === null || found.name !== SERVICE_CHECK || found.phrase?.code !== 'service.stillFail')
+    return { text: found.detail, ...(found.phrase === undefined ? {} : { phrase: found.phrase }) };
+  return statement(said`writes were rejected with ${error}`);
 };

@@ -118,6 +118,12 @@ export const olderNotes = (versions: readonly Version[], runsAs6: boolean): read
         : said`${version} is simulated as Redis 7.0; the real version differs: ${differs}`,
     );
 
+/** Whether the notes of a topology say that an image is older than this release of Redis. */
+export const isOlderThan = (release: '6.0' | '6.2', { notes = [] }: { readonly notes?: readonly string[] }): boolean =>
+  BEFORE_6_2_7.slice(0, release === '6.0' ? 1 : 2).some(({ version }) =>
+    notes.some((note) => note.startsWith(`${String(version)} is simulated as `)),
+  );
+
 /** The first line names the modelled version; then there is one for each other version, in order of appearance. */
 export const versionNotes = (versions: readonly Version[]): readonly Said[] => {
   const rows = new Set<Row>();

@@ -180,3 +180,27 @@ describe('the patch', () => {
     expect(readdirSync(cwd).sort()).toEqual(['.git', 'compose.mended.yaml', 'compose.yaml']);
   });
 });
+
+test('a rollout says what it assumes, and an old image gets the directive under the name that it knows', async () => {
+  const { file, text } = composeFile({
+    kind: 'sentinel',
+    persistence: 'always',
+    hasVolumes: true,
+    restart: 'always',
+    replicas: 2,
+  });
+  const old = { file, text: text.replaceAll('redis:7.2', 'redis:4.0') };
+  const { findings } = await checkDeployment([old], { only: 'main/partition-with', seeds: 1 });
+  const { mend } = findings.find(({ id }) => id === 'min-replicas-unset') ?? expect.fail('no finding');
+  expect(mend).toMatchObject({ verified: true, change: 'min-slaves-to-write 1' });
+  expect(mend?.rollout?.conditions).toEqual([
+    expect.stringContaining('ROLE shows main as the primary'),
+    expect.stringContaining('older than the simulated Redis 6.2'),
+  ]);
+});
+
+test('a deployment that rejects every write is reported with the error', async () => {
+  const text = 'services: { main: { image: "redis:7.2", command: --min-replicas-to-write 1 } }';
+  const { report } = await checkDeployment([{ file: 'compose.yaml', text }], { findings: false });
+  expect(JSON.stringify(report.unserved)).toContain('NOREPLICAS');
+});

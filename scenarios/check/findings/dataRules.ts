@@ -9,6 +9,7 @@ import {
   cellProof,
   cellProofOf,
   dataNodesOf,
+  directiveFix,
   isDown,
   lostShareOf,
   originsOf,
@@ -120,11 +121,11 @@ const minReplicasUnset: FindingRule = {
       // With one replica, the fix also blocks the new primary, so that even a short loss is a large share.
       isBad: (outcome) => lostShareOf(outcome) > SHARE_OF_ISOLATED && (replicas.length > 1 || isUnbounded(outcome)),
       shows: showsLoss,
-      mend: { kind: 'directive', words: ['min-replicas-to-write', '1'] },
+      mend: directiveFix(topology, 'min-replicas-to-write', '1'),
       // A lag of 0 turns the feature off.
       alongWith:
         directiveOf(primary, 'min-replicas-max-lag')?.[0] === '0'
-          ? [{ kind: 'directive', words: ['min-replicas-max-lag', '10'] }]
+          ? [directiveFix(topology, 'min-replicas-max-lag', '10')]
           : [],
     };
   },

@@ -82,6 +82,8 @@ export interface Rollout {
   /** What happened when the change was applied with the platform's usual command, or `null` if nothing went wrong. */
   readonly hazard: string | null;
   readonly steps: readonly string[];
+  /** What the runs assumed, and must be checked before the first step. */
+  readonly conditions?: readonly string[];
   /** What the runs of the steps showed. For a migration: of the last procedure that was tried. */
   readonly evidence: string;
   /** Number of those runs; 0 if the change restarts nothing, or if other runs of the check decided it. */

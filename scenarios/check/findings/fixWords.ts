@@ -94,7 +94,13 @@ const rolloutWarning = (rollout: Rollout | undefined): Said | null => {
   return safety === 'steps' ? said`DO NOT DEPLOY DIRECTLY, or ${harm}.` : said`NEEDS A MIGRATION, or ${harm}.`;
 };
 
-export const rolloutWords = ({ safety, isSimulated, hazard, steps, evidence, runs, phrases }: Rollout): FixWords => {
+export const rolloutWords = (rollout: Rollout): FixWords => {
+  const { paragraphs, steps } = procedureWords(rollout);
+  const conditions = (rollout.conditions ?? []).map((text) => said`${wordsIn(rollout.phrases)(text)}`);
+  return { paragraphs: [...paragraphs, ...conditions], steps };
+};
+
+const procedureWords = ({ safety, isSimulated, hazard, steps, evidence, runs, phrases }: Rollout): FixWords => {
   const words = wordsIn(phrases);
   if (isSimulated === false) {
     const lead = said`Rollout: NOT SIMULATED, because ${words(evidence)}. These steps are advice:`;

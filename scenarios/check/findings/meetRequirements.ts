@@ -82,7 +82,8 @@ export const meetRequirements = async (
     if (!isFinished(partial) || aimed.every(stays)) continue;
     const report = await tools.tableOf(loaded.topology);
     const fresh = breachesIn(report).filter((one) => !breaches.map(keyOf).includes(keyOf(one)));
-    if (fresh.length > 0) tried.set(key, said`helps, but breaks them in ${listed(fresh.map(({ cell }) => cell))}`);
+    if (fresh.length > 0)
+      tried.set(key, said`helps, but breaks the requirements in ${listed(fresh.map(({ cell }) => cell))}`);
     else if (!(await tools.canRollOut([...kept.flat(), ...remedy])))
       tried.set(key, said`helps, but has no safe rollout; --migrate includes it`);
     else if (isFinished(report)) {

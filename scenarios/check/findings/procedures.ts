@@ -28,7 +28,7 @@ const setOn = (topology: Topology, { words: [name = '', ...values] }: DirectiveM
 
 /** These can be set on running servers, if no way to replace the servers is safe. */
 const isFence = (mend: Mend): mend is DirectiveMend =>
-  mend.kind === 'directive' && mend.words[0]?.startsWith('min-replicas-') === true;
+  mend.kind === 'directive' && mend.words[0]?.startsWith('min-') === true;
 
 /**
  * The procedures to try if `DIRECTLY` alone will not do, the simplest first. `mends`: what the change consists of.
@@ -39,7 +39,7 @@ export const proceduresOf = (change: Change, mends: readonly Mend[], hazard: Sen
   const later =
     hazard === null
       ? said`Deploy the changed files at the next planned restart, so that the setting lasts.`
-      : said`The setting lasts until a server restarts. Deploying the changed files is not known to be safe: without these steps, ${hazard}.`;
+      : said`The setting lasts until a server restarts. Save it in your files, but restart no server for it: that is not known to be safe, since ${hazard}.`;
   const staged = inStages(change);
   return [
     ...(mends.every(isSetAtRuntime) ? [[...first, note(later)]] : []),

@@ -6,7 +6,7 @@ import { type Topology, directiveOf, downAfterMsOf } from '../../../sim/topology
 import { nodeTimeoutMsOf } from '../cellScenario.ts';
 import type { Breach, Requirements } from '../requirements.ts';
 import type { CheckRow } from '../table.ts';
-import { dataNodesOf, sentinelsOf } from './proofs.ts';
+import { dataNodesOf, directiveFix, sentinelsOf } from './proofs.ts';
 import { LAG_EXCESS_SECONDS } from '../../../sim/outcome/dataLoss.ts';
 
 /** Changes that work only together. */
@@ -43,14 +43,18 @@ const forLoss = (
   const aof = unless('appendonly', (value) => value === 'yes', { kind: 'appendOnly' });
   const always = unless('appendfsync', (value) => value === 'always', directive('appendfsync', 'always'));
   const volume: Remedy = nodes.every(({ persistentData }) => persistentData) ? [] : [{ kind: 'volume' }];
-  const quorum = unless('min-replicas-to-write', (value) => Number(value) > 0, directive('min-replicas-to-write', '1'));
+  const quorum = unless(
+    'min-replicas-to-write',
+    (value) => Number(value) > 0,
+    directiveFix(topology, 'min-replicas-to-write', '1'),
+  );
   const lag = Math.max(1, Math.floor((rpoMsMax ?? 0) / MS_PER_SECOND) - LAG_EXCESS_SECONDS);
   const fenced = [...new Set([lag, 1])].map((seconds): Remedy => [
     ...quorum,
     ...unless(
       'min-replicas-max-lag',
       (value) => value === String(seconds),
-      directive('min-replicas-max-lag', String(seconds)),
+      directiveFix(topology, 'min-replicas-max-lag', String(seconds)),
     ),
   ]);
   switch (data.value.extent) {

@@ -22,12 +22,13 @@ import { type RaceSample, type VariedOutcome, countsForDowntime, lossRunsOf, sam
 import { assuming } from '../variants.ts';
 import { type Runs, isComplete } from '../runs.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
-import { type Change, changeOf } from './change.ts';
+import { type Change, changeOf, isPod } from './change.ts';
 import type { Rollout } from './finding.ts';
 import { type Platform, namesOf } from './platform.ts';
 import { DIRECTLY, preparations, proceduresOf } from './procedures.ts';
-import { isDown, primariesOf } from './proofs.ts';
+import { isDown, primariesOf, primaryOf, runningNodesOf, sentinelsOf } from './proofs.ts';
 import { type Procedure, instructionOf, rolloutScenario, touchesServers } from './steps.ts';
+import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
 
 /** A change to be rolled out. */
 export interface Release {
@@ -81,7 +82,8 @@ export const findRollouts = async (
   const attempts = releases.map((release) => attemptOf(release, tools));
   for (;;) {
     const open = attempts.filter(({ result }) => result === undefined);
-    if (open.length === 0) return attempts.map(({ result }) => result ?? null);
+    if (open.length === 0)
+      return attempts.map(({ result, change }) => (result ? withConditions(result, change) : null));
     const samples = await sampleRaces(
       tools.runs,
       open.map(({ change, untried: [procedure = []] }) => ({
@@ -228,6 +230,30 @@ const rolloutOf = (
   phrases: phrasesOf([...steps, hazard ?? '', evidence]),
 });
 
+const withConditions = (rollout: Rollout, { before, changed }: Change): Rollout => {
+  const primary = primaryOf(before);
+  const resetsRoles =
+    primary !== null && sentinelsOf(before).length > 0 && !isPod(before, primary) && changed.includes(primary);
+  const conditions = [
+    ...(resetsRoles && rollout.safety !== 'migration'
+      ? [
+          said`This assumes that ROLE shows ${primary.name} as the primary. If it does not, fail over to it first: a restart with the roles in the files can discard the newer data.`,
+        ]
+      : []),
+    ...(isOlderThan('6.2', before)
+      ? [
+          said`Your image is older than the simulated Redis 6.2, and may lack a command or a directive: try this on a copy first.`,
+        ]
+      : []),
+  ];
+  if (conditions.length === 0) return rollout;
+  return {
+    ...rollout,
+    conditions: conditions.map((one) => inWords(one)),
+    phrases: { ...rollout.phrases, ...phrasesOf(conditions) },
+  };
+};
+
 const setsPassword = ({ mends }: Release): boolean => mends.some(({ kind }) => kind === 'password');
 
 /** No order of restarts helps clients that lack a password, or whose servers are gone. */
@@ -246,7 +272,9 @@ const migrationOf = (attempt: Attempt): readonly Sentence[] => {
       kubectl: said`Choose a password, and put it in place of the placeholder or in the Secret that the change names.`,
       manual: said`Choose a password, and put it in place of the placeholder.`,
     }[platform.kind],
-    said`Give it to every client first, with the user name default: a server without a password accepts that login.`,
+    isOlderThan('6.0', release.before)
+      ? said`Give it to every client at the same time as to the servers: before Redis 6, a server without a password rejects AUTH.`
+      : said`Give it to every client first, with the user name default: a server without a password accepts that login.`,
     ...(places.length === 0 ? [] : [said`Check these lines, which connect without a password: ${places.join(', ')}.`]),
   ];
   const moved = [
@@ -266,7 +294,9 @@ const migrationOf = (attempt: Attempt): readonly Sentence[] => {
       : []),
   ];
   const inPlace = [
-    said`Stop the writers: replicas cannot sync until every server has the password.`,
+    runningNodesOf(release.before).length > 1
+      ? said`Stop the writers: replicas cannot sync until every server has the password.`
+      : said`Stop all clients that write.`,
     deploy,
     said`Start the clients again once all servers are ready.`,
   ];

@@ -135,7 +135,7 @@ const withoutFailover = (topology: Topology, { strikes }: RunReport, { restarted
 };
 
 /** The error reply behind most of the group's failed requests, if any. Each also costs a request while reconnecting. */
-const usualError = ({ clients = [] }: RunReport, { members }: ClientGroup): string | null => {
+export const usualError = ({ clients = [] }: RunReport, { members }: Pick<ClientGroup, 'members'>): string | null => {
   const errors = clients.flatMap(({ name, errors: own }) => (members.includes(name) ? Object.entries(own) : []));
   const total = (some: Readonly<typeof errors>): number => some.reduce((sum, [, count]) => sum + count, 0);
   const replies = errors.filter(([error]) => /^[A-Z]{3}/.test(error));

@@ -116,7 +116,7 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '배포: 시뮬레이션하지 않았습니다({0}). 다음 단계는 권고입니다:',
   'If these containers are replaced, {0}.': '이 컨테이너를 교체한 결과: {0}.',
   'cannot be set in these files': '이 파일에서는 설정할 수 없음',
-  'helps, but breaks them in {0}': '효과는 있지만 {0}에서 요구 사항을 어김',
+  'helps, but breaks the requirements in {0}': '효과는 있지만 {0}에서 요구 사항을 어김',
   'helps, but has no safe rollout; --migrate includes it':
     '효과는 있지만 안전한 배포 방법이 없음. --migrate로 포함할 수 있음',
   '{0}. Cost: {1}': '{0}. 비용: {1}',
@@ -139,8 +139,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'Run {0}. If that replaces no pod, run {1}.': '{0} 명령을 실행하세요. 교체되는 파드가 없으면 {1} 명령을 실행하세요.',
   'Run {0}, then kubectl rollout restart for the pods that it did not replace.':
     '{0} 명령을 실행한 뒤, 교체되지 않은 파드에는 kubectl rollout restart를 실행하세요.',
-  'The setting lasts until a server restarts. Deploying the changed files is not known to be safe: without these steps, {0}.':
-    '이 설정은 서버가 다시 시작할 때까지만 유지됩니다. 바뀐 파일의 배포가 안전한지는 알 수 없습니다. 이 단계 없이 배포한 결과: {0}.',
   'every data node': '모든 데이터 노드',
   'Wait until INFO persistence shows aof_enabled:1, aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok.':
     'INFO persistence에 aof_enabled:1, aof_rewrite_in_progress:0, aof_rewrite_scheduled:0, aof_last_bgrewrite_status:ok가 나올 때까지 기다리세요.',
@@ -194,4 +192,12 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'Only if you deploy without {0}, run {1}: it drops the settings of that file. Otherwise repeat the check with it.':
     '{0} 없이 배포하는 경우에만 다음을 실행하세요: {1}. 이 명령은 그 파일의 설정을 버립니다. 그렇지 않다면 그 파일을 포함해 다시 검사하세요.',
   'masteruser and masterauth on every data node': '모든 데이터 노드에 masteruser와 masterauth 설정',
+  'The setting lasts until a server restarts. Save it in your files, but restart no server for it: that is not known to be safe, since {0}.':
+    '이 설정은 서버가 재시작할 때까지 유지됩니다. 파일에 저장하되 그 때문에 서버를 재시작하지는 마세요. 안전하다고 확인되지 않았습니다: {0}.',
+  'This assumes that ROLE shows {0} as the primary. If it does not, fail over to it first: a restart with the roles in the files can discard the newer data.':
+    'ROLE에서 {0:이} 프라이머리라고 가정합니다. 그렇지 않다면 먼저 그 서버로 페일오버하세요. 파일에 적힌 역할로 재시작하면 더 새로운 데이터가 버려질 수 있습니다.',
+  'Your image is older than the simulated Redis 6.2, and may lack a command or a directive: try this on a copy first.':
+    '이미지가 시뮬레이션한 Redis 6.2보다 오래되어 명령이나 설정이 없을 수 있습니다. 먼저 복사본에서 시험하세요.',
+  'Give it to every client at the same time as to the servers: before Redis 6, a server without a password rejects AUTH.':
+    '서버와 동시에 모든 클라이언트에 설정하세요. Redis 6 이전에는 비밀번호가 없는 서버가 AUTH를 거부합니다.',
 };

@@ -60,4 +60,6 @@ export const retiredKorean: Readonly<Record<string, string>> = {
   'Run CONFIG SET {0} {1} on every data node.': '모든 데이터 노드에서 다음을 실행하세요: CONFIG SET {0} {1}',
   'Stop the clients and copy the data out of the servers. Apply the change, and restore the data before the clients start.':
     '클라이언트를 중지하고 서버의 데이터를 복사해 두세요. 변경을 적용하고, 클라이언트를 시작하기 전에 데이터를 복원하세요.',
+  'The setting lasts until a server restarts. Deploying the changed files is not known to be safe: without these steps, {0}.':
+    '이 설정은 서버가 다시 시작할 때까지만 유지됩니다. 바뀐 파일의 배포가 안전한지는 알 수 없습니다. 이 단계 없이 배포한 결과: {0}.',
 };
