@@ -106,8 +106,12 @@ describe('findings and rollouts', () => {
       const { file, text } = caseFile('ordinal-primary.yaml');
       const { finding } = await check({ file, text: text.replace('periodSeconds: 10', 'periodSeconds: 4') }, { only });
       expect(finding('min-replicas-unset').mend?.rollout).toMatchObject({
-        safety: 'migration',
+        safety: 'steps',
         hazard: expect.stringMatching(/^acknowledged writes are lost/),
+        steps: [
+          expect.stringContaining('CONFIG SET min-replicas-to-write 1'),
+          expect.stringContaining('restart no server'),
+        ],
       });
     },
   );

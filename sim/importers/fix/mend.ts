@@ -79,7 +79,7 @@ export const sentinelOptionOf = (mend: Mend): { readonly name: string; readonly 
 export const replaces = (words: readonly string[], line: string): boolean => {
   const [name = '', ...values] = line.trim().replace(/["']/g, '').split(/\s+/);
   const first = values[0]?.toLowerCase() ?? '';
-  if (configName(name.toLowerCase()) !== words[0]) return false;
+  if (configName(name.toLowerCase()) !== configName(words[0] ?? '')) return false;
   if (words[0] === 'sentinel') return first === words[1] && values[1] === words[2];
   return words[0] !== OUTPUT_LIMIT || (values.length === words.length - 1 && roleOfWord(first) === words[1]);
 };

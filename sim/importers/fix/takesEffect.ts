@@ -1,4 +1,5 @@
 /** Confirms a changed setting in the imported deployment, since files that a fix cannot see may override it. */
+import { configName } from '../../../engine/index.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import { type Mend, directiveOfMend, sentinelOptionOf } from './mend.ts';
 
@@ -34,7 +35,9 @@ export const takesEffect = (mend: Mend, before: Topology, after: Topology): bool
   });
 
 const linesOf = ({ directives }: ProcessSpec): readonly string[] =>
-  directives.map((words) => words.join(' ').toLowerCase());
+  directives.map((words) => withCurrentName(words).join(' ').toLowerCase());
+
+const withCurrentName = ([name = '', ...values]: readonly string[]): readonly string[] => [configName(name), ...values];
 
 /** A line with output limits may have those of several classes. */
 const isLast = (lines: readonly string[], [name, first = '', ...rest]: readonly string[]): boolean => {
@@ -44,6 +47,6 @@ const isLast = (lines: readonly string[], [name, first = '', ...rest]: readonly 
 
 const wantedOf = (mend: Mend, process: ProcessSpec): readonly (readonly string[])[] => {
   const [words, option] = [directiveOfMend(mend), mend.kind === 'password' ? null : sentinelOptionOf(mend)];
-  if (process.kind === 'redis') return words === null ? [] : [words];
+  if (process.kind === 'redis') return words === null ? [] : [withCurrentName(words)];
   return option === null ? [] : monitoredNames([process]).map((name) => ['sentinel', option.name, name, option.value]);
 };
