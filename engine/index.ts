@@ -55,4 +55,4 @@ export {
   SENTINEL_FIELD,
   SENTINEL_TEXT,
 } from './protocol/sentinelNames.ts';
-export { INFO_REPLICATION, configName, roleOfWord, roleWord } from './protocol/wireNames.ts';
+export { INFO_REPLICATION, configAlias, configName, roleOfWord, roleWord } from './protocol/wireNames.ts';

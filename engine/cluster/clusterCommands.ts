@@ -67,7 +67,7 @@ export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] 
     row('getkeysinslot', 4, '3.0.0', OPEN, (_state, argv, call) =>
       getKeysInSlot(call.keyspace, argv[2] as Bytes, argv[3] as Bytes),
     ),
-    helpRow('cluster', '5.0.0'),
+    { ...helpRow('cluster', '5.0.0'), ...(cluster === null ? { handler: (): Reply => NO_CLUSTER } : {}) },
     row('replicas', 3, '5.0.0', ADMIN, listReplicas),
     row(CLUSTER_REPLICAS_OLD, 3, '3.0.0', ADMIN, listReplicas),
     row('count-failure-reports', 3, '3.0.0', ADMIN, (state, argv) => countFailureReports(state, argv[2] as Bytes)),

@@ -7,6 +7,7 @@
  * Source: release notes of Redis 6.0, 6.2, 7.0, 7.2, 7.4 and 8.0, and of Valkey 7.2, 8.0, 8.1 and 9.0.
  */
 import { type Said, type Sentence, said } from '../../engine/core/said.ts';
+import { configAlias } from '../../engine/index.ts';
 import type { KnownImage } from './images/images.ts';
 
 type Version = Pick<KnownImage, 'product' | 'tag'>;
@@ -123,6 +124,10 @@ export const isOlderThan = (release: '6.0' | '6.2', { notes = [] }: { readonly n
   BEFORE_6_2_7.slice(0, release === '6.0' ? 1 : 2).some(({ version }) =>
     notes.some((note) => note.startsWith(`${String(version)} is simulated as `)),
   );
+
+/** A directive's earlier name, if an image may be too old to know this one. */
+export const directiveName = (name: string, topology: { readonly notes?: readonly string[] }): string =>
+  (isOlderThan('6.0', topology) ? configAlias(name) : null) ?? name;
 
 /** The first line names the modelled version; then there is one for each other version, in order of appearance. */
 export const versionNotes = (versions: readonly Version[]): readonly Said[] => {

@@ -3,9 +3,12 @@ import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type ServerProcess, freePort, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
+import { withSides } from '../support/sentinelSides.ts';
 
 const CONTAINERS =
   'ACL CLIENT CLUSTER COMMAND CONFIG FUNCTION LATENCY MEMORY OBJECT PUBSUB SCRIPT SLOWLOG XGROUP XINFO';
+
+const subcommandsIn = (help: string) => new Set(help.match(/^[A-Z][A-Z-]+(?= |$)/gm));
 
 describe('beside redis-server 7.0', () =>
   requireRedis(() => {
@@ -22,10 +25,21 @@ describe('beside redis-server 7.0', () =>
       servers.map(({ port }) => execFileSync('redis-cli', ['-p', String(port), ...words], { encoding: 'utf8' }));
 
     test.each(CONTAINERS.split(' '))('%s HELP lists the same subcommands', (container) => {
-      const [theirs, ours] = ask(container, 'HELP').map((text) => new Set(text.match(/^[A-Z][A-Z-]+(?= |$)/gm)));
+      const [theirs, ours] = ask(container, 'HELP').map(subcommandsIn);
       expect(ours?.size).toBeGreaterThan(3);
       expect(ours).toEqual(theirs);
     });
+
+    test('SENTINEL HELP lists the same subcommands', () =>
+      withSides({}, async (sides) => {
+        const [theirs, ours] = sides.map(({ sentinel }) =>
+          subcommandsIn(
+            execFileSync('redis-cli', ['-p', String(sentinel.port), 'SENTINEL', 'HELP'], { encoding: 'utf8' }),
+          ),
+        );
+        expect(ours).toContain('FAILOVER');
+        expect(ours).toEqual(theirs);
+      }));
 
     test('no sentence of HELP is one of theirs', () => {
       const replies = `${CONTAINERS} DEBUG`.split(' ').map((container) => ask(container, 'HELP'));

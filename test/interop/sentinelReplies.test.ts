@@ -279,7 +279,6 @@ const SENTINEL_WORDS: readonly string[] = [
   'failover',
   'flushconfig',
   'get-master-addr-by-name',
-  'help',
   'info-cache',
   'is-master-down-by-addr',
   'master',

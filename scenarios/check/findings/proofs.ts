@@ -11,8 +11,7 @@ import { STRIKE_MS, cellScenario, withinOf } from '../cellScenario.ts';
 import { isUpkeep, pairedFailures, singleFailures } from '../failures.ts';
 import type { Proof } from './finding.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
-import { CONFIG_ALIAS_OF } from '../../../engine/protocol/wireNames.ts';
-import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
+import { directiveName } from '../../../sim/importers/versionNotes.ts';
 
 /** The run of that cell; null where the deployment has no such thing. */
 export const cellProof =
@@ -195,5 +194,5 @@ export const originsOf = (processes: readonly ProcessSpec[]): readonly string[] 
 /** A fix that sets a directive, under its earlier name if an image may be too old to know this one. */
 export const directiveFix = (topology: Topology, name: string, value: string): Mend => ({
   kind: 'directive',
-  words: [(isOlderThan('6.0', topology) ? CONFIG_ALIAS_OF[name] : undefined) ?? name, value],
+  words: [directiveName(name, topology), value],
 });
