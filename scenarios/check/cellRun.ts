@@ -17,7 +17,7 @@ import {
   notMeasured,
   statement,
 } from '../../sim/outcome/outcome.ts';
-import { LATE_MS, lengthWithin } from '../../sim/outcome/spans.ts';
+import { type DowntimeCategory, rowFiguresOf } from '../../sim/outcome/releasedFigures.ts';
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { APPS_CHECK } from '../../sim/check/evidence/appsServed.ts';
@@ -29,15 +29,7 @@ import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
 import { runOmissionsOf } from '../../sim/outcome/scope.ts';
 
-/**
- * Downtime category, as written to JSON reports:
- *
- * - `serves on`: no downtime that an availability probe would notice.
- * - `recovers`: service recovered while the fault was active.
- * - `when repaired`: service recovered only after the fault ended.
- * - `not even repaired`: service never recovered.
- */
-export type Availability = 'serves on' | 'recovers' | 'when repaired' | 'not even repaired';
+export type Availability = DowntimeCategory;
 
 /** The part of a run's outcome that is shown in a table row. */
 export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted' | 'size'>, Causes {
@@ -204,13 +196,6 @@ const unsound = ({ seed, problems, strikes }: CellOutcome, check: string): CellO
 
 const groupsOf = ({ outcome }: RunReport): readonly ClientGroup[] => outcome?.availability.groups ?? [];
 
-const AVAILABILITY: Readonly<Record<Downtime['recovery'], Availability>> = {
-  uninterrupted: 'serves on',
-  recovered: 'recovers',
-  afterRepair: 'when repaired',
-  never: 'not even repaired',
-};
-
 const outcomeOf = (
   scenario: ResolvedScenario,
   report: RunReport,
@@ -227,22 +212,7 @@ const outcomeOf = (
     availability: { downtime, groups },
   } = outcome;
   const { durationMs } = size ?? scenario;
-  const builtIn = groups.filter(({ kind }) => kind !== 'application');
-  const known = downtime.measured ? downtime : worstDowntime(builtIn);
   const worst = worstGroup(groups);
-  const counted = builtIn.filter(({ isCutOff }) => !isCutOff).flatMap(({ members }) => members);
-  const watching = probes.filter(({ spec }) => counted.includes(spec.name));
-  // A client that retries for a second does not notice a shorter interruption.
-  const isBrief =
-    known.measured &&
-    'totalMs' in known.value &&
-    known.value.totalMs < LATE_MS &&
-    worst?.kind !== 'client' &&
-    watching.every(({ write }) => write.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS) === 0);
-  const readOutages = watching.map(({ read }) => read.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS));
-  const waiting = builtIn.find(({ name }) => name === WAITING_CLIENT);
-  const outageMsOf = (group: ClientGroup | undefined): number =>
-    lengthWithin(group?.outages ?? [], STRIKE_MS, durationMs);
   const stranded = groups
     .filter((group) => group.isCutOff && group.downtime.measured && !('totalMs' in group.downtime.value))
     .map(({ name }) => name);
@@ -259,14 +229,15 @@ const outcomeOf = (
       ...causesOf(scenario.topology, report, outcome),
     },
     ...(outcome.race === undefined ? {} : { race: outcome.race.about }),
-    availability: isBrief ? 'serves on' : known.measured ? AVAILABILITY[known.value.recovery] : 'not even repaired',
     acknowledged: ledger.acknowledged,
     lost: ledger.lost,
     before,
     unknown: ledger.unknown,
-    writeOutageMs: outageMsOf(worstGroup(builtIn.filter((group) => group !== waiting))),
-    ...(waiting === undefined ? {} : { waitingOutageMs: outageMsOf(waiting) }),
-    readOutageMs: Math.ceil(Math.max(0, ...readOutages) / MICROS_PER_MS),
+    ...rowFiguresOf(outcome.availability, probes, {
+      fromMs: STRIKE_MS,
+      toMs: durationMs,
+      waitingClient: WAITING_CLIENT,
+    }),
     problems: failurePhrases,
     unserved: unservedIn(report),
     primaries: report.nodes

@@ -314,7 +314,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option('--machines <count>', say`Size each round for this many machines, at 64 runs each (default: 1)`)
     .option(
       '--objective <what>',
-      say`Steer the search towards the worst data loss, longest outage or rarest behaviour: loss, outage, rare`,
+      say`Steer the search towards the worst data loss, longest downtime or rarest behaviour: loss, outage, rare`,
     )
     .option('--no-mutate', say`Use only new seeds; do not mutate plans`)
     .option('--no-shrink', say`Do not shrink failures`)

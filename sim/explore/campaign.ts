@@ -62,17 +62,18 @@ export class Campaign {
     this.known = state;
     this.features = new Map(Object.entries(state.features));
     this.signatures = new Map(Object.entries(state.signatures));
-    const { lost, unavailableMs, failoverMs } = state.tallies;
+    const { lost, unavailableMs, downtimeMs, failoverMs } = state.tallies;
     this.tallies = {
       lost: tallyFrom(lost),
       unavailableMs: tallyFrom(unavailableMs),
+      downtimeMs: tallyFrom(downtimeMs),
       failoverMs: tallyFrom(failoverMs),
     };
   }
 
   /** Everything that a later process needs to continue. */
   get state(): CampaignState {
-    const { lost, unavailableMs, failoverMs } = this.tallies;
+    const { lost, unavailableMs, downtimeMs, failoverMs } = this.tallies;
     return {
       ...this.known,
       features: sortedRecord(this.features),
@@ -80,6 +81,7 @@ export class Campaign {
       tallies: {
         lost: Object.fromEntries(lost),
         unavailableMs: Object.fromEntries(unavailableMs),
+        downtimeMs: Object.fromEntries(downtimeMs),
         failoverMs: Object.fromEntries(failoverMs),
       },
     };
@@ -146,6 +148,7 @@ export class Campaign {
     count(this.signatures, run.signature);
     count(this.tallies.lost, run.lost);
     count(this.tallies.unavailableMs, run.unavailableMs);
+    if (typeof run.downtimeMs === 'number') count(this.tallies.downtimeMs, run.downtimeMs);
     for (const ms of run.failoverMs) count(this.tallies.failoverMs, ms);
     const [failure] = run.failures;
     this.known = {

@@ -23,10 +23,18 @@ const CAMPAIGNS_MAX = 1000;
 export const classLike = (model: object, required: Fields = {}, optional: Fields = {}): ObjectField =>
   like({ check: '', cause: '', ...model }, required, { code: FREE_TEXT, label: FREE_TEXT, ...optional });
 
-const candidateLike = (model: object): Field =>
-  like({ traceHash: '', entries: 0, ...model }, { seed: count() }, { plan: listOf(like({ do: '', when: {} })) });
+const candidateLike = (model: object, optional: Fields = {}): Field =>
+  like(
+    { traceHash: '', entries: 0, ...model },
+    { seed: count() },
+    { plan: listOf(like({ do: '', when: {} })), ...optional },
+  );
 
-const INTERESTING = listOf(candidateLike({ lost: 0, unavailableMs: 0, signature: '', features: [], tried: 0 }));
+const LENGTHS: Fields = { downtimeMs: orNull(count()), cutOffMs: count() };
+
+const INTERESTING = listOf(
+  candidateLike({ lost: 0, unavailableMs: 0, signature: '', features: [], tried: 0 }, LENGTHS),
+);
 
 const GROUP: ObjectField = {
   ...classLike(
@@ -47,36 +55,48 @@ const GROUP: ObjectField = {
 
 const { excuses: _excuses, firsts: _firsts, ...ALWAYS_SAVED } = NEW_CAMPAIGN;
 
+const TALLY = entries(Infinity, count());
+
 export const STATE: ObjectField = {
   ...record(
     like(ALWAYS_SAVED, {
+      tallies: record({ lost: TALLY, unavailableMs: TALLY, failoverMs: TALLY }, { downtimeMs: TALLY }),
       coverage: like(NO_COVERAGE, {}, { sometimes: entries(Infinity, count()), unmodelled: listOf(FREE_TEXT) }),
       best: record({ loss: INTERESTING, outage: INTERESTING, rare: INTERESTING }),
       groups: listOf(GROUP),
     }).fields,
     { excuses: listOf(classLike({ detail: '', count: 0, seeds: [] })), firsts: INTERESTING },
   ),
-  // Earlier builds saved neither of the optional lists. Fields keep the order in which they are written.
-  finish: (state: CampaignState) => ({ ...NEW_CAMPAIGN, ...state, firsts: state.firsts ?? state.best.rare }),
+  // Earlier builds saved neither of the optional lists, and no downtimes. Fields keep the order in which they are written.
+  finish: (state: CampaignState) => ({
+    ...NEW_CAMPAIGN,
+    ...state,
+    tallies: { ...NEW_CAMPAIGN.tallies, ...state.tallies },
+    firsts: state.firsts ?? state.best.rare,
+  }),
 };
 
 /** The metrics that are added up, and the lists that are traversed. */
-const SUMMARY = like({
-  traceHash: '',
-  failures: [],
-  detail: '',
-  entries: 0,
-  lost: 0,
-  bugs: 0,
-  unavailableMs: 0,
-  failoverMs: [],
-  virtualMs: 0,
-  events: 0,
-  coverage: NO_COVERAGE,
-  features: [],
-  signature: '',
-  excuses: [],
-});
+const SUMMARY = like(
+  {
+    traceHash: '',
+    failures: [],
+    detail: '',
+    entries: 0,
+    lost: 0,
+    bugs: 0,
+    unavailableMs: 0,
+    failoverMs: [],
+    virtualMs: 0,
+    events: 0,
+    coverage: NO_COVERAGE,
+    features: [],
+    signature: '',
+    excuses: [],
+  },
+  {},
+  LENGTHS,
+);
 
 const SOURCES = record({
   flags: TEXT,

@@ -40,6 +40,8 @@ export interface ExcuseGroup extends FailureClass, Detail {
 export interface Tallies {
   readonly lost: Readonly<Record<string, number>>;
   readonly unavailableMs: Readonly<Record<string, number>>;
+  /** Without the runs of a released state, and those whose downtime was not measured. */
+  readonly downtimeMs: Readonly<Record<string, number>>;
   readonly failoverMs: Readonly<Record<string, number>>;
 }
 
@@ -73,7 +75,7 @@ export const NEW_CAMPAIGN: CampaignState = {
   events: 0,
   bugs: 0,
   coverage: NO_COVERAGE,
-  tallies: { lost: {}, unavailableMs: {}, failoverMs: {} },
+  tallies: { lost: {}, unavailableMs: {}, downtimeMs: {}, failoverMs: {} },
   best: NOTHING_YET,
   firsts: [],
   groups: [],

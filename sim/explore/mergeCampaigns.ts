@@ -8,7 +8,7 @@ import { EXCUSED_SEEDS_MAX, FIRSTS_MAX, GROUPS_MAX, GROUP_RUNS_MAX, ROUND_RUNS }
 import { type CampaignState, type ExcuseGroup, type FailureGroup, NEW_CAMPAIGN } from './campaignState.ts';
 import { mergeCoverage } from './coverage.ts';
 import { type FailureClass, sameFailure } from './failureClass.ts';
-import { type Best, type Interesting, KEPT_MAX } from './objectives.ts';
+import { type Best, type Interesting, KEPT_MAX, byDowntime } from './objectives.ts';
 
 type Counts = Readonly<Record<string, number>>;
 
@@ -29,6 +29,7 @@ export const mergeCampaigns = (shards: readonly CampaignState[]): CampaignState 
     tallies: {
       lost: counts(({ tallies }) => tallies.lost),
       unavailableMs: counts(({ tallies }) => tallies.unavailableMs),
+      downtimeMs: counts(({ tallies }) => tallies.downtimeMs),
       failoverMs: counts(({ tallies }) => tallies.failoverMs),
     },
     best: mergeBest(shards.map(({ best }) => best)),
@@ -64,7 +65,7 @@ const mergeBest = (shards: readonly Best[]): Best => ({
     .slice(0, KEPT_MAX),
   outage: shards
     .flatMap(({ outage }) => outage)
-    .sort((left, right) => right.unavailableMs - left.unavailableMs || bySeed(left, right))
+    .sort((left, right) => byDowntime(left, right) || bySeed(left, right))
     .slice(0, KEPT_MAX),
   rare: [],
 });

@@ -1,9 +1,10 @@
 /**
- * What makes a run interesting: it lost the most writes, had the longest outage, or was unlike all others. Each
+ * What makes a run interesting: it lost the most writes, had the longest downtime, or was unlike all others. Each
  * objective keeps a short list of the best runs, which reports show and searches continue from.
  *
  * Always holds: among equal runs the earlier one stays, so the lists depend only on the order of the runs.
  */
+import type { DowntimeLengths } from '../outcome/availability.ts';
 import type { Candidate } from './candidate.ts';
 import type { RunSummary } from './runSummary.ts';
 import type { Feature } from './signature.ts';
@@ -15,8 +16,8 @@ export type Objective = (typeof OBJECTIVES)[number];
 /** Runs that an objective keeps. */
 export const KEPT_MAX = 16;
 
-/** A run that the search keeps for mutation. */
-export interface Interesting extends Candidate {
+/** A run that the search keeps for mutation. Those of released states have no `downtimeMs`. */
+export interface Interesting extends Candidate, Partial<DowntimeLengths> {
   readonly traceHash: string;
   readonly entries: number;
   readonly lost: number;
@@ -35,10 +36,22 @@ export const NOTHING_YET: Best = { loss: [], outage: [], rare: [] };
 export const rarityOf = (features: readonly Feature[], counts: ReadonlyMap<Feature, number>): number =>
   features.reduce((rarest, feature) => Math.min(rarest, counts.get(feature) ?? 0), Number.MAX_SAFE_INTEGER);
 
-export const interestingOf = (
-  candidate: Candidate,
-  { traceHash, entries, lost, unavailableMs, signature, features }: RunSummary,
-): Interesting => ({ ...candidate, traceHash, entries, lost, unavailableMs, signature, features, tried: 0 });
+export const interestingOf = (candidate: Candidate, run: RunSummary): Interesting => {
+  const { traceHash, entries, lost, unavailableMs, signature, features } = run;
+  return { ...candidate, traceHash, entries, lost, unavailableMs, ...lengthsIn(run), signature, features, tried: 0 };
+};
+
+/** Only the fields of the downtime. */
+export const lengthsIn = ({ downtimeMs, cutOffMs }: Partial<DowntimeLengths>): Partial<DowntimeLengths> => ({
+  ...(downtimeMs === undefined ? {} : { downtimeMs }),
+  ...(cutOffMs === undefined ? {} : { cutOffMs }),
+});
+
+/** Where the downtime is not known, that of the least affected zone is its lower bound. */
+const rankedMs = ({ downtimeMs, unavailableMs }: Interesting): number => downtimeMs ?? unavailableMs;
+
+/** The longest first. */
+export const byDowntime = (left: Interesting, right: Interesting): number => rankedMs(right) - rankedMs(left);
 
 /** The lists with one more run, whose features are already in `counts`. */
 export const remember = (
@@ -47,14 +60,11 @@ export const remember = (
   run: RunSummary,
   counts: ReadonlyMap<Feature, number>,
 ): Best => {
-  const { lost, unavailableMs, signature } = run;
+  const { lost, signature } = run;
   const one = interestingOf(candidate, run);
   return {
     loss: lost === 0 ? best.loss : keep([...best.loss, one], (left, right) => right.lost - left.lost),
-    outage:
-      unavailableMs === 0
-        ? best.outage
-        : keep([...best.outage, one], (left, right) => right.unavailableMs - left.unavailableMs),
+    outage: rankedMs(one) === 0 ? best.outage : keep([...best.outage, one], byDowntime),
     // One run of each signature, so that one unusual course does not fill the list.
     rare: best.rare.some((known) => known.signature === signature)
       ? best.rare

@@ -3,6 +3,7 @@
  * report, which can be a thousand times as long.
  */
 import { allOf, inWords } from '../text/phrase.ts';
+import { type DowntimeLengths, downtimeLengths } from '../outcome/availability.ts';
 import type { RunReport } from '../report.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { type Candidate, candidateFailures } from './candidate.ts';
@@ -15,7 +16,7 @@ import { type Feature, featuresOf, signatureOf } from './signature.ts';
 export interface Excuse extends FailureClass, Detail {}
 
 /** `detail`: the report's line about the first failure; empty if there is none. */
-export interface RunSummary extends Detail {
+export interface RunSummary extends Detail, Partial<DowntimeLengths> {
   readonly traceHash: string;
   /** Empty if the run was as expected. The earliest failure comes first. */
   readonly failures: readonly FailureClass[];
@@ -56,6 +57,7 @@ export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, repo
     lost: report.ledger.lost,
     bugs: report.ledger.bugs,
     unavailableMs: report.unavailableMs,
+    ...(report.outcome === undefined ? {} : downtimeLengths(report.outcome.availability)),
     failoverMs: (report.failovers ?? []).flatMap(({ switchedMs, atMs }) =>
       switchedMs === null ? [] : [Math.ceil(switchedMs - atMs)],
     ),

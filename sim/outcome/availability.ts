@@ -139,6 +139,22 @@ export const worstGroup = (groups: readonly ClientGroup[]): ClientGroup | undefi
 export const worstDowntime = (groups: readonly ClientGroup[]): Measurement<Downtime> =>
   worstGroup(groups)?.downtime ?? notMeasured(phrase('unmeasured.noClients'));
 
+export interface DowntimeLengths {
+  /** The deployment's downtime, or `null` if it was not measured. One that never ended counts up to the end of the run. */
+  readonly downtimeMs: number | null;
+  /** The same for the most affected clients that a fault cut off. Absent if they had no downtime. */
+  readonly cutOffMs?: number;
+}
+
+/** The downtime as numbers, for rankings, distributions and drawings. */
+export const downtimeLengths = ({ groups, endMs }: Availability): DowntimeLengths => {
+  const known = groups.filter(({ downtime }) => downtime.measured);
+  const lengthOf = ({ outages }: ClientGroup): number => lengthWithin(outages, 0, endMs);
+  const worst = worstGroup(known);
+  const cutOffMs = Math.max(0, ...known.filter(({ isCutOff }) => isCutOff).map(lengthOf));
+  return { downtimeMs: worst === undefined ? null : lengthOf(worst), ...(cutOffMs === 0 ? {} : { cutOffMs }) };
+};
+
 const downtimeOf = (outages: readonly Span[], repairMs: number): Downtime => {
   const last = outages.at(-1);
   if (last === undefined) return { recovery: 'uninterrupted', totalMs: 0 };

@@ -7,27 +7,16 @@ import { type Phrase, phrase } from '../text/phrase.ts';
 import type { AppRun } from '../app/appRun.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import type { Serving } from '../check/views/serving.ts';
-import { type Operation, describeOperation } from '../client/history.ts';
-import { type Outage, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.ts';
+import { describeOperation } from '../client/history.ts';
 import type { LedgerReport, StrikeReport } from '../report.ts';
 import type { World } from '../run/world.ts';
-import type { AppService, ClientService, Service, ZonedService } from './availability.ts';
+import type { AppService, Service } from './availability.ts';
 import type { AcknowledgedWrite, ProbedWrite } from './dataLoss.ts';
-import { groupBy } from '../groupBy.ts';
 import type { Span } from './outcome.ts';
-import { type Partition, partitionsOf, separates } from './partitions.ts';
+import { type Partition, firstStepMsOf, partitionsOf, separates } from './partitions.ts';
 import type { ExecutedWrite } from './probeWrites.ts';
-import {
-  type Attempt,
-  LATE_MS,
-  after,
-  covers,
-  discardedSpans,
-  endOf,
-  lengthWithin,
-  outagesOf,
-  unionOf,
-} from './spans.ts';
+import { LATE_MS, after, covers, discardedSpans, endOf, lengthWithin, unionOf } from './spans.ts';
+import { type Witness, acknowledgedOf, attemptsOf, serviceOf, spansOf } from './services.ts';
 import { instant } from '../text/wording.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Surroundings, stallsOf } from './stalls.ts';
@@ -53,7 +42,7 @@ export const endedOf = (world: World, serving: Serving, strikes: readonly Strike
   world,
   serving,
   partitions: partitionsOf(strikes, world.scenario.durationMs),
-  firstStepMs: Math.min(...strikes.flatMap(({ atMs, resolved }) => (atMs === null || resolved === null ? [] : [atMs]))),
+  firstStepMs: firstStepMsOf(strikes),
   endMs,
 });
 
@@ -90,11 +79,6 @@ const primaryWithout = ({ world, serving }: Ended, write: ExecutedWrite): NodeVi
     : primary;
 };
 
-const acknowledgedOf = ({
-  acknowledged: { values, invokedAt, completedAt },
-}: ProbeRecord): readonly Record<'value' | 'invokedAt' | 'completedAt', number>[] =>
-  values.map((value, index) => ({ value, invokedAt: invokedAt[index] ?? 0, completedAt: completedAt[index] ?? 0 }));
-
 export const probedWrites = (ended: Ended): readonly ProbedWrite[] =>
   ended.world.probes.flatMap((probe) =>
     acknowledgedOf(probe).flatMap(({ value, invokedAt, completedAt }) => {
@@ -116,109 +100,28 @@ export const probedWrites = (ended: Ended): readonly ProbedWrite[] =>
  * An acknowledged write is no service if its primary's history was given up. Writes that a crash of their primary
  * destroyed are data loss only, unless a partition had isolated that primary: it did serve until it crashed.
  */
-const acknowledgedAttempt = (
-  ended: Ended,
-  write: ExecutedWrite | undefined,
-  sentAt: number,
-  acknowledgedAt: number,
-): Attempt => {
-  const { world, partitions, firstStepMs } = ended;
-  const [sentMs, atMs] = [sentAt / MICROS_PER_MS, acknowledgedAt / MICROS_PER_MS];
-  const primary = write === undefined || atMs < firstStepMs ? null : primaryWithout(ended, write);
-  const isDiscarded =
-    write !== undefined &&
-    primary !== null &&
-    (!world.nodeLog.crashed.has(write.id) ||
-      partitions.some(
-        (one) =>
-          covers(one, atMs) && separates(one, write.executedBy.process.machine.name, primary.process.machine.name),
-      ));
-  return isDiscarded ? { sentMs, servedMs: null, discardedMs: atMs } : { sentMs, servedMs: atMs };
+const isGivenUp = (ended: Ended, write: ExecutedWrite | undefined, atMs: number): boolean => {
+  const primary = write === undefined ? null : primaryWithout(ended, write);
+  if (write === undefined || primary === null) return false;
+  const [from, to] = [write.executedBy.process.machine.name, primary.process.machine.name];
+  return (
+    !ended.world.nodeLog.crashed.has(write.id) ||
+    ended.partitions.some((one) => covers(one, atMs) && separates(one, from, to))
+  );
 };
 
-const spansOf = ({ spans, openSince }: Outage): readonly Span[] => [
-  ...spans.map(([from, to]) => ({ fromMs: from / MICROS_PER_MS, toMs: to / MICROS_PER_MS })),
-  ...(openSince === null ? [] : [{ fromMs: openSince / MICROS_PER_MS, toMs: null }]),
-];
-
-/** The time that a deployment takes to start is no downtime, unless the plan interferes with it. */
-const serviceOf = (
-  { firstStepMs }: Ended,
-  name: string,
-  outages: readonly Span[],
-  streams: readonly (readonly Attempt[])[],
-  firstServedMs: number | undefined,
-): Service => ({
-  name,
-  outages: after(unionOf(outages), Math.min(firstStepMs, firstServedMs ?? 0)),
-  discarded: unionOf(streams.flatMap(discardedSpans)),
-});
-
-export const probeService = (ended: Ended, probe: ProbeRecord): ZonedService => {
-  const acknowledged = acknowledgedOf(probe);
-  const attempts = acknowledged.map(({ value, invokedAt, completedAt }) =>
-    acknowledgedAttempt(ended, ended.world.probeWrites.find(probe, value), invokedAt, completedAt),
-  );
-  // The probe's own record ignores an interruption that ends within its timeout.
-  const skipped = acknowledged.flatMap(({ invokedAt, completedAt }, index): readonly Span[] => {
-    const dueMs = (acknowledged[index - 1]?.invokedAt ?? invokedAt) / MICROS_PER_MS + PROBE_PERIOD_MS;
-    const lateMs = invokedAt / MICROS_PER_MS - dueMs;
-    return lateMs > PROBE_PERIOD_MS / 2 && lateMs <= LATE_MS
-      ? [{ fromMs: dueMs, toMs: completedAt / MICROS_PER_MS }]
-      : [];
-  });
-  const outages = [...spansOf(probe.write), ...skipped, ...outagesOf(attempts, Infinity)];
-  const first = acknowledged[0]?.completedAt;
+export const witnessOf = (ended: Ended): Witness => {
+  const { world, serving, firstStepMs, endMs } = ended;
   return {
-    zone: probe.spec.zone,
-    ...serviceOf(ended, probe.spec.name, outages, [attempts], first === undefined ? undefined : first / MICROS_PER_MS),
+    history: world.history,
+    probes: world.probes,
+    workload: world.scenario.workload,
+    firstStepMs,
+    endMs,
+    shardOf: (key) => serving.of(key),
+    isDiscarded: (operation, atMs) => isGivenUp(ended, world.observers.ledger.write(operation), atMs),
+    isProbeDiscarded: (probe, value, atMs) => isGivenUp(ended, world.probeWrites.find(probe, value), atMs),
   };
-};
-
-/** A client's writes, apart for each shard: in a cluster each is available or not by itself. */
-const attemptsOf = (ended: Ended, operations: readonly Operation[]): readonly (readonly Attempt[])[] =>
-  groupBy(operations, ({ key }) => ended.serving.of(key)).map((shard) =>
-    shard.map((operation) =>
-      operation.outcome === 'ok'
-        ? acknowledgedAttempt(
-            ended,
-            ended.world.observers.ledger.write(operation),
-            operation.invokedAt,
-            operation.completedAt ?? 0,
-          )
-        : { sentMs: operation.invokedAt / MICROS_PER_MS, servedMs: null },
-    ),
-  );
-
-/** The built-in and custom clients whose writes the ledger follows. */
-export const clientServices = (ended: Ended): readonly ClientService[] => {
-  const { history, scenario } = ended.world;
-  const decided = history.operations.filter(
-    ({ kind, outcome, invokedAt }) =>
-      kind !== 'command' && (outcome !== 'pending' || invokedAt / MICROS_PER_MS < ended.endMs - LATE_MS),
-  );
-  return groupBy(decided, ({ client }) => client)
-    .map((operations) => {
-      const [{ client, invokedAt }] = operations;
-      const shards = attemptsOf(ended, operations);
-      const [fromMs, toMs] = [invokedAt / MICROS_PER_MS, (operations.at(-1)?.invokedAt ?? 0) / MICROS_PER_MS];
-      const first = operations.find(({ outcome }) => outcome === 'ok')?.completedAt ?? null;
-      return {
-        zone: scenario.workload.clients.find(({ name }) => name === client)?.zone ?? '',
-        fromMs,
-        toMs,
-        hasMetReplica: 'READONLY' in (history.clients.get(client)?.errors.report() ?? {}),
-        resolutionMs: (toMs - fromMs) / Math.min(...shards.map(({ length }) => length)),
-        ...serviceOf(
-          ended,
-          client,
-          shards.flatMap((attempts) => outagesOf(attempts)),
-          shards,
-          first === null ? undefined : first / MICROS_PER_MS,
-        ),
-      };
-    })
-    .sort((left, right) => (left.name < right.name ? -1 : 1));
 };
 
 export const surroundingsOf = ({ world, partitions }: Ended, app: string): Surroundings => ({
@@ -246,7 +149,7 @@ const unservedOf = (ended: Ended, app: AppRun, failing: readonly Span[]): readon
 export const appService = (ended: Ended, app: AppRun): AppService => {
   const { outage, firstServedMs, idleSinceMs } = app.activity();
   const shards = attemptsOf(
-    ended,
+    witnessOf(ended),
     ended.world.history.operations.filter(({ client, outcome }) => client === app.name && outcome === 'ok'),
   );
   const failing = spansOf(outage);

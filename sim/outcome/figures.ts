@@ -2,15 +2,15 @@
  * The figures of a run, one row each. Reports, bounds and comparisons of worlds all use this table. A scenario's
  * `expects` can set bounds for each figure by its name.
  */
-import { worstGroup } from './availability.ts';
-import { lengthWithin } from './spans.ts';
+import { downtimeLengths } from './availability.ts';
+import type { RunOutcome } from './outcome.ts';
 import { type RunReport, clusterFailovers, sentinelFailovers } from '../report.ts';
 
 /** What figures are computed from: everything in a report that does not depend on expectations. */
 export type Measured = Pick<
   RunReport,
-  'ledger' | 'unavailableMs' | 'syncs' | 'staleness' | 'strikes' | 'verdicts' | 'failovers' | 'outcome'
->;
+  'ledger' | 'unavailableMs' | 'syncs' | 'staleness' | 'strikes' | 'verdicts' | 'failovers'
+> & { readonly outcome?: Pick<RunOutcome, 'availability'> };
 
 export type FigureName =
   | 'acknowledged'
@@ -46,16 +46,9 @@ const switchTimes = (run: Measured): readonly number[] =>
 
 const greatest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
 
-/**
- * The deployment's downtime as a length, for distributions and drawings. One that never ended counts up to the end of
- * the run.
- */
-export const downtimeMsOf = ({ outcome }: Pick<RunReport, 'outcome'>): number | null => {
-  const worst = worstGroup(outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? []);
-  return outcome === undefined || worst === undefined
-    ? null
-    : lengthWithin(worst.outages, 0, outcome.availability.endMs);
-};
+/** The deployment's downtime as a length; null if it was not measured. */
+export const downtimeMsOf = ({ outcome }: Pick<Measured, 'outcome'>): number | null =>
+  outcome === undefined ? null : downtimeLengths(outcome.availability).downtimeMs;
 
 export const FIGURES: readonly Figure[] = [
   {

@@ -1,4 +1,4 @@
-/** The partitions of a run: when each was in effect, and which machines it separated. */
+/** When a run's faults began, and its partitions: when each was in effect, and which machines it separated. */
 import { HEAL } from '../fault/kinds.ts';
 import type { StrikeReport } from '../report.ts';
 import type { Span } from './outcome.ts';
@@ -33,3 +33,7 @@ export const separates = (partition: Partition, left: string, right: string): bo
   const [one, other] = [sideOf(partition, left), sideOf(partition, right)];
   return one >= 0 && other >= 0 && one !== other;
 };
+
+/** When the first step of the plan took effect; Infinity if none did. */
+export const firstStepMsOf = (strikes: readonly StrikeReport[]): number =>
+  Math.min(...strikes.flatMap(({ atMs, resolved }) => (atMs === null || resolved === null ? [] : [atMs])));

@@ -2,7 +2,8 @@
 import type { StrikeReport } from '../report.ts';
 import { type AppService, availabilityOf } from './availability.ts';
 import { dataLossOf } from './dataLoss.ts';
-import { type Ended, acknowledgedWrites, clientServices, probeService, probedWrites } from './evidence.ts';
+import { type Ended, acknowledgedWrites, probedWrites, witnessOf } from './evidence.ts';
+import { servicesOf } from './services.ts';
 import { type RunOutcome, notMeasured } from './outcome.ts';
 import { raceIn } from './race.ts';
 import { type Events, summarise } from './runSummary.ts';
@@ -76,11 +77,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
         isIrregular: scenario.workload.probes.some(({ leavesNoKey }) => leavesNoKey === true),
       }),
     availability: availabilityOf({
-      // A probe that never ran, as in a cluster that was never created, has seen no service.
-      probes: world.probes
-        .filter(({ write }) => write.successes + write.failures > 0)
-        .map((probe) => probeService(ended, probe)),
-      clients: clientServices(ended),
+      ...servicesOf(witnessOf(ended)),
       apps,
       partitions,
       targets: new Set(done.filter(({ entry }) => entry.do === 'power').map(({ resolved }) => resolved)),

@@ -170,7 +170,7 @@ const appLines = ({ apps = [] }: Events): readonly Line[] => {
 };
 
 /** Groups that never recovered come first; groups with the same downtime are named together. */
-const downtimeLine = ({ downtime, groups }: Availability): Line => {
+export const downtimeLine = ({ downtime, groups }: Availability): Line => {
   const sorted = [...groups].sort((left, right) =>
     compareSeverity(downtimeSeverity(right.downtime), downtimeSeverity(left.downtime)),
   );

@@ -15,7 +15,6 @@ import type { NodeView } from '../check/views/nodeView.ts';
 import type { SentinelView } from '../check/views/sentinelView.ts';
 import { type Call, describeCall, describeResult } from '../client/call.ts';
 import type { History } from '../client/history.ts';
-import type { ProbeRecord } from '../client/probe.ts';
 import { withExplanation } from '../explain/explain.ts';
 import type { Measured } from '../outcome/figures.ts';
 import {
@@ -30,9 +29,8 @@ import {
 } from './judge.ts';
 import type { LastAnswers } from './lastQuestions.ts';
 import { unknownName } from '../text/nearest.ts';
-import type { ClientGroup } from '../outcome/outcome.ts';
 import { outcomeOf } from '../outcome/runOutcome.ts';
-import { lengthWithin } from '../outcome/spans.ts';
+import { unavailableMsOf, withDiscarded, zoneOutages } from '../outcome/releasedFigures.ts';
 import { type Wording, inWords } from '../text/phrase.ts';
 import type {
   AppReport,
@@ -43,7 +41,6 @@ import type {
   RunReport,
   SentinelReport,
   VerdictReport,
-  ZoneOutage,
 } from '../report.ts';
 import type { Expectations, ExpandedScenario, LogExpectation } from '../scenario.ts';
 import { KIND } from '../time/kinds.ts';
@@ -87,15 +84,14 @@ export const reportOf = (
     { apps: withoutConsoles(world, services), restarted },
     { strikes, ledger, failovers, verdicts, addresses, clients, apps: withoutConsoles(world, apps) },
   );
-  const { groups } = outcome.availability;
-  const zones = zoneOutages(world.probes, outageEnd).map((zone) => withDiscarded(zone, groups, endMs));
+  const zones = zoneOutages(world.probes, outageEnd).map((zone) => withDiscarded(zone, outcome.availability));
   const measured: Measured = {
     ledger,
     strikes,
     failovers,
     staleness: staleness(judgeReads(world.history, observers.ledger.evictions)),
     syncs: observers.syncs.report(),
-    unavailableMs: zones.length === 0 ? 0 : Math.min(...zones.map((zone) => zone.writeMs)),
+    unavailableMs: unavailableMsOf(zones),
     verdicts,
     outcome,
   };
@@ -159,13 +155,6 @@ const otherPrograms = ({ reconciler }: World, apps: readonly AppReport[]): Pick<
   ...(reconciler === null ? {} : { operator: reconciler.report() }),
   ...(apps.length === 0 ? {} : { apps }),
 });
-
-const withDiscarded = (zone: ZoneOutage, groups: readonly ClientGroup[], endMs: number): ZoneOutage => {
-  const group = groups.find(({ kind, name }) => kind === 'zone' && name === zone.zone);
-  return group === undefined || group.discarded.length === 0
-    ? zone
-    : { ...zone, discardedMs: Math.max(0, lengthWithin(group.outages, 0, endMs) - zone.writeMs) };
-};
 
 /** One that never began had no answer in all its time. */
 export const clientReports = (
@@ -249,24 +238,6 @@ const failoversOf = ({ observers: { watch, clusterWatch, chronicle } }: World): 
     ...clusterWatch.failovers.report(chronicle, (id) => clusterWatch.processCalled(id)?.name ?? shortName(id)),
   ].sort((left, right) => left.event - right.event);
 
-/** If a zone has several probes, one for each range of slots, the longest outage counts. */
-export const zoneOutages = (probes: readonly ProbeRecord[], end: number): readonly ZoneOutage[] => {
-  const zones = new Map<string, ZoneOutage>();
-  for (const {
-    spec: { zone },
-    write,
-    read,
-  } of probes) {
-    const known = zones.get(zone);
-    zones.set(zone, {
-      zone,
-      writeMs: Math.max(known?.writeMs ?? 0, ceilMs(write.totalMicros(end))),
-      readMs: Math.max(known?.readMs ?? 0, ceilMs(read.totalMicros(end))),
-    });
-  }
-  return [...zones.values()];
-};
-
 const nodeReport = (view: NodeView): NodeReport => ({
   name: view.name,
   state: view.process.state,
@@ -289,8 +260,6 @@ const sentinelReport = (view: SentinelView): SentinelReport => ({
     configEpoch,
   })),
 });
-
-const ceilMs = (time: number): number => Math.ceil(time / MICROS_PER_MS);
 
 /** A console sends a command now and then, so its silence says nothing about downtime. */
 const withoutConsoles = <App extends { readonly name: string }>(

@@ -2,6 +2,7 @@
  * The figures of a run that lessons speak of, read from what the page is told of it; and whether a claim holds of them.
  */
 import type { LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
+import { refusedMsOf } from '../../sim/outcome/releasedFigures.ts';
 import type { RunView } from './theatre.ts';
 
 type Figured = Pick<RunView, 'report' | 'moments' | 'names'>;
@@ -20,7 +21,7 @@ export const figureOf = ({ report, moments, names }: Figured, figure: LessonFigu
     case 'waitedLost':
       return report.ledger.waited.lost;
     case 'unavailable':
-      return refusedMs(report);
+      return refusedMsOf(report);
     case 'odown':
       return moments.filter(({ phrase }) => phrase?.code === 'moment.odown').length;
     case 'leaders':
@@ -34,15 +35,4 @@ export const figureOf = ({ report, moments, names }: Figured, figure: LessonFigu
       return names.find(([known]) => known === place)?.[1] ?? place;
     }
   }
-};
-
-/**
- * For how long clients that no fault cut off got no acknowledgement. Lessons compare this with the writes that were
- * lost, so it leaves those out.
- */
-const refusedMs = ({ zones, outcome, unavailableMs }: Figured['report']): number => {
-  const reached = zones.filter(({ zone }) =>
-    outcome?.availability.groups.some(({ kind, name, isCutOff }) => kind === 'zone' && name === zone && !isCutOff),
-  );
-  return reached.length === 0 ? unavailableMs : Math.min(...reached.map(({ writeMs }) => writeMs));
 };

@@ -86,14 +86,20 @@ export interface Comparison {
 /** Where the scenario does not say otherwise. */
 const TOLERANCE: Margins = { percent: 20, ms: 500, points: 1 };
 
+const hasDowntime = ({ downtimeMs }: Figures): boolean => downtimeMs !== undefined;
+
 const FIGURES: readonly {
   readonly name: string;
   readonly unit: FigureRow['unit'];
   readonly of: (figures: Figures) => number | null;
+  /** Whether a stored run has this metric. */
+  readonly isIn?: (figures: Figures) => boolean;
 }[] = [
   { name: 'acknowledged writes lost', unit: '%', of: ({ lostPercent }) => lostPercent },
   { name: 'failover', unit: 'ms', of: ({ failoverMs }) => failoverMs },
   { name: 'write outage', unit: 'ms', of: ({ unavailableMs }) => unavailableMs },
+  { name: 'downtime', unit: 'ms', of: ({ downtimeMs }) => downtimeMs ?? null, isIn: hasDowntime },
+  { name: 'downtime of partitioned clients', unit: 'ms', of: ({ cutOffMs }) => cutOffMs ?? 0, isIn: hasDowntime },
 ];
 
 /** The first column is what the others are held against. */
@@ -106,8 +112,8 @@ export const compareWorlds = (scenario: string, columns: readonly Column[], stat
     runs: runs.filter(({ figures }) => figures.unavailableMs <= (slowMs ?? Infinity)),
   }));
   const verdicts = verdictRows(columns);
-  const figures = FIGURES.map(({ name, unit, of }) =>
-    figureRow({ name, unit, tolerance }, unit === 'ms' ? fast : columns, of),
+  const figures = FIGURES.map(({ name, unit, of, isIn }) =>
+    figureRow({ name, unit, tolerance }, having(unit === 'ms' ? fast : columns, isIn), of),
   );
   const parts = new Map(
     columns.map(({ world, runs }) => [world, partsOf(runs.map((run) => run.figures.orders))] as const),
@@ -159,6 +165,14 @@ export const compareWorlds = (scenario: string, columns: readonly Column[], stat
     ok: untested === null && differences.length === 0,
   };
 };
+
+/** The runs that have a metric, and the columns that have such runs. */
+const having = (columns: readonly Column[], isIn?: (figures: Figures) => boolean): readonly Column[] =>
+  isIn === undefined
+    ? columns
+    : columns
+        .map(({ world, runs }) => ({ world, runs: runs.filter(({ figures }) => isIn(figures)) }))
+        .filter(({ runs }, index) => index === 0 || runs.length > 0);
 
 const shown = (spread: Spread | null, unit: string): string =>
   spread === null ? 'none' : `${rounded(spread.median)} ${unit}`;

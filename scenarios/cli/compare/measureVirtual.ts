@@ -2,7 +2,7 @@
 import { InvariantError } from '../../../engine/core/errors.ts';
 import type { FinalReadResult } from '../../../sim/check/ledger/finalRead.ts';
 import { observedLedger } from '../../../sim/check/ledger/observedLedger.ts';
-import type { History } from '../../../sim/client/history.ts';
+import { type Observed, observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
 import { runScenario } from '../../../sim/index.ts';
 import { untestedOf } from '../../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
@@ -16,7 +16,7 @@ const LEVELS: readonly unknown[] = ['notice', 'warning'];
 
 export const measureVirtual = (scenario: ResolvedScenario, seed: number): MeasuredRun => {
   const lines: LoggedLine[] = [];
-  const seen: { readonly history: History; readonly read: FinalReadResult }[] = [];
+  const seen: (Pick<Observed, 'history' | 'probes'> & { readonly read: FinalReadResult })[] = [];
   const report = runScenario(scenario, seed, {
     sink: {
       record: ({ at, kind, node, detail }) => {
@@ -29,9 +29,11 @@ export const measureVirtual = (scenario: ResolvedScenario, seed: number): Measur
   const [end] = seen;
   if (end === undefined) throw new InvariantError('a run must end exactly once');
   const ledger = observedLedger(end.history, end.read);
+  const { unavailableMs, strikes } = report;
+  const availability = observedAvailability(scenario, { ...end, ledger, strikes });
   return {
     verdicts: Object.fromEntries(report.verdicts.map(({ name, verdict }) => [name, verdict])),
-    figures: figuresOf({ ledger, unavailableMs: report.unavailableMs, strikes: report.strikes, lines }),
+    figures: figuresOf({ ledger, unavailableMs, availability, strikes, lines }),
     notDone: [],
     untested: untestedOf(report),
   };

@@ -8,7 +8,7 @@ import { expandedOf } from '../../../sim/explore/candidate.ts';
 import { neverExercised } from '../../../sim/explore/coverage.ts';
 import { type Detail, type FailureClass, INTERNAL_CHECK, classIn } from '../../../sim/explore/failureClass.ts';
 import { type Distribution, distribution } from '../../../sim/explore/histogram.ts';
-import { type Interesting, OBJECTIVES, type Objective, rarityOf } from '../../../sim/explore/objectives.ts';
+import { type Interesting, OBJECTIVES, type Objective, lengthsIn, rarityOf } from '../../../sim/explore/objectives.ts';
 import type { ShrinkStep } from '../../../sim/explore/shrink.ts';
 import type { Consequence } from '../../../sim/explore/consequences.ts';
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
@@ -20,6 +20,7 @@ import type { Outputs } from '../../node/io/outputs.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
 import { type ShardPart, shardPart } from './shardPart.ts';
 import type { ExploredFailure } from './shrinkGroups.ts';
+import type { DowntimeLengths } from '../../../sim/outcome/availability.ts';
 import { unmodelledOf } from '../../../sim/outcome/unmodelled.ts';
 
 export interface FailedRow extends FailureClass, Detail {
@@ -50,9 +51,10 @@ export interface FailedRow extends FailureClass, Detail {
   readonly replay: string;
 }
 
-export interface WorstRow {
+export interface WorstRow extends Partial<DowntimeLengths> {
   readonly seed: number;
   readonly lost: number;
+  /** How long the least affected zone had no write acknowledged. */
   readonly unavailableMs: number;
   readonly entries: number;
   readonly signature: string;
@@ -92,7 +94,10 @@ export interface ExploreReport {
   readonly excuses: readonly ExcuseGroup[];
   /** The number of lost writes per run. */
   readonly lost: Distribution;
+  /** How long the least affected zone had no write acknowledged. */
   readonly unavailableMs: Distribution;
+  /** The downtime per run. Runs that were resumed from a state of an earlier release are not in it. */
+  readonly downtimeMs: Distribution;
   readonly failoverMs: Distribution;
   /** The number of distinct run signatures. */
   readonly signatures: number;
@@ -142,6 +147,7 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
     excuses: state.excuses,
     lost: distribution(tallyFrom(state.tallies.lost)),
     unavailableMs: distribution(tallyFrom(state.tallies.unavailableMs)),
+    downtimeMs: distribution(tallyFrom(state.tallies.downtimeMs)),
     failoverMs: distribution(tallyFrom(state.tallies.failoverMs)),
     signatures: Object.keys(state.signatures).length,
     bugs: state.bugs,
@@ -236,7 +242,16 @@ const worstRow = async (
     : input.again === undefined
       ? replayLine(input.argument, seed)
       : `${input.again} --seed ${seed}`;
-  return { seed, lost, unavailableMs, entries, signature, rarity: rarity(worst, state.features), replay };
+  return {
+    seed,
+    lost,
+    unavailableMs,
+    ...lengthsIn(worst),
+    entries,
+    signature,
+    rarity: rarity(worst, state.features),
+    replay,
+  };
 };
 
 /** Whatever was rare while the search went on: what counts is how often it occurred in all of it. */

@@ -24,7 +24,7 @@ const MARKS_SHOWN_MAX = 20;
 
 const TITLES: Readonly<Record<Objective, string>> = {
   loss: 'worst loss',
-  outage: 'longest outage',
+  outage: 'longest downtime',
   rare: 'rarest behaviour',
 };
 
@@ -35,10 +35,16 @@ export const exploreText = (
   pace: Pace | null,
 ): string => {
   const { colours } = style;
-  const { lost, unavailableMs, failoverMs } = state.tallies;
+  const { lost, downtimeMs, failoverMs } = state.tallies;
+  const timed = Object.values(downtimeMs).reduce((sum, runs) => sum + runs, 0);
   const charts: readonly (readonly [string, Readonly<Record<string, number>>])[] = [
     [say`Lost writes per run`, lost],
-    [say`Write downtime in the least affected zone (ms)`, unavailableMs],
+    [
+      timed === state.runs
+        ? say`Downtime per run (ms)`
+        : say`Downtime per run (ms), measured in ${plural(timed, 'run')}`,
+      downtimeMs,
+    ],
     [say`Failover duration, from start to switch (ms)`, failoverMs],
   ];
   return [
@@ -106,17 +112,19 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
     const row = worst[objective];
     return row === null ? [] : [{ title: worded(undefined, TITLES[objective]), row }];
   });
+  const hasCutOff = found.some(({ row }) => row.cutOffMs !== undefined);
   return found.length === 0
     ? ''
     : [
         style.colours.bold(say`Notable runs`),
         table(
           style,
-          ['', 'lost', 'write downtime', 'plan steps', 'similar runs'],
+          ['', 'lost', 'downtime', ...(hasCutOff ? ['of partitioned clients'] : []), 'plan steps', 'similar runs'],
           found.map(({ title, row }) => [
             title,
             grouped(row.lost),
-            seconds(row.unavailableMs),
+            typeof row.downtimeMs === 'number' ? seconds(row.downtimeMs) : say`not measured`,
+            ...(hasCutOff ? [row.cutOffMs === undefined ? '' : seconds(row.cutOffMs)] : []),
             String(row.entries),
             grouped(row.rarity),
           ]),

@@ -1,6 +1,8 @@
 /**
  * `faultline run … --world real`: every target on real processes, in turn; the same report, and what could not be done.
  */
+import { downtimeLine } from '../../../sim/outcome/runSummary.ts';
+import { worded } from '../../node/io/language.ts';
 import { sizeFlagsIn } from '../options/sizeFlags.ts';
 import { join } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -132,7 +134,7 @@ const realReplayLine = (
 
 const summary = (report: RealReport): string =>
   [
-    `${report.ok ? 'ok' : 'FAILED'}  ${report.scenario}  real  ${report.ledger.lost} lost  ${report.unavailableMs} ms write downtime`,
+    `${report.ok ? 'ok' : 'FAILED'}  ${report.scenario}  real  ${report.ledger.lost} lost  ${downtimeLine(report.availability).text}`,
     ...report.failures,
     ...(report.logs === undefined ? [] : [`server logs: ${report.logs}`]),
     ...(report.ok ? [] : [`reproduce: ${report.replay}`]),
@@ -155,6 +157,7 @@ const realReportText = (style: Style, scenario: Parameters<typeof runReportText>
     ...(report.applications ?? []).flatMap(({ name, output }) =>
       output.flatMap((line) => appLineText(style, name, line)),
     ),
+    indent(wrap(style, worded(downtimeLine(report.availability).phrase), 2)),
     '',
     runReportText(style, scenario, report),
   ].join('\n');

@@ -126,7 +126,7 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Limit the time spent searching and shrinking: 500ms, 60s, 5m, 1h': '찾고 줄이는 데 쓸 시간: 500ms, 60s, 5m, 1h',
   'Stop at the first failing run': '처음 실패하는 실행에서 탐색 끝내기',
   'Run only shard i of n of the seeds': '시드를 n으로 나눈 것 중 i번째만',
-  'Steer the search towards the worst data loss, longest outage or rarest behaviour: loss, outage, rare':
+  'Steer the search towards the worst data loss, longest downtime or rarest behaviour: loss, outage, rare':
     '주로 이어 갈 실행: 유실이 가장 많은 것(loss), 중단이 가장 긴 것(outage), 가장 드문 전개(rare)',
   'Use only new seeds; do not mutate plans': '새 시드만 쓰고, 기존 계획을 바꾸지 않기',
   'Do not shrink failures': '찾은 실패를 줄이지 않기',

@@ -361,6 +361,8 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   served: '정상',
   'writes discarded': '쓰기 버려짐',
   'Downtime (ms)': '중단 시간(밀리초)',
-  'Write downtime in the least affected zone (ms)': '가장 영향이 적은 존에서 쓰기가 OK 응답을 받지 못한 시간(밀리초)',
+  'Downtime per run (ms)': '실행별 중단 시간(밀리초)',
+  'Downtime per run (ms), measured in {0}': '실행별 중단 시간(밀리초), {0}에서 측정',
+  'of partitioned clients': '분리된 클라이언트',
   'downtime not measured': '중단 시간 측정 못 함',
 };

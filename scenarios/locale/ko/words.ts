@@ -30,6 +30,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   'acknowledged writes lost': 'OK로 응답했지만 유실된 쓰기',
   failover: '페일오버',
   'write outage': '쓰기 중단',
+  'downtime of partitioned clients': '분리된 클라이언트의 중단 시간',
 
   // What a failure does to a deployment, and to a cluster.
   'stranded nodes': '뒤처진 노드',
@@ -51,7 +52,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
 
   // What a search looks for.
   'worst loss': '최대 유실',
-  'longest outage': '가장 긴 중단',
+  'longest downtime': '가장 긴 중단',
   'rarest behaviour': '가장 드문 전개',
 
   // What strikes a component, and what it is.

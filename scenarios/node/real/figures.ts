@@ -1,14 +1,18 @@
 /** What two worlds are compared by: figures of one run that both can be asked for, taken in the same way. */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { LedgerReport, StrikeReport } from '../../../sim/report.ts';
+import { type DowntimeLengths, downtimeLengths } from '../../../sim/outcome/availability.ts';
+import type { Availability } from '../../../sim/outcome/outcome.ts';
+import { firstStepMsOf } from '../../../sim/outcome/partitions.ts';
 import { type LoggedLine, eventOf, ordersOf } from './eventLog.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
 
-export interface Figures {
+export interface Figures extends Partial<DowntimeLengths> {
   readonly acknowledged: number;
   readonly lost: number;
   /** The percentage of acknowledged writes that were lost. */
   readonly lostPercent: number;
+  /** How long the least affected zone had no write acknowledged. */
   readonly unavailableMs: number;
   /** The time from the first fault until a new primary was announced, or `null` if none was. */
   readonly failoverMs: number | null;
@@ -22,13 +26,12 @@ const CHANGEOVERS: readonly string[] = [SENTINEL_EVENT.switchPrimary, 'election-
 export const figuresOf = (run: {
   readonly ledger: LedgerReport;
   readonly unavailableMs: number;
+  readonly availability: Availability;
   readonly strikes: readonly StrikeReport[];
   readonly lines: readonly LoggedLine[];
 }): Figures => {
   const { acknowledged, lost } = run.ledger;
-  const struckAt = Math.min(
-    ...run.strikes.flatMap(({ atMs, resolved }) => (atMs === null || resolved === null ? [] : [atMs])),
-  );
+  const struckAt = firstStepMsOf(run.strikes);
   const after = run.lines.filter(({ atMs }) => atMs >= struckAt);
   const changeover = after.find(({ message }) => CHANGEOVERS.includes(eventOf(message) ?? ''));
   return {
@@ -36,6 +39,7 @@ export const figuresOf = (run: {
     lost,
     lostPercent: acknowledged === 0 ? 0 : (lost * PER_CENT) / acknowledged,
     unavailableMs: run.unavailableMs,
+    ...downtimeLengths(run.availability),
     failoverMs: changeover === undefined ? null : changeover.atMs - struckAt,
     orders: Object.fromEntries(ordersOf(after)),
   };

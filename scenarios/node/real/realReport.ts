@@ -6,6 +6,10 @@ import type { FinalReadResult } from '../../../sim/check/ledger/finalRead.ts';
 import { judgeReads, staleness } from '../../../sim/check/consistency/staleReads.ts';
 import type { FigureName, Measured } from '../../../sim/outcome/figures.ts';
 import type { History } from '../../../sim/client/history.ts';
+import type { ProbeRecord } from '../../../sim/client/probe.ts';
+import { observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
+import type { Availability } from '../../../sim/outcome/outcome.ts';
+import { unavailableMsOf } from '../../../sim/outcome/releasedFigures.ts';
 import { inWords, phrase } from '../../../sim/text/phrase.ts';
 import type {
   BoundReport,
@@ -49,6 +53,8 @@ export interface RealReport extends RunReport {
   /** What the disks keep after a power loss. */
   readonly disks: string;
   readonly figures: Figures;
+  /** The downtime, as far as clients and the final read show it. */
+  readonly availability: Availability;
   /** The longest time for which machine load stalled the run's network switch and clients. */
   readonly stallMs: number;
   /** What each invariant must be able to observe, by its name. */
@@ -62,6 +68,7 @@ export interface RealReport extends RunReport {
 export interface RealEnd extends EndOfRun {
   readonly ledger: LedgerReport;
   readonly history: History;
+  readonly probes: readonly ProbeRecord[];
   readonly read: FinalReadResult;
   readonly zones: readonly ZoneOutage[];
   readonly apps: readonly RealAppReport[];
@@ -108,8 +115,9 @@ export const realReport = (
   const done = strikes.filter((strike) => notDone.every(({ entry }) => entry !== strike.entry));
   const stale = staleness(judgeReads(history));
   const syncs = syncsOf(lines);
-  const unavailableMs = zones.length === 0 ? 0 : Math.min(...zones.map(({ writeMs }) => writeMs));
-  const figures = figuresOf({ ledger, unavailableMs, strikes, lines });
+  const unavailableMs = unavailableMsOf(zones);
+  const availability = observedAvailability(scenario, { ...end, strikes });
+  const figures = figuresOf({ ledger, unavailableMs, availability, strikes, lines });
   const observed = judged.filter(({ verdict }) => verdict !== 'not observable');
   const seen = new Set(observed.map(({ name }) => name));
   const verdicts = judged.map(({ name, verdict, detail, comparisons }): VerdictReport => ({
@@ -119,7 +127,10 @@ export const realReport = (
     detail,
     ...(comparisons === undefined ? {} : { comparisons }),
   }));
-  const bounds = boundsOfReal({ ledger, unavailableMs, syncs, staleness: stale, strikes: done, verdicts }, expects);
+  const bounds = boundsOfReal(
+    { ledger, unavailableMs, syncs, staleness: stale, strikes: done, verdicts, outcome: { availability } },
+    expects,
+  );
   const clients = clientReports(history, scenario);
   const ending = {
     primaries: servingNodes(end).map(({ name }) => name),
@@ -149,6 +160,7 @@ export const realReport = (
     notDone,
     disks: disksText(strikes, network),
     figures,
+    availability,
     stallMs: end.stallMs,
     needs: needsOf(judged),
     scenario: scenario.name,
@@ -186,7 +198,7 @@ export const realReport = (
 };
 
 /** Nobody hears of a failover from outside. */
-const UNSEEN: readonly string[] = ['failovers', 'failoverMs', 'downtimeMs'] satisfies readonly FigureName[];
+const UNSEEN: readonly string[] = ['failovers', 'failoverMs'] satisfies readonly FigureName[];
 const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly FigureName[];
 
 /**

@@ -16,7 +16,7 @@ import {
 import { observedLedger } from '../../../sim/check/ledger/observedLedger.ts';
 import { keptKeys } from '../../../sim/client/work/keys.ts';
 import { isWriter } from '../../../sim/client/workload.ts';
-import { zoneOutages } from '../../../sim/run/runReport.ts';
+import { zoneOutages } from '../../../sim/outcome/releasedFigures.ts';
 import { ErrorReply, type Reply, micros } from '../../../engine/index.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { FrameSwitch } from './net/frameSwitch.ts';
@@ -138,6 +138,7 @@ const endOf = async (world: RealWorld, ranMs: number, stalls: IntervalHistogram)
   const failingZones = probes.filter(({ write }) => write.isOpen).map(({ spec }) => spec.zone);
   const rest = {
     history,
+    probes,
     read,
     ledger: observedLedger(history, read),
     lines: world.lines,

@@ -20,7 +20,7 @@ const PROBE_STEP_MS = 1000;
 const METRICS: readonly { name: string; unit: 'ms' | '%'; step?: number; of: (figures: Figures) => number | null }[] = [
   { name: 'acknowledged writes lost', unit: '%', of: ({ lostPercent }) => lostPercent },
   { name: 'first promotion', unit: 'ms', of: ({ failoverMs }) => failoverMs },
-  { name: 'write outage', unit: 'ms', step: PROBE_STEP_MS, of: ({ unavailableMs }) => unavailableMs },
+  { name: 'downtime', unit: 'ms', step: PROBE_STEP_MS, of: ({ downtimeMs }) => downtimeMs ?? null },
 ];
 
 /**

@@ -82,7 +82,7 @@ const work = async (targets: readonly string[], flags: Flags): Promise<void> => 
     const jobs: readonly Job[] =
       flags.versions === undefined
         ? [{ inputs, worlds }]
-        : versionsIn(flags.versions, count(flags.runs, '--runs', RUNS_MAX));
+        : versionsIn(flags.versions, count(flags.runs, '--runs', RUNS_MAX), targets);
     for (const job of jobs) {
       const total = campaignSeconds(job.inputs, job.worlds);
       const bar = progressBar(total, false, 'seconds of run time');
@@ -105,9 +105,9 @@ const serversIn = (text: string): readonly { readonly version: VersionName; read
     return { version: versionNamed('--versions', name), programs: findPrograms(path, null) };
   });
 
-const versionsIn = (text: string, runs: number): readonly Job[] =>
+const versionsIn = (text: string, runs: number, targets: readonly string[]): readonly Job[] =>
   serversIn(text).map(({ version, programs }) => ({
-    inputs: inputsAs(version),
+    inputs: inputsAs(version).filter(({ argument }) => targets.length === 0 || targets.includes(argument)),
     worlds: [{ name: version, programs, runs }],
   }));
 

@@ -440,6 +440,11 @@ const compare = (virtual: readonly MeasuredRun[], real: readonly MeasuredRun[]) 
 describe('figures', () => {
   test('a failover takes from the first strike to the first word of another primary', () => {
     const { failoverMs, orders, lostPercent } = figuresOf({
+      availability: {
+        downtime: { measured: true, value: { recovery: 'uninterrupted', totalMs: 0 } },
+        groups: [],
+        endMs: 0,
+      },
       ledger: observedLedger(played(), readOf(['s1'], 'r4')),
       unavailableMs: 7,
       strikes: [{ entry: { when: { atMs: 20 }, do: 'kill' }, atMs: 20, resolved: 'a', outcome: 'killed' }],

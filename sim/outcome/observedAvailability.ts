@@ -1,0 +1,60 @@
+/**
+ * The downtime of a run on real servers: the definition of `availability.ts`, on the evidence that exists there. A
+ * simulated run is measured in the same way when the two are compared.
+ *
+ * Only the final read shows that a write was discarded. It cannot show that for a probe, or for a register that was
+ * written again, so such a period counts only if a client added members to a set during it.
+ */
+import { keySlot } from '../../engine/index.ts';
+import { describeOperation } from '../client/history.ts';
+import type { KindName } from '../fault/kindName.ts';
+import type { LedgerReport, StrikeReport } from '../report.ts';
+import type { ResolvedScenario } from '../scenario.ts';
+import { availabilityOf } from './availability.ts';
+import type { Availability } from './outcome.ts';
+import { firstStepMsOf, partitionsOf } from './partitions.ts';
+import { type Witness, servicesOf } from './services.ts';
+import { covers } from './spans.ts';
+
+/** Steps that end a server. What it alone had is data loss, not downtime. */
+const ENDING: readonly string[] = [
+  'power',
+  'kill',
+  'terminate',
+  'recreate',
+  'newAddress',
+  'stop',
+  'deletePod',
+] satisfies readonly KindName[];
+
+export interface Observed extends Pick<Witness, 'history' | 'probes'> {
+  readonly ledger: LedgerReport;
+  readonly strikes: readonly StrikeReport[];
+}
+
+export const observedAvailability = (
+  { workload, topology, durationMs, settlingMs }: ResolvedScenario,
+  { history, probes, ledger, strikes }: Observed,
+): Availability => {
+  const endMs = durationMs + settlingMs;
+  const partitions = partitionsOf(strikes, durationMs);
+  const lost = new Set(ledger.lostWrites.map(({ client, operation }) => `${client} ${operation}`));
+  const lastEndingMs = Math.max(
+    ...strikes.flatMap(({ entry, atMs, resolved }) =>
+      atMs !== null && resolved !== null && ENDING.includes(entry.do) ? [atMs] : [],
+    ),
+  );
+  const services = servicesOf({
+    history,
+    probes,
+    workload,
+    firstStepMs: firstStepMsOf(strikes),
+    endMs,
+    shardOf: (key) => (topology.cluster === undefined ? null : keySlot(key)),
+    isDiscarded: (operation, atMs) =>
+      lost.has(`${operation.client} ${describeOperation(operation)}`) &&
+      (atMs > lastEndingMs || partitions.some((one) => covers(one, atMs))),
+    isProbeDiscarded: () => false,
+  });
+  return availabilityOf({ ...services, apps: [], partitions, targets: new Set(), repairMs: durationMs, endMs });
+};

@@ -1,0 +1,141 @@
+/**
+ * The service that availability probes and clients had, from what they saw. Only a `Witness` knows what became of an
+ * acknowledged write: the simulation knows it exactly, a run on real servers from its final read.
+ */
+import type { Bytes } from '../../engine/index.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { History, Operation } from '../client/history.ts';
+import { type Outage, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.ts';
+import { groupBy } from '../groupBy.ts';
+import type { ResolvedScenario } from '../scenario.ts';
+import type { AvailabilityEvidence, ClientService, Service, ZonedService } from './availability.ts';
+import type { Span } from './outcome.ts';
+import { type Attempt, LATE_MS, after, discardedSpans, outagesOf, unionOf } from './spans.ts';
+
+export interface Witness {
+  readonly history: History;
+  readonly probes: readonly ProbeRecord[];
+  readonly workload: ResolvedScenario['workload'];
+  /** When the first step of the plan took effect; Infinity if none did. */
+  readonly firstStepMs: number;
+  /** When the recovery phase ended. */
+  readonly endMs: number;
+  /** The same value for all keys of a shard. */
+  shardOf(key: Bytes): unknown;
+  /** Whether a write that was acknowledged at `atMs` is no service, because its primary's history was given up. */
+  isDiscarded(operation: Operation, atMs: number): boolean;
+  isProbeDiscarded(probe: ProbeRecord, value: number, atMs: number): boolean;
+}
+
+export const servicesOf = (witness: Witness): Pick<AvailabilityEvidence, 'probes' | 'clients'> => ({
+  // A probe that never ran, as in a cluster that was never created, has seen no service.
+  probes: witness.probes
+    .filter(({ write }) => write.successes + write.failures > 0)
+    .map((probe) => probeService(witness, probe)),
+  clients: clientServices(witness),
+});
+
+const acknowledgedAttempt = (
+  { firstStepMs }: Witness,
+  sentAt: number,
+  acknowledgedAt: number,
+  isDiscarded: (atMs: number) => boolean,
+): Attempt => {
+  const [sentMs, atMs] = [sentAt / MICROS_PER_MS, acknowledgedAt / MICROS_PER_MS];
+  return atMs >= firstStepMs && isDiscarded(atMs)
+    ? { sentMs, servedMs: null, discardedMs: atMs }
+    : { sentMs, servedMs: atMs };
+};
+
+export const acknowledgedOf = ({
+  acknowledged: { values, invokedAt, completedAt },
+}: ProbeRecord): readonly Record<'value' | 'invokedAt' | 'completedAt', number>[] =>
+  values.map((value, index) => ({ value, invokedAt: invokedAt[index] ?? 0, completedAt: completedAt[index] ?? 0 }));
+
+export const spansOf = ({ spans, openSince }: Outage): readonly Span[] => [
+  ...spans.map(([from, to]) => ({ fromMs: from / MICROS_PER_MS, toMs: to / MICROS_PER_MS })),
+  ...(openSince === null ? [] : [{ fromMs: openSince / MICROS_PER_MS, toMs: null }]),
+];
+
+/** The time that a deployment takes to start is no downtime, unless the plan interferes with it. */
+export const serviceOf = (
+  { firstStepMs }: Pick<Witness, 'firstStepMs'>,
+  name: string,
+  outages: readonly Span[],
+  streams: readonly (readonly Attempt[])[],
+  firstServedMs: number | undefined,
+): Service => ({
+  name,
+  outages: after(unionOf(outages), Math.min(firstStepMs, firstServedMs ?? 0)),
+  discarded: unionOf(streams.flatMap(discardedSpans)),
+});
+
+const probeService = (witness: Witness, probe: ProbeRecord): ZonedService => {
+  const acknowledged = acknowledgedOf(probe);
+  const attempts = acknowledged.map(({ value, invokedAt, completedAt }) =>
+    acknowledgedAttempt(witness, invokedAt, completedAt, (atMs) => witness.isProbeDiscarded(probe, value, atMs)),
+  );
+  // The probe's own record ignores an interruption that ends within its timeout.
+  const skipped = acknowledged.flatMap(({ invokedAt, completedAt }, index): readonly Span[] => {
+    const dueMs = (acknowledged[index - 1]?.invokedAt ?? invokedAt) / MICROS_PER_MS + PROBE_PERIOD_MS;
+    const lateMs = invokedAt / MICROS_PER_MS - dueMs;
+    return lateMs > PROBE_PERIOD_MS / 2 && lateMs <= LATE_MS
+      ? [{ fromMs: dueMs, toMs: completedAt / MICROS_PER_MS }]
+      : [];
+  });
+  const outages = [...spansOf(probe.write), ...skipped, ...outagesOf(attempts, Infinity)];
+  const first = acknowledged[0]?.completedAt;
+  return {
+    zone: probe.spec.zone,
+    ...serviceOf(
+      witness,
+      probe.spec.name,
+      outages,
+      [attempts],
+      first === undefined ? undefined : first / MICROS_PER_MS,
+    ),
+  };
+};
+
+/** A client's writes, apart for each shard: in a cluster each is available or not by itself. */
+export const attemptsOf = (witness: Witness, operations: readonly Operation[]): readonly (readonly Attempt[])[] =>
+  groupBy(operations, ({ key }) => witness.shardOf(key)).map((shard) =>
+    shard.map((operation) =>
+      operation.outcome === 'ok'
+        ? acknowledgedAttempt(witness, operation.invokedAt, operation.completedAt ?? 0, (atMs) =>
+            witness.isDiscarded(operation, atMs),
+          )
+        : { sentMs: operation.invokedAt / MICROS_PER_MS, servedMs: null },
+    ),
+  );
+
+/** The built-in and custom clients whose writes the ledger follows. */
+const clientServices = (witness: Witness): readonly ClientService[] => {
+  const { history, workload } = witness;
+  const decided = history.operations.filter(
+    ({ kind, outcome, invokedAt }) =>
+      kind !== 'command' && (outcome !== 'pending' || invokedAt / MICROS_PER_MS < witness.endMs - LATE_MS),
+  );
+  return groupBy(decided, ({ client }) => client)
+    .map((operations) => {
+      const [{ client, invokedAt }] = operations;
+      const shards = attemptsOf(witness, operations);
+      const [fromMs, toMs] = [invokedAt / MICROS_PER_MS, (operations.at(-1)?.invokedAt ?? 0) / MICROS_PER_MS];
+      const first = operations.find(({ outcome }) => outcome === 'ok')?.completedAt ?? null;
+      return {
+        zone: workload.clients.find(({ name }) => name === client)?.zone ?? '',
+        fromMs,
+        toMs,
+        hasMetReplica: 'READONLY' in (history.clients.get(client)?.errors.report() ?? {}),
+        resolutionMs: (toMs - fromMs) / Math.min(...shards.map(({ length }) => length)),
+        ...serviceOf(
+          witness,
+          client,
+          shards.flatMap((attempts) => outagesOf(attempts)),
+          shards,
+          first === null ? undefined : first / MICROS_PER_MS,
+        ),
+      };
+    })
+    .sort((left, right) => (left.name < right.name ? -1 : 1));
+};
