@@ -38,6 +38,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/topology',
   'sim/scenario.ts',
   'sim/report.ts',
+  'sim/events',
   'sim/wireWords.ts',
   'sim/client',
   'sim/trace',

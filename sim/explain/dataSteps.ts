@@ -98,7 +98,9 @@ const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number,
   const fate = fateOf(copy);
   const atMs = fate === 'stranded' ? course.endMs : copy.atMs;
   const dropped = { is: 'dropped', node, writes, sinceMs: justBefore(atMs) } as const;
-  const restart = course.all('role').find((role) => role.node === node && role.isStart && role.atMs >= atMs);
+  const restart = course
+    .all('role')
+    .find((role) => role.node === node && role.change === 'started' && role.atMs >= atMs);
   const facts: Readonly<Record<Fate, readonly StepFact[]>> = {
     discarded: [dropped],
     destroyed: [

@@ -176,7 +176,8 @@ const restoredAt = (course: Course, { resolved, atMs }: Injected): number => {
   const names = resolved.split(' ');
   const hit = [...names, ...course.processesOn(names)].filter((name) => course.dataNodes.includes(name));
   const startOf = (node: string): number =>
-    course.all('role').find((one) => one.node === node && one.isStart && one.atMs > atMs)?.atMs ?? Infinity;
+    course.all('role').find((one) => one.node === node && one.change === 'started' && one.atMs > atMs)?.atMs ??
+    Infinity;
   return hit.length === 0 ? Infinity : Math.max(...hit.map(startOf));
 };
 

@@ -9,7 +9,9 @@ import type { StepCode } from '../text/stepPhrases.ts';
 import { loopPhrase } from '../text/wording.ts';
 import { type Course, isOneOf } from './course.ts';
 import { anomaliesOf } from './dataSteps.ts';
-import { type Milestone, REFUSALS, REPEAT_MS } from './milestones.ts';
+import { REPEAT_MS } from '../events/dataNodeDecoder.ts';
+import { REFUSALS } from '../events/domainEvent.ts';
+import type { Milestone } from './milestones.ts';
 import { deployedAt } from './nodeSteps.ts';
 import { type Draft, type StepFact, draft } from './step.ts';
 

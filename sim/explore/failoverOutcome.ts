@@ -5,9 +5,10 @@
  * A run ends at the switch, after a number of tries, or when no sentinel has begun one in time. A try is a round of
  * `+try-failover`; if votes are split, several sentinels try in the same round.
  */
-import { type Note, SENTINEL_EVENT, ScenarioError, micros } from '../../engine/index.ts';
+import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { NOBODY_SERVES } from '../check/views/serving.ts';
+import type { DomainEvent } from '../events/domainEvent.ts';
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { World } from '../run/world.ts';
@@ -46,10 +47,10 @@ export const observeFailover = ({ scenario, strikeMs, triesMax }: FailoverQuesti
   const world = new World(scenario, seed, NO_ENGINE_BUGS, null);
   const {
     kernel,
-    observers: { tree, watch },
+    observers: { tree, watch, events },
   } = world;
   const observed = new Observed(() => kernel.now / MICROS_PER_MS, strikeMs, triesMax);
-  watch.listen((_, note) => observed.note(note));
+  events.subscribe((event) => observed.add(event));
   world.start();
   kernel.runUntil(micros(strikeMs * MICROS_PER_MS));
   observed.checkPremises(world.sentinels.length);
@@ -95,10 +96,16 @@ class Observed {
     this.triesMax = triesMax;
   }
 
-  note(note: Note): void {
-    if (note.kind === 'odown') this.odown = true;
-    else if (note.kind === 'leader') this.authorised = true;
-    else if (note.kind === 'sentinel') this.event(note.event);
+  add({ kind, atMs }: DomainEvent): void {
+    if (kind === 'agreed') this.odown = true;
+    else if (kind === 'elected') this.authorised = true;
+    else if (kind === 'sentinelFound') this.met++;
+    else if (kind === 'replicaFound') this.replicas++;
+    else if (kind === 'switched') this.failoverMs ??= Math.ceil(atMs - this.strikeMs);
+    else if (kind === 'candidate' && (this.tries === 0 || atMs - this.lastTryMs > ROUND_MS)) {
+      this.tries++;
+      this.lastTryMs = atMs;
+    }
   }
 
   checkPremises(sentinels: number): void {
@@ -114,15 +121,5 @@ class Observed {
     const nowMs = this.nowMs();
     if (this.tries === 0) return nowMs - this.strikeMs > NO_TRY_MS;
     return this.tries >= this.triesMax && nowMs - this.lastTryMs > ROUND_MS;
-  }
-
-  private event(event: string): void {
-    if (event === SENTINEL_EVENT.sentinel) this.met++;
-    else if (event === SENTINEL_EVENT.replica) this.replicas++;
-    else if (event === SENTINEL_EVENT.switchPrimary) this.failoverMs ??= Math.ceil(this.nowMs() - this.strikeMs);
-    else if (event === SENTINEL_EVENT.tryFailover && (this.tries === 0 || this.nowMs() - this.lastTryMs > ROUND_MS)) {
-      this.tries++;
-      this.lastTryMs = this.nowMs();
-    }
   }
 }

@@ -181,7 +181,7 @@ export class InteractiveRun {
     Object.assign(world.scenario, ending);
     this.advance(ending.durationMs * MICROS_PER_MS);
     this.isFinished = true;
-    world.onNote = null;
+    this.events.close();
     return finishInSteps(world, {});
   }
 

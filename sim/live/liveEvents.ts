@@ -1,8 +1,9 @@
 /** The events of an interactive run that people watch and tests wait for. It only reads. */
-import { type Bytes, INSTANCE_WORD, type Note, SENTINEL_EVENT } from '../../engine/index.ts';
+import type { Bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
+import { type DomainEvent, type EventOf, eventName, isAbort } from '../events/domainEvent.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { World } from '../run/world.ts';
 import { type Phrase, inWords } from '../text/phrase.ts';
@@ -48,11 +49,11 @@ export class LiveEvents {
   lastId = 0;
   /** Called during `advance`, which it must not call. */
   onEvent: ((event: LiveEvent) => void) | null = null;
+  /** Ends the events. */
+  readonly close: () => void;
   private readonly world: World;
   /** Of each server: its starts, and whether it ran at the last look. */
   private readonly runs: Map<string, { readonly starts: number; readonly isUp: boolean }> = new Map();
-  /** Of each data node: the start in which it last had a role, and the primary that it then replicated from. */
-  private readonly roles: Map<SimProcess, { readonly starts: number; readonly primary: Bytes | null }> = new Map();
   /** Promoted replicas that not everyone knows of yet, with their former primaries. */
   private readonly promoted: Map<NodeView, NodeView | null> = new Map();
   private readonly told: Set<number> = new Set();
@@ -60,7 +61,7 @@ export class LiveEvents {
 
   constructor(world: World) {
     this.world = world;
-    world.onNote = (process, note) => this.note(process, note);
+    this.close = world.observers.events.subscribe((event) => this.hear(event));
   }
 
   /** Looks for the events that no server announces. */
@@ -116,43 +117,24 @@ export class LiveEvents {
     });
   }
 
-  private note(process: SimProcess, note: Note): void {
-    const { name } = process;
-    if (note.kind === 'stream' || note.kind === 'write') return;
-    if (note.kind === 'role') this.noteRole(process, note.primary);
-    else if (note.kind === 'sync' && note.state === 'connected') this.add('synced', name, said`${name} is in sync`);
-    else if (note.kind === 'leader') this.add('elected', name, said`${name} was elected in epoch ${note.epoch}`);
-    else if (note.kind === 'sentinel') this.noteSentinel(name, note);
-    else if (note.kind === 'cluster' && note.event === 'fail') {
-      const failed = this.world.observers.clusterWatch.processCalled(note.node)?.name ?? note.node;
-      this.add('fail', failed, said`${name} marked ${failed} FAIL`);
-    }
+  private hear(event: DomainEvent): void {
+    const { node } = event;
+    if (event.kind === 'role') this.hearRole(event);
+    else if (event.kind === 'linked') this.add('synced', node, said`${node} is in sync`);
+    else if (event.kind === 'elected') this.add('elected', node, said`${node} was elected in epoch ${event.epoch}`);
+    else if (event.kind === 'failed') this.add('fail', event.other, said`${node} marked ${event.other} FAIL`);
+    else if (event.kind === 'agreed') this.add('odown', event.other, said`${node} marked ${event.other} ODOWN`);
+    else if (event.kind === 'suspected' && event.isPrimary && event.monitored !== undefined)
+      this.add('sdown', event.other, said`${node} marked ${event.other} SDOWN`);
+    else if (isAbort(event)) this.add('aborted', event.other, said`${node} gave up the failover: ${eventName(event)}`);
   }
 
-  private noteRole(process: SimProcess, primary: Bytes | null): void {
-    const { name, starts } = process;
-    const before = this.roles.get(process);
-    this.roles.set(process, { starts, primary });
-    if (before?.starts !== starts) return;
-    const view = this.world.views.find((one) => one.process === process);
-    if (primary === null && before.primary !== null && view !== undefined) {
-      this.promoted.set(view, this.world.observers.places.node(before.primary));
-      this.add('promoted', name, said`${name} was promoted to primary`);
-    } else if (primary !== null && before.primary === null)
-      this.add('demoted', name, said`${name} became a replica of ${this.nameAt(primary)}`);
-  }
-
-  private noteSentinel(name: string, { event, instance, detail }: Extract<Note, { kind: 'sentinel' }>): void {
-    if (instance === null || !detail.startsWith(INSTANCE_WORD.primary)) return;
-    const node = this.nameAt(instance);
-    if (event === SENTINEL_EVENT.sdown) this.add('sdown', node, said`${name} marked ${node} SDOWN`);
-    else if (event === SENTINEL_EVENT.odown) this.add('odown', node, said`${name} marked ${node} ODOWN`);
-    else if (event.startsWith('-failover-abort'))
-      this.add('aborted', node, said`${name} gave up the failover: ${event}`);
-  }
-
-  private nameAt(place: Bytes): string {
-    return this.world.observers.places.node(place)?.name ?? place;
+  private hearRole({ node, change, primary, former }: EventOf<'role'>): void {
+    const view = this.world.views.find(({ name }) => name === node);
+    if (change === 'demoted') this.add('demoted', node, said`${node} became a replica of ${primary ?? ''}`);
+    if (change !== 'promoted' || view === undefined) return;
+    this.promoted.set(view, former === null ? null : this.world.observers.places.node(former as Bytes));
+    this.add('promoted', node, said`${node} was promoted to primary`);
   }
 
   private add(type: LiveEventType, node: string | null, { code, values }: Phrase, atMs?: number): void {

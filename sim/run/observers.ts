@@ -26,6 +26,8 @@ import { type ConfiguredWorld, configuredChecks } from '../check/watch/configure
 import { SentinelWatch } from '../check/watch/sentinelWatch.ts';
 import { SyncCounts } from '../check/watch/syncCounts.ts';
 import type { History } from '../client/history.ts';
+import type { Origin } from '../events/domainEvent.ts';
+import { NoteDecoder } from '../events/noteDecoder.ts';
 import { Copies } from '../explain/copies.ts';
 import { MilestoneLog } from '../explain/milestones.ts';
 import type { Hindrances } from '../fault/hindrances.ts';
@@ -70,7 +72,8 @@ export class Observers {
   readonly clusterWatch: ClusterWatch;
   readonly places: Places;
   readonly chronicle: Chronicle;
-  readonly milestones: MilestoneLog = new MilestoneLog(
+  readonly milestones: MilestoneLog = new MilestoneLog();
+  readonly events: NoteDecoder = new NoteDecoder(
     (name) => (name.includes(':') ? this.places.process(name) : this.clusterWatch.processCalled(name))?.name ?? null,
   );
   readonly ledger: Ledger;
@@ -110,6 +113,11 @@ export class Observers {
       return timeoutMs === undefined ? [] : [[view, timeoutMs] as const];
     });
     this.clusterWatch = new ClusterWatch({ nodes: new Map(members), hindrances, now });
+    this.events.subscribe((event) => {
+      this.milestones.add(event);
+      this.watch.failovers.add(event);
+      this.clusterWatch.failovers.add(event);
+    });
     const viewOf = new Map(views.map((view) => [view.process, view]));
     this.chronicle = new Chronicle({
       find: (place) => places.process(place),
@@ -173,8 +181,8 @@ export class Observers {
   /** Any note except those that come with every write. */
   private rareNote(view: NodeView, note: Note, event: CauseId, cause: CauseId): void {
     const { kind } = note;
-    this.milestones.dataNote(view.name, note, event, this.kernel.now / MICROS_PER_MS);
     if (kind === 'mark') {
+      this.events.dataNote(this.origin(view.name, event), note);
       this.mark(note.name);
       view.marked(note.name);
       return;
@@ -193,12 +201,13 @@ export class Observers {
     this.ledger.note(view, note, cause, this.kernel.now);
     if (kind === 'replica') this.syncs.note(note, this.kernel.now / MICROS_PER_MS);
     if (kind === 'sync') this.watch.nodes.note(view, note);
-    this.clusterWatch.note(view, note, event);
+    this.clusterWatch.note(view, note);
+    this.events.dataNote(this.origin(view.name, event), note);
     if (DECISIONS.includes(kind)) this.chronicle.note(view.process, note, event, this.kernel.now, cause);
   }
 
   sentinelNote(view: SentinelView, note: Note, event: CauseId): void {
-    this.milestones.sentinelNote(view.name, note, event, this.kernel.now / MICROS_PER_MS);
+    this.events.sentinelNote(this.origin(view.name, event), note);
     if (note.kind === 'mark') {
       this.mark(note.name);
       return;
@@ -207,7 +216,7 @@ export class Observers {
     // Attempts to reconnect to a server that is down never cease.
     if (note.kind !== 'sentinel' || !RECONNECTIONS.includes(note.event)) this.changedAt = this.kernel.now;
     this.chronicle.note(view.process, note, event, this.kernel.now, cause);
-    this.watch.note(view, note, event, cause);
+    this.watch.note(view, note, cause);
     if (note.kind === 'belief') {
       const [first] = view.watched.values();
       this.beliefs.set(view.name, first?.primary ?? '');
@@ -217,8 +226,7 @@ export class Observers {
   clientNote({ name }: SimProcess, note: Note): void {
     if (note.kind === 'belief') this.beliefs.set(name, note.primary ?? '');
     else if (note.kind === 'mark') this.mark(note.name);
-    else if (note.kind === 'step')
-      this.milestones.toolNote(name, note, this.kernel.lastId, this.kernel.now / MICROS_PER_MS);
+    else if (note.kind === 'step') this.events.toolNote(this.origin(name, this.kernel.lastId), note);
     else if (note.kind === 'redirect') this.clusterWatch.redirects.clientNote(note, name, this.kernel.cause());
   }
 
@@ -240,11 +248,11 @@ export class Observers {
       );
     this.chronicle.ended(process);
     if (view === undefined) return;
-    this.milestones.ended(process.name, end, kernel.lastId, kernel.now / MICROS_PER_MS);
+    this.events.ended(this.origin(process.name, kernel.lastId), end);
     this.changedAt = kernel.now;
     this.endedAt = kernel.now;
     if ('watched' in view) {
-      this.watch.ended(view);
+      view.ended();
       this.beliefs.delete(view.name);
       return;
     }
@@ -262,6 +270,10 @@ export class Observers {
       : this.hindrances
           .whySilent(client, server.process, this.hindrances.lastBefore(invokedAt))
           .map(({ event }) => event);
+  }
+
+  private origin(node: string, event: number): Origin {
+    return { node, atMs: this.kernel.now / MICROS_PER_MS, event };
   }
 
   private mark(name: string): void {

@@ -2,7 +2,7 @@
  * Makes the report of a run: the figures, the entries of the plan, the verdicts, and whether all is as the scenario
  * expects.
  */
-import { lanesHex } from '../../engine/index.ts';
+import { type Bytes, lanesHex } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { shortName } from '../check/causes/causeRecord.ts';
 import type { FinalState } from '../check/check.ts';
@@ -235,7 +235,10 @@ const SAYING: ReadonlySet<string> = new Set(['read', 'cas', 'pop', 'redeliver', 
 const failoversOf = ({ observers: { watch, clusterWatch, chronicle } }: World): NonNullable<RunReport['failovers']> =>
   [
     ...watch.failovers.report(chronicle),
-    ...clusterWatch.failovers.report(chronicle, (id) => clusterWatch.processCalled(id)?.name ?? shortName(id)),
+    ...clusterWatch.failovers.report(
+      chronicle,
+      (id) => clusterWatch.processCalled(id as Bytes)?.name ?? shortName(id as Bytes),
+    ),
   ].sort((left, right) => left.event - right.event);
 
 const nodeReport = (view: NodeView): NodeReport => ({

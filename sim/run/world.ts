@@ -81,8 +81,6 @@ export class World {
   /** The Kubernetes operator; null: the deployment has none. */
   readonly reconciler: Reconciler | null;
   readonly applications: Applications;
-  /** Receives every instrumentation event of the servers. */
-  onNote: ((process: SimProcess, note: Note) => void) | null = null;
   /** Lines that the scenario expects something of. */
   readonly logged: Map<LogExpectation, number> = new Map();
   /** Null: the scenario expects none. */
@@ -378,7 +376,6 @@ export class World {
   /** For all that may wait for it. */
   private happened(process: SimProcess, note: Note): void {
     this.plan.note(process, note);
-    this.onNote?.(process, note);
     this.order?.happened(this.kernel.now / MICROS_PER_MS, (pattern) => isMeant(pattern, process.name, note));
   }
 

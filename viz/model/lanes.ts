@@ -11,10 +11,10 @@
  * Always holds: the spans of a lane follow each other without a gap from 0 to the end of the run, and neighbours
  * differ.
  */
-import type { Note } from '../../engine/core/notes.ts';
-import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
+import { type DomainEvent, isAbort } from '../../sim/events/domainEvent.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { KIND } from '../../sim/time/kinds.ts';
+import { domainEventsOf } from './mechanism/domainEvents.ts';
 import type { Recording } from './recording.ts';
 import { allProcesses } from '../../sim/topology/proxies.ts';
 
@@ -57,12 +57,21 @@ export interface Lane {
 /** Whether it is a process of the deployment. */
 export const isDeployed = ({ kind }: Pick<Lane, 'kind'>): boolean => ['data', 'sentinel', 'proxy'].includes(kind);
 
-/** What ends a sentinel's time as a leader. */
-const FAILOVER_OVER: readonly string[] = [
-  SENTINEL_EVENT.failoverEnd,
-  SENTINEL_EVENT.failoverEndForTimeout,
-  SENTINEL_EVENT.switchPrimary,
-];
+const OF_LINK: Partial<Record<DomainEvent['kind'], LaneState>> = {
+  linked: 'replica',
+  syncBegan: 'syncing',
+  syncFailed: 'waiting',
+  linkLost: 'waiting',
+  connecting: 'waiting',
+};
+
+const OF_SENTINEL: Partial<Record<DomainEvent['kind'], LaneState>> = {
+  elected: 'leader',
+  tilt: 'tilt',
+  tiltEnded: 'sentinel',
+  failoverEnded: 'sentinel',
+  switched: 'sentinel',
+};
 
 class OpenLane {
   readonly name: string;
@@ -127,9 +136,13 @@ export const buildLanes = (recording: Recording, scenario: ExpandedScenario): re
   }
   const lanesOf = recording.nodes.map((name) => byNode.get(name) ?? []);
   const { rows, count } = recording;
+  const events = domainEventsOf(recording);
+  let next = 0;
   for (let row = 0; row < count; row++) {
     const lanes = lanesOf[rows.node[row] as number] as OpenLane[];
     for (const lane of lanes) apply(lane, recording, row);
+    for (let event = events[next]; event?.event === row + 1; event = events[++next])
+      for (const lane of lanes) applyEvent(lane, event, rows.at[row] as number, row);
   }
   for (const lane of open) lane.end(recording.endAt);
   return open
@@ -167,35 +180,24 @@ const apply = (lane: OpenLane, recording: Recording, row: number): void => {
         lane.change(recording.detail(row)?.['outcome'] === 'ok' ? 'served' : 'outage', at, row);
       break;
     }
-    case KIND.note: {
-      const note = recording.detail(row)?.['note'] as Note | undefined;
-      if (note !== undefined) applyNote(lane, note, at, row);
-      break;
-    }
     default:
   }
 };
 
-const applyNote = (lane: OpenLane, note: Note, at: number, row: number): void => {
-  if (lane.kind === 'data') {
-    if (note.kind === 'role') lane.change(note.role === 'primary' ? 'primary' : 'waiting', at, row);
-    else if (note.kind === 'sync' && lane.now !== 'primary' && lane.now !== 'dead') {
-      lane.change(note.state === 'connected' ? 'replica' : note.state === 'transfer' ? 'syncing' : 'waiting', at, row);
-    } else if (note.kind === 'cluster' && note.event === 'election') lane.change('candidate', at, row);
-  } else if (lane.kind === 'sentinel') {
-    if (note.kind === 'leader') lane.change('leader', at, row);
-    else if (note.kind === 'sentinel') {
-      if (note.event === SENTINEL_EVENT.tilt) lane.change('tilt', at, row);
-      else if (
-        note.event === SENTINEL_EVENT.noTilt ||
-        FAILOVER_OVER.includes(note.event) ||
-        note.event.startsWith('-failover-abort')
-      ) {
-        lane.change('sentinel', at, row);
-      }
-    }
-  }
+const applyEvent = (lane: OpenLane, event: DomainEvent, at: number, row: number): void => {
+  const state =
+    lane.kind === 'data' ? ofDataNode(lane.now, event) : lane.kind === 'sentinel' ? ofSentinel(event) : undefined;
+  if (state !== undefined) lane.change(state, at, row);
 };
+
+const ofDataNode = (now: LaneState, event: DomainEvent): LaneState | undefined => {
+  if (event.kind === 'role') return event.isPrimary ? 'primary' : 'waiting';
+  if (event.kind === 'candidate') return 'candidate';
+  return now === 'primary' || now === 'dead' ? undefined : OF_LINK[event.kind];
+};
+
+const ofSentinel = (event: DomainEvent): LaneState | undefined =>
+  isAbort(event) ? 'sentinel' : OF_SENTINEL[event.kind];
 
 /** Clients above, then zone by zone. Names hold digits, so `node-10` comes behind `node-9`. */
 const inDrawingOrder = (left: Lane, right: Lane): number =>

@@ -5,11 +5,12 @@
  * Always holds: moments stand in the order of their rows.
  */
 import type { ClusterNote, Note } from '../../engine/core/notes.ts';
-import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
+import type { DomainEvent } from '../../sim/events/domainEvent.ts';
 import { noteDetail } from '../../sim/check/causes/noteDetails.ts';
 import { type Phrase, type Wording, inWords, phrase, phraseOf } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';
+import { domainEventsOf } from './mechanism/domainEvents.ts';
 import type { Recording } from './recording.ts';
 
 export type MomentKind =
@@ -46,37 +47,37 @@ export interface Moment {
   readonly phrase?: Phrase;
 }
 
-/** Events of a sentinel that stand as marks; the others are in the list of events. */
-const SENTINEL_MOMENTS: Readonly<Record<string, MomentKind>> = {
-  [SENTINEL_EVENT.sdown]: 'sdown',
-  [SENTINEL_EVENT.noSdown]: 'answers',
-  [SENTINEL_EVENT.noOdown]: 'notDown',
-  [SENTINEL_EVENT.switchPrimary]: 'switch',
-  [SENTINEL_EVENT.tilt]: 'tilt',
-  [SENTINEL_EVENT.noTilt]: 'noTilt',
-};
-
-const CLUSTER_MOMENTS: Readonly<Record<Exclude<ClusterNote['event'], 'told'>, MomentKind>> = {
-  pfail: 'sdown',
-  recovered: 'answers',
-  fail: 'fail',
-  election: 'election',
-  ok: 'slots',
-  down: 'unserved',
+/** Events that stand as marks in the server's own words. A cluster's have the code of their phrase. */
+const QUOTED: Partial<
+  Record<DomainEvent['kind'], readonly [kind: MomentKind, clusterCode?: Exclude<ClusterNote['event'], 'told'>]>
+> = {
+  suspected: ['sdown', 'pfail'],
+  cleared: ['answers', 'recovered'],
+  failed: ['fail', 'fail'],
+  clusterUp: ['slots', 'ok'],
+  clusterDown: ['unserved', 'down'],
+  candidate: ['election', 'election'],
+  agreementEnded: ['notDown'],
+  switched: ['switch'],
+  tilt: ['tilt'],
+  tiltEnded: ['noTilt'],
 };
 
 export const buildMoments = (recording: Recording, report: RunReport): readonly Moment[] => {
   const moments: Moment[] = [];
-  const roles = new Map<string, string>();
+  for (const event of domainEventsOf(recording)) {
+    const found = ofEvent(event);
+    if (found !== null) moments.push(momentAt(recording, event.event - 1, found));
+  }
   for (const [row, detail] of recording.detailed()) {
-    const found =
-      recording.rows.kind[row] === KIND.note
-        ? ofNote(detail['note'] as Note, recording.nodeName(row), roles)
-        : recording.rows.kind[row] === KIND.exit
-          ? { kind: 'exit' as const, said: phrase('moment.exit', { status: String(detail['status']) }) }
-          : null;
-    if (found !== null) {
-      moments.push(momentAt(recording, row, found));
+    const note = detail['note'] as Note | undefined;
+    if (note?.kind === 'mark') moments.push(momentAt(recording, row, { kind: 'mark', said: note.name }));
+    else if (note?.kind === 'epoch') {
+      const said = phrase('moment.epoch', { current: note.current, config: note.config });
+      moments.push(momentAt(recording, row, { kind: 'epoch', said }));
+    } else if (recording.rows.kind[row] === KIND.exit) {
+      const said = phrase('moment.exit', { status: String(detail['status']) });
+      moments.push(momentAt(recording, row, { kind: 'exit', said }));
     }
   }
   for (const { name, verdict, detail, phrase: found = detail, event } of report.verdicts) {
@@ -106,51 +107,44 @@ const momentAt = (recording: Recording, row: number, { kind, said }: Meaning): M
   ...phraseOf(said),
 });
 
-const ofNote = (note: Note, node: string, roles: Map<string, string>): Meaning | null => {
-  switch (note.kind) {
-    case 'vote':
+const SHORT_ID = 8;
+
+const ofEvent = (event: DomainEvent): Meaning | null => {
+  switch (event.kind) {
+    case 'voted':
       return {
         kind: 'vote',
-        said: phrase('moment.vote', { epoch: note.epoch, candidate: note.candidate.slice(0, 8) }),
+        said: phrase('moment.vote', { epoch: event.epoch, candidate: event.candidate.slice(0, SHORT_ID) }),
       };
-    case 'leader':
+    case 'elected':
       return {
         kind: 'leader',
-        said: phrase('moment.leader', { epoch: note.epoch, votes: note.votes, known: note.known }),
+        said: phrase('moment.leader', { epoch: event.epoch, votes: event.votes, known: event.known }),
       };
-    case 'odown':
+    case 'agreed':
       return {
         kind: 'odown',
-        said: phrase('moment.odown', { name: note.name, agreeing: note.agreeing, quorum: note.quorum }),
+        said: phrase('moment.odown', { name: event.monitored ?? '', agreeing: event.agreeing, quorum: event.of }),
       };
-    case 'epoch':
-      return { kind: 'epoch', said: phrase('moment.epoch', { current: note.current, config: note.config }) };
-    case 'sentinel': {
-      const kind = SENTINEL_MOMENTS[note.event];
-      return kind === undefined ? null : { kind, said: `${note.event} ${note.detail}` };
-    }
-    case 'cluster': {
-      if (note.event === 'told') return null;
-      return {
-        kind: CLUSTER_MOMENTS[note.event],
-        said: phrase(`moment.${note.event}`, { node: note.node.slice(0, 8), detail: noteDetail(note.detail) }),
-      };
-    }
-    case 'role': {
-      const before = roles.get(node);
-      roles.set(node, note.role);
-      if (before === undefined || before === note.role) return null;
-      return note.role === 'primary'
+    case 'role':
+      if (event.wasPrimary !== !event.isPrimary) return null;
+      return event.isPrimary
         ? { kind: 'promotion', said: phrase('moment.promoted') }
-        : { kind: 'demotion', said: phrase('moment.demoted', { primary: note.primary ?? phrase('found.nobody') }) };
+        : { kind: 'demotion', said: phrase('moment.demoted', { primary: event.address ?? phrase('found.nobody') }) };
+    case 'synced': {
+      const values = { id: event.replicationId.slice(0, SHORT_ID), offset: event.offset };
+      return { kind: 'sync', said: phrase(event.isFull ? 'moment.full-sync' : 'moment.partial-sync', values) };
     }
-    case 'history':
-      return note.reason === 'full-sync' || note.reason === 'partial-sync'
-        ? { kind: 'sync', said: phrase(`moment.${note.reason}`, { id: note.id.slice(0, 8), offset: note.offset }) }
-        : null;
-    case 'mark':
-      return { kind: 'mark', said: note.name };
     default:
-      return null;
+      return quoted(event);
   }
+};
+
+const quoted = (event: DomainEvent): Meaning | null => {
+  const [kind, clusterCode] = QUOTED[event.kind] ?? [];
+  const { text = '', monitored } = event;
+  if (kind === undefined) return null;
+  if (monitored !== undefined || clusterCode === undefined) return kind === 'election' ? null : { kind, said: text };
+  const node = 'address' in event ? (event.address ?? '').slice(0, SHORT_ID) : '';
+  return { kind, said: phrase(`moment.${clusterCode}`, { node, detail: noteDetail(text) }) };
 };

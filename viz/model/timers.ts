@@ -4,8 +4,8 @@
  * time.
  */
 import type { Note } from '../../engine/core/notes.ts';
-import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
+import { domainEventsOf } from './mechanism/domainEvents.ts';
 import type { Recording } from './recording.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
@@ -25,30 +25,31 @@ const FAILOVER_TIMEOUT_MS_DEFAULT = 180_000;
 
 export const buildTimers = (recording: Recording, scenario: ExpandedScenario): readonly TimerSpan[] => {
   const timers: TimerSpan[] = [];
-  for (const [row, detail] of recording.detailed()) {
-    const note = detail['note'] as Note | undefined;
-    if (note === undefined) continue;
-    const node = recording.nodeName(row);
+  for (const event of domainEventsOf(recording)) {
+    const { node, monitored } = event;
+    const row = event.event - 1;
     const at = recording.rows.at[row] as number;
-    if (note.kind === 'sentinel' && note.event === SENTINEL_EVENT.sdown) {
-      const from = heardAt(recording, note.because, at);
-      if (from !== null)
-        timers.push({ node, kind: 'down-after', from, to: at, row, label: `down-after: ${note.instance ?? ''}` });
-    } else if (note.kind === 'cluster' && note.event === 'pfail') {
-      const from = heardAt(recording, note.because, at);
-      if (from !== null)
-        timers.push({ node, kind: 'node-timeout', from, to: at, row, label: `node timeout: ${note.node.slice(0, 8)}` });
-    } else if (note.kind === 'leader') {
-      const to = at + failoverTimeoutMs(scenario, node, note.name) * MICROS_PER_MS;
-      timers.push({ node, kind: 'failover-timeout', from: at, to, row, label: `failover-timeout of ${note.name}` });
+    if (event.kind === 'suspected') {
+      const from = heardAt(recording, row, at);
+      if (from === null) continue;
+      timers.push(
+        monitored === undefined
+          ? { node, kind: 'node-timeout', from, to: at, row, label: `node timeout: ${event.address.slice(0, 8)}` }
+          : { node, kind: 'down-after', from, to: at, row, label: `down-after: ${event.address}` },
+      );
+    } else if (event.kind === 'elected') {
+      const name = monitored ?? event.address;
+      const to = at + failoverTimeoutMs(scenario, node, name) * MICROS_PER_MS;
+      timers.push({ node, kind: 'failover-timeout', from: at, to, row, label: `failover-timeout of ${name}` });
     }
   }
   return timers;
 };
 
 /** When the last word came that the decision rests on: the earliest of its reasons. */
-const heardAt = (recording: Recording, because: readonly number[], before: number): number | null => {
-  const times = because
+const heardAt = (recording: Recording, row: number, before: number): number | null => {
+  const note = recording.detail(row)?.['note'] as Note;
+  const times = ('because' in note ? note.because : [])
     .filter((id) => id > 0)
     .map((id) => recording.rows.at[id - 1] as number)
     .filter((at) => at < before);

@@ -2,187 +2,168 @@
  * Every failover that a cluster's replica began, for the report: since when its primary was silent, who voted, which
  * slots it got, and when it served them.
  */
-import {
-  type Bytes,
-  CLUSTER_BY_HAND,
-  type CauseId,
-  type ClusterNote,
-  type LeaderNote,
-  type Note,
-  type SlotsNote,
-} from '../../../engine/index.ts';
+import type { CauseId } from '../../../engine/index.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import type { DomainEvent, EventOf } from '../../events/domainEvent.ts';
 import type { ClusterFailoverReport } from '../../report.ts';
 import type { CauseRecords } from '../causes/causeRecord.ts';
 import type { ClusterView } from '../views/clusterView.ts';
 import { becauseOf } from '../causes/explain.ts';
-import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 const UNFINISHED = 'unfinished';
 const SERVES = 'serves';
 
+/** What a node's own view knows beyond its events. */
+type Member = Pick<ClusterView, 'id' | 'ownsSlots' | 'reusedEpoch'>;
+
 interface Attempt {
-  readonly view: ClusterView;
-  readonly primary: Bytes;
-  readonly at: number;
-  readonly event: CauseId;
+  readonly replica: string;
+  /** A node ID. */
+  readonly primary: string;
+  readonly atMs: number;
+  readonly event: number;
   readonly epoch: number;
   readonly isByHand: boolean;
   /** When the primary was first found silent, and first found to have failed, before this failover. */
-  readonly silentAt: number | null;
-  readonly failedAt: number | null;
+  readonly silentMs: number | null;
+  readonly failedMs: number | null;
   votes: ClusterFailoverReport['votes'];
   slots: readonly number[];
-  servesAt: number | null;
+  switchedMs: number | null;
   outcome: string;
   /** It won with the votes of an earlier election; and when it gave the slots back. */
   reusesVotes: boolean;
-  steppedDownAt: number | null;
+  steppedDownMs: number | null;
 }
 
-/** By silent or failed node: the nodes that found it so, and since when. */
-type Since = Map<Bytes, Map<ClusterView, number>>;
+/** By the ID of a silent or failed node: the nodes that found it so, and since when. */
+type Since = Map<string, Map<string, number>>;
 
 export class ClusterFailoverLog {
   private readonly attempts: Attempt[] = [];
   private readonly silent: Since = new Map();
   private readonly failed: Since = new Map();
+  private readonly memberNamed: (node: string) => Member | undefined;
 
-  /** Handles an instrumentation event. `event` is the ID of its trace record. */
-  note(view: ClusterView, note: Note, event: CauseId, at: number): void {
-    switch (note.kind) {
-      case 'cluster':
-        if (note.event === 'election')
-          this.began(view, note.node, note.epoch, note.detail === CLUSTER_BY_HAND, event, at);
-        else this.heard(view, note, at);
-        break;
-      case 'leader':
-        if (note.isForced) this.began(view, note.name, note.epoch, true, event, at);
-        else this.elected(view, note, event, at);
-        break;
-      case 'slots':
-        this.took(view, note, at);
-        break;
+  constructor(memberNamed: (node: string) => Member | undefined) {
+    this.memberNamed = memberNamed;
+  }
+
+  add(event: DomainEvent): void {
+    if (event.monitored !== undefined) return;
+    switch (event.kind) {
+      case 'suspected':
+        return put(this.silent, event);
+      case 'failed':
+      case 'toldFailed':
+        return put(this.failed, event);
+      case 'cleared':
+        for (const since of [this.silent, this.failed]) since.get(event.address)?.delete(event.node);
+        return;
+      case 'candidate':
+        return this.began(event, event.isManual);
+      case 'elected':
+        return event.isForced ? this.began(event, true) : this.elected(event);
+      case 'slotsAssigned':
+        return this.took(event);
+      case 'ended':
+        return this.ended(event.node);
       default:
     }
   }
 
-  /** Called when the process exits, which ends any failover that it had started. */
-  ended(view: ClusterView): void {
-    for (const since of [this.silent, this.failed]) for (const holders of since.values()) holders.delete(view);
-    const attempt = this.open(view);
-    if (attempt !== undefined) attempt.outcome = 'its node ended';
-  }
-
   /** Builds the failover reports. `called` maps a node ID to its process name. */
-  report(records: CauseRecords, called: (id: Bytes) => string): ClusterFailoverReport[] {
-    return this.attempts.map(
-      ({
-        view,
-        primary,
-        at,
-        event,
-        epoch,
-        isByHand,
-        silentAt,
-        failedAt,
-        votes,
-        slots,
-        servesAt,
-        outcome,
-        reusesVotes,
-        steppedDownAt,
-      }) => ({
-        name: called(primary),
-        replica: view.name,
-        atMs: at / MICROS_PER_MS,
+  report(records: CauseRecords, called: (id: string) => string): ClusterFailoverReport[] {
+    return this.attempts.map((attempt) => {
+      const { replica, atMs, event, epoch, isByHand, votes, silentMs, failedMs, switchedMs, outcome } = attempt;
+      return {
+        name: called(attempt.primary),
+        replica,
+        atMs,
         event,
         epoch,
         isByHand,
         votes,
-        slots: rangesOf(slots),
-        silentMs: inMs(silentAt),
-        failedMs: inMs(failedAt),
-        switchedMs: inMs(servesAt),
-        gapMs: silentAt === null || servesAt === null ? null : (servesAt - silentAt) / MICROS_PER_MS,
+        slots: rangesOf(attempt.slots),
+        silentMs,
+        failedMs,
+        switchedMs,
+        gapMs: silentMs === null || switchedMs === null ? null : toMicros(switchedMs - silentMs),
         outcome,
-        ...(reusesVotes ? { reusesVotes, steppedDownMs: inMs(steppedDownAt) } : {}),
-        ...becauseOf(records, event),
-      }),
-    );
-  }
-
-  private began(view: ClusterView, primary: Bytes, epoch: number, isByHand: boolean, event: CauseId, at: number): void {
-    const before = this.open(view);
-    if (before !== undefined) before.outcome = 'not elected';
-    this.attempts.push({
-      view,
-      primary,
-      at,
-      event,
-      epoch,
-      isByHand,
-      silentAt: earliest(this.silent, primary),
-      failedAt: earliest(this.failed, primary),
-      votes: null,
-      slots: [],
-      servesAt: null,
-      outcome: UNFINISHED,
-      reusesVotes: false,
-      steppedDownAt: null,
+        ...(attempt.reusesVotes ? { reusesVotes: true, steppedDownMs: attempt.steppedDownMs } : {}),
+        ...becauseOf(records, event as CauseId),
+      };
     });
   }
 
-  private elected(view: ClusterView, note: LeaderNote, event: CauseId, at: number): void {
-    const isRepeated = view.reusedEpoch !== null;
+  private ended(node: string): void {
+    for (const since of [this.silent, this.failed]) for (const holders of since.values()) holders.delete(node);
+    const attempt = this.open(node);
+    if (attempt !== undefined) attempt.outcome = 'its node ended';
+  }
+
+  private began({ node, address, atMs, event, epoch }: EventOf<'candidate' | 'elected'>, isByHand: boolean): void {
+    const before = this.open(node);
+    if (before !== undefined) before.outcome = 'not elected';
+    this.attempts.push({
+      replica: node,
+      primary: address,
+      atMs,
+      event,
+      epoch,
+      isByHand,
+      silentMs: earliest(this.silent, address),
+      failedMs: earliest(this.failed, address),
+      votes: null,
+      slots: [],
+      switchedMs: null,
+      outcome: UNFINISHED,
+      reusesVotes: false,
+      steppedDownMs: null,
+    });
+  }
+
+  private elected(event: EventOf<'elected'>): void {
+    const isRepeated = (this.memberNamed(event.node)?.reusedEpoch ?? null) !== null;
     // No election has begun. Only an operator starts a failover of a primary that has not failed.
-    if (isRepeated) this.began(view, note.name, note.epoch, this.failed.get(note.name)?.has(view) !== true, event, at);
-    const attempt = this.open(view);
+    if (isRepeated) this.began(event, this.failed.get(event.address)?.has(event.node) !== true);
+    const attempt = this.open(event.node);
     if (attempt === undefined) return;
-    attempt.votes = { given: note.votes, needed: note.quorum, primaries: note.known };
+    attempt.votes = { given: event.votes, needed: event.quorum, primaries: event.known };
     attempt.reusesVotes = isRepeated;
   }
 
   /** The replica that takes over the slots has succeeded; other replicas of the same primary were too late. */
-  private took(view: ClusterView, { owner, slots, byCommand }: SlotsNote, at: number): void {
-    const last = this.attempts.findLast((one) => one.view === view);
-    if (last?.reusesVotes === true && last.outcome === SERVES && owner === last.primary && !view.ownsSlots)
-      last.steppedDownAt ??= at;
-    const attempt = owner === view.id && !byCommand ? this.open(view) : undefined;
+  private took({ node, owner, slots, isByCommand, atMs }: EventOf<'slotsAssigned'>): void {
+    const last = this.attempts.findLast(({ replica }) => replica === node);
+    if (last === undefined) return;
+    const member = this.memberNamed(node);
+    if (last.reusesVotes && last.outcome === SERVES && owner === last.primary && member?.ownsSlots === false)
+      last.steppedDownMs ??= atMs;
+    const attempt = owner === member?.id && !isByCommand ? this.open(node) : undefined;
     if (attempt === undefined) return;
-    attempt.slots = slots;
-    attempt.servesAt = at;
-    attempt.outcome = SERVES;
+    Object.assign(attempt, { slots, switchedMs: atMs, outcome: SERVES });
     for (const other of this.attempts) {
       if (other.primary === attempt.primary && other.outcome === UNFINISHED) other.outcome = 'overtaken';
     }
   }
 
-  private heard(view: ClusterView, { event, node }: ClusterNote, at: number): void {
-    if (event === 'pfail') put(this.silent, node, view, at);
-    else if (event === 'fail' || event === 'told') put(this.failed, node, view, at);
-    else if (event === 'recovered') {
-      this.silent.get(node)?.delete(view);
-      this.failed.get(node)?.delete(view);
-    }
-  }
-
-  private open(view: ClusterView): Attempt | undefined {
-    return this.attempts.findLast((attempt) => attempt.view === view && attempt.outcome === UNFINISHED);
+  private open(node: string): Attempt | undefined {
+    return this.attempts.findLast(({ replica, outcome }) => replica === node && outcome === UNFINISHED);
   }
 }
 
-const put = (since: Since, node: Bytes, view: ClusterView, at: number): void => {
-  const known = since.get(node);
-  if (known === undefined) since.set(node, new Map([[view, at]]));
-  else known.set(view, at);
+const put = (since: Since, { address, node, atMs }: EventOf<'suspected' | 'failed' | 'toldFailed'>): void => {
+  since.set(address, (since.get(address) ?? new Map<string, number>()).set(node, atMs));
 };
 
-const earliest = (since: Since, node: Bytes): number | null => {
-  const times = [...(since.get(node)?.values() ?? [])];
+const earliest = (since: Since, id: string): number | null => {
+  const times = [...(since.get(id)?.values() ?? [])];
   return times.length === 0 ? null : Math.min(...times);
 };
 
-const inMs = (at: number | null): number | null => (at === null ? null : at / MICROS_PER_MS);
+/** Rounds a difference of times to the microseconds that they have. */
+const toMicros = (timeMs: number): number => Math.floor(timeMs * MICROS_PER_MS + 0.5) / MICROS_PER_MS;
 
 /** Slots as ranges, both ends included. */
 const rangesOf = (slots: readonly number[]): readonly (readonly [number, number])[] => {

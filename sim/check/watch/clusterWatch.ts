@@ -2,7 +2,7 @@
  * Everything that is computed from notes of cluster nodes: their views, and the checks of what a cluster promises.
  * Other worlds have none of these checks.
  */
-import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
+import type { Bytes, Note } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import type { Check } from '../check.ts';
@@ -33,16 +33,16 @@ export class ClusterWatch {
   /** Sorted by name. */
   readonly views: readonly ClusterView[];
   readonly checks: readonly Check[];
-  readonly failovers: ClusterFailoverLog = new ClusterFailoverLog();
+  readonly failovers: ClusterFailoverLog = new ClusterFailoverLog((node) =>
+    this.views.find(({ name }) => name === node),
+  );
   readonly redirects: RedirectsBounded = new RedirectsBounded();
   private readonly claims: SlotClaims = new SlotClaims();
-  private readonly now: () => number;
   private readonly viewOf: Map<NodeView, ClusterView>;
 
   constructor({ nodes, hindrances, now }: ClusteredWorld) {
     this.viewOf = new Map([...nodes.keys()].map((node) => [node, new ClusterView(node)]));
     this.views = [...this.viewOf.values()];
-    this.now = now;
     const { views } = this;
     this.checks =
       views.length === 0
@@ -71,20 +71,15 @@ export class ClusterWatch {
           ];
   }
 
-  /** Handles an instrumentation event. `event` is the ID of its trace record. */
-  note(node: NodeView, note: Note, event: CauseId): void {
+  note(node: NodeView, note: Note): void {
     const view = this.viewOf.get(node);
     if (view === undefined) return;
     view.note(note);
     this.claims.note(view, note);
-    this.failovers.note(view, note, event, this.now());
   }
 
   ended(node: NodeView): void {
-    const view = this.viewOf.get(node);
-    if (view === undefined) return;
-    view.ended();
-    this.failovers.ended(view);
+    this.viewOf.get(node)?.ended();
   }
 
   get nodes(): readonly ClusterView[] {

@@ -34,7 +34,6 @@ export class SentinelWatch {
   readonly checks: readonly Check[];
   /** The sentinel that was elected last, or ordered to fail over; null: none yet. */
   leader: SentinelView | null = null;
-  private readonly listeners: ((view: SentinelView, note: Note) => void)[] = [];
   private readonly world: WatchedWorld;
 
   constructor(world: WatchedWorld) {
@@ -57,24 +56,12 @@ export class SentinelWatch {
           ];
   }
 
-  /** Calls `listener` for every note of a sentinel, after all others have seen it. */
-  listen(listener: (view: SentinelView, note: Note) => void): void {
-    this.listeners.push(listener);
-  }
-
-  /** `event` is the number of the note's record, `cause` the event during which it was made. */
-  note(view: SentinelView, note: Note, event: CauseId, cause: CauseId): void {
+  /** `cause` is the event during which the note was made. */
+  note(view: SentinelView, note: Note, cause: CauseId): void {
     view.note(note);
     this.nodes.sentinelNote(note);
-    this.failovers.note(view, note, event, this.world.now());
     if (note.kind === 'leader') this.leader = view;
     for (const check of this.checks) check.sentinelNote?.(view, note, cause);
-    for (const listener of this.listeners) listener(view, note);
-  }
-
-  ended(view: SentinelView): void {
-    view.ended();
-    this.failovers.ended(view);
   }
 
   /** The primary of `name`, or of the first monitored name, that living sentinels believe in; null: there is none. */

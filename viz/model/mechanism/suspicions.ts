@@ -1,7 +1,7 @@
 /** What each sentinel thinks of its primary over time: whether it is down, and how an election is going. */
-import type { Note, SentinelNote } from '../../../engine/core/notes.ts';
-import { INSTANCE_WORD, SENTINEL_EVENT } from '../../../engine/protocol/sentinelNames.ts';
+import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import { domainEventsOf } from './domainEvents.ts';
 import type { Recording } from '../recording.ts';
 import type { Change } from './gauges.ts';
 
@@ -29,8 +29,7 @@ const CALM = { suspect: null, isOdown: false, election: 'none', votes: 0 } as co
 interface Watch {
   state: Suspicion;
   readonly peers: Set<string>;
-  /** Its current epoch, and the one in which it last asked for votes. */
-  epoch: number;
+  /** The epoch in which it last asked for votes. */
   askedIn: number;
 }
 
@@ -44,25 +43,24 @@ export const buildSuspicions = (recording: Recording, { topology }: ExpandedScen
       ]),
   );
   const nodeOfId = new Map<string, string>();
-  const notes = [...recording.detailed()].flatMap(([row, { note }]) =>
-    note !== undefined && sentinels.has(recording.nodeName(row)) ? [{ row, note: note as Note }] : [],
-  );
-  for (const { row, note } of notes) if (note.kind === 'vote') nodeOfId.set(note.voter, recording.nodeName(row));
-  for (const { row, note } of notes) {
-    if (note.kind !== 'sentinel' && note.kind !== 'vote' && note.kind !== 'leader') continue;
-    const sentinel = sentinels.get(
-      note.kind === 'vote' ? (nodeOfId.get(note.candidate) ?? '') : recording.nodeName(row),
-    );
-    if (sentinel === undefined || note.name === null) continue;
-    const watch = sentinel.watches.get(note.name) ?? newWatch(sentinel.directives, note.name);
-    sentinel.watches.set(note.name, watch);
-    const changed = { ...watch.state, ...changeOf(watch, note) };
+  const events = domainEventsOf(recording).filter(({ node }) => sentinels.has(node));
+  for (const event of events) if (event.kind === 'voted') nodeOfId.set(event.voter, event.node);
+  for (const event of events) {
+    const { monitored } = event;
+    const sentinel = sentinels.get(event.kind === 'voted' ? (nodeOfId.get(event.candidate) ?? '') : event.node);
+    if (sentinel === undefined || monitored === undefined) continue;
+    const watch = sentinel.watches.get(monitored) ?? newWatch(sentinel.directives, monitored);
+    countPeers(watch.peers, event);
+    const change = changeOf(watch, event);
+    if (change === null) continue;
+    sentinel.watches.set(monitored, watch);
+    const changed = { ...watch.state, ...change };
     watch.state = { ...changed, needed: Math.max(changed.quorum, Math.floor((watch.peers.size + 1) / 2) + 1) };
     // Of several monitored primaries, one that is in trouble is shown.
     const states = [...sentinel.watches.values()].map(({ state }) => state);
     const value = states.find(({ suspect, election }) => suspect !== null || election !== 'none') ?? watch.state;
     if (JSON.stringify(value) !== JSON.stringify(sentinel.changes.at(-1)?.value))
-      sentinel.changes.push({ at: recording.rows.at[row] as number, value });
+      sentinel.changes.push({ at: recording.rows.at[event.event - 1] as number, value });
   }
   return [...sentinels].map(([node, { changes }]) => ({ node, changes }));
 };
@@ -74,49 +72,49 @@ const newWatch = (directives: readonly (readonly string[])[], name: string): Wat
       .filter(([, what, primary]) => what === 'known-sentinel' && primary === name)
       .map((words) => words[5] ?? ''),
   ),
-  epoch: 0,
   askedIn: -1,
 });
 
-const changeOf = (watch: Watch, note: Extract<Note, { kind: 'sentinel' | 'vote' | 'leader' }>): Partial<Suspicion> => {
-  if (note.kind === 'vote') return note.epoch === watch.askedIn ? { votes: watch.state.votes + 1 } : {};
-  if (note.kind === 'leader') return { election: note.isForced ? 'forced' : 'won' };
-  countPeers(watch.peers, note);
-  const words = note.detail.split(' ');
-  const isOfPrimary = words[0] === INSTANCE_WORD.primary;
-  const quorum = words.at(-2)?.toLowerCase() === 'quorum' ? { quorum: Number(words.at(-1)) } : {};
-  switch (note.event) {
-    case SENTINEL_EVENT.monitor:
-      return { ...CALM, ...quorum };
-    case SENTINEL_EVENT.set:
-      return quorum;
-    case SENTINEL_EVENT.sdown:
-      return isOfPrimary ? { suspect: note.instance } : {};
-    case SENTINEL_EVENT.noSdown:
-      return isOfPrimary ? { suspect: null, ...(watch.state.election === 'lost' ? CALM : {}) } : {};
-    case SENTINEL_EVENT.odown:
-    case SENTINEL_EVENT.noOdown:
-      return { isOdown: note.event === SENTINEL_EVENT.odown };
-    case SENTINEL_EVENT.newEpoch:
-      watch.epoch = Number(words[0]);
-      return {};
-    case SENTINEL_EVENT.tryFailover:
-      watch.askedIn = watch.epoch;
+/** Null: the event changes nothing. */
+const changeOf = (watch: Watch, event: DomainEvent): Partial<Suspicion> | null => {
+  switch (event.kind) {
+    case 'voted':
+      return event.epoch === watch.askedIn ? { votes: watch.state.votes + 1 } : {};
+    case 'elected':
+      return { election: event.isForced ? 'forced' : 'won' };
+    case 'monitoring':
+      return { ...CALM, quorum: event.quorum };
+    case 'quorumSet':
+      return { quorum: event.quorum };
+    case 'suspected':
+      return event.isPrimary ? { suspect: event.address } : {};
+    case 'cleared':
+      return event.isPrimary ? { suspect: null, ...(watch.state.election === 'lost' ? CALM : {}) } : {};
+    case 'agreed':
+    case 'agreementEnded':
+      return { isOdown: event.kind === 'agreed' };
+    case 'candidate':
+      watch.askedIn = event.epoch;
       return { election: 'running', votes: 0 };
-    case SENTINEL_EVENT.abortNotElected:
+    case 'notElected':
       return { election: watch.state.suspect === null ? 'none' : 'lost' };
-    case SENTINEL_EVENT.switchPrimary:
-    case SENTINEL_EVENT.resetPrimary:
+    case 'noGoodReplica':
+    case 'timedOut':
+      return { election: 'none' };
+    case 'switched':
+    case 'reset':
       return CALM;
+    case 'sentinelFound':
+    case 'sentinelDropped':
+      return {};
     default:
-      return note.event.startsWith('-failover-abort') ? { election: 'none' } : {};
+      return null;
   }
 };
 
-const countPeers = (peers: Set<string>, { event, detail }: SentinelNote): void => {
-  const id = detail.split(' ')[1] ?? '';
+const countPeers = (peers: Set<string>, event: DomainEvent): void => {
   // Discovering a known peer again means that the sentinel has restarted without its configuration.
-  if (event === SENTINEL_EVENT.resetPrimary || (event === SENTINEL_EVENT.sentinel && peers.has(id))) peers.clear();
-  if (event === SENTINEL_EVENT.sentinel) peers.add(id);
-  else if (event === SENTINEL_EVENT.sentinelInvalidAddress) peers.delete(id);
+  if (event.kind === 'reset' || (event.kind === 'sentinelFound' && peers.has(event.id))) peers.clear();
+  if (event.kind === 'sentinelFound') peers.add(event.id);
+  else if (event.kind === 'sentinelDropped') peers.delete(event.id);
 };

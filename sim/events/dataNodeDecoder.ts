@@ -1,0 +1,163 @@
+/** The domain events of data nodes: roles, replication, and the failovers of a cluster. */
+import { type Bytes, CLUSTER_BY_HAND, type ClusterNote, type Note } from '../../engine/index.ts';
+import type { Happening, Origin, Peer, Refusal, RoleChange } from './domainEvent.ts';
+
+type NoteOf<Kind extends Note['kind']> = Extract<Note, { readonly kind: Kind }>;
+
+/** Events that come with every request or tick are reported once in this time. */
+export const REPEAT_MS = 1000;
+
+const MARKS: Readonly<Record<string, 'tooOld' | 'ASK' | 'MOVED' | Refusal>> = {
+  clusterDataTooOld: 'tooOld',
+  clusterAskAnswered: 'ASK',
+  clusterMovedAnswered: 'MOVED',
+  minReplicasRefused: 'NOREPLICAS',
+  misconfRefused: 'MISCONF',
+  loadingRefused: 'LOADING',
+  readOnlyRefused: 'READONLY',
+};
+
+const SHARE = /^(\d+) of (\d+)/;
+
+const NOTHING: readonly Happening[] = [];
+
+interface NodeState {
+  /** Whether it has had a role since its last start. */
+  hasRole: boolean;
+  /** Its last role, even if it is down; null before its first start. */
+  isPrimary: boolean | null;
+  primary: string | null;
+  isEmpty: boolean;
+  /** Whether its data were dropped for a snapshot that it has not loaded yet. */
+  hasDiscarded: boolean;
+  link: NoteOf<'sync'>['state'];
+  readonly repeatedAt: Map<string, number>;
+}
+
+export class DataNodeDecoder {
+  private readonly peerAt: (address: Bytes) => Peer;
+  private readonly nodes: Map<string, NodeState> = new Map();
+
+  constructor(peerAt: (address: Bytes) => Peer) {
+    this.peerAt = peerAt;
+  }
+
+  decode({ node, atMs }: Origin, note: Note): readonly Happening[] {
+    switch (note.kind) {
+      case 'role':
+        return [this.ofRole(this.stateOf(node), note)];
+      case 'history':
+        return ofHistory(this.stateOf(node), note);
+      case 'sync':
+        return [ofLink(this.stateOf(node), note)];
+      case 'vote':
+        return [voted(note)];
+      case 'leader':
+        return [elected(this.peerAt(note.name), note)];
+      case 'cluster':
+        return [{ ...this.ofCluster(note), text: note.detail }];
+      case 'slots':
+        return [{ kind: 'slotsAssigned', owner: note.owner, slots: note.slots, isByCommand: note.byCommand }];
+      case 'mark': {
+        const kind = MARKS[note.name];
+        if (kind === undefined) return NOTHING;
+        const { repeatedAt } = this.stateOf(node);
+        if (atMs < (repeatedAt.get(kind) ?? -Infinity) + REPEAT_MS) return NOTHING;
+        repeatedAt.set(kind, atMs);
+        return [{ kind }];
+      }
+      default:
+        return NOTHING;
+    }
+  }
+
+  ended(node: string): void {
+    const state = this.nodes.get(node);
+    if (state !== undefined) Object.assign(state, { hasRole: false, hasDiscarded: false, link: 'none' });
+  }
+
+  private stateOf(node: string): NodeState {
+    const state = this.nodes.get(node) ?? {
+      hasRole: false,
+      isPrimary: null,
+      primary: null,
+      isEmpty: false,
+      hasDiscarded: false,
+      link: 'none',
+      repeatedAt: new Map(),
+    };
+    this.nodes.set(node, state);
+    return state;
+  }
+
+  private ofRole(state: NodeState, { role, primary: address }: NoteOf<'role'>): RoleChange {
+    const { hasRole, isPrimary: wasPrimary, primary: former, isEmpty } = state;
+    const isPrimary = role === 'primary';
+    Object.assign(state, { hasRole: true, isPrimary, primary: address });
+    const change = !hasRole ? 'started' : isPrimary === wasPrimary ? 'unchanged' : isPrimary ? 'promoted' : 'demoted';
+    const primary = address === null ? null : this.peerAt(address).other;
+    return { kind: 'role', change, isPrimary, wasPrimary, primary, address, former, isEmpty };
+  }
+
+  private ofCluster({ event, node, detail, epoch }: ClusterNote): Happening {
+    if (event === 'ok' || event === 'down')
+      return { kind: event === 'ok' ? 'clusterUp' : 'clusterDown', address: node };
+    const peer = this.peerAt(node);
+    const isPrimary = this.nodes.get(peer.other)?.isPrimary === true;
+    switch (event) {
+      case 'pfail':
+        return { kind: 'suspected', ...peer, isPrimary };
+      case 'recovered':
+        return { kind: 'cleared', ...peer, isPrimary };
+      case 'told':
+        return { kind: 'toldFailed', ...peer };
+      case 'election':
+        return { kind: 'candidate', ...peer, epoch, isManual: detail === CLUSTER_BY_HAND };
+      case 'fail': {
+        const share = SHARE.exec(detail);
+        const counts = share === null ? {} : { agreeing: Number(share[1]), of: Number(share[2]) };
+        return { kind: 'failed', ...peer, isPrimary, ...counts };
+      }
+    }
+  }
+}
+
+const ofHistory = (
+  state: NodeState,
+  { reason, id, offset, digestLo, digestHi }: NoteOf<'history'>,
+): readonly Happening[] => {
+  const isFull = reason === 'full-sync';
+  const discards = (isFull || reason === 'emptied') && !state.hasDiscarded;
+  state.isEmpty = reason === 'start' && digestLo === 0 && digestHi === 0;
+  state.hasDiscarded = reason === 'emptied';
+  return [
+    ...(discards ? [{ kind: 'discarded' } as const] : []),
+    ...(isFull || reason === 'partial-sync' ? [{ kind: 'synced', isFull, replicationId: id, offset } as const] : []),
+  ];
+};
+
+const ofLink = (state: NodeState, { state: link, detail: text }: NoteOf<'sync'>): Happening => {
+  const before = state.link;
+  state.link = link;
+  if (link === 'connected') return { kind: 'linked', text };
+  if (link === 'transfer') return { kind: 'syncBegan', text };
+  if (link === 'connect' && before === 'transfer') return { kind: 'syncFailed', text };
+  return { kind: link === 'connect' && before === 'connected' ? 'linkLost' : 'connecting', text };
+};
+
+export const voted = ({ epoch, voter, candidate }: NoteOf<'vote'>): Happening => ({
+  kind: 'voted',
+  epoch,
+  voter,
+  candidate,
+});
+
+export const elected = (peer: Peer, { epoch, votes, known, quorum, isForced }: NoteOf<'leader'>): Happening => ({
+  kind: 'elected',
+  ...peer,
+  epoch,
+  votes,
+  known,
+  quorum,
+  isForced,
+});

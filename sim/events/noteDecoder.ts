@@ -1,0 +1,60 @@
+/**
+ * Turns the engine's instrumentation events into domain events, during a run or from a trace.
+ *
+ * Always holds: it only reads, so the trace does not depend on it. Subscribers get the events in their order.
+ */
+import type { Bytes, Note, StepNote } from '../../engine/index.ts';
+import { DataNodeDecoder } from './dataNodeDecoder.ts';
+import type { Ending, Happening, Origin, Peer, Subscriber } from './domainEvent.ts';
+import { SentinelDecoder } from './sentinelDecoder.ts';
+
+/** Finds the process at `host:port`, or with a cluster's node ID. */
+export type NameOf = (placeOrId: Bytes) => string | null;
+
+export class NoteDecoder {
+  private readonly subscribers: Set<Subscriber> = new Set();
+  private readonly peerAt: (address: Bytes) => Peer;
+  private readonly dataNodes: DataNodeDecoder;
+  private readonly sentinels: SentinelDecoder;
+  private readonly tools: Set<string> = new Set();
+
+  constructor(nameOf: NameOf) {
+    this.peerAt = (address) => ({ other: nameOf(address) ?? address, address });
+    this.dataNodes = new DataNodeDecoder(this.peerAt);
+    this.sentinels = new SentinelDecoder(this.peerAt);
+  }
+
+  /** Returns the function that ends the subscription. */
+  subscribe(subscriber: Subscriber): () => void {
+    this.subscribers.add(subscriber);
+    return () => this.subscribers.delete(subscriber);
+  }
+
+  dataNote(origin: Origin, note: Note): void {
+    this.emit(origin, this.dataNodes.decode(origin, note));
+  }
+
+  sentinelNote(origin: Origin, note: Note): void {
+    this.emit(origin, this.sentinels.decode(origin.node, note));
+  }
+
+  /** Of each run of redis-cli, the first slot that it marks as migrating. */
+  toolNote(origin: Origin, { step, slot, node }: StepNote): void {
+    if (step !== 'migrating' || slot === null || this.tools.has(origin.node)) return;
+    this.tools.add(origin.node);
+    this.emit({ ...origin, node: this.peerAt(node).other }, [{ kind: 'migrating', slot }]);
+  }
+
+  ended(origin: Origin, end: Ending): void {
+    this.dataNodes.ended(origin.node);
+    this.sentinels.ended(origin.node);
+    this.emit(origin, [{ kind: 'ended', end }]);
+  }
+
+  private emit(origin: Origin, happenings: readonly Happening[]): void {
+    for (const happening of happenings) {
+      const event = { ...origin, ...happening };
+      for (const subscriber of this.subscribers) subscriber(event);
+    }
+  }
+}

@@ -1,0 +1,125 @@
+/** The domain events of sentinels. */
+import { type Bytes, INSTANCE_WORD, type Note, SENTINEL_EVENT, type SentinelNote } from '../../engine/index.ts';
+import { elected, voted } from './dataNodeDecoder.ts';
+import type { Happening, Peer } from './domainEvent.ts';
+
+/** Events that carry nothing but their instance. */
+const PLAIN: Readonly<Record<string, 'agreementEnded' | 'noGoodReplica' | 'timedOut' | 'switched' | 'failoverEnded'>> =
+  {
+    [SENTINEL_EVENT.noOdown]: 'agreementEnded',
+    [SENTINEL_EVENT.abortNoGoodReplica]: 'noGoodReplica',
+    [SENTINEL_EVENT.abortReplicaTimeout]: 'timedOut',
+    [SENTINEL_EVENT.abortPrimaryTimeout]: 'timedOut',
+    [SENTINEL_EVENT.switchPrimary]: 'switched',
+    [SENTINEL_EVENT.failoverEnd]: 'failoverEnded',
+    [SENTINEL_EVENT.failoverEndForTimeout]: 'failoverEnded',
+  };
+
+/** What a sentinel has said of one monitored name. */
+interface Watch {
+  /** The primary that it announces. */
+  primary: Peer | null;
+  epoch: number;
+}
+
+export class SentinelDecoder {
+  private readonly peerAt: (address: Bytes) => Peer;
+  private readonly running: Set<string> = new Set();
+  /** By sentinel and monitored name. */
+  private readonly watches: Map<string, Watch> = new Map();
+  /** By sentinel: the primary that it last marked ODOWN. */
+  private readonly lastDown: Map<string, Peer> = new Map();
+
+  constructor(peerAt: (address: Bytes) => Peer) {
+    this.peerAt = peerAt;
+  }
+
+  decode(node: string, note: Note): readonly Happening[] {
+    const happening = this.ofNote(node, note);
+    const found = happening === null ? [] : [happening];
+    if (this.running.has(node)) return found;
+    this.running.add(node);
+    return [{ kind: 'sentinelUp' }, ...found];
+  }
+
+  ended(node: string): void {
+    this.running.delete(node);
+  }
+
+  private ofNote(node: string, note: Note): Happening | null {
+    if (note.kind === 'mark') {
+      // A mark does not name its primary.
+      const peer = note.name === 'sentinelFailoverDelayed' ? this.lastDown.get(node) : undefined;
+      return peer === undefined ? null : { kind: 'delayed', ...peer };
+    }
+    if (note.kind === 'sentinel' && (note.event === SENTINEL_EVENT.tilt || note.event === SENTINEL_EVENT.noTilt))
+      return { kind: note.event === SENTINEL_EVENT.tilt ? 'tilt' : 'tiltEnded', text: textOf(note) };
+    if (!('name' in note) || note.name === null || note.name === undefined) return null;
+    const key = `${node} ${note.name}`;
+    const watch = this.watches.get(key) ?? { primary: null, epoch: 0 };
+    this.watches.set(key, watch);
+    const happening = note.kind === 'sentinel' ? this.ofEvent(watch, note) : this.ofDecision(watch, note);
+    if (happening === null) return null;
+    if (happening.kind === 'agreed') this.lastDown.set(node, { other: happening.other, address: happening.address });
+    return { ...happening, monitored: note.name, ...(note.kind === 'sentinel' ? { text: textOf(note) } : {}) };
+  }
+
+  private ofDecision(watch: Watch, note: Note): Happening | null {
+    const { primary } = watch;
+    if (note.kind === 'vote') return voted(note);
+    if (note.kind === 'selected') return { kind: 'selected', ...this.peerAt(note.replica) };
+    if (note.kind === 'belief' && note.primary !== null) {
+      watch.primary = this.peerAt(note.primary);
+      return { kind: 'announced', ...watch.primary, former: primary };
+    }
+    if (primary === null) return null;
+    if (note.kind === 'odown') return { kind: 'agreed', ...primary, agreeing: note.agreeing, of: note.quorum };
+    return note.kind === 'leader' ? elected(primary, note) : null;
+  }
+
+  private ofEvent(watch: Watch, { event, instance, detail, tally }: SentinelNote): Happening | null {
+    const peer = (): Peer => (instance === null ? (watch.primary ?? NOBODY) : this.peerAt(instance));
+    const words = (): readonly string[] => detail.split(' ');
+    const isPrimary = detail.startsWith(INSTANCE_WORD.primary);
+    switch (event) {
+      case SENTINEL_EVENT.sdown: {
+        const timeoutMs = tally?.expiredMs ?? null;
+        const numbers = { ...(tally && { quorum: tally.quorum }), ...(timeoutMs === null ? {} : { timeoutMs }) };
+        return { kind: 'suspected', ...peer(), isPrimary, ...numbers };
+      }
+      case SENTINEL_EVENT.noSdown:
+        return { kind: 'cleared', ...peer(), isPrimary };
+      case SENTINEL_EVENT.newEpoch:
+        watch.epoch = Number(words()[0]);
+        return null;
+      case SENTINEL_EVENT.tryFailover:
+        return { kind: 'candidate', ...peer(), epoch: watch.epoch, isManual: false };
+      case SENTINEL_EVENT.abortNotElected: {
+        // Traces of the first release have no tally.
+        const { votes = 0, known = 0, quorum = 0 } = tally ?? {};
+        return { kind: 'notElected', ...peer(), votes, known, quorum };
+      }
+      case SENTINEL_EVENT.monitor:
+        return { kind: 'monitoring', quorum: Number(words().at(-1)) };
+      case SENTINEL_EVENT.set:
+        return words().at(-2)?.toLowerCase() === 'quorum'
+          ? { kind: 'quorumSet', quorum: Number(words().at(-1)) }
+          : null;
+      case SENTINEL_EVENT.sentinel:
+      case SENTINEL_EVENT.sentinelInvalidAddress:
+        return { kind: event === SENTINEL_EVENT.sentinel ? 'sentinelFound' : 'sentinelDropped', id: words()[1] ?? '' };
+      case SENTINEL_EVENT.replica:
+        return { kind: 'replicaFound' };
+      case SENTINEL_EVENT.resetPrimary:
+        return { kind: 'reset' };
+      default: {
+        const kind = PLAIN[event];
+        return kind === undefined ? null : { kind, ...peer() };
+      }
+    }
+  }
+}
+
+const NOBODY: Peer = { other: '', address: '' };
+
+const textOf = ({ event, detail }: SentinelNote): string => `${event} ${detail}`;

@@ -1,0 +1,33 @@
+/** The domain events of a recording. Its nodes' addresses are unknown, so they stand in place of names. */
+import type { Note } from '../../../engine/core/notes.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
+import { NoteDecoder } from '../../../sim/events/noteDecoder.ts';
+import type { Recording } from '../recording.ts';
+
+/** Only a sentinel's instrumentation events have these kinds, and it emits one of them before any other. */
+const isOfSentinel = (note: Note): boolean =>
+  note.kind === 'sentinel' || (note.kind === 'belief' && note.name !== undefined);
+
+/** The row of an event is `event - 1`. */
+export const domainEventsOf = (recording: Recording): readonly DomainEvent[] => {
+  const events: DomainEvent[] = [];
+  const sentinels = new Set<string>();
+  const decoder = new NoteDecoder(() => null);
+  decoder.subscribe((event) => events.push(event));
+  for (let row = 0; row < recording.count; row++) {
+    const kind = recording.kindName(row);
+    if (kind !== 'note' && kind !== 'kill' && kind !== 'exit' && kind !== 'power') continue;
+    const note = recording.detail(row)?.['note'] as Note | undefined;
+    if (kind === 'note' && note === undefined) continue;
+    const node = recording.nodeName(row).replace(/^machine\//, '');
+    const origin = { node, atMs: (recording.rows.at[row] as number) / MICROS_PER_MS, event: row + 1 };
+    if (kind !== 'note') decoder.ended(origin, { kind, status: recording.rows.a[row] as number });
+    else if (note === undefined) continue;
+    else if (sentinels.has(node) || isOfSentinel(note)) {
+      sentinels.add(node);
+      decoder.sentinelNote(origin, note);
+    } else decoder.dataNote(origin, note);
+  }
+  return events;
+};
