@@ -58,7 +58,7 @@ export const infoReplicaIndex = (field: string): number | null =>
   /^slave[0-9]+$/.test(field) ? Number(field.slice('slave'.length)) : null;
 
 /** Older names of configuration options. */
-export const CONFIG_ALIAS_OF: Readonly<Record<string, string>> = {
+const CONFIG_ALIAS_OF: Readonly<Record<string, string>> = {
   'hash-max-listpack-entries': 'hash-max-ziplist-entries',
   'hash-max-listpack-value': 'hash-max-ziplist-value',
   'list-max-listpack-size': 'list-max-ziplist-size',

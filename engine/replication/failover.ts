@@ -7,6 +7,7 @@
  *
  * Source: replication.c of Redis 7.0 (failoverCommand, updateFailoverStatus, abortFailover).
  */
+import { type Transitions, assertTransition } from '../core/transitions.ts';
 import type { Host } from '../host.ts';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
@@ -17,6 +18,12 @@ import type { PrimaryAddress } from './primaryConnection.ts';
 import type { ReplicaSide } from './replicaSide.ts';
 
 export type FailoverState = 'no-failover' | 'waiting-for-sync' | 'failover-in-progress';
+
+const NEXT: Transitions<FailoverState> = {
+  'no-failover': ['waiting-for-sync'],
+  'waiting-for-sync': ['failover-in-progress', 'no-failover'],
+  'failover-in-progress': ['no-failover'],
+};
 
 export interface FailoverRequest {
   /** Null: whichever replica catches up first. */
@@ -68,7 +75,7 @@ export class Failover {
     this.target = target;
     this.force = force;
     this.deadlineMs = timeoutMs === 0 ? 0 : this.host.wallMs() + timeoutMs;
-    this.state = 'waiting-for-sync';
+    this.enter('waiting-for-sync');
     this.host.log(
       'notice',
       target === null ? 'FAILOVER requested.' : `FAILOVER requested to ${target.host}:${target.port}.`,
@@ -111,7 +118,7 @@ export class Failover {
 
   private handOver(target: PrimaryAddress): void {
     assert(this.replicaSide.primary === null, 'only a primary can hand over its role');
-    this.state = 'failover-in-progress';
+    this.enter('failover-in-progress');
     this.target = target;
     mark(this.host, 'failoverHandedOver');
     this.replicaSide.follow(target, true);
@@ -130,8 +137,13 @@ export class Failover {
     if (handingOver) this.replicaSide.promote();
   }
 
+  private enter(state: FailoverState): void {
+    assertTransition(NEXT, this.state, state);
+    this.state = state;
+  }
+
   private clear(): void {
-    this.state = 'no-failover';
+    this.enter('no-failover');
     this.target = null;
     this.force = false;
     this.deadlineMs = 0;

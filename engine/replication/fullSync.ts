@@ -14,7 +14,7 @@ import type { Client } from '../commands/client.ts';
 import type { SnapshotParts } from '../persistence/rdbFormat.ts';
 import { signatureFor } from '../versions.ts';
 import { AwaitedPsyncs } from './awaitedPsyncs.ts';
-import { type ReplicaLink, linkAddress, wantSameSnapshot } from './replicaLink.ts';
+import { type ReplicaLink, linkAddress, wantSameSnapshot, enter } from './replicaLink.ts';
 import type { ReplicationServices } from './services.ts';
 import { removeSyncFile } from './syncFile.ts';
 
@@ -161,7 +161,7 @@ export class FullSync {
   /** Sends FULLRESYNC. From now on the stream is buffered for this replica. */
   private announce(link: ReplicaLink, offset: number): void {
     const { history, host } = this.services;
-    link.state = 'waitEnd';
+    enter(link, 'waitEnd');
     link.snapshotOffset = offset;
     link.ackUnixSeconds = Math.floor(host.wallMs() / 1000);
     link.client.held = true;
@@ -184,14 +184,14 @@ export class FullSync {
   private streamBeside(mainId: number, offset: number): void {
     const main = this.inState('waitChannel').find(({ client }) => client.id === mainId);
     if (main === undefined) return;
-    main.state = 'sendBoth';
+    enter(main, 'sendBoth');
     main.snapshotOffset = offset;
     main.ackUnixSeconds = Math.floor(this.services.host.wallMs() / 1000);
   }
 
   /** The first ACK of a replica that took the stream while it loaded. */
   loadedBeside(link: ReplicaLink): void {
-    link.state = 'online';
+    enter(link, 'online');
     this.cameOnline();
     this.online(link);
   }
@@ -239,7 +239,7 @@ export class FullSync {
       }
       link.client.connection.write(endMark);
       if (this.dropIfRdbOnly(link)) continue;
-      link.state = 'online';
+      enter(link, 'online');
       link.startStreamOnAck = true;
       link.ackUnixSeconds = Math.floor(host.wallMs() / 1000);
       this.cameOnline();
@@ -255,7 +255,7 @@ export class FullSync {
       }
       link.file = host.files.open(settings.text('dbfilename'), 'read');
       link.fileSent = 0;
-      link.state = 'sendFile';
+      enter(link, 'sendFile');
       link.client.connection.write(bytes(`$${link.file.size()}\r\n`));
       this.sendFile(link);
     }
@@ -273,7 +273,7 @@ export class FullSync {
     file.close();
     link.file = null;
     if (this.dropIfRdbOnly(link)) return;
-    link.state = 'online';
+    enter(link, 'online');
     link.client.held = false;
     link.ackUnixSeconds = Math.floor(this.services.host.wallMs() / 1000);
     link.client.flush();

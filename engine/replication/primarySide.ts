@@ -19,7 +19,7 @@ import { blockBytesMax } from './backlog.ts';
 import { FullSync } from './fullSync.ts';
 import { DUAL_CHANNEL, SNAPSHOT_CHANNEL, opensDualChannel, opensSnapshotChannel } from './handshake.ts';
 import { NO_ID } from './history.ts';
-import { type ReplicaLink, hasStream, linkAddress, newReplicaLink } from './replicaLink.ts';
+import { type ReplicaLink, hasStream, linkAddress, newReplicaLink, enter } from './replicaLink.ts';
 import { filteredParts, switchError } from './rdbFilter.ts';
 import type { ReplicationServices } from './services.ts';
 
@@ -240,7 +240,7 @@ export class PrimarySide {
   private startFullSync(link: ReplicaLink): Reply {
     const { history } = this.services;
     if (link.mainId === null) this.counters.full++;
-    link.state = 'waitStart';
+    enter(link, 'waitStart');
     if (history.backlog === null && this.replicas().length === 1) this.startHistory();
     if (
       link.capaChannel &&
@@ -248,7 +248,7 @@ export class PrimarySide {
       link.mainId === null &&
       this.services.settings.flag('repl-diskless-sync')
     ) {
-      link.state = 'waitChannel';
+      enter(link, 'waitChannel');
       link.client.connection.write(bytes(`+RDBCHANNELSYNC ${link.client.id}\r\n`));
       return NO_REPLY;
     }
@@ -445,7 +445,7 @@ export class PrimarySide {
       missing = history.backlog.read(Math.max(history.backlog.start, Math.min(wanted - 1, history.backlog.end)));
     }
     if (missing === null) return false;
-    link.state = 'online';
+    enter(link, 'online');
     link.ackUnixSeconds = this.unixSeconds();
     const answer = link.capaPsync2 ? `+CONTINUE ${history.id}\r\n` : '+CONTINUE\r\n';
     link.client.push(bytes(answer));
@@ -453,7 +453,7 @@ export class PrimarySide {
     this.counters.partialOk++;
     // This PSYNC is part of a full sync, which has been noted already.
     if (this.fullSync.awaited.take(link.channelId)) {
-      link.state = 'sendBoth';
+      enter(link, 'sendBoth');
       link.snapshotOffset = wanted - 1;
       // INFO lists it after the snapshot's connection.
       this.links.delete(link.client);

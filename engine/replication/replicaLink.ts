@@ -15,6 +15,7 @@
 import type { File } from '../host.ts';
 import { type Bytes, EMPTY } from '../core/bytes.ts';
 import type { Client } from '../commands/client.ts';
+import { type Transitions, assertTransition } from '../core/transitions.ts';
 import type { CauseId } from '../core/units.ts';
 import { type SnapshotParts, WHOLE, areSameParts } from '../persistence/rdbFormat.ts';
 
@@ -26,6 +27,21 @@ export type ReplicaLinkState =
   | 'online'
   | 'waitChannel'
   | 'sendBoth';
+
+const NEXT: Transitions<ReplicaLinkState> = {
+  handshake: ['waitStart', 'online'],
+  waitStart: ['waitEnd', 'waitChannel'],
+  waitEnd: ['sendFile', 'online'],
+  sendFile: ['online'],
+  online: ['sendBoth'],
+  waitChannel: ['sendBoth'],
+  sendBoth: ['online'],
+};
+
+export const enter = (link: ReplicaLink, state: ReplicaLinkState): void => {
+  assertTransition(NEXT, link.state, state);
+  link.state = state;
+};
 
 export interface ReplicaLink {
   readonly client: Client;

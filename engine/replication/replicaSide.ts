@@ -15,6 +15,7 @@ import { type Connection, type ConnectionHandlers, HostFileError, type NetError 
 import { type Bytes, EMPTY, bytes } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
 import { mark } from '../core/marks.ts';
+import { assertTransition } from '../core/transitions.ts';
 import type { SyncState } from '../core/notes.ts';
 import { type CauseId, NO_CAUSE, replOffset } from '../core/units.ts';
 import { encodeCommand } from '../protocol/encode.ts';
@@ -24,6 +25,7 @@ import { catchUp } from './catchUp.ts';
 import { FileIntake } from './fileIntake.ts';
 import { PSYNC_ANYTHING, type PsyncAnswer } from './handshake.ts';
 import { HandshakeTalk } from './handshakeTalk.ts';
+import { type LinkState, NEXT_LINK_STATE } from './linkState.ts';
 import { netErrorText } from './netErrorText.ts';
 import { type PrimaryAddress, addressFor, connectToPrimary } from './primaryConnection.ts';
 import { AUX_OPEN_SLOTS } from '../persistence/rdbFormat.ts';
@@ -35,28 +37,6 @@ import { SocketIntake, loadsFromSocket } from './socketIntake.ts';
 
 const NEWLINE: Bytes = bytes('\n');
 const SYNC: Bytes = bytes('SYNC\r\n');
-
-type LinkState =
-  | { readonly state: 'none' | 'connect' }
-  | { readonly state: 'connecting'; readonly cancel: () => void }
-  | {
-      readonly state: 'handshake';
-      readonly connection: Connection;
-      readonly talk: HandshakeTalk;
-      readonly channel: SnapshotChannel | null;
-    }
-  | {
-      readonly state: 'transfer';
-      readonly connection: Connection;
-      readonly intake: SnapshotIntake;
-      /** Null: the snapshot comes over the same connection as the stream. */
-      readonly channel: SnapshotChannel | null;
-      /** The connection closed after the whole snapshot had arrived. This is handled when the snapshot is loaded. */
-      isClosed: boolean;
-      /** Whose snapshot it is. While it is loaded we may be told to follow another node. */
-      readonly primary: PrimaryAddress | null;
-    }
-  | { readonly state: 'connected'; readonly client: Client };
 
 export class ReplicaSide {
   /** The node that we follow; null if we are a primary. */
@@ -512,7 +492,6 @@ export class ReplicaSide {
   }
 
   private stream(connection: Connection, rest: Bytes, database: number): void {
-    assert(this.link.state !== 'connected', 'there can be only one stream from our primary');
     const client = this.services.adoptConnection(connection);
     client.kind = 'primary';
     client.authenticated = true;
@@ -570,6 +549,7 @@ export class ReplicaSide {
   }
 
   private to(link: LinkState, detail: string): void {
+    assertTransition(NEXT_LINK_STATE, this.link.state, link.state);
     this.link = link;
     this.services.host.note({ kind: 'sync', state: link.state, detail, because: this.because() });
   }

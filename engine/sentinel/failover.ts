@@ -16,6 +16,7 @@ import { lower } from '../core/bytes.ts';
 import { ctimeText } from '../core/dateText.ts';
 import { assert, unreachable } from '../core/errors.ts';
 import { type MarkName, mark } from '../core/marks.ts';
+import { type Transitions, assertTransition } from '../core/transitions.ts';
 import { SENTINEL_EVENT } from '../protocol/sentinelNames.ts';
 import { askForHandover, endHandover, handoverMs } from './coordinatedFailover.ts';
 import { leaderOf } from './election.ts';
@@ -84,7 +85,19 @@ export const step = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   }
 };
 
+/** A reset or a switch ends a failover in any state (`resetPrimary`). */
+const NEXT: Transitions<FailoverState> = {
+  none: ['wait-start'],
+  'wait-start': ['select-replica', 'none'],
+  'select-replica': ['send-replicaof-noone', 'none'],
+  'send-replicaof-noone': ['wait-promotion', 'none'],
+  'wait-promotion': ['reconf-replicas', 'none'],
+  'reconf-replicas': ['update-config'],
+  'update-config': [],
+};
+
 const enter = (sentinel: Sentinel, primary: WatchedPrimary, state: FailoverState): void => {
+  assertTransition(NEXT, primary.failoverState, state);
   primary.failoverState = state;
   primary.failoverStateChangedMs = sentinel.nowMs;
 };
@@ -232,11 +245,11 @@ const reconfigureReplicas = (sentinel: Sentinel, primary: WatchedPrimary): void 
       mark(sentinel.host, 'sentinelReconfTimedOut');
       // The failover does not wait for it any more, but the command is sent once again.
       replica.hasReconfTimedOut = true;
-      replica.reconf = 'none';
+      replica.enterReconf('none');
     }
     if (replica.reconf !== 'none' || replica.link.isDisconnected) continue;
     if (!sendReplicaof(sentinel, replica, promoted.address)) continue;
-    replica.reconf = 'sent';
+    replica.enterReconf('sent');
     replica.reconfSentMs = now;
     sentinel.event('notice', SENTINEL_EVENT.reconfSent, replica);
     inProgress++;
@@ -264,7 +277,7 @@ const detectEnd = (sentinel: Sentinel, primary: WatchedPrimary, promoted: Watche
     if (replica.reconf === 'done' || replica.reconf === 'sent') continue;
     if (!sendReplicaof(sentinel, replica, promoted.address)) continue;
     sentinel.event('notice', SENTINEL_EVENT.reconfSentBestEffort, replica);
-    replica.reconf = 'sent';
+    replica.enterReconf('sent');
   }
 };
 

@@ -203,11 +203,11 @@ const follows = (sentinel: Sentinel, replica: WatchedReplica): void => {
     replica.primaryPort === promoted.address.port &&
     sentinel.isAt(promoted.address, host)
   ) {
-    replica.reconf = 'in-progress';
+    replica.enterReconf('in-progress');
     sentinel.event('notice', SENTINEL_EVENT.reconfInProgress, replica, '', [replica.infoCause]);
   }
   if (replica.reconf === 'in-progress' && replica.primaryLinkUp) {
-    replica.reconf = 'done';
+    replica.enterReconf('done');
     sentinel.event('notice', SENTINEL_EVENT.reconfDone, replica, '', [replica.infoCause]);
   }
 };

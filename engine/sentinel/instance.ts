@@ -4,6 +4,7 @@
  * never.
  * Source: sentinelRedisInstance in sentinel.c of Redis 7.0.
  */
+import { type Transitions, assertTransition } from '../core/transitions.ts';
 import { type Bytes, EMPTY } from '../core/bytes.ts';
 import { type CauseId, NO_CAUSE } from '../core/units.ts';
 import type { Role } from '../protocol/wireNames.ts';
@@ -163,6 +164,14 @@ export class WatchedPrimary extends InstanceBase {
 /** A replica's progress in following the new primary. */
 export type ReconfState = 'none' | 'sent' | 'in-progress' | 'done';
 
+/** The command is sent again after a timeout, and to every unfinished replica when the failover times out. */
+const NEXT_RECONF: Transitions<ReconfState> = {
+  none: ['sent'],
+  sent: ['in-progress', 'none', 'sent'],
+  'in-progress': ['done', 'sent'],
+  done: [],
+};
+
 export class WatchedReplica extends InstanceBase {
   readonly kind = 'replica' as const;
   readonly primary: WatchedPrimary;
@@ -186,6 +195,11 @@ export class WatchedReplica extends InstanceBase {
     super(name, address, link, 'replica', primary.downAfterMs, nowMs);
     this.primary = primary;
     this.confChangedMs = nowMs;
+  }
+
+  enterReconf(state: ReconfState): void {
+    assertTransition(NEXT_RECONF, this.reconf, state);
+    this.reconf = state;
   }
 }
 

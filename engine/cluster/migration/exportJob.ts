@@ -16,6 +16,7 @@
  * before the pause times out, writes resume, and are lost if it arrives later.
  * Source: cluster_migrateslots.c of Valkey 9, for behaviour.
  */
+import type { Transitions } from '../../core/transitions.ts';
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import { NO_EXPIRY } from '../../keyspace/entry.ts';
 import { dumpPayload } from '../../persistence/dumpCommands.ts';
@@ -38,6 +39,18 @@ type ExportState =
   | 'failover-paused'
   | 'failover-granted';
 
+const NEXT: Transitions<ExportState> = {
+  connecting: ['reading-auth-response', 'reading-establish-response'],
+  'reading-auth-response': ['reading-establish-response'],
+  'reading-establish-response': ['waiting-to-snapshot'],
+  'waiting-to-snapshot': ['snapshotting'],
+  snapshotting: ['replicating', 'waiting-to-pause'],
+  replicating: ['waiting-to-pause'],
+  'waiting-to-pause': ['waiting-to-pause', 'failover-paused'],
+  'failover-paused': ['failover-granted'],
+  'failover-granted': [],
+};
+
 const STREAMING: readonly string[] = ['snapshotting', 'replicating', 'waiting-to-pause'];
 /** The pause lasts this many times `cluster-manual-failover-timeout`, and at least `CLAIM_MS` after the grant. */
 const PAUSE_FACTOR = 2;
@@ -46,6 +59,7 @@ const LOST_MESSAGE =
   'Connection lost to target. Check CLUSTER GETSLOTMIGRATIONS on the target node for more information.';
 
 export class ExportJob extends Job<ExportState> {
+  protected readonly next: Transitions<ExportState> = NEXT;
   readonly operation = 'EXPORT';
   /** When this job's pause of writes times out; null: it has none. */
   pauseEndMs: number | null = null;

@@ -13,6 +13,7 @@
  *
  * Source: cluster_migrateslots.c of Valkey 9, for behaviour.
  */
+import type { Transitions } from '../../core/transitions.ts';
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import type { Client } from '../../commands/client.ts';
 import { encodeCommand } from '../../protocol/encode.ts';
@@ -31,6 +32,19 @@ type ImportState =
   | 'cleaning-up'
   | 'occurring-on-primary';
 
+/** A failure, or a demotion. */
+const ASIDE = ['cleaning-up', 'occurring-on-primary'] as const;
+
+const NEXT: Transitions<ImportState> = {
+  'waiting-for-ack': ['receiving-snapshot', ...ASIDE],
+  'receiving-snapshot': ['waiting-for-paused', ...ASIDE],
+  'waiting-for-paused': ['failover-requested', ...ASIDE],
+  'failover-requested': ['failover-granted', ...ASIDE],
+  'failover-granted': ASIDE,
+  'cleaning-up': ['occurring-on-primary'],
+  'occurring-on-primary': ['cleaning-up'],
+};
+
 /** For each message of the source: the state that expects it, the next state, and our answer. */
 const TRANSITIONS: ReadonlyMap<string, readonly [ImportState, ImportState, string?]> = new Map([
   ['snapshot-eof', ['receiving-snapshot', 'waiting-for-paused', 'REQUEST-PAUSE']],
@@ -39,6 +53,7 @@ const TRANSITIONS: ReadonlyMap<string, readonly [ImportState, ImportState, strin
 ]);
 
 export class ImportJob extends Job<ImportState> {
+  protected readonly next: Transitions<ImportState> = NEXT;
   readonly operation = 'IMPORT';
   /** The source's connection; null if the job is only tracked, or has failed. */
   client: Client | null;

@@ -2,6 +2,8 @@
  * What both ends of an atomic slot migration have in common: the record that CLUSTER GETSLOTMIGRATIONS shows.
  * Source: cluster_migrateslots.c of Valkey 9, for behaviour; replies of Valkey 9.1.0.
  */
+import { type Transitions, assertTransition } from '../../core/transitions.ts';
+import { assert } from '../../core/errors.ts';
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import type { MovedNote } from '../../core/notes.ts';
 import { MS_PER_SECOND } from '../../core/units.ts';
@@ -65,6 +67,8 @@ export abstract class Job<State extends string = string> {
   readonly name: Bytes;
   readonly ranges: readonly SlotRange[];
   state: State | FinalState;
+  /** A final state may follow any of these. */
+  protected abstract readonly next: Transitions<State>;
   protected readonly parts: JobParts;
   /** Null on a node that only tracks its primary's import. */
   protected ends: Ends | null;
@@ -160,6 +164,8 @@ export abstract class Job<State extends string = string> {
   }
 
   protected to(state: State | FinalState): void {
+    assert(!this.isFinished, 'a finished migration must not change its state');
+    if (!FINAL_STATES.includes(state)) assertTransition(this.next, this.state as State, state as State);
     const { host } = this.parts.cluster.services;
     const job = `{name: ${this.name}, operation: ${this.operation.toLowerCase()}, slots: ${this.rangesText}}`;
     host.log('notice', `Slot migration ${job} state transition: ${this.state} -> ${state}`);

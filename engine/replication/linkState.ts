@@ -1,0 +1,41 @@
+/** The states of a replica's link to its primary. `replicaSide.ts` has their diagram, and moves between them. */
+import type { Connection } from '../host.ts';
+import type { SyncState } from '../core/notes.ts';
+import type { Transitions } from '../core/transitions.ts';
+import type { Client } from '../commands/client.ts';
+import type { HandshakeTalk } from './handshakeTalk.ts';
+import type { PrimaryAddress } from './primaryConnection.ts';
+import type { SnapshotChannel } from './snapshotChannel.ts';
+import type { SnapshotIntake } from './snapshotIntake.ts';
+
+export type LinkState =
+  | { readonly state: 'none' | 'connect' }
+  | { readonly state: 'connecting'; readonly cancel: () => void }
+  | {
+      readonly state: 'handshake';
+      readonly connection: Connection;
+      readonly talk: HandshakeTalk;
+      readonly channel: SnapshotChannel | null;
+    }
+  | {
+      readonly state: 'transfer';
+      readonly connection: Connection;
+      readonly intake: SnapshotIntake;
+      /** Null: the snapshot comes over the same connection as the stream. */
+      readonly channel: SnapshotChannel | null;
+      /** The connection closed after the whole snapshot had arrived. This is handled when the snapshot is loaded. */
+      isClosed: boolean;
+      /** Whose snapshot it is. While it is loaded we may be told to follow another node. */
+      readonly primary: PrimaryAddress | null;
+    }
+  | { readonly state: 'connected'; readonly client: Client };
+
+/** `cutLink` returns to `none` from any state. */
+export const NEXT_LINK_STATE: Transitions<SyncState> = {
+  none: ['none', 'connect'],
+  connect: ['connecting'],
+  connecting: ['connect', 'handshake'],
+  handshake: ['handshake', 'transfer', 'connected'],
+  transfer: ['connected'],
+  connected: [],
+};
