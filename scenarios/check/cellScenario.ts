@@ -178,7 +178,7 @@ export const wholeScenario = (topology: Topology): ResolvedScenario => ({
 
 const whole = (topology: Topology): Pick<ResolvedScenario, 'name' | 'teaches' | 'topology' | 'workload'> => ({
   name: `${topology.name}: nothing broken`,
-  teaches: 'What this deployment survives, and what it loses.',
+  teaches: '',
   topology,
   workload: onEveryShard(topology, clientsFor(topology, zonesOf(topology))),
 });

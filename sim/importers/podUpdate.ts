@@ -32,8 +32,13 @@ export interface UpdatedSet {
   readonly partition?: string;
   /** Whether a data directory is on a volume that outlives the pod. */
   readonly hasVolume?: boolean;
+  /** The storage class of that volume, if the files name it. */
+  readonly storageClass?: string;
   readonly isCluster?: boolean;
 }
+
+/** Storage classes whose volumes are on one node's disk. A pod that needs one cannot start on another node. */
+const NODE_LOCAL = /local|hostpath|lvm/i;
 
 const COUNT_MAX = 999_999;
 const DEFAULT_SHARE = '25%';
@@ -69,7 +74,7 @@ export const readUpdate = (reader: UpdateReader, set: UpdatedSet): Pick<Pod, 'up
   };
   return {
     ...(update.strategy === 'rolling' && Object.keys(update).length === 1 ? {} : { update }),
-    ...(isDeployment ? { inDeployment: true } : {}),
+    ...(isDeployment && !NODE_LOCAL.test(set.storageClass ?? '') ? { inDeployment: true } : {}),
   };
 };
 

@@ -119,9 +119,15 @@ export const olderNotes = (versions: readonly Version[], runsAs6: boolean): read
         : said`${version} is simulated as Redis 7.0; the real version differs: ${differs}`,
     );
 
+/** The first release after each row of `BEFORE_6_2_7`. */
+const ENDS = ['6.0', '6.2', '6.2.7'] as const;
+
 /** Whether the notes of a topology say that an image is older than this release of Redis. */
-export const isOlderThan = (release: '6.0' | '6.2', { notes = [] }: { readonly notes?: readonly string[] }): boolean =>
-  BEFORE_6_2_7.slice(0, release === '6.0' ? 1 : 2).some(({ version }) =>
+export const isOlderThan = (
+  release: (typeof ENDS)[number],
+  { notes = [] }: { readonly notes?: readonly string[] },
+): boolean =>
+  BEFORE_6_2_7.slice(0, ENDS.indexOf(release) + 1).some(({ version }) =>
     notes.some((note) => note.startsWith(`${String(version)} is simulated as `)),
   );
 

@@ -3,7 +3,7 @@
 export const LOSS_CAUSES = {
   'cause.died': 'not yet replicated when its primary went down',
   'cause.diedBack': 'not yet replicated when its primary went down; discarded when that node came back as a replica',
-  'cause.succeeded': 'held only by an old pod that a rolling update replaced',
+  'cause.succeeded': 'held only by an old pod that a new one replaced',
   'cause.diedAlone': 'not on disk when the only server restarted',
   'cause.isolated': 'accepted by an isolated primary and discarded at the next full sync',
   'cause.notChosen': 'held by replicas that were not promoted',

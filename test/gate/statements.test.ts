@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { type NodeCheckOptions, checkDeployment } from '../../scenarios/api/libraryCheck.ts';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
 import { findingOf, suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
+import { slowDns } from '../../scenarios/check/findings/slowDns.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { shownVerdict } from '../../scenarios/check/rowLabels.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
@@ -48,6 +49,40 @@ describe('the table', () => {
     expect(await verdicts(files)).toEqual(['serves on', 'serves on']);
     const open = files.map(({ file, text }) => ({ file, text: text.replace('bind 127.0.0.1', 'protected-mode no') }));
     expect((await verdicts(open))[0]).toBe('needs a hand');
+  });
+
+  test('a script that tests for nodes.conf runs again, and may refuse every restart', async () => {
+    const script = 'SEEN=/data/nodes.conf; [ ! -f $$SEEN ] || exit 1; exec redis-server --cluster-enabled yes';
+    const node = { image: 'redis:7.0', restart: 'always', command: ['sh', '-c', script] };
+    const services = Object.fromEntries([1, 2, 3].map((index) => [`node${index}`, node]));
+    const {
+      report: { faults },
+    } = await check(compose(JSON.stringify({ services })), { only: 'node1/kill', seeds: 1, findings: false });
+    expect(faults.map(({ availability }) => availability)).toEqual(['not even repaired']);
+  });
+
+  const valkey = (text: string): DeploymentFile => ({
+    file: 'values.yaml',
+    text: `fullnameOverride: store\ndeploymentStrategy: Recreate\nvalkeyConfig: appendonly yes\n${text}`,
+  });
+
+  test('the only pod of the Valkey chart serves once it is ready', async () => {
+    const file = valkey('readinessProbe: { enabled: true, initialDelaySeconds: 30 }');
+    const {
+      report: { faults },
+    } = await check(file, { only: 'store/kill', seeds: 1, findings: false });
+    expect(faults[0]?.outageMs.max).toBeGreaterThan(30_000);
+  });
+
+  test.each([
+    ['gp3', 'recovers'],
+    ['local-path', 'when repaired'],
+  ])("after the loss of its node, a Deployment's pod with a volume of the class %s: %s", async (name, expected) => {
+    const file = valkey(`dataStorage: { enabled: true, requestedSize: 1Gi, className: ${name} }`);
+    const {
+      report: { faults },
+    } = await check(file, { only: 'store/power', seeds: 1, findings: false });
+    expect(faults.map(({ availability }) => availability)).toEqual([expected]);
   });
 
   test('data that a server is still loading is not lost', async () => {
@@ -97,6 +132,18 @@ describe('findings and rollouts', () => {
       safety: 'migration',
       hazard: 'acknowledged writes are lost: the whole dataset',
     });
+  });
+
+  test.each([
+    ['7.0', true],
+    ['5.0', false],
+  ])('sentinels of Redis %s can be blocked by slow DNS: %s', async (tag, isSuspected) => {
+    const lines = `${tag === '7.0' ? 'sentinel resolve-hostnames yes\\n' : ''}sentinel monitor m main 6379 1\\n`;
+    const command = ['sh', '-c', `printf '${lines}' > /s.conf; exec redis-sentinel /s.conf`];
+    const image = `redis:${tag}`;
+    const services = { main: { image }, copy: { image, command: '--replicaof main 6379' }, watch: { image, command } };
+    const { topology } = await check(compose(JSON.stringify({ services })), { only: 'copy/kill', findings: false });
+    expect(slowDns.suspect(topology) !== null).toBe(isSuspected);
   });
 
   // Without the row, the rollout's own runs must find the race.

@@ -243,6 +243,7 @@ describe('a mounted entrypoint', () => {
     ['rm -f /data/dump.rdb', 'no', true],
     ['rm -rf /data/*', 'yes', true],
     ['[ ! -d appendonlydir ] || rm -r appendonlydir', 'yes', true],
+    ['OLD=/data/dump.rdb\nrm -f "$OLD"', 'no', true],
     ['rm -f /data/dump.rdb', 'yes', false],
     ['rm -f /tmp/dump.pid', 'no', false],
   ])('that asks nothing runs %s again; with appendonly %s, the data is lost: %s', (line, aof, isLost) => {

@@ -26,7 +26,9 @@ export const remediesFor = (
   requirements: Requirements,
   topology: Topology,
 ): readonly Remedy[] => {
-  if (about === 'other') return [];
+  // No fix edits a proxy.
+  const isOfProxy = topology.proxies?.some(({ name }) => row.cell.startsWith(`${name}/`)) === true;
+  if (about === 'other' || isOfProxy) return [];
   const all = about === 'loss' ? forLoss(row, requirements, topology) : forDowntime(requirements, topology);
   return all.filter((remedy) => remedy.length > 0);
 };

@@ -14,6 +14,7 @@ import type { CellOutcome } from '../cellRun.ts';
 import { serviceOf } from './change.ts';
 import type { FindingRule } from './finding.ts';
 import { dataNodesOf, isDown, originsOf, planProof, sentinelsOf, showsOutage } from './proofs.ts';
+import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
 import { dataNodeAt } from '../../../sim/importers/services.ts';
 
 /** How long the proof assumes that DNS takes to deny a name, unless the user says. */
@@ -58,6 +59,8 @@ export const slowDns: FindingRule = {
   fix: 'Set `dns_opt` `ndots:1` and no search domain, or use fixed IP addresses.',
   isAdvisory: ({ dns }) => dns?.unknownNameMs === undefined,
   suspect: (topology) => {
+    // Until then a sentinel resolves a name only once.
+    if (isOlderThan('6.2.7', topology)) return null;
     const hosts = hostsOf(topology);
     const sentinels = sentinelsOf(topology).filter(
       (sentinel) => isOn(sentinel, 'resolve-hostnames') && slowFor(topology, sentinel, hosts).length > 0,

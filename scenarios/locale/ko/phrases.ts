@@ -16,7 +16,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   ...stepsKorean,
   'cause.died': '프라이머리가 죽을 때 아직 복제되지 않음',
   'cause.diedBack': '프라이머리가 죽을 때 아직 복제되지 않았고, 복제본으로 돌아오면서 버려짐',
-  'cause.succeeded': '롤링 업데이트로 교체된 이전 파드에만 있었음',
+  'cause.succeeded': '새 파드로 교체된 이전 파드에만 있었음',
   'cause.diedAlone': '하나뿐인 노드가 다시 시작했을 때 디스크에 없음',
   'cause.isolated': '고립된 프라이머리가 받았다가 재동기화 때 버려짐',
   'cause.notChosen': '이 쓰기를 가진 복제본이 승격되지 않음',

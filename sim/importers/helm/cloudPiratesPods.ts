@@ -99,7 +99,14 @@ export const cloudPiratesPods = (
   const update = readUpdate(
     reader,
     isDeployment(reader)
-      ? { kind: 'Deployment', replicas: 1, type: 'strategy', options: null, minReady: null }
+      ? {
+          kind: 'Deployment',
+          replicas: 1,
+          type: 'strategy',
+          options: null,
+          minReady: null,
+          storageClass: reader.text('persistence.storageClass', ''),
+        }
       : { kind: 'StatefulSet', replicas: pods.length, ...strategyAt('updateStrategy', null) },
   );
   const pod = podOf(

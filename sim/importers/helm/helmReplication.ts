@@ -80,6 +80,7 @@ export const replicatedPods = (reader: HelmReader, chart: Chart): Pick<Topology,
       reader.boolean(`${set.section}.pdb.create`, true) ? budgetOf(reader, `${set.section}.pdb`, set.count, 1) : null,
       updateOf(reader, set.section, set.count, {
         kind: reader.text(`${set.section}.kind`, 'StatefulSet'),
+        storageClass: reader.text(`${set.section}.persistence.storageClass`, ''),
         hasVolume: reader.boolean(`${set.section}.persistence.enabled`, true),
       }),
     );

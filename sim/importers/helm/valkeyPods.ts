@@ -101,6 +101,7 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
           options: null,
           minReady: null,
           hasVolume: persistentData,
+          storageClass: reader.text('dataStorage.className', ''),
         }),
   );
   const care = probesOf(reader, '', {
@@ -135,7 +136,9 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
       origin: `${reader.file}: pod ${pod}`,
       ...care,
       ...memory,
-      ...(index === 0 && isReplicated ? { services: [name, `${name}.${cluster}`] } : {}),
+      ...(index === 0 && (isReplicated || care.probes?.readiness !== undefined)
+        ? { services: [name, `${name}.${cluster}`] }
+        : {}),
     })),
   };
   return isReplicated && reader.boolean('sentinel.enabled', false)

@@ -143,3 +143,12 @@ const HOLDERS: readonly { readonly field: string; readonly named: string; readon
   { field: 'configMap', named: 'name', kind: 'ConfigMap' },
   { field: 'secret', named: 'secretName', kind: 'Secret' },
 ];
+
+/** The storage classes of the pod's claims, as far as the claims are among the files. */
+export const storageClassOf = ({ manifests }: Objects, { pod }: Workload): string => {
+  const claims = itemsAt(pod, 'volumes').map((volume) => textAt(volume, 'persistentVolumeClaim', 'claimName'));
+  return manifests
+    .filter(({ kind, tree }) => kind === 'PersistentVolumeClaim' && claims.includes(textAt(tree, 'metadata', 'name')))
+    .map(({ tree }) => textAt(tree, 'spec', 'storageClassName'))
+    .join();
+};

@@ -55,11 +55,17 @@ const OTHER = new RegExp(
   'm',
 );
 
-const DATA_FILE = String.raw`\.rdb\b|\.aof\b|appendonlydir`;
+const DATA_FILE = String.raw`\.rdb\b|\.aof\b|appendonlydir|nodes[\w-]{0,20}\.conf`;
 const ON_DATA = new RegExp(
-  String.raw`${BEGIN}(?:rm|mv) [^\n;&|]{0,300}(?:${DATA_FILE}|nodes[\w-]{0,20}\.conf|(?:data|\}|\$\w{1,40})"?/\*| \*)| -[efsd] +\S{0,200}(?:${DATA_FILE})`,
+  String.raw`${BEGIN}(?:rm|mv) [^\n;&|]{0,300}(?:${DATA_FILE}|(?:data|\}|\$\w{1,40})"?/\*| \*)| -[efsd] +\S{0,200}(?:${DATA_FILE})`,
   'm',
 );
+
+/** A data file's path in a variable, and a command that tests for or removes a variable's file. */
+const NAMED_DATA = new RegExp(String.raw`\w=\S{0,200}(?:${DATA_FILE})`);
+const ON_VARIABLE = new RegExp(String.raw`(?:${BEGIN}(?:rm|mv)(?: +-\w{1,9})*| -[efsd]) +"?\$`, 'm');
+
+const usesData = (code: string): boolean => ON_DATA.test(code) || (NAMED_DATA.test(code) && ON_VARIABLE.test(code));
 
 /**
  * What these scripts may ask on any of their branches: a server with redis-cli, only DNS and ports, only the server's
@@ -68,5 +74,5 @@ const ON_DATA = new RegExp(
 export const askedBy = (scripts: Iterable<string>): 'server' | 'network' | 'disk' | null => {
   const code = [...scripts].join('\n').replace(/(?:^|[ \t])#.*/gm, '');
   if (CLIENT.test(code)) return 'server';
-  return OTHER.test(code) ? 'network' : ON_DATA.test(code) ? 'disk' : null;
+  return OTHER.test(code) ? 'network' : usesData(code) ? 'disk' : null;
 };

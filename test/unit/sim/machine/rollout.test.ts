@@ -91,7 +91,7 @@ describe('a Deployment', () => {
     const { ledger, unavailableMs, failures, nodes } = run.report;
     expect(failures).toEqual([]);
     expect(unavailableMs).toBeLessThan(300);
-    expect(ledger.lostWrites[0]).toMatchObject({ cause: 'held only by an old pod that a rolling update replaced' });
+    expect(ledger.lostWrites[0]).toMatchObject({ cause: 'held only by an old pod that a new one replaced' });
     expect(ledger.lostWrites[0]?.acknowledgedMs).toBeLessThan(1000);
     expect(nodes.map(({ name, state }) => `${name} ${state}`)).toEqual(['redis-main dead', 'redis-main-new running']);
   });
