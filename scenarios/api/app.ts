@@ -10,7 +10,7 @@ import { type FilePath, PATH, urlOf } from './paths.ts';
 
 /** Options for `app`. */
 export interface TestAppOptions extends AppOptions {
-  /** A module that provides mocks for what the simulation does not support. `standIns` is its earlier name. */
+  /** A module that provides mocks for what the simulation does not support. */
   readonly mocks?: FilePath;
 }
 

@@ -17,7 +17,7 @@ import { shrinkLine } from '../../node/io/replayLine.ts';
 import { appFlags } from '../../node/runner/savedOwn.ts';
 import type { Style } from '../output/tables.ts';
 import { grouped, indent, plural, seconds, table, wrap } from '../output/tables.ts';
-import { unmodelledPhrases } from '../../../sim/text/wording.ts';
+import { duration, unmodelledPhrases } from '../../../sim/text/wording.ts';
 
 const SEEDS_SHOWN_MAX = 8;
 const MARKS_SHOWN_MAX = 20;
@@ -123,8 +123,8 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
           found.map(({ title, row }) => [
             title,
             grouped(row.lost),
-            typeof row.downtimeMs === 'number' ? seconds(row.downtimeMs) : say`not measured`,
-            ...(hasCutOff ? [row.cutOffMs === undefined ? '' : seconds(row.cutOffMs)] : []),
+            typeof row.downtimeMs === 'number' ? worded(duration(row.downtimeMs)) : say`not measured`,
+            ...(hasCutOff ? [row.cutOffMs === undefined ? '' : worded(duration(row.cutOffMs))] : []),
             String(row.entries),
             grouped(row.rarity),
           ]),

@@ -13,6 +13,7 @@ import { unavailableMsOf } from '../../../sim/outcome/releasedFigures.ts';
 import { inWords, phrase } from '../../../sim/text/phrase.ts';
 import type {
   BoundReport,
+  ClientReport,
   LedgerReport,
   NodeReport,
   RunReport,
@@ -132,19 +133,7 @@ export const realReport = (
     expects,
   );
   const clients = clientReports(history, scenario);
-  const ending = {
-    primaries: servingNodes(end).map(({ name }) => name),
-    clients,
-    order: plan.order.failure(),
-    follows: new Map(
-      end.nodes.map(({ name, answer }) => [
-        name,
-        end.nodes.find(({ places }) => places.includes(answer?.primary ?? ''))?.name ?? answer?.primary ?? null,
-      ]),
-    ),
-    logged: ({ text, node }: LogExpectation) =>
-      lines.filter((line) => line.message.includes(text) && (node === undefined || line.node === node)).length,
-  };
+  const ending = endingOf(end, plan, clients);
   const failures = [
     ...judge(observed, Object.fromEntries(Object.entries(expects.verdicts).filter(([name]) => seen.has(name))), ledger),
     ...boundFailures(bounds),
@@ -196,6 +185,24 @@ export const realReport = (
     ],
   };
 };
+
+const endingOf = (
+  end: RealEnd,
+  plan: RealPlan,
+  clients: readonly ClientReport[],
+): Parameters<typeof endingFailures>[0] => ({
+  primaries: servingNodes(end).map(({ name }) => name),
+  clients,
+  order: plan.order.failure(),
+  follows: new Map(
+    end.nodes.map(({ name, answer }) => [
+      name,
+      end.nodes.find(({ places }) => places.includes(answer?.primary ?? ''))?.name ?? answer?.primary ?? null,
+    ]),
+  ),
+  logged: ({ text, node }: LogExpectation) =>
+    end.lines.filter((line) => line.message.includes(text) && (node === undefined || line.node === node)).length,
+});
 
 /** Nobody hears of a failover from outside. */
 const UNSEEN: readonly string[] = ['failovers', 'failoverMs'] satisfies readonly FigureName[];

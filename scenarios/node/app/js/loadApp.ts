@@ -28,7 +28,10 @@ export interface AppOptions {
   readonly zone?: string;
   /** The restart policy. Default: `always`, as is usual for application containers. */
   readonly restart?: AppSpec['restart'];
-  /** A module that provides mocks for what the simulation does not support. */
+  /**
+   * A module that provides mocks for what the simulation does not support.
+   * @deprecated Use `mocks` of `app`.
+   */
   readonly standIns?: URL | string;
   /**
    * The CPU time for which the application may run without yielding, in milliseconds. 0 turns the watchdog off.
