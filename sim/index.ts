@@ -63,9 +63,9 @@ export { type OpenOptions, idleScenario, openScenario } from './live/openScenari
 export type { Step } from './live/steps.ts';
 export type { Arrival, OutsideSpec } from './app/outside/arrivals.ts';
 export { validateScenario } from './validate/validateScenario.ts';
-export type { Check, CheckResult, FinalState } from './check/check.ts';
-export type { Statements } from './check/statements.ts';
-export { Violations } from './check/check.ts';
+export type { Check, CheckResult, FinalState } from './verify/check.ts';
+export type { Statements } from './verify/statements.ts';
+export { Violations } from './verify/check.ts';
 export type { Operation } from './client/history.ts';
 /** The history of a run. Exported as a type only, because only the simulator creates one. */
 export type History = RunHistory;
@@ -80,8 +80,8 @@ export {
   neverExercised,
 } from './explore/coverage.ts';
 export { TRACE_VERSION, type TraceHeader, type TraceRecord, type TraceSink } from './trace/traceEvent.ts';
-export { type CauseRecord, type CauseRecords, recordsOfTrace } from './check/causes/causeRecord.ts';
-export { explain } from './check/causes/explain.ts';
+export { type CauseRecord, type CauseRecords, recordsOfTrace } from './verify/causes/causeRecord.ts';
+export { explain } from './verify/causes/explain.ts';
 export { expandScenario } from './fault/expandPlan.ts';
 export { CHAOS_BOUNDS } from './fault/generate/bounds.ts';
 export { CHAOS_KINDS, chaosKinds } from './fault/generate/chaosKinds.ts';

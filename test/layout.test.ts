@@ -46,7 +46,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/startup',
   'sim/machine',
   'sim/operators',
-  'sim/check',
+  'sim/verify',
   'sim/fault',
   'sim/importers',
   'sim/app',
@@ -99,7 +99,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
 ];
 
 /** Layers whose subfolders have no fixed order, but must not import each other in a circle. */
-const ACYCLIC: readonly string[] = ['engine/server', 'engine/commands', 'sim/check', 'sim/importers'];
+const ACYCLIC: readonly string[] = ['engine/server', 'engine/commands', 'sim/verify', 'sim/importers'];
 
 /** The packages that the files below a folder may use. */
 const PACKAGES: Readonly<Record<string, readonly string[]>> = {

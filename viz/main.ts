@@ -13,18 +13,18 @@ import { givenRun } from './app/given.ts';
 import { LessonPlay } from './lessons/lesson.ts';
 import { hasLesson, lessonIn } from './app/link.ts';
 import { LessonProgress } from './lessons/lessonProgress.ts';
-import type { RunView } from './model/theatre.ts';
+import type { RunView } from './model/runStore.ts';
 import { OPENING, opening } from './app/opening.ts';
 import { OwnLessonPlay } from './lessons/ownLessonPlay.ts';
 import { Session } from './app/session.ts';
 import { type Recorded, Stage, messageOf } from './app/stage.ts';
 import { offerStop } from './app/stopButton.ts';
 import { languageSwitch, text, translatePage } from './texts/text.ts';
-import { StoppedError, TheatreClient } from './worker/theatreClient.ts';
+import { StoppedError, RunStoreClient } from './worker/runStoreClient.ts';
 import { Testing } from './check/testing.ts';
 import { startTheme } from './app/theme.ts';
 import { prefersStillness } from './app/transport.ts';
-import { Use } from './app/use.ts';
+import { AppController } from './app/appController.ts';
 import { lessonList, lessonTitle } from './lessons/lessonList.ts';
 import { openSheet, prepareSheets, sheet } from './ui/sheet.ts';
 import { showAlert } from './ui/alert.ts';
@@ -43,7 +43,7 @@ const ENGINE_AFTER_MS = 800;
 startTheme();
 translatePage();
 prepareSheets();
-const client = new TheatreClient();
+const client = new RunStoreClient();
 offerStop(find('stop', HTMLButtonElement), client);
 const session = new Session(client);
 const dock = new Dock(find('dock', HTMLElement));
@@ -77,7 +77,7 @@ const greet = (recorded: Recorded): void => {
 };
 
 const choice = new Choice(client);
-const use = new Use({ stage, session, choice });
+const use = new AppController({ stage, session, choice });
 stage.listener = use;
 
 const run = async (scenario: string, seed: number): Promise<void> => {

@@ -1,4 +1,4 @@
-/** What scenarios commonly expect of the checks of `sim/check`. */
+/** What scenarios commonly expect of the checks of `sim/verify`. */
 import type { Verdict } from '../../sim/scenario.ts';
 
 /**

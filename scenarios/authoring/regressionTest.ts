@@ -1,7 +1,7 @@
 /**
  * A failure as a Vitest test that people can read and keep: the deployment, the workload and the plan as plain data,
  * the seed, the modules of the user's own that it was found with, and what must come out. It passes once the failure is
- * mended, and cannot pass without those modules.
+ * fixed, and cannot pass without those modules.
  */
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';

@@ -26,13 +26,13 @@ import { findHeadroom } from './headroom.ts';
 import type { CheckReport } from './table.ts';
 import { type CheckProgress, FaultTable, type TablePlan } from './faultTable.ts';
 import { type CheckRunner, Runs } from './runs.ts';
-import { type Deployment, withMends } from './findings/fixes.ts';
+import { type Deployment, withFixes } from './findings/fixes.ts';
 import { FINDING_RULES } from './findings/findingRules.ts';
 import type { RequirementSearch } from './findings/meetRequirements.ts';
 import { platformOf } from './findings/platform.ts';
 import type { ShownLoss } from './findings/rollout.ts';
 import { type SideEffect, sideEffectsOf } from './findings/sideEffects.ts';
-import type { Mend } from '../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../sim/importers/fix/fix.ts';
 import { chooseFixes } from './findings/chooseFixes.ts';
 
 /** Options for loading deployment files. */
@@ -160,8 +160,8 @@ export const checkDeployment = async (
   };
   const given = { deployment, topology };
   const found = wantsFindings ? await findFindings(deployment, tools) : NOTHING_FOUND;
-  const findings = await withSideEffects(found, options.finding, table, (mends) =>
-    new FaultTable(withMends(given, mends, load).topology, plan).run(),
+  const findings = await withSideEffects(found, options.finding, table, (fixes) =>
+    new FaultTable(withFixes(given, fixes, load).topology, plan).run(),
   );
   const { fixed, search } =
     options.fix === true && wantsFindings
@@ -205,11 +205,11 @@ const withSideEffects = async (
   { findings, fixes }: Found,
   id: string | undefined,
   table: FaultTable,
-  tableWith: (mends: readonly Mend[]) => Promise<CheckReport>,
+  tableWith: (fixes: readonly Fix[]) => Promise<CheckReport>,
 ): Promise<readonly Finding[]> => {
   const fix = fixes.find((one) => one.id === id);
   if (fix === undefined) return findings;
-  const after = await tableWith(fix.mends);
+  const after = await tableWith(fix.fixes);
   const worse = await sideEffectsOf(table, after);
   return findings.map((finding) => {
     const { mend, proof } = finding;

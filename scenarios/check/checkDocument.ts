@@ -1,5 +1,5 @@
 /**
- * What `faultline check --html` puts into its page: the table and all that is needed to run each of its cells again. It
+ * What `faultline check --html` puts into its page: the table and all that is needed to run each of its fault cases again. It
  * may be opened from anywhere, so the topology is validated like any, and the rest is read as far as the page shows it.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
@@ -20,7 +20,7 @@ export interface CheckDocument {
   readonly topology: Topology;
   readonly report: CheckReport;
   readonly findings: readonly Finding[];
-  /** The table of the mended files; null: nothing was mended. */
+  /** The table of the fixed files; null: nothing was fixed. */
   readonly mended: CheckReport | null;
   /** The first lines, as the command printed them. If absent, they follow from the other fields. */
   readonly opening?: readonly OpeningLine[];
@@ -30,8 +30,8 @@ export const checkDocument = (
   topology: Topology,
   report: CheckReport,
   findings: readonly Finding[],
-  mended: CheckReport | null,
-): CheckDocument => ({ faultlineCheck: CHECK_DOCUMENT_VERSION, topology, report, findings, mended });
+  fixed: CheckReport | null,
+): CheckDocument => ({ faultlineCheck: CHECK_DOCUMENT_VERSION, topology, report, findings, mended: fixed });
 
 /** Null where a text is no such document. Throws `ScenarioError` where it says that it is one, and is not. */
 export const readCheckDocument = (text: string): CheckDocument | null => {

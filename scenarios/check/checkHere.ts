@@ -6,7 +6,7 @@ import type { DeploymentFile } from '../../sim/importers/deployment/importDeploy
 import type { Described } from '../../sim/schema/field.ts';
 import { ANYTHING, FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
 import { DEPLOYMENT_OPTIONS, DEPLOYMENT_TEXT, checkDeploymentArguments } from '../authoring/deploymentOptions.ts';
-import { runCheckCell } from './cellRun.ts';
+import { runFaultCase } from './caseRun.ts';
 import { type CheckDeploymentOptions, type DeploymentCheck, checkDeployment as check } from './checkDeployment.ts';
 import type { CheckRunner } from './runs.ts';
 
@@ -18,7 +18,7 @@ const OPTIONS: Described<CheckDeploymentOptions> = {
 
 const runHere: CheckRunner = (jobs, _phase, done) => {
   for (const [index, { scenario, seed, endsEarly }] of jobs.entries())
-    done(index, runCheckCell(scenario, seed, [], endsEarly));
+    done(index, runFaultCase(scenario, seed, [], endsEarly));
   return Promise.resolve();
 };
 

@@ -3,7 +3,7 @@
  * counts as one: an update comes more often than any failure.
  *
  * Always holds: a failure stands until settling ends it, but what a restart policy starts again runs again at once: a
- * process that is killed is not kept down. A cell's name is unique, and `failureCalled` finds the cell by it.
+ * process that is killed is not kept down. A fault case's name is unique, and `failureCalled` finds the fault case by it.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -35,7 +35,7 @@ export interface Failure {
 }
 
 /** One row of the results table: a single fault, or two simultaneous faults. */
-export interface Cell {
+export interface FaultCase {
   /** A name such as `redis-main/kill`, or two such names joined by ` + `. */
   readonly name: string;
   readonly failures: readonly Failure[];
@@ -70,7 +70,7 @@ const FAULTS_OF: Readonly<Record<Component['kind'], readonly FailureFault[]>> = 
   links: ['partition'],
 };
 
-const cellOf = (failures: readonly Failure[]): Cell => ({
+const cellOf = (failures: readonly Failure[]): FaultCase => ({
   name: failures.map(({ component, fault }) => `${component.name}/${fault.replaceAll(' ', '-')}`).join(' + '),
   failures,
 });
@@ -78,13 +78,13 @@ const cellOf = (failures: readonly Failure[]): Cell => ({
 /**
  * Every single failure. A sentinel's machine with clients beside it is nothing that its partition alone does not show.
  */
-export const singleFailures = (topology: Topology): readonly Cell[] =>
+export const singleFailures = (topology: Topology): readonly FaultCase[] =>
   componentsOf(topology).flatMap((component) =>
     faultsOf(component, topology).map((fault) => cellOf([{ component, fault }])),
   );
 
 /** A Kubernetes operator is down, alone and while the first primary fails. */
-export const operatorFailures = (topology: Topology): readonly Cell[] => {
+export const operatorFailures = (topology: Topology): readonly FaultCase[] => {
   const { operator, processes, cluster } = topology;
   if (operator === undefined) return [];
   const { name } = operator;
@@ -147,7 +147,7 @@ export const isUpkeep = ({ fault }: Failure): boolean =>
   fault === 'rolling update' || fault === 'drain' || fault === 'replace';
 
 /** Every two failures that can be at once, and of which neither contains the other. */
-export const pairedFailures = (topology: Topology): readonly Cell[] =>
+export const pairedFailures = (topology: Topology): readonly FaultCase[] =>
   pairsOf(
     singleFailures(topology)
       .flatMap(({ failures }) => failures)
@@ -172,20 +172,20 @@ const overlap = (left: Failure, right: Failure): boolean => {
   return shares;
 };
 
-/** The cell of that name. Throws `ScenarioError` where there is none. */
-export const cellCalled = (topology: Topology, name: string): Cell => {
+/** The fault case of that name. Throws `ScenarioError` where there is none. */
+export const faultCaseNamed = (topology: Topology, name: string): FaultCase => {
   const singles = [...singleFailures(topology), ...operatorFailures(topology).slice(0, 1)];
   const failures = name
     .split('+')
     .map((part) => part.trim())
     .map((part) => {
-      const known = singles.find((cell) => cell.name === part)?.failures[0];
+      const known = singles.find((faultCase) => faultCase.name === part)?.failures[0];
       if (known === undefined) {
         throw new ScenarioError(
           unknownName(
             said`fault`,
             part,
-            singles.map((cell) => cell.name),
+            singles.map((faultCase) => faultCase.name),
           ),
         );
       }
@@ -198,9 +198,9 @@ export const cellCalled = (topology: Topology, name: string): Cell => {
 
 const FAILURES_MAX = 2;
 
-/** The steps that inject a cell's faults, all at `atMs`. Replication lag begins before that. */
+/** The steps that inject a fault case's faults, all at `atMs`. Replication lag begins before that. */
 export const planOf = (
-  { failures }: Cell,
+  { failures }: FaultCase,
   atMs: number,
   bystanders: Bystanders,
   topology: Topology,

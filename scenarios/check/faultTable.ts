@@ -8,11 +8,11 @@ import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import type { CellApp, CellOutcome, Unserved } from './cellRun.ts';
-import { cellScenario, wholeScenario, withinOf } from './cellScenario.ts';
+import type { CaseApp, CaseOutcome, Unserved } from './caseRun.ts';
+import { caseScenario, wholeScenario, withinOf } from './caseScenario.ts';
 import { checkOutcomeOf } from './summary/checkOutcome.ts';
 import { COMPONENT_KINDS } from './components.ts';
-import { type Cell, type PlacedApp, operatorFailures, pairedFailures, singleFailures } from './failures.ts';
+import { type FaultCase, type PlacedApp, operatorFailures, pairedFailures, singleFailures } from './failures.ts';
 import type { Found } from './findings/findFindings.ts';
 import { type Twin, twinsOf } from './interchangeable.ts';
 import { findMarginal } from './marginal.ts';
@@ -26,7 +26,7 @@ export interface CheckProgress {
   readonly phase: CheckPhase;
   readonly topology: Topology;
   /** The selected faults. */
-  readonly cells: readonly Cell[];
+  readonly cells: readonly FaultCase[];
   /** Number of fault runs completed, out of `planned`. `planned` grows when a fault turns out to need more seeds. */
   readonly runs: number;
   readonly planned: number;
@@ -60,20 +60,20 @@ export interface TablePlan {
 const RARE = 1 / 3;
 
 /** Sets are updated each week. Processes fail more often than machines, and two faults at once are rarer than one. */
-const likeliness = ({ failures }: Cell): number =>
+const likeliness = ({ failures }: FaultCase): number =>
   failures.reduce((sum, { component: { kind } }) => sum + COMPONENT_KINDS.indexOf(kind), 0);
 
 export class FaultTable {
-  readonly cells: readonly Cell[];
+  readonly cells: readonly FaultCase[];
   /** Why no client is served even without a fault. */
   unserved: Unserved | null = null;
   private readonly topology: Topology;
   private readonly plan: TablePlan;
   private readonly all: number;
   private readonly withinMs: number;
-  private readonly twins: Map<Cell, Twin>;
-  private readonly samples: Map<Cell, RaceSample> = new Map();
-  private marginal: readonly Cell[] = [];
+  private readonly twins: Map<FaultCase, Twin>;
+  private readonly samples: Map<FaultCase, RaceSample> = new Map();
+  private marginal: readonly FaultCase[] = [];
 
   constructor(topology: Topology, plan: TablePlan) {
     const all = [
@@ -88,7 +88,8 @@ export class FaultTable {
     this.cells = all.filter(({ name }) => name.includes(plan.only ?? '') && plan.names?.includes(name) !== false);
     if (this.cells.length === 0) throw new ConfigError(said`--only: no fault name contains '${plan.only ?? ''}'`);
     // An application may prefer some nodes.
-    const comparable = (plan.apps ?? []).length > 0 ? [] : this.cells.filter((cell) => !this.seedsOf(cell).isExact);
+    const comparable =
+      (plan.apps ?? []).length > 0 ? [] : this.cells.filter((faultCase) => !this.seedsOf(faultCase).isExact);
     this.twins = new Map(comparable.length === 0 ? [] : twinsOf(topology, comparable));
   }
 
@@ -104,12 +105,12 @@ export class FaultTable {
     // Which proxy a client uses depends on the seed.
     const serving = [...baseline.primaries, ...(topology.proxies ?? []).map(({ name }) => name)];
     await this.runFaults(
-      cells.filter((cell) => !twins.has(cell)),
-      (cell, outcomes) => this.seedsNeeded(cell, outcomes, serving),
+      cells.filter((faultCase) => !twins.has(faultCase)),
+      (faultCase, outcomes) => this.seedsNeeded(faultCase, outcomes, serving),
     );
-    const unsure = [...twins].filter(([, twin]) => this.isRare(twin.cell)).map(([cell]) => cell);
-    for (const cell of unsure) twins.delete(cell);
-    await this.runFaults(unsure, (cell) => this.seedsOf(cell).max);
+    const unsure = [...twins].filter(([, twin]) => this.isRare(twin.cell)).map(([faultCase]) => faultCase);
+    for (const faultCase of unsure) twins.delete(faultCase);
+    await this.runFaults(unsure, (faultCase) => this.seedsOf(faultCase).max);
     if (topology.size !== undefined) await this.findMarginal();
     return this.report();
   }
@@ -120,13 +121,15 @@ export class FaultTable {
   async match(rows: readonly CheckRow[]): Promise<void> {
     const wanted = new Map(
       rows.flatMap(({ cell: name, runs }) =>
-        this.cells.filter((cell) => cell.name === name).map((cell) => [this.twins.get(cell)?.cell ?? cell, runs]),
+        this.cells
+          .filter((faultCase) => faultCase.name === name)
+          .map((faultCase) => [this.twins.get(faultCase)?.cell ?? faultCase, runs]),
       ),
     );
-    const short = [...wanted].filter(([cell, runs]) => (this.samples.get(cell)?.planned ?? Infinity) < runs);
+    const short = [...wanted].filter(([faultCase, runs]) => (this.samples.get(faultCase)?.planned ?? Infinity) < runs);
     await this.runFaults(
-      short.map(([cell]) => cell),
-      (cell) => wanted.get(cell) ?? 1,
+      short.map(([faultCase]) => faultCase),
+      (faultCase) => wanted.get(faultCase) ?? 1,
     );
   }
 
@@ -134,11 +137,11 @@ export class FaultTable {
   adopt(): CheckReport {
     const kindOf = ({ verdict, availability, outcome: { data } }: CheckRow): string =>
       JSON.stringify([verdict, availability, data.measured && data.value.extent]);
-    for (const [cell, sample] of this.samples) {
-      const made = this.plan.runs.made(this.scenarioOf(cell), 'faults');
+    for (const [faultCase, sample] of this.samples) {
+      const made = this.plan.runs.made(this.scenarioOf(faultCase), 'faults');
       if (sample.outcomes.length === 0 || made.length <= sample.outcomes.length) continue;
-      if (kindOf(rowOf(cell, made, sample.race)) !== kindOf(rowOf(cell, sample.outcomes, sample.race)))
-        this.samples.set(cell, { ...sample, outcomes: made });
+      if (kindOf(rowOf(faultCase, made, sample.race)) !== kindOf(rowOf(faultCase, sample.outcomes, sample.race)))
+        this.samples.set(faultCase, { ...sample, outcomes: made });
     }
     return this.report();
   }
@@ -162,10 +165,10 @@ export class FaultTable {
     headroom?: CheckReport['headroom'],
   ): CheckReport {
     const { topology, plan, cells, withinMs, unserved } = this;
-    const all = cells.map((cell) => {
-      const twin = this.twins.get(cell);
-      const sample: RaceSample = this.samples.get(twin?.cell ?? cell) ?? { outcomes: [], planned: 1 };
-      return { cell, twin, sample };
+    const all = cells.map((faultCase) => {
+      const twin = this.twins.get(faultCase);
+      const sample: RaceSample = this.samples.get(twin?.cell ?? faultCase) ?? { outcomes: [], planned: 1 };
+      return { cell: faultCase, twin, sample };
     });
     const begun = all.filter(({ sample }) => sample.outcomes.length > 0);
     const rows = begun.map(({ cell, twin, sample }) => ({
@@ -205,62 +208,64 @@ export class FaultTable {
   }
 
   private async runFaults(
-    cells: readonly Cell[],
-    seeds: (cell: Cell, outcomes: readonly CellOutcome[]) => number,
+    faultCases: readonly FaultCase[],
+    seeds: (faultCase: FaultCase, outcomes: readonly CaseOutcome[]) => number,
   ): Promise<void> {
     const { plan, samples } = this;
-    const ordered = [...cells].sort((left, right) => likeliness(left) - likeliness(right));
-    for (const cell of ordered) samples.set(cell, { outcomes: [], planned: seeds(cell, []) });
+    const ordered = [...faultCases].sort((left, right) => likeliness(left) - likeliness(right));
+    for (const faultCase of ordered) samples.set(faultCase, { outcomes: [], planned: seeds(faultCase, []) });
     const done = await sampleRaces(
       plan.runs,
-      ordered.map((cell) => ({
-        scenario: this.scenarioOf(cell),
-        seeds: (outcomes) => seeds(cell, outcomes),
-        isExact: this.seedsOf(cell).isExact,
+      ordered.map((faultCase) => ({
+        scenario: this.scenarioOf(faultCase),
+        seeds: (outcomes) => seeds(faultCase, outcomes),
+        isExact: this.seedsOf(faultCase).isExact,
       })),
       'faults',
       (index, sample) => {
-        const cell = ordered[index] as Cell;
-        samples.set(cell, sample);
-        this.notify('faults', isComplete(sample) ? rowOf(cell, sample.outcomes, sample.race) : undefined);
+        const faultCase = ordered[index] as FaultCase;
+        samples.set(faultCase, sample);
+        this.notify('faults', isComplete(sample) ? rowOf(faultCase, sample.outcomes, sample.race) : undefined);
       },
     );
-    for (const [index, sample] of done.entries()) samples.set(ordered[index] as Cell, sample);
+    for (const [index, sample] of done.entries()) samples.set(ordered[index] as FaultCase, sample);
   }
 
   private async findMarginal(): Promise<void> {
-    const done = [...this.samples].flatMap(([cell, { outcomes }]) =>
-      outcomes.slice(0, 1).map((first) => ({ cell, first, scenario: this.scenarioOf(cell) })),
+    const done = [...this.samples].flatMap(([faultCase, { outcomes }]) =>
+      outcomes.slice(0, 1).map((first) => ({ cell: faultCase, first, scenario: this.scenarioOf(faultCase) })),
     );
     this.marginal = (await findMarginal(done, this.plan.runs)).map(({ cell }) => cell);
   }
 
-  private scenarioOf(cell: Cell): ResolvedScenario {
-    return cellScenario(this.topology, cell, this.withinMs, this.plan.apps);
+  private scenarioOf(faultCase: FaultCase): ResolvedScenario {
+    return caseScenario(this.topology, faultCase, this.withinMs, this.plan.apps);
   }
 
-  private seedsNeeded(cell: Cell, outcomes: readonly CellOutcome[], primaries: readonly string[]): number {
+  private seedsNeeded(faultCase: FaultCase, outcomes: readonly CaseOutcome[], primaries: readonly string[]): number {
     const { requirements } = this.plan;
-    const { max, isExact } = this.seedsOf(cell);
+    const { max, isExact } = this.seedsOf(faultCase);
     if (isExact) return max;
     return seedsNeeded(outcomes, {
       max,
-      disturbs: cell.failures.some(({ component }) => component.processes.some((name) => primaries.includes(name))),
-      requirements: requirements !== null && appliesTo(requirements, cell) ? requirements : null,
+      disturbs: faultCase.failures.some(({ component }) =>
+        component.processes.some((name) => primaries.includes(name)),
+      ),
+      requirements: requirements !== null && appliesTo(requirements, faultCase) ? requirements : null,
     });
   }
 
-  private isRare(cell: Cell): boolean {
-    const { outcomes = [] } = this.samples.get(cell) ?? {};
+  private isRare(faultCase: FaultCase): boolean {
+    const { outcomes = [] } = this.samples.get(faultCase) ?? {};
     if (outcomes.length === 0) return false;
-    const { verdict, availability } = rowOf(cell, outcomes);
+    const { verdict, availability } = rowOf(faultCase, outcomes);
     const alike = outcomes
-      .map((outcome) => rowOf(cell, [outcome]))
+      .map((outcome) => rowOf(faultCase, [outcome]))
       .filter((row) => row.verdict === verdict && row.availability === availability);
     return alike.length <= RARE * outcomes.length;
   }
 
-  private seedsOf({ failures }: Cell): Seeds {
+  private seedsOf({ failures }: FaultCase): Seeds {
     // Pairs with a Kubernetes operator are run even if no others are.
     return failures.length === 1 || this.plan.pairs.max === 0 ? this.plan.singles : this.plan.pairs;
   }
@@ -268,9 +273,9 @@ export class FaultTable {
 
 const NOTHING_FOUND = { findings: [], unfinished: [] } as const;
 
-const checkApps = ({ apps = [] }: CellOutcome, placed: readonly PlacedApp[]): void => {
+const checkApps = ({ apps = [] }: CaseOutcome, placed: readonly PlacedApp[]): void => {
   // One instance may do all the work, as the holder of a lock does.
-  const fileOf = (app: CellApp): string => placed.find(({ name }) => name === app.name)?.file ?? app.name;
+  const fileOf = (app: CaseApp): string => placed.find(({ name }) => name === app.name)?.file ?? app.name;
   const idle = apps.find((app) => apps.every((other) => fileOf(other) !== fileOf(app) || !other.hasWorked));
   if (idle === undefined) return;
   const silent = said`${fileOf(idle)}: no command from ${idle.name} succeeded, even with no faults injected`;

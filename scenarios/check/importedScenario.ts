@@ -11,7 +11,7 @@ import { said } from '../../engine/core/said.ts';
 import type { Expectations, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { servicesOf } from '../../sim/importers/services.ts';
 import { type ProcessSpec, type Topology, directiveOf, hostOf, downAfterMsOf } from '../../sim/topology/topology.ts';
-import { nodeTimeoutMsOf } from './cellScenario.ts';
+import { nodeTimeoutMsOf } from './caseScenario.ts';
 import { clusterClients } from '../catalog/cluster/deployment.ts';
 import { serviceHolds } from '../authoring/expectations.ts';
 import { at, boot, power, start, threeClientsAt } from '../authoring/plan.ts';
@@ -71,7 +71,7 @@ export const largestService = (deployment: Topology): Topology => {
   };
 };
 
-const STRIKE_MS = 20_000;
+const FAULT_MS = 20_000;
 const SETTLING_MS = 60_000;
 /** From the boot to the end of the workload. */
 const AFTERWARDS_MS = 30_000;
@@ -103,10 +103,10 @@ const withoutHeirs = (topology: Topology, dark: readonly string[]): Job => {
   return {
     teaches: `${why}: the service is down until it restarts with the data on its disk.`,
     plan: [
-      ...dark.map((machine) => power(at(STRIKE_MS), machine, DARK_MS)),
-      ...left.map(({ name }) => start(at(STRIKE_MS + DARK_MS + HAND_MS), name)),
+      ...dark.map((machine) => power(at(FAULT_MS), machine, DARK_MS)),
+      ...left.map(({ name }) => start(at(FAULT_MS + DARK_MS + HAND_MS), name)),
     ],
-    durationMs: STRIKE_MS + DARK_MS + HAND_MS + AFTERWARDS_MS,
+    durationMs: FAULT_MS + DARK_MS + HAND_MS + AFTERWARDS_MS,
     settlingMs: SETTLING_MS,
     expects,
   };
@@ -126,10 +126,10 @@ const elected = (topology: Topology, dark: readonly string[]): Job => {
   return {
     teaches: `How this ${isCluster ? 'cluster' : 'deployment'} responds, with no operator action, when the machine of ${isCluster ? 'a' : 'its'} primary loses power and reboots.`,
     plan: [
-      ...dark.map((machine) => power(at(STRIKE_MS), machine)),
-      ...dark.map((machine) => boot(at(STRIKE_MS + darkMs), machine)),
+      ...dark.map((machine) => power(at(FAULT_MS), machine)),
+      ...dark.map((machine) => boot(at(FAULT_MS + darkMs), machine)),
     ],
-    durationMs: STRIKE_MS + darkMs + AFTERWARDS_MS,
+    durationMs: FAULT_MS + darkMs + AFTERWARDS_MS,
     settlingMs: SETTLING_MS,
     expects: { ...expects, failovers: { min: 1 } },
   };

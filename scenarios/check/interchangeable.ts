@@ -8,36 +8,39 @@
 import { keptSlots } from '../../sim/client/work/keys.ts';
 import { partsOf } from '../../sim/topology/clusterSetup.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../sim/topology/topology.ts';
-import { wholeScenario } from './cellScenario.ts';
-import type { Cell } from './failures.ts';
+import { wholeScenario } from './caseScenario.ts';
+import type { FaultCase } from './failures.ts';
 import { replicationsOf } from './replications.ts';
 import { allProcesses } from '../../sim/topology/proxies.ts';
 
 /** A fault whose runs stand for another. */
 export interface Twin {
-  readonly cell: Cell;
+  readonly cell: FaultCase;
   /** For each process of that fault, its counterpart in the other. */
   readonly names: ReadonlyMap<string, string>;
 }
 
 /** For each fault that is interchangeable with an earlier one, the first of those. */
-export const twinsOf = (topology: Topology, cells: readonly Cell[]): ReadonlyMap<Cell, Twin> => {
+export const twinsOf = (topology: Topology, faultCases: readonly FaultCase[]): ReadonlyMap<FaultCase, Twin> => {
   const colouring = new Colouring(topology);
-  const firsts = new Map<string, { readonly cell: Cell; readonly order: readonly string[] }>();
-  const twins = new Map<Cell, Twin>();
-  for (const cell of cells) {
-    const coloured = colouring.of(cell);
-    const key = JSON.stringify([cell.failures.map(kindOf).sort(), coloured.map(({ colour }) => colour)]);
+  const firsts = new Map<string, { readonly cell: FaultCase; readonly order: readonly string[] }>();
+  const twins = new Map<FaultCase, Twin>();
+  for (const faultCase of faultCases) {
+    const coloured = colouring.of(faultCase);
+    const key = JSON.stringify([faultCase.failures.map(kindOf).sort(), coloured.map(({ colour }) => colour)]);
     const order = coloured.map(({ name }) => name);
     const first = firsts.get(key);
-    if (first === undefined) firsts.set(key, { cell, order });
+    if (first === undefined) firsts.set(key, { cell: faultCase, order });
     else
-      twins.set(cell, { cell: first.cell, names: new Map(first.order.map((name, at) => [name, order[at] ?? name])) });
+      twins.set(faultCase, {
+        cell: first.cell,
+        names: new Map(first.order.map((name, at) => [name, order[at] ?? name])),
+      });
   }
   return twins;
 };
 
-const kindOf = ({ component, fault }: Cell['failures'][number]): string =>
+const kindOf = ({ component, fault }: FaultCase['failures'][number]): string =>
   `${component.kind} ${component.isSharedHost === true} ${fault}`;
 
 interface Vertex {
@@ -76,7 +79,7 @@ class Colouring {
   }
 
   /** The processes in the order of their colours. */
-  of({ failures }: Cell): readonly { readonly name: string; readonly colour: number }[] {
+  of({ failures }: FaultCase): readonly { readonly name: string; readonly colour: number }[] {
     const marks = ({ name, machine }: ProcessSpec): readonly string[] =>
       failures
         .flatMap((failure) => {

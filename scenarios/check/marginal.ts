@@ -3,7 +3,7 @@ import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { atSpeed } from '../../sim/topology/size.ts';
 import { sizeProblem } from '../../sim/topology/sizeProblem.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import type { CellOutcome } from './cellRun.ts';
+import type { CaseOutcome } from './caseRun.ts';
 import type { Runs } from './runs.ts';
 
 export const SLOWER = 0.5;
@@ -15,18 +15,18 @@ export const topologyAtSpeed = (topology: Topology, factor: number): Topology | 
   return changed === undefined || sizeProblem(changed) !== null ? null : changed;
 };
 
-const verdictOf = ({ lost, availability, outcome: { size } }: CellOutcome): string =>
+const verdictOf = ({ lost, availability, outcome: { size } }: CaseOutcome): string =>
   JSON.stringify([lost > 0, availability === 'serves on' ? 'recovers' : availability, size?.loops.length === 0]);
 
 /** Speeds matter if a server synced, loaded or was interrupted, or if a fork may reach a memory limit. */
-const dependsOnSpeeds = ({ processes }: Topology, { outcome: { size } }: CellOutcome): boolean =>
+const dependsOnSpeeds = ({ processes }: Topology, { outcome: { size } }: CaseOutcome): boolean =>
   size !== undefined &&
   (size.fullSyncs + size.interruptions.length > 0 ||
     size.longestLoadMs !== null ||
     processes.some(({ memoryBytesMax }) => memoryBytesMax !== undefined));
 
 /** The scenarios whose verdict differs at half or twice the speeds. `first`: the outcome of the first seed. */
-export const findMarginal = async <One extends { readonly scenario: ResolvedScenario; readonly first: CellOutcome }>(
+export const findMarginal = async <One extends { readonly scenario: ResolvedScenario; readonly first: CaseOutcome }>(
   all: readonly One[],
   runs: Runs,
 ): Promise<readonly One[]> => {

@@ -5,7 +5,7 @@
 import { type DataLoss, type Downtime, type Measurement, measured, notMeasured } from '../../sim/outcome/outcome.ts';
 import { phrase } from '../../sim/text/phrase.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import { STRIKE_MS } from './cellScenario.ts';
+import { FAULT_MS } from './caseScenario.ts';
 import { checkOutcomeOf } from './summary/checkOutcome.ts';
 import type { Finding } from './findings/finding.ts';
 import type { CheckReport, CheckRow } from './table.ts';
@@ -49,7 +49,7 @@ const withOutcome = (row: CheckRow): CheckRow => {
       ? unknown
       : measured(
           availability === 'not even repaired'
-            ? { recovery: 'never', sinceMs: STRIKE_MS, otherMs: 0 }
+            ? { recovery: 'never', sinceMs: FAULT_MS, otherMs: 0 }
             : { recovery: availability === 'serves on' ? 'uninterrupted' : 'recovered', totalMs: outageMs.max },
         );
   return {

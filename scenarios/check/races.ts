@@ -6,7 +6,7 @@
  * Always holds: runs at other start times count only for data loss. Downtime is that of the assumed start time.
  */
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
-import type { CellOutcome } from './cellRun.ts';
+import type { CaseOutcome } from './caseRun.ts';
 import { type CheckPhase, type Runs, type Sample, type Wanted, isComplete } from './runs.ts';
 import { type Variant, varied, variantsOf } from './variants.ts';
 
@@ -17,7 +17,7 @@ const SEEDS_PER_VARIANT = 2;
 /** Times that differ by less are alike. */
 const ALIKE_MS = 2000;
 
-export interface VariedOutcome extends CellOutcome {
+export interface VariedOutcome extends CaseOutcome {
   readonly variant?: Variant;
 }
 
@@ -44,17 +44,17 @@ export const lossRunsOf = ({ outcomes, race }: Outcomes): readonly VariedOutcome
 export const countsForDowntime = ({ variant = 'refused' }: VariedOutcome): boolean => variant === 'refused';
 
 /** Whether a run lost a shard or the dataset. */
-export const isEmptying = ({ outcome: { data } }: Pick<CellOutcome, 'outcome'>): boolean =>
+export const isEmptying = ({ outcome: { data } }: Pick<CaseOutcome, 'outcome'>): boolean =>
   data.measured && ['shard', 'dataset'].includes(data.value.extent);
 
 export interface RaceWanted extends Wanted {
   /** Whether a race adds no seeds, because their number was given. */
   readonly isExact?: boolean;
   /** Whether these outcomes already answer the question, so that no race matters. */
-  readonly isDecided?: (outcomes: readonly CellOutcome[]) => boolean;
+  readonly isDecided?: (outcomes: readonly CaseOutcome[]) => boolean;
 }
 
-const mayLoseAll = ({ isDecided }: RaceWanted, outcomes: readonly CellOutcome[]): boolean =>
+const mayLoseAll = ({ isDecided }: RaceWanted, outcomes: readonly CaseOutcome[]): boolean =>
   outcomes.some(({ race }) => race === 'data') && !outcomes.some(isEmptying) && isDecided?.(outcomes) !== true;
 
 const variantsFor = (wanted: RaceWanted, { outcomes }: Sample): readonly Variant[] => {
@@ -108,12 +108,12 @@ const unfinished = (sample: Sample): Sample => ({
   planned: Math.max(sample.planned, sample.outcomes.length + 1),
 });
 
-const worseOf = (others: readonly VariedOutcome[], outcomes: readonly CellOutcome[]): readonly VariedOutcome[] => {
-  const lossOf = ({ outcome }: CellOutcome): Severity => lossSeverity(outcome.data);
-  const downtimeOf = ({ outcome }: CellOutcome): Severity => downtimeSeverity(outcome.downtime);
+const worseOf = (others: readonly VariedOutcome[], outcomes: readonly CaseOutcome[]): readonly VariedOutcome[] => {
+  const lossOf = ({ outcome }: CaseOutcome): Severity => lossSeverity(outcome.data);
+  const downtimeOf = ({ outcome }: CaseOutcome): Severity => downtimeSeverity(outcome.downtime);
   const beyond = (some: readonly VariedOutcome[], of: typeof lossOf, marginMs: number): readonly VariedOutcome[] => {
     const worst = worstOf(some, of);
-    const isWorse = (run: CellOutcome, [kind, amount]: Severity): boolean =>
+    const isWorse = (run: CaseOutcome, [kind, amount]: Severity): boolean =>
       compareSeverity(of(run), [kind, kind === 0 ? amount + marginMs : Infinity]) > 0;
     return worst !== undefined && outcomes.every((one) => isWorse(worst, of(one))) ? [worst] : [];
   };

@@ -16,7 +16,7 @@ import { extentPhrase, listed } from '../../sim/text/wording.ts';
 import { type Phrase, inWords, phrase } from '../../sim/text/phrase.ts';
 import type { Omission, OmissionName } from '../../sim/topology/topology.ts';
 import { COMPONENT_KINDS, type ComponentKind } from './components.ts';
-import type { Cell } from './failures.ts';
+import type { FaultCase } from './failures.ts';
 import { type CheckReport, type CheckRow, isSurvived, lostOf, runsIn } from './table.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../engine/core/units.ts';
 import { HARM_NAMES, type HarmName, type Harms } from '../../sim/outcome/appFigures.ts';
@@ -92,19 +92,20 @@ const isInScope = ({ survives, lostMax, rpoMsMax }: Requirements, { kinds, isSha
     ? isSharedHost !== true || lostMax !== null || rpoMsMax !== null
     : kinds.length <= survives.count && kinds.every((kind) => survives.kind === 'failure' || kind === survives.kind);
 
-const faultOf = ({ failures }: Cell): Fault => ({
+const faultOf = ({ failures }: FaultCase): Fault => ({
   kinds: failures.map(({ component }) => component.kind),
   ...(failures.some(({ component }) => component.isSharedHost) ? { isSharedHost: true } : {}),
 });
 
 /** Whether the requirements are about this fault. */
-export const appliesTo = (requirements: Requirements, cell: Cell): boolean => isInScope(requirements, faultOf(cell));
+export const appliesTo = (requirements: Requirements, faultCase: FaultCase): boolean =>
+  isInScope(requirements, faultOf(faultCase));
 
 /** `selected`: the faults that were to be run. `accepted`: omissions that the user accepts. */
 export const judgeRequirements = (
   requirements: Requirements,
   { faults, outcome, unserved }: CheckReport,
-  selected: readonly Cell[],
+  selected: readonly FaultCase[],
   accepted: readonly OmissionName[] = [],
 ): Judgement => {
   const {
@@ -112,7 +113,7 @@ export const judgeRequirements = (
     scope: { omissions },
   } = outcome;
   const rows = faults.filter((row) => isInScope(requirements, row));
-  const wanted = selected.filter((cell) => appliesTo(requirements, cell)).map(({ name }) => name);
+  const wanted = selected.filter((faultCase) => appliesTo(requirements, faultCase)).map(({ name }) => name);
   const unfinished = wanted.filter((name) => notRun.includes(name) || partlyRun.includes(name));
   const breaches = rows
     .flatMap((row) => breachesOf(requirements, row))

@@ -6,7 +6,7 @@
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import type { CellOutcome } from './cellRun.ts';
+import type { CaseOutcome } from './caseRun.ts';
 
 /** A single run to execute. */
 export interface CheckJob {
@@ -28,18 +28,18 @@ export type CheckPhase = 'baseline' | 'faults' | 'findings';
 export type CheckRunner = (
   jobs: readonly CheckJob[],
   phase: CheckPhase,
-  done: (index: number, outcome: CellOutcome) => void,
+  done: (index: number, outcome: CaseOutcome) => void,
 ) => Promise<void>;
 
 /** A scenario, and the number of seeds that it needs, given the outcomes of its first seeds. */
 export interface Wanted {
   readonly scenario: ResolvedScenario;
-  readonly seeds: (outcomes: readonly CellOutcome[]) => number;
+  readonly seeds: (outcomes: readonly CaseOutcome[]) => number;
 }
 
 /** The runs of one scenario, in the order of their seeds. */
 export interface Sample {
-  readonly outcomes: readonly CellOutcome[];
+  readonly outcomes: readonly CaseOutcome[];
   /** The number of seeds that it is known to need. It has fewer outcomes while it runs, or if time ran out. */
   readonly planned: number;
 }
@@ -57,7 +57,7 @@ export interface RunsOptions {
 export class Runs {
   private readonly options: RunsOptions;
   /** Outcomes by scenario and seed. */
-  private readonly known: Map<string, Map<number, CellOutcome>> = new Map();
+  private readonly known: Map<string, Map<number, CaseOutcome>> = new Map();
   /** A number for each distinct topology, which keeps the keys of scenarios short. */
   private readonly topologies: Map<Topology | string, number> = new Map();
 
@@ -114,7 +114,7 @@ export class Runs {
   }
 
   /** The runs of a scenario that have been made so far, for any purpose, in the order of their seeds. */
-  made(scenario: ResolvedScenario, phase: CheckPhase): readonly CellOutcome[] {
+  made(scenario: ResolvedScenario, phase: CheckPhase): readonly CaseOutcome[] {
     return [...this.runsOf(scenario, this.hasAppsIn(phase)).values()].sort((left, right) => left.seed - right.seed);
   }
 
@@ -122,9 +122,9 @@ export class Runs {
     return this.options.hasApps === true && phase !== 'findings';
   }
 
-  private runsOf({ name: _name, topology, ...rest }: ResolvedScenario, hasApps: boolean): Map<number, CellOutcome> {
+  private runsOf({ name: _name, topology, ...rest }: ResolvedScenario, hasApps: boolean): Map<number, CaseOutcome> {
     const key = JSON.stringify([this.numberOf(topology), rest, hasApps]);
-    const runs = this.known.get(key) ?? new Map<number, CellOutcome>();
+    const runs = this.known.get(key) ?? new Map<number, CaseOutcome>();
     this.known.set(key, runs);
     return runs;
   }

@@ -3,7 +3,7 @@
  * lie near a limit, or must certify a race.
  */
 import { LATE_MS } from '../../sim/outcome/spans.ts';
-import type { CellOutcome } from './cellRun.ts';
+import type { CaseOutcome } from './caseRun.ts';
 import type { Requirements } from './requirements.ts';
 import { HARM_NAMES, harmPhrases } from '../../sim/outcome/appFigures.ts';
 
@@ -26,7 +26,7 @@ export interface SeedLimits {
 
 /** `outcomes`: those of the first seeds. */
 export const seedsNeeded = (
-  outcomes: readonly CellOutcome[],
+  outcomes: readonly CaseOutcome[],
   { max, disturbs = false, requirements = null, certifies = requirements !== null }: SeedLimits,
 ): number => {
   if (!disturbs && outcomes.every(isUndisturbed)) return 1;
@@ -37,7 +37,7 @@ export const seedsNeeded = (
   return Math.min(max, !isSpread(outcomes) ? SEEDS_FEW : outcomes.some(({ lost }) => lost > 0) ? 2 * SEEDS_FEW : max);
 };
 
-const isUndisturbed = (run: CellOutcome): boolean =>
+const isUndisturbed = (run: CaseOutcome): boolean =>
   run.outcome.data.measured &&
   run.outcome.downtime.measured &&
   run.availability === 'serves on' &&
@@ -45,15 +45,15 @@ const isUndisturbed = (run: CellOutcome): boolean =>
   (run.apps ?? []).every(({ outageMs, writes }) => outageMs + writes.lost === 0) &&
   harmPhrases(run.harms ?? {}).length === 0;
 
-const downtimeMsOf = ({ outcome: { downtime } }: CellOutcome): number =>
+const downtimeMsOf = ({ outcome: { downtime } }: CaseOutcome): number =>
   downtime.measured && 'totalMs' in downtime.value ? downtime.value.totalMs : 0;
 
-const rpoMsOf = ({ outcome: { data } }: CellOutcome): number => (data.measured ? (data.value.rpoMs ?? 0) : 0);
+const rpoMsOf = ({ outcome: { data } }: CaseOutcome): number => (data.measured ? (data.value.rpoMs ?? 0) : 0);
 
-const lostShareOf = ({ acknowledged, lost }: CellOutcome): number => (acknowledged === 0 ? 0 : lost / acknowledged);
+const lostShareOf = ({ acknowledged, lost }: CaseOutcome): number => (acknowledged === 0 ? 0 : lost / acknowledged);
 
 /** What a run showed, without its amounts. */
-const kindOf = ({ availability, switches, problems, apps = [], harms = {}, outcome }: CellOutcome): string =>
+const kindOf = ({ availability, switches, problems, apps = [], harms = {}, outcome }: CaseOutcome): string =>
   JSON.stringify([
     availability,
     switches,
@@ -65,11 +65,11 @@ const kindOf = ({ availability, switches, problems, apps = [], harms = {}, outco
     harmPhrases(harms).map(({ code }) => code),
   ]);
 
-const isSpread = (outcomes: readonly CellOutcome[]): boolean =>
+const isSpread = (outcomes: readonly CaseOutcome[]): boolean =>
   [downtimeMsOf, rpoMsOf].some((of) => Math.max(...outcomes.map(of)) - Math.min(...outcomes.map(of)) > SPREAD_MS_MAX);
 
 /** A limit that is exceeded already needs no more seeds. `LATE_MS` separates "available" from "recovers". */
-const isNearLimit = (outcomes: readonly CellOutcome[], requirements: Requirements | null): boolean =>
+const isNearLimit = (outcomes: readonly CaseOutcome[], requirements: Requirements | null): boolean =>
   (
     [
       [downtimeMsOf, outcomes.every(({ availability }) => availability === 'serves on') ? LATE_MS : null],
@@ -77,7 +77,7 @@ const isNearLimit = (outcomes: readonly CellOutcome[], requirements: Requirement
       [rpoMsOf, requirements?.rpoMsMax],
       [lostShareOf, requirements?.lostMax],
       ...HARM_NAMES.map(
-        (name) => [({ harms }: CellOutcome) => harms?.[name] ?? 0, requirements?.harmsMax[name]] as const,
+        (name) => [({ harms }: CaseOutcome) => harms?.[name] ?? 0, requirements?.harmsMax[name]] as const,
       ),
     ] as const
   ).some(([of, limit = null]) => {

@@ -6,7 +6,7 @@ import { duration } from '../../sim/text/wording.ts';
 import { type SizeModel, type SizeTimes, sizeModelIn, sizeTimesOf } from '../../sim/topology/size.ts';
 import { replicasPerShard } from '../../sim/topology/sizeProblem.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../sim/topology/topology.ts';
-import { STRIKE_MS } from './cellScenario.ts';
+import { FAULT_MS } from './caseScenario.ts';
 import type { Proof } from './findings/finding.ts';
 import { clusterPrimariesOf, planProof, primaryOf } from './findings/proofs.ts';
 import { replicationsOf } from './replications.ts';
@@ -45,7 +45,7 @@ export const sizedOf = (topology: Topology): Sized | null => {
 };
 
 const lasting = (proof: Proof | null, forMs: number): Proof | null =>
-  proof && { ...proof, scenario: { ...proof.scenario, durationMs: STRIKE_MS + Math.ceil(forMs) + AFTERWARDS_MS } };
+  proof && { ...proof, scenario: { ...proof.scenario, durationMs: FAULT_MS + Math.ceil(forMs) + AFTERWARDS_MS } };
 
 /** A replica loses the connection to its primary for so long. Null if there is no replica on another machine. */
 export const disconnected =

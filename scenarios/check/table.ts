@@ -1,5 +1,5 @@
 /**
- * The table of what a deployment survives: a row for each cell, from its runs over seeds.
+ * The table of what a deployment survives: a row for each fault case, from its runs over seeds.
  *
  * Always holds: a row is as bad as its worst run, and names the seed that shows it.
  */
@@ -13,11 +13,11 @@ import {
   worstOf,
 } from '../../sim/outcome/severity.ts';
 import { type Phrase, type Wording, inWords, phrase } from '../../sim/text/phrase.ts';
-import type { Availability, CellOutcome, RowOutcome } from './cellRun.ts';
+import type { Availability, CaseOutcome, RowOutcome } from './caseRun.ts';
 import type { CheckOutcome } from './summary/checkOutcome.ts';
 import type { Headroom } from './headroom.ts';
 import type { ComponentKind } from './components.ts';
-import type { Cell } from './failures.ts';
+import type { FaultCase } from './failures.ts';
 import { type Variant, variedName } from './variants.ts';
 import { type RaceSample, type VariedOutcome, countsForDowntime, isEmptying, lossRunsOf } from './races.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
@@ -129,7 +129,11 @@ export const runsIn = (rows: readonly CheckRow[]): number =>
 /** The name with which `--show` makes the worst run of a row. */
 export const shownNameOf = ({ cell, sameAs = cell, race }: CheckRow): string => variedName(sameAs, race?.variant);
 
-export const rowOf = ({ name, failures }: Cell, seeds: readonly CellOutcome[], race?: RaceSample['race']): CheckRow => {
+export const rowOf = (
+  { name, failures }: FaultCase,
+  seeds: readonly CaseOutcome[],
+  race?: RaceSample['race'],
+): CheckRow => {
   const losses = lossRunsOf({ outcomes: seeds, race });
   const outcomes = losses.filter(countsForDowntime);
   const [worst] = [...losses].sort(byHarm);
@@ -186,8 +190,8 @@ const raceOf = (
 };
 
 /** The row of a fault for which the runs of its twin stand. */
-export const twinRow = (cell: Cell, twin: Twin, { outcomes, race }: RaceSample): CheckRow => {
-  const row = rowOf(cell, outcomes, race);
+export const twinRow = (faultCase: FaultCase, twin: Twin, { outcomes, race }: RaceSample): CheckRow => {
+  const row = rowOf(faultCase, outcomes, race);
   // Causes may name the nodes of the fault that was run.
   const { lossCause: _loss, downtimeCause: _downtime, ...outcome } = row.outcome;
   const { data, redundancy, restarted, size } = outcome;
@@ -219,7 +223,7 @@ export const twinRow = (cell: Cell, twin: Twin, { outcomes, race }: RaceSample):
 };
 
 /** `shown`: the run with the worst loss, which may have another start time. Of equals, it counts. */
-const worstOutcome = (runs: readonly CellOutcome[], shown: CellOutcome): RowOutcome => {
+const worstOutcome = (runs: readonly CaseOutcome[], shown: CaseOutcome): RowOutcome => {
   const outcomes = [...runs.filter((run) => run === shown), ...runs].map(({ outcome }) => outcome);
   const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome =>
     worstOf(outcomes, severityOf) ?? shown.outcome;
@@ -244,7 +248,7 @@ const worstOutcome = (runs: readonly CellOutcome[], shown: CellOutcome): RowOutc
   };
 };
 
-const appSpreadOf = (outcomes: readonly CellOutcome[]): Pick<CheckRow, 'app'> => {
+const appSpreadOf = (outcomes: readonly CaseOutcome[]): Pick<CheckRow, 'app'> => {
   const runs = outcomes.flatMap(({ apps }) => (apps === undefined ? [] : [apps]));
   const downtime = worstOf(
     runs.flat().map((app) => app.downtime),
@@ -270,19 +274,19 @@ const appSpreadOf = (outcomes: readonly CellOutcome[]): Pick<CheckRow, 'app'> =>
       };
 };
 
-const isRecovered = ({ outcome: { downtime } }: CellOutcome): boolean =>
+const isRecovered = ({ outcome: { downtime } }: CaseOutcome): boolean =>
   downtime.measured && 'totalMs' in downtime.value;
 
-const lostShareOf = ({ acknowledged, lost }: Pick<CellOutcome, 'acknowledged' | 'lost'>): number =>
+const lostShareOf = ({ acknowledged, lost }: Pick<CaseOutcome, 'acknowledged' | 'lost'>): number =>
   acknowledged === 0 ? 0 : lost / acknowledged;
 
 /** What was lost counts most, then how long nothing could be written; of equals the first seed. */
-const byHarm = (left: CellOutcome, right: CellOutcome): number =>
+const byHarm = (left: CaseOutcome, right: CaseOutcome): number =>
   compareSeverity(lossSeverity(right.outcome.data), lossSeverity(left.outcome.data)) ||
   compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) ||
   left.seed - right.seed;
 
-const appOutageOf = ({ apps = [] }: CellOutcome): number => Math.max(0, ...apps.map(({ outageMs }) => outageMs));
+const appOutageOf = ({ apps = [] }: CaseOutcome): number => Math.max(0, ...apps.map(({ outageMs }) => outageMs));
 
 /** Nearest rank. */
 const spreadOf = (values: readonly number[]): Spread => {

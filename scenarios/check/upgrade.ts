@@ -9,8 +9,8 @@ import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { partsOf } from '../../sim/topology/clusterSetup.ts';
 import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
 import { at, boot, command, power, upgrade } from '../authoring/plan.ts';
-import type { CellOutcome } from './cellRun.ts';
-import { STRIKE_MS, replacedWithinMs, wholeScenario } from './cellScenario.ts';
+import type { CaseOutcome } from './caseRun.ts';
+import { FAULT_MS, replacedWithinMs, wholeScenario } from './caseScenario.ts';
 import { type CheckRow, rowOf } from './table.ts';
 
 export type VersionName = NonNullable<ProcessSpec['version']>;
@@ -53,7 +53,7 @@ export const upgradeCourses = (
       0,
       ...topology.machines.map(({ name, pod }) => (pod === undefined ? 0 : replacedWithinMs(topology, name))),
     );
-  const timeOf = (index: number): number => STRIKE_MS + index * stepMs;
+  const timeOf = (index: number): number => FAULT_MS + index * stepMs;
   const planTo = (count: number): readonly PlanEntry[] =>
     steps
       .slice(0, count)
@@ -140,7 +140,7 @@ const handOver = (topology: Topology, create: readonly string[]): readonly Omit<
   ].map(({ when: _when, ...entry }) => entry);
 };
 
-export const upgradeRow = ({ name, says }: UpgradeCourse, outcomes: readonly CellOutcome[]): UpgradeRow => {
+export const upgradeRow = ({ name, says }: UpgradeCourse, outcomes: readonly CaseOutcome[]): UpgradeRow => {
   const { outcome, verdict, availability, runs, lostShare, outageMs, seed, problems, problemPhrases } = rowOf(
     { name, failures: [] },
     outcomes,

@@ -2,7 +2,7 @@
  * The reference of scenarios, `docs/scenarios.md`: made of their description alone, so the same description gives the
  * same bytes.
  */
-import { CHECKS } from '../../sim/check/checkRows.ts';
+import { CHECKS } from '../../sim/verify/checkRows.ts';
 import { EVENTS } from '../../sim/fault/eventPatterns.ts';
 import { CHAOS_KINDS } from '../../sim/fault/generate/chaosKinds.ts';
 import { KINDS, type KindRow } from '../../sim/fault/kinds.ts';

@@ -1,6 +1,6 @@
 /**
  * One call of a client as the consistency checkers see it: the request, its key, the answer, and the times of both.
- * `sim/check/consistency/keyHistories.ts` turns the ledger's operations and readers' GETs into calls too.
+ * `sim/verify/consistency/keyHistories.ts` turns the ledger's operations and readers' GETs into calls too.
  *
  * Always holds: `failed` means that Redis guarantees that it was not executed; a call without an answer stays
  * `unknown`.

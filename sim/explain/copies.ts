@@ -4,9 +4,9 @@
  */
 import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { PositionLog } from '../check/ledger/positionLog.ts';
-import type { HistoryTree } from '../check/views/historyTree.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
+import type { PositionLog } from '../verify/ledger/positionLog.ts';
+import type { HistoryTree } from '../verify/views/historyTree.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import type { LostWrite } from '../report.ts';
 
 export class Copies {

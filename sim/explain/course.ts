@@ -1,5 +1,5 @@
 /** The course of a finished run, as explanations ask about it: the state of a node at a time, and the steps so far. */
-import type { CauseRecords } from '../check/causes/causeRecord.ts';
+import type { CauseRecords } from '../verify/causes/causeRecord.ts';
 import { groupBy } from '../groupBy.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';

@@ -33,10 +33,10 @@ const QUOTE_MAX = 80;
 
 export const addPlanSteps = (course: Course): void => {
   const injected: Injected[] = [];
-  course.report.strikes.forEach((strike, planIndex) => {
-    const { atMs, resolved, entry } = strike;
+  course.report.strikes.forEach((step, planIndex) => {
+    const { atMs, resolved, entry } = step;
     if (atMs === null) return;
-    if (resolved !== null) injected.push({ ...strike, planIndex, atMs, resolved });
+    if (resolved !== null) injected.push({ ...step, planIndex, atMs, resolved });
     else
       course.add(
         draft({ atMs }, 'missed', WEIGHT.implied, {

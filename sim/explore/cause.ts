@@ -3,7 +3,7 @@
  *
  * Always holds: rewording a message changes neither its `code` nor, if it is in `releasedWords.ts`, its `cause`.
  */
-import { lossClass } from '../check/ledger/lossExplanation.ts';
+import { lossClass } from '../verify/ledger/lossExplanation.ts';
 import { type Phrase, type Wording, inWords } from '../text/phrase.ts';
 import type { LostWrite, RunReport } from '../report.ts';
 import { RELEASED_WORDS } from '../text/releasedWords.ts';

@@ -4,8 +4,8 @@
  */
 import { NO_BUGS, NO_CLUSTER_BUGS, NO_SENTINEL_BUGS, SLOTS, ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import type { ClusterView } from '../check/views/clusterView.ts';
-import { NOBODY_SERVES } from '../check/views/serving.ts';
+import type { ClusterView } from '../verify/views/clusterView.ts';
+import { NOBODY_SERVES } from '../verify/views/serving.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { World } from '../run/world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';

@@ -1,5 +1,5 @@
 /**
- * What a campaign has exercised, and what it has not: marks that were never reached, kinds of faults that never struck,
+ * What a campaign has exercised, and what it has not: marks that were never reached, kinds of faults that never took effect,
  * checks that never had anything to compare. A campaign that tested nothing must not look green.
  *
  *     let coverage = NO_COVERAGE;

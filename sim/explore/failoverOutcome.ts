@@ -7,7 +7,7 @@
  */
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { NOBODY_SERVES } from '../check/views/serving.ts';
+import { NOBODY_SERVES } from '../verify/views/serving.ts';
 import type { DomainEvent } from '../events/domainEvent.ts';
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ResolvedScenario } from '../scenario.ts';
@@ -90,9 +90,9 @@ class Observed {
   private readonly strikeMs: number;
   private readonly triesMax: number;
 
-  constructor(nowMs: () => number, strikeMs: number, triesMax: number) {
+  constructor(nowMs: () => number, faultMs: number, triesMax: number) {
     this.nowMs = nowMs;
-    this.strikeMs = strikeMs;
+    this.strikeMs = faultMs;
     this.triesMax = triesMax;
   }
 

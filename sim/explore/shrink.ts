@@ -248,7 +248,7 @@ class Work implements Shrinking {
     const { scenario } = this;
     const topology = { ...scenario.topology, warnings: [] };
     for (const expects of narrowed(scenario.expects, this.target.check)) {
-      const plan = this.keeps.includes('plan') ? scenario.plan : scenario.plan.map(struckOrNot);
+      const plan = this.keeps.includes('plan') ? scenario.plan : scenario.plan.map(injectedOrNot);
       if (yield* this.attempt({ ...scenario, topology, expects, plan })) return;
     }
   }
@@ -344,7 +344,7 @@ const partOf = (part: ShrinkPart, { topology, workload, plan, durationMs, settli
 };
 
 /** No entry without a target is left, so `mayMiss` is not needed. */
-const struckOrNot = (entry: PlanEntry): PlanEntry => {
+const injectedOrNot = (entry: PlanEntry): PlanEntry => {
   const { mayMiss: _, ...plain } = entry;
   return plain;
 };

@@ -21,18 +21,19 @@ const withEntry = (scenario: ExpandedScenario, place: number, entry: PlanEntry):
 
 /** First removes all entries that did nothing, then uses delta debugging. */
 export function* fewerEntries(shrinking: Shrinking): Attempts {
-  const struck = shrinking.strikes.filter(({ resolved }) => resolved !== null).map(({ entry }) => entry);
-  if (struck.length < shrinking.scenario.plan.length) yield* shrinking.attempt({ ...shrinking.scenario, plan: struck });
+  const injected = shrinking.strikes.filter(({ resolved }) => resolved !== null).map(({ entry }) => entry);
+  if (injected.length < shrinking.scenario.plan.length)
+    yield* shrinking.attempt({ ...shrinking.scenario, plan: injected });
   const base = shrinking.scenario;
   yield* minimise(base.plan, (plan) => shrinking.attempt({ ...base, plan }));
 }
 
-/** Entries that wait for an event get the time at which they struck; all times become whole milliseconds. */
+/** Entries that wait for an event get the time at which they took effect; all times become whole milliseconds. */
 export function* plainTimes(shrinking: Shrinking): Attempts {
-  for (const [place, strike] of shrinking.strikes.entries()) {
-    const { atMs } = strike;
+  for (const [place, step] of shrinking.strikes.entries()) {
+    const { atMs } = step;
     const entry = shrinking.scenario.plan[place];
-    if ('atMs' in strike.entry.when || atMs === null || entry === undefined) continue;
+    if ('atMs' in step.entry.when || atMs === null || entry === undefined) continue;
     for (const ms of [Math.floor(atMs), Math.ceil(atMs)]) {
       if (yield* shrinking.attempt(withEntry(shrinking.scenario, place, { ...entry, when: { atMs: ms } }))) break;
     }

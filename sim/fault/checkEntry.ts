@@ -13,7 +13,7 @@ import { KINDS, findKind } from './kinds.ts';
 import { THE_OTHERS } from './linkKinds.ts';
 import { type Parameter, describeParameter, misfit, targetsIn, withinBounds } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
-import type { KindRow } from './strikes.ts';
+import type { KindRow } from './injection.ts';
 import { checkClusterNode, checkProcess, checkTarget } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 

@@ -21,7 +21,7 @@ import {
   target as aTarget,
 } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
-import { type KindRow, type KindTraits, action } from './strikes.ts';
+import { type KindRow, type KindTraits, action } from './injection.ts';
 import { resolveProcess } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import type { ActionName } from './kindName.ts';

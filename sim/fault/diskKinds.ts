@@ -7,7 +7,7 @@ import type { Disk } from '../disk/disk.ts';
 import { phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { milliseconds, number, text } from '../schema/parameters.ts';
-import { type KindRow, type KindTraits, type Strike, fault, numberOf, textOf } from './strikes.ts';
+import { type KindRow, type KindTraits, type Strike, fault, numberOf, textOf } from './injection.ts';
 import { resolveMachine, resolveProcess } from './target.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 

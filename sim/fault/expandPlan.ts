@@ -47,7 +47,7 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
   return surged === topology ? expanded : { ...expanded, topology: surged };
 };
 
-/** One strike of one kind, and its rank when too many have to be reduced. */
+/** One step of one kind, and its rank when too many have to be reduced. */
 interface Incident {
   readonly entries: readonly PlanEntry[];
   readonly rank: number;

@@ -4,7 +4,7 @@
  */
 import { bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { phrase } from '../text/phrase.ts';
 import type { CommandWord, PlanEntry } from '../scenario.ts';
@@ -27,12 +27,12 @@ import {
   onMachine,
   onProcess,
   textOf,
-} from './strikes.ts';
+} from './injection.ts';
 import { resolveProcess, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-export type { KindRow } from './strikes.ts';
+export type { KindRow } from './injection.ts';
 
 /** Ten years: enough for a certificate to expire. */
 const CLOCK_MS_MAX = 315_360_000_000;

@@ -10,7 +10,7 @@ import { phrase } from '../text/phrase.ts';
 import type { PlanEntry, PlanValue } from '../scenario.ts';
 import { type Parameters, flag, groups, milliseconds, number, target } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
-import { type KindRow, type KindTraits, fault, numberOf, textOf } from './strikes.ts';
+import { type KindRow, type KindTraits, fault, numberOf, textOf } from './injection.ts';
 import { resolveMachines } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MS_PER_SECOND, MICROS_PER_MS } from '../../engine/core/units.ts';

@@ -1,5 +1,5 @@
 /**
- * Strikes the entries of a plan, at their time or at the n-th note that matches their pattern. Keeps what each did, and
+ * Injects the entries of a plan, at their time or at the n-th note that matches their pattern. Keeps what each did, and
  * ends faults when their time is over or settling begins.
  */
 import { type Micros, type Note, micros } from '../../engine/index.ts';

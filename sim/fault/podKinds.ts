@@ -6,7 +6,7 @@ import type { Machine } from '../machine/machine.ts';
 import { POD_START_MS, type Pods } from '../machine/pods.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
 import { milliseconds, whole } from '../schema/parameters.ts';
-import { type KindRow, action, numberOf } from './strikes.ts';
+import { type KindRow, action, numberOf } from './injection.ts';
 import { resolveMachines } from './target.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 

@@ -4,8 +4,8 @@
  * target is needed, the first is used.
  */
 import { said } from '../../engine/core/said.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
-import type { SentinelView } from '../check/views/sentinelView.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
+import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { unknownName } from '../text/nearest.ts';

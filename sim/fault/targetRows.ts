@@ -1,4 +1,4 @@
-/** The roles that a plan can aim at beside names, each with what it means at the instant of the strike. */
+/** The roles that a plan can aim at beside names, each with what it means at the instant of the fault. */
 
 export interface TargetRow {
   /** The target as written in a plan. N, K and NAME stand for a number, a key and a name. */

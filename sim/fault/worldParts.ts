@@ -1,7 +1,7 @@
 /** What faults and actions act on. */
-import type { ClusterWatch } from '../check/watch/clusterWatch.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
-import type { SentinelView } from '../check/views/sentinelView.ts';
+import type { ClusterWatch } from '../verify/watch/clusterWatch.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
+import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { AdminTask } from '../client/cluster/clusterAdmin.ts';
 import type { Operator } from '../client/operator.ts';
 import type { Network } from '../net/network.ts';

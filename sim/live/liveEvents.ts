@@ -2,7 +2,7 @@
 import type { Bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import { type DomainEvent, type EventOf, eventName, isAbort } from '../events/domainEvent.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { World } from '../run/world.ts';

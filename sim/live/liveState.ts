@@ -1,7 +1,7 @@
 /** The present state of an interactive run, for people and programs. It only reads. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
-import type { SentinelView } from '../check/views/sentinelView.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
+import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { StrikeReport } from '../report.ts';
 import type { World } from '../run/world.ts';

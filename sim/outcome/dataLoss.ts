@@ -2,8 +2,8 @@
  * Describes the lost writes of a run by their extent: the last 0.9 s, everything that isolated clients wrote, the whole
  * dataset.
  */
-import { lossClass } from '../check/ledger/lossExplanation.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
+import { lossClass } from '../verify/ledger/lossExplanation.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import { PROBE_PERIOD_MS } from '../client/probe.ts';
 import { groupBy } from '../groupBy.ts';
 import type { SimProcess } from '../machine/simProcess.ts';

@@ -5,8 +5,8 @@
 import { keySlot } from '../../engine/index.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import type { AppRun } from '../app/appRun.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
-import type { Serving } from '../check/views/serving.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
+import type { Serving } from '../verify/views/serving.ts';
 import { describeOperation } from '../client/history.ts';
 import type { LedgerReport, StrikeReport } from '../report.ts';
 import type { World } from '../run/world.ts';

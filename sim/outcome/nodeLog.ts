@@ -4,7 +4,7 @@
  * Always holds: it only reads. It schedules no event and draws no random number, so the trace does not depend on it.
  */
 import type { Bytes } from '../../engine/index.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import { phrase } from '../text/phrase.ts';
 import { type Topology, directiveOf } from '../topology/topology.ts';
 import {

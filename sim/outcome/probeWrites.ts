@@ -3,7 +3,7 @@
  * count as service.
  */
 import type { Bytes, WriteNote } from '../../engine/index.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import { type ProbeRecord, probeKey } from '../client/probe.ts';
 
 /** A write's place in a replication history. */

@@ -4,7 +4,7 @@
  * Always holds: it reports the chance of harm, never harm. Only further runs can show that.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { PositionChange } from '../check/ledger/positionLog.ts';
+import type { PositionChange } from '../verify/ledger/positionLog.ts';
 import { isClusterNode } from '../topology/topology.ts';
 import type { Ended } from './evidence.ts';
 import type { Race } from './outcome.ts';

@@ -47,8 +47,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   const { scenario, history } = world;
   const { strikes, ledger } = events;
   const done = strikes.filter(
-    (strike): strike is StrikeReport & { atMs: number; resolved: string } =>
-      strike.atMs !== null && strike.resolved !== null,
+    (step): step is StrikeReport & { atMs: number; resolved: string } => step.atMs !== null && step.resolved !== null,
   );
   const unfollowed = [
     ...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client)),

@@ -5,7 +5,7 @@
  * Always holds: it only reads. An interruption by an injected fault is not recorded.
  */
 import type { Bytes, Note } from '../../engine/index.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import type { ProcessEnd } from '../machine/simProcess.ts';
 import type { Interruption, SizeCause, SyncLoop, SyncsAtSize } from './outcome.ts';
 

@@ -1,5 +1,5 @@
 /** The reports of the applications of a finished run. */
-import type { FinalState } from '../check/check.ts';
+import type { FinalState } from '../verify/check.ts';
 import type { Operation } from '../client/history.ts';
 import type { AppService } from '../outcome/availability.ts';
 import { type Ended, surroundingsOf } from '../outcome/evidence.ts';

@@ -6,7 +6,7 @@
  * Always holds: the same rules apply to simulated and real servers, and to the command line, campaigns, searches and
  * the library.
  */
-import type { CheckResult } from '../check/check.ts';
+import type { CheckResult } from '../verify/check.ts';
 import { failuresOf } from './failures.ts';
 import { findKind } from '../fault/kinds.ts';
 import { FIGURES, type Measured } from '../outcome/figures.ts';
@@ -187,27 +187,27 @@ const isInterrupted = (action: StrikeReport, strikes: readonly StrikeReport[]): 
 /** Entries without a target, and actions without an effect, a phrase each. */
 export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expectations): readonly Phrase[] => {
   const judged = strikes.filter(({ entry }) => entry.mayMiss !== true);
-  const refusals = judged.filter((strike) => strike.refused === true);
+  const refusals = judged.filter((step) => step.refused === true);
   return [
     ...judged
       .filter(({ resolved }) => resolved === null)
-      .map((strike) =>
+      .map((step) =>
         phrase('failure.notExercised', {
-          entry: strike.entry.do,
+          entry: step.entry.do,
           outcome:
-            strike.outcome === inWords(phrase('strike.noTarget'))
+            step.outcome === inWords(phrase('strike.noTarget'))
               ? phrase('failure.noTarget')
-              : (strike.phrase ?? strike.outcome),
+              : (step.phrase ?? step.outcome),
         }),
       ),
     // If the scenario sets bounds for refused actions, the figure is judged instead.
     ...(refused !== undefined
       ? []
-      : refusals.map((strike) =>
-          phrase(isInterrupted(strike, strikes) ? 'failure.interrupted' : 'failure.refused', {
-            entry: strike.entry.do,
-            node: strike.resolved ?? '',
-            outcome: strike.phrase ?? strike.outcome,
+      : refusals.map((step) =>
+          phrase(isInterrupted(step, strikes) ? 'failure.interrupted' : 'failure.refused', {
+            entry: step.entry.do,
+            node: step.resolved ?? '',
+            outcome: step.phrase ?? step.outcome,
           }),
         )),
   ];
@@ -254,7 +254,7 @@ export const firedKinds = (strikes: readonly StrikeReport[]): Readonly<Record<st
   return fired;
 };
 
-/** When the first fault struck, in virtual ms; Infinity: there was none. Actions do not count. */
+/** When the first fault took effect, in virtual ms; Infinity: there was none. Actions do not count. */
 export const firstFaultMs = (strikes: readonly StrikeReport[]): number =>
   Math.min(
     Infinity,

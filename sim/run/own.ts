@@ -26,10 +26,10 @@
  */
 import type { Bytes, Host } from '../../engine/index.ts';
 import type { AppHost } from '../app/appHost.ts';
-import type { Check } from '../check/check.ts';
-import type { Statements } from '../check/statements.ts';
-import type { HistoryTree } from '../check/views/historyTree.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
+import type { Check } from '../verify/check.ts';
+import type { Statements } from '../verify/statements.ts';
+import type { HistoryTree } from '../verify/views/historyTree.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import type { History } from '../client/history.ts';
 import type { OwnClient, OwnClientOptions } from '../client/ownClient.ts';
 import type { Recorder } from '../client/workload.ts';

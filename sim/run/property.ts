@@ -7,7 +7,7 @@
 import { said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { ConfigError, NO_CAUSE, ScenarioError } from '../../engine/index.ts';
-import { StatementBook, type Statements } from '../check/statements.ts';
+import { StatementBook, type Statements } from '../verify/statements.ts';
 import type { RunReport, VerdictReport } from '../report.ts';
 import { shownValue } from '../schema/readField.ts';
 import { inWords, phrase } from '../text/phrase.ts';

@@ -3,7 +3,7 @@
  * other end: the ledger and the availability probes identify writes by it.
  */
 import { type Bytes, type Connection, type Note, bytes } from '../../engine/index.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import type { Program, SimProcess } from '../machine/simProcess.ts';
 import type { NodeHistory, NodeState } from '../outcome/outcome.ts';
 import { TcpProxy } from '../proxy/proxy.ts';

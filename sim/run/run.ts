@@ -6,12 +6,12 @@
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { type TapeDifference, Tapes } from '../app/tapeRecorder.ts';
-import type { FinalState } from '../check/check.ts';
-import type { FinalReadResult } from '../check/ledger/finalRead.ts';
+import type { FinalState } from '../verify/check.ts';
+import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
 import type { History } from '../client/history.ts';
 import type { ProbeRecord } from '../client/probe.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
-import { askLast, isAllServed, readBack } from './lastQuestions.ts';
+import { finalQueries, isAllServed, readBack } from './finalQueries.ts';
 import { unknownName } from '../text/nearest.ts';
 import { type Bugs, NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import { SAMPLE_MS } from '../outcome/nodeLog.ts';
@@ -96,7 +96,7 @@ export function* finishInSteps(world: World, options: RunOptions): Generator<num
     while (world.sized?.isBusy === true) kernel.runUntil(micros(kernel.now + scenario.settlingMs * MICROS_PER_MS + 1));
     read = readBack(world);
   }
-  const answers = askLast(world, read);
+  const answers = finalQueries(world, read);
   const {
     views,
     sentinels,

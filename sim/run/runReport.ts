@@ -4,15 +4,15 @@
  */
 import { type Bytes, lanesHex } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { shortName } from '../check/causes/causeRecord.ts';
-import type { FinalState } from '../check/check.ts';
-import { CONSISTENCY_CHECKS } from '../check/consistency/consistencyChecks.ts';
-import { judgeReads, staleness } from '../check/consistency/staleReads.ts';
-import { neverServed } from '../check/evidence/clientsServed.ts';
-import { unnoticedKills } from '../check/evidence/unnoticedKills.ts';
-import type { NamedResult } from '../check/excuses/excuses.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
-import type { SentinelView } from '../check/views/sentinelView.ts';
+import { shortName } from '../verify/causes/causeRecord.ts';
+import type { FinalState } from '../verify/check.ts';
+import { CONSISTENCY_CHECKS } from '../verify/consistency/consistencyChecks.ts';
+import { judgeReads, staleness } from '../verify/consistency/staleReads.ts';
+import { neverServed } from '../verify/evidence/clientsServed.ts';
+import { unnoticedKills } from '../verify/evidence/unnoticedKills.ts';
+import type { NamedResult } from '../verify/excuses/excuses.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
+import type { SentinelView } from '../verify/views/sentinelView.ts';
 import { type Call, describeCall, describeResult } from '../client/call.ts';
 import type { History } from '../client/history.ts';
 import { withExplanation } from '../explain/explain.ts';
@@ -27,7 +27,7 @@ import {
   judge,
   planFailures,
 } from './judge.ts';
-import type { LastAnswers } from './lastQuestions.ts';
+import type { LastAnswers } from './finalQueries.ts';
 import { unknownName } from '../text/nearest.ts';
 import { outcomeOf } from '../outcome/runOutcome.ts';
 import { unavailableMsOf, withDiscarded, zoneOutages } from '../outcome/releasedFigures.ts';

@@ -8,7 +8,7 @@
  */
 import { type Note, ScenarioError, micros } from '../../engine/index.ts';
 import { MICROS_PER_MS, MS_PER_MINUTE } from '../../engine/core/units.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import { type Filling, ballastClient } from '../client/ballastClient.ts';
 import { type User, probesEndMicros } from '../client/users.ts';
 import type { ProcessEnd } from '../machine/simProcess.ts';

@@ -5,8 +5,8 @@
  * Always holds: it only reads, so a run that ends early is an exact prefix of the full run. In doubt, a run continues.
  */
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
-import type { NodeView } from '../check/views/nodeView.ts';
-import type { SentinelView } from '../check/views/sentinelView.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
+import type { SentinelView } from '../verify/views/sentinelView.ts';
 import { nodeTimeouts, partsOf } from '../topology/clusterSetup.ts';
 import { maxmemoryOf } from '../topology/memorySizes.ts';
 import { type Topology, directiveOf, downAfterMsOf } from '../topology/topology.ts';

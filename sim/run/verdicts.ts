@@ -1,16 +1,16 @@
 /** The verdicts of all checks at the end of a run, with the ledger and the excuses for stalls. */
 import { type Bytes, bytes } from '../../engine/index.ts';
-import { type CheckResult, type FinalState, resultOf } from '../check/check.ts';
-import { APPS_CHECK, appsServed } from '../check/evidence/appsServed.ts';
-import { clientsServed } from '../check/evidence/clientsServed.ts';
-import { deadForGood } from '../check/excuses/deadForGood.ts';
-import { type NamedResult, withExcuses } from '../check/excuses/excuses.ts';
-import { refusedFile } from '../check/excuses/refusedFile.ts';
-import type { StalledWorld } from '../check/excuses/stalledWorld.ts';
-import { modelAgrees } from '../check/invariants/modelAgrees.ts';
-import { doubtsOf } from '../check/ledger/doubt.ts';
-import type { FinalReadResult } from '../check/ledger/finalRead.ts';
-import { type Inventory, NOTHING_MOVED, keysInPlace } from '../check/ledger/keysInPlace.ts';
+import { type CheckResult, type FinalState, resultOf } from '../verify/check.ts';
+import { APPS_CHECK, appsServed } from '../verify/evidence/appsServed.ts';
+import { clientsServed } from '../verify/evidence/clientsServed.ts';
+import { deadForGood } from '../verify/excuses/deadForGood.ts';
+import { type NamedResult, withExcuses } from '../verify/excuses/excuses.ts';
+import { refusedFile } from '../verify/excuses/refusedFile.ts';
+import type { StalledWorld } from '../verify/excuses/stalledWorld.ts';
+import { modelAgrees } from '../verify/invariants/modelAgrees.ts';
+import { doubtsOf } from '../verify/ledger/doubt.ts';
+import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
+import { type Inventory, NOTHING_MOVED, keysInPlace } from '../verify/ledger/keysInPlace.ts';
 import { probeKey } from '../client/probe.ts';
 import { keptKeys } from '../client/work/keys.ts';
 import { EXCUSE_CHECK, SERVED_CHECK, SERVICE_CHECK, firstFaultMs } from './judge.ts';

@@ -4,10 +4,10 @@
  */
 import { type Bytes, type Note, ScenarioError, bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { EventOrder } from '../check/evidence/eventOrder.ts';
-import { StatementBook } from '../check/statements.ts';
-import { NodeView } from '../check/views/nodeView.ts';
-import { SentinelView } from '../check/views/sentinelView.ts';
+import { EventOrder } from '../verify/evidence/eventOrder.ts';
+import { StatementBook } from '../verify/statements.ts';
+import { NodeView } from '../verify/views/nodeView.ts';
+import { SentinelView } from '../verify/views/sentinelView.ts';
 import { checkExpected } from './checkExpected.ts';
 import { type AdminTask, adminProgram } from '../client/cluster/clusterAdmin.ts';
 import { History } from '../client/history.ts';

@@ -13,12 +13,12 @@ import { MOMENTS } from './momentPhrases.ts';
 import { OUTCOME } from './outcomePhrases.ts';
 import { SIZE } from './sizePhrases.ts';
 import { STEPS } from './stepPhrases.ts';
-import { STRIKE_OUTCOMES } from './strikePhrases.ts';
+import { STEP_OUTCOMES } from './planPhrases.ts';
 
 type Phrases = typeof LOSS_CAUSES &
   typeof LOSS_STEPS &
   typeof LOSS_RULES &
-  typeof STRIKE_OUTCOMES &
+  typeof STEP_OUTCOMES &
   typeof COMPARED &
   typeof FINDINGS &
   typeof EXCUSES &
@@ -36,7 +36,7 @@ export const ENGLISH: Phrases = {
   ...LOSS_CAUSES,
   ...LOSS_STEPS,
   ...LOSS_RULES,
-  ...STRIKE_OUTCOMES,
+  ...STEP_OUTCOMES,
   ...COMPARED,
   ...FINDINGS,
   ...EXCUSES,

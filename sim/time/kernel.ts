@@ -12,7 +12,7 @@
  *     kernel.hash;                                             // the same for the same seed, on any machine
  *
  * Whoever wants something to happen later makes a subclass of `SimEvent` and schedules it. Whoever sees something
- * happen inside an event (a dropped segment, a note, a fault's strike) calls `observe`.
+ * happen inside an event (a dropped segment, a note, a fault's injection) calls `observe`.
  *
  * What always holds: events fire in (time, sequence) order and time never goes back; every event that fires and every
  * observation gets the next id and is mixed into the hash, whether or not a trace is written; a sink sees the same

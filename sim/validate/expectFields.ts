@@ -1,5 +1,5 @@
 /** The description of what a scenario expects: verdicts of checks, and bounds for figures of the run. */
-import { CHECKS } from '../check/checkRows.ts';
+import { CHECKS } from '../verify/checkRows.ts';
 import { name, text, whole } from '../schema/parameters.ts';
 import { FIGURES, type FigureName } from '../outcome/figures.ts';
 import type {

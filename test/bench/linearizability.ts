@@ -3,8 +3,8 @@
  * of a machine whose bare heap makes 4.5 million events a second. Registers whose values are unique need no search;
  * counters do, and are the slower ones, so half of the keys are these.
  */
-import { judge } from '../../sim/check/consistency/linearizability.ts';
-import { counterModel, registerModel } from '../../sim/check/consistency/models.ts';
+import { judge } from '../../sim/verify/consistency/linearizability.ts';
+import { counterModel, registerModel } from '../../sim/verify/consistency/models.ts';
 import type { Call } from '../../sim/client/call.ts';
 import { NO_CAUSE, bytes, micros } from '../../engine/index.ts';
 import { bareHeapRate } from './bareHeap.ts';

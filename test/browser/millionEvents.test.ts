@@ -5,7 +5,7 @@
  */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { RunView } from '../../viz/model/theatre.ts';
+import type { RunView } from '../../viz/model/runStore.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { showEveryLane } from '../support/pagePanels.ts';

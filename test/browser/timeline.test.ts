@@ -11,7 +11,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { SavedRun } from '../../scenarios/index.ts';
 import type { RunReport } from '../../sim/report.ts';
-import { Theatre } from '../../viz/model/theatre.ts';
+import { RunStore } from '../../viz/model/runStore.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { hashOnNode } from '../support/hashOnNode.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
@@ -166,10 +166,10 @@ describeInChromium('the timeline in the browser', () => {
     await page.goto('about:blank');
     await open(`${server.address}?scenario=${NAME}&seed=5&now=${at}&from=0&to=9000000`);
     expect(await look()).toEqual(first);
-    const theatre = new Theatre();
-    const run = finished(theatre.open(resolvedScenario(NAME), 5));
+    const runStore = new RunStore();
+    const run = finished(runStore.open(resolvedScenario(NAME), 5));
     expect(first).toEqual(
-      theatre.ask(
+      runStore.ask(
         run.id,
         at,
         'redis-replica-2',
@@ -231,8 +231,8 @@ describeInChromium('the timeline in the browser', () => {
   });
 
   test('a message, a lane and a time can be acted upon, by key and by the right button; each forks, and the difference is shown', async () => {
-    const theatre = new Theatre();
-    const recording = theatre.recording(finished(theatre.open(resolvedScenario(NAME), 5)).id);
+    const runStore = new RunStore();
+    const recording = runStore.recording(finished(runStore.open(resolvedScenario(NAME), 5)).id);
     const row =
       recording.firstAt(FORK_MICROS) +
       [...recording.rows.message.subarray(recording.firstAt(FORK_MICROS))].findIndex((message) => message >= 0);

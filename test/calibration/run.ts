@@ -4,7 +4,7 @@
  * status is 1 if a time is off by more than 25 %, or if a sync loops on one side only.
  */
 import { sentinelTopology } from '../../scenarios/authoring/topologies.ts';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { planProof } from '../../scenarios/check/findings/proofs.ts';
 import { disconnected } from '../../scenarios/check/sizeScenarios.ts';
 import { styleFor, table } from '../../scenarios/cli/output/tables.ts';
@@ -52,7 +52,7 @@ const deployment = (data: number, writeRate: number, speeds: Speeds, limitBytes:
 
 const simulate = (topology: Topology, proofOf: ReturnType<typeof disconnected>): SizeOutcome => {
   const proof = proofOf(topology);
-  const size = proof === null ? undefined : runCheckCell(proof.scenario, 1).outcome.size;
+  const size = proof === null ? undefined : runFaultCase(proof.scenario, 1).outcome.size;
   if (size === undefined) throw new Error('the simulation measured nothing');
   return size;
 };

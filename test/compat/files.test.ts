@@ -19,7 +19,7 @@ import { readSavedRun } from '../../scenarios/index.ts';
 import type { CampaignFile } from '../../sim/explore/campaignState.ts';
 import { failureClasses, runScenario, sameFailure, validateScenario } from '../../sim/index.ts';
 import { readSource } from '../../viz/model/source.ts';
-import { Theatre } from '../../viz/model/theatre.ts';
+import { RunStore } from '../../viz/model/runStore.ts';
 import { finished } from '../support/finished.ts';
 import { type KeptRoutes, brokenRoutes } from './controlApi.ts';
 import { type Deployed, deployedIn } from './deployments.ts';
@@ -145,7 +145,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
 
   test('the page opens traces, to the last record', () => {
     const file = 'traces/short.jsonl';
-    const view = finished(new Theatre().openSource(readSource(textOf(file), file, 1, readerIn(null))));
+    const view = finished(new RunStore().openSource(readSource(textOf(file), file, 1, readerIn(null))));
     expect(view).toMatchObject({
       origin: { kind: 'traceAlone' },
       records: textOf(file).trimEnd().split('\n').length - 1,

@@ -9,7 +9,7 @@ import { readOwnLessonFile } from '../../viz/model/ownLesson.ts';
 import { Sandbox } from '../../viz/model/sandbox/sandbox.ts';
 import { readScript } from '../../viz/model/sandbox/script.ts';
 import { namedScenario, readSource } from '../../viz/model/source.ts';
-import { type RunView, Theatre } from '../../viz/model/theatre.ts';
+import { type RunView, RunStore } from '../../viz/model/runStore.ts';
 import { sandboxLinkIn } from '../../viz/sandbox/address.ts';
 import { finished } from '../support/finished.ts';
 
@@ -47,14 +47,14 @@ describe('the page of earlier builds', () => {
       JSON.parse(JSON.stringify(opened, (_, value: unknown) => (value instanceof Set ? [...value] : value))),
     ).toMatchObject(link);
     const { source, seed, forks, shown } = opened;
-    const theatre = new Theatre();
+    const runStore = new RunStore();
     const root = finished(
       'scenario' in source
-        ? theatre.open(namedScenario(source.scenario, noFiles), seed)
-        : theatre.openSource(readSource(source.run, 'link', seed, noFiles)),
+        ? runStore.open(namedScenario(source.scenario, noFiles), seed)
+        : runStore.openSource(readSource(source.run, 'link', seed, noFiles)),
     );
     const views: RunView[] = [root];
-    for (const { parent, change } of forks) views.push(finished(theatre.fork(views[parent]?.id ?? 0, change)));
+    for (const { parent, change } of forks) views.push(finished(runStore.fork(views[parent]?.id ?? 0, change)));
     expect(views[shown]?.records).toBeGreaterThan(0);
   });
 
@@ -72,7 +72,7 @@ describe('the page of earlier builds', () => {
         const opened = await linkIn(href);
         if (opened === null || !('run' in opened.source)) throw new Error('the lesson has no run');
         expect(
-          finished(new Theatre().openSource(readSource(opened.source.run, file, opened.seed, noFiles))).records,
+          finished(new RunStore().openSource(readSource(opened.source.run, file, opened.seed, noFiles))).records,
         ).toBeGreaterThan(0);
       }
     },

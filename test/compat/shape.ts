@@ -3,7 +3,7 @@
 /** Kinds of values by the path at which they stand: `ledger.lostWrites[].client`: `string`. */
 export type Shape = Readonly<Record<string, readonly string[]>>;
 
-/** Fields whose names are data: how often each fault struck, say. */
+/** Fields whose names are data: how often each fault took effect, say. */
 const MAPS: readonly string[] = ['eventsByKind', 'fired', 'marks', 'with', 'fields'];
 
 export const shapeOf = (document: unknown): Shape => {

@@ -1,5 +1,5 @@
 /** Compares what Faultline reports with the oracle's truth. Each function returns the disagreements, as sentences. */
-import type { RowOutcome } from '../../scenarios/check/cellRun.ts';
+import type { RowOutcome } from '../../scenarios/check/caseRun.ts';
 import type { DataLoss, Downtime, Measurement, Redundancy, RunOutcome } from '../../sim/outcome/outcome.ts';
 import type { ObservedCheck } from './observedRuns.ts';
 import { POLL_MS, TIMEOUT_MS, WRITE_MS } from './observers.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
-import { cellScenario, withinOf } from '../../scenarios/check/cellScenario.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
+import { caseScenario, withinOf } from '../../scenarios/check/caseScenario.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
-import { cellCalled, singleFailures } from '../../scenarios/check/failures.ts';
+import { faultCaseNamed, singleFailures } from '../../scenarios/check/failures.ts';
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
 
 const clusterOf = (nodes: number) => {
@@ -17,16 +17,21 @@ const clusterOf = (nodes: number) => {
 
 test.each(['node-0', 'node-8'])('a cluster of 30 nodes fails over from %s, and loses its last writes', (primary) => {
   const topology = clusterOf(30);
-  const cell = cellCalled(topology, `${primary}/lag-then-crash`);
-  const { availability, lost, switches } = runCheckCell(cellScenario(topology, cell, withinOf(topology)), 1, [], true);
+  const faultCase = faultCaseNamed(topology, `${primary}/lag-then-crash`);
+  const { availability, lost, switches } = runFaultCase(
+    caseScenario(topology, faultCase, withinOf(topology)),
+    1,
+    [],
+    true,
+  );
   expect({ availability, switches }).toEqual({ availability: 'recovers', switches: 1 });
   expect(lost).toBeGreaterThan(0);
 });
 
 test('a cluster of 30 nodes has no more distinct faults than one of 6', () => {
   const [small = 0, large = 0] = [6, 30].map(clusterOf).map((topology) => {
-    const cells = singleFailures(topology);
-    return cells.length - twinsOf(topology, cells).size;
+    const faultCases = singleFailures(topology);
+    return faultCases.length - twinsOf(topology, faultCases).size;
   });
   expect(large).toBeLessThanOrEqual(small);
 });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type CellOutcome, runCheckCell } from '../../scenarios/check/cellRun.ts';
+import { type CaseOutcome, runFaultCase } from '../../scenarios/check/caseRun.ts';
 import {
   type CheckDeploymentOptions,
   type DeploymentCheck,
@@ -15,7 +15,7 @@ import type { CheckRunner } from '../../scenarios/check/runs.ts';
 
 /** Makes each run once, so that it can be judged many times. */
 class Runs {
-  private readonly outcomes = new Map<string, CellOutcome>();
+  private readonly outcomes = new Map<string, CaseOutcome>();
   /** How many runs the last check has asked for. */
   asked = 0;
 
@@ -26,7 +26,7 @@ class Runs {
       for (const [index, { scenario, seed }] of jobs.entries()) {
         if (this.asked++ >= budget) continue;
         const key = JSON.stringify([scenario, seed]);
-        const outcome = this.outcomes.get(key) ?? runCheckCell(scenario, seed);
+        const outcome = this.outcomes.get(key) ?? runFaultCase(scenario, seed);
         this.outcomes.set(key, outcome);
         done(index, outcome);
       }

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { transformWithOxc } from 'vite';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
-import { STRIKE_MS } from '../../scenarios/check/cellScenario.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
+import { FAULT_MS } from '../../scenarios/check/caseScenario.ts';
 import {
   type CheckDeploymentOptions,
   type DeploymentCheck,
@@ -31,13 +31,13 @@ export const observedCheck = async (file: DeploymentFile, options: CheckDeployme
     for (const [index, job] of jobs.entries()) {
       const { scenario, writers } = withWriters(job.scenario);
       const seen = noObservations();
-      const result = runCheckCell(scenario, job.seed, phase === 'faults' ? observers(writers, seen) : []);
+      const result = runFaultCase(scenario, job.seed, phase === 'faults' ? observers(writers, seen) : []);
       done(index, result);
       if (phase === 'faults')
         runs.push({
           name: scenario.name.slice(`${scenario.topology.name}: `.length),
           data: result.outcome.data,
-          truth: truthOf(seen, writers, STRIKE_MS, scenario.durationMs),
+          truth: truthOf(seen, writers, FAULT_MS, scenario.durationMs),
         });
       // Vitest's worker must reply to its parent during a long check.
       await new Promise(setImmediate);

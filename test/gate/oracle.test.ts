@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { STRIKE_MS, cellScenario } from '../../scenarios/check/cellScenario.ts';
+import { FAULT_MS, caseScenario } from '../../scenarios/check/caseScenario.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
-import { type Cell, singleFailures } from '../../scenarios/check/failures.ts';
+import { type FaultCase, singleFailures } from '../../scenarios/check/failures.ts';
 import type { CheckReport } from '../../scenarios/check/table.ts';
 import { readerIn } from '../../scenarios/node/io/files.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
@@ -37,7 +37,7 @@ const scratch = programs();
 interface Case {
   readonly file: DeploymentFile;
   readonly topology: Topology;
-  readonly cell: Cell;
+  readonly cell: FaultCase;
   readonly seed: number;
 }
 
@@ -46,11 +46,11 @@ const anyCase = (kind: Settings['kind']): fc.Arbitrary<Case> =>
   anySettings(kind).chain((settings) => {
     const file = composeFile(settings);
     const topology = loadDeployment({ files: [file], place: null }, {});
-    const cells = singleFailures(topology);
-    const severe = cells.filter(({ name }) => /^(?:main|node[123]|docker-host)\//.test(name));
+    const faultCases = singleFailures(topology);
+    const severe = faultCases.filter(({ name }) => /^(?:main|node[123]|docker-host)\//.test(name));
     return fc
       .record({
-        cell: fc.oneof({ arbitrary: fc.constantFrom(...severe), weight: 3 }, fc.constantFrom(...cells)),
+        cell: fc.oneof({ arbitrary: fc.constantFrom(...severe), weight: 3 }, fc.constantFrom(...faultCases)),
         seed: fc.integer({ min: 1, max: 1000 }),
       })
       .map((drawn) => ({
@@ -65,10 +65,10 @@ describe.each(KINDS)('a generated %s deployment', (kind) => {
   test('has the outcome and the summary that the oracle sees in the same run', () => {
     fc.assert(
       fc.property(anyCase(kind), ({ topology, cell, seed }) => {
-        const { scenario, writers } = withWriters(cellScenario(topology, cell, WITHIN_MS));
+        const { scenario, writers } = withWriters(caseScenario(topology, cell, WITHIN_MS));
         const seen = noObservations();
         const outcome = runScenario(scenario, seed, { workloads: observers(writers, seen) }).outcome as RunOutcome;
-        const truth = truthOf(seen, writers, STRIKE_MS, scenario.durationMs);
+        const truth = truthOf(seen, writers, FAULT_MS, scenario.durationMs);
         expect([...runDisagreements(outcome, truth), ...runTextDisagreements(textOf(outcome), truth)]).toEqual([]);
       }),
       sampled(kind, 8, 1),

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkDeployment } from '../../scenarios/api/libraryCheck.ts';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
-import { cellScenario, withinOf } from '../../scenarios/check/cellScenario.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
+import { caseScenario, withinOf } from '../../scenarios/check/caseScenario.ts';
 import { type DeploymentCheck, loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { singleFailures } from '../../scenarios/check/failures.ts';
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
@@ -60,14 +60,14 @@ describe('a run that ends early', () => {
     'has the outcome of the full run: %s',
     async (file) => {
       const topology = loadDeployment({ files: [sample(file)], place: null }, {});
-      const cells = singleFailures(topology);
-      const twins = twinsOf(topology, cells);
-      for (const cell of cells.filter((one) => !twins.has(one))) {
-        const scenario = cellScenario(topology, cell, withinOf(topology));
-        const full = runCheckCell(scenario, 7);
+      const faultCases = singleFailures(topology);
+      const twins = twinsOf(topology, faultCases);
+      for (const faultCase of faultCases.filter((one) => !twins.has(one))) {
+        const scenario = caseScenario(topology, faultCase, withinOf(topology));
+        const full = runFaultCase(scenario, 7);
         // The number of writes matters only as the denominator of a loss.
         const acknowledged = full.lost === 0 ? expect.any(Number) : full.acknowledged;
-        expect(runCheckCell(scenario, 7, [], true), cell.name).toEqual({ ...full, acknowledged });
+        expect(runFaultCase(scenario, 7, [], true), faultCase.name).toEqual({ ...full, acknowledged });
         // Vitest's worker must reply to its parent.
         await new Promise(setImmediate);
       }
@@ -79,7 +79,7 @@ describe('a run that ends early', () => {
       const text = `services:\n  store:\n    image: redis:7.2\n    restart: always\n    command: redis-server --appendonly yes ${flags}\n`;
       const topology = loadDeployment({ files: [{ file: 'compose.yaml', text }], place: null }, {});
       const [kill] = singleFailures(topology);
-      return runScenario(cellScenario(topology, kill ?? expect.fail('no fault'), 60_000), 1, { endsEarly: true })
+      return runScenario(caseScenario(topology, kill ?? expect.fail('no fault'), 60_000), 1, { endsEarly: true })
         .virtualMs;
     };
     expect(virtualMs('')).toBeLessThan(35_000);

@@ -49,25 +49,25 @@ describe('examples of the reference', () => {
 
   test.each(KINDS.map((kind) => [kind.name, kind] as const))('%s strikes somebody', (name, { example }) => {
     const isOfCluster = /Slots|Node$|moveReplica/.test(name);
-    const strikeMs = isOfCluster ? 12_000 : 4000;
+    const faultMs = isOfCluster ? 12_000 : 4000;
     const isForDead = example.target === 'the dead nodes';
     const scenario = readScenario(
       {
         name,
         topology: isOfCluster ? cluster : { processes: [...data, ...sentinels] },
-        durationMs: strikeMs + 2000,
+        durationMs: faultMs + 2000,
         settlingMs: 0,
         expects: {},
         plan: [
-          ...(isForDead ? [{ when: { atMs: strikeMs - 1000 }, do: 'power', target: 'n2' }] : []),
-          { when: { atMs: strikeMs }, ...example },
+          ...(isForDead ? [{ when: { atMs: faultMs - 1000 }, do: 'power', target: 'n2' }] : []),
+          { when: { atMs: faultMs }, ...example },
         ],
       },
       name,
       readerIn(null),
     );
     const { strikes } = runScenario(scenario, 1);
-    expect(strikes.at(-1)).toMatchObject({ atMs: strikeMs, resolved: expect.any(String) as unknown });
+    expect(strikes.at(-1)).toMatchObject({ atMs: faultMs, resolved: expect.any(String) as unknown });
     expect(strikes.at(-1)).not.toHaveProperty('refused');
   });
 });

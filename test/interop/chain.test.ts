@@ -1,6 +1,6 @@
 /**
  * A chain of four, real and ours in turn, under random writes: every link is cut, by CLIENT KILL and by a reset on the
- * wire, and is mended by a partial resynchronisation; at the end all four hold the same data. Then the second is
+ * wire, and is fixed by a partial resynchronisation; at the end all four hold the same data. Then the second is
  * promoted, and the subtree below it goes on without a snapshot.
  */
 import { describe, expect, it } from 'vitest';
@@ -72,7 +72,7 @@ const fullSyncs = (nodes: readonly ServerProcess[]): Promise<readonly number[]> 
   Promise.all(nodes.map((node) => count(node, 'sync_full')));
 
 /** Cuts the link above node `place` in that way, and waits until the node above has resumed it. */
-const cutAndMend = async ({ nodes, links }: Chain, place: number, way: 'wire' | 'kill'): Promise<void> => {
+const cutAndRepair = async ({ nodes, links }: Chain, place: number, way: 'wire' | 'kill'): Promise<void> => {
   const above = nodes[place - 1] as ServerProcess;
   const node = nodes[place] as ServerProcess;
   const before = await count(above, 'sync_partial_ok');
@@ -80,7 +80,7 @@ const cutAndMend = async ({ nodes, links }: Chain, place: number, way: 'wire' | 
   else expect(node.cli('CLIENT', 'KILL', 'TYPE', 'master')).toBe('1');
   await until(
     () => count(above, 'sync_partial_ok'),
-    (mended) => mended > before,
+    (fixed) => fixed > before,
   );
   await untilLinked(node);
 };
@@ -99,7 +99,7 @@ describe('a chain of real servers and ours', () =>
               const full = await fullSyncs(nodes);
               for (let round = 0; round < ROUNDS; round++) {
                 for (let place = 1; place < nodes.length; place++)
-                  await cutAndMend(chain, place, round % 2 === 0 ? 'wire' : 'kill');
+                  await cutAndRepair(chain, place, round % 2 === 0 ? 'wire' : 'kill');
               }
               await load.stop();
               expect(load.answered, `seed ${SEED}`).toBeGreaterThan(1000);

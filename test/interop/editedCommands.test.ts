@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { editFiles } from '../../sim/importers/fix/editFiles.ts';
-import type { Mend } from '../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../sim/importers/fix/fix.ts';
 import { loadTexts } from '../support/deploymentTexts.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
@@ -19,7 +19,7 @@ const COMPOSE = `services:
 const sentinelConf = (host: string, port: number): string =>
   `sentinel resolve-hostnames yes\nsentinel monitor store ${host} ${port} 2\nsentinel down-after-milliseconds store 9000\n`;
 
-const MENDS: readonly Mend[] = [
+const FIXES: readonly Fix[] = [
   { kind: 'directive', words: ['appendfsync', 'always'] },
   { kind: 'directive', words: ['client-output-buffer-limit', 'replica', '1000', '500', '60'] },
   { kind: 'downAfter', ms: 4321 },
@@ -28,8 +28,8 @@ const MENDS: readonly Mend[] = [
 
 const commandOf = (service: string): readonly string[] => {
   const topology = loadTexts({ 'c.yaml': COMPOSE }, { 'c/s.conf': sentinelConf('main', 6379) });
-  const text = MENDS.reduce(
-    (before, mend) => editFiles([{ file: 'c.yaml', text: before }], mend, undefined, { topology })?.[0]?.text ?? '',
+  const text = FIXES.reduce(
+    (before, fix) => editFiles([{ file: 'c.yaml', text: before }], fix, undefined, { topology })?.[0]?.text ?? '',
     COMPOSE,
   );
   return (parse(text) as { services: Record<string, { command: string[] }> }).services[service]?.command ?? [];

@@ -10,7 +10,7 @@ import { afterAll, describe, expect, it, test } from 'vitest';
 import { readerBeside } from '../../scenarios/node/io/files.ts';
 import { type DeploymentFile, importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
 import { editFiles } from '../../sim/importers/fix/editFiles.ts';
-import type { Mend } from '../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../sim/importers/fix/fix.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { type Texts, whatRuns } from '../support/deploymentTexts.ts';
 import { refusalOf } from '../unit/sim/topology/refusalOf.ts';
@@ -113,7 +113,7 @@ networks: { default: { ipam: { config: [{ subnet: 172.30.0.0/24 }] } } }
   },
 };
 
-const FIXES: readonly Mend[] = [
+const FIXES: readonly Fix[] = [
   { kind: 'directive', words: ['appendfsync', 'always'] },
   { kind: 'appendOnly' },
   { kind: 'downAfter', ms: 4000 },
@@ -134,7 +134,7 @@ describe('docker-compose config', () =>
     test.each(Object.entries(PROJECTS))('%s, after fixes', (_name, files) => {
       const given = Object.keys(files).filter((name) => name.startsWith('compose.'));
       const fixed = FIXES.reduce<readonly DeploymentFile[]>(
-        (before, mend) => editFiles(before, mend) ?? before,
+        (before, fix) => editFiles(before, fix) ?? before,
         given.map((file) => ({ file, text: files[file] ?? '' })),
       );
       const folder = folderWith({ ...files, ...Object.fromEntries(fixed.map(({ file, text }) => [file, text])) });

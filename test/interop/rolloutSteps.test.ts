@@ -16,12 +16,12 @@ import {
 import { checkDeployment } from '../../scenarios/check/checkHere.ts';
 import { changeOf } from '../../scenarios/check/findings/change.ts';
 import type { Rollout } from '../../scenarios/check/findings/finding.ts';
-import { withMends } from '../../scenarios/check/findings/fixes.ts';
+import { withFixes } from '../../scenarios/check/findings/fixes.ts';
 import { platformOf } from '../../scenarios/check/findings/platform.ts';
 import { proceduresOf } from '../../scenarios/check/findings/procedures.ts';
 import { instructionOf } from '../../scenarios/check/findings/steps.ts';
 import { type DeploymentFile, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
-import type { Mend } from '../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../sim/importers/fix/fix.ts';
 import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
 import { inWords } from '../../sim/text/phrase.ts';
 import type { Texts } from '../support/deploymentTexts.ts';
@@ -179,13 +179,13 @@ const ofAllFixes: Adviser = (_given, { fixed }) => {
 
 /** The last resort, which no small deployment needs. A writer that runs has no downtime. */
 const withWritersStopped: Adviser = (given, { topology }) => {
-  const [files, mends] = [filesOf(given), [{ kind: 'appendOnly' }] satisfies Mend[]];
-  const fixed = withMends({ deployment: { files, place: null }, topology }, mends, (deployment) =>
+  const [files, fixes] = [filesOf(given), [{ kind: 'appendOnly' }] satisfies Fix[]];
+  const fixed = withFixes({ deployment: { files, place: null }, topology }, fixes, (deployment) =>
     loadDeployment(deployment, given.options),
   );
   const change = changeOf(topology, fixed.topology);
   const platform = platformOf(files, topology, given.options, new SourceTexts(files, noOtherFiles).redactor(topology));
-  const procedure = proceduresOf(change, mends, null).find((steps) => steps.some(({ kind }) => kind === 'stopWriters'));
+  const procedure = proceduresOf(change, fixes, null).find((steps) => steps.some(({ kind }) => kind === 'stopWriters'));
   const steps = (procedure ?? []).map((step) => inWords(instructionOf(step, change, platform)));
   return { steps, hazard: null, evidence: '0.0 s of downtime', changed: textsOf(fixed.deployment.files) };
 };

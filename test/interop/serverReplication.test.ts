@@ -1,6 +1,6 @@
 /**
  * Replication between our server and a real one, in both directions and in a chain, under writes: the data must be
- * equal, and a broken link must be mended by a partial resynchronisation.
+ * equal, and a broken link must be fixed by a partial resynchronisation.
  */
 import { spawn } from 'node:child_process';
 import { Redis } from 'ioredis';

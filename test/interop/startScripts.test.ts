@@ -6,9 +6,9 @@ import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { NodeHost } from '../../engine/node/nodeHost.ts';
 import type { VersionName } from '../../engine/versions.ts';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
-import { cellScenario } from '../../scenarios/check/cellScenario.ts';
-import { cellCalled } from '../../scenarios/check/failures.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
+import { caseScenario } from '../../scenarios/check/caseScenario.ts';
+import { faultCaseNamed } from '../../scenarios/check/failures.ts';
 import { importDeployment, noOtherFiles } from '../../sim/index.ts';
 import { type Followed, ShellRun } from '../../sim/shell/shellRun.ts';
 import { drive } from '../../sim/shell/surroundings.ts';
@@ -227,7 +227,7 @@ describe('a script that asks Sentinel', () =>
     test('makes a restarted primary its own replica, which delays the failover and keeps the data', async () => {
       const text = scriptedPods({ script: ASKS_SENTINEL, isEphemeral: true });
       const topology = importDeployment([{ file: 'a.yaml', text }], noOtherFiles);
-      const simulated = runCheckCell(cellScenario(topology, cellCalled(topology, 'store-0/kill'), 50_000), 1);
+      const simulated = runFaultCase(caseScenario(topology, faultCaseNamed(topology, 'store-0/kill'), 50_000), 1);
       const real = await realFailover();
       expect([real.keys, simulated.lost]).toEqual([KEYS, 0]);
       // Down-after and two INFO periods, counted from the first INFO that shows the role; that may take another period.

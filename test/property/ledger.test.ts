@@ -12,7 +12,7 @@ import { countOf } from '../support/shares.ts';
 
 const PLANS = Number(process.env['FAULTLINE_PLANS'] ?? countOf(150, 30));
 const SCENARIO = 'replication/primary-power-loss';
-const STRIKES_FROM_MS = 2000;
+const FAULTS_FROM_MS = 2000;
 const DURATION_MS = 40_000;
 const SETTLING_MS = 15_000;
 
@@ -29,7 +29,7 @@ const roles = [
 
 const target = fc.constantFrom(...nodes, ...nodes, ...roles);
 const at: fc.Arbitrary<PlanTime> = fc.oneof(
-  { weight: 6, arbitrary: fc.integer({ min: STRIKES_FROM_MS, max: DURATION_MS }).map((atMs) => ({ atMs })) },
+  { weight: 6, arbitrary: fc.integer({ min: FAULTS_FROM_MS, max: DURATION_MS }).map((atMs) => ({ atMs })) },
   {
     weight: 1,
     arbitrary: fc

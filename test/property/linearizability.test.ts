@@ -4,12 +4,12 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Model } from '../../sim/check/consistency/model.ts';
-import { counterModel, lockModel, queueModel, registerModel, setModel } from '../../sim/check/consistency/models.ts';
-import { judge } from '../../sim/check/consistency/linearizability.ts';
-import { search } from '../../sim/check/consistency/search.ts';
+import type { Model } from '../../sim/verify/consistency/model.ts';
+import { counterModel, lockModel, queueModel, registerModel, setModel } from '../../sim/verify/consistency/models.ts';
+import { judge } from '../../sim/verify/consistency/linearizability.ts';
+import { search } from '../../sim/verify/consistency/search.ts';
 import type { Call, DataModel } from '../../sim/client/call.ts';
-import { type Line, callsOf, isLinearizable } from '../unit/sim/check/consistency/histories.ts';
+import { type Line, callsOf, isLinearizable } from '../unit/sim/verify/consistency/histories.ts';
 
 const MODELS: readonly Model[] = [registerModel, setModel, queueModel, counterModel, lockModel];
 const SMALL = 6;

@@ -3,10 +3,10 @@
  * that looks for races. All share their runs, which end early; `test/gate/shortcuts.test.ts` shows that this changes no
  * outcome.
  */
-import { type CellOutcome, runCheckCell } from '../../scenarios/check/cellRun.ts';
-import { scenarioCalled } from '../../scenarios/check/cellScenario.ts';
+import { type CaseOutcome, runFaultCase } from '../../scenarios/check/caseRun.ts';
+import { scenarioCalled } from '../../scenarios/check/caseScenario.ts';
 import { checkDeployment } from '../../scenarios/check/checkDeployment.ts';
-import { cellCalled } from '../../scenarios/check/failures.ts';
+import { faultCaseNamed } from '../../scenarios/check/failures.ts';
 import { isEmptying } from '../../scenarios/check/races.ts';
 import { breachesOf, parseRequirements } from '../../scenarios/check/requirements.ts';
 import type { CheckJob, CheckRunner } from '../../scenarios/check/runs.ts';
@@ -38,10 +38,10 @@ export const answersFor = async (
   fault: string,
   released?: typeof checkDeployment,
 ): Promise<Answers> => {
-  const known = new Map<string, CellOutcome>();
-  const run = ({ scenario, seed }: Pick<CheckJob, 'scenario' | 'seed'>): CellOutcome => {
+  const known = new Map<string, CaseOutcome>();
+  const run = ({ scenario, seed }: Pick<CheckJob, 'scenario' | 'seed'>): CaseOutcome => {
     const key = JSON.stringify([{ ...scenario, name: '' }, seed]);
-    const outcome = known.get(key) ?? runCheckCell(scenario, seed, [], true);
+    const outcome = known.get(key) ?? runFaultCase(scenario, seed, [], true);
     known.set(key, outcome);
     return outcome;
   };
@@ -66,7 +66,7 @@ export const answersFor = async (
   const { topology, report } = await checkDeployment([file], options);
   const scenario = scenarioCalled(topology, fault, report.withinMs);
   const outcomes = Array.from({ length: SEEDS }, (_, index) => run({ scenario, seed: index + 1 }));
-  const row = rowOf(cellCalled(topology, fault), outcomes);
+  const row = rowOf(faultCaseNamed(topology, fault), outcomes);
   return {
     ...(await both(checkDeployment)),
     plain: {

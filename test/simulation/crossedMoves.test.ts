@@ -32,11 +32,10 @@ test.each(shareOf([1, 2, 3, 4, 5, 6]))(
     const maps = left.verdicts.find(({ name }) => name === 'slot-maps-agree');
     expect(maps?.verdict).toBe('violated');
     expect(maps?.excuse).toMatch(/^no node claims slot \d+: n\d was told to assign it to n\d/);
-    const mended = run(seed, fixSlots(at(28_000), 'n3'));
-    expect(safetyProblems(mended), mended.replay).toEqual([]);
-    expect(
-      mended.verdicts.find(({ name }) => name === 'slot-maps-agree')?.verdict,
-      JSON.stringify(mended.strikes),
-    ).toBe('holds');
+    const fixed = run(seed, fixSlots(at(28_000), 'n3'));
+    expect(safetyProblems(fixed), fixed.replay).toEqual([]);
+    expect(fixed.verdicts.find(({ name }) => name === 'slot-maps-agree')?.verdict, JSON.stringify(fixed.strikes)).toBe(
+      'holds',
+    );
   },
 );

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { dnsScopePhrases } from '../../scenarios/check/summary/dnsSummary.ts';
 import { type Suspect, findingOf, suspectsOf, verificationOf } from '../../scenarios/check/findings/findingRules.ts';
-import { withMend } from '../../scenarios/check/findings/fixes.ts';
+import { withFix } from '../../scenarios/check/findings/fixes.ts';
 import { slowDns } from '../../scenarios/check/findings/slowDns.ts';
 import { type RunReport, type Topology, runScenario } from '../../sim/index.ts';
 import { type Dns, ownNamesOf } from '../../sim/topology/dns.ts';
@@ -69,13 +69,13 @@ describe('the finding about slow DNS', () => {
   ])('is proved and fixed for sentinels that %s', (_what, text) => {
     const topology = load(text);
     const suspect = must(suspectIn(topology));
-    expect(findingOf(suspect, [runCheckCell(suspect.proof.scenario, 1)])).toMatchObject({ isAdvisory: true });
+    expect(findingOf(suspect, [runFaultCase(suspect.proof.scenario, 1)])).toMatchObject({ isAdvisory: true });
     const fixed = must(
-      withMend({ deployment: deploymentOf(text), topology }, must(suspect.suspicion.mend), (one) =>
+      withFix({ deployment: deploymentOf(text), topology }, must(suspect.suspicion.mend), (one) =>
         loadDeployment(one, {}),
       ),
     ).topology;
-    const after = runCheckCell(must(suspect.suspicion.proof(fixed)).scenario, 1);
+    const after = runFaultCase(must(suspect.suspicion.proof(fixed)).scenario, 1);
     expect(after).toMatchObject({ availability: 'recovers', switches: 1 });
     expect(suspectIn(fixed)).toBeUndefined();
   });
@@ -92,13 +92,13 @@ describe('the finding about slow DNS', () => {
     const processes = topology.processes.map((process) => ({ ...process, dockerDns: { hosts: ['main'] } }));
     const pinned = { ...topology, processes };
     expect(suspectIn(pinned)).toBeUndefined();
-    expect(runCheckCell(must(must(suspectIn(topology)).suspicion.proof(pinned)).scenario, 1).switches).toBe(1);
+    expect(runFaultCase(must(must(suspectIn(topology)).suspicion.proof(pinned)).scenario, 1).switches).toBe(1);
   });
 
   test('has no fix for a name with a dot, which Docker forwards anyway', () => {
     const text = official({ monitors: 'main.shop', keys: 'dns_opt: [ndots:1]\n    dns_search: .' });
     const suspect = must(suspectIn(load(text)));
-    const runs = [runCheckCell(suspect.proof.scenario, 1)];
+    const runs = [runFaultCase(suspect.proof.scenario, 1)];
     expect(verificationOf(suspect, runs, runs).verified).toBe(false);
     expect(suspect.suspicion.mend).toBeNull();
   });
@@ -108,7 +108,7 @@ describe('the finding about slow DNS', () => {
     [100, null],
   ])('counts, or is dismissed, if the user says that DNS takes %i ms', (unknownNameMs, expected) => {
     const suspect = must(suspectIn(load(official({}), { unknownNameMs })));
-    const finding = findingOf(suspect, [runCheckCell(suspect.proof.scenario, 1)]);
+    const finding = findingOf(suspect, [runFaultCase(suspect.proof.scenario, 1)]);
     expect(finding && { isAdvisory: finding.isAdvisory }).toEqual(expected);
   });
 });

@@ -1,11 +1,11 @@
 /**
- * Every rule of `faultline check` on a deployment that it is about: a run shows it, and a run of the mended files shows
+ * Every rule of `faultline check` on a deployment that it is about: a run shows it, and a run of the fixed files shows
  * it no more.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { CellOutcome } from '../../scenarios/check/cellRun.ts';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
+import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { FINDING_RULES, findingOf, suspectsOf, verificationOf } from '../../scenarios/check/findings/findingRules.ts';
 import { editFiles, placementText } from '../../sim/importers/fix/editFiles.ts';
 import {
@@ -33,7 +33,7 @@ interface Fixture {
   readonly file: string;
   readonly text: string;
   readonly place?: string;
-  /** Nothing mends it. */
+  /** Nothing fixes it. */
   readonly isHopeless?: true;
 }
 
@@ -138,16 +138,16 @@ describe('findings', () => {
     const files = [{ file, text }];
     const suspect = suspectsOf(load(files, place)).find((one) => one.id === id);
     if (suspect === undefined) throw new Error(`nothing suspects ${id}`);
-    const run = (scenario: typeof suspect.proof.scenario): readonly CellOutcome[] => [runCheckCell(scenario, 1)];
+    const run = (scenario: typeof suspect.proof.scenario): readonly CaseOutcome[] => [runFaultCase(scenario, 1)];
     const shown = run(suspect.proof.scenario);
     expect(shown.flatMap(({ problems }) => problems)).toEqual([]);
-    expect(findingOf(suspect, shown), String(suspect.suspicion.shows(shown[0] as CellOutcome))).not.toBeNull();
+    expect(findingOf(suspect, shown), String(suspect.suspicion.shows(shown[0] as CaseOutcome))).not.toBeNull();
     const { mend, proof } = suspect.suspicion;
     expect(mend === null).toBe(isHopeless === true);
     if (mend === null) return;
-    const mendedFiles = mend.kind === 'place' ? files : editFiles(files, mend);
+    const fixedFiles = mend.kind === 'place' ? files : editFiles(files, mend);
     const again =
-      mendedFiles === null ? null : proof(load(mendedFiles, mend.kind === 'place' ? placementText(mend) : place));
+      fixedFiles === null ? null : proof(load(fixedFiles, mend.kind === 'place' ? placementText(mend) : place));
     expect(again).not.toBeNull();
     if (again === null) return;
     const outcomes = run(again.scenario);
@@ -164,7 +164,7 @@ describe('findings', () => {
       ({ id }) => id === 'failover-timeout-too-long',
     );
     if (suspect === undefined) throw new Error('nothing suspects it');
-    const outcome = runCheckCell(suspect.proof.scenario, 1);
+    const outcome = runFaultCase(suspect.proof.scenario, 1);
     expect(outcome.writeOutageMs).toBeGreaterThan(40_000);
     expect(findingOf(suspect, [outcome])).toBeNull();
   });

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { lessons } from '../../scenarios/index.ts';
 import { findAnchors } from '../../viz/model/anchors.ts';
 import { figureOf } from '../../viz/model/figures.ts';
-import { type RunView, Theatre } from '../../viz/model/theatre.ts';
+import { type RunView, RunStore } from '../../viz/model/runStore.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 import { finished } from '../support/finished.ts';
 import { claimHolds } from '../support/claimHolds.ts';
@@ -18,22 +18,22 @@ test('there are sixteen, with names of their own, and each is listed', () => {
 });
 
 describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', (_name, lesson) => {
-  const theatre = new Theatre();
+  const runStore = new RunStore();
   let a: RunView;
   let b: RunView;
 
   test('A runs as expected, and B is A with one setting changed', () => {
-    a = finished(theatre.open(resolvedScenario(lesson.scenario.name), lesson.seed));
+    a = finished(runStore.open(resolvedScenario(lesson.scenario.name), lesson.seed));
     expect([...a.report.failures, ...safetyProblems(a.report)], a.report.replay).toEqual([]);
     expect(a.report.ledger).toMatchObject({ bugs: 0, unknown: 0 });
-    b = finished(theatre.fork(a.id, lesson.change));
+    b = finished(runStore.fork(a.id, lesson.change));
     expect(b.report.ledger).toMatchObject({ bugs: 0, unknown: 0 });
-    expect(theatre.difference(a.id, b.id)).not.toBeNull();
+    expect(runStore.difference(a.id, b.id)).not.toBeNull();
   });
 
   test('every step is tied to an event, one after the other', () => {
     const found = findAnchors(
-      theatre.recording(a.id),
+      runStore.recording(a.id),
       lesson.steps.map(({ when }) => when),
     );
     expect(found.map((anchor, index) => (anchor === null ? lesson.steps[index]?.key : ''))).toEqual(

@@ -268,9 +268,9 @@ describe('a command without a reply', () => {
   ])('SHUTDOWN is refused if %s', (_, plan, outcome) => {
     const {
       ok,
-      strikes: [strike],
+      strikes: [step],
     } = pair(plan, debugging);
-    expect(strike).toMatchObject({ refused: true, outcome: expect.stringMatching(outcome) as string });
+    expect(step).toMatchObject({ refused: true, outcome: expect.stringMatching(outcome) as string });
     expect(ok).toBe(false);
   });
 });

@@ -3,7 +3,7 @@
  * period.
  */
 import { describe, expect, test } from 'vitest';
-import { lossClass } from '../../sim/check/ledger/lossExplanation.ts';
+import { lossClass } from '../../sim/verify/ledger/lossExplanation.ts';
 import { type RunReport, failureClasses } from '../../sim/index.ts';
 import { command, runCase, verdictOf } from './reportedCase.ts';
 

@@ -2,18 +2,18 @@
  * Pods of charts in what people do to them each week, and under their probes: each outcome is that of the real chart.
  */
 import { describe, expect, test } from 'vitest';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
 import { scenarioFor } from '../../scenarios/check/importedScenario.ts';
 import { type PlanEntry, type TraceRecord, importDeployment, noOtherFiles, runScenario } from '../../sim/index.ts';
 import type { RunReport } from '../../sim/report.ts';
 
 const SENTINELS = 'architecture: replication\nauth: { enabled: false }\nsentinel: { enabled: true }\n';
-const STRIKE_MS = 30_000;
+const FAULT_MS = 30_000;
 
 interface PodRun {
   readonly report: RunReport;
-  /** When a process of that name did this, in seconds from the strike. */
+  /** When a process of that name did this, in seconds from the fault. */
   readonly seconds: (kind: string, node: string) => readonly number[];
 }
 
@@ -31,10 +31,10 @@ const runPods = (
     {
       ...scenarioFor(topology),
       plan: [
-        { when: { atMs: STRIKE_MS }, ...entry },
-        ...before.map((one) => ({ when: { atMs: STRIKE_MS - 5000 }, ...one })),
+        { when: { atMs: FAULT_MS }, ...entry },
+        ...before.map((one) => ({ when: { atMs: FAULT_MS - 5000 }, ...one })),
       ],
-      durationMs: STRIKE_MS + seconds * 1000,
+      durationMs: FAULT_MS + seconds * 1000,
       settlingMs: 20_000,
       expects: { verdicts: {} },
     },
@@ -45,8 +45,8 @@ const runPods = (
     report,
     seconds: (kind, node) =>
       records
-        .filter((record) => record.kind === kind && record.node === node && record.at > STRIKE_MS * 1000)
-        .map(({ at }) => Math.round(at / 1_000_000 - STRIKE_MS / 1000)),
+        .filter((record) => record.kind === kind && record.node === node && record.at > FAULT_MS * 1000)
+        .map(({ at }) => Math.round(at / 1_000_000 - FAULT_MS / 1000)),
   };
 };
 
@@ -121,7 +121,7 @@ test('scaled up and back, the sentinels still count those that are gone, and ele
     suspectsOf(importDeployment([{ file: 'values.yaml', text: SENTINELS }], noOtherFiles)).find(
       ({ id }) => id === 'forgotten-sentinels',
     ) ?? expect.fail('not suspected');
-  const outcome = runCheckCell(proof.scenario, 1);
+  const outcome = runFaultCase(proof.scenario, 1);
   expect(outcome.strikes).toEqual(['scaled to 5', 'scaled to 3', 'power lost']);
   expect({
     isBad: suspicion.isBad(outcome),

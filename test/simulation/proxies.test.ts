@@ -5,7 +5,7 @@ import { at, kill, power, start } from '../../scenarios/authoring/plan.ts';
 import { proxyFailover, proxyTwoPrimaries } from '../../scenarios/catalog/sentinel/behindProxy.ts';
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
 import { singleFailures } from '../../scenarios/check/failures.ts';
-import { observedLedger } from '../../sim/check/ledger/observedLedger.ts';
+import { observedLedger } from '../../sim/verify/ledger/observedLedger.ts';
 import { clientsFor } from '../../sim/client/usualClients.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';

@@ -21,7 +21,7 @@ const changed = (name: string, change: (scenario: ExpandedScenario) => ResolvedS
   SEEDS.map((seed) => runScenario(change(listedScenario(name)), seed));
 
 const outcomeOf = (report: RunReport, kind: string): readonly string[] =>
-  report.strikes.filter((strike) => strike.entry.do === kind).map((strike) => strike.outcome);
+  report.strikes.filter((step) => step.entry.do === kind).map((step) => step.outcome);
 
 testEveryScenario(/^replication\/(?!chaos)/, SEEDS, run);
 

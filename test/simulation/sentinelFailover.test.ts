@@ -10,8 +10,8 @@ import {
   verifyScenario,
 } from '../../sim/index.ts';
 import type { Note } from '../../engine/index.ts';
-import { recordsOfTrace } from '../../sim/check/causes/causeRecord.ts';
-import { explain } from '../../sim/check/causes/explain.ts';
+import { recordsOfTrace } from '../../sim/verify/causes/causeRecord.ts';
+import { explain } from '../../sim/verify/causes/explain.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
 import { shareOf } from '../support/shares.ts';
 import { safetyProblems } from './resolved.ts';
@@ -68,7 +68,7 @@ const CUT: PlanEntry = entry(10_000, 'partition', undefined, {
   },
 });
 
-const STRIKES: readonly (readonly [name: string, plan: readonly PlanEntry[], cause: string])[] = [
+const FAULTS: readonly (readonly [name: string, plan: readonly PlanEntry[], cause: string])[] = [
   ['the primary is killed', [entry(10_000, 'kill', 'the primary')], 'kill: r0'],
   [
     'its machine loses power, and it comes back',
@@ -85,7 +85,7 @@ const STRIKES: readonly (readonly [name: string, plan: readonly PlanEntry[], cau
   ],
 ];
 
-describe.each(STRIKES)('%s', (_, plan, cause) => {
+describe.each(FAULTS)('%s', (_, plan, cause) => {
   const scenario = sentinelScenario(plan, {}, KEPT);
 
   test.each(shareOf([1, 2, 3]))('seed %i: a failover, every promise kept, every loss explained', (seed) => {
@@ -122,17 +122,17 @@ describe('the trace', () => {
 
   test('the record of a silence lists what swallowed the next word', () => {
     const { trace } = traced(scenario, 5);
-    const strike = trace.find((record) => record.kind === 'fault')?.id;
+    const step = trace.find((record) => record.kind === 'fault')?.id;
     const down = trace.filter(
       (record) =>
         (record.detail?.['note'] as { event?: string } | undefined)?.event === '+sdown' && record.node === 's2',
     );
     expect(down.length).toBeGreaterThan(1);
-    expect(down[0]?.detail?.['because']).toEqual([expect.any(Number), strike]);
+    expect(down[0]?.detail?.['because']).toEqual([expect.any(Number), step]);
     // Clients that never heard the answer, and replicas whose primary fell silent.
     const unheard = trace.filter((record) => record.kind === 'complete' && record.detail?.['outcome'] === 'unknown');
     expect(unheard.length).toBeGreaterThan(0);
-    expect(unheard.some((record) => (record.detail?.['because'] as number[] | undefined)?.includes(strike ?? 0))).toBe(
+    expect(unheard.some((record) => (record.detail?.['because'] as number[] | undefined)?.includes(step ?? 0))).toBe(
       true,
     );
   });
@@ -140,10 +140,10 @@ describe('the trace', () => {
   test('a replica that gives its primary up after repl-timeout says why', () => {
     const cut = entry(10_000, 'partition', undefined, { forMs: 15_000, with: { groups: [['r0'], ['r1']] } });
     const { trace } = traced(sentinelScenario([cut], { directives: [['repl-timeout', '5']], downAfterMs: 60_000 }));
-    const strike = trace.find((record) => record.kind === 'fault')?.id;
+    const step = trace.find((record) => record.kind === 'fault')?.id;
     const gaveUp = trace.filter((record) => record.node === 'r1' && record.detail?.['because'] !== undefined);
     expect(gaveUp[0]?.detail?.['note']).toMatchObject({ kind: 'sync', state: 'connect', detail: 'primary timed out' });
-    expect(gaveUp[0]?.detail?.['because']).toContain(strike);
+    expect(gaveUp[0]?.detail?.['because']).toContain(step);
   });
 });
 

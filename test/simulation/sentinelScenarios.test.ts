@@ -84,7 +84,7 @@ describe('the primary dies', () => {
       expect(roleOf(report, primary)).toBe('replica');
       expect(report.nodes.filter(({ role }) => role === 'primary').length).toBe(1);
       expect(switched(report).length).toBe(1);
-      // Why it began is known from the strike on.
+      // Why it began is known from the fault on.
       expect(failovers(report)[0]?.because.length).toBeGreaterThan(1);
     }
   });

@@ -4,7 +4,7 @@ import type { VersionName } from '../../engine/index.ts';
 import { atSize } from '../../scenarios/api/atSize.ts';
 import { at, command, fullDisk, kill, terminate } from '../../scenarios/authoring/plan.ts';
 import { clusterTopology, sentinelTopology } from '../../scenarios/authoring/topologies.ts';
-import { wholeScenario } from '../../scenarios/check/cellScenario.ts';
+import { wholeScenario } from '../../scenarios/check/caseScenario.ts';
 import { disconnected } from '../../scenarios/check/sizeScenarios.ts';
 import { runScenario } from '../../sim/index.ts';
 import { Visit, ask } from '../../sim/run/visit.ts';

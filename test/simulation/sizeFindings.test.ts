@@ -1,9 +1,9 @@
 /** Each finding about size is shown by a run, and is gone in a run of the fixed files. */
 import { expect, test } from 'vitest';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
-import { withMends } from '../../scenarios/check/findings/fixes.ts';
+import { withFixes } from '../../scenarios/check/findings/fixes.ts';
 import { findHeadroom } from '../../scenarios/check/headroom.ts';
 import { Runs } from '../../scenarios/check/runs.ts';
 import { checkDeployment } from '../../scenarios/index.ts';
@@ -101,10 +101,10 @@ test.each<[string, string, Partial<WrittenSize>, RegExp]>([
   const suspect = suspectsOf(load(deployment)).find((one) => one.id === id);
   if (suspect === undefined || suspect.suspicion.mend === null) throw new Error('not suspected');
   const { isBad, proof, mend, alongWith = [] } = suspect.suspicion;
-  expect(isBad(runCheckCell(suspect.proof.scenario, 1))).toBe(true);
-  const after = withMends({ deployment, topology: load(deployment) }, [mend, ...alongWith], load);
+  expect(isBad(runFaultCase(suspect.proof.scenario, 1))).toBe(true);
+  const after = withFixes({ deployment, topology: load(deployment) }, [mend, ...alongWith], load);
   expect(after.deployment.files[0]?.text).toMatch(fixed);
-  const outcome = runCheckCell((proof(after.topology) ?? suspect.proof).scenario, 1);
+  const outcome = runFaultCase((proof(after.topology) ?? suspect.proof).scenario, 1);
   expect([isBad(outcome), outcome.problems]).toEqual([false, []]);
 });
 
@@ -135,7 +135,7 @@ test('the headroom is where the writes of one sync fill the output buffer', asyn
   const runs = new Runs({
     firstSeed: 1,
     runner: (jobs, _, done) =>
-      Promise.resolve(jobs.forEach(({ scenario, seed }, index) => done(index, runCheckCell(scenario, seed)))),
+      Promise.resolve(jobs.forEach(({ scenario, seed }, index) => done(index, runFaultCase(scenario, seed)))),
   });
   const headroom = await findHeadroom(topology, runs);
   if (!headroom.measured) throw new Error(headroom.reason.text);

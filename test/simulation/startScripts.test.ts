@@ -1,9 +1,9 @@
 /** Users' start scripts in whole runs: they run at every start, with the replies and the files of that moment. */
 import { describe, expect, test } from 'vitest';
 import { checkDeployment } from '../../scenarios/api/libraryCheck.ts';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
-import { cellScenario, wholeScenario } from '../../scenarios/check/cellScenario.ts';
-import { cellCalled } from '../../scenarios/check/failures.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
+import { caseScenario, wholeScenario } from '../../scenarios/check/caseScenario.ts';
+import { faultCaseNamed } from '../../scenarios/check/failures.ts';
 import { changeOf } from '../../scenarios/check/findings/change.ts';
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
 import { readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
@@ -69,7 +69,7 @@ const READY = 'Ready to accept';
 const FIRST = '[ "$(hostname)" = store-0 ] || follow="--replicaof store-0.store 6379"\n';
 const ASK = 'redis-cli -h watch -p 26379 sentinel get-master-addr-by-name main';
 const cell = (topology: Topology, name: string) =>
-  runCheckCell(cellScenario(topology, cellCalled(topology, name), 50_000), 1);
+  runFaultCase(caseScenario(topology, faultCaseNamed(topology, name), 50_000), 1);
 
 describe('a script that asks Sentinel', () => {
   test('makes the primary a replica of itself, so its empty directory loses nothing', () => {
@@ -419,7 +419,7 @@ describe('changes to a process with a script', () => {
     const twins = (one: Topology): number =>
       twinsOf(
         one,
-        ['store-1/kill', 'store-2/kill'].map((name) => cellCalled(one, name)),
+        ['store-1/kill', 'store-2/kill'].map((name) => faultCaseNamed(one, name)),
       ).size;
     expect(twins(topology)).toBe(1);
     expect(

@@ -4,7 +4,7 @@
  */
 import { type Link, type LinkFork, addressOf, bareAddress, hasLesson, linkIn } from './link.ts';
 import type { Forking } from './forking.ts';
-import type { ForkChange } from '../model/theatre.ts';
+import type { ForkChange } from '../model/runStore.ts';
 import type { Branch, Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';

@@ -1,6 +1,6 @@
 /** Has the worker try remedies for the run that is shown, between other questions, and shows what it finds. */
 import type { Remedy } from '../model/remedy.ts';
-import type { RunView } from '../model/theatre.ts';
+import type { RunView } from '../model/runStore.ts';
 import { type AdviceState, incidentSources, remedyBox } from '../panels/remedyBox.ts';
 import type { Session } from './session.ts';
 import type { Stage } from './stage.ts';

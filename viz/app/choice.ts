@@ -3,7 +3,7 @@ import type { ScenarioCards } from '../explore/scenarioCards.ts';
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
-import type { TheatreClient } from '../worker/theatreClient.ts';
+import type { RunStoreClient } from '../worker/runStoreClient.ts';
 
 export class Choice {
   private readonly search = element('input', {
@@ -21,12 +21,12 @@ export class Choice {
     required: '',
   });
   private readonly problem = element('p', { class: 'bad', role: 'alert' });
-  private readonly client: TheatreClient;
+  private readonly client: RunStoreClient;
   private cards: Promise<ScenarioCards> | null = null;
   private shown: string | null = null;
   private run: (scenario: string, seed: number) => void = () => undefined;
 
-  constructor(client: TheatreClient) {
+  constructor(client: RunStoreClient) {
     this.client = client;
     const form = element(
       'form',

@@ -5,7 +5,7 @@
 import type { PlanEntry } from '../../sim/scenario.ts';
 import { element } from '../ui/dom.ts';
 import { NONE } from '../model/recording.ts';
-import type { ForkChange } from '../model/theatre.ts';
+import type { ForkChange } from '../model/runStore.ts';
 import type { Branch, Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';

@@ -7,12 +7,12 @@
  *   ?seed=1&…#run=…&lesson=…
  *
  * Always holds: a link from a stranger opens nothing but a bounded simulation. Lengths are bounded here, before and
- * after decompression; what the texts say is validated where it is run (`source.ts`, `Theatre.fork`).
+ * after decompression; what the texts say is validated where it is run (`source.ts`, `RunStore.fork`).
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { type OwnLesson, readOwnLesson } from '../model/ownLesson.ts';
-import type { ForkChange } from '../model/theatre.ts';
+import type { ForkChange } from '../model/runStore.ts';
 import type { Filter } from '../panels/filters.ts';
 import { MESSAGE_FAMILIES } from '../ui/palette.ts';
 import type { TimeMode } from '../timeline/timeMap.ts';

@@ -32,12 +32,12 @@ export const showReport = (section: HTMLElement, report: RunReport, isNamed: boo
     heading(text('report.plan')),
     table(
       [text('report.at'), text('report.do'), text('report.target'), text('report.was'), text('report.outcome')],
-      report.strikes.map((strike) => [
-        strike.atMs === null ? text('report.never') : seconds(strike.atMs),
-        strike.entry.do,
-        targetText(strike.entry),
-        strike.resolved ?? '',
-        phrased(strike.phrase, strike.outcome),
+      report.strikes.map((step) => [
+        step.atMs === null ? text('report.never') : seconds(step.atMs),
+        step.entry.do,
+        targetText(step.entry),
+        step.resolved ?? '',
+        phrased(step.phrase, step.outcome),
       ]),
     ),
     ...applications(report),

@@ -8,8 +8,8 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { Questions } from '../worker/messages.ts';
 import type { Difference } from '../model/difference.ts';
-import type { ForkChange, RunView } from '../model/theatre.ts';
-import type { TheatreClient } from '../worker/theatreClient.ts';
+import type { ForkChange, RunView } from '../model/runStore.ts';
+import type { RunStoreClient } from '../worker/runStoreClient.ts';
 
 /** What a root was opened from. */
 export type Opened =
@@ -29,14 +29,14 @@ const BRANCHES_MAX = 64;
 export type Progress = (virtualMs: number) => void;
 
 export class Session {
-  private readonly client: TheatreClient;
+  private readonly client: RunStoreClient;
   private opened: Opened | null = null;
   private tree: Branch[] = [];
   private shown: Branch | null = null;
   /** Opened, but not shown yet. */
   private pending: { readonly view: RunView; readonly opened: Opened } | null = null;
 
-  constructor(client: TheatreClient) {
+  constructor(client: RunStoreClient) {
     this.client = client;
   }
 

@@ -4,14 +4,14 @@
  */
 import type { Dock } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
-import type { RecordView, RunView } from '../model/theatre.ts';
+import type { RecordView, RunView } from '../model/runStore.ts';
 import { showReport } from './reportView.ts';
 import { besideNode } from '../panels/menu.ts';
-import { Scenery, momentAt } from './scenery.ts';
+import { BoardPlayer, momentAt } from './boardPlayer.ts';
 import type { Branch, Session } from './session.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
-import type { TheatreClient } from '../worker/theatreClient.ts';
+import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { TopBar } from './topBar.ts';
 import { Transport } from './transport.ts';
 import type { Hit } from '../timeline/hit.ts';
@@ -55,7 +55,7 @@ export type Recorded = Pick<
 >;
 
 export class Stage {
-  readonly client: TheatreClient;
+  readonly client: RunStoreClient;
   readonly dock: Dock;
   readonly player: Player;
   readonly timeline: Timeline;
@@ -77,7 +77,7 @@ export class Stage {
   /** A lane is about to be shown in the node's panel. */
   onInspected: (name: string) => void = () => undefined;
   private readonly session: Session;
-  private readonly scenery: Scenery;
+  private readonly boardPlayer: BoardPlayer;
   private readonly overview: Overview;
   private readonly inspector = element('section', {
     id: 'inspector',
@@ -94,7 +94,7 @@ export class Stage {
   private readonly every = find('every', HTMLButtonElement);
   private run: RunView | null = null;
 
-  constructor(client: TheatreClient, session: Session, dock: Dock) {
+  constructor(client: RunStoreClient, session: Session, dock: Dock) {
     this.client = client;
     this.session = session;
     this.dock = dock;
@@ -118,7 +118,7 @@ export class Stage {
         if (row >= 0) void this.openRecord(row).then(() => this.why.explain(step));
       },
     });
-    this.scenery = new Scenery({
+    this.boardPlayer = new BoardPlayer({
       seek: (at) => {
         this.player.pause();
         this.player.seek(at);
@@ -201,7 +201,7 @@ export class Stage {
     } = recorded;
     const pace = paceOf(story, endAt);
     document.body.dataset['shown'] = this.run === null ? 'recorded' : 'run';
-    this.scenery.show(recorded, pace);
+    this.boardPlayer.show(recorded, pace);
     this.transport.load(story, endAt);
     this.storyPanel.show(story);
     this.player.load(endAt, pace, story[0]?.at ?? 0);
@@ -216,7 +216,7 @@ export class Stage {
   running(virtualMs: number): void {
     const said = text('page.runningAt', { seconds: Math.round(virtualMs / 1000) });
     this.say(said);
-    if (document.body.dataset['shown'] === undefined) this.scenery.wait(said);
+    if (document.body.dataset['shown'] === undefined) this.boardPlayer.wait(said);
   }
 
   get mode(): TimeMode {
@@ -237,7 +237,7 @@ export class Stage {
   /** What lies behind this time is not shown at all; null: nothing is covered. */
   cover(from: number | null): void {
     this.timeline.coveredFrom = from;
-    this.scenery.cover(from);
+    this.boardPlayer.cover(from);
     this.why.cover(from);
     this.timeline.draw();
     this.seen(this.player.now);
@@ -320,7 +320,7 @@ export class Stage {
 
   /** All that shows a time without the worker. */
   private seen(at: number): void {
-    this.scenery.seek(at, this.player.rate);
+    this.boardPlayer.seek(at, this.player.rate);
     this.transport.seek(at);
     const story = this.run?.board.story;
     if (story !== undefined) this.storyPanel.seek(momentAt(story, at));

@@ -1,9 +1,9 @@
 /** The button that stops a run: it shows itself when one takes longer than people wait without asking. */
-import type { TheatreClient } from '../worker/theatreClient.ts';
+import type { RunStoreClient } from '../worker/runStoreClient.ts';
 
 const PATIENCE_MS = 400;
 
-export const offerStop = (stop: HTMLButtonElement, client: TheatreClient): void => {
+export const offerStop = (stop: HTMLButtonElement, client: RunStoreClient): void => {
   let patience = 0;
   client.onRunning = (isRunning) => {
     clearTimeout(patience);

@@ -1,7 +1,7 @@
 /** The bar at the bottom: play and pause, the clock, from moment to moment, the speed. */
 import { button, element } from '../ui/dom.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
-import { momentAt } from './scenery.ts';
+import { momentAt } from './boardPlayer.ts';
 import { storyWords } from '../texts/storyWords.ts';
 import { number, text } from '../texts/text.ts';
 import { type Player, SPEEDS } from '../timeline/player.ts';

@@ -6,7 +6,7 @@ import type { Plugin } from 'vite';
 import { findScenario } from '../../scenarios/index.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { thinned } from '../model/mechanism/writeTree.ts';
-import { Theatre } from '../model/theatre.ts';
+import { RunStore } from '../model/runStore.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** The same as in opening.ts, which this replaces. */
@@ -36,7 +36,7 @@ const shortReport = (report: RunReport): Partial<RunReport> => {
 const record = (): string => {
   const found = findScenario(OPENING.scenario);
   if (found === null || 'file' in found.topology) throw new Error(`${OPENING.scenario}: cannot be recorded`);
-  const steps = new Theatre().open({ ...found, topology: found.topology }, OPENING.seed);
+  const steps = new RunStore().open({ ...found, topology: found.topology }, OPENING.seed);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   const { report, lanes, beliefs, faults, timers, names, nodes, endAt, board } = step.value;

@@ -1,11 +1,11 @@
 /**
  * The report of `faultline check`: component against failure as a map, coloured by what becomes of the service; pairs
- * as a map of failure against failure; what is wrong, and what mends it. A cell opens its worst run on the stage.
+ * as a map of failure against failure; what is wrong, and what fixes it. A cell opens its worst run on the stage.
  */
 import type { Sentence } from '../../engine/core/said.ts';
-import { scenarioCalled } from '../../scenarios/check/cellScenario.ts';
+import { scenarioCalled } from '../../scenarios/check/caseScenario.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
-import type { Cell } from '../../scenarios/check/failures.ts';
+import type { FaultCase } from '../../scenarios/check/failures.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { varied } from '../../scenarios/check/variants.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
@@ -83,7 +83,7 @@ export const checkView = (
   document: CheckDocument,
   open: OpenRun,
   speak: Speak,
-  cells: readonly Cell[] = [],
+  cells: readonly FaultCase[] = [],
   rollout: Rollout | null = null,
 ): readonly Node[] => {
   const { report, mended, findings, topology } = document;
@@ -171,8 +171,8 @@ const legend = (speak: Speak): HTMLElement =>
   );
 
 /** What the fixes changed in a cell, if anything. */
-const afterFix = (report: CheckReport, mended: CheckReport | null, name: string, speak: Speak): readonly Child[] => {
-  const row = mended?.faults.find((one) => one.cell === name);
+const afterFix = (report: CheckReport, fixed: CheckReport | null, name: string, speak: Speak): readonly Child[] => {
+  const row = fixed?.faults.find((one) => one.cell === name);
   const before = report.faults.find((one) => one.cell === name);
   const isSame =
     row?.verdict === before?.verdict &&
@@ -193,12 +193,12 @@ const afterFix = (report: CheckReport, mended: CheckReport | null, name: string,
       ];
 };
 
-/** Rows are components, columns what strikes them; mended tables have what became of the cell below it. */
+/** Rows are components, columns what strikes them; fixed tables have what became of the cell below it. */
 const singlesMap = (
   report: CheckReport,
-  mended: CheckReport | null,
+  fixed: CheckReport | null,
   cell: (row: CheckRow) => HTMLElement,
-  cells: readonly Cell[],
+  cells: readonly FaultCase[],
   speak: Speak,
 ): readonly Node[] => {
   const rows = report.faults.filter(({ kinds }) => kinds.length === 1);
@@ -241,7 +241,7 @@ const singlesMap = (
                   (one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault,
                 );
                 if (row !== undefined)
-                  return element('td', {}, element('div', {}, cell(row), ...afterFix(report, mended, row.cell, speak)));
+                  return element('td', {}, element('div', {}, cell(row), ...afterFix(report, fixed, row.cell, speak)));
                 const isWaiting = waiting.some(
                   (one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault,
                 );

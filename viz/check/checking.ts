@@ -4,11 +4,11 @@
  */
 import { type CheckDeploymentOptions, checkDeployment, loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { type CheckDocument, checkDocument } from '../../scenarios/check/checkDocument.ts';
-import type { CellOutcome } from '../../scenarios/check/cellRun.ts';
+import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
 import type { Rollout } from '../../scenarios/check/findings/finding.ts';
 import { changedFiles } from '../../scenarios/check/findings/fixes.ts';
 import type { ChangedFile } from '../../sim/importers/fix/unifiedDiff.ts';
-import type { Cell } from '../../scenarios/check/failures.ts';
+import type { FaultCase } from '../../scenarios/check/failures.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 import { describing, readerAmong } from './deploymentFiles.ts';
 import { RunPool } from '../worker/runPool.ts';
@@ -17,7 +17,7 @@ import type { CheckRunner } from '../../scenarios/check/runs.ts';
 export interface CheckState {
   readonly document: CheckDocument;
   /** Faults that are still to be run, with those that have been. */
-  readonly cells: readonly Cell[];
+  readonly cells: readonly FaultCase[];
   readonly phase: 'table' | 'findings' | 'fixing' | 'done';
   readonly runs: number;
   readonly wanted: number;
@@ -40,7 +40,7 @@ export class Checking {
   private readonly changed: (state: CheckState) => void;
   private pool: RunPool | null = null;
   /** By job, as JSON. */
-  private readonly outcomes = new Map<string, CellOutcome>();
+  private readonly outcomes = new Map<string, CaseOutcome>();
   private readonly assumed = new Map<string, string>();
   private readonly read;
   private last: CheckState | null = null;

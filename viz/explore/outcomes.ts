@@ -1,6 +1,6 @@
 /** Runs the scenarios whose cards are in sight, one at a time on a worker of their own, to show what comes of them. */
 import type { RunReport } from '../../sim/report.ts';
-import { TheatreClient } from '../worker/theatreClient.ts';
+import { RunStoreClient } from '../worker/runStoreClient.ts';
 
 /** Someone who is typing a name needs no outcomes. */
 const REST_MS = 500;
@@ -8,7 +8,7 @@ const REST_MS = 500;
 export class Outcomes {
   private readonly known: Map<string, RunReport | Error> = new Map();
   private readonly changed: () => void;
-  private client: TheatreClient | null = null;
+  private client: RunStoreClient | null = null;
   private wanted: readonly string[] = [];
   private seed = 1;
   private rest = 0;
@@ -45,7 +45,7 @@ export class Outcomes {
     const scenario = this.wanted.find((name) => this.of(name, seed) === undefined);
     if (scenario === undefined || this.isRunning) return;
     this.isRunning = true;
-    this.client ??= new TheatreClient();
+    this.client ??= new RunStoreClient();
     const outcome = await this.client
       .ask('report', { scenario, seed })
       .catch((error: unknown) => (error instanceof Error ? error : new Error(String(error))));

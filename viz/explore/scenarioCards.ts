@@ -7,7 +7,7 @@ import { verdictPills } from '../panels/verdict.ts';
 import { titlesOf } from '../texts/scenarioTitles.ts';
 import { TABLES, language, number, teachesOf, text, textOf } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
-import type { TheatreClient } from '../worker/theatreClient.ts';
+import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { Outcomes } from './outcomes.ts';
 import { TAGS, type Tag, tagsOf } from './scenarioTags.ts';
 import { thumbnail } from './thumbnail.ts';
@@ -46,7 +46,7 @@ const ALSO: readonly (readonly [RegExp, string])[] = [
 const groupOf = (name: string): string => name.slice(0, name.indexOf('/'));
 
 /** The worker imports each deployment file once. */
-const topologiesFrom = (client: TheatreClient): ((scenario: Scenario) => Promise<Topology>) => {
+const topologiesFrom = (client: RunStoreClient): ((scenario: Scenario) => Promise<Topology>) => {
   const imported = new Map<string, Promise<Topology>>();
   return ({ name, topology }) => {
     if (!('file' in topology)) return Promise.resolve(topology);
@@ -69,7 +69,7 @@ export class ScenarioCards {
   private tag: Tag | null = null;
   private showsAll = false;
 
-  constructor(sheet: HTMLDialogElement, client: TheatreClient, choose: (name: string) => void) {
+  constructor(sheet: HTMLDialogElement, client: RunStoreClient, choose: (name: string) => void) {
     const topologyOf = topologiesFrom(client);
     this.cards = scenarios.map((scenario) => cardOf(scenario, topologyOf(scenario), choose));
     this.chips = new Map(

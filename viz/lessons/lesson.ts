@@ -11,8 +11,8 @@ import { listenToRemote, selectedAnswer } from './remote.ts';
 import { shuffled } from './shuffled.ts';
 import type { LessonProgress } from './lessonProgress.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
-import type { RunView } from '../model/theatre.ts';
-import type { TheatreClient } from '../worker/theatreClient.ts';
+import type { RunView } from '../model/runStore.ts';
+import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { type Compared, type PanelEvents, type Place, lessonPanel } from './lessonPanel.ts';
 import { Overview } from '../timeline/overview.ts';
 import type { Player } from '../timeline/player.ts';
@@ -20,7 +20,7 @@ import type { Timeline } from '../timeline/timeline.ts';
 
 /** What a lesson needs of the page around it. */
 export interface LessonStage {
-  readonly client: TheatreClient;
+  readonly client: RunStoreClient;
   readonly timeline: Timeline;
   readonly player: Player;
   /** The run in the picture: a fork of the learner's own may have taken its place. */

@@ -7,7 +7,7 @@ import type { Lesson, LessonFigure } from '../../scenarios/catalog/lessons/lesso
 import { button, element } from '../ui/dom.ts';
 import type { Difference } from '../model/difference.ts';
 import { figureOf } from '../model/figures.ts';
-import type { RunView } from '../model/theatre.ts';
+import type { RunView } from '../model/runStore.ts';
 import { number, text, textOf } from '../texts/text.ts';
 import { lessonAddress, lessonTitle } from './lessonList.ts';
 

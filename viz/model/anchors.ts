@@ -15,8 +15,8 @@ export interface FoundAnchor {
   readonly node: string;
 }
 
-/** Value of `b` in the record of a plan entry that struck: see `sim/fault/planRunner.ts`. */
-const STRUCK = 1;
+/** Value of `b` in the record of a plan entry that took effect: see `sim/fault/planRunner.ts`. */
+const INJECTED = 1;
 
 /** One for each anchor; null where the run has no such place. */
 export const findAnchors = (
@@ -42,7 +42,7 @@ const isAt = (recording: Recording, row: number, anchor: LessonAnchor): boolean 
   return (
     (kind === KIND.fault || kind === KIND.action) &&
     recording.rows.a[row] === anchor.strike &&
-    recording.rows.b[row] === STRUCK
+    recording.rows.b[row] === INJECTED
   );
 };
 

@@ -1,4 +1,4 @@
-/** Faults and actions of the plan as spans: from the strike to its end, with what they stood on. */
+/** Faults and actions of the plan as spans: from the fault to its end, with what they stood on. */
 import type { StrikeReport } from '../../sim/report.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';
@@ -24,7 +24,7 @@ export interface FaultSpan {
 }
 
 /** Values of `b` in the records of plan entries: see `sim/fault/planRunner.ts`. */
-const STRUCK = 1;
+const INJECTED = 1;
 const ENDED = 2;
 
 export const buildFaults = (
@@ -38,13 +38,13 @@ export const buildFaults = (
     const kind = recording.rows.kind[row];
     if (kind !== KIND.fault && kind !== KIND.action) continue;
     const ordinal = recording.rows.a[row] as number;
-    if (recording.rows.b[row] === STRUCK) begun.set(ordinal, row);
+    if (recording.rows.b[row] === INJECTED) begun.set(ordinal, row);
     else if (recording.rows.b[row] === ENDED) ended.set(ordinal, row);
   }
-  return strikes.flatMap((strike, ordinal) => {
+  return strikes.flatMap((step, ordinal) => {
     const row = begun.get(ordinal);
     if (row === undefined) return [];
-    const span = spanOf(strike, ordinal, row, ended.get(ordinal) ?? NONE, recording);
+    const span = spanOf(step, ordinal, row, ended.get(ordinal) ?? NONE, recording);
     return [span.kind === 'power' ? { ...span, to: Math.min(span.to, bootedAt(lanes, span)) } : span];
   });
 };

@@ -3,7 +3,7 @@
  */
 import type { LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
 import { refusedMsOf } from '../../sim/outcome/releasedFigures.ts';
-import type { RunView } from './theatre.ts';
+import type { RunView } from './runStore.ts';
 
 type Figured = Pick<RunView, 'report' | 'moments' | 'names'>;
 

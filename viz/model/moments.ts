@@ -6,7 +6,7 @@
  */
 import type { ClusterNote, Note } from '../../engine/core/notes.ts';
 import type { DomainEvent } from '../../sim/events/domainEvent.ts';
-import { noteDetail } from '../../sim/check/causes/noteDetails.ts';
+import { noteDetail } from '../../sim/verify/causes/noteDetails.ts';
 import { type Phrase, type Wording, inWords, phrase, phraseOf } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';

@@ -4,7 +4,7 @@
  * Always holds: a remedy is offered only after its run has shown a clear gain and no serious harm.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
-import { lossClass } from '../../sim/check/ledger/lossExplanation.ts';
+import { lossClass } from '../../sim/verify/ledger/lossExplanation.ts';
 import { anomaliesOf } from '../../sim/explain/dataSteps.ts';
 import { downtimeMsOf } from '../../sim/outcome/figures.ts';
 import { downtimeSeverity } from '../../sim/outcome/severity.ts';
@@ -13,7 +13,7 @@ import { runInSteps } from '../../sim/run/run.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { presetsFor, withSetting } from './settings.ts';
 import { replicasBesidePrimary } from './sides.ts';
-import type { ForkChange } from './theatre.ts';
+import type { ForkChange } from './runStore.ts';
 
 /** Its texts are `remedy.CODE` and `remedy.CODE.cost`. */
 export type RemedyCode =

@@ -6,7 +6,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { ProcessSpec } from '../../sim/topology/topology.ts';
-import type { ForkChange } from './theatre.ts';
+import type { ForkChange } from './runStore.ts';
 
 export interface Preset {
   /** As people call it: `quorum`, `down-after-milliseconds`. */

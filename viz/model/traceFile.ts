@@ -223,7 +223,7 @@ const reportOf = ({ scenario, seed, name }: TraceFile, recording: Recording): Ru
     events: recording.count,
     eventsByKind,
     plan: [],
-    strikes: strikesOf(recording),
+    strikes: stepsOf(recording),
     fired: {},
     marks: {},
     replay: '',
@@ -253,7 +253,7 @@ const reportOf = ({ scenario, seed, name }: TraceFile, recording: Recording): Ru
 };
 
 /** What the plan did, by its place in the plan. */
-const strikesOf = (recording: Recording): readonly StrikeReport[] => {
+const stepsOf = (recording: Recording): readonly StrikeReport[] => {
   const strikes: StrikeReport[] = [];
   for (const [row, detail] of recording.detailed()) {
     const kind = recording.rows.kind[row];
@@ -263,7 +263,7 @@ const strikesOf = (recording: Recording): readonly StrikeReport[] => {
       detail['ends'] === true ||
       !Number.isInteger(ordinal) ||
       ordinal < 0 ||
-      ordinal >= STRIKES_MAX
+      ordinal >= FAULTS_MAX
     )
       continue;
     const at = recording.rows.at[row] as number;
@@ -279,6 +279,6 @@ const strikesOf = (recording: Recording): readonly StrikeReport[] => {
   return strikes;
 };
 
-const STRIKES_MAX = 1000;
+const FAULTS_MAX = 1000;
 /** An entry of the plan that the trace does not show. */
 const MISSED: StrikeReport = { entry: { when: { atMs: 0 }, do: 'none' }, atMs: null, resolved: null, outcome: '' };

@@ -2,7 +2,7 @@
 import { element } from '../ui/dom.ts';
 import type { Difference } from '../model/difference.ts';
 import { type DowntimePair, type FigurePair, compareReports } from '../model/comparison.ts';
-import type { RecordView, RunView } from '../model/theatre.ts';
+import type { RecordView, RunView } from '../model/runStore.ts';
 import { figureText } from '../texts/figureTexts.ts';
 import { downtimePhrase } from '../../sim/text/wording.ts';
 import { phrase } from '../../sim/text/phrase.ts';

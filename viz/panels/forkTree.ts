@@ -4,7 +4,7 @@
 import type { PlanEntry } from '../../sim/scenario.ts';
 import { element } from '../ui/dom.ts';
 import { verdictOf } from '../model/story/verdict.ts';
-import type { ForkChange } from '../model/theatre.ts';
+import type { ForkChange } from '../model/runStore.ts';
 import type { Branch } from '../app/session.ts';
 import { targetText } from '../texts/actionTexts.ts';
 import { commandText } from './prompt.ts';

@@ -1,7 +1,7 @@
 /** What was clicked: a record with its causes and effects, or a node as its own commands show it at that time. */
 import { SENTINEL_COMMAND } from '../../engine/protocol/sentinelNames.ts';
 import type { LaneKind } from '../model/lanes.ts';
-import type { RecordView } from '../model/theatre.ts';
+import type { RecordView } from '../model/runStore.ts';
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';

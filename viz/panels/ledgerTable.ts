@@ -4,7 +4,7 @@
  */
 import { operationText } from '../../sim/explain/operationText.ts';
 import type { Loss } from '../model/operations.ts';
-import type { RunView } from '../model/theatre.ts';
+import type { RunView } from '../model/runStore.ts';
 import { NONE } from '../model/recording.ts';
 import { element } from '../ui/dom.ts';
 import { type TextKey, number, phrased, text } from '../texts/text.ts';

@@ -1,6 +1,6 @@
 /** Search: a query, the matches as a list, and the way from one to the next. */
 import { button, element } from '../ui/dom.ts';
-import type { SearchView } from '../model/theatre.ts';
+import type { SearchView } from '../model/runStore.ts';
 import { number, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 

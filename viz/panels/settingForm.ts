@@ -1,7 +1,7 @@
 /** One changed setting with the same seed: presets for the common ones, any other directive by name. */
 import { element } from '../ui/dom.ts';
 import type { Preset } from '../model/settings.ts';
-import type { ForkChange } from '../model/theatre.ts';
+import type { ForkChange } from '../model/runStore.ts';
 import { text } from '../texts/text.ts';
 
 /** `servers`: names of single processes. `run` gets the change; what it rejects with is said in the form. */

@@ -1,6 +1,6 @@
 /** Two runs side by side, each on its own stage, played by one clock. */
 import { BoardView } from '../board/board.ts';
-import type { RunView } from '../model/theatre.ts';
+import type { RunView } from '../model/runStore.ts';
 import { storyWords } from '../texts/storyWords.ts';
 import { number, text } from '../texts/text.ts';
 import { paceOf } from '../timeline/pace.ts';

@@ -6,7 +6,7 @@ import { SENTINELS_MAX, survivableFailures } from '../../scenarios/catalog/quoru
 import { PRIMARIES_MAX } from '../../scenarios/catalog/quorum/clusterCells.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
-import { TheatreClient } from '../worker/theatreClient.ts';
+import { RunStoreClient } from '../worker/runStoreClient.ts';
 import { type GridCell, type GridResult, countedResult } from '../worker/gridCell.ts';
 
 /** The sign and the colour of each result. */
@@ -57,7 +57,7 @@ export class QuorumGrid {
   private readonly open: (cell: GridCell) => void;
   /** The cells that are shown, those of the chosen row first. */
   private shown: readonly { readonly cell: GridCell; readonly made: HTMLElement; readonly where: string }[] = [];
-  private client: TheatreClient | null = null;
+  private client: RunStoreClient | null = null;
 
   constructor(sheet: HTMLDialogElement, open: (cell: GridCell) => void) {
     this.sheet = sheet;
@@ -168,7 +168,7 @@ export class QuorumGrid {
     const next = (): GridCell | undefined =>
       this.shown.find(({ cell }) => !this.results.has(JSON.stringify(cell)))?.cell;
     if (!this.sheet.open || next() === undefined) return;
-    const client = new TheatreClient();
+    const client = new RunStoreClient();
     this.client = client;
     try {
       for (let cell = next(); cell !== undefined; cell = next()) {

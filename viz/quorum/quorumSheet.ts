@@ -3,7 +3,7 @@ import { text } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';
 import { element } from '../ui/dom.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
-import type { TheatreClient } from '../worker/theatreClient.ts';
+import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { GRID_SEED, type GridCell } from '../worker/gridCell.ts';
 import type { QuorumGrid } from './quorumGrid.ts';
 
@@ -18,7 +18,7 @@ export class QuorumSheet {
   private readonly watch: (cell: GridCell) => Promise<void>;
 
   /** `openRun` shows a scenario, given as JSON. */
-  constructor(client: TheatreClient, openRun: (name: string, scenario: string, seed: number) => Promise<void>) {
+  constructor(client: RunStoreClient, openRun: (name: string, scenario: string, seed: number) => Promise<void>) {
     this.back.addEventListener('click', () => this.open());
     this.watch = async (cell) => {
       sheet('quorum').close();

@@ -37,10 +37,10 @@ const stepText = (
 
 export const logOf = ({ strikes, events }: Scene, shown: readonly string[], speak: Speak): readonly LogLine[] =>
   [
-    ...strikes.flatMap((strike) =>
-      strike.atMs === null
+    ...strikes.flatMap((step) =>
+      step.atMs === null
         ? []
-        : [{ at: Math.floor(strike.atMs) * MICROS_PER_MS, said: stepText(strike, shown, speak), isStep: true }],
+        : [{ at: Math.floor(step.atMs) * MICROS_PER_MS, said: stepText(step, shown, speak), isStep: true }],
     ),
     ...events.map(({ atMs, phrase }) => ({ at: atMs * MICROS_PER_MS, said: speak(phrase), isStep: false })),
   ]

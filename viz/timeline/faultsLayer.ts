@@ -1,4 +1,4 @@
-/** Faults as shaded spans on the lanes that they struck, partitions as cuts between lanes, actions as flags. */
+/** Faults as shaded spans on the lanes that they hit, partitions as cuts between lanes, actions as flags. */
 import type { FaultSpan } from '../model/faults.ts';
 import { type LaneRow, rowsNamed } from './layout.ts';
 import { patternFill } from '../ui/palette.ts';
@@ -71,7 +71,7 @@ const drawCut = (
   });
 };
 
-/** A line where it struck, on each lane that it meant. */
+/** A line where it took effect, on each lane that it meant. */
 const flag = (context: CanvasRenderingContext2D, scene: Scene, fault: FaultSpan, left: number): void => {
   if (left < -LABEL_WIDTH) return;
   const rows = rowsNamed(scene.layout, fault.names);
@@ -87,7 +87,7 @@ const flag = (context: CanvasRenderingContext2D, scene: Scene, fault: FaultSpan,
   }
 };
 
-/** Each fault's name where it struck, above the first lane that it meant: last of all, so that nothing covers it. */
+/** Each fault's name where it took effect, above the first lane that it meant: last of all, so that nothing covers it. */
 export const drawFaultNames = (context: CanvasRenderingContext2D, scene: Scene): void => {
   const { palette } = scene;
   context.font = '600 11px system-ui, sans-serif';

@@ -3,7 +3,7 @@
  * dragged.
  */
 import { FATES, STRIP_COLUMNS } from '../model/operations.ts';
-import type { RunView } from '../model/theatre.ts';
+import type { RunView } from '../model/runStore.ts';
 import { readPalette } from '../ui/palette.ts';
 import { type Window, xOf } from './scene.ts';
 import { type TimeMap, realTime } from './timeMap.ts';

@@ -3,7 +3,7 @@
  * it.
  */
 import type { Slice } from '../model/slice.ts';
-import type { RunView } from '../model/theatre.ts';
+import type { RunView } from '../model/runStore.ts';
 import type { Layout } from './layout.ts';
 import type { MessageFamily, Palette } from '../ui/palette.ts';
 import type { TimeMap } from './timeMap.ts';

@@ -6,8 +6,8 @@
 import { scaleLinear, select } from 'd3';
 import { COLUMNS_MAX, type Slice, type SliceRequest } from '../model/slice.ts';
 import { NONE } from '../model/recording.ts';
-import type { RunView } from '../model/theatre.ts';
-import type { TheatreClient } from '../worker/theatreClient.ts';
+import type { RunView } from '../model/runStore.ts';
+import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { text } from '../texts/text.ts';
 import { type Hit, hitAt } from './hit.ts';
 import { type Layout, type LayoutTexts, layOut } from './layout.ts';
@@ -38,7 +38,7 @@ const BESIDE_MIN = 0.2;
 const ZOOM_TOLERANCE = 0.02;
 
 export class Timeline {
-  private readonly client: TheatreClient;
+  private readonly client: RunStoreClient;
   private readonly events: TimelineEvents;
   private readonly names: HTMLElement;
   private readonly stage: HTMLElement;
@@ -75,7 +75,7 @@ export class Timeline {
   /** Words of messages that are not to be seen. */
   isWordShown: (word: string) => boolean = () => true;
 
-  constructor(root: HTMLElement, client: TheatreClient, events: TimelineEvents) {
+  constructor(root: HTMLElement, client: RunStoreClient, events: TimelineEvents) {
     this.client = client;
     this.events = events;
     this.names = document.createElement('div');

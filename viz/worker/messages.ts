@@ -1,6 +1,6 @@
 /** What page and worker say to each other: plain data, copied or handed over on the way. */
 import type { LessonAnchor } from '../../scenarios/catalog/lessons/lesson.ts';
-import type { CellOutcome } from '../../scenarios/check/cellRun.ts';
+import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
@@ -13,7 +13,7 @@ import type { Advice } from '../model/remedy.ts';
 import type { Preset } from '../model/settings.ts';
 import type { GridCell, GridResult } from './gridCell.ts';
 import type { Language } from '../texts/language.ts';
-import type { ExportFormat, ForkChange, RecordView, RunView, SearchView } from '../model/theatre.ts';
+import type { ExportFormat, ForkChange, RecordView, RunView, SearchView } from '../model/runStore.ts';
 
 /** What can be asked, by name: what goes in, what comes out. */
 export interface Questions {
@@ -69,7 +69,7 @@ export interface Questions {
   /** One run of a check, and what of it its table needs. */
   readonly outcome: {
     readonly ask: { readonly scenario: ResolvedScenario; readonly seed: number; readonly endsEarly?: boolean };
-    readonly answer: CellOutcome;
+    readonly answer: CaseOutcome;
   };
   readonly topology: { readonly ask: { readonly scenario: string }; readonly answer: ResolvedScenario['topology'] };
   /** A cell of the quorum grid: what its run shows, and a scenario in which to watch it. */

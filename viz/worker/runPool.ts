@@ -1,7 +1,7 @@
 /** Runs of a check on workers of the page: as many at once as the machine has cores to spare. */
-import type { CellOutcome } from '../../scenarios/check/cellRun.ts';
+import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { TheatreClient } from './theatreClient.ts';
+import { RunStoreClient } from './runStoreClient.ts';
 
 export interface PoolJob {
   readonly scenario: ResolvedScenario;
@@ -12,17 +12,17 @@ export interface PoolJob {
 const WORKERS_MAX = 6;
 
 export class RunPool {
-  private readonly clients: readonly TheatreClient[];
+  private readonly clients: readonly RunStoreClient[];
   private isClosed = false;
 
   constructor(workers: number = Math.max(1, Math.min(WORKERS_MAX, (navigator.hardwareConcurrency || 2) - 1))) {
-    this.clients = Array.from({ length: workers }, () => new TheatreClient());
+    this.clients = Array.from({ length: workers }, () => new RunStoreClient());
   }
 
   /**
    * `done` hears of each outcome as it comes. Stops early when the pool is closed. Rejects with what a run failed of.
    */
-  async run(jobs: readonly PoolJob[], done: (index: number, outcome: CellOutcome) => void): Promise<void> {
+  async run(jobs: readonly PoolJob[], done: (index: number, outcome: CaseOutcome) => void): Promise<void> {
     let next = 0;
     await Promise.all(
       this.clients.map(async (client) => {

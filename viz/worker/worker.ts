@@ -3,7 +3,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
+import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { findScenario } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
@@ -12,7 +12,7 @@ import { afterLua, withLua } from './lua.ts';
 import type { Answer, LongName, QuestionName, Questions, Request, Said } from './messages.ts';
 import { findAnchors } from '../model/anchors.ts';
 import { type Slice, buffersOf } from '../model/slice.ts';
-import { type Opening, Theatre } from '../model/theatre.ts';
+import { type Opening, RunStore } from '../model/runStore.ts';
 import type { Language } from '../texts/language.ts';
 import { SENTENCES } from '../texts/sentences.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
@@ -32,7 +32,7 @@ const named = (name: string): ResolvedScenario | Promise<ResolvedScenario> => {
 
 const NAME_SHOWN_MAX = 80;
 
-const theatre = new Theatre();
+const runStore = new RunStore();
 let language: Language = 'en';
 
 const timed = <Made extends { readonly wallMs: number }>(make: () => Made): Made => {
@@ -53,28 +53,28 @@ const handlers: Handlers = {
     const source = await named(scenario);
     return timed(() => runScenario(source, seed));
   },
-  slice: ({ run, request }) => theatre.slice(run, request),
-  record: ({ run, row }) => theatre.record(run, row),
-  console: ({ run, at, node, commands }) => theatre.ask(run, at, node, commands),
-  consoleResult: ({ run, change }) => theatre.consoleResult(run, change),
-  beliefs: ({ run, slot }) => theatre.beliefs(run, slot),
-  anchors: ({ run, anchors }) => findAnchors(theatre.recording(run), anchors),
-  difference: ({ left, right }) => theatre.difference(left, right),
-  events: ({ run, request }) => theatre.events(run, request),
-  search: ({ run, text }) => theatre.search(run, text),
-  messageWords: ({ run }) => theatre.messageWords(run),
-  presets: ({ run }) => theatre.presets(run),
-  advice: ({ run }) => theatre.advice(run),
+  slice: ({ run, request }) => runStore.slice(run, request),
+  record: ({ run, row }) => runStore.record(run, row),
+  console: ({ run, at, node, commands }) => runStore.ask(run, at, node, commands),
+  consoleResult: ({ run, change }) => runStore.consoleResult(run, change),
+  beliefs: ({ run, slot }) => runStore.beliefs(run, slot),
+  anchors: ({ run, anchors }) => findAnchors(runStore.recording(run), anchors),
+  difference: ({ left, right }) => runStore.difference(left, right),
+  events: ({ run, request }) => runStore.events(run, request),
+  search: ({ run, text }) => runStore.search(run, text),
+  messageWords: ({ run }) => runStore.messageWords(run),
+  presets: ({ run }) => runStore.presets(run),
+  advice: ({ run }) => runStore.advice(run),
   export: async ({ run, format, from, to }) =>
-    (await import('../model/export/exports.ts')).exportText(theatre.played(run, format === 'run'), format, from, to),
-  outcome: ({ scenario, seed, endsEarly }) => runCheckCell(scenario, seed, [], endsEarly),
+    (await import('../model/export/exports.ts')).exportText(runStore.played(run, format === 'run'), format, from, to),
+  outcome: ({ scenario, seed, endsEarly }) => runFaultCase(scenario, seed, [], endsEarly),
   topology: async ({ scenario }) => (await named(scenario)).topology,
   quorumResult: async (cell) => (await import('./quorumRuns.ts')).simulatedResult(cell),
   quorumScenario: async (cell) => (await import('./quorumRuns.ts')).watchedScenario(cell),
-  openRuns: () => theatre.openRuns(),
+  openRuns: () => runStore.openRuns(),
   speak: ({ language: chosen }) => {
     language = chosen;
-    theatre.speak(SENTENCES[chosen]);
+    runStore.speak(SENTENCES[chosen]);
     return null;
   },
 };
@@ -82,10 +82,10 @@ const handlers: Handlers = {
 const longHandlers: LongHandlers = {
   open: ({ scenario, seed }) => {
     const source = named(scenario);
-    return source instanceof Promise ? source.then((read) => theatre.open(read, seed)) : theatre.open(source, seed);
+    return source instanceof Promise ? source.then((read) => runStore.open(read, seed)) : runStore.open(source, seed);
   },
-  openText: async ({ text, name, seed }) => theatre.openSource((await files()).openedSource(text, name, seed)),
-  fork: ({ parent, change }) => theatre.fork(parent, change),
+  openText: async ({ text, name, seed }) => runStore.openSource((await files()).openedSource(text, name, seed)),
+  fork: ({ parent, change }) => runStore.fork(parent, change),
 };
 
 const isLong = (name: QuestionName): name is LongName => name in longHandlers;
@@ -117,7 +117,7 @@ const turn = (): void => {
   const [first] = openings;
   const until = performance.now() + TURN_MS;
   if (first === undefined) {
-    if (theatre.tend()) wake();
+    if (runStore.tend()) wake();
     return;
   }
   const { id, run, again } = first;

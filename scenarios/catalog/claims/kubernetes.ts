@@ -3,7 +3,7 @@ import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
 import type { ProcessSpec } from '../../../sim/topology/topology.ts';
 import { helmThreePods } from '../sentinel/helmPods.ts';
 import type { Claim } from './claim.ts';
-import { inSeries, notesOf, struckMs } from './seen.ts';
+import { inSeries, notesOf, injectedMs } from './seen.ts';
 
 const WORDS: Readonly<Record<ProcessSpec['kind'], Sentence>> = {
   redis: 'Redis',
@@ -32,7 +32,7 @@ export const kubernetesClaims: readonly Claim[] = [
           const kinds = [
             ...new Map(pods.map((pod) => [pod.join(' '), allOf(pod.map((kind) => WORDS[kind]))])).values(),
           ];
-          const before = notesOf(run, 'role').filter(({ atMs }) => atMs < struckMs(run, 0));
+          const before = notesOf(run, 'role').filter(({ atMs }) => atMs < injectedMs(run, 0));
           const roles = [...new Map(before.map(({ node, note }) => [node, note.role])).values()];
           const primaries = roles.filter((role) => role === 'primary').length;
           return {

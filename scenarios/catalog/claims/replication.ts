@@ -11,7 +11,7 @@ import { replicaPowerLoss } from '../replication/replicaPowerLoss.ts';
 import { slowReplicaDropped } from '../replication/slowReplica.ts';
 import type { Claim } from './claim.ts';
 import { nobodyPromotes, offsetMoves, readFromReplicas } from './replicationRuns.ts';
-import { type SeenRun, answer, counted, field, inTurn, notesOf, promotions, seconds, struckMs } from './seen.ts';
+import { type SeenRun, answer, counted, field, inTurn, notesOf, promotions, seconds, injectedMs } from './seen.ts';
 
 const MAIN = 'redis-main';
 const REPLICAS = ['redis-replica-1', 'redis-replica-2'] as const;
@@ -98,11 +98,11 @@ export const replicationClaims: readonly Claim[] = [
       {
         scenario: nobodyPromotes,
         observe: (run) => {
-          const [first] = promotions(run, struckMs(run, 0));
-          const byHandMs = struckMs(run, 1);
+          const [first] = promotions(run, injectedMs(run, 0));
+          const byHandMs = injectedMs(run, 1);
           return {
             holds: first !== undefined && first.atMs >= byHandMs,
-            evidence: said`no promotion for ${seconds(byHandMs - struckMs(run, 0))} after the primary died; a replica was promoted only by the operator's command, after ${seconds(run.report.unavailableMs)} of downtime`,
+            evidence: said`no promotion for ${seconds(byHandMs - injectedMs(run, 0))} after the primary died; a replica was promoted only by the operator's command, after ${seconds(run.report.unavailableMs)} of downtime`,
           };
         },
       },
@@ -233,7 +233,7 @@ export const replicationClaims: readonly Claim[] = [
         scenario: primaryIsolated,
         observe: (run) => {
           const alone = run.report.ledger.lost;
-          const [cutMs, healedMs] = [struckMs(run, 0), struckMs(run, 4)];
+          const [cutMs, healedMs] = [injectedMs(run, 0), injectedMs(run, 4)];
           const answered = run.operations.filter(
             ({ client, outcome, invokedAt, completedAt }) =>
               client === 'C1' && outcome === 'ok' && invokedAt > cutMs * 1000 && (completedAt ?? 0) < healedMs * 1000,

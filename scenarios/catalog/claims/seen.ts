@@ -81,8 +81,8 @@ export const primaryEvents = (run: SeenRun, event: string): readonly NoteOf<'sen
 export const promotions = (run: SeenRun, afterMs: number): readonly NoteOf<'role'>[] =>
   notesOf(run, 'role', ({ role }) => role === 'primary').filter(({ atMs }) => atMs > afterMs);
 
-/** When the n-th entry of the plan struck, from 0; past all times where it never did. */
-export const struckMs = ({ report }: SeenRun, index: number): number =>
+/** When the n-th entry of the plan took effect, from 0; past all times where it never did. */
+export const injectedMs = ({ report }: SeenRun, index: number): number =>
   report.strikes[index]?.atMs ?? Number.MAX_SAFE_INTEGER;
 
 /** What the target answered to the operator's command, the n-th time from 0; empty where it was never asked. */

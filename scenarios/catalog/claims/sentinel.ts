@@ -22,7 +22,7 @@ import {
   promotions,
   seconds,
   sentinelEvents,
-  struckMs,
+  injectedMs,
   switches,
 } from './seen.ts';
 import {
@@ -66,7 +66,7 @@ export const sentinelClaims: readonly Claim[] = [
       {
         scenario: sentinelDuties,
         observe: (run) => {
-          const killedMs = struckMs(run, 1);
+          const killedMs = injectedMs(run, 1);
           const downMs = (primaryEvents(run, '+sdown')[0]?.atMs ?? killedMs) - killedMs;
           const published = sentinelEvents(run, SENTINEL_EVENT.switchPrimary).length;
           const [before, after] = [0, 1].map((nth) => answer(run, 'redis-sentinel-3', WHERE, nth));
@@ -94,7 +94,7 @@ export const sentinelClaims: readonly Claim[] = [
           const atMs = Math.min(...sentinelEvents(run, SENTINEL_EVENT.reconfDone).map((seen) => seen.atMs));
           return {
             holds: others.length > 0 && follow.length === others.length,
-            evidence: said`${follow.length} of ${others.length} other {1|replica|replicas} switched to ${chosen}, ${seconds(atMs - struckMs(run, 0))} after the kill`,
+            evidence: said`${follow.length} of ${others.length} other {1|replica|replicas} switched to ${chosen}, ${seconds(atMs - injectedMs(run, 0))} after the kill`,
           };
         },
       },
@@ -211,12 +211,12 @@ export const sentinelClaims: readonly Claim[] = [
         condition: 'not met',
         scenario: sentinelsMeet,
         observe: (run) => {
-          const healMs = struckMs(run, 0) + 60_000;
-          const alone = promotions(run, struckMs(run, 4)).filter(({ atMs }) => atMs < healMs);
+          const healMs = injectedMs(run, 0) + 60_000;
+          const alone = promotions(run, injectedMs(run, 4)).filter(({ atMs }) => atMs < healMs);
           const holders = new Set(primaryEvents(run, '+sdown').map(({ node }) => node));
           return {
             holds: alone.length > 0,
-            evidence: said`with Pub/Sub alone, ${counted(holders.size, said`1 sentinel`, said`${holders.size} sentinels`)} marked a dead primary down, but it was not replaced for ${seconds(healMs - struckMs(run, 4))}, until the sentinels could reach each other again`,
+            evidence: said`with Pub/Sub alone, ${counted(holders.size, said`1 sentinel`, said`${holders.size} sentinels`)} marked a dead primary down, but it was not replaced for ${seconds(healMs - injectedMs(run, 4))}, until the sentinels could reach each other again`,
           };
         },
       },
@@ -283,7 +283,7 @@ export const sentinelClaims: readonly Claim[] = [
         observe: (run) => {
           const [down] = primaryEvents(run, '+sdown');
           const agreed = primaryEvents(run, '+odown').length;
-          const afterMs = (down?.atMs ?? 0) - struckMs(run, 0);
+          const afterMs = (down?.atMs ?? 0) - injectedMs(run, 0);
           return {
             holds:
               down?.node === 's1' &&

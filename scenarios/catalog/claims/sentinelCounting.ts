@@ -5,7 +5,7 @@ import { type QuorumRow, quorumReport } from '../quorum/table.ts';
 import { primaryKilled } from '../sentinel/primaryDies.ts';
 import { helmFivePods } from '../sentinel/helmPods.ts';
 import type { Claim } from './claim.ts';
-import { counted, inSeries, nodeOf, promotions, seconds, struckMs, switches } from './seen.ts';
+import { counted, inSeries, nodeOf, promotions, seconds, injectedMs, switches } from './seen.ts';
 
 const cell = (sentinels: number, quorum: number, failed: number): QuorumCell => ({ sentinels, quorum, failed });
 
@@ -41,15 +41,15 @@ export const countingClaims: readonly Claim[] = [
         condition: 'met',
         scenario: primaryKilled,
         observe: (run) => {
-          const [first] = promotions(run, struckMs(run, 0));
-          const backMs = struckMs(run, 1);
+          const [first] = promotions(run, injectedMs(run, 0));
+          const backMs = injectedMs(run, 1);
           const demoted = run.notes.find(
             ({ node, atMs, note }) =>
               node === 'redis-main' && atMs > backMs && note.kind === 'role' && note.role === 'replica',
           );
           return {
             holds: switches(run) === 1 && nodeOf(run, 'redis-main')?.role === 'replica',
-            evidence: said`${first?.node ?? ''} was promoted ${seconds((first?.atMs ?? 0) - struckMs(run, 0))} after the kill; the old primary restarted as a primary and was demoted ${seconds((demoted?.atMs ?? 0) - backMs)} later`,
+            evidence: said`${first?.node ?? ''} was promoted ${seconds((first?.atMs ?? 0) - injectedMs(run, 0))} after the kill; the old primary restarted as a primary and was demoted ${seconds((demoted?.atMs ?? 0) - backMs)} later`,
           };
         },
       },

@@ -3,7 +3,7 @@ import { said } from '../../../engine/core/said.ts';
 import { INFO_REPLICATION } from '../../../sim/wireWords.ts';
 import type { Claim } from './claim.ts';
 import { oneNodeDies } from './replicationRuns.ts';
-import { answer, field, promotions, seconds, struckMs } from './seen.ts';
+import { answer, field, promotions, seconds, injectedMs } from './seen.ts';
 
 export const standaloneClaims: readonly Claim[] = [
   {
@@ -16,12 +16,12 @@ export const standaloneClaims: readonly Claim[] = [
         scenario: oneNodeDies,
         observe: (run) => {
           const copies = Number(field(answer(run, 'redis', 'INFO replication'), INFO_REPLICATION.connectedReplicas));
-          const taken = promotions(run, struckMs(run, 1)).length;
+          const taken = promotions(run, injectedMs(run, 1)).length;
           const { unavailableMs, virtualMs } = run.report;
-          const untilTheEnd = unavailableMs > virtualMs - struckMs(run, 1) - 15_000;
+          const untilTheEnd = unavailableMs > virtualMs - injectedMs(run, 1) - 15_000;
           return {
             holds: copies === 0 && taken === 0 && untilTheEnd,
-            evidence: said`${copies} replicas; killed at ${seconds(struckMs(run, 1))}, no node took over, and no write was acknowledged for the remaining ${seconds(unavailableMs)}`,
+            evidence: said`${copies} replicas; killed at ${seconds(injectedMs(run, 1))}, no node took over, and no write was acknowledged for the remaining ${seconds(unavailableMs)}`,
           };
         },
       },

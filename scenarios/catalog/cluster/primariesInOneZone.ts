@@ -13,7 +13,7 @@ import { clusterHolds, clusterUnelected } from '../../authoring/expectations.ts'
 import { at, boot, command, power } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';
 
-const STRIKE_MS = 20_000;
+const FAULT_MS = 20_000;
 const TAKEOVER_MS = 40_000;
 const BACK_MS = 55_000;
 /** Each takes the next epoch when it has heard of the one before. */
@@ -28,7 +28,7 @@ const topology = threeAndThree({
   directives: [['appendonly', 'yes']],
 });
 
-const zoneLost = PRIMARIES.map((name) => power(at(STRIKE_MS), name));
+const zoneLost = PRIMARIES.map((name) => power(at(FAULT_MS), name));
 const zoneBack = PRIMARIES.map((name) => boot(at(BACK_MS), name));
 
 const common = {

@@ -11,9 +11,9 @@ import { afterStep, at, fixSlots, kill, moveSlots, start } from '../../authoring
 import { MOVED_SLOT, movesHold, slotClients, threeAndThree } from './deployment.ts';
 
 const MOVE_AT_MS = 15_000;
-/** Between two steps of the move; the strike falls in the middle. */
+/** Between two steps of the move; the fault falls in the middle. */
 const PAUSE_MS = 600;
-const STRIKE_AFTER_MS = 300;
+const FAULT_AFTER_MS = 300;
 const START_AT_MS = 40_000;
 const FIX_AT_MS = 45_000;
 /** Of the keys in the slot, so that it takes four MIGRATEs. */
@@ -215,7 +215,7 @@ const CRASHES: readonly Crash[] = [
 
 const planOf = ({ victim, step }: Crash): readonly PlanEntry[] => [
   moveSlots(at(MOVE_AT_MS), 'n1', 'n2', String(MOVED_SLOT), { pauseMs: PAUSE_MS, perMigrate: PER_MIGRATE }),
-  kill(afterStep(step, step === 'keys' ? 2 : 1, STRIKE_AFTER_MS), NAME_OF[victim]),
+  kill(afterStep(step, step === 'keys' ? 2 : 1, FAULT_AFTER_MS), NAME_OF[victim]),
   ...(victim === 'mover' ? [] : [start(at(START_AT_MS), NAME_OF[victim])]),
   fixSlots(at(FIX_AT_MS), 'n3'),
 ];
@@ -232,7 +232,7 @@ export const reshardingCrashes: readonly Scenario[] = CRASHES.map((crash): Scena
     verdicts: { ...(crash.victim === 'mover' ? slotsChangeHands : clusterHolds), ...(crash.verdicts ?? movesHold) },
     lost: crash.lost,
     unavailableMs: crash.unavailableMs,
-    // Who moves a slot from or to a dead node is told so; who mends it may find what only a human can decide.
+    // Who moves a slot from or to a dead node is told so; who fixes it may find what only a human can decide.
     refused: { max: 2 },
   },
 }));

@@ -8,7 +8,7 @@ import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';
 
-const STRIKE_MS = 20_000;
+const FAULT_MS = 20_000;
 const BACK_MS = 45_000;
 
 /** With its data: a primary that comes back empty empties its replica. */
@@ -20,7 +20,7 @@ export const twoPrimariesAtOnce: Scenario = {
     'Two dead primaries out of three take all slots down, even with replicas: an election needs a majority of the primaries.',
   topology,
   workload: clusterClients(topology),
-  plan: [kill(at(STRIKE_MS), 'n1'), kill(at(STRIKE_MS), 'n2'), start(at(BACK_MS), 'n1')],
+  plan: [kill(at(FAULT_MS), 'n1'), kill(at(FAULT_MS), 'n2'), start(at(BACK_MS), 'n1')],
   durationMs: 70_000,
   settlingMs: 20_000,
   // Measured over 25 seeds: nothing lost, 31.1 to 33.9 s: the 25 s until one is back, and an election.

@@ -1,7 +1,7 @@
 /**
  * https://github.com/redis/redis/issues/9926: while more memory is used than `maxmemory` allows, everything that comes
  * in a transaction is refused, whatever it does. Sentinels tell a server by MULTI whom it shall follow. So an old
- * primary whose memory is full cannot be demoted, and stays beside the new one until somebody gives it memory. Mended
+ * primary whose memory is full cannot be demoted, and stays beside the new one until somebody gives it memory. Fixed
  * in Redis 7.4 and Valkey 8.
  */
 import { at, client, command, partition } from '../../authoring/plan.ts';

@@ -2,7 +2,7 @@
  * Sentinels that lose their file, and with it their ID: to the others each is one more.
  *
  * https://github.com/redis/redis/issues/6194, https://github.com/redis/redis/issues/8786: at the same address, and both
- * were counted. That is mended: since 7.0 the old one is forgotten. https://github.com/redis/redis/issues/7753:
+ * were counted. That is fixed: since 7.0 the old one is forgotten. https://github.com/redis/redis/issues/7753:
  * containers that come back elsewhere are still counted again and again, until a majority of all that were ever known
  * is more than there are. SENTINEL RESET forgets them.
  */

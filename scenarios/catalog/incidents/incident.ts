@@ -1,6 +1,6 @@
 /**
  * What an incident is: a public report of something that went wrong, as a scenario that shows it, or shows that it is
- * mended. Data only.
+ * fixed. Data only.
  *
  * Always holds, and `test/simulation/incidents.test.ts` runs each to see it: the scenario's expectations are what the
  * report says of the outcome, or what Redis 7.0 does instead.

@@ -3,7 +3,7 @@
  * that comes in its place has a new address and the old configuration, which says that it is the primary. Nobody knows
  * it: two primaries.
  *
- * Mended in the chart, not in Redis: its start script asks the sentinels first whom to follow.
+ * Fixed in the chart, not in Redis: its start script asks the sentinels first whom to follow.
  */
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';

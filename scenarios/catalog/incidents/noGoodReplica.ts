@@ -21,7 +21,7 @@ const topology = watched({
 });
 
 const SENTINELS = ['s1', 's2', 's3'] as const;
-const all = (strike: (name: string) => PlanEntry): readonly PlanEntry[] => SENTINELS.map(strike);
+const all = (step: (name: string) => PlanEntry): readonly PlanEntry[] => SENTINELS.map(step);
 
 const plan = (sentinelsBackMs: number): readonly PlanEntry[] => [
   ...all((name) => kill(at(20_000), name)),

@@ -6,7 +6,7 @@ import { everythingHolds, nothingNoticed } from '../../authoring/expectations.ts
 import { at, boot, client, follow, heal, kill, partition, point, power, promote } from '../../authoring/plan.ts';
 import { clientsOf, watched } from '../sentinel/deployment.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
-import { LESSON_SEED, type Lesson, onNote, onStrike } from './lesson.ts';
+import { LESSON_SEED, type Lesson, onNote, onStep } from './lesson.ts';
 
 const server = 'n1:6379';
 const wait = { replicas: 1, timeoutMs: 50 } as const;
@@ -56,10 +56,10 @@ export const waitIsNotConsensus: Lesson = {
     },
   },
   steps: [
-    { key: 'cut', when: onStrike(0), about: ['n1', 'n3'] },
-    { key: 'power', when: onStrike(1), about: ['n1', 'n2'] },
-    { key: 'promoted', when: onStrike(3), about: ['n3'] },
-    { key: 'follows', when: onStrike(7), about: ['n1'] },
+    { key: 'cut', when: onStep(0), about: ['n1', 'n3'] },
+    { key: 'power', when: onStep(1), about: ['n1', 'n2'] },
+    { key: 'promoted', when: onStep(3), about: ['n3'] },
+    { key: 'follows', when: onStep(7), about: ['n1'] },
   ],
   prediction: {
     after: 'power',
@@ -101,7 +101,7 @@ export const unpersistedPrimary: Lesson = {
   },
   steps: [
     { key: 'full', when: onNote('sync', { state: 'connected' }, 2) },
-    { key: 'kill', when: onStrike(0), about: ['n1'] },
+    { key: 'kill', when: onStep(0), about: ['n1'] },
     { key: 'restart', when: { event: { kind: 'start', node: 'n1' }, nth: 2 }, about: ['n2', 'n3'] },
     { key: 'emptied', when: onNote('history', { reason: 'full-sync' }, 2, 'n2'), about: ['n1', 'n3'] },
   ],

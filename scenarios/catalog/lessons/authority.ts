@@ -5,7 +5,7 @@
 import { nothingNoticed, nobodyElected } from '../../authoring/expectations.ts';
 import { at, boot, kill, power, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
-import { LESSON_SEED, type Lesson, onDown, onNote, onStrike, withQuorum } from './lesson.ts';
+import { LESSON_SEED, type Lesson, onDown, onNote, onStep, withQuorum } from './lesson.ts';
 
 const five = watched({ replicas: 2, sentinels: 5, quorum: 4, placement: 'apart', directives: PERSISTED });
 
@@ -31,11 +31,11 @@ export const quorumAndMajority: Lesson = {
     },
   },
   steps: [
-    { key: 'two-die', when: onStrike(0), about: ['s4', 's5'] },
-    { key: 'primary-dies', when: onStrike(2), about: ['n1'] },
+    { key: 'two-die', when: onStep(0), about: ['s4', 's5'] },
+    { key: 'primary-dies', when: onStep(2), about: ['n1'] },
     { key: 'first-sdown', when: onDown() },
     { key: 'third-sdown', when: onDown(3) },
-    { key: 'returns', when: onStrike(3), about: ['n1'] },
+    { key: 'returns', when: onStep(3), about: ['n1'] },
   ],
   prediction: {
     after: 'third-sdown',
@@ -79,12 +79,12 @@ export const twoSentinels: Lesson = {
     },
   },
   steps: [
-    { key: 'power', when: onStrike(0), about: ['n1', 'n1-sentinel'] },
+    { key: 'power', when: onStep(0), about: ['n1', 'n1-sentinel'] },
     { key: 'sdown', when: onDown() },
     { key: 'odown', when: onNote('odown') },
     { key: 'own-vote', when: onNote('vote', {}, 1, 'n2-sentinel') },
     { key: 'not-elected', when: onNote('sentinel', { event: '-failover-abort-not-elected' }) },
-    { key: 'boot', when: onStrike(1), about: ['n1', 'n1-sentinel'] },
+    { key: 'boot', when: onStep(1), about: ['n1', 'n1-sentinel'] },
   ],
   prediction: {
     after: 'odown',

@@ -4,7 +4,7 @@ import { at, client, command, kill, partition, start } from '../../authoring/pla
 import { topologyOf } from '../../authoring/topologies.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { clientsOf, watched } from '../sentinel/deployment.ts';
-import { LESSON_SEED, type Lesson, onDown, onNote, onStrike } from './lesson.ts';
+import { LESSON_SEED, type Lesson, onDown, onNote, onStep } from './lesson.ts';
 
 /** Its data directory outlives the process, so that an AOF can help. */
 const withDisks = (topology: Topology): Topology => ({
@@ -35,7 +35,7 @@ export const oneWrite: Lesson = {
   },
   steps: [
     { key: 'write', when: { event: { kind: 'complete' } }, about: ['C1', 'n1'] },
-    { key: 'kill', when: onStrike(0), about: ['n1'] },
+    { key: 'kill', when: onStep(0), about: ['n1'] },
     { key: 'restart', when: onNote('history', { reason: 'start' }, 2), about: ['n1'] },
   ],
   prediction: {
@@ -79,10 +79,10 @@ export const oneReplica: Lesson = {
   },
   steps: [
     { key: 'copy', when: { event: { kind: 'complete' }, nth: 2 }, about: ['n1', 'n2'] },
-    { key: 'cut', when: onStrike(0), about: ['n1', 'n2'] },
+    { key: 'cut', when: onStep(0), about: ['n1', 'n2'] },
     { key: 'behind', when: { event: { kind: 'complete' }, nth: 9 }, about: ['n1', 'n2'] },
     { key: 'heals', when: { event: { kind: 'heal' } }, about: ['n1', 'n2'] },
-    { key: 'caught-up', when: onStrike(1), about: ['n2'] },
+    { key: 'caught-up', when: onStep(1), about: ['n2'] },
   ],
   prediction: {
     after: 'cut',
@@ -123,7 +123,7 @@ export const oneFailover: Lesson = {
     },
   },
   steps: [
-    { key: 'kill', when: onStrike(0), about: ['n1'] },
+    { key: 'kill', when: onStep(0), about: ['n1'] },
     { key: 'sdown', when: onDown() },
     { key: 'odown', when: onNote('odown') },
     { key: 'leader', when: onNote('leader') },

@@ -7,7 +7,7 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { clusterHolds, clusterUnelected } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from '../cluster/deployment.ts';
-import { LESSON_SEED, type Lesson, onNote, onStrike } from './lesson.ts';
+import { LESSON_SEED, type Lesson, onNote, onStep } from './lesson.ts';
 
 /** One that adds to sets and one that sets registers: enough to see, and the picture is there sooner. */
 const twoClients = (topology: Topology): WorkloadSpec => {
@@ -33,11 +33,11 @@ export const lostMajority: Lesson = {
     expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 12_000, max: 20_000 } },
   },
   steps: [
-    { key: 'first', when: onStrike(0), about: ['n1', 'n5'] },
-    { key: 'second', when: onStrike(1), about: ['n2', 'n6'] },
+    { key: 'first', when: onStep(0), about: ['n1', 'n5'] },
+    { key: 'second', when: onStep(1), about: ['n2', 'n6'] },
     { key: 'pfail', when: onNote('cluster', { event: 'pfail' }, 1, 'n3') },
     { key: 'down', when: onNote('cluster', { event: 'down' }, 1, 'n3'), about: ['n5', 'n6'] },
-    { key: 'returns', when: onStrike(2), about: ['n1'] },
+    { key: 'returns', when: onStep(2), about: ['n1'] },
     { key: 'fail', when: onNote('cluster', { event: 'fail' }) },
     { key: 'elected', when: onNote('role', { role: 'primary' }, 2, 'n6') },
   ],
@@ -87,12 +87,12 @@ export const coverageAndValidity: Lesson = {
     expects: { verdicts: clusterUnelected, lost: { max: 0 }, unavailableMs: { min: 7500, max: 12_000 } },
   },
   steps: [
-    { key: 'cut', when: onStrike(0), about: ['n1', 'n5'] },
-    { key: 'kill', when: onStrike(1), about: ['n1'] },
+    { key: 'cut', when: onStep(0), about: ['n1', 'n5'] },
+    { key: 'kill', when: onStep(1), about: ['n1'] },
     { key: 'fail', when: onNote('cluster', { event: 'fail' }), about: ['n5'] },
     { key: 'down', when: onNote('cluster', { event: 'down' }, 1, 'n2'), about: ['n3'] },
     { key: 'too-old', when: onNote('mark', { name: 'clusterDataTooOld' }, 1, 'n5') },
-    { key: 'returns', when: onStrike(2), about: ['n1'] },
+    { key: 'returns', when: onStep(2), about: ['n1'] },
   ],
   prediction: {
     after: 'kill',

@@ -86,7 +86,7 @@ export interface Lesson {
 /** The usual seed: lessons need no special one. */
 export const LESSON_SEED = 1;
 
-export const onStrike = (strike: number): LessonAnchor => ({ strike });
+export const onStep = (step: number): LessonAnchor => ({ strike: step });
 
 export const onNote = (
   kind: string,

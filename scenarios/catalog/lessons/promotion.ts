@@ -5,7 +5,7 @@
 import { failoverForced, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, command, kill, partition, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
-import { LESSON_SEED, type Lesson, onNote, onStrike } from './lesson.ts';
+import { LESSON_SEED, type Lesson, onNote, onStep } from './lesson.ts';
 
 const ranked = watched({
   replicas: 3,
@@ -37,8 +37,8 @@ export const whichReplica: Lesson = {
     },
   },
   steps: [
-    { key: 'cut', when: onStrike(0), about: ['n1', 'n3'] },
-    { key: 'kill', when: onStrike(1), about: ['n1'] },
+    { key: 'cut', when: onStep(0), about: ['n1', 'n3'] },
+    { key: 'kill', when: onStep(1), about: ['n1'] },
     { key: 'leader', when: onNote('leader'), about: ['n2', 'n3', 'n4'] },
     { key: 'selected', when: onNote('selected') },
     { key: 'promoted', when: onNote('role', { role: 'primary' }, 2) },
@@ -89,7 +89,7 @@ export const manualFailover: Lesson = {
     },
   },
   steps: [
-    { key: 'command', when: onStrike(0) },
+    { key: 'command', when: onStep(0) },
     { key: 'leader', when: onNote('leader') },
     { key: 'promoted', when: onNote('role', { role: 'primary' }, 2), about: ['n1'] },
     { key: 'failover-end', when: onNote('sentinel', { event: '+failover-end' }) },

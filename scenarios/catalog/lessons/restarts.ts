@@ -2,7 +2,7 @@
  * Two restarts, one after the other, and a failover that has not ended in between: `incidents/redis-7145` step by step.
  */
 import { oldLeader, restartsInTurn } from '../incidents/oldLeader.ts';
-import { LESSON_SEED, type Lesson, onNote, onStrike } from './lesson.ts';
+import { LESSON_SEED, type Lesson, onNote, onStep } from './lesson.ts';
 
 export const oneRestartAtATime: Lesson = {
   name: 'one-restart-at-a-time',
@@ -15,12 +15,12 @@ export const oneRestartAtATime: Lesson = {
       'A failover that is still waiting for one replica has not finished: a second restart during that time can leave no primary at all.',
   },
   steps: [
-    { key: 'cut', when: onStrike(0), about: ['n2', 'n3'] },
-    { key: 'first', when: onStrike(1), about: ['n1'] },
+    { key: 'cut', when: onStep(0), about: ['n2', 'n3'] },
+    { key: 'first', when: onStep(1), about: ['n1'] },
     { key: 'promoted', when: onNote('role', { role: 'primary' }, 1, 'n2') },
     { key: 'back', when: onNote('role', { role: 'replica' }, 1, 'n1') },
-    { key: 'second', when: onStrike(3), about: ['n2'] },
-    { key: 'again', when: onStrike(4), about: ['n1', 'n2'] },
+    { key: 'second', when: onStep(3), about: ['n2'] },
+    { key: 'again', when: onStep(4), about: ['n1', 'n2'] },
     { key: 'old-leader', when: onNote('sentinel', { event: '+failover-end' }, 2) },
     { key: 'circle', when: onNote('role', { role: 'replica' }, 2, 'n1'), about: ['n1', 'n2'] },
     { key: 'third', when: onNote('leader', {}, 3) },

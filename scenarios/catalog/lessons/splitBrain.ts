@@ -4,7 +4,7 @@
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, partition } from '../../authoring/plan.ts';
 import { clientsOf, fiveClients, watched } from '../sentinel/deployment.ts';
-import { LESSON_SEED, type Lesson, onDown, onNote, onStrike } from './lesson.ts';
+import { LESSON_SEED, type Lesson, onDown, onNote, onStep } from './lesson.ts';
 
 const topology = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
 
@@ -38,7 +38,7 @@ export const splitBrain: Lesson = {
     },
   },
   steps: [
-    { key: 'cut', when: onStrike(0), about: ['n1', 'C1'] },
+    { key: 'cut', when: onStep(0), about: ['n1', 'C1'] },
     { key: 'sdown', when: onDown() },
     { key: 'leader', when: onNote('leader') },
     { key: 'promoted', when: onNote('role', { role: 'primary' }, 2), about: ['n1'] },
@@ -111,7 +111,7 @@ export const minReplicas: Lesson = {
     },
   },
   steps: [
-    { key: 'cut', when: onStrike(0), about: ['n1', 'n2', 'C1', 'C2'] },
+    { key: 'cut', when: onStep(0), about: ['n1', 'n2', 'C1', 'C2'] },
     { key: 'promoted', when: onNote('role', { role: 'primary' }, 2), about: ['n1'] },
     { key: 'demoted', when: onNote('role', { role: 'replica' }, 1, 'n1') },
   ],

@@ -5,7 +5,7 @@
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, command, kill, start } from '../../authoring/plan.ts';
 import { clientsOf, watched } from '../sentinel/deployment.ts';
-import { LESSON_SEED, type Lesson, onDown, onNote, onStrike } from './lesson.ts';
+import { LESSON_SEED, type Lesson, onDown, onNote, onStep } from './lesson.ts';
 
 const sleepers = watched({
   replicas: 2,
@@ -35,7 +35,7 @@ export const slowCommand: Lesson = {
     },
   },
   steps: [
-    { key: 'sleep', when: onStrike(0), about: ['n1'] },
+    { key: 'sleep', when: onStep(0), about: ['n1'] },
     { key: 'sdown', when: onDown() },
     { key: 'odown', when: onNote('odown') },
     { key: 'promoted', when: onNote('role', { role: 'primary' }, 2) },
@@ -88,10 +88,10 @@ export const failoverTimeout: Lesson = {
     },
   },
   steps: [
-    { key: 'kill', when: onStrike(0), about: ['n1'] },
+    { key: 'kill', when: onStep(0), about: ['n1'] },
     { key: 'vote', when: onNote('vote') },
     { key: 'leader', when: onNote('leader') },
-    { key: 'leader-dies', when: onStrike(1) },
+    { key: 'leader-dies', when: onStep(1) },
     { key: 'second-leader', when: onNote('leader', {}, 2) },
     { key: 'promoted', when: onNote('role', { role: 'primary' }, 2) },
   ],

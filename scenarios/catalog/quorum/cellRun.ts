@@ -21,29 +21,28 @@ export interface CellRun extends FailoverOutcome {
 }
 
 /** The fault strikes between these, so that it meets every phase of the INFO and hello periods. */
-const STRIKE_MS_MIN = 8000;
-const STRIKE_MS_SPREAD = 10_000;
+const FAULT_MS_MIN = 8000;
+const FAULT_MS_SPREAD = 10_000;
 /** Spreads neighbouring seeds: coprime to the spread. */
-const STRIKE_MS_STEP = 7919;
+const FAULT_MS_STEP = 7919;
 
-const strikeMsOf = (seed: number): number => STRIKE_MS_MIN + ((seed * STRIKE_MS_STEP) % STRIKE_MS_SPREAD);
+const faultMsOf = (seed: number): number => FAULT_MS_MIN + ((seed * FAULT_MS_STEP) % FAULT_MS_SPREAD);
 
 /** The scenario that `runCell` runs with this seed. */
-export const scenarioOfCell = (cell: QuorumCell, seed: number): ResolvedScenario =>
-  cellScenario(cell, strikeMsOf(seed));
+export const scenarioOfCell = (cell: QuorumCell, seed: number): ResolvedScenario => caseScenario(cell, faultMsOf(seed));
 
 export const runCell = (cell: QuorumCell, seed: number, timing: CellTiming = TABLE_TIMING): CellRun => {
-  const strikeMs = strikeMsOf(seed);
+  const faultMs = faultMsOf(seed);
   return {
     seed,
-    ...observeFailover({ scenario: cellScenario(cell, strikeMs, timing), strikeMs, triesMax: TRIES_MAX }, seed),
+    ...observeFailover({ scenario: caseScenario(cell, faultMs, timing), strikeMs: faultMs, triesMax: TRIES_MAX }, seed),
   };
 };
 
 /** The cell as a scenario: data that `faultline run` takes too. */
-const cellScenario = (
+const caseScenario = (
   { sentinels, quorum, failed }: QuorumCell,
-  strikeMs: number,
+  faultMs: number,
   { downAfterMs, failoverTimeoutMs }: CellTiming = TABLE_TIMING,
 ): ResolvedScenario => ({
   name: `quorum/${sentinels}-${quorum}-${failed}`,
@@ -59,10 +58,10 @@ const cellScenario = (
   }),
   workload: { clients: [], probes: [] },
   plan: [
-    kill(at(strikeMs), 'n1'),
-    ...Array.from({ length: failed }, (_, index): PlanEntry => kill(at(strikeMs), `s${index + 1}`)),
+    kill(at(faultMs), 'n1'),
+    ...Array.from({ length: failed }, (_, index): PlanEntry => kill(at(faultMs), `s${index + 1}`)),
   ],
-  durationMs: strikeMs + TRIES_MAX * 2 * failoverTimeoutMs,
+  durationMs: faultMs + TRIES_MAX * 2 * failoverTimeoutMs,
   settlingMs: 0,
   expects: { verdicts: {} },
 });

@@ -13,25 +13,25 @@ export interface ClusterCellRun extends ClusterOutcome {
 }
 
 /** Forming the cluster takes some ten seconds. */
-const STRIKE_MS_MIN = 25_000;
-const STRIKE_MS_SPREAD = 5000;
-const STRIKE_MS_STEP = 3929;
+const FAULT_MS_MIN = 25_000;
+const FAULT_MS_SPREAD = 5000;
+const FAULT_MS_STEP = 3929;
 /** Long enough for a failover and for the failed one's FAIL to be known to all. */
 const BETWEEN_MS = 40_000;
 /** Two votes that split are asked for again after four node timeouts; twice that is enough. */
 const HORIZON_MS = 60_000;
 
-const firstStrikeMsOf = (seed: number): number => STRIKE_MS_MIN + ((seed * STRIKE_MS_STEP) % STRIKE_MS_SPREAD);
+const firstFaultMsOf = (seed: number): number => FAULT_MS_MIN + ((seed * FAULT_MS_STEP) % FAULT_MS_SPREAD);
 
 const timesOf = ({ failed, order }: ClusterCell, seed: number): readonly number[] =>
-  Array.from({ length: failed }, (_, index) => firstStrikeMsOf(seed) + (order === 'at once' ? 0 : index * BETWEEN_MS));
+  Array.from({ length: failed }, (_, index) => firstFaultMsOf(seed) + (order === 'at once' ? 0 : index * BETWEEN_MS));
 
 /** The scenario that `runClusterCell` runs with this seed. */
 export const scenarioOfClusterCell = (cell: ClusterCell, seed: number): ResolvedScenario =>
   clusterCellScenario(cell, timesOf(cell, seed));
 
 export const runClusterCell = (cell: ClusterCell, seed: number): ClusterCellRun => {
-  const [firstStrikeMs, times] = [firstStrikeMsOf(seed), timesOf(cell, seed)];
+  const [firstStrikeMs, times] = [firstFaultMsOf(seed), timesOf(cell, seed)];
   const lastStrikeMs = times.at(-1) ?? firstStrikeMs;
   return {
     seed,

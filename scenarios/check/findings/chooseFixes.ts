@@ -1,19 +1,19 @@
 /** Chooses the changes that `--fix` writes, finds the rollout of all of them together, and checks the fixed files. */
 import { said } from '../../../engine/core/said.ts';
-import type { Mend } from '../../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
 import { FaultTable, type TablePlan } from '../faultTable.ts';
 import { breachesOf } from '../requirements.ts';
 import type { CheckReport } from '../table.ts';
-import type { Found, FindingsTools, Fix } from './findFindings.ts';
+import type { Found, FindingsTools, CombinedFix } from './findFindings.ts';
 import type { Rollout } from './finding.ts';
-import { type Loaded, withMends } from './fixes.ts';
+import { type Loaded, withFixes } from './fixes.ts';
 import { type Checked, type RequirementSearch, type SearchTools, meetRequirements } from './meetRequirements.ts';
 import { findRollouts } from './rollout.ts';
 
 interface Chosen extends Loaded {
-  readonly fixes: readonly Fix[];
+  readonly fixes: readonly CombinedFix[];
   readonly rollout: Rollout;
 }
 
@@ -35,10 +35,10 @@ export const chooseFixes = async (
   const { load } = tools;
   const isAllowed = (rollout: Rollout | null = null): rollout is Rollout =>
     rollout !== null && (migrate || rollout.safety !== 'migration');
-  const together = async (some: readonly Fix[], more: readonly Mend[] = []): Promise<Chosen | null> => {
-    const mends = [...some.flatMap((fix) => fix.mends), ...more];
-    const { deployment, topology } = withMends(given, mends, load);
-    const release = { files: given.deployment.files, before: given.topology, after: topology, mends };
+  const together = async (some: readonly CombinedFix[], more: readonly Fix[] = []): Promise<Chosen | null> => {
+    const all = [...some.flatMap((fix) => fix.fixes), ...more];
+    const { deployment, topology } = withFixes(given, all, load);
+    const release = { files: given.deployment.files, before: given.topology, after: topology, fixes: all };
     const [rollout] = await findRollouts([release], { ...tools, shown });
     if (!isAllowed(rollout)) return null;
     return {
@@ -60,30 +60,31 @@ export const chooseFixes = async (
   if (requirements === null || start.report.faults.every((row) => breachesOf(requirements, row).length === 0))
     return { fixed, search: null };
   const included = chosen?.fixes ?? [];
-  const canRollOut = async (more: readonly Mend[]): Promise<boolean> => (await together(included, more)) !== null;
-  const { mends, report, search } = await meetRequirements(start, requirements, { load, tableOf, canRollOut });
-  const all = mends.length === 0 ? null : await together(included, mends);
+  const canRollOut = async (more: readonly Fix[]): Promise<boolean> => (await together(included, more)) !== null;
+  const { fixes: added, report, search } = await meetRequirements(start, requirements, { load, tableOf, canRollOut });
+  const all = added.length === 0 ? null : await together(included, added);
   return { fixed: all === null ? fixed : { ...all, report }, search };
 };
 
 /** All of the fixes if they can be rolled out together, otherwise as many as can, in their order. */
 const compatible = async (
-  fixes: readonly Fix[],
-  together: (some: readonly Fix[]) => Promise<Chosen | null>,
+  fixes: readonly CombinedFix[],
+  together: (some: readonly CombinedFix[]) => Promise<Chosen | null>,
 ): Promise<Chosen | null> => {
   const all = fixes.length === 0 ? null : await together(fixes);
   if (all !== null) return all;
   let chosen: Chosen | null = null;
   for (const fix of fixes) {
-    const earlier: readonly Fix[] = chosen?.fixes ?? [];
+    const earlier: readonly CombinedFix[] = chosen?.fixes ?? [];
     chosen = (await together([...earlier, fix])) ?? chosen;
   }
   return chosen;
 };
 
 /** A run of a migration ends at its first harm, such as clients that are locked out, and so hides those of other fixes. */
-const withNeedsOf = (fixes: readonly Fix[], rollout: Rollout): Rollout => {
-  const having = (safety: Rollout['safety']): readonly Fix[] => fixes.filter((fix) => fix.rollout?.safety === safety);
+const withNeedsOf = (fixes: readonly CombinedFix[], rollout: Rollout): Rollout => {
+  const having = (safety: Rollout['safety']): readonly CombinedFix[] =>
+    fixes.filter((fix) => fix.rollout?.safety === safety);
   const stepwise = having('steps').map(({ id }) => id);
   const first =
     stepwise.length === 0

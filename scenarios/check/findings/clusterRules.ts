@@ -1,11 +1,11 @@
 /** What is wrong with clusters: how many primaries, with how many replicas, and where they stand. */
 import { said } from '../../../engine/core/said.ts';
-import type { Mend } from '../../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/topology.ts';
 import type { FindingRule } from './finding.ts';
 import {
-  cellProof,
-  cellProofOf,
+  caseProof,
+  caseProofOf,
   clusterPrimariesOf,
   isDown,
   originsOf,
@@ -46,7 +46,7 @@ const tooFewPrimaries: FindingRule = {
     return {
       says: said`the cluster has only ${primaries.length} {0|primary|primaries}: if one fails, there is no majority left to elect a replacement`,
       where: originsOf(primaries),
-      proof: cellProof(`${hostOf(topology, first)}/power`),
+      proof: caseProof(`${hostOf(topology, first)}/power`),
       isBad: isDown,
       shows: showsOutage,
       mend: null,
@@ -68,7 +68,7 @@ const noReplicas: FindingRule = {
     return {
       says: said`the cluster has no replicas: if a primary fails, its slots are unavailable until it returns`,
       where: originsOf(primaries),
-      proof: cellProof(`${hostOf(topology, first)}/power`),
+      proof: caseProof(`${hostOf(topology, first)}/power`),
       isBad: isDown,
       shows: showsOutage,
       mend: null,
@@ -93,7 +93,7 @@ const crowdedMachine: FindingRule = {
       shows: showsOutage,
       mend: placedApart(topology, there),
       // Wherever the first of them is by then.
-      proof: cellProofOf((one) =>
+      proof: caseProofOf((one) =>
         one.processes.filter(({ name }) => name === there[0]?.name).map((process) => `${hostOf(one, process)}/power`),
       ),
     };
@@ -118,7 +118,7 @@ const crowdedZone: FindingRule = {
     return {
       says: said`${there.length} of ${primaries.length} primaries are in ${place}: if that zone fails, the remaining primaries are not a majority, and replicas cannot vote`,
       where: originsOf(there),
-      proof: cellProof(`${place}/power`),
+      proof: caseProof(`${place}/power`),
       isBad: isDown,
       shows: showsOutage,
       mend: spread(topology, zones),
@@ -130,7 +130,7 @@ const crowdedZone: FindingRule = {
  * Computers dealt to the zones in turn, in the order in which the cluster is made: primaries first, then their
  * replicas.
  */
-const spread = (topology: Topology, zones: readonly string[]): Mend => {
+const spread = (topology: Topology, zones: readonly string[]): Fix => {
   const created = (topology.cluster?.create ?? []).flatMap((name) =>
     topology.processes.filter((process) => process.name === name),
   );

@@ -1,13 +1,13 @@
 /** What is wrong with data nodes: what they keep, what they accept, and from whom. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { directiveOf, hostOf, passwordOf, type Topology } from '../../../sim/topology/topology.ts';
-import type { CellOutcome } from '../cellRun.ts';
-import { STRIKE_MS } from '../cellScenario.ts';
+import type { CaseOutcome } from '../caseRun.ts';
+import { FAULT_MS } from '../caseScenario.ts';
 import { isPod } from './change.ts';
 import type { FindingRule } from './finding.ts';
 import {
-  cellProof,
-  cellProofOf,
+  caseProof,
+  caseProofOf,
   dataNodesOf,
   directiveFix,
   isDown,
@@ -30,11 +30,11 @@ const SHARE_OF_EMPTIED = 0.5;
 /** A primary of a cluster has only its part of the writes. */
 const isEmptiedIn =
   (topology: Topology) =>
-  ({ before, outcome: { data } }: CellOutcome): boolean =>
+  ({ before, outcome: { data } }: CaseOutcome): boolean =>
     (data.measured && data.value.extent === 'shard') ||
     before.lost * primariesOf(topology).length > before.acknowledged * SHARE_OF_EMPTIED;
-const showsEmptied = ({ before: { acknowledged, lost } }: CellOutcome): Said =>
-  said`${lost} of the ${acknowledged} writes from the ${STRIKE_MS / MS_PER_SECOND} s before the fault were lost`;
+const showsEmptied = ({ before: { acknowledged, lost } }: CaseOutcome): Said =>
+  said`${lost} of the ${acknowledged} writes from the ${FAULT_MS / MS_PER_SECOND} s before the fault were lost`;
 /** What an isolated primary may lose that refuses writes in time: a few seconds' worth. */
 const SHARE_OF_ISOLATED = 0.12;
 
@@ -62,7 +62,7 @@ const restartsEmpty: FindingRule = {
     return {
       says: !hasReplicas ? comesBack : said`${comesBack}, and its replicas then copy that state`,
       where: originsOf([primary]),
-      proof: cellProof(`${primary.name}/kill`),
+      proof: caseProof(`${primary.name}/kill`),
       isBad: isEmptiedIn(topology),
       shows: showsEmptied,
       mend: { kind: 'appendOnly' },
@@ -91,7 +91,7 @@ const noVolume: FindingRule = {
         ? planProof(said`all pods with data are deleted at the same time`, (one) =>
             runningNodesOf(one).map(({ machine }) => ({ do: 'deletePod', target: machine })),
           )
-        : cellProof(`${primary.name}/replace`),
+        : caseProof(`${primary.name}/replace`),
       isBad: isEmptiedIn(topology),
       shows: showsEmptied,
       mend: { kind: 'volume' },
@@ -99,7 +99,7 @@ const noVolume: FindingRule = {
   },
 };
 
-const isUnbounded = ({ outcome: { data } }: CellOutcome): boolean => !data.measured || data.value.rpoMs === null;
+const isUnbounded = ({ outcome: { data } }: CaseOutcome): boolean => !data.measured || data.value.rpoMs === null;
 
 /** An isolated primary with clients beside it goes on accepting what will be thrown away. */
 const minReplicasUnset: FindingRule = {
@@ -117,7 +117,7 @@ const minReplicasUnset: FindingRule = {
     return {
       says: said`min-replicas-to-write is not set: a primary that is partitioned together with some clients keeps accepting their writes, and all of those writes are lost`,
       where: originsOf(dataNodesOf(topology)),
-      proof: cellProof(`${hostOf(topology, primary)}/partition-with-clients`),
+      proof: caseProof(`${hostOf(topology, primary)}/partition-with-clients`),
       // With one replica, the fix also blocks the new primary, so that even a short loss is a large share.
       isBad: (outcome) => lostShareOf(outcome) > SHARE_OF_ISOLATED && (replicas.length > 1 || isUnbounded(outcome)),
       shows: showsLoss,
@@ -146,7 +146,7 @@ const minReplicasNeedsAll: FindingRule = {
     return {
       says: said`min-replicas-to-write is ${wanted} with ${replicas.length} {1|replica|replicas}: losing one replica blocks all writes`,
       where: originsOf([primary]),
-      proof: cellProofOf((one) =>
+      proof: caseProofOf((one) =>
         replicasOf(one)
           .slice(0, 1)
           .map((replica) => `${hostOf(one, replica)}/power`),
@@ -171,7 +171,7 @@ const singleNode: FindingRule = {
     return {
       says: said`there is a single node with no replicas: nothing can take over if it fails`,
       where: originsOf([primary]),
-      proof: cellProof(`${hostOf(topology, primary)}/power`),
+      proof: caseProof(`${hostOf(topology, primary)}/power`),
       isBad: isDown,
       shows: showsOutage,
       mend: null,
@@ -193,7 +193,7 @@ const noRestartPolicy: FindingRule = {
     return {
       says: said`there is no restart policy and no automatic failover: a server that exits stays down until it is restarted manually`,
       where: originsOf(topology.processes.filter(({ restart }) => restart === 'no')),
-      proof: cellProof(`${primary.name}/kill`),
+      proof: caseProof(`${primary.name}/kill`),
       isBad: isDown,
       shows: showsOutage,
       mend: { kind: 'restart' },
@@ -216,7 +216,7 @@ const emptyPassword: FindingRule = {
     const open = dataNodesOf(topology).filter((process) => passwordOf(process) === null);
     const [first] = open;
     if (first === undefined) return null;
-    const answer = ({ strikes }: CellOutcome): string => strikes[0] ?? '';
+    const answer = ({ strikes }: CaseOutcome): string => strikes[0] ?? '';
     return {
       says: said`no password is set: anyone who can reach the port can read, change or delete all data and reconfigure the server`,
       where: originsOf(open),
@@ -243,12 +243,12 @@ const noMasterauth: FindingRule = {
       (link) => passwordOf(link.replica) !== null && (directiveOf(link.primary, 'masterauth')?.[0] ?? '') === '',
     )?.primary;
     if (!failsOver || primary === undefined) return null;
-    const isLeftOut = ({ outcome: { redundancy } }: CellOutcome): boolean =>
+    const isLeftOut = ({ outcome: { redundancy } }: CaseOutcome): boolean =>
       redundancy.measured && redundancy.value.state === 'degraded' && redundancy.value.missing.includes(primary.name);
     return {
       says: said`${primary.name} has no masterauth: after a failover it cannot log in to the new primary, so it never rejoins as a replica`,
       where: originsOf([primary]),
-      proof: cellProof(`${primary.name}/pause`),
+      proof: caseProof(`${primary.name}/pause`),
       isBad: isLeftOut,
       shows: (outcome) =>
         isLeftOut(outcome) ? said`${primary.name} never gets back in sync` : said`${primary.name} rejoins as a replica`,

@@ -6,18 +6,18 @@
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { editsOf } from '../../../sim/importers/fix/editFiles.ts';
-import { type Mend, costOfMend, describeMend } from '../../../sim/importers/fix/mend.ts';
+import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
 import { unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
 import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
-import type { CellOutcome } from '../cellRun.ts';
+import type { CaseOutcome } from '../caseRun.ts';
 import { type RaceSample, type VariedOutcome, lossRunsOf, sampleRaces } from '../races.ts';
 import { isComplete } from '../runs.ts';
 import { FASTER, SLOWER } from '../marginal.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
 import { FINDING_SEVERITIES, type Finding, type Rollout, type FoldedFinding } from './finding.ts';
 import { type Suspect, type Verification, badRuns, findingOf, suspectsOf, verificationOf } from './findingRules.ts';
-import { type Deployment, type Load, type Loaded, changedFiles, withMend, withMends } from './fixes.ts';
+import { type Deployment, type Load, type Loaded, changedFiles, withFix, withFixes } from './fixes.ts';
 import { type RolloutTools, type ShownLoss, findRollouts } from './rollout.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
 
@@ -33,9 +33,9 @@ export interface FindingsTools extends Omit<RolloutTools, 'shown'> {
 }
 
 /** A verified fix, with the changes that it consists of. */
-export interface Fix {
+export interface CombinedFix {
   readonly id: string;
-  readonly mends: readonly Mend[];
+  readonly fixes: readonly Fix[];
   /** Null if time ran out before it was known. */
   readonly rollout: Rollout | null;
 }
@@ -43,7 +43,7 @@ export interface Fix {
 export interface Found {
   /** The most severe first. */
   readonly findings: readonly Finding[];
-  readonly fixes: readonly Fix[];
+  readonly fixes: readonly CombinedFix[];
   /** Rules whose runs were not all made, or violated an invariant. */
   readonly unfinished: readonly string[];
   /** The losses that the table and the findings show. */
@@ -63,7 +63,7 @@ interface Problem {
   readonly finding: Omit<Finding, 'mend'>;
   /** The runs of its proof. */
   readonly runs: readonly VariedOutcome[];
-  readonly mends: Mend[];
+  readonly fixes: Fix[];
   /** Problems that its fix brings up. */
   readonly folded: Problem[];
   /** Null if these files have no fix for it, or if that was not run. */
@@ -98,15 +98,15 @@ class Search {
     const good = problems.filter(isFixed);
     const shown = [...tools.lossesOfTable(), ...problems.flatMap(lossesOf)];
     const rollouts = await findRollouts(
-      good.map(({ fixed, mends }) => ({
+      good.map(({ fixed, fixes }) => ({
         files: given.deployment.files,
         before: given.topology,
         after: (fixed as Loaded).topology,
-        mends,
+        fixes,
       })),
       { ...tools, shown },
     );
-    const fixes = good.map(({ finding: { id }, mends }, index) => ({ id, mends, rollout: rollouts[index] ?? null }));
+    const fixes = good.map(({ finding: { id }, fixes }, index) => ({ id, fixes, rollout: rollouts[index] ?? null }));
     for (const { id, rollout } of fixes) if (rollout === null) this.unfinished.add(id);
     const rank = ({ suspect }: Problem): number => FINDING_SEVERITIES.indexOf(suspect.severity);
     return {
@@ -154,7 +154,7 @@ class Search {
       const { mend, alongWith = [] } = suspect.suspicion;
       return finding === null
         ? []
-        : [{ suspect, finding, runs, mends: mend === null ? [] : [mend, ...alongWith], folded: [], fixed: null }];
+        : [{ suspect, finding, runs, fixes: mend === null ? [] : [mend, ...alongWith], folded: [], fixed: null }];
     });
   }
 
@@ -162,9 +162,9 @@ class Search {
   private async verify(problems: readonly Problem[], start: Loaded): Promise<void> {
     const { load } = this.tools;
     const tried = problems.flatMap((problem) => {
-      const [first, ...others] = problem.mends;
-      const begun = first === undefined ? null : withMend(start, first, load);
-      const loaded = begun === null ? null : withMends(begun, others, load);
+      const [first, ...others] = problem.fixes;
+      const begun = first === undefined ? null : withFix(start, first, load);
+      const loaded = begun === null ? null : withFixes(begun, others, load);
       const proof = loaded === null ? null : problem.suspect.suspicion.proof(loaded.topology);
       return loaded === null || proof === null ? [] : [{ ...problem.suspect, proof, problem, loaded }];
     });
@@ -185,9 +185,9 @@ class Search {
     const { given, tools } = this;
     const good = problems.filter(isFixed);
     if (good.length === 0) return false;
-    const all = withMends(
+    const all = withFixes(
       given,
-      good.flatMap(({ mends }) => mends),
+      good.flatMap(({ fixes }) => fixes),
       tools.load,
     );
     const known = problems.flatMap((problem) => [problem, ...problem.folded]).map(({ finding }) => finding.id);
@@ -198,7 +198,7 @@ class Search {
       const cause = await this.causeOf(problem, good);
       cause.folded.push(problem);
       if (!isFixed(problem)) continue;
-      cause.mends.push(...problem.mends);
+      cause.fixes.push(...problem.fixes);
       grown.add(cause);
     }
     await this.verify([...grown], given);
@@ -218,7 +218,7 @@ class Search {
 
   private async sample<One extends Suspect>(
     suspects: readonly One[],
-    seeds: (suspect: One, outcomes: readonly CellOutcome[]) => number,
+    seeds: (suspect: One, outcomes: readonly CaseOutcome[]) => number,
   ): Promise<readonly RaceSample[]> {
     const { runs, seeds: given } = this.tools;
     const { isExact } = given;
@@ -239,7 +239,7 @@ class Search {
     return samples;
   }
 
-  private findingOf({ finding, mends, folded, fixed }: Problem, rollout: Rollout | null): Finding {
+  private findingOf({ finding, fixes, folded, fixed }: Problem, rollout: Rollout | null): Finding {
     if (fixed === null) return { ...finding, mend: null };
     const { redactor, placeFile } = this.tools;
     const files = changedFiles(this.given.deployment, fixed.deployment, placeFile);
@@ -249,8 +249,8 @@ class Search {
       before: before === null ? null : hidden(before),
       after: hidden(after),
     }));
-    const change: Sentence = mends.map(describeMend).reduce((all, one) => said`${all}; ${one}`);
-    const cost = mends.map(costOfMend).reduce((all, one) => said`${all} ${one}`);
+    const change: Sentence = fixes.map(describeFix).reduce((all, one) => said`${all}; ${one}`);
+    const cost = fixes.map(costOfFix).reduce((all, one) => said`${all} ${one}`);
     return {
       ...finding,
       phrases: Object.assign(

@@ -1,6 +1,6 @@
 /**
  * What is wrong with a deployment: a rule suspects something from the configuration alone; only a run that shows it
- * makes it a finding, and only a run of the mended files that shows it no more makes the change one.
+ * makes it a finding, and only a run of the fixed files that shows it no more makes the change one.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Statement } from '../../../sim/outcome/outcome.ts';
@@ -8,13 +8,13 @@ import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { ProcessKind, Topology } from '../../../sim/topology/topology.ts';
 import type { Variant } from '../variants.ts';
-import type { CellOutcome } from '../cellRun.ts';
+import type { CaseOutcome } from '../caseRun.ts';
 import type { Edit } from '../../../sim/importers/fix/editFiles.ts';
-import type { Mend } from '../../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../../sim/importers/fix/fix.ts';
 
 /** The run that would show it. */
 export interface Proof {
-  /** A cell of the table, by its name, or the name of a plan of the rule's own. */
+  /** A fault case of the table, by its name, or the name of a plan of the rule's own. */
   readonly name: Sentence;
   readonly scenario: ResolvedScenario;
 }
@@ -24,17 +24,17 @@ export interface Suspicion {
   readonly says: Sentence;
   /** Origins of the processes that it is about. */
   readonly where: readonly string[];
-  /** Null where the mended deployment has nothing left of what would be struck: then nothing is shown. */
+  /** Null where the fixed deployment has nothing left of what would be struck: then nothing is shown. */
   readonly proof: (topology: Topology) => Proof | null;
   /** Whether a run shows it. */
-  readonly isBad: (outcome: CellOutcome) => boolean;
+  readonly isBad: (outcome: CaseOutcome) => boolean;
   /** What a run showed, bad or not, in figures. */
-  readonly shows: (outcome: CellOutcome) => Sentence;
+  readonly shows: (outcome: CaseOutcome) => Sentence;
   /** The smallest change; null: there is none of this kind. */
-  readonly mend: Mend | null;
+  readonly mend: Fix | null;
   /** Changes without which `mend` cannot work. They become a part of the fix. */
-  readonly alongWith?: readonly Mend[];
-  /** What a human would do where these files cannot say the mend. */
+  readonly alongWith?: readonly Fix[];
+  /** What a human would do where these files cannot say the fix. */
   readonly advice?: Sentence;
 }
 

@@ -1,9 +1,9 @@
 /** All rules, and what becomes of a suspicion once it has been run. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { describeMend } from '../../../sim/importers/fix/mend.ts';
+import { describeFix } from '../../../sim/importers/fix/fix.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
-import type { CellOutcome } from '../cellRun.ts';
+import type { CaseOutcome } from '../caseRun.ts';
 import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
 import { type VariedOutcome, isEmptying } from '../races.ts';
 import { assuming } from '../variants.ts';
@@ -99,7 +99,7 @@ const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): 
 };
 
 /** The runs that show the problem. One that violated an invariant shows nothing. */
-export const badRuns = <Run extends CellOutcome>({ suspicion }: Suspect, runs: readonly Run[]): readonly Run[] =>
+export const badRuns = <Run extends CaseOutcome>({ suspicion }: Suspect, runs: readonly Run[]): readonly Run[] =>
   runs.filter((run) => run.isUnsound !== true && suspicion.isBad(run));
 
 const shownBy = ({ suspicion }: Suspect, run: VariedOutcome): Sentence => assuming(suspicion.shows(run), run.variant);
@@ -110,7 +110,7 @@ export const findingOf = (suspect: Suspect, outcomes: readonly VariedOutcome[]):
   const bad = badRuns(suspect, outcomes);
   const [first] = bad;
   if (first === undefined) return null;
-  const advice = suspicion.advice ?? (suspicion.mend === null ? null : describeMend(suspicion.mend));
+  const advice = suspicion.advice ?? (suspicion.mend === null ? null : describeFix(suspicion.mend));
   const evidence = shownBy(suspect, first);
   return {
     id,
@@ -141,7 +141,7 @@ export interface Verification {
 /** Whether the runs on the fixed files show the problem no more, and what they show instead. */
 export const verificationOf = (
   suspect: Suspect,
-  before: readonly CellOutcome[],
+  before: readonly CaseOutcome[],
   after: readonly VariedOutcome[],
 ): Verification => {
   const [bad] = badRuns(suspect, after);
@@ -149,9 +149,9 @@ export const verificationOf = (
   if (shown === undefined) return { verified: false, evidence: said`nothing was run`, worse: [] };
   const unsound = after.find(({ isUnsound }) => isUnsound)?.outcome.data;
   if (unsound?.measured === false) return { verified: false, evidence: said`${unsound.reason.phrase}`, worse: [] };
-  const cell = { name: '', failures: [] };
+  const faultCase = { name: '', failures: [] };
   const same = after.filter(({ seed, variant }) => variant === undefined && before.some((run) => run.seed === seed));
-  const [then, now] = [rowOf(cell, before), rowOf(cell, same)];
+  const [then, now] = [rowOf(faultCase, before), rowOf(faultCase, same)];
   const worse = rowChanges({ loss: then, downtime: then, invariant: then }, now, suspect.proof.name).flatMap((change) =>
     change.direction === 'worse' && (change.kind !== 'downtime' || isSurvived(then)) ? [change] : [],
   );

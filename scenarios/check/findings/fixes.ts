@@ -3,7 +3,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import { editFiles, placementText } from '../../../sim/importers/fix/editFiles.ts';
 import { chartChoiceOf } from '../../../sim/importers/helm/chartNaming.ts';
-import { type Mend, PASSWORD_VARIABLE } from '../../../sim/importers/fix/mend.ts';
+import { type Fix, PASSWORD_VARIABLE } from '../../../sim/importers/fix/fix.ts';
 import { takesEffect } from '../../../sim/importers/fix/takesEffect.ts';
 import type { ChangedFile } from '../../../sim/importers/fix/unifiedDiff.ts';
 import type { ReadText, Topology } from '../../../sim/topology/topology.ts';
@@ -27,21 +27,21 @@ export interface Loaded {
 }
 
 /** Null if these files cannot express the fix, or no longer load with it. */
-export const withMend = ({ deployment, topology }: Loaded, mend: Mend, load: Load): Loaded | null => {
+export const withFix = ({ deployment, topology }: Loaded, fix: Fix, load: Load): Loaded | null => {
   const files =
-    mend.kind === 'place'
+    fix.kind === 'place'
       ? deployment.files
-      : editFiles(deployment.files, mend, chartChoiceOf(topology), { topology, read: deployment.read });
+      : editFiles(deployment.files, fix, chartChoiceOf(topology), { topology, read: deployment.read });
   if (files === null) return null;
   const edited = {
     ...deployment,
     files,
-    ...(mend.kind === 'place' ? { place: placementText(mend) } : {}),
-    ...(mend.kind === 'password' ? { variables: { [PASSWORD_VARIABLE]: mend.password } } : {}),
+    ...(fix.kind === 'place' ? { place: placementText(fix) } : {}),
+    ...(fix.kind === 'password' ? { variables: { [PASSWORD_VARIABLE]: fix.password } } : {}),
   };
   try {
     const after = load(edited);
-    return takesEffect(mend, topology, after) ? { deployment: edited, topology: after } : null;
+    return takesEffect(fix, topology, after) ? { deployment: edited, topology: after } : null;
   } catch (error) {
     if (error instanceof ScenarioError) return null;
     throw error;
@@ -49,8 +49,8 @@ export const withMend = ({ deployment, topology }: Loaded, mend: Mend, load: Loa
 };
 
 /** The fixes one after another; one that does not go with those before it is skipped. */
-export const withMends = (start: Loaded, mends: readonly Mend[], load: Load): Loaded =>
-  mends.reduce((loaded, mend) => withMend(loaded, mend, load) ?? loaded, start);
+export const withFixes = (start: Loaded, fixes: readonly Fix[], load: Load): Loaded =>
+  fixes.reduce((loaded, fix) => withFix(loaded, fix, load) ?? loaded, start);
 
 /** The placement file that a fix creates, next to the deployment's first file. */
 export const newPlaceFile = (first: string): string => first.replace(/[^/\\]*$/, 'place.yaml');

@@ -6,14 +6,14 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
-import { type Mend, costOfMend, describeMend } from '../../../sim/importers/fix/mend.ts';
+import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
 import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import { listed } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type Breach, type Requirements, breachesOf } from '../requirements.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
-import { type Load, type Loaded, withMend } from './fixes.ts';
+import { type Load, type Loaded, withFix } from './fixes.ts';
 import { type Remedy, remediesFor, whyUnavoidable } from './remedies.ts';
 
 /** What `--fix` did about unmet requirements. */
@@ -34,7 +34,7 @@ export interface SearchTools {
   /** The table of a topology; with `names`, of these faults only. */
   readonly tableOf: (topology: Topology, names?: readonly string[]) => Promise<CheckReport>;
   /** Whether the fixes can still be rolled out if these changes are added. */
-  readonly canRollOut: (mends: readonly Mend[]) => Promise<boolean>;
+  readonly canRollOut: (fixes: readonly Fix[]) => Promise<boolean>;
 }
 
 interface RowBreach extends Breach {
@@ -46,14 +46,14 @@ const keyOf = ({ cell, about }: Breach): string => `${cell} ${about}`;
 /** The runs are within the limit, but the setting allows more. */
 const isOnlyAllowed = ({ reason }: Breach): boolean => reason.code === 'require.rpoAllowed';
 
-const describe = (remedy: Remedy): Said => said`${allOf(remedy.map(describeMend), 'list')}`;
+const describe = (remedy: Remedy): Said => said`${allOf(remedy.map(describeFix), 'list')}`;
 
 /** Returns the files with the settings that help, these settings, and what to report. */
 export const meetRequirements = async (
   start: Checked,
   requirements: Requirements,
   tools: SearchTools,
-): Promise<Checked & { readonly mends: readonly Mend[]; readonly search: RequirementSearch }> => {
+): Promise<Checked & { readonly fixes: readonly Fix[]; readonly search: RequirementSearch }> => {
   const breachesIn = ({ faults }: CheckReport): readonly RowBreach[] =>
     faults.flatMap((row) => breachesOf(requirements, row).map((breach) => ({ ...breach, row })));
   const remediesOf = (breach: RowBreach, { topology }: Loaded): readonly Remedy[] =>
@@ -68,7 +68,7 @@ export const meetRequirements = async (
     if (remedy === undefined) break;
     const key = JSON.stringify(remedy);
     tried.set(key, null);
-    const loaded = remedy.reduce<Loaded | null>((files, mend) => files && withMend(files, mend, tools.load), current);
+    const loaded = remedy.reduce<Loaded | null>((files, fix) => files && withFix(files, fix, tools.load), current);
     if (loaded === null) {
       tried.set(key, said`cannot be set in these files`);
       continue;
@@ -99,9 +99,9 @@ export const meetRequirements = async (
     ({ told }) => String(told),
   ).map((same) => statement(said`${listed([...new Set(same.map(({ cell }) => cell))])}: ${same[0].told}`));
   const added = kept.map((remedy) =>
-    statement(said`${describe(remedy)}. Cost: ${remedy.map(costOfMend).reduce((all, one) => said`${all} ${one}`)}`),
+    statement(said`${describe(remedy)}. Cost: ${remedy.map(costOfFix).reduce((all, one) => said`${all} ${one}`)}`),
   );
-  return { ...current, mends: kept.flat(), search: { added, remaining } };
+  return { ...current, fixes: kept.flat(), search: { added, remaining } };
 };
 
 const isFinished = ({ outcome: { coverage }, unserved }: CheckReport): boolean =>

@@ -5,8 +5,8 @@ import type { ClientSpec } from '../../../sim/scenario.ts';
 import { maxmemoryOf } from '../../../sim/topology/memorySizes.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { sizeModelIn } from '../../../sim/topology/size.ts';
-import type { CellOutcome } from '../cellRun.ts';
-import { wholeScenario } from '../cellScenario.ts';
+import type { CaseOutcome } from '../caseRun.ts';
+import { wholeScenario } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
 import { dataNodesOf, originsOf, primaryOf } from './proofs.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
@@ -20,9 +20,9 @@ const FILLER = { operationsPerSecond: 100, valueBytes: 5000 } as const;
 /** Long enough to fill that memory, and to see what follows. */
 const FILLING_MS = 50_000;
 
-const isDead = ({ readOutageMs }: CellOutcome): boolean => readOutageMs > MS_PER_SECOND;
+const isDead = ({ readOutageMs }: CaseOutcome): boolean => readOutageMs > MS_PER_SECOND;
 
-const showsReads = (outcome: CellOutcome): Said =>
+const showsReads = (outcome: CaseOutcome): Said =>
   isDead(outcome)
     ? said`even reads fail for ${msAsSeconds(outcome.readOutageMs, 1)} s`
     : outcome.writeOutageMs === 0

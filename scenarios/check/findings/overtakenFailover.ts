@@ -6,7 +6,7 @@ import { said } from '../../../engine/core/said.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
-import { STRIKE_MS, wholeScenario } from '../cellScenario.ts';
+import { FAULT_MS, wholeScenario } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
 import { dataNodesOf, originsOf, primaryOf, replicasOf, sentinelsOf, showsOutage } from './proofs.ts';
 
@@ -54,15 +54,15 @@ const proof = (topology: Topology): Proof | null => {
   if (!others.includes(favourite.machine) || !others.includes(primary.machine)) return null;
   const downAfter = downAfterMsOf(topology);
   const downMs = downAfter + BEYOND_DOWN_AFTER_MS;
-  const secondMs = STRIKE_MS + downMs + BACK_IN_STEP_MS;
+  const secondMs = FAULT_MS + downMs + BACK_IN_STEP_MS;
   const plan: readonly PlanEntry[] = [
     {
-      when: at(STRIKE_MS - CUT_BEFORE_MS),
+      when: at(FAULT_MS - CUT_BEFORE_MS),
       do: 'partition',
-      forMs: secondMs - STRIKE_MS,
+      forMs: secondMs - FAULT_MS,
       with: { groups: [away, others] },
     },
-    ...[STRIKE_MS, secondMs].map((atMs): PlanEntry => ({
+    ...[FAULT_MS, secondMs].map((atMs): PlanEntry => ({
       when: at(atMs),
       do: 'pause',
       target: 'the primary',

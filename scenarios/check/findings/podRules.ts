@@ -5,7 +5,7 @@ import { patienceMs } from '../../../sim/topology/platform.ts';
 import { withSparePods } from '../../../sim/topology/sparePods.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
-import { STRIKE_MS, replacedWithinMs, wholeScenario, withinOf } from '../cellScenario.ts';
+import { FAULT_MS, replacedWithinMs, wholeScenario, withinOf } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
 import {
   downAfterOf,
@@ -66,7 +66,7 @@ const scaledAndBack = (topology: Topology): Proof | null => {
   if (set === null || primary === null) return null;
   const count = sentinelsOf(topology).length;
   const scaled = withSparePods(topology, set, ADDED);
-  const downMs = STRIKE_MS + ADDED * replacedWithinMs(topology, primary.machine) + KNOWN_MS;
+  const downMs = FAULT_MS + ADDED * replacedWithinMs(topology, primary.machine) + KNOWN_MS;
   const lostMs = downMs + KNOWN_MS;
   const target = primary.machine;
   return {
@@ -76,7 +76,7 @@ const scaledAndBack = (topology: Topology): Proof | null => {
       name: `${topology.name}: scaled and back`,
       durationMs: lostMs + withinOf(topology),
       plan: [
-        { when: at(STRIKE_MS), do: 'scale', target, with: { pods: count + ADDED } },
+        { when: at(FAULT_MS), do: 'scale', target, with: { pods: count + ADDED } },
         { when: at(downMs), do: 'scale', target, with: { pods: count } },
         { when: at(lostMs), do: 'power', target },
       ],

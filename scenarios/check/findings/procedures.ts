@@ -1,6 +1,6 @@
 /** Ways to apply a change to a running deployment, as lists of steps. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type Mend, isSetAtRuntime } from '../../../sim/importers/fix/mend.ts';
+import { type Fix, isSetAtRuntime } from '../../../sim/importers/fix/fix.ts';
 import { type ProcessSpec, type Topology, configFileOf, directiveOf } from '../../../sim/topology/topology.ts';
 import { type Change, isPod } from './change.ts';
 import { dataNodesOf, primaryOf, runningNodesOf, sentinelsOf } from './proofs.ts';
@@ -18,41 +18,41 @@ const recipients = (called: Sentence, processes: readonly ProcessSpec[]): Recipi
 
 const everyNode = (topology: Topology): Recipients => recipients(said`every data node`, runningNodesOf(topology));
 
-type DirectiveMend = Mend & { readonly kind: 'directive' };
+type DirectiveFix = Fix & { readonly kind: 'directive' };
 
-const setOn = (topology: Topology, { words: [name = '', ...values] }: DirectiveMend): Step => ({
+const setOn = (topology: Topology, { words: [name = '', ...values] }: DirectiveFix): Step => ({
   kind: 'send',
   argv: ['CONFIG', 'SET', name, values.join(' ')],
   to: everyNode(topology),
 });
 
 /** These can be set on running servers, if no way to replace the servers is safe. */
-const isFence = (mend: Mend): mend is DirectiveMend =>
-  mend.kind === 'directive' && mend.words[0]?.startsWith('min-') === true;
+const isFence = (fix: Fix): fix is DirectiveFix =>
+  fix.kind === 'directive' && fix.words[0]?.startsWith('min-') === true;
 
 /**
- * The procedures to try if `DIRECTLY` alone will not do, the simplest first. `mends`: what the change consists of.
+ * The procedures to try if `DIRECTLY` alone will not do, the simplest first. `fixes`: what the change consists of.
  * `hazard`: what deploying it directly does; null if that is harmless.
  */
-export const proceduresOf = (change: Change, mends: readonly Mend[], hazard: Sentence | null): readonly Procedure[] => {
-  const first = preparations(change, mends);
+export const proceduresOf = (change: Change, fixes: readonly Fix[], hazard: Sentence | null): readonly Procedure[] => {
+  const first = preparations(change, fixes);
   const later =
     hazard === null
       ? said`Deploy the changed files at the next planned restart, so that the setting lasts.`
       : said`The setting lasts until a server restarts. Save it in your files, but restart no server for it: that is not known to be safe, since ${hazard}.`;
   const staged = inStages(change);
   return [
-    ...(mends.every(isSetAtRuntime) ? [[...first, note(later)]] : []),
+    ...(fixes.every(isSetAtRuntime) ? [[...first, note(later)]] : []),
     ...(first.length === 0 ? [] : [[...first, DIRECTLY]]),
     ...staged.map((steps) => [...first, ...steps]),
     [...first, { kind: 'stopWriters' }, DIRECTLY, note(said`Start the clients again once all servers are ready.`)],
-    ...(mends.every(isFence) ? [[...mends.map((mend) => setOn(change.before, mend)), note(later)]] : []),
+    ...(fixes.every(isFence) ? [[...fixes.map((fix) => setOn(change.before, fix)), note(later)]] : []),
   ];
 };
 
 /** Steps that the change needs however it is applied. */
-export const preparations = ({ before, changed }: Change, mends: readonly Mend[]): Procedure => {
-  const has = (kind: Mend['kind']): boolean => mends.some((mend) => mend.kind === kind);
+export const preparations = ({ before, changed }: Change, fixes: readonly Fix[]): Procedure => {
+  const has = (kind: Fix['kind']): boolean => fixes.some((fix) => fix.kind === kind);
   const enableAof: Step = {
     kind: 'send',
     argv: ['CONFIG', 'SET', 'appendonly', 'yes'],
@@ -65,33 +65,33 @@ export const preparations = ({ before, changed }: Change, mends: readonly Mend[]
   const keeping = changed.filter(
     (one) => one.kind === 'sentinel' && one.persistentData && configFileOf(one) === 'kept',
   );
-  const settings = mends.flatMap(sentinelSetting);
+  const settings = fixes.flatMap(sentinelSetting);
   const setSentinels = (settings.length === 0 ? [] : monitoredBy(keeping)).map((name): Step => ({
     kind: 'send',
     argv: ['SENTINEL', 'SET', name, ...settings],
     to: recipients(said`every sentinel`, keeping),
     wait: said`Each keeps its own copy of the configuration.`,
   }));
-  const checkMemory = mends.flatMap((mend) =>
-    mend.kind === 'directive' && mend.words[0] === 'maxmemory'
+  const checkMemory = fixes.flatMap((fix) =>
+    fix.kind === 'directive' && fix.words[0] === 'maxmemory'
       ? note(
-          said`Check that used_memory in INFO memory is below ${mend.words[1] ?? ''} on every data node. If it is not, raise both limits instead: the server would evict keys or reject writes at once.`,
+          said`Check that used_memory in INFO memory is below ${fix.words[1] ?? ''} on every data node. If it is not, raise both limits instead: the server would evict keys or reject writes at once.`,
         )
       : [],
   );
   return [
     ...checkMemory,
-    ...mends.filter(isSetAtRuntime).map((mend) => setOn(before, mend)),
+    ...fixes.filter(isSetAtRuntime).map((fix) => setOn(before, fix)),
     ...setSentinels,
     ...(has('appendOnly') ? [enableAof] : []),
     ...(has('volume') && changed.some((process) => isPod(before, process)) ? [releasePods] : []),
   ];
 };
 
-const sentinelSetting = (mend: Mend): readonly string[] => {
-  if (mend.kind === 'quorum' || mend.kind === 'sentinels') return ['quorum', String(mend.quorum)];
-  if (mend.kind === 'downAfter') return ['down-after-milliseconds', String(mend.ms)];
-  return mend.kind === 'failoverTimeout' ? ['failover-timeout', String(mend.ms)] : [];
+const sentinelSetting = (fix: Fix): readonly string[] => {
+  if (fix.kind === 'quorum' || fix.kind === 'sentinels') return ['quorum', String(fix.quorum)];
+  if (fix.kind === 'downAfter') return ['down-after-milliseconds', String(fix.ms)];
+  return fix.kind === 'failoverTimeout' ? ['failover-timeout', String(fix.ms)] : [];
 };
 
 /** The names under which the first of these sentinels monitors primaries. */

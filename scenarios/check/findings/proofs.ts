@@ -1,67 +1,69 @@
 /** The runs that findings are proved by, and what in their outcomes counts. */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
-import type { Mend } from '../../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import { dataNodeAt } from '../../../sim/importers/services.ts';
 import { type ProcessSpec, type Topology, directiveOf, hostOf } from '../../../sim/topology/topology.ts';
 import { described, extentPhrase } from '../../../sim/text/wording.ts';
 import { at } from '../../authoring/plan.ts';
-import type { CellOutcome } from '../cellRun.ts';
-import { STRIKE_MS, cellScenario, withinOf } from '../cellScenario.ts';
+import type { CaseOutcome } from '../caseRun.ts';
+import { FAULT_MS, caseScenario, withinOf } from '../caseScenario.ts';
 import { isUpkeep, pairedFailures, singleFailures } from '../failures.ts';
 import type { Proof } from './finding.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { directiveName } from '../../../sim/importers/versionNotes.ts';
 
-/** The run of that cell; null where the deployment has no such thing. */
-export const cellProof =
+/** The run of that fault case; null where the deployment has no such thing. */
+export const caseProof =
   (...names: readonly string[]) =>
   (topology: Topology): Proof | null => {
-    const cells = names.length === 1 ? singleFailures(topology) : pairedFailures(topology);
-    const cell = cells.find(
+    const faultCases = names.length === 1 ? singleFailures(topology) : pairedFailures(topology);
+    const faultCase = faultCases.find(
       ({ failures }) =>
         failures.length === names.length &&
         failures.every(({ component, fault }) => names.includes(`${component.name}/${fault.replaceAll(' ', '-')}`)),
     );
-    return cell === undefined ? null : { name: cell.name, scenario: cellScenario(topology, cell, withinOf(topology)) };
+    return faultCase === undefined
+      ? null
+      : { name: faultCase.name, scenario: caseScenario(topology, faultCase, withinOf(topology)) };
   };
 
 /** The same where the names depend on the deployment: a service that is given more replicas names them anew. */
-export const cellProofOf =
+export const caseProofOf =
   (namesOf: (topology: Topology) => readonly (string | undefined)[]) =>
   (topology: Topology): Proof | null => {
     const names = namesOf(topology).filter((name) => name !== undefined);
-    return names.length === 0 ? null : cellProof(...names)(topology);
+    return names.length === 0 ? null : caseProof(...names)(topology);
   };
 
-/** A run with a plan of the rule's own, which strikes when a cell's would. */
+/** A run with a plan of the rule's own, which strikes when a fault case's would. */
 export const planProof =
   (name: Sentence, entries: (topology: Topology) => readonly Omit<PlanEntry, 'when'>[]) =>
   (topology: Topology): Proof | null => {
-    const cell = singleFailures(topology).find(({ failures }) => !failures.some(isUpkeep));
-    if (cell === undefined) return null;
-    const scenario = cellScenario(topology, cell, withinOf(topology));
+    const faultCase = singleFailures(topology).find(({ failures }) => !failures.some(isUpkeep));
+    if (faultCase === undefined) return null;
+    const scenario = caseScenario(topology, faultCase, withinOf(topology));
     return {
       name,
       scenario: {
         ...scenario,
         name: `${topology.name}: ${name}`,
-        plan: entries(topology).map((entry) => ({ when: at(STRIKE_MS), ...entry })),
+        plan: entries(topology).map((entry) => ({ when: at(FAULT_MS), ...entry })),
       },
     };
   };
 
-export const isDown = ({ availability }: CellOutcome): boolean =>
+export const isDown = ({ availability }: CaseOutcome): boolean =>
   availability === 'when repaired' || availability === 'not even repaired';
 
-const AVAILABILITY_WORDS: Readonly<Record<Exclude<CellOutcome['availability'], 'recovers'>, Said>> = {
+const AVAILABILITY_WORDS: Readonly<Record<Exclude<CaseOutcome['availability'], 'recovers'>, Said>> = {
   'serves on': said`writes continue`,
   'when repaired': said`writes fail until the fault is cleared`,
   'not even repaired': said`writes still fail after the fault is cleared`,
 };
 
 /** How writes fared, in words. */
-export const showsOutage = ({ availability, writeOutageMs, lost }: CellOutcome): Said => {
+export const showsOutage = ({ availability, writeOutageMs, lost }: CaseOutcome): Said => {
   const outage =
     availability === 'recovers'
       ? said`writes recover automatically after ${msAsSeconds(writeOutageMs, 1)} s`
@@ -69,14 +71,14 @@ export const showsOutage = ({ availability, writeOutageMs, lost }: CellOutcome):
   return lost === 0 ? outage : said`${outage}, and ${lost} acknowledged {1|write is|writes are} lost`;
 };
 
-export const lostShareOf = ({ acknowledged, lost }: CellOutcome): number =>
+export const lostShareOf = ({ acknowledged, lost }: CaseOutcome): number =>
   acknowledged === 0 ? 0 : lost / acknowledged;
 
 /** What was lost, in words. */
-export const showsLoss = ({ lost, outcome: { data } }: CellOutcome): Said =>
+export const showsLoss = ({ lost, outcome: { data } }: CaseOutcome): Said =>
   said`${lost} acknowledged {0|write|writes} lost: ${described(data, extentPhrase)}`;
 
-export const showsSwitches = ({ switches, lost, writeOutageMs }: CellOutcome): Said =>
+export const showsSwitches = ({ switches, lost, writeOutageMs }: CaseOutcome): Said =>
   said`${switches === 0 ? said`no failover` : switches === 1 ? said`1 failover` : said`${switches} failovers`}, ${msAsSeconds(writeOutageMs, 1)} s of write downtime, ${lost} {2|write|writes} lost`;
 
 // What of a deployment the rules speak of.
@@ -162,7 +164,7 @@ export const downAfterOf = (topology: Topology): number | null => {
 const DOWN_AFTER_MS_DEFAULT = 30_000;
 
 /** A placement in which each of `moved` has a computer of its own, and everybody else stays where they are. */
-export const placedApart = (topology: Topology, moved: readonly ProcessSpec[]): Mend =>
+export const placedApart = (topology: Topology, moved: readonly ProcessSpec[]): Fix =>
   placed(topology, (process) => ({
     host: moved.includes(process) ? process.name : hostOf(topology, process),
     zone: zoneOf(topology, process),
@@ -172,7 +174,7 @@ export const placedApart = (topology: Topology, moved: readonly ProcessSpec[]): 
 export const placed = (
   { processes }: Topology,
   placeOf: (process: ProcessSpec) => { readonly host: string; readonly zone: string },
-): Mend => {
+): Fix => {
   const machines: Record<string, string[]> = {};
   const zones: Record<string, string[]> = {};
   for (const process of processes) {
@@ -192,7 +194,7 @@ export const originsOf = (processes: readonly ProcessSpec[]): readonly string[] 
 ];
 
 /** A fix that sets a directive, under its earlier name if an image may be too old to know this one. */
-export const directiveFix = (topology: Topology, name: string, value: string): Mend => ({
+export const directiveFix = (topology: Topology, name: string, value: string): Fix => ({
   kind: 'directive',
   words: [directiveName(name, topology), value],
 });

@@ -1,23 +1,23 @@
 /** The settings that may help a deployment to meet a requirement. They are candidates: only runs show whether one does. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { Mend } from '../../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import { type Topology, directiveOf, downAfterMsOf } from '../../../sim/topology/topology.ts';
-import { nodeTimeoutMsOf } from '../cellScenario.ts';
+import { nodeTimeoutMsOf } from '../caseScenario.ts';
 import type { Breach, Requirements } from '../requirements.ts';
 import type { CheckRow } from '../table.ts';
 import { dataNodesOf, directiveFix, sentinelsOf } from './proofs.ts';
 import { LAG_EXCESS_SECONDS } from '../../../sim/outcome/dataLoss.ts';
 
 /** Changes that work only together. */
-export type Remedy = readonly Mend[];
+export type Remedy = readonly Fix[];
 
 /** Below this, a healthy primary is replaced whenever it is briefly busy. */
 const TIMEOUT_MS_MIN = 1000;
 /** What a failover takes beyond its timeout. */
 const ELECTION_MS = 3000;
 
-const directive = (...words: readonly string[]): Mend => ({ kind: 'directive', words });
+const directive = (...words: readonly string[]): Fix => ({ kind: 'directive', words });
 
 /** For one breach in `row`, the mildest first. */
 export const remediesFor = (
@@ -40,8 +40,8 @@ const forLoss = (
 ): readonly Remedy[] => {
   if (!data.measured) return [];
   const nodes = dataNodesOf(topology);
-  const unless = (name: string, isSet: (value: string) => boolean, mend: Mend): Remedy =>
-    nodes.every((node) => isSet(directiveOf(node, name)?.[0] ?? '')) ? [] : [mend];
+  const unless = (name: string, isSet: (value: string) => boolean, fix: Fix): Remedy =>
+    nodes.every((node) => isSet(directiveOf(node, name)?.[0] ?? '')) ? [] : [fix];
   const aof = unless('appendonly', (value) => value === 'yes', { kind: 'appendOnly' });
   const always = unless('appendfsync', (value) => value === 'always', directive('appendfsync', 'always'));
   const volume: Remedy = nodes.every(({ persistentData }) => persistentData) ? [] : [{ kind: 'volume' }];

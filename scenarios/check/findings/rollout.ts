@@ -7,7 +7,7 @@
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
-import { type Mend, PASSWORD_SECRET, PASSWORD_VARIABLE } from '../../../sim/importers/fix/mend.ts';
+import { type Fix, PASSWORD_SECRET, PASSWORD_VARIABLE } from '../../../sim/importers/fix/fix.ts';
 import { passwordlessClients } from '../../../sim/importers/fix/passwordlessClients.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import { type DataLoss, measured } from '../../../sim/outcome/outcome.ts';
@@ -15,7 +15,7 @@ import { compareSeverity, lossSeverity } from '../../../sim/outcome/severity.ts'
 import { inWords } from '../../../sim/text/phrase.ts';
 import { duration, extentPhrase, listed } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import type { CellOutcome } from '../cellRun.ts';
+import type { CaseOutcome } from '../caseRun.ts';
 import { isUpkeep, singleFailures } from '../failures.ts';
 import type { Seeds } from '../faultTable.ts';
 import { type RaceSample, type VariedOutcome, countsForDowntime, lossRunsOf, sampleRaces } from '../races.ts';
@@ -35,7 +35,7 @@ export interface Release {
   readonly files: readonly DeploymentFile[];
   readonly before: Topology;
   readonly after: Topology;
-  readonly mends: readonly Mend[];
+  readonly fixes: readonly Fix[];
 }
 
 /** A loss that the report shows, in its table or in a finding, and the name of its fault. */
@@ -74,8 +74,8 @@ export const findRollouts = async (
   tools: RolloutTools,
 ): Promise<readonly (Rollout | null)[]> => {
   const { max, isExact } = tools.seeds;
-  const isDecided = (outcomes: readonly CellOutcome[]): boolean => outcomes.some((run) => harmOf(run) !== null);
-  const seeds = (outcomes: readonly CellOutcome[]): number => {
+  const isDecided = (outcomes: readonly CaseOutcome[]): boolean => outcomes.some((run) => harmOf(run) !== null);
+  const seeds = (outcomes: readonly CaseOutcome[]): number => {
     if (outcomes.length === 0 || isDecided(outcomes)) return 1;
     return isExact ? max : seedsNeeded(outcomes, { max, disturbs: true, certifies: true });
   };
@@ -132,9 +132,9 @@ const fallBack = (attempt: Attempt, hazard: Sentence | null): void => {
   const isCovered = (procedure: Procedure, { extent }: DataLoss): boolean =>
     extent === 'recent' || extent === 'isolated'
       ? procedure.some(({ kind }) => kind === 'stopWriters')
-      : release.mends.some(({ kind }) => kind === 'appendOnly');
+      : release.fixes.some(({ kind }) => kind === 'appendOnly');
   attempt.hazard = hazard;
-  attempt.untried = proceduresOf(change, release.mends, hazard).filter(
+  attempt.untried = proceduresOf(change, release.fixes, hazard).filter(
     (procedure) => !procedure.includes(DIRECTLY) || shown.every((loss) => isCovered(procedure, loss)),
   );
   if (hazard !== null && (attempt.untried.length === 0 || needsNewClients(attempt)))
@@ -152,7 +152,7 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
   const runs = sample.outcomes.length + (sample.race?.runs ?? 0);
   attempt.untried = others;
   // A run can pass without them: its replicas sync in no time, and it does not ask whether the change took effect.
-  if (isDirect && (harm !== null || preparations(change, release.mends).length > 0)) {
+  if (isDirect && (harm !== null || preparations(change, release.fixes).length > 0)) {
     fallBack(attempt, harm);
     if (attempt.result) attempt.result = { ...attempt.result, runs };
   } else if (harm === null) {
@@ -179,7 +179,7 @@ const onSwarm = (attempt: Attempt, shown: DataLoss | undefined): Rollout => {
   const steps =
     shown !== undefined || needsNewClients(attempt)
       ? migrationOf(attempt)
-      : [...preparations(change, release.mends), DIRECTLY].map((step) => instructionOf(step, change, platform));
+      : [...preparations(change, release.fixes), DIRECTLY].map((step) => instructionOf(step, change, platform));
   const hazard = shown === undefined ? null : lostWrites(shown);
   const why = said`the way in which a swarm updates its services is not modelled`;
   const rollout = rolloutOf('migration', steps, hazard, why, 0);
@@ -199,8 +199,8 @@ const harmOf = (run: VariedOutcome): Sentence | null => {
 };
 
 /** Where the primary ends up is a part of the result: the files, and all other runs, assume the roles of the start. */
-const evidenceOf = ({ before }: Change, procedure: Procedure, outcomes: readonly CellOutcome[]): Sentence => {
-  const longest = (of: (run: CellOutcome) => number): number => Math.max(...outcomes.map(of));
+const evidenceOf = ({ before }: Change, procedure: Procedure, outcomes: readonly CaseOutcome[]): Sentence => {
+  const longest = (of: (run: CaseOutcome) => number): number => Math.max(...outcomes.map(of));
   const [usualMs, waitingMs] = [longest((run) => run.writeOutageMs), longest((run) => run.waitingOutageMs ?? 0)];
   const usual = said`no write lost, ${duration(usualMs)} of downtime`;
   const result = procedure.some(({ kind }) => kind === 'stopWriters')
@@ -254,7 +254,7 @@ const withConditions = (rollout: Rollout, { before, changed }: Change): Rollout 
   };
 };
 
-const setsPassword = ({ mends }: Release): boolean => mends.some(({ kind }) => kind === 'password');
+const setsPassword = ({ fixes }: Release): boolean => fixes.some(({ kind }) => kind === 'password');
 
 /** No order of restarts helps clients that lack a password, or whose servers are gone. */
 const needsNewClients = ({ release, change }: Attempt): boolean => setsPassword(release) || change.removed.length > 0;
@@ -287,7 +287,7 @@ const migrationOf = (attempt: Attempt): readonly Sentence[] => {
     said`Stop the clients, and copy the data out of the servers.`,
     deploy,
     said`Restore the data before the clients start.`,
-    ...(release.mends.some(({ kind }) => kind === 'appendOnly')
+    ...(release.fixes.some(({ kind }) => kind === 'appendOnly')
       ? [
           said`Restore with commands, such as RESTORE or MIGRATE: a server that starts with appendonly yes ignores dump.rdb.`,
         ]

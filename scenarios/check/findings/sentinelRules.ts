@@ -3,8 +3,8 @@ import { said } from '../../../engine/core/said.ts';
 import { type Topology, directiveOf, hostOf } from '../../../sim/topology/topology.ts';
 import type { FindingRule } from './finding.ts';
 import {
-  cellProof,
-  cellProofOf,
+  caseProof,
+  caseProofOf,
   downAfterOf,
   isDown,
   originsOf,
@@ -44,8 +44,8 @@ const tooFewSentinels: FindingRule = {
           : said`there are only two sentinels: if one is down, there is no majority and a failed primary is not replaced`,
       where: originsOf(sentinels),
       proof: isShared
-        ? cellProof(`${hostOf(topology, primary)}/power`)
-        : cellProofOf((one) => [`${apart(one)}/power`, `${hostOf(topology, primary)}/power`]),
+        ? caseProof(`${hostOf(topology, primary)}/power`)
+        : caseProofOf((one) => [`${apart(one)}/power`, `${hostOf(topology, primary)}/power`]),
       isBad: isDown,
       shows: showsOutage,
       mend: { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 },
@@ -74,8 +74,8 @@ const quorumTooHigh: FindingRule = {
       where: originsOf(sentinels),
       proof:
         sentinels.length - shared < quorum
-          ? cellProof(`${hostOf(topology, primary)}/power`)
-          : cellProof(`${hostOf(topology, other)}/power`, `${hostOf(topology, primary)}/power`),
+          ? caseProof(`${hostOf(topology, primary)}/power`)
+          : caseProof(`${hostOf(topology, other)}/power`, `${hostOf(topology, primary)}/power`),
       isBad: isDown,
       shows: showsOutage,
       mend: { kind: 'quorum', quorum: majority },
@@ -124,7 +124,7 @@ const sentinelsShareMachine: FindingRule = {
     return {
       says: said`${beside.length} of ${sentinels.length} sentinels are on the primary's machine: if it fails, the remaining sentinels are not a majority`,
       where: originsOf(beside),
-      proof: cellProof(`${hostOf(topology, primary)}/power`),
+      proof: caseProof(`${hostOf(topology, primary)}/power`),
       isBad: isDown,
       shows: showsOutage,
       mend: placedApart(topology, beside),
@@ -174,7 +174,7 @@ const downAfterTooLong: FindingRule = {
     return {
       says: said`down-after-milliseconds is ${downAfter}: sentinels wait that long before they react to a failed primary`,
       where: originsOf(sentinelsOf(topology)),
-      proof: cellProof(`${hostOf(topology, primary)}/power`),
+      proof: caseProof(`${hostOf(topology, primary)}/power`),
       isBad: (outcome) => !isDown(outcome) && outcome.writeOutageMs > OUTAGE_MS_LONG,
       shows: showsOutage,
       mend: { kind: 'downAfter', ms: DOWN_AFTER_MS_WANTED },
@@ -197,7 +197,7 @@ const priorityZeroOnly: FindingRule = {
     return {
       says: said`every replica has replica-priority 0: none can be promoted, so a failed primary is not replaced`,
       where: originsOf(replicas),
-      proof: cellProof(`${hostOf(topology, primary)}/power`),
+      proof: caseProof(`${hostOf(topology, primary)}/power`),
       isBad: isDown,
       shows: showsOutage,
       mend: { kind: 'directive', words: ['replica-priority', '100'] },
@@ -222,7 +222,7 @@ const noSentinels: FindingRule = {
       shows: showsOutage,
       mend: { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 },
       // A chart names its pods anew once they have sentinels.
-      proof: cellProofOf((one) =>
+      proof: caseProofOf((one) =>
         [primaryOf(one)].flatMap((now) => (now === null ? [] : [`${hostOf(one, now)}/power`])),
       ),
     };

@@ -4,7 +4,7 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { Mend } from '../../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import type { Interruption, SizeCause } from '../../../sim/outcome/outcome.ts';
 import { sizeFacts } from '../../../sim/outcome/runSummary.ts';
 import { amountText, duration, rateText } from '../../../sim/text/wording.ts';
@@ -13,11 +13,11 @@ import { copiedInSave } from '../../../sim/topology/size.ts';
 import { patienceMs } from '../../../sim/topology/platform.ts';
 import { replicasPerShard } from '../../../sim/topology/sizeProblem.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
-import type { CellOutcome } from '../cellRun.ts';
+import type { CaseOutcome } from '../caseRun.ts';
 import { RESTART_MS } from '../failures.ts';
 import { type Sized, backgroundSave, disconnected, fullSync, sizedOf } from '../sizeScenarios.ts';
 import type { FindingRule, Suspicion } from './finding.ts';
-import { cellProof, dataNodesOf, originsOf, planProof, showsOutage } from './proofs.ts';
+import { caseProof, dataNodesOf, originsOf, planProof, showsOutage } from './proofs.ts';
 
 /** Fixes exceed the estimated need by this factor. */
 const MARGIN = 1.5;
@@ -41,12 +41,12 @@ const rule = (
   },
 });
 
-const showsSize = (run: CellOutcome): Said =>
+const showsSize = (run: CaseOutcome): Said =>
   run.outcome.size === undefined ? showsOutage(run) : said`${sizeFacts(run.outcome.size)}; ${showsOutage(run)}`;
 
 const isInterrupted =
   (cause: SizeCause, during?: Interruption['during'], node?: string) =>
-  ({ outcome }: CellOutcome): boolean =>
+  ({ outcome }: CaseOutcome): boolean =>
     outcome.size?.interruptions.some(
       (one) => one.cause === cause && (during ?? one.during) === one.during && (node ?? one.node) === one.node,
     ) === true;
@@ -75,7 +75,7 @@ const replicaLimitOf = ({ directives }: ProcessSpec): readonly string[] => {
 
 const hardLimitOf = (primary: ProcessSpec): number => directiveBytes(replicaLimitOf(primary)[0]) || Infinity;
 
-const largerBuffer = (sized: Sized): Mend => {
+const largerBuffer = (sized: Sized): Fix => {
   const hard = hardLimitOf(sized.primary);
   const limit = hard === Infinity ? '0' : asDirective(Math.max(hard, bufferedBytes(sized) * MARGIN));
   return { kind: 'directive', words: ['client-output-buffer-limit', 'replica', limit, '0', '0'] };
@@ -197,7 +197,7 @@ const graceTooShort = rule(
       ? null
       : {
           says: said`the final save takes about ${duration(times.saveMs)}, longer than the grace period: a server that is stopped is killed first, and restarts from an older snapshot`,
-          proof: cellProof(`${primary.name}/replace`),
+          proof: caseProof(`${primary.name}/replace`),
           isBad: isInterrupted('grace'),
           mend: { kind: 'grace', seconds: secondsFor(times.saveMs) + (primary.preStop === undefined ? 0 : 60) },
         },
@@ -249,7 +249,7 @@ const updateOutrunsSync = rule(
     const overflows = bufferedBytes(sized) > Math.max(hardLimitOf(primary), sized.backlogBytes) / MARGIN;
     return {
       says: said`a rolling update stops the next pod while a replica is still in a full sync, which takes about ${duration(timesOfAll.inSyncMs)}: the update can leave no up-to-date copy of the data`,
-      proof: cellProof(`${set}/rolling-update`),
+      proof: caseProof(`${set}/rolling-update`),
       isBad: ({ outcome }) => (outcome.size?.stopsDuringSync ?? 0) > 0,
       mend: { kind: 'minReady', seconds: secondsFor(timesOfAll.inSyncMs + timesOfAll.loadMs) },
       alongWith: overflows ? [largerBuffer(sized)] : [],

@@ -10,7 +10,7 @@ import { duration } from '../../../sim/text/wording.ts';
 import { isForwarded } from '../../../sim/net/names.ts';
 import { resolverOf, withDns } from '../../../sim/topology/dns.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
-import type { CellOutcome } from '../cellRun.ts';
+import type { CaseOutcome } from '../caseRun.ts';
 import { serviceOf } from './change.ts';
 import type { FindingRule } from './finding.ts';
 import { dataNodesOf, isDown, originsOf, planProof, sentinelsOf, showsOutage } from './proofs.ts';
@@ -49,7 +49,7 @@ const ownerOf = ({ processes }: Topology, host: string): ProcessSpec | null => {
 const slowFor = (topology: Topology, process: ProcessSpec, hosts: readonly string[]): readonly string[] =>
   hosts.filter((host) => ownerOf(topology, host) !== null && isForwarded(resolverOf(topology, process), host));
 
-const isBad = (outcome: CellOutcome): boolean => isDown(outcome) && outcome.hasTilted === true;
+const isBad = (outcome: CaseOutcome): boolean => isDown(outcome) && outcome.hasTilted === true;
 
 export const slowDns: FindingRule = {
   id: 'slow-dns-blocks-failover',

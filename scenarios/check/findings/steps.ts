@@ -9,7 +9,7 @@ import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../../sim/scena
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { SENTINEL_EVENT } from '../../../sim/wireWords.ts';
 import { at } from '../../authoring/plan.ts';
-import { SETTLING_MS, STRIKE_MS, WAITING_CLIENT, replacedWithinMs, wholeScenario, withinOf } from '../cellScenario.ts';
+import { SETTLING_MS, FAULT_MS, WAITING_CLIENT, replacedWithinMs, wholeScenario, withinOf } from '../caseScenario.ts';
 import { RESTART_MS } from '../failures.ts';
 import { sizedOf } from '../sizeScenarios.ts';
 import { type Change, isHeldBack, isPod } from './change.ts';
@@ -189,7 +189,7 @@ export const rolloutScenario = (change: Change, procedure: Procedure): ResolvedS
   const scenario = wholeScenario(before);
   const earlier = (index: number): Procedure => procedure.slice(0, index);
   const beginOf = (index: number): number =>
-    earlier(index).reduce((sum, step) => sum + lengthOf(step, change, step === procedure.at(-1)), STRIKE_MS);
+    earlier(index).reduce((sum, step) => sum + lengthOf(step, change, step === procedure.at(-1)), FAULT_MS);
   const stop = procedure.findIndex(({ kind }) => kind === 'stopWriters');
   const clients = [...scenario.workload.clients, ...waitingClients(scenario.workload.clients)];
   return {

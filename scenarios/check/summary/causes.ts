@@ -5,7 +5,7 @@
  * the replies that clients got. Where these do not account for the harm, there is no cause.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { lossClass } from '../../../sim/check/ledger/lossExplanation.ts';
+import { lossClass } from '../../../sim/verify/ledger/lossExplanation.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { worstGroup } from '../../../sim/outcome/availability.ts';
 import {
@@ -22,7 +22,7 @@ import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
 import { type Phrase, phrase } from '../../../sim/text/phrase.ts';
 import { duration, loopPhrase } from '../../../sim/text/wording.ts';
 import { type ProcessSpec, type Topology, downAfterMsOf } from '../../../sim/topology/topology.ts';
-import { nodeTimeoutMsOf } from '../cellScenario.ts';
+import { nodeTimeoutMsOf } from '../caseScenario.ts';
 import { clusterPrimariesOf, primaryOf, runningNodesOf } from '../findings/proofs.ts';
 
 /** What caused the harm of a run. Each is absent if there was no such harm, or if the run does not show its cause. */

@@ -37,7 +37,7 @@ import {
 } from '../../../sim/text/wording.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../../sim/text/phrase.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { wholeScenario } from '../cellScenario.ts';
+import { wholeScenario } from '../caseScenario.ts';
 import { sharedHosts } from '../components.ts';
 import { dnsScopePhrases, slowDnsPhrases } from './dnsSummary.ts';
 import { LAG_MS } from '../failures.ts';
@@ -150,7 +150,7 @@ export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
 };
 
 /** The summary as two texts: about availability, with what qualifies it, and about data. */
-export const gistOf = ({ summary }: CheckOutcome): readonly string[] =>
+export const summaryTexts = ({ summary }: CheckOutcome): readonly string[] =>
   [
     ['coverage', 'omissions', 'availability', 'host'],
     ['data', 'applications', 'findings', 'size'],

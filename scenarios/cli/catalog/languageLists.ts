@@ -1,5 +1,5 @@
 /** `faultline list --targets` and `--checks`: the names that a scenario can use, each with what it means. */
-import { CHECKS } from '../../../sim/check/checkRows.ts';
+import { CHECKS } from '../../../sim/verify/checkRows.ts';
 import { TARGETS } from '../../../sim/fault/targetRows.ts';
 import { worded } from '../../node/io/language.ts';
 import { styleFor, table } from '../output/tables.ts';

@@ -7,7 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { SourceTexts } from '../../../sim/importers/secrets/sourceTexts.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { scenarioCalled, withinOf } from '../../check/cellScenario.ts';
+import { scenarioCalled, withinOf } from '../../check/caseScenario.ts';
 import { type LoadOptions, checkDeployment, loadDeployment } from '../../check/checkDeployment.ts';
 import { checkDocument } from '../../check/checkDocument.ts';
 import type { PlacedApp } from '../../check/failures.ts';

@@ -1,6 +1,6 @@
 /** What `faultline check` prints: the opening, a row for each fault, the findings, and the rows that fixes changed. */
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
-import { type CheckTopic, gistOf } from '../../check/summary/checkOutcome.ts';
+import { type CheckTopic, summaryTexts } from '../../check/summary/checkOutcome.ts';
 import type { OpeningLine } from '../../check/summary/opening.ts';
 import { unmodelledPhrases } from '../../../sim/text/wording.ts';
 import { byDowntime, shownVerdict, byHarm } from '../../check/rowLabels.ts';
@@ -30,7 +30,7 @@ export const checkJson = (
   more: object = {},
 ): string => {
   const faults = report.faults.map((row) => ({ ...row, replay: `${show(row.cell)} --seed ${row.seed}` }));
-  const gist = report.unserved === undefined ? gistOf(report.outcome) : [];
+  const gist = report.unserved === undefined ? summaryTexts(report.outcome) : [];
   return JSON.stringify(
     {
       ...report,

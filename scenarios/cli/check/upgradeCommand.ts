@@ -6,7 +6,7 @@ import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { wholeScenario, withinOf } from '../../check/cellScenario.ts';
+import { wholeScenario, withinOf } from '../../check/caseScenario.ts';
 import {
   type UpgradeCourse,
   type UpgradeRow,

@@ -1,7 +1,7 @@
 /** A virtual run, measured as real runs are: by what clients saw and servers logged, and by nothing else. */
 import { InvariantError } from '../../../engine/core/errors.ts';
-import type { FinalReadResult } from '../../../sim/check/ledger/finalRead.ts';
-import { observedLedger } from '../../../sim/check/ledger/observedLedger.ts';
+import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
+import { observedLedger } from '../../../sim/verify/ledger/observedLedger.ts';
 import { type Observed, observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
 import { runScenario } from '../../../sim/index.ts';
 import { untestedOf } from '../../../sim/run/judge.ts';

@@ -6,7 +6,7 @@ import type { ExploreProgress } from '../output/progress.ts';
 import type { JobPool } from '../../node/io/workerPool.ts';
 import { type ExploreJob, type ExploreResult, type ShrunkFailure } from '../../node/runner/exploreJob.ts';
 
-/** Most groups of failures that are shrunk: who has more of them mends some first. */
+/** Most groups of failures that are shrunk: who has more of them fixes some first. */
 const SHRUNK_GROUPS_MAX = 12;
 
 export interface ExploredFailure {

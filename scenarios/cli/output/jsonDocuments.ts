@@ -1,5 +1,5 @@
 /** What each command prints with `--json`. `docs/json.md` is generated from these types and their comments. */
-import type { CheckRow as InvariantRow } from '../../../sim/check/checkRows.ts';
+import type { CheckRow as InvariantRow } from '../../../sim/verify/checkRows.ts';
 import type { Consequence } from '../../../sim/explore/consequences.ts';
 import type { FailureClass } from '../../../sim/explore/failureClass.ts';
 import type { Shrunk } from '../../../sim/explore/shrink.ts';

@@ -141,12 +141,12 @@ const injected = (style: Style, report: RunReport): string => {
     table(
       style,
       ['time', 'action', 'target', 'resolved to', 'outcome'],
-      inOrder.map((strike) => [
-        strike.atMs === null ? style.colours.yellow(say`never`) : seconds(strike.atMs),
-        strike.entry.do,
-        targetText(strike.entry),
-        strike.resolved ?? '-',
-        worded(strike.phrase, strike.outcome),
+      inOrder.map((step) => [
+        step.atMs === null ? style.colours.yellow(say`never`) : seconds(step.atMs),
+        step.entry.do,
+        targetText(step.entry),
+        step.resolved ?? '-',
+        worded(step.phrase, step.outcome),
       ]),
     ),
   ].join('\n');

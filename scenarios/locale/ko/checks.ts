@@ -1,4 +1,4 @@
-/** What `faultline check` says of a deployment: its table, what is wrong and what mends it, in Korean. */
+/** What `faultline check` says of a deployment: its table, what is wrong and what fixes it, in Korean. */
 export const checksKorean: Readonly<Record<string, string>> = {
   'NOT RUN (out of time): {0}, starting with {1}; increase --budget, or select faults with --only':
     '시간이 모자라 실행하지 않음: {0}, 처음 것들: {1}. --budget을 늘리면 더 실행하고, --only로 고를 수 있음',

@@ -1,6 +1,6 @@
 /**
  * What scenarios are made of, in Korean: targets, checks, and what is wrong with a file. By the English of
- * `sim/validate`, `sim/fault` and `sim/check`.
+ * `sim/validate`, `sim/fault` and `sim/verify`.
  */
 export const scenariosKorean: Readonly<Record<string, string>> = {
   // What is wrong with a file.

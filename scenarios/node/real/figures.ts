@@ -31,8 +31,8 @@ export const figuresOf = (run: {
   readonly lines: readonly LoggedLine[];
 }): Figures => {
   const { acknowledged, lost } = run.ledger;
-  const struckAt = firstStepMsOf(run.strikes);
-  const after = run.lines.filter(({ atMs }) => atMs >= struckAt);
+  const injectedAt = firstStepMsOf(run.strikes);
+  const after = run.lines.filter(({ atMs }) => atMs >= injectedAt);
   const changeover = after.find(({ message }) => CHANGEOVERS.includes(eventOf(message) ?? ''));
   return {
     acknowledged,
@@ -40,7 +40,7 @@ export const figuresOf = (run: {
     lostPercent: acknowledged === 0 ? 0 : (lost * PER_CENT) / acknowledged,
     unavailableMs: run.unavailableMs,
     ...downtimeLengths(run.availability),
-    failoverMs: changeover === undefined ? null : changeover.atMs - struckAt,
+    failoverMs: changeover === undefined ? null : changeover.atMs - injectedAt,
     orders: Object.fromEntries(ordersOf(after)),
   };
 };

@@ -5,10 +5,10 @@
  */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { History } from '../../../sim/client/history.ts';
-import type { FinalReadResult } from '../../../sim/check/ledger/finalRead.ts';
-import { consistencyChecks } from '../../../sim/check/consistency/consistencyChecks.ts';
-import { FreshReads } from '../../../sim/check/consistency/staleReads.ts';
-import type { CheckResult } from '../../../sim/check/check.ts';
+import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
+import { consistencyChecks } from '../../../sim/verify/consistency/consistencyChecks.ts';
+import { FreshReads } from '../../../sim/verify/consistency/staleReads.ts';
+import type { CheckResult } from '../../../sim/verify/check.ts';
 import type { LedgerReport } from '../../../sim/report.ts';
 import type { Expectations } from '../../../sim/scenario.ts';
 import { type LoggedLine, eventOf, wordsBehind } from './eventLog.ts';

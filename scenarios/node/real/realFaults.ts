@@ -11,7 +11,7 @@ import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
 import { isNodeIdOf, wordsToSend } from '../../../sim/schema/commandWords.ts';
 import { findKind } from '../../../sim/fault/kinds.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
-import { type Report, isStranger, numberOf } from '../../../sim/fault/strikes.ts';
+import { type Report, isStranger, numberOf } from '../../../sim/fault/injection.ts';
 import type { CommandWord, PlanEntry } from '../../../sim/scenario.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import type { LinkEffect } from './net/linkRules.ts';
@@ -21,8 +21,8 @@ import type { RealProcess } from './realProcess.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
 import type { KindName } from '../../../sim/fault/kindName.ts';
 
-/** What a strike did. */
-export interface RealStrike {
+/** What a step did. */
+export interface RealInjection {
   readonly resolved: string;
   readonly outcome: string;
   readonly undo?: () => void;
@@ -34,7 +34,7 @@ export interface NotDone {
 }
 
 /** `nobody`: the target had nobody. */
-export type StrikeResult = RealStrike | NotDone | 'nobody';
+export type InjectionResult = RealInjection | NotDone | 'nobody';
 
 /** What faults act on. */
 export interface FaultParts {
@@ -59,7 +59,7 @@ export interface FaultParts {
   readonly clusterPassword: string | undefined;
 }
 
-type Strike = (parts: FaultParts, entry: PlanEntry, report: Report) => StrikeResult;
+type Strike = (parts: FaultParts, entry: PlanEntry, report: Report) => InjectionResult;
 
 /** For a kind that no real process, kernel or disk can be made to show here. */
 const unable =
@@ -78,7 +78,7 @@ const UNKNOWN_ROLE = (target: string): NotDone => ({
 });
 
 const onProcesses =
-  (act: (process: LivingProcess, entry: PlanEntry, report: Report) => Omit<RealStrike, 'resolved'>): Strike =>
+  (act: (process: LivingProcess, entry: PlanEntry, report: Report) => Omit<RealInjection, 'resolved'>): Strike =>
   (parts, entry, report) => {
     const found = parts.everyProcess(entry.target ?? '');
     if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
@@ -86,7 +86,7 @@ const onProcesses =
   };
 
 const onMachines =
-  (act: (machine: RealMachineState, entry: PlanEntry) => Omit<RealStrike, 'resolved'>): Strike =>
+  (act: (machine: RealMachineState, entry: PlanEntry) => Omit<RealInjection, 'resolved'>): Strike =>
   (parts, entry) => {
     const names = parts.machineNames(entry.target ?? '');
     if (names === null) return UNKNOWN_ROLE(entry.target ?? '');
@@ -98,7 +98,7 @@ const onMachines =
     );
   };
 
-const together = (strikes: readonly RealStrike[]): StrikeResult => {
+const together = (strikes: readonly RealInjection[]): InjectionResult => {
   if (strikes.length === 0) return 'nobody';
   const undos = strikes.flatMap(({ undo }) => undo ?? []);
   return {
@@ -287,7 +287,7 @@ const fullDisk: Strike = onMachines((machine, entry) => {
 
 const IPV4 = /^[0-9]{1,3}(?:\.[0-9]{1,3}){3}$/;
 
-const STRIKES: Readonly<Record<KindName, Strike>> = {
+const FAULTS: Readonly<Record<KindName, Strike>> = {
   power: onMachines((machine) => {
     machine.losePower();
     return { outcome: 'power lost', undo: () => machine.powerOn('by itself') };
@@ -385,7 +385,7 @@ const STRIKES: Readonly<Record<KindName, Strike>> = {
 };
 
 /** Does what the entry says, now. */
-export const strike = (parts: FaultParts, entry: PlanEntry, report: Report): StrikeResult => {
+export const inject = (parts: FaultParts, entry: PlanEntry, report: Report): InjectionResult => {
   const kind = findKind(entry.do);
-  return (kind === undefined ? simulatedOnly : STRIKES[kind.name])(parts, entry, report);
+  return (kind === undefined ? simulatedOnly : FAULTS[kind.name])(parts, entry, report);
 };

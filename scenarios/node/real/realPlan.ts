@@ -1,14 +1,14 @@
 /**
- * Strikes the entries of a plan on real processes: by the wall clock, or when a log tells of what the entry waits for.
+ * Injects the entries of a plan on real processes: by the wall clock, or when a log tells of what the entry waits for.
  * Keeps what each did, and which could not be done.
  */
 import { SENTINEL_EVENT, type StepNote } from '../../../engine/index.ts';
-import { EventOrder } from '../../../sim/check/evidence/eventOrder.ts';
+import { EventOrder } from '../../../sim/verify/evidence/eventOrder.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
 import type { StrikeReport } from '../../../sim/report.ts';
 import type { EventPattern, PlanEntry } from '../../../sim/scenario.ts';
 import { type LoggedLine, eventOf } from './eventLog.ts';
-import { type RealStrike, endsWithSettling, isHealed, strike } from './realFaults.ts';
+import { type RealInjection, endsWithSettling, isHealed, inject } from './realFaults.ts';
 import type { RealWorld } from './realWorld.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
@@ -129,12 +129,12 @@ export class RealPlan {
     const now = this.world.now() / MICROS_PER_MS;
     this.timer(Math.max(0, atMs - LOOK_MS - now), () => {
       this.last = this.last
-        .then(() => this.prepareAndStrike(step, atMs))
+        .then(() => this.prepareAndInject(step, atMs))
         .catch((error: unknown) => this.world.fail(error));
     });
   }
 
-  private async prepareAndStrike(step: Step, atMs: number): Promise<void> {
+  private async prepareAndInject(step: Step, atMs: number): Promise<void> {
     await this.world.look();
     const wait = atMs - this.world.now() / MICROS_PER_MS;
     if (wait > 0) {
@@ -147,7 +147,7 @@ export class RealPlan {
 
   private strike(step: Step): void {
     step.atMs = this.world.now() / MICROS_PER_MS;
-    const result = strike(this.world.faultParts(), step.entry, (outcome, isRefused = false) => {
+    const result = inject(this.world.faultParts(), step.entry, (outcome, isRefused = false) => {
       step.outcome = inWords(outcome);
       step.isRefused = isRefused;
     });
@@ -156,7 +156,7 @@ export class RealPlan {
     else this.struck(step, result);
   }
 
-  private struck(step: Step, { resolved, outcome, undo }: RealStrike): void {
+  private struck(step: Step, { resolved, outcome, undo }: RealInjection): void {
     step.resolved = resolved;
     // An operator's answer may have come before.
     step.outcome ??= outcome;

@@ -2,8 +2,8 @@
  * What a run on real processes says at its end: the document of `faultline run`, with what this world cannot know left
  * empty.
  */
-import type { FinalReadResult } from '../../../sim/check/ledger/finalRead.ts';
-import { judgeReads, staleness } from '../../../sim/check/consistency/staleReads.ts';
+import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
+import { judgeReads, staleness } from '../../../sim/verify/consistency/staleReads.ts';
 import type { FigureName, Measured } from '../../../sim/outcome/figures.ts';
 import type { History } from '../../../sim/client/history.ts';
 import type { ProbeRecord } from '../../../sim/client/probe.ts';
@@ -113,7 +113,7 @@ export const realReport = (
   const judged = judgeReal(end, expects.verdicts);
   const strikes = plan.reports();
   const notDone = plan.undone();
-  const done = strikes.filter((strike) => notDone.every(({ entry }) => entry !== strike.entry));
+  const done = strikes.filter((step) => notDone.every(({ entry }) => entry !== step.entry));
   const stale = staleness(judgeReads(history));
   const syncs = syncsOf(lines);
   const unavailableMs = unavailableMsOf(zones);

@@ -4,16 +4,16 @@
  */
 import { mkdirSync } from 'node:fs';
 import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
-import { lastReader } from '../../../sim/check/ledger/clusterFinalRead.ts';
-import { recordFinalReads } from '../../../sim/check/consistency/keyHistories.ts';
+import { lastReader } from '../../../sim/verify/ledger/clusterFinalRead.ts';
+import { recordFinalReads } from '../../../sim/verify/consistency/keyHistories.ts';
 import {
   type FinalReadResult,
   type WantedKey,
   newFinalRead,
   readingOf,
   valueOf,
-} from '../../../sim/check/ledger/finalRead.ts';
-import { observedLedger } from '../../../sim/check/ledger/observedLedger.ts';
+} from '../../../sim/verify/ledger/finalRead.ts';
+import { observedLedger } from '../../../sim/verify/ledger/observedLedger.ts';
 import { keptKeys } from '../../../sim/client/work/keys.ts';
 import { isWriter } from '../../../sim/client/workload.ts';
 import { zoneOutages } from '../../../sim/outcome/releasedFigures.ts';

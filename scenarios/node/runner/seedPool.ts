@@ -1,7 +1,7 @@
 /** Worker threads for everything that runs many seeds: `run --seeds`, `explore`, `check` and the library. */
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { CellOutcome } from '../../check/cellRun.ts';
+import type { CaseOutcome } from '../../check/caseRun.ts';
 import type { CheckJob } from '../../check/runs.ts';
 import { WorkerPool } from '../io/workerPool.ts';
 import type { CampaignRun } from './campaignRun.ts';
@@ -26,7 +26,7 @@ export interface SeedTasks {
     readonly result: CampaignRun;
   };
   readonly report: { readonly job: OfSeed & { readonly kind: 'report' }; readonly result: SeedResult };
-  readonly check: { readonly job: CheckJob & { readonly kind: 'check' }; readonly result: CellOutcome };
+  readonly check: { readonly job: CheckJob & { readonly kind: 'check' }; readonly result: CaseOutcome };
   readonly explore: { readonly job: ExploreJob; readonly result: ExploreResult };
 }
 

@@ -2,7 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { verifyScenario } from '../../../sim/index.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { runCheckCell } from '../../check/cellRun.ts';
+import { runFaultCase } from '../../check/caseRun.ts';
 import { campaignRun } from './campaignRun.ts';
 import { runExploreJob } from './exploreJob.ts';
 import { type LoadedOwn, loadOwn } from './ownModules.ts';
@@ -18,7 +18,7 @@ const loading = loadOwn(modules);
 
 const work = (own: LoadedOwn, job: Task['job']): Task['result'] | Promise<Task['result']> => {
   const { checks, workloads } = own;
-  if (job.kind === 'check') return runCheckCell(job.scenario, job.seed, job.hasApps ? workloads : [], job.endsEarly);
+  if (job.kind === 'check') return runFaultCase(job.scenario, job.seed, job.hasApps ? workloads : [], job.endsEarly);
   const scenario = scenarios[job.scenario] as ResolvedScenario;
   const runner = runnerOf(own, planted);
   switch (job.kind) {

@@ -159,6 +159,6 @@ export interface ChaosRow {
   readonly name: string;
   /** Whether this deployment supports it. */
   fits(shape: Shape): boolean;
-  /** One strike: an entry, or several that belong together. */
+  /** One step: an entry, or several that belong together. */
   draw(draws: RandomStream, ground: Ground): readonly PlanEntry[];
 }

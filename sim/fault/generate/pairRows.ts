@@ -106,10 +106,10 @@ export const PAIR_ROWS: readonly ChaosRow[] = [
       const target = anyNode(draws, ground);
       const at = timeIn(draws, ground);
       const save = entry(at, 'command', { target, with: { argv: draws.pick([['BGSAVE'], ['BGREWRITEAOF']]) } });
-      const strikeAt = at + draws.pick([0, CHAOS_BOUNDS.gapMsMin, 2 * CHAOS_BOUNDS.gapMsMin]);
+      const faultAt = at + draws.pick([0, CHAOS_BOUNDS.gapMsMin, 2 * CHAOS_BOUNDS.gapMsMin]);
       const kind = draws.pick(['kill', 'power']);
       const forMs = lengthFrom(draws, 500);
-      return [save, entry(strikeAt, kind, kind === 'power' ? { target, forMs } : { target })];
+      return [save, entry(faultAt, kind, kind === 'power' ? { target, forMs } : { target })];
     },
   },
   {

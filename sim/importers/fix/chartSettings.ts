@@ -8,7 +8,7 @@
 import { COMMON_CONFIGURATION } from '../helm/helmValues.ts';
 import { hasOption, withArguments } from './commandLine.ts';
 import { hasDirective, withDirective } from './editConf.ts';
-import { replaces, withLine } from './mend.ts';
+import { replaces, withLine } from './fix.ts';
 import type { ValuesEdit } from './valuesEdit.ts';
 
 /** A key with settings: a text of lines, a list of lines, or a list of arguments. */

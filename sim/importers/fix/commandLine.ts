@@ -4,7 +4,7 @@
  * Source: server.c of Redis 7.0 (main): `--name value` is a line at the end of the configuration.
  */
 import { SENTINEL_PROGRAM, SERVER_PROGRAM } from '../../shell/programs.ts';
-import { replaces } from './mend.ts';
+import { replaces } from './fix.ts';
 
 /** A word with its quotes, and where it is in its text. */
 export interface Word {

@@ -12,32 +12,32 @@ import {
   variableName,
 } from './editContainer.ts';
 import { editResolver } from './editResolver.ts';
-import { type Mend, PASSWORD_VARIABLE, memoryQuantity } from './mend.ts';
+import { type Fix, PASSWORD_VARIABLE, memoryQuantity } from './fix.ts';
 
 /** Compose refuses to start while the variable is not set. */
 const PASSWORD = `\${${PASSWORD_VARIABLE}:?}`;
 
 /** `primaries`: see `editSentinel`. False if the change is impossible in these services. */
-export const editCompose = (services: readonly Service[], mend: Mend, primaries: readonly string[]): boolean => {
+export const editCompose = (services: readonly Service[], fix: Fix, primaries: readonly string[]): boolean => {
   const withRole = (role: Role): readonly Service[] => services.filter((service) => rolesOf(service).includes(role));
   const [data, sentinels] = [withRole('data'), withRole('sentinel')];
   const servers = [...new Set([...data, ...sentinels])];
-  switch (mend.kind) {
+  switch (fix.kind) {
     case 'directive':
-      return each(data, (service) => setServerOption(service, 'data', mend.words));
+      return each(data, (service) => setServerOption(service, 'data', fix.words));
     case 'appendOnly':
       return each(data, setAppendOnly);
     case 'quorum':
     case 'downAfter':
     case 'failoverTimeout':
-      return each(sentinels, (service) => editSentinel(service, mend, primaries));
+      return each(sentinels, (service) => editSentinel(service, fix, primaries));
     case 'sentinels':
       return sentinels.length === 0
-        ? addSentinels(data, mend)
-        : scale(sentinels, mend.count) &&
-            each(sentinels, (service) => editSentinel(service, { kind: 'quorum', quorum: mend.quorum }, primaries));
+        ? addSentinels(data, fix)
+        : scale(sentinels, fix.count) &&
+            each(sentinels, (service) => editSentinel(service, { kind: 'quorum', quorum: fix.quorum }, primaries));
     case 'replicas':
-      return scale(data.filter(isReplica), mend.count);
+      return scale(data.filter(isReplica), fix.count);
     case 'restart':
       return each(servers, (service) =>
         service.at('deploy', 'restart_policy').has()
@@ -61,13 +61,13 @@ export const editCompose = (services: readonly Service[], mend: Mend, primaries:
       return each(data, (service) =>
         [service.at('deploy', 'resources', 'limits', 'memory'), service.at('mem_limit')]
           .filter((limit) => limit.has())
-          .every((limit) => limit.set([], memoryQuantity(mend.bytes).slice(0, -1))),
+          .every((limit) => limit.set([], memoryQuantity(fix.bytes).slice(0, -1))),
       );
     case 'grace':
-      return each(data, (service) => service.at('stop_grace_period').set([], `${mend.seconds}s`));
+      return each(data, (service) => service.at('stop_grace_period').set([], `${fix.seconds}s`));
     case 'resolver':
       return each(
-        services.filter(({ name }) => mend.services.includes(name)),
+        services.filter(({ name }) => fix.services.includes(name)),
         (service) => editResolver((key) => service.at(key)),
       );
     case 'minReady':
@@ -129,7 +129,7 @@ const isReplica = (service: Service): boolean =>
   /^(?:slave|replica|secondary)$/i.test(service.variable(variableName(service, 'REPLICATION_MODE')) ?? '');
 
 /** Adds a service beside Bitnami's nodes. */
-const addSentinels = (data: readonly Service[], { count, quorum }: Extract<Mend, { kind: 'sentinels' }>): boolean => {
+const addSentinels = (data: readonly Service[], { count, quorum }: Extract<Fix, { kind: 'sentinels' }>): boolean => {
   const primary = data.find((service) => service.image?.kind === 'bitnami' && !isReplica(service));
   if (primary === undefined) return false;
   const prefix = primary.image?.product === 'valkey' ? 'VALKEY' : 'REDIS';

@@ -1,14 +1,14 @@
 /** Makes changes in redis.conf and sentinel.conf, and in texts that contain their lines. */
-import { type Mend, directiveOfMend, replaces, sentinelOptionOf } from './mend.ts';
+import { type Fix, directiveOfFix, replaces, sentinelOptionOf } from './fix.ts';
 
 /** The changed text; null: the change is impossible in this kind of file. */
-export const editRedisConf = (text: string, mend: Mend): string | null => {
-  const words = directiveOfMend(mend);
+export const editRedisConf = (text: string, fix: Fix): string | null => {
+  const words = directiveOfFix(fix);
   if (words !== null) return withDirective(text, words);
-  if (mend.kind === 'password')
-    return withDirective(withDirective(text, ['requirepass', mend.password]), ['masterauth', mend.password]);
+  if (fix.kind === 'password')
+    return withDirective(withDirective(text, ['requirepass', fix.password]), ['masterauth', fix.password]);
   const password = [...text.matchAll(/^[ \t]*requirepass[ \t]+(\S.*)$/gim)].at(-1)?.[1];
-  return mend.kind === 'masterauth' && password !== undefined && !/^\s*masterauth\s/im.test(text)
+  return fix.kind === 'masterauth' && password !== undefined && !/^\s*masterauth\s/im.test(text)
     ? withDirective(text, ['masterauth', password])
     : null;
 };
@@ -28,13 +28,13 @@ export const withDirective = (text: string, words: readonly string[]): string =>
 
 export const isSentinelConf = (text: string): boolean => /^\s*sentinel\s/im.test(text);
 
-export const editSentinelConf = (text: string, mend: Mend): string => {
-  const changed = withSentinelValues(text, mend);
-  const option = sentinelOptionOf(mend);
+export const editSentinelConf = (text: string, fix: Fix): string => {
+  const changed = withSentinelValues(text, fix);
+  const option = sentinelOptionOf(fix);
   const known = option === null ? [] : sentinelNames(changed, option.name);
   return sentinelNames(text, 'monitor')
     .filter((name) => !known.includes(name))
-    .reduce((before, name) => withSentinelLine(before, name, mend), changed);
+    .reduce((before, name) => withSentinelLine(before, name, fix), changed);
 };
 
 /** A number, or a variable or placeholder of a script. */
@@ -44,14 +44,14 @@ const outsideComments = (text: string, change: (line: string) => string): string
   text.replace(/^(?![ \t]*#).+$/gm, change);
 
 /** Changes the values of the sentinel's lines that the text has, which may be within a script. */
-export const withSentinelValues = (text: string, mend: Mend): string => {
+export const withSentinelValues = (text: string, fix: Fix): string => {
   const option =
-    mend.kind === 'quorum'
-      ? { name: String.raw`monitor\s+\S+\s+\S+`, value: String(mend.quorum) }
-      : sentinelOptionOf(mend);
+    fix.kind === 'quorum'
+      ? { name: String.raw`monitor\s+\S+\s+\S+`, value: String(fix.quorum) }
+      : sentinelOptionOf(fix);
   if (option === null) return text;
   const pattern = new RegExp(
-    String.raw`(\bsentinel\s+${option.name}\s+\S+\s+)${mend.kind === 'password' ? String.raw`\S+$` : NUMBER}`,
+    String.raw`(\bsentinel\s+${option.name}\s+\S+\s+)${fix.kind === 'password' ? String.raw`\S+$` : NUMBER}`,
     'gi',
   );
   return outsideComments(text, (line) => line.replace(pattern, (_, head: string) => head + option.value));
@@ -66,8 +66,8 @@ export const sentinelNames = (text: string, option: string): readonly string[] =
   );
 
 /** Adds the option of a fix below the `sentinel monitor` of this primary, if that is a line of its own. */
-export const withSentinelLine = (text: string, name: string, mend: Mend): string => {
-  const option = sentinelOptionOf(mend);
+export const withSentinelLine = (text: string, name: string, fix: Fix): string => {
+  const option = sentinelOptionOf(fix);
   return text.replace(
     new RegExp(String.raw`^([ \t]*)sentinel[ \t]+monitor[ \t]+(\S+)[ \t].*[ \t]${NUMBER}[ \t]*$`, 'gim'),
     (line, indent: string, written: string) =>

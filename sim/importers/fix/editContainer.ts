@@ -15,7 +15,7 @@ import {
   wordsIn,
 } from './commandLine.ts';
 import { sentinelNames, withSentinelLine, withSentinelValues } from './editConf.ts';
-import { type Mend, sentinelOptionOf } from './mend.ts';
+import { type Fix, sentinelOptionOf } from './fix.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 
 export interface Container {
@@ -188,7 +188,7 @@ export const setPasswordOptions = (container: Container, password: string): bool
   startsDirectly(container) &&
   ['requirepass', 'masterauth'].every((name) => setServerOption(container, 'data', [name, password]));
 
-const SENTINEL_VARIABLES: Readonly<Partial<Record<Mend['kind'], string>>> = {
+const SENTINEL_VARIABLES: Readonly<Partial<Record<Fix['kind'], string>>> = {
   quorum: 'SENTINEL_QUORUM',
   downAfter: 'SENTINEL_DOWN_AFTER_MILLISECONDS',
   failoverTimeout: 'SENTINEL_FAILOVER_TIMEOUT',
@@ -198,15 +198,15 @@ const SENTINEL_VARIABLES: Readonly<Partial<Record<Mend['kind'], string>>> = {
  * Changes a sentinel's quorum or one of its options. `primaries`: the names that it monitors, for a configuration file
  * that is not among the texts.
  */
-export const editSentinel = (container: Container, mend: Mend, primaries: readonly string[]): boolean => {
-  const option = sentinelOptionOf(mend);
+export const editSentinel = (container: Container, fix: Fix, primaries: readonly string[]): boolean => {
+  const option = sentinelOptionOf(fix);
   if (isSetUp(container)) {
-    const name = SENTINEL_VARIABLES[mend.kind];
+    const name = SENTINEL_VARIABLES[fix.kind];
     return (
       name !== undefined &&
       container.setVariable(
         variableName(container, name),
-        mend.kind === 'quorum' ? String(mend.quorum) : (option?.value ?? ''),
+        fix.kind === 'quorum' ? String(fix.quorum) : (option?.value ?? ''),
       )
     );
   }
@@ -216,12 +216,12 @@ export const editSentinel = (container: Container, mend: Mend, primaries: readon
   const namesWith = (word: string): readonly string[] => [
     ...new Set(texts.flatMap((text) => sentinelNames(text.scalar() ?? '', word))),
   ];
-  if (!change((text) => withSentinelValues(text, mend))) return false;
+  if (!change((text) => withSentinelValues(text, fix))) return false;
   const monitored = namesWith('monitor');
   if (option === null) return monitored.length > 0;
   const lacking = (names: readonly string[]): readonly string[] =>
     names.filter((name) => !namesWith(option.name).includes(name));
-  if (!lacking(monitored).every((name) => change((text) => withSentinelLine(text, name, mend)))) return false;
+  if (!lacking(monitored).every((name) => change((text) => withSentinelLine(text, name, fix)))) return false;
   if (monitored.length > 0 && lacking(monitored).length === 0) return true;
   const names = primaries.length > 0 ? primaries : monitored.filter((name) => /^[\w.-]+$/.test(name));
   return (

@@ -24,7 +24,7 @@ import { editOperated, isOperated } from './editOperated.ts';
 import { editPods } from './editPods.ts';
 import { editRelease } from './editRelease.ts';
 import { manifestEdits } from './manifestEdits.ts';
-import { type Mend, directiveOfMend } from './mend.ts';
+import { type Fix, directiveOfFix } from './fix.ts';
 import { pairLines } from './pairLines.ts';
 import { monitoredNames, takesEffect } from './takesEffect.ts';
 import { ValuesEdit } from './valuesEdit.ts';
@@ -42,13 +42,13 @@ export interface Imported {
  */
 export const editFiles = (
   files: readonly DeploymentFile[],
-  mend: Mend,
+  fix: Fix,
   chart?: string,
   imported: Imported = {},
 ): readonly DeploymentFile[] | null => {
   const { topology } = imported;
   // The files may have the value from a default.
-  if (topology !== undefined && directiveOfMend(mend) !== null && takesEffect(mend, topology, topology)) return null;
+  if (topology !== undefined && directiveOfFix(fix) !== null && takesEffect(fix, topology, topology)) return null;
   const parts = files.map(({ text }) =>
     splitPasted(
       text
@@ -59,8 +59,8 @@ export const editFiles = (
   );
   const plain = files.map((one, index) => ({ ...one, text: parts[index]?.output ?? '' }));
   const texts = plain.every((one) => deploymentKind(one) === 'yaml')
-    ? editYaml(plain, mend, chart, imported)
-    : plain.map((one) => editConf(one, mend));
+    ? editYaml(plain, fix, chart, imported)
+    : plain.map((one) => editConf(one, fix));
   if (texts === null || texts.every((text, index) => text === plain[index]?.text)) return null;
   return files.map((one, index) => ({
     ...one,
@@ -85,14 +85,14 @@ const spelledLike = (original: string, text: string): string => {
   );
 };
 
-const editConf = ({ file, text }: DeploymentFile, mend: Mend): string => {
+const editConf = ({ file, text }: DeploymentFile, fix: Fix): string => {
   if (deploymentKind({ file, text }) !== 'conf') return text;
-  return isSentinelConf(text) ? editSentinelConf(text, mend) : (editRedisConf(text, mend) ?? text);
+  return isSentinelConf(text) ? editSentinelConf(text, fix) : (editRedisConf(text, fix) ?? text);
 };
 
 const editYaml = (
   files: readonly DeploymentFile[],
-  mend: Mend,
+  fix: Fix,
   wanted: string | undefined,
   { topology, read }: Imported,
 ): readonly string[] | null => {
@@ -107,19 +107,19 @@ const editYaml = (
       beside,
       wanted,
     );
-    if (found !== null) return editRelease(found, mend, all, (file) => edits.get(file) ?? null);
+    if (found !== null) return editRelease(found, fix, all, (file) => edits.get(file) ?? null);
     const operated = all.filter(isOperated);
     return operated.length > 0
-      ? operated.map((one) => editOperated(one, mend, all)).includes(true)
-      : all.filter(({ manifest }) => SETS.includes(manifest.kind)).every((one) => editPods(one, mend, all, primaries));
+      ? operated.map((one) => editOperated(one, fix, all)).includes(true)
+      : all.filter(({ manifest }) => SETS.includes(manifest.kind)).every((one) => editPods(one, fix, all, primaries));
   };
   const inValuesOrCompose = (): boolean => {
     const chart = findChart(readValues(files), wanted);
-    if (chart === null) return editCompose(servicesOf(projectsOf(files, {}), editOf), mend, primaries);
+    if (chart === null) return editCompose(servicesOf(projectsOf(files, {}), editOf), fix, primaries);
     const sources = files.map((one) => ({ edit: editOf(one.file), tree: readValues([one]).tree }));
     const target = sources.findLast(({ tree }) => entryAt(tree, chart.place.rootPath) !== null) ?? sources.at(-1);
     const located = sources.map(({ edit, tree }) => ({ tree, at: (path: readonly string[]) => edit.at(...path) }));
-    return target !== undefined && editHelm(new ValuesEdit(chart, located, target.edit), mend);
+    return target !== undefined && editHelm(new ValuesEdit(chart, located, target.edit), fix);
   };
   const isEdited = files.some((file) => isManifest(file) || isKustomization(file))
     ? inManifests()
@@ -154,7 +154,7 @@ export const editsOf = (before: readonly DeploymentFile[], after: readonly Deplo
   });
 
 /** The text of a placement file. */
-export const placementText = ({ machines, zones }: Extract<Mend, { kind: 'place' }>): string => {
+export const placementText = ({ machines, zones }: Extract<Fix, { kind: 'place' }>): string => {
   const section = (name: string, entries: Readonly<Record<string, readonly string[]>>): string =>
     Object.keys(entries).length === 0
       ? ''

@@ -7,25 +7,25 @@ import { presetResources } from '../helm/helmMemory.ts';
 import type { ChartKind } from '../helm/knownCharts.ts';
 import { dataSections, setChartDirective } from './chartSettings.ts';
 import { withSentinelValues } from './editConf.ts';
-import { type Mend, PASSWORD_SECRET, directiveOfMend, memoryQuantity } from './mend.ts';
+import { type Fix, PASSWORD_SECRET, directiveOfFix, memoryQuantity } from './fix.ts';
 import type { ValuesEdit } from './valuesEdit.ts';
 
 /** False if the change is impossible in values of this chart. */
-export const editHelm = (values: ValuesEdit, mend: Mend): boolean => {
-  const words = directiveOfMend(mend);
-  return words === null ? MENDERS[values.chart.kind](values, mend) : setChartDirective(values, words);
+export const editHelm = (values: ValuesEdit, fix: Fix): boolean => {
+  const words = directiveOfFix(fix);
+  return words === null ? FIXERS[values.chart.kind](values, fix) : setChartDirective(values, words);
 };
 
-type Mender = (values: ValuesEdit, mend: Mend) => boolean;
+type Fixer = (values: ValuesEdit, fix: Fix) => boolean;
 
 /** Lines in these texts override the chart's keys for sentinels. */
 const SENTINEL_TEXTS: readonly string[] = ['sentinel.configuration', 'sentinel.configmap', 'sentinel.extraConfig'];
 
-const setTimeouts = (values: ValuesEdit, mend: Extract<Mend, { kind: 'downAfter' | 'failoverTimeout' }>): boolean =>
-  values.set(mend.kind === 'downAfter' ? 'sentinel.downAfterMilliseconds' : 'sentinel.failoverTimeout', mend.ms) &&
+const setTimeouts = (values: ValuesEdit, fix: Extract<Fix, { kind: 'downAfter' | 'failoverTimeout' }>): boolean =>
+  values.set(fix.kind === 'downAfter' ? 'sentinel.downAfterMilliseconds' : 'sentinel.failoverTimeout', fix.ms) &&
   SENTINEL_TEXTS.filter((path) => values.reader.find(path)?.value.kind === 'scalar').every((path) => {
     const text = values.reader.text(path, '');
-    return withSentinelValues(text, mend) === text || values.rewrite(path, withSentinelValues(text, mend));
+    return withSentinelValues(text, fix) === text || values.rewrite(path, withSentinelValues(text, fix));
   });
 
 /** Any `resources` turn Bitnami's preset off, so its other requests and limits are written out. */
@@ -34,25 +34,25 @@ const setMemory = (values: ValuesEdit, section: string, bytes: number): boolean 
     ([path, value]) => values.set(`${section}.resources.${path}`, value),
   );
 
-const ofBitnami: Mender = (values, mend) => {
+const ofBitnami: Fixer = (values, fix) => {
   const hasSentinels = values.reader.boolean('sentinel.enabled', false);
   const inDataPods = (path: string, value: unknown): boolean =>
     dataSections(values).every((section) => values.set(`${section}.${path}`, value));
-  switch (mend.kind) {
+  switch (fix.kind) {
     case 'quorum':
-      return values.set('sentinel.quorum', mend.quorum);
+      return values.set('sentinel.quorum', fix.quorum);
     case 'downAfter':
     case 'failoverTimeout':
-      return setTimeouts(values, mend);
+      return setTimeouts(values, fix);
     // Each pod has a sentinel, so there are as many pods as sentinels.
     case 'sentinels':
       return (
         values.set('sentinel.enabled', true) &&
-        values.set('replica.replicaCount', mend.count) &&
-        values.set('sentinel.quorum', mend.quorum)
+        values.set('replica.replicaCount', fix.count) &&
+        values.set('sentinel.quorum', fix.quorum)
       );
     case 'replicas':
-      return values.set('replica.replicaCount', mend.count + (hasSentinels ? 1 : 0));
+      return values.set('replica.replicaCount', fix.count + (hasSentinels ? 1 : 0));
     case 'volume':
       return inDataPods('persistence.enabled', true);
     case 'password':
@@ -63,40 +63,40 @@ const ofBitnami: Mender = (values, mend) => {
       return (
         values.set('replica.pdb.create', true) &&
         values.set('replica.pdb.minAvailable', '') &&
-        values.set('replica.pdb.maxUnavailable', mend.away)
+        values.set('replica.pdb.maxUnavailable', fix.away)
       );
     case 'liveness':
-      return inDataPods(`${mend.probe ?? 'liveness'}Probe.failureThreshold`, mend.failures);
+      return inDataPods(`${fix.probe ?? 'liveness'}Probe.failureThreshold`, fix.failures);
     case 'memory':
-      return dataSections(values).every((section) => setMemory(values, section, mend.bytes));
+      return dataSections(values).every((section) => setMemory(values, section, fix.bytes));
     case 'grace':
       return hasSentinels
-        ? values.set('sentinel.terminationGracePeriodSeconds', mend.seconds)
-        : inDataPods('terminationGracePeriodSeconds', mend.seconds);
+        ? values.set('sentinel.terminationGracePeriodSeconds', fix.seconds)
+        : inDataPods('terminationGracePeriodSeconds', fix.seconds);
     case 'minReady':
-      return inDataPods('minReadySeconds', mend.seconds);
+      return inDataPods('minReadySeconds', fix.seconds);
     default:
       return false;
   }
 };
 
-const ofOlder: Mender = (values, mend) => {
+const ofOlder: Fixer = (values, fix) => {
   const hasSentinels = values.reader.boolean('sentinel.enabled', false);
-  switch (mend.kind) {
+  switch (fix.kind) {
     case 'quorum':
     case 'downAfter':
     case 'failoverTimeout':
-      return ofBitnami(values, mend);
+      return ofBitnami(values, fix);
     case 'sentinels':
       return (
         values.set('sentinel.enabled', true) &&
-        values.set('cluster.slaveCount', mend.count) &&
-        values.set('sentinel.quorum', mend.quorum)
+        values.set('cluster.slaveCount', fix.count) &&
+        values.set('sentinel.quorum', fix.quorum)
       );
     case 'replicas':
-      return values.set('cluster.slaveCount', mend.count + (hasSentinels ? 1 : 0));
+      return values.set('cluster.slaveCount', fix.count + (hasSentinels ? 1 : 0));
     case 'volume':
-      return ofBitnami(values, mend);
+      return ofBitnami(values, fix);
     case 'password':
       return values.set('usePassword', true) && values.setDefault('existingSecret', PASSWORD_SECRET);
     default:
@@ -104,12 +104,12 @@ const ofOlder: Mender = (values, mend) => {
   }
 };
 
-const ofCluster: Mender = (values, mend) => {
-  switch (mend.kind) {
+const ofCluster: Fixer = (values, fix) => {
+  switch (fix.kind) {
     case 'volume':
       return values.set('persistence.enabled', true);
     case 'memory':
-      return setMemory(values, 'redis', mend.bytes);
+      return setMemory(values, 'redis', fix.bytes);
     case 'password':
       return values.set('usePassword', true) && values.setDefault('existingSecret', PASSWORD_SECRET);
     default:
@@ -117,34 +117,34 @@ const ofCluster: Mender = (values, mend) => {
   }
 };
 
-const ofHa: Mender = (values, mend) => {
-  switch (mend.kind) {
+const ofHa: Fixer = (values, fix) => {
+  switch (fix.kind) {
     case 'quorum':
-      return values.set('sentinel.quorum', mend.quorum);
+      return values.set('sentinel.quorum', fix.quorum);
     case 'downAfter':
-      return values.set('sentinel.config.down-after-milliseconds', mend.ms);
+      return values.set('sentinel.config.down-after-milliseconds', fix.ms);
     case 'failoverTimeout':
-      return values.set('sentinel.config.failover-timeout', mend.ms);
+      return values.set('sentinel.config.failover-timeout', fix.ms);
     case 'sentinels':
-      return values.set('replicas', mend.count) && values.set('sentinel.quorum', mend.quorum);
+      return values.set('replicas', fix.count) && values.set('sentinel.quorum', fix.quorum);
     case 'replicas':
-      return values.set('replicas', mend.count + 1);
+      return values.set('replicas', fix.count + 1);
     case 'volume':
       return values.set('persistentVolume.enabled', true);
     case 'password':
       return values.set('auth', true) && values.setDefault('existingSecret', PASSWORD_SECRET);
     case 'budget':
       return (
-        values.set('podDisruptionBudget.maxUnavailable', mend.away) &&
+        values.set('podDisruptionBudget.maxUnavailable', fix.away) &&
         (values.reader.find('podDisruptionBudget.minAvailable') === null ||
           values.set('podDisruptionBudget.minAvailable', null))
       );
     case 'liveness':
-      return values.set(`redis.${mend.probe ?? 'liveness'}Probe.failureThreshold`, mend.failures);
+      return values.set(`redis.${fix.probe ?? 'liveness'}Probe.failureThreshold`, fix.failures);
     case 'memory':
-      return values.set('redis.resources.limits.memory', memoryQuantity(mend.bytes));
+      return values.set('redis.resources.limits.memory', memoryQuantity(fix.bytes));
     case 'grace':
-      return values.set('redis.terminationGracePeriodSeconds', mend.seconds);
+      return values.set('redis.terminationGracePeriodSeconds', fix.seconds);
     default:
       return false;
   }
@@ -154,12 +154,12 @@ const VOLUME_SIZE = '8Gi';
 const EVERYTHING = '~* &* +@all';
 
 /** It has no sentinels. */
-const ofValkey: Mender = (values, mend) => {
-  switch (mend.kind) {
+const ofValkey: Fixer = (values, fix) => {
+  switch (fix.kind) {
     case 'replicas':
-      return values.set('replica.enabled', true) && values.set('replica.replicas', mend.count);
+      return values.set('replica.enabled', true) && values.set('replica.replicas', fix.count);
     case 'memory':
-      return values.set('resources.limits.memory', memoryQuantity(mend.bytes));
+      return values.set('resources.limits.memory', memoryQuantity(fix.bytes));
     case 'volume':
       return values.set('dataStorage.enabled', true) && values.setDefault('dataStorage.requestedSize', VOLUME_SIZE);
     case 'password':
@@ -173,61 +173,59 @@ const ofValkey: Mender = (values, mend) => {
   }
 };
 
-const ofValkey1: Mender = (values, mend) => {
-  switch (mend.kind) {
+const ofValkey1: Fixer = (values, fix) => {
+  switch (fix.kind) {
     case 'quorum':
     case 'downAfter':
     case 'failoverTimeout':
-      return ofBitnami(values, mend);
+      return ofBitnami(values, fix);
     case 'sentinels':
       return (
         values.reader.boolean('sentinel.enabled', false) &&
-        values.set('sentinel.replicas', mend.count) &&
-        values.set('sentinel.quorum', mend.quorum)
+        values.set('sentinel.replicas', fix.count) &&
+        values.set('sentinel.quorum', fix.quorum)
       );
     // This version counts the primary too.
     case 'replicas':
-      return ofValkey(values, { ...mend, count: mend.count + 1 });
+      return ofValkey(values, { ...fix, count: fix.count + 1 });
     default:
-      return ofValkey(values, mend);
+      return ofValkey(values, fix);
   }
 };
 
-const ofCloudPirates: Mender = (values, mend) => {
+const ofCloudPirates: Fixer = (values, fix) => {
   const replicated = (pods: number): boolean =>
     values.reader.text('architecture', '') !== 'cluster' &&
     values.set('architecture', 'replication') &&
     values.set('replicaCount', pods);
-  switch (mend.kind) {
+  switch (fix.kind) {
     case 'quorum':
     case 'downAfter':
     case 'failoverTimeout':
     case 'password':
-      return ofBitnami(values, mend);
+      return ofBitnami(values, fix);
     case 'sentinels':
-      return (
-        replicated(mend.count) && values.set('sentinel.enabled', true) && values.set('sentinel.quorum', mend.quorum)
-      );
+      return replicated(fix.count) && values.set('sentinel.enabled', true) && values.set('sentinel.quorum', fix.quorum);
     case 'replicas':
-      return replicated(mend.count + 1);
+      return replicated(fix.count + 1);
     case 'volume':
       return values.set('persistence.enabled', true);
     case 'budget':
       return (
         values.set('pdb.enabled', true) &&
         values.set('pdb.minAvailable', '') &&
-        values.set('pdb.maxUnavailable', mend.away)
+        values.set('pdb.maxUnavailable', fix.away)
       );
     case 'liveness':
-      return values.set(`${mend.probe ?? 'liveness'}Probe.failureThreshold`, mend.failures);
+      return values.set(`${fix.probe ?? 'liveness'}Probe.failureThreshold`, fix.failures);
     case 'memory':
-      return values.set('resources.limits.memory', memoryQuantity(mend.bytes));
+      return values.set('resources.limits.memory', memoryQuantity(fix.bytes));
     default:
       return false;
   }
 };
 
-const MENDERS: Readonly<Record<ChartKind, Mender>> = {
+const FIXERS: Readonly<Record<ChartKind, Fixer>> = {
   redis: ofBitnami,
   older: ofOlder,
   cluster: ofCluster,

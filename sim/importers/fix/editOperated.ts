@@ -3,48 +3,48 @@ import { SENTINEL_CONFIG } from '../kubernetes/redisFailover.ts';
 import { withDirective } from './editConf.ts';
 import { setApart } from './editPods.ts';
 import { type ManifestEdit, filesOf } from './manifestEdits.ts';
-import { type Mend, directiveOfMend, memoryQuantity, sentinelOptionOf, withLine } from './mend.ts';
+import { type Fix, directiveOfFix, memoryQuantity, sentinelOptionOf, withLine } from './fix.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 
 export const isOperated = ({ manifest }: ManifestEdit): boolean => Object.hasOwn(OPERATED, manifest.kind);
 
 /** `all`: the objects of all files. False if the change is impossible in this resource. */
-export const editOperated = ({ manifest, edit }: ManifestEdit, mend: Mend, all: readonly ManifestEdit[]): boolean =>
-  OPERATED[manifest.kind]?.(edit.at('spec'), mend, manifest.name, all) === true;
+export const editOperated = ({ manifest, edit }: ManifestEdit, fix: Fix, all: readonly ManifestEdit[]): boolean =>
+  OPERATED[manifest.kind]?.(edit.at('spec'), fix, manifest.name, all) === true;
 
 /** `name`: of the resource. */
-type Mender = (spec: YamlEdit, mend: Mend, name: string, all: readonly ManifestEdit[]) => boolean;
+type Fixer = (spec: YamlEdit, fix: Fix, name: string, all: readonly ManifestEdit[]) => boolean;
 
 /** `byDefault`: the lines that the operator uses only while the list is empty. */
 const putLine = (list: YamlEdit, words: readonly string[], byDefault: readonly string[] = []): boolean =>
   list.rewrite([], withLine(list.items().length === 0 ? byDefault : (list.texts() ?? []), words));
 
-const ofFailover: Mender = (spec, mend) => {
-  const [words, option] = [directiveOfMend(mend), sentinelOptionOf(mend)];
+const ofFailover: Fixer = (spec, fix) => {
+  const [words, option] = [directiveOfFix(fix), sentinelOptionOf(fix)];
   if (words !== null) return putLine(spec.at('redis', 'customConfig'), words);
-  switch (mend.kind) {
+  switch (fix.kind) {
     case 'downAfter':
     case 'failoverTimeout':
       return (
         option !== null && putLine(spec.at('sentinel', 'customConfig'), [option.name, option.value], SENTINEL_CONFIG)
       );
     case 'sentinels':
-      return spec.set(['sentinel', 'replicas'], mend.count);
+      return spec.set(['sentinel', 'replicas'], fix.count);
     case 'replicas':
-      return spec.set(['redis', 'replicas'], mend.count + 1);
+      return spec.set(['redis', 'replicas'], fix.count + 1);
     case 'memory':
-      return spec.set(['redis', 'resources', 'limits', 'memory'], memoryQuantity(mend.bytes));
+      return spec.set(['redis', 'resources', 'limits', 'memory'], memoryQuantity(fix.bytes));
     default:
       return false;
   }
 };
 
-const setTimeouts = (config: YamlEdit, mend: Mend): boolean =>
-  (mend.kind === 'downAfter' || mend.kind === 'failoverTimeout') &&
-  config.set([mend.kind === 'downAfter' ? 'downAfterMilliseconds' : 'failoverTimeout'], String(mend.ms));
+const setTimeouts = (config: YamlEdit, fix: Fix): boolean =>
+  (fix.kind === 'downAfter' || fix.kind === 'failoverTimeout') &&
+  config.set([fix.kind === 'downAfter' ? 'downAfterMilliseconds' : 'failoverTimeout'], String(fix.ms));
 
-const ofServers: Mender = (spec, mend, _name, all) => {
-  const words = directiveOfMend(mend);
+const ofServers: Fixer = (spec, fix, _name, all) => {
+  const words = directiveOfFix(fix);
   if (words !== null) {
     // A server starts with these files, and gets the dynamic settings later.
     const files = [spec, spec.at('redisLeader'), spec.at('redisFollower')]
@@ -55,32 +55,32 @@ const ofServers: Mender = (spec, mend, _name, all) => {
       putLine(spec.at('redisConfig', 'dynamicConfig'), words)
     );
   }
-  if (mend.kind === 'memory')
-    return spec.set(['kubernetesConfig', 'resources', 'limits', 'memory'], memoryQuantity(mend.bytes));
-  return mend.kind === 'minReady' && spec.set(['kubernetesConfig', 'minReadySeconds'], mend.seconds);
+  if (fix.kind === 'memory')
+    return spec.set(['kubernetesConfig', 'resources', 'limits', 'memory'], memoryQuantity(fix.bytes));
+  return fix.kind === 'minReady' && spec.set(['kubernetesConfig', 'minReadySeconds'], fix.seconds);
 };
 
-const ofReplication: Mender = (spec, mend, name, all) =>
-  mend.kind === 'replicas'
-    ? spec.set(['clusterSize'], mend.count + 1)
-    : (spec.has(['sentinel']) && setTimeouts(spec.at('sentinel'), mend)) || ofServers(spec, mend, name, all);
+const ofReplication: Fixer = (spec, fix, name, all) =>
+  fix.kind === 'replicas'
+    ? spec.set(['clusterSize'], fix.count + 1)
+    : (spec.has(['sentinel']) && setTimeouts(spec.at('sentinel'), fix)) || ofServers(spec, fix, name, all);
 
-const ofSentinel: Mender = (spec, mend, name) => {
+const ofSentinel: Fixer = (spec, fix, name) => {
   const config = spec.at('redisSentinelConfig');
-  switch (mend.kind) {
+  switch (fix.kind) {
     case 'quorum':
-      return config.set(['quorum'], String(mend.quorum));
+      return config.set(['quorum'], String(fix.quorum));
     case 'sentinels':
-      return spec.set(['clusterSize'], mend.count) && config.set(['quorum'], String(mend.quorum));
+      return spec.set(['clusterSize'], fix.count) && config.set(['quorum'], String(fix.quorum));
     case 'apart':
       return setApart(spec, { app: `${name}-sentinel` });
     default:
-      return setTimeouts(config, mend);
+      return setTimeouts(config, fix);
   }
 };
 
 /** By kind of resource. */
-const OPERATED: Readonly<Record<string, Mender>> = {
+const OPERATED: Readonly<Record<string, Fixer>> = {
   RedisFailover: ofFailover,
   Redis: ofServers,
   RedisReplication: ofReplication,

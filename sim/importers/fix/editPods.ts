@@ -12,7 +12,7 @@ import {
   setServerOption,
 } from './editContainer.ts';
 import { type HeldFile, type ManifestEdit, filesOf } from './manifestEdits.ts';
-import { type Mend, directiveOfMend, memoryQuantity } from './mend.ts';
+import { type Fix, directiveOfFix, memoryQuantity } from './fix.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 
 /** A node for each of the pods with these labels. `pod`: their description. */
@@ -39,7 +39,7 @@ interface PodContainer extends Container {
 /** `all`: the objects of all files. `primaries`: see `editSentinel`. False if the change is impossible in these pods. */
 export const editPods = (
   own: ManifestEdit,
-  mend: Mend,
+  fix: Fix,
   all: readonly ManifestEdit[],
   primaries: readonly string[],
 ): boolean => {
@@ -53,34 +53,34 @@ export const editPods = (
   const inData = (key: string, path: readonly string[], value: unknown): boolean =>
     data.filter((one) => one.edit.has([key])).every((one) => one.edit.set([key, ...path], value));
   const inConfs = ({ confs }: PodContainer): boolean =>
-    confs.every((conf) => conf.rewrite([], editRedisConf(conf.scalar() ?? '', mend) ?? conf.scalar()));
-  const words = directiveOfMend(mend);
+    confs.every((conf) => conf.rewrite([], editRedisConf(conf.scalar() ?? '', fix) ?? conf.scalar()));
+  const words = directiveOfFix(fix);
   if (words !== null)
     return data.every((one) => inConfs(one) && setServerOption(one, 'data', words, one.confs.length === 0));
-  switch (mend.kind) {
+  switch (fix.kind) {
     case 'quorum':
     case 'downAfter':
     case 'failoverTimeout':
-      return sentinels.every((one) => editSentinel(one, mend, primaries));
+      return sentinels.every((one) => editSentinel(one, fix, primaries));
     case 'password':
       return (
-        data.every((one) => (one.confs.length > 0 ? inConfs(one) : setPasswordOptions(one, mend.password))) &&
-        sentinels.every((one) => editSentinel(one, mend, primaries))
+        data.every((one) => (one.confs.length > 0 ? inConfs(one) : setPasswordOptions(one, fix.password))) &&
+        sentinels.every((one) => editSentinel(one, fix, primaries))
       );
     case 'masterauth':
       return data.every(inConfs);
     case 'apart':
       return servers.length === 0 || labels.size === 0 || setApart(pod, Object.fromEntries(labels));
     case 'budget':
-      return sentinels.length === 0 || labels.size === 0 || setBudget(own, labels, mend.away, all);
+      return sentinels.length === 0 || labels.size === 0 || setBudget(own, labels, fix.away, all);
     case 'liveness':
-      return inData(`${mend.probe ?? 'liveness'}Probe`, ['failureThreshold'], mend.failures);
+      return inData(`${fix.probe ?? 'liveness'}Probe`, ['failureThreshold'], fix.failures);
     case 'memory':
-      return inData('resources', ['limits', 'memory'], memoryQuantity(mend.bytes));
+      return inData('resources', ['limits', 'memory'], memoryQuantity(fix.bytes));
     case 'grace':
-      return data.length === 0 || pod.set(['terminationGracePeriodSeconds'], mend.seconds);
+      return data.length === 0 || pod.set(['terminationGracePeriodSeconds'], fix.seconds);
     case 'minReady':
-      return data.length === 0 || manifest.kind === 'Pod' || edit.set(['spec', 'minReadySeconds'], mend.seconds);
+      return data.length === 0 || manifest.kind === 'Pod' || edit.set(['spec', 'minReadySeconds'], fix.seconds);
     default:
       return false;
   }

@@ -3,14 +3,14 @@ import type { FoundRelease } from '../kubernetes/importRelease.ts';
 import type { ReleasePart, ValuesPlace } from '../kubernetes/release.ts';
 import { editHelm } from './editHelm.ts';
 import type { ManifestEdit } from './manifestEdits.ts';
-import type { Mend } from './mend.ts';
+import type { Fix } from './fix.ts';
 import { ValuesEdit, type ValuesSource } from './valuesEdit.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 
 /** `givenEdit`: that of a values file; null if the user has not passed it. False if the change is impossible. */
 export const editRelease = (
   { release, chart }: FoundRelease,
-  mend: Mend,
+  fix: Fix,
   manifests: readonly ManifestEdit[],
   givenEdit: (file: string) => YamlEdit | null,
 ): boolean => {
@@ -26,5 +26,5 @@ export const editRelease = (
   });
   const last = release.values.findLast(({ place }) => place?.form !== 'single');
   const target = (last === undefined ? null : editOf(last)) ?? editAt(release.own);
-  return target !== null && editHelm(new ValuesEdit(chart, sources, target), mend);
+  return target !== null && editHelm(new ValuesEdit(chart, sources, target), fix);
 };

@@ -1,7 +1,7 @@
 /** Confirms a changed setting in the imported deployment, since files that a fix cannot see may override it. */
 import { configName } from '../../../engine/index.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
-import { type Mend, directiveOfMend, sentinelOptionOf } from './mend.ts';
+import { type Fix, directiveOfFix, sentinelOptionOf } from './fix.ts';
 
 /** The names of the primaries that the sentinels monitor. */
 export const monitoredNames = (processes: readonly ProcessSpec[]): readonly string[] => [
@@ -15,9 +15,9 @@ export const monitoredNames = (processes: readonly ProcessSpec[]): readonly stri
 ];
 
 /** Whether every server that the fix concerns has the new value, and has kept its other directives. */
-export const takesEffect = (mend: Mend, before: Topology, after: Topology): boolean =>
+export const takesEffect = (fix: Fix, before: Topology, after: Topology): boolean =>
   after.processes.every((process) => {
-    const wanted = wantedOf(mend, process);
+    const wanted = wantedOf(fix, process);
     const lines = linesOf(process);
     const old = before.processes.find(({ name }) => name === process.name);
     const isOf = (line: string, words: readonly string[]): boolean =>
@@ -45,8 +45,8 @@ const isLast = (lines: readonly string[], [name, first = '', ...rest]: readonly 
   return `${own.at(-1)} `.includes(` ${[first, ...rest].join(' ').toLowerCase()} `);
 };
 
-const wantedOf = (mend: Mend, process: ProcessSpec): readonly (readonly string[])[] => {
-  const [words, option] = [directiveOfMend(mend), mend.kind === 'password' ? null : sentinelOptionOf(mend)];
+const wantedOf = (fix: Fix, process: ProcessSpec): readonly (readonly string[])[] => {
+  const [words, option] = [directiveOfFix(fix), fix.kind === 'password' ? null : sentinelOptionOf(fix)];
   if (process.kind === 'redis') return words === null ? [] : [withCurrentName(words)];
   return option === null ? [] : monitoredNames([process]).map((name) => ['sentinel', option.name, name, option.value]);
 };

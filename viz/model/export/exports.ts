@@ -1,5 +1,5 @@
 /**
- * A run as the text of a file, in the formats that people save. Apart from the theatre: the worker loads it when the
+ * A run as the text of a file, in the formats that people save. Apart from the run store: the worker loads it when the
  * first is asked for.
  */
 import { saveRun, savedRunText } from '../../../scenarios/authoring/savedRun.ts';
@@ -9,7 +9,7 @@ import { buildFaults } from '../faults.ts';
 import { buildLanes } from '../lanes.ts';
 import { buildMoments } from '../moments.ts';
 import type { Played } from '../play.ts';
-import type { ExportFormat } from '../theatre.ts';
+import type { ExportFormat } from '../runStore.ts';
 
 /** `from` and `to`, virtual microseconds, are the window that is seen: ShiViz gets no more than that. */
 export const exportText = (played: Played, format: ExportFormat, from: number, to: number): string => {

@@ -1,5 +1,5 @@
 /** Where the write of a console command is now, according to the write ledger. */
-import type { NodeView } from '../../../sim/check/views/nodeView.ts';
+import type { NodeView } from '../../../sim/verify/views/nodeView.ts';
 import type { Operation } from '../../../sim/client/history.ts';
 import type { World } from '../../../sim/run/world.ts';
 import type { Exchange } from './consoles.ts';

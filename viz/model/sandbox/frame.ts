@@ -87,7 +87,7 @@ export class Frames {
         return { ...exchange, copies: operation === undefined ? null : copiesOf(world, operation) };
       }),
       events: run.events.all.filter(({ type, atMs }) => type !== 'fault' && atMs >= fromMs).slice(-EVENTS_SHOWN),
-      strikes: strikes.map((strike, index) => ({ ...strike, isActive: active[index] === true })),
+      strikes: strikes.map((step, index) => ({ ...step, isActive: active[index] === true })),
     };
   }
 }

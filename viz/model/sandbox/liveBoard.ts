@@ -16,7 +16,7 @@ import { slotsOf } from '../story/boardFacts.ts';
 import type { BoardSource } from '../story/boardState.ts';
 import { buildFlights, flightKindOf } from '../story/flights.ts';
 import { TOLD_COLUMNS, type Told, columnAt, toldApp } from '../story/told.ts';
-import { beliefsOf } from '../theatre.ts';
+import { beliefsOf } from '../runStore.ts';
 import type { Exchange } from './consoles.ts';
 
 const DRAWN: ReadonlySet<string> = new Set([

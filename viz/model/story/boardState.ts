@@ -12,7 +12,7 @@ import type { Suspicion } from '../mechanism/suspicions.ts';
 import { FATES, type Fate } from '../operations.ts';
 import { firstNot } from '../sorted.ts';
 import type { TimerSpan } from '../timers.ts';
-import type { RunView } from '../theatre.ts';
+import type { RunView } from '../runStore.ts';
 import { toldLast } from './told.ts';
 import { BETWEEN_SERVERS } from '../../../sim/proxy/proxyConfig.ts';
 

@@ -3,9 +3,9 @@
  * the run's explanation have a better answer to "Why?": see `chains.ts`.
  */
 import type { Note } from '../../../engine/core/notes.ts';
-import { type CauseRecords, recordsOfTrace } from '../../../sim/check/causes/causeRecord.ts';
-import { becauseOf } from '../../../sim/check/causes/explain.ts';
-import { noteDetail } from '../../../sim/check/causes/noteDetails.ts';
+import { type CauseRecords, recordsOfTrace } from '../../../sim/verify/causes/causeRecord.ts';
+import { becauseOf } from '../../../sim/verify/causes/explain.ts';
+import { noteDetail } from '../../../sim/verify/causes/noteDetails.ts';
 import { operationText } from '../../../sim/explain/operationText.ts';
 import { CHAIN_MAX } from '../../../sim/explain/why.ts';
 import { type Phrase, type PhraseTable, inWords } from '../../../sim/text/phrase.ts';
@@ -102,7 +102,7 @@ export const describe = (recording: Recording, row: number, sentences: PhraseTab
       });
     case 'fault':
     case 'action':
-      return describeStrike(recording.rows.b[row] === ENDED, detail, said);
+      return describeInjection(recording.rows.b[row] === ENDED, detail, said);
     case 'drop':
       return said('drop', { bytes: detail?.['bytes'], to: detail?.['to'], reason: detail?.['reason'] });
     case 'log':
@@ -118,7 +118,7 @@ export const describe = (recording: Recording, row: number, sentences: PhraseTab
 
 type Say = (key: SentenceKey, values?: Readonly<Record<string, unknown>>) => string;
 
-const describeStrike = (hasEnded: boolean, detail: TraceDetail | null, said: Say): string => {
+const describeInjection = (hasEnded: boolean, detail: TraceDetail | null, said: Say): string => {
   const [what, whom] = [detail?.['do'], detail?.['resolved']];
   if (hasEnded) return said('ended', { what });
   return whom === undefined || whom === null ? said('struckNobody', { what }) : said('struck', { what, whom });

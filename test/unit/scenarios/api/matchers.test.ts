@@ -10,7 +10,7 @@ import {
   runScenario,
 } from '../../../../scenarios/api/library.ts';
 import { matchers } from '../../../../scenarios/api/matchers.ts';
-import { runCheckCell } from '../../../../scenarios/check/cellRun.ts';
+import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import type { CheckRunner } from '../../../../scenarios/check/runs.ts';
 import { measured, notMeasured } from '../../../../sim/outcome/outcome.ts';
 import { phrase } from '../../../../sim/text/phrase.ts';
@@ -102,7 +102,7 @@ test('report a failure inside a property once', async () => {
 
 test('judge a check, and only a complete one', async () => {
   const runner: CheckRunner = async (jobs, _, done) => {
-    for (const [index, job] of jobs.entries()) done(index, runCheckCell(job.scenario, job.seed, [], job.endsEarly));
+    for (const [index, job] of jobs.entries()) done(index, runFaultCase(job.scenario, job.seed, [], job.endsEarly));
   };
   const text = 'services:\n  redis:\n    image: redis:7.0\n    restart: always\n';
   const check = await checkDeployment([{ file: 'compose.yaml', text }], {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import { cellScenario } from '../../../../scenarios/check/cellScenario.ts';
+import { caseScenario } from '../../../../scenarios/check/caseScenario.ts';
 import { componentsOf } from '../../../../scenarios/check/components.ts';
-import { cellCalled, pairedFailures, planOf, singleFailures } from '../../../../scenarios/check/failures.ts';
+import { faultCaseNamed, pairedFailures, planOf, singleFailures } from '../../../../scenarios/check/failures.ts';
 import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 
@@ -27,10 +27,10 @@ describe('failures', () => {
     for (const topology of [beside, zoned]) {
       const all = [...singleFailures(topology), ...pairedFailures(topology)];
       expect(new Set(all.map(({ name }) => name)).size).toBe(all.length);
-      for (const cell of all) expect(cellCalled(topology, cell.name)).toEqual(cell);
+      for (const faultCase of all) expect(faultCaseNamed(topology, faultCase.name)).toEqual(faultCase);
     }
-    expect(() => cellCalled(beside, 'n1/flood')).toThrow(ScenarioError);
-    expect(() => cellCalled(beside, names(beside).slice(0, 3).join(' + '))).toThrow(/at most 2/);
+    expect(() => faultCaseNamed(beside, 'n1/flood')).toThrow(ScenarioError);
+    expect(() => faultCaseNamed(beside, names(beside).slice(0, 3).join(' + '))).toThrow(/at most 2/);
   });
 
   test('of a pair: neither contains the other', () => {
@@ -46,7 +46,7 @@ describe('failures', () => {
 
   test('strike who they say; clients stay with a machine only where that is said', () => {
     const plan = (name: string): unknown =>
-      planOf(cellCalled(zoned, name), 1000, { inZone: (zone) => [`client-${zone}`], beside: ['C1'] }, zoned);
+      planOf(faultCaseNamed(zoned, name), 1000, { inZone: (zone) => [`client-${zone}`], beside: ['C1'] }, zoned);
     expect(plan('n1/kill')).toEqual([{ when: { atMs: 1000 }, do: 'kill', target: 'n1' }]);
     expect(plan('n1/partition')).toEqual([
       { when: { atMs: 1000 }, do: 'partition', with: { groups: [['n1'], ['the others']] } },
@@ -77,13 +77,13 @@ describe('failures', () => {
     expect(names(pods)[0]).toBe('redis/rolling-update');
     expect(pairedFailures(pods)).toEqual(pairedFailures(beside));
     const doneTo = (name: string): unknown =>
-      planOf(cellCalled(pods, name), 1000, { inZone: () => [], beside: [] }, pods);
+      planOf(faultCaseNamed(pods, name), 1000, { inZone: () => [], beside: [] }, pods);
     expect([doneTo('redis/rolling-update'), doneTo('n2/drain')]).toEqual([
       [{ when: { atMs: 1000 }, do: 'rollingUpdate', target: 'n1' }],
       [{ when: { atMs: 1000 }, do: 'drain', target: 'n2' }],
     ]);
     // Three grace periods, and what it takes to start.
-    expect(cellScenario(pods, cellCalled(pods, 'redis/rolling-update'), 30_000).durationMs).toBe(
+    expect(caseScenario(pods, faultCaseNamed(pods, 'redis/rolling-update'), 30_000).durationMs).toBe(
       20_000 + 3 * 32_000 + 15_000,
     );
   });
@@ -93,20 +93,20 @@ describe('failures', () => {
       { name: 'worker-1', zone: 'zone-0', host: null },
       { name: 'worker-2', zone: 'zone-1', host: 'n2' },
     ];
-    const struck = (name: string, topology: Topology = zoned): readonly unknown[] =>
-      planOf(cellCalled(topology, name), 1000, { inZone: () => [], beside: [], apps }, topology).map(
+    const injected = (name: string, topology: Topology = zoned): readonly unknown[] =>
+      planOf(faultCaseNamed(topology, name), 1000, { inZone: () => [], beside: [], apps }, topology).map(
         (entry) => entry.target ?? entry.with?.groups,
       );
-    expect(struck('n1/power')).toEqual(['n1']);
-    expect(struck('n2/power')).toEqual(['n2', 'worker-2']);
-    expect(struck('zone-0/power')).toEqual(['n1', 'worker-1']);
-    expect(struck('n2/partition')).toEqual([[['n2', 'worker-2'], ['the others']]]);
-    expect(struck('zone-0 - zone-1/partition')).toEqual([
+    expect(injected('n1/power')).toEqual(['n1']);
+    expect(injected('n2/power')).toEqual(['n2', 'worker-2']);
+    expect(injected('zone-0/power')).toEqual(['n1', 'worker-1']);
+    expect(injected('n2/partition')).toEqual([[['n2', 'worker-2'], ['the others']]]);
+    expect(injected('zone-0 - zone-1/partition')).toEqual([
       [
         ['n1', 'worker-1'],
         ['n2', 'worker-2'],
       ],
     ]);
-    expect(struck('n1 - n2/partition', beside)).toEqual([[['n1'], ['n2', 'worker-2']]]);
+    expect(injected('n1 - n2/partition', beside)).toEqual([[['n1'], ['n2', 'worker-2']]]);
   });
 });

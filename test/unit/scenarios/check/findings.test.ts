@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type CellOutcome, runCheckCell } from '../../../../scenarios/check/cellRun.ts';
+import { type CaseOutcome, runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import { type Suspect, findingOf, suspectsOf } from '../../../../scenarios/check/findings/findingRules.ts';
 import { importDeployment } from '../../../../sim/importers/deployment/importDeployment.ts';
 import { editFiles } from '../../../../sim/importers/fix/editFiles.ts';
@@ -34,14 +34,14 @@ describe('findings', () => {
       'sentinel: { enabled: true }\nauth: { password: secret }\nreplica: { persistence: { enabled: false } }\n',
     );
     const volume = suspect(topology, 'no-volume');
-    const outcome = runCheckCell({ ...volume.proof.scenario, durationMs: 180_000 }, 1);
+    const outcome = runFaultCase({ ...volume.proof.scenario, durationMs: 180_000 }, 1);
     expect(outcome.before.lost).toBe(outcome.before.acknowledged);
     // A fifth of all writes is not reached: clients went on for long.
     expect(outcome.lost / outcome.acknowledged).toBeLessThan(0.2);
     expect(findingOf(volume, [outcome])?.proof.evidence).toMatch(
       /^(\d+) of the \1 writes from the 20 s before the fault were lost$/,
     );
-    const none: CellOutcome = { ...outcome, before: { acknowledged: 600, lost: 3 } };
+    const none: CaseOutcome = { ...outcome, before: { acknowledged: 600, lost: 3 } };
     expect(findingOf(volume, [none])).toBeNull();
   });
 
@@ -60,7 +60,7 @@ describe('findings', () => {
   test('what files cannot say is said to whoever can do it', () => {
     const topology = load('port 6379\nsave 60 1\n');
     const single = suspect(topology, 'single-node');
-    const down = { ...runCheckCell(single.proof.scenario, 1) };
+    const down = { ...runFaultCase(single.proof.scenario, 1) };
     expect(findingOf(single, [down])?.advice).toContain('two replicas, and three sentinels');
   });
 
@@ -77,8 +77,8 @@ describe('findings', () => {
     const files = [{ file: 'v.yaml', text: 'auth: { password: x }\n' }];
     const { suspicion, proof } = suspect(importDeployment(files, noOtherFiles), 'no-sentinels');
     expect(String(proof.name)).toBe('redis-master-0/power');
-    const mended = suspicion.mend === null ? null : editFiles(files, suspicion.mend);
-    expect(String(suspicion.proof(importDeployment(mended ?? [], noOtherFiles))?.name)).toBe('redis-node-0/power');
+    const fixed = suspicion.mend === null ? null : editFiles(files, suspicion.mend);
+    expect(String(suspicion.proof(importDeployment(fixed ?? [], noOtherFiles))?.name)).toBe('redis-node-0/power');
   });
 
   test('a deployment may have the addresses that clients would get', () => {
@@ -87,6 +87,6 @@ describe('findings', () => {
       'bind 10.1.0.3\nprotected-mode no\nport 6379\nreplicaof 10.1.0.1 6379\n',
     );
     expect(topology.machines.map(({ address }) => address)).toEqual(['10.1.0.1', '10.1.0.3']);
-    expect(runCheckCell(suspect(topology, 'no-sentinels').proof.scenario, 1).problems).toEqual([]);
+    expect(runFaultCase(suspect(topology, 'no-sentinels').proof.scenario, 1).problems).toEqual([]);
   });
 });

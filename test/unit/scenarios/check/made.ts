@@ -1,8 +1,8 @@
 /** Runs, rows and reports made by hand, for tests of what a check concludes from them. */
-import type { CellOutcome, RowOutcome } from '../../../../scenarios/check/cellRun.ts';
+import type { CaseOutcome, RowOutcome } from '../../../../scenarios/check/caseRun.ts';
 import { type FaultCoverage, checkOutcomeOf } from '../../../../scenarios/check/summary/checkOutcome.ts';
 import type { Component, ComponentKind } from '../../../../scenarios/check/components.ts';
-import type { Cell } from '../../../../scenarios/check/failures.ts';
+import type { FaultCase } from '../../../../scenarios/check/failures.ts';
 import type { Finding } from '../../../../scenarios/check/findings/finding.ts';
 import { type CheckReport, type CheckRow, rowOf } from '../../../../scenarios/check/table.ts';
 import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
@@ -14,7 +14,7 @@ export const cell = (
   name: string,
   kinds: readonly ComponentKind[] = ['machine'],
   more: Partial<Component> = {},
-): Cell => ({
+): FaultCase => ({
   name,
   failures: kinds.map((kind) => ({
     component: { kind, name: name.split('/')[0] ?? '', machines: [], others: [], processes: [], ...more },
@@ -22,9 +22,9 @@ export const cell = (
   })),
 });
 
-type Given = Partial<Omit<CellOutcome, 'outcome'>> & { readonly outcome?: Partial<RowOutcome> };
+type Given = Partial<Omit<CaseOutcome, 'outcome'>> & { readonly outcome?: Partial<RowOutcome> };
 
-export const run = ({ outcome, ...given }: Given = {}): CellOutcome => ({
+export const run = ({ outcome, ...given }: Given = {}): CaseOutcome => ({
   seed: 1,
   availability: 'serves on',
   acknowledged: 1000,
@@ -111,4 +111,4 @@ export const report = (
   };
 };
 
-export const row = (name: string, ...runs: readonly CellOutcome[]): CheckRow => rowOf(cell(name), runs);
+export const row = (name: string, ...runs: readonly CaseOutcome[]): CheckRow => rowOf(cell(name), runs);

@@ -1,7 +1,7 @@
 /** What `check` makes of a deployment with a Kubernetes operator. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { cellCalled, operatorFailures } from '../../../../scenarios/check/failures.ts';
+import { faultCaseNamed, operatorFailures } from '../../../../scenarios/check/failures.ts';
 import { changeOf } from '../../../../scenarios/check/findings/change.ts';
 import { checkDeployment } from '../../../../scenarios/index.ts';
 import { failover, load } from '../../sim/operators/operatedRun.ts';
@@ -17,14 +17,14 @@ test("an operator's rolling update needs no manual recovery, and nothing is omit
 
 test('the operator is down alone, and while the primary fails; each fault is found by its name', () => {
   const topology = load(text);
-  const cells = operatorFailures(topology);
-  expect(cells.map(({ name }) => name.replace('redis-operator/power', ''))).toEqual([
+  const faultCases = operatorFailures(topology);
+  expect(faultCases.map(({ name }) => name.replace('redis-operator/power', ''))).toEqual([
     '',
     ' + rfr-shop-0/kill',
     ' + rfr-shop-0/replace',
     ' + rfr-shop-0/power',
   ]);
-  expect(cells.map(({ name }) => cellCalled(topology, name))).toEqual(cells);
+  expect(faultCases.map(({ name }) => faultCaseNamed(topology, name))).toEqual(faultCases);
 });
 
 test('settings that the operator applies replace no pod', () => {

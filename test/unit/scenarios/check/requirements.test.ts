@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../engine/core/errors.ts';
-import type { CellApp, CellOutcome } from '../../../../scenarios/check/cellRun.ts';
-import type { Cell } from '../../../../scenarios/check/failures.ts';
+import type { CaseApp, CaseOutcome } from '../../../../scenarios/check/caseRun.ts';
+import type { FaultCase } from '../../../../scenarios/check/failures.ts';
 import { judgeRequirements, needsPairs, parseRequirements } from '../../../../scenarios/check/requirements.ts';
 import { rowOf } from '../../../../scenarios/check/table.ts';
 import { HARM_NAMES, type Harms } from '../../../../sim/outcome/appFigures.ts';
@@ -9,15 +9,15 @@ import { measured, notMeasured } from '../../../../sim/outcome/outcome.ts';
 import { phrase } from '../../../../sim/text/phrase.ts';
 import { TOPOLOGY, cell, down, losing, recovering, report, run, unverified } from './made.ts';
 
-const judged = (text: string, ...rows: readonly (readonly [Cell, CellOutcome])[]) =>
+const judged = (text: string, ...rows: readonly (readonly [FaultCase, CaseOutcome])[]) =>
   judgeRequirements(
     parseRequirements(text),
     report(rows.map(([one, outcome]) => rowOf(one, [outcome]))),
     rows.map(([one]) => one),
   );
-const meets = (text: string, outcome: CellOutcome) => judged(text, [cell('a/power'), outcome]).ok;
+const meets = (text: string, outcome: CaseOutcome) => judged(text, [cell('a/power'), outcome]).ok;
 
-const APP: CellApp = {
+const APP: CaseApp = {
   name: 'worker',
   outageMs: 0,
   downtime: measured({ recovery: 'uninterrupted', totalMs: 0 }),
@@ -125,11 +125,13 @@ describe('requirements', () => {
   });
 
   test('faults that were not run count against the requirements that they belong to', () => {
-    const cells = [cell('a/power'), cell('a/kill', ['process'])] as const;
+    const faultCases = [cell('a/power'), cell('a/kill', ['process'])] as const;
     for (const coverage of [{ notRun: ['a/kill'] }, { partlyRun: ['a/kill'] }]) {
-      const partial = report([rowOf(cells[0], [run()])], coverage);
+      const partial = report([rowOf(faultCases[0], [run()])], coverage);
       expect(
-        ['rto<=1s', 'survives=1machine'].map((text) => judgeRequirements(parseRequirements(text), partial, cells).ok),
+        ['rto<=1s', 'survives=1machine'].map(
+          (text) => judgeRequirements(parseRequirements(text), partial, faultCases).ok,
+        ),
       ).toEqual([false, true]);
     }
     expect(judged('survives=1zone', [cell('a/power'), run()]).ok).toBe(false);

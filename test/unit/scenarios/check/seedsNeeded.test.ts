@@ -1,6 +1,6 @@
 /** How seeds are spent, on outcomes that are made up, and that the order of the runs does not matter. */
 import { describe, expect, test } from 'vitest';
-import { type CellOutcome, runCheckCell } from '../../../../scenarios/check/cellRun.ts';
+import { type CaseOutcome, runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import { checkDeployment } from '../../../../scenarios/check/checkDeployment.ts';
 import { parseRequirements } from '../../../../scenarios/check/requirements.ts';
 import type { CheckRunner } from '../../../../scenarios/check/runs.ts';
@@ -8,7 +8,7 @@ import { seedsNeeded } from '../../../../scenarios/check/seedsNeeded.ts';
 import { measured } from '../../../../sim/outcome/outcome.ts';
 import { readSeed } from '../../../simulation/resolved.ts';
 
-const run = (downtimeMs: number, lost = 0): CellOutcome => ({
+const run = (downtimeMs: number, lost = 0): CaseOutcome => ({
   seed: 1,
   outcome: {
     data: measured({
@@ -41,7 +41,7 @@ const run = (downtimeMs: number, lost = 0): CellOutcome => ({
   leftBehind: [],
 });
 
-const thrice = (one: CellOutcome): readonly CellOutcome[] => [one, one, one];
+const thrice = (one: CaseOutcome): readonly CaseOutcome[] => [one, one, one];
 
 describe('seeds', () => {
   test.each([
@@ -74,7 +74,7 @@ describe('seeds', () => {
         const entries = [...jobs.entries()];
         for (const [index, { scenario, seed, endsEarly }] of isReversed ? entries.reverse() : entries) {
           if (isReversed) made.push(JSON.stringify([scenario, seed]));
-          done(index, runCheckCell(scenario, seed, [], endsEarly));
+          done(index, runFaultCase(scenario, seed, [], endsEarly));
         }
         return Promise.resolve();
       };

@@ -1,6 +1,6 @@
 /** A run that violates the simulator's own invariants supports no verdict, requirement, finding or rollout. */
 import { describe, expect, test } from 'vitest';
-import { type CellOutcome, runCheckCell } from '../../../../scenarios/check/cellRun.ts';
+import { type CaseOutcome, runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import { checkDeployment } from '../../../../scenarios/check/checkDeployment.ts';
 import { openingOf } from '../../../../scenarios/check/summary/opening.ts';
 import { shownVerdict } from '../../../../scenarios/check/rowLabels.ts';
@@ -12,9 +12,9 @@ const FILE = {
 };
 
 /** The ledger is expected to find bugs and finds none, which fails the run as a violation does. */
-const spoiled = ({ scenario, seed }: CheckJob): CellOutcome => {
+const spoiled = ({ scenario, seed }: CheckJob): CaseOutcome => {
   const verdicts = { ...scenario.expects.verdicts, 'ledger-no-bugs': 'violated' } as const;
-  return runCheckCell({ ...scenario, expects: { ...scenario.expects, verdicts } }, seed, [], true);
+  return runFaultCase({ ...scenario, expects: { ...scenario.expects, verdicts } }, seed, [], true);
 };
 
 const check = (isSpoiled: (job: CheckJob) => boolean) =>
@@ -23,7 +23,7 @@ const check = (isSpoiled: (job: CheckJob) => boolean) =>
     require: 'rto<=60s',
     runner: (jobs, _phase, done) => {
       for (const [index, job] of jobs.entries())
-        done(index, isSpoiled(job) ? spoiled(job) : runCheckCell(job.scenario, job.seed, [], true));
+        done(index, isSpoiled(job) ? spoiled(job) : runFaultCase(job.scenario, job.seed, [], true));
       return Promise.resolve();
     },
   });

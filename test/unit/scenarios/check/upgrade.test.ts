@@ -1,6 +1,6 @@
 /** The way to another version: its steps, and who is left behind where it goes wrong. */
 import { expect, test } from 'vitest';
-import { runCheckCell } from '../../../../scenarios/check/cellRun.ts';
+import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import { upgradeCourses, upgradeGist, upgradeRow } from '../../../../scenarios/check/upgrade.ts';
 import { clusterTopology, sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
@@ -36,7 +36,7 @@ test('replicas first, then the role is handed over, the old primary last', () =>
 
 test('who follows a newer primary is left behind, and the report says so', () => {
   const rows = upgradeCourses(topology, 'redis-8.2', ['n1'], 30_000).map((course) =>
-    upgradeRow(course, [runCheckCell(course.scenario, 1)]),
+    upgradeRow(course, [runFaultCase(course.scenario, 1)]),
   );
   expect(rows.map(({ name, leftBehind }) => [name, leftBehind])).toEqual([
     ['upgrade', []],

@@ -15,7 +15,7 @@ import { SENTENCES, korean } from '../../../../scenarios/locale/ko/index.ts';
 import { targetsKorean } from '../../../../scenarios/locale/ko/targets.ts';
 import { teachesKorean } from '../../../../scenarios/locale/ko/teaches.ts';
 import { wordsKorean } from '../../../../scenarios/locale/ko/words.ts';
-import { CHECKS } from '../../../../sim/check/checkRows.ts';
+import { CHECKS } from '../../../../sim/verify/checkRows.ts';
 import { CAUSE_WORDS } from '../../../../sim/text/causeWords.ts';
 import { FIGURES } from '../../../../sim/outcome/figures.ts';
 import { KINDS } from '../../../../sim/fault/kinds.ts';

@@ -212,10 +212,10 @@ describe('a client that listens as well', () => {
       (sentinel: FakeSentinel) => sentinel.process.pause(),
       2 * LISTENER_PING_PERIOD_MS + SENTINEL_RETRY_MS,
     ],
-  ] as const)('its sentinel %s: it listens to the next', (_what, strike, withinMs) => {
+  ] as const)('its sentinel %s: it listens to the next', (_what, step, withinMs) => {
     const setup = setUp('listening');
     const [first, second, third] = setup.sentinels;
-    strike(first);
+    step(first);
     setup.world.run((withinMs + SENTINEL_TIMEOUT_MS) / 1000);
     expect([second.subscribers.size, third.subscribers.size]).toEqual([1, 0]);
     expect(whats(setup)).toEqual([opened(setup.a)]);

@@ -1,9 +1,9 @@
 /** Roles in a cluster: who owns a slot by the newest claim, and who follows that. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Note, SLOTS, bytes, keySlot } from '../../../../engine/index.ts';
-import { ClusterView } from '../../../../sim/check/views/clusterView.ts';
-import { NodeView } from '../../../../sim/check/views/nodeView.ts';
-import { SlotClaims } from '../../../../sim/check/views/slotClaims.ts';
+import { ClusterView } from '../../../../sim/verify/views/clusterView.ts';
+import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
+import { SlotClaims } from '../../../../sim/verify/views/slotClaims.ts';
 import { checkTarget, resolveMachines, resolveProcess, resolveProcesses } from '../../../../sim/fault/target.ts';
 import type { WorldParts } from '../../../../sim/fault/worldParts.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';

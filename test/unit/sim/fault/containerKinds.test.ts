@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { Topology } from '../../../../sim/index.ts';
 import { KUBERNETES_DELAYS } from '../../../../sim/topology/platform.ts';
-import { END_MS, STRIKE_MS, completed, runFault } from './faultWorld.ts';
+import { END_MS, FAULT_MS, completed, runFault } from './faultWorld.ts';
 
 const volumes = (persistentData: boolean): Topology => {
   const topology = primaryWithReplicas(appendOnly('always'));
@@ -29,8 +29,8 @@ describe('recreate', () => {
 
   test('it starts when the fault ends, not when its restart policy would', () => {
     const run = runFault(entry, volumes(true));
-    expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
-      `${STRIKE_MS + 2000} redis-main`,
+    expect(run.between(FAULT_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
+      `${FAULT_MS + 2000} redis-main`,
     ]);
   });
 });
@@ -41,18 +41,18 @@ describe('terminate', () => {
   test('a server ends as by SHUTDOWN, loses nothing, and starts again after that time', () => {
     const run = runFault({ do: 'terminate', target: 'redis-main', forMs: 2000 });
     expect(run.strike.outcome).toMatch(/^exited with status 0, \d+ ms after SIGTERM$/);
-    expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
-      `${STRIKE_MS + 2000} redis-main`,
+    expect(run.between(FAULT_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
+      `${FAULT_MS + 2000} redis-main`,
     ]);
     expect(run.report.ledger.lost).toBe(0);
   });
 
   test('one that stands still does not hear it, is killed, and only then replaced', () => {
-    const pause = { when: { atMs: STRIKE_MS - 1000 }, do: 'pause', target: 'redis-replica-1', forMs: 5000 };
-    const run = runFault([{ when: { atMs: STRIKE_MS }, ...replica, with: { graceMs: 3000 } }, pause]);
+    const pause = { when: { atMs: FAULT_MS - 1000 }, do: 'pause', target: 'redis-replica-1', forMs: 5000 };
+    const run = runFault([{ when: { atMs: FAULT_MS }, ...replica, with: { graceMs: 3000 } }, pause]);
     expect(run.strike.outcome).toBe('still running 3,000 ms after SIGTERM, so it was killed');
-    expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
-      `${STRIKE_MS + 3000} redis-replica-1`,
+    expect(run.between(FAULT_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
+      `${FAULT_MS + 3000} redis-replica-1`,
     ]);
   });
 
@@ -60,8 +60,8 @@ describe('terminate', () => {
     expect(runFault({ do: 'terminate', target: 'C1' }).strike.outcome).toBe(
       'exited with status 143, 0 ms after SIGTERM',
     );
-    const stop = { when: { atMs: STRIKE_MS - 1000 }, do: 'stop', target: 'redis-replica-1' };
-    const run = runFault([{ when: { atMs: STRIKE_MS }, ...replica }, stop]);
+    const stop = { when: { atMs: FAULT_MS - 1000 }, do: 'stop', target: 'redis-replica-1' };
+    const run = runFault([{ when: { atMs: FAULT_MS }, ...replica }, stop]);
     expect([run.strike.outcome, run.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state]).toEqual([
       'not running',
       'dead',
@@ -76,13 +76,13 @@ describe('stop', () => {
   });
 
   test('nor does its machine when it boots; a start does', () => {
-    const stop = { when: { atMs: STRIKE_MS }, do: 'stop', target: 'redis-replica-1' };
-    const power = { when: { atMs: STRIKE_MS + 1000 }, do: 'power', target: 'redis-replica-1', forMs: 1000 };
+    const stop = { when: { atMs: FAULT_MS }, do: 'stop', target: 'redis-replica-1' };
+    const power = { when: { atMs: FAULT_MS + 1000 }, do: 'power', target: 'redis-replica-1', forMs: 1000 };
     const stateAfter = (...plan: Parameters<typeof runFault>[0] & readonly unknown[]): string | undefined =>
       runFault(plan as Parameters<typeof runFault>[0]).report.nodes.find(({ name }) => name === 'redis-replica-1')
         ?.state;
     expect(stateAfter(stop, power)).toBe('dead');
-    expect(stateAfter(stop, power, { when: { atMs: STRIKE_MS + 3000 }, do: 'start', target: 'the dead nodes' })).toBe(
+    expect(stateAfter(stop, power, { when: { atMs: FAULT_MS + 3000 }, do: 'start', target: 'the dead nodes' })).toBe(
       'running',
     );
   });
@@ -95,13 +95,13 @@ describe('newAddress', () => {
     const run = runFault(entry);
     expect(run.strike.outcome).toBe('goes down and comes back as 10.0.0.77');
     expect(completed(run, 'C1', END_MS - 2000, END_MS)).toBeGreaterThan(10);
-    expect(run.between(STRIKE_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.77']);
+    expect(run.between(FAULT_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.77']);
   });
 
   test('an address that somebody has is not taken', () => {
     const run = runFault({ ...entry, with: { address: '10.0.0.11' } });
     expect(run.strike.outcome).toBe('came back at its old address: 10.0.0.11 is in use');
-    expect(run.between(STRIKE_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.10']);
+    expect(run.between(FAULT_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.10']);
     expect(completed(run, 'C1', END_MS - 2000, END_MS)).toBeGreaterThan(10);
   });
 });
@@ -113,12 +113,12 @@ test('a restart policy with a limit starts a process so often, and no more', () 
     processes: topology.processes.map((process) => ({ ...process, restart: 'on-failure', restartsMax: 2 })),
   };
   const kills = [0, 1000, 2000].map((afterMs) => ({
-    when: { atMs: STRIKE_MS + afterMs },
+    when: { atMs: FAULT_MS + afterMs },
     do: 'kill',
     target: 'redis-replica-1',
   }));
   const run = runFault(kills, limited);
-  expect(run.between(STRIKE_MS, END_MS, 'start').map(({ node }) => node)).toEqual([
+  expect(run.between(FAULT_MS, END_MS, 'start').map(({ node }) => node)).toEqual([
     'redis-replica-1',
     'redis-replica-1',
   ]);
@@ -134,7 +134,7 @@ test.each([
   const topology = primaryWithReplicas(appendOnly('always'));
   const run = runFault(
     [...before, { do: 'power', forMs: 1000 }].map((entry, index) => ({
-      when: { atMs: STRIKE_MS + index * 1000 },
+      when: { atMs: FAULT_MS + index * 1000 },
       target: 'redis-replica-1',
       ...entry,
     })),
@@ -157,14 +157,14 @@ test('a pod starts again at once, then after 10 s', () => {
     })),
   };
   const kills = [0, 1000].map((afterMs) => ({
-    when: { atMs: STRIKE_MS + afterMs },
+    when: { atMs: FAULT_MS + afterMs },
     do: 'kill',
     target: 'redis-replica-1',
   }));
   const starts = runFault(kills, pods)
-    .between(STRIKE_MS, STRIKE_MS + 20_000, 'start')
+    .between(FAULT_MS, FAULT_MS + 20_000, 'start')
     .filter(({ node }) => node === 'redis-replica-1')
-    .map(({ at }) => at / 1000 - STRIKE_MS);
+    .map(({ at }) => at / 1000 - FAULT_MS);
   expect(starts).toEqual([0, 11_000]);
 });
 
@@ -175,8 +175,8 @@ test('a machine whose clock is ahead from the start', () => {
     machines: topology.machines.map((machine) => ({ ...machine, clockOffsetMs: 3_600_000 })),
   };
   const argv = ['SET', 'k', 'v', 'EXAT', '1700000100'];
-  const set = { when: { atMs: STRIKE_MS }, do: 'command', target: 'redis-main', with: { argv } };
-  const asked = { when: { atMs: STRIKE_MS + 500 }, do: 'command', target: 'redis-main', with: { argv: ['GET', 'k'] } };
+  const set = { when: { atMs: FAULT_MS }, do: 'command', target: 'redis-main', with: { argv } };
+  const asked = { when: { atMs: FAULT_MS + 500 }, do: 'command', target: 'redis-main', with: { argv: ['GET', 'k'] } };
   const answers = (deployed: Topology): readonly string[] =>
     runFault([set, asked], deployed).report.strikes.map(({ outcome }) => outcome);
   expect(answers(topology)).toEqual(['OK', 'v']);

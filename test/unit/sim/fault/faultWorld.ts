@@ -6,7 +6,7 @@ import type { RunReport, StrikeReport } from '../../../../sim/report.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 
 /** Replicas have their first snapshot by then. */
-export const STRIKE_MS = 7000;
+export const FAULT_MS = 7000;
 export const END_MS = 14_000;
 
 export interface FaultRun {
@@ -31,7 +31,7 @@ const faultScenario = (
   expects: { verdicts: {} },
 });
 
-/** Strikes at `STRIKE_MS` unless the entries say when. */
+/** Injects at `FAULT_MS` unless the entries say when. */
 export const runFault = (
   entry: Omit<PlanEntry, 'when'> | readonly PlanEntry[],
   topology?: Topology,
@@ -39,17 +39,17 @@ export const runFault = (
 ): FaultRun => {
   const plan = Array.isArray(entry)
     ? (entry as readonly PlanEntry[])
-    : [{ when: { atMs: STRIKE_MS }, ...(entry as Omit<PlanEntry, 'when'>) }];
+    : [{ when: { atMs: FAULT_MS }, ...(entry as Omit<PlanEntry, 'when'>) }];
   const records: TraceRecord[] = [];
   const report = runScenario(faultScenario(plan, topology), seed, {
     sink: { record: (record) => void records.push(record) },
   });
-  const [strike] = report.strikes;
-  if (strike === undefined) throw new Error('no entry');
+  const [step] = report.strikes;
+  if (step === undefined) throw new Error('no entry');
   return {
     report,
     records,
-    strike,
+    strike: step,
     between: (fromMs, toMs, kind) =>
       records.filter((record) => record.kind === kind && record.at >= fromMs * 1000 && record.at < toMs * 1000),
   };

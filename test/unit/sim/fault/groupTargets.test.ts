@@ -1,12 +1,12 @@
 /** Groups of machines by place and by state, as faults and partitions mean them. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/index.ts';
-import { NodeView } from '../../../../sim/check/views/nodeView.ts';
-import { SentinelView } from '../../../../sim/check/views/sentinelView.ts';
+import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
+import { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
 import { checkTarget, resolveMachines, resolveProcesses } from '../../../../sim/fault/target.ts';
 import type { WorldParts } from '../../../../sim/fault/worldParts.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
-import { END_MS, STRIKE_MS, completed, runFault } from './faultWorld.ts';
+import { END_MS, FAULT_MS, completed, runFault } from './faultWorld.ts';
 
 interface Spec {
   readonly name: string;
@@ -150,8 +150,8 @@ describe('the others: whoever stands in no other group of a partition', () => {
     expect(clients).toEqual(expect.arrayContaining(['C1', 'C2', 'C3']));
     expect(others).toEqual(expect.arrayContaining(['redis-main', 'redis-replica-1', 'redis-replica-2']));
     expect(others?.filter((name) => clients?.includes(name))).toEqual([]);
-    expect(completed(run, 'C1', STRIKE_MS + 100, STRIKE_MS + 3000)).toBe(0);
-    expect(completed(run, 'C1', STRIKE_MS + 4000, END_MS)).toBeGreaterThan(0);
+    expect(completed(run, 'C1', FAULT_MS + 100, FAULT_MS + 3000)).toBe(0);
+    expect(completed(run, 'C1', FAULT_MS + 4000, END_MS)).toBeGreaterThan(0);
     expect(run.report.syncs).toMatchObject({ full: 2, partialOk: 0 });
   });
 
@@ -159,7 +159,7 @@ describe('the others: whoever stands in no other group of a partition', () => {
     const run = groups(['the others'], ['redis-replica-2']);
     expect(run.strike.resolved?.endsWith(' | redis-replica-2')).toBe(true);
     expect(run.strike.resolved).not.toMatch(/redis-replica-2.* \|/);
-    expect(completed(run, 'C1', STRIKE_MS + 100, STRIKE_MS + 3000)).toBeGreaterThan(0);
+    expect(completed(run, 'C1', FAULT_MS + 100, FAULT_MS + 3000)).toBeGreaterThan(0);
   });
 
   test('nobody is left: the entry is not exercised', () => {

@@ -1,10 +1,10 @@
 /** Faults of links as a plan strikes them: what stops, what slows down, and who is left alone. */
 import { describe, expect, test } from 'vitest';
-import { END_MS, STRIKE_MS, completed, runFault } from './faultWorld.ts';
+import { END_MS, FAULT_MS, completed, runFault } from './faultWorld.ts';
 
 const FOR_MS = 3000;
-const DURING = [STRIKE_MS, STRIKE_MS + FOR_MS] as const;
-const BEFORE = [STRIKE_MS - FOR_MS, STRIKE_MS] as const;
+const DURING = [FAULT_MS, FAULT_MS + FOR_MS] as const;
+const BEFORE = [FAULT_MS - FOR_MS, FAULT_MS] as const;
 
 describe('partition', () => {
   test('the others are all that no group names, clients too', () => {
@@ -96,9 +96,9 @@ describe('reset', () => {
     const run = runFault({ do: 'reset', target: 'C1' });
     expect(run.strike.outcome).toBe('1 connection reset');
     expect(
-      run.between(STRIKE_MS, STRIKE_MS + 2000, 'syn').filter(({ detail }) => String(detail?.['from']).startsWith('C1')),
+      run.between(FAULT_MS, FAULT_MS + 2000, 'syn').filter(({ detail }) => String(detail?.['from']).startsWith('C1')),
     ).toHaveLength(1);
-    expect(completed(run, 'C1', STRIKE_MS + 2000, END_MS)).toBeGreaterThan(40);
+    expect(completed(run, 'C1', FAULT_MS + 2000, END_MS)).toBeGreaterThan(40);
   });
 
   test('from one side to another: only those', () => {

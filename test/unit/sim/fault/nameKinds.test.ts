@@ -1,9 +1,9 @@
 /** Faults of the name service: replicas that lost their link must look up whom they follow. */
 import { describe, expect, test } from 'vitest';
 import type { PlanEntry } from '../../../../sim/index.ts';
-import { END_MS, STRIKE_MS, type FaultRun, runFault } from './faultWorld.ts';
+import { END_MS, FAULT_MS, type FaultRun, runFault } from './faultWorld.ts';
 
-const RESET_AT_MS = STRIKE_MS + 100;
+const RESET_AT_MS = FAULT_MS + 100;
 const RESET: PlanEntry = { when: { atMs: RESET_AT_MS }, do: 'reset', target: 'redis-replica-1' };
 
 /** Milliseconds from the reset until the replica is connected again; null: it never is. */
@@ -21,7 +21,7 @@ const reconnected = ({ records }: FaultRun): number | null => {
   return note === undefined ? null : note.at / 1000 - RESET_AT_MS;
 };
 
-const during = (entry: Omit<PlanEntry, 'when'>): FaultRun => runFault([{ when: { atMs: STRIKE_MS }, ...entry }, RESET]);
+const during = (entry: Omit<PlanEntry, 'when'>): FaultRun => runFault([{ when: { atMs: FAULT_MS }, ...entry }, RESET]);
 
 test('without a fault a second is enough', () => expect(reconnected(runFault([RESET]))).toBeLessThan(1500));
 
@@ -48,7 +48,7 @@ describe('wrongName', () => {
     const run = during({ do: 'wrongName', forMs: 4000, with: { name: 'redis-main', to: 'redis-replica-2' } });
     expect(run.strike.outcome).toBe('redis-main resolves to redis-replica-2 (10.0.0.12)');
     const asked = run
-      .between(RESET_AT_MS, STRIKE_MS + 4000, 'syn')
+      .between(RESET_AT_MS, FAULT_MS + 4000, 'syn')
       .map(({ node, detail }) => `${String(detail?.['from'])} ${node}`);
     expect(asked).toContain('redis-replica-1 machine/redis-replica-2');
   });

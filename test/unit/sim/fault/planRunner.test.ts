@@ -1,4 +1,4 @@
-/** When entries strike, what ends them, and what is said of those that never struck. */
+/** When entries strike, what ends them, and what is said of those that never took effect. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/index.ts';
 import {
@@ -36,7 +36,7 @@ const run = (...plan: readonly PlanEntry[]): Outcome => {
   };
 };
 
-const strikeOf = ({ strikes }: Outcome, index = 0): StrikeReport => strikes[index] as StrikeReport;
+const stepOf = ({ strikes }: Outcome, index = 0): StrikeReport => strikes[index] as StrikeReport;
 
 describe('times', () => {
   test('milliseconds and microseconds, and the order of the plan within one microsecond', () => {
@@ -73,7 +73,7 @@ describe('times', () => {
         },
       },
     });
-    expect(strikeOf(outcome).atMs).toBe((notes[1] as number) / 1000 + 250);
+    expect(stepOf(outcome).atMs).toBe((notes[1] as number) / 1000 + 250);
   });
 
   test('a pattern may name the node', () => {
@@ -83,8 +83,8 @@ describe('times', () => {
       target: 'redis-replica-2',
       forMs: 10,
     });
-    expect(strikeOf(outcome)).toMatchObject({ resolved: 'redis-replica-2' });
-    expect(strikeOf(outcome).atMs).toBeGreaterThan(0);
+    expect(stepOf(outcome)).toMatchObject({ resolved: 'redis-replica-2' });
+    expect(stepOf(outcome).atMs).toBeGreaterThan(0);
   });
 });
 
@@ -134,7 +134,7 @@ describe('ends', () => {
     );
     expect(outcome.seen('heal').map((line) => line.split(' ')[0])).toEqual(['4000']);
     expect(outcome.seen('unpause')).toEqual(['5000 unpause redis-replica-2']);
-    expect(strikeOf(outcome, 3)).toMatchObject({ atMs: 4000, resolved: 'world' });
+    expect(stepOf(outcome, 3)).toMatchObject({ atMs: 4000, resolved: 'world' });
   });
 });
 
@@ -166,7 +166,7 @@ describe('not exercised', () => {
         target: 'redis-main',
       },
     );
-    expect(strikeOf(outcome, 1).atMs).toBeNull();
+    expect(stepOf(outcome, 1).atMs).toBeNull();
   });
 });
 
@@ -181,7 +181,7 @@ describe('actions', () => {
       { when: { atMs: 3200 }, do: 'start', target: 'redis-replica-2' },
       { when: { atMs: 3300 }, do: 'start', target: 'redis-main' },
     );
-    expect(outcome.strikes.map((strike) => strike.outcome)).toEqual([
+    expect(outcome.strikes.map((step) => step.outcome)).toEqual([
       'nil',
       "READONLY You can't write against a read only replica.",
       'OK',

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { HealthProbe, PlanEntry, Pod, ProcessSpec, Topology } from '../../../../sim/index.ts';
 import { withSparePods } from '../../../../sim/topology/sparePods.ts';
-import { END_MS, type FaultRun, STRIKE_MS, completed, runFault } from './faultWorld.ts';
+import { END_MS, type FaultRun, FAULT_MS, completed, runFault } from './faultWorld.ts';
 
 const PROBE: HealthProbe = {
   asks: [{ command: ['PING'], wants: ['PONG'] }],
@@ -30,9 +30,9 @@ const pods = (pod: Partial<Pod>, process: Partial<ProcessSpec>, host?: string): 
 
 const startsOf = (run: FaultRun): readonly string[] =>
   run
-    .between(STRIKE_MS, END_MS, 'start')
+    .between(FAULT_MS, END_MS, 'start')
     .filter(({ node }) => node.startsWith('redis-') && !node.includes('/'))
-    .map(({ at, node }) => `${Math.round(at / 100_000) / 10 - STRIKE_MS / 1000} ${node}`);
+    .map(({ at, node }) => `${Math.round(at / 100_000) / 10 - FAULT_MS / 1000} ${node}`);
 
 const with500 = { with: { startMs: 500 } };
 
@@ -43,30 +43,30 @@ describe('deletePod', () => {
       pods({}, { probes: { readiness: PROBE } }),
     );
     expect(run.strike.outcome).toMatch(/^1 pod replaced after \d\.\d s$/);
-    expect(run.between(STRIKE_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.4']);
+    expect(run.between(FAULT_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.4']);
     expect(run.report.ledger.lost).toBe(0);
     expect(run.report.nodes.map(({ state }) => state)).toEqual(['running', 'running', 'running']);
   });
 
   test('one whose service has an address keeps that', () => {
     const run = runFault({ do: 'deletePod', target: 'redis-main', ...with500 }, pods({ keepsAddress: true }, {}));
-    expect(run.between(STRIKE_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.10']);
+    expect(run.between(FAULT_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.10']);
   });
 
   test('the hook runs within the grace period, and two seconds are left for SIGTERM', () => {
-    const pause = { when: { atMs: STRIKE_MS - 100 }, do: 'pause', target: 'redis-replica-1', forMs: 10_000 };
+    const pause = { when: { atMs: FAULT_MS - 100 }, do: 'pause', target: 'redis-replica-1', forMs: 10_000 };
     const run = runFault(
-      [{ when: { atMs: STRIKE_MS }, do: 'deletePod', target: 'redis-replica-1', ...with500 }, pause],
+      [{ when: { atMs: FAULT_MS }, do: 'deletePod', target: 'redis-replica-1', ...with500 }, pause],
       pods({}, { preStop: { sleepMs: 9000 } }),
     );
-    expect(run.between(STRIKE_MS, END_MS, 'kill').map(({ at }) => Math.floor(at / 1000) - STRIKE_MS)).toEqual([5000]);
+    expect(run.between(FAULT_MS, END_MS, 'kill').map(({ at }) => Math.floor(at / 1000) - FAULT_MS)).toEqual([5000]);
     expect(startsOf(run)).toEqual(['5.5 redis-replica-1']);
   });
 
   test('a machine without power has no pod that could be deleted', () => {
-    const power = { when: { atMs: STRIKE_MS - 1000 }, do: 'power', target: 'redis-replica-1', forMs: 3000 };
+    const power = { when: { atMs: FAULT_MS - 1000 }, do: 'power', target: 'redis-replica-1', forMs: 3000 };
     const run = runFault(
-      [{ when: { atMs: STRIKE_MS }, do: 'deletePod', target: 'redis-replica-1' }, power],
+      [{ when: { atMs: FAULT_MS }, do: 'deletePod', target: 'redis-replica-1' }, power],
       pods({}, {}),
     );
     expect(run.strike.outcome).toBe('redis-replica-1 has no power or is already being replaced');
@@ -133,12 +133,12 @@ describe('scale', () => {
       with: { pods: count, startMs: 500 },
     });
     const run = runFault(
-      [scaled(4, STRIKE_MS), scaled(3, STRIKE_MS + 4000), scaled(3, STRIKE_MS + 6000)],
+      [scaled(4, FAULT_MS), scaled(3, FAULT_MS + 4000), scaled(3, FAULT_MS + 6000)],
       spare(pods({}, {})),
     );
     expect(startsOf(run)).toEqual(['0.5 redis-3']);
     expect(run.report.strikes.map(({ outcome }) => outcome)).toEqual(['scaled to 4', 'scaled to 3', 'scaled to 3']);
-    expect(run.between(STRIKE_MS + 4000, END_MS, 'exit').map(({ node }) => node)).toEqual(['redis-3']);
+    expect(run.between(FAULT_MS + 4000, END_MS, 'exit').map(({ node }) => node)).toEqual(['redis-3']);
     expect(run.report.nodes.map(({ state }) => state).sort()).toEqual(['dead', 'running', 'running', 'running']);
     expect(run.report.failures).toEqual([]);
   });
@@ -154,18 +154,18 @@ describe('services', () => {
       ),
     };
     const answered = (deployed: Topology): number =>
-      completed(runFault({ do: 'kill', target: 'redis-main' }, deployed), 'C1', STRIKE_MS + 1500, STRIKE_MS + 3000);
+      completed(runFault({ do: 'kill', target: 'redis-main' }, deployed), 'C1', FAULT_MS + 1500, FAULT_MS + 3000);
     expect(answered(topology)).toBeGreaterThan(5);
     expect(answered(services)).toBe(0);
     const run = runFault({ do: 'kill', target: 'redis-main' }, services);
-    expect(completed(run, 'C1', STRIKE_MS + 5500, END_MS)).toBeGreaterThan(5);
+    expect(completed(run, 'C1', FAULT_MS + 5500, END_MS)).toBeGreaterThan(5);
   });
 });
 
 describe('probes', () => {
   test('a container that hangs is ended after so many failures, and started again by its policy', () => {
     const run = runFault({ do: 'pause', target: 'redis-replica-1' }, pods({}, { probes: { liveness: PROBE } }));
-    const [killed] = run.between(STRIKE_MS, END_MS, 'kill').map(({ at }) => at / 1000 - STRIKE_MS);
+    const [killed] = run.between(FAULT_MS, END_MS, 'kill').map(({ at }) => at / 1000 - FAULT_MS);
     expect(killed).toBeGreaterThan(3000);
     expect(killed).toBeLessThan(5000);
     expect(startsOf(run)).toHaveLength(1);
@@ -184,8 +184,8 @@ describe('probes', () => {
       },
     );
     // Who was there from the beginning is not asked. Three times half a second after the start, and up to another half.
-    expect(run.between(0, STRIKE_MS, 'exit')).toEqual([]);
-    const [ended = 0] = run.between(STRIKE_MS, END_MS, 'exit').map(({ at }) => at / 1000 - STRIKE_MS);
+    expect(run.between(0, FAULT_MS, 'exit')).toEqual([]);
+    const [ended = 0] = run.between(FAULT_MS, END_MS, 'exit').map(({ at }) => at / 1000 - FAULT_MS);
     expect(ended).toBeGreaterThanOrEqual(1500);
     expect(ended).toBeLessThan(2200);
   });

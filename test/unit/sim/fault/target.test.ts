@@ -1,8 +1,8 @@
 /** Roles and names, resolved by what the simulator knows at the moment. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError, bytes } from '../../../../engine/index.ts';
-import { NodeView } from '../../../../sim/check/views/nodeView.ts';
-import { SentinelView } from '../../../../sim/check/views/sentinelView.ts';
+import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
+import { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
 import { resolveMachine, resolveMachines, resolveProcess, resolveProcesses } from '../../../../sim/fault/target.ts';
 import type { WorldParts } from '../../../../sim/fault/worldParts.ts';
 import type { Machine } from '../../../../sim/machine/machine.ts';

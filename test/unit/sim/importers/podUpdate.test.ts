@@ -1,8 +1,8 @@
 /** Update strategies and grace periods, as manifests, chart values and Compose files specify them. */
 import { describe, expect, test } from 'vitest';
-import { runCheckCell } from '../../../../scenarios/check/cellRun.ts';
-import { cellScenario } from '../../../../scenarios/check/cellScenario.ts';
-import { cellCalled } from '../../../../scenarios/check/failures.ts';
+import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
+import { caseScenario } from '../../../../scenarios/check/caseScenario.ts';
+import { faultCaseNamed } from '../../../../scenarios/check/failures.ts';
 import { importDeployment, noOtherFiles } from '../../../../sim/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 import { validateTopology } from '../../../../sim/topology/validateTopology.ts';
@@ -87,9 +87,9 @@ test.each([
 ])('chart values %j', (text, update) => expect(updateIn(text)).toEqual(update));
 
 describe('the rolling update of check', () => {
-  const run = (text: string): ReturnType<typeof runCheckCell> => {
+  const run = (text: string): ReturnType<typeof runFaultCase> => {
     const topology = load(text);
-    return runCheckCell(cellScenario(topology, cellCalled(topology, 'redis/rolling-update'), 30_000), 1);
+    return runFaultCase(caseScenario(topology, faultCaseNamed(topology, 'redis/rolling-update'), 30_000), 1);
   };
 
   test('finds an outage with Recreate, and none with a surge', () => {
@@ -126,7 +126,7 @@ describe('the rolling update of check', () => {
 describe('stop_grace_period', () => {
   const compose = (more: string): Topology => load(`services:\n  redis: { image: "redis:7.0", ${more} }`);
   const stepOf = (topology: Topology): unknown =>
-    cellScenario(topology, cellCalled(topology, 'redis/replace'), 30_000).plan;
+    caseScenario(topology, faultCaseNamed(topology, 'redis/replace'), 30_000).plan;
 
   test('is the grace period of the fault replace', () => {
     expect(stepOf(compose('stop_grace_period: 1m30s'))).toMatchObject([{ with: { graceMs: 90_000 } }]);

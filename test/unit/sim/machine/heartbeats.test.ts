@@ -1,6 +1,6 @@
 /** What Kubernetes does about the pods of a lost node. */
 import { describe, expect, test } from 'vitest';
-import { withinOf } from '../../../../scenarios/check/cellScenario.ts';
+import { withinOf } from '../../../../scenarios/check/caseScenario.ts';
 import type { PlanEntry, RunReport } from '../../../../sim/index.ts';
 import { did, load, opstree, run, step } from '../operators/operatedRun.ts';
 

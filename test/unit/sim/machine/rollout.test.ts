@@ -4,7 +4,7 @@ import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/p
 import type { PlanEntry, PodUpdate, ProcessSpec, Topology } from '../../../../sim/index.ts';
 import { withSuccessors } from '../../../../sim/topology/sparePods.ts';
 import { validateTopology } from '../../../../sim/topology/validateTopology.ts';
-import { type FaultRun, STRIKE_MS, runFault } from '../fault/faultWorld.ts';
+import { type FaultRun, FAULT_MS, runFault } from '../fault/faultWorld.ts';
 
 /** The first `count` servers. */
 const containers = (count: number, process: Partial<ProcessSpec> = {}): Topology => {
@@ -29,9 +29,9 @@ const UPDATE = { do: 'rollingUpdate', target: 'redis-main', with: { startMs: 500
 /** Starts and ends of servers, in seconds after the step, to half a second. */
 const eventsOf = ({ records }: FaultRun): readonly string[] =>
   records
-    .filter(({ at, kind }) => at >= STRIKE_MS * 1000 && ['start', 'exit', 'kill'].includes(kind))
+    .filter(({ at, kind }) => at >= FAULT_MS * 1000 && ['start', 'exit', 'kill'].includes(kind))
     .filter(({ node }) => /^redis-[^/]+$/.test(node))
-    .map(({ at, kind, node }) => `${Math.floor(at / 500_000) / 2 - STRIKE_MS / 1000} ${kind} ${node.slice(6)}`);
+    .map(({ at, kind, node }) => `${Math.floor(at / 500_000) / 2 - FAULT_MS / 1000} ${kind} ${node.slice(6)}`);
 
 describe('a StatefulSet', () => {
   test('keeps the pods below its partition', () => {
@@ -63,8 +63,8 @@ describe('a StatefulSet', () => {
 
 describe('a Deployment', () => {
   test('with Recreate starts no pod before all have ended', () => {
-    const pause = { when: { atMs: STRIKE_MS - 100 }, do: 'pause', target: 'redis-replica-1', forMs: 5000 };
-    const run = runFault([{ when: { atMs: STRIKE_MS }, ...UPDATE }, pause], set(2, { strategy: 'recreate' }));
+    const pause = { when: { atMs: FAULT_MS - 100 }, do: 'pause', target: 'redis-replica-1', forMs: 5000 };
+    const run = runFault([{ when: { atMs: FAULT_MS }, ...UPDATE }, pause], set(2, { strategy: 'recreate' }));
     expect(eventsOf(run).slice(-2)).toEqual(['3.5 start main', '3.5 start replica-1']);
     expect(eventsOf(run)).toContain('3 kill replica-1');
     expect(run.strike.outcome).toBe('2 pods replaced after 3.5 s');
@@ -99,7 +99,7 @@ describe('a Deployment', () => {
   test('on a volume loses what the old pod accepts after the new one has loaded it', () => {
     const { ledger, failures } = runFault(UPDATE, set(1, SURGE, { persistentData: true })).report;
     expect(failures).toEqual([]);
-    const times = ledger.lostWrites.map(({ acknowledgedMs }) => acknowledgedMs - STRIKE_MS);
+    const times = ledger.lostWrites.map(({ acknowledgedMs }) => acknowledgedMs - FAULT_MS);
     expect(Math.min(...times)).toBeGreaterThan(490);
     expect(Math.max(...times)).toBeGreaterThan(2900);
     expect(ledger.lostWrites[0]?.chain[0]?.rulePhrase?.code).toBe('rule.volumeShared');
@@ -135,7 +135,7 @@ describe('a Deployment', () => {
 
   test('can be updated again, and its expanded topology is valid and final', () => {
     const topology = set(1, SURGE, { persistentData: true });
-    const twice = [0, 4000].map((afterMs): PlanEntry => ({ when: { atMs: STRIKE_MS + afterMs }, ...UPDATE }));
+    const twice = [0, 4000].map((afterMs): PlanEntry => ({ when: { atMs: FAULT_MS + afterMs }, ...UPDATE }));
     const run = runFault(twice, topology);
     expect(eventsOf(run)).toEqual(['0.5 start main-new', '3 exit main', '4.5 start main', '7 exit main-new']);
     expect(run.report.failures).toEqual([]);
@@ -150,8 +150,8 @@ describe('a server that ignores SIGTERM is killed', () => {
     eventsOf(
       runFault(
         [
-          { when: { atMs: STRIKE_MS }, target: 'redis-main', ...step },
-          { when: { atMs: STRIKE_MS - 100 }, do: 'pause', target: 'redis-main', forMs: 6000 },
+          { when: { atMs: FAULT_MS }, target: 'redis-main', ...step },
+          { when: { atMs: FAULT_MS - 100 }, do: 'pause', target: 'redis-main', forMs: 6000 },
         ],
         topology,
       ),

@@ -1,5 +1,5 @@
 /** Runs of imported manifests with the clients of `check`. */
-import { wholeScenario } from '../../../../scenarios/check/cellScenario.ts';
+import { wholeScenario } from '../../../../scenarios/check/caseScenario.ts';
 import { importDeployment, noOtherFiles } from '../../../../sim/importers/deployment/importDeployment.ts';
 import { type PlanEntry, type RunReport, type Topology, runScenario } from '../../../../sim/index.ts';
 import { SAFETY_ONLY } from '../../../../sim/run/judge.ts';

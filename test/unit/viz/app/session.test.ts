@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import replicationCompose from '../../../../scenarios/seeds/replication.compose.yaml?raw';
-import type { ForkChange } from '../../../../viz/model/theatre.ts';
-import { RUNS_MAX, Theatre } from '../../../../viz/model/theatre.ts';
+import type { ForkChange } from '../../../../viz/model/runStore.ts';
+import { RUNS_MAX, RunStore } from '../../../../viz/model/runStore.ts';
 import { namedScenario, readSource } from '../../../../viz/model/source.ts';
 import { type Branch, Session } from '../../../../viz/app/session.ts';
-import type { TheatreClient } from '../../../../viz/worker/theatreClient.ts';
+import type { RunStoreClient } from '../../../../viz/worker/runStoreClient.ts';
 import { finished } from '../../../support/finished.ts';
 
 const read = (): string => replicationCompose;
@@ -17,16 +17,16 @@ const tiny = JSON.stringify({
 });
 
 /** The worker's side, in the same heap. */
-const clientOf = (theatre: Theatre): TheatreClient => {
+const clientOf = (runStore: RunStore): RunStoreClient => {
   const answers: Readonly<Record<string, (ask: never) => unknown>> = {
     openText: ({ text, name, seed }: { text: string; name: string; seed: number }) =>
-      finished(theatre.openSource(readSource(text, name, seed, read))),
-    fork: ({ parent, change }: { parent: number; change: ForkChange }) => finished(theatre.fork(parent, change)),
-    openRuns: () => theatre.openRuns(),
-    difference: ({ left, right }: { left: number; right: number }) => theatre.difference(left, right),
+      finished(runStore.openSource(readSource(text, name, seed, read))),
+    fork: ({ parent, change }: { parent: number; change: ForkChange }) => finished(runStore.fork(parent, change)),
+    openRuns: () => runStore.openRuns(),
+    difference: ({ left, right }: { left: number; right: number }) => runStore.difference(left, right),
   };
   const ask = (name: string, asked: never): Promise<unknown> => Promise.resolve().then(() => answers[name]?.(asked));
-  return { ask } as unknown as TheatreClient;
+  return { ask } as unknown as RunStoreClient;
 };
 
 const killAt = (atMicros: number): ForkChange => ({
@@ -35,7 +35,7 @@ const killAt = (atMicros: number): ForkChange => ({
 });
 
 const opened = async (): Promise<Session> => {
-  const session = new Session(clientOf(new Theatre()));
+  const session = new Session(clientOf(new RunStore()));
   session.note(await session.open({ kind: 'text', name: 'tiny.json', text: tiny, seed: 3 }));
   return session;
 };
@@ -73,14 +73,14 @@ describe('Session', () => {
   test('another root begins another tree', async () => {
     const session = await opened();
     await session.fork(killAt(10_001));
-    const other = finished(new Theatre().open(readSource(tiny, 'tiny.json', 8, read).scenario as never, 8));
+    const other = finished(new RunStore().open(readSource(tiny, 'tiny.json', 8, read).scenario as never, 8));
     session.note({ ...other, id: 1000 });
     expect(session.branches).toHaveLength(1);
     expect(session.source).toEqual({ kind: 'named', scenario: 'replication/primary-killed', seed: 8 });
   });
 
   test('without a run there is nothing to fork or to ask', async () => {
-    const session = new Session(clientOf(new Theatre()));
+    const session = new Session(clientOf(new RunStore()));
     await expect(session.fork(killAt(1))).rejects.toThrow('no run to fork from');
     await expect(session.ask(() => Promise.resolve(1))).rejects.toThrow('no run is open');
   });

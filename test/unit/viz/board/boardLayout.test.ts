@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
-import { type RunView, Theatre } from '../../../../viz/model/theatre.ts';
+import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
 import { layOutBoard, partitionAt } from '../../../../viz/board/boardLayout.ts';
 import { shortNames } from '../../../../viz/ui/shortNames.ts';
 import { finished } from '../../../support/finished.ts';
@@ -12,7 +12,7 @@ import { finished } from '../../../support/finished.ts';
 const runs: ReadonlyMap<string, RunView> = new Map(
   ['sentinel/minority-primary', 'cluster/minority-partition', 'replication/primary-power-loss'].map((name) => [
     name,
-    finished(new Theatre().open(scenarioWithFile(name), 1)),
+    finished(new RunStore().open(scenarioWithFile(name), 1)),
   ]),
 );
 

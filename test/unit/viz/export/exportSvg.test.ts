@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Theatre } from '../../../../viz/model/theatre.ts';
+import { RunStore } from '../../../../viz/model/runStore.ts';
 import { sceneSvg } from '../../../../viz/export/exportSvg.ts';
 import { layOut } from '../../../../viz/timeline/layout.ts';
 import { type Palette, familyOf, ownersOf } from '../../../../viz/ui/palette.ts';
@@ -23,9 +23,9 @@ const palette = new Proxy(
 ) as Palette;
 
 describe('sceneSvg', () => {
-  const theatre = new Theatre();
+  const runStore = new RunStore();
   const run = finished(
-    theatre.open(
+    runStore.open(
       {
         ...namedScenario('sentinel/primary-killed', () => sentinelCompose),
         durationMs: 27_000,
@@ -47,7 +47,7 @@ describe('sceneSvg', () => {
     width: 800,
     height: layout.height,
     palette,
-    slice: theatre.slice(run.id, {
+    slice: runStore.slice(run.id, {
       edges: Float64Array.from({ length: 801 }, (_, edge) => from + (edge * (to - from)) / 800),
       lanes: lanes.length,
       laneOf: Int16Array.from(run.nodes, (name) => names.indexOf(name)),

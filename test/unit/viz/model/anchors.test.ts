@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { FIRST_PRIMARY, onDown, onNote, onStrike } from '../../../../scenarios/catalog/lessons/lesson.ts';
+import { FIRST_PRIMARY, onDown, onNote, onStep } from '../../../../scenarios/catalog/lessons/lesson.ts';
 import { findAnchors } from '../../../../viz/model/anchors.ts';
 import { played } from './played.ts';
 
 const { recording } = played('lessons/two-sentinels');
 
 test('a strike is found by its place in the plan, at its time', () => {
-  const [power, boot, none] = findAnchors(recording, [onStrike(0), onStrike(1), onStrike(2)]);
+  const [power, boot, none] = findAnchors(recording, [onStep(0), onStep(1), onStep(2)]);
   expect(power).toMatchObject({ at: 10_000_000 });
   expect(recording.detail(power?.row as number)).toMatchObject({ do: 'power', resolved: 'n1' });
   expect(boot).toMatchObject({ at: 30_000_000 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { buildBeliefs } from '../../../../viz/model/beliefs.ts';
-import { Theatre } from '../../../../viz/model/theatre.ts';
+import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
 import { played } from './played.ts';
@@ -31,12 +31,12 @@ test('before a failover all believe in the old primary, after it in the new one'
 });
 
 test('whoever is dead believes nothing: without power, and in a cluster too', () => {
-  const theatre = new Theatre();
+  const runStore = new RunStore();
   for (const [name, dead, from, to] of [
     ['replication/primary-power-loss', 'redis-main', 20, 40],
     ['cluster/primary-killed', 'n1 (slot 0)', 20, 60],
   ] as const) {
-    const { beliefs } = finished(theatre.open(resolvedScenario(name), 1));
+    const { beliefs } = finished(runStore.open(resolvedScenario(name), 1));
     const spans = beliefs.find(({ believer }) => believer === dead)?.spans ?? [];
     expect(
       spans.some((span) => span.from < from * 1e6),
@@ -50,13 +50,13 @@ test('whoever is dead believes nothing: without power, and in a cluster too', ()
 });
 
 test('a lost write leads to what doomed it, and to where its last copy went', () => {
-  const theatre = new Theatre();
+  const runStore = new RunStore();
   const {
     id,
     operations: {
       losses: [loss],
     },
-  } = finished(theatre.open(resolvedScenario('replication/primary-power-loss'), 1));
+  } = finished(runStore.open(resolvedScenario('replication/primary-power-loss'), 1));
   if (loss === undefined) throw new Error('no writes were lost');
-  expect(theatre.record(id, loss.row).effects.slice(0, 2)).toEqual([loss.doomedRow, loss.lostRow]);
+  expect(runStore.record(id, loss.row).effects.slice(0, 2)).toEqual([loss.doomedRow, loss.lostRow]);
 });

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { figureOf } from '../../../../viz/model/figures.ts';
-import { Theatre } from '../../../../viz/model/theatre.ts';
+import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
 import { claimHolds } from '../../../support/claimHolds.ts';
 
-const view = finished(new Theatre().open(resolvedScenario('lessons/which-replica'), 1));
+const view = finished(new RunStore().open(resolvedScenario('lessons/which-replica'), 1));
 
 describe('figures of a run', () => {
   test('are those of its report', () => {

@@ -1,7 +1,7 @@
 /** Advice is offered only if its run helps, and the fork that the user then opens is that run. */
 import { expect, test } from 'vitest';
 import { type Advice, advise, gainOf, harmOf } from '../../../../viz/model/remedy.ts';
-import { Theatre } from '../../../../viz/model/theatre.ts';
+import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
 import { played } from './played.ts';
@@ -9,10 +9,10 @@ import { played } from './played.ts';
 const adviceFor = (name: string): Advice => finished(advise(played(name).scenario, played(name).report));
 
 test('an isolated primary needs more replicas than it had on its side', () => {
-  const theatre = new Theatre();
-  const run = finished(theatre.open(resolvedScenario('sentinel/minority-primary'), 1));
-  let advice = theatre.advice(run.id);
-  while (advice === null) advice = theatre.advice(run.id);
+  const runStore = new RunStore();
+  const run = finished(runStore.open(resolvedScenario('sentinel/minority-primary'), 1));
+  let advice = runStore.advice(run.id);
+  while (advice === null) advice = runStore.advice(run.id);
   const { remedy } = advice;
   expect(remedy).toMatchObject({
     directive: 'min-replicas-to-write',
@@ -22,7 +22,7 @@ test('an isolated primary needs more replicas than it had on its side', () => {
   });
   if (remedy === null) return;
   expect(remedy.after.lost).toBeLessThan(300);
-  expect(harmOf(finished(theatre.fork(run.id, remedy.change)).report)).toEqual(remedy.after);
+  expect(harmOf(finished(runStore.fork(run.id, remedy.change)).report)).toEqual(remedy.after);
 });
 
 test('a setting that saves no write is run and dropped, for one that does', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { presetsFor } from '../../../../viz/model/settings.ts';
-import { Theatre } from '../../../../viz/model/theatre.ts';
+import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
 
@@ -22,10 +22,10 @@ describe('presetsFor', () => {
 
   test('each, set to what it is already, changes nothing that anybody sees', () => {
     const source = { ...sentinel, durationMs: 700, settlingMs: 0, expects: { verdicts: {} }, plan: [] };
-    const theatre = new Theatre();
-    const root = finished(theatre.open(source, 1));
+    const runStore = new RunStore();
+    const root = finished(runStore.open(source, 1));
     for (const { process, directive, lead, value } of presetsFor(source)) {
-      const fork = finished(theatre.fork(root.id, { kind: 'setting', process, directive, value: `${lead}${value}` }));
+      const fork = finished(runStore.fork(root.id, { kind: 'setting', process, directive, value: `${lead}${value}` }));
       expect([directive, fork.report.ledger.acknowledged]).toEqual([directive, root.report.ledger.acknowledged]);
     }
   });
@@ -41,11 +41,11 @@ describe('presetsFor', () => {
         { when: { atMs: 5000 }, do: 'kill', target: 'redis-sentinel-3' },
       ],
     };
-    const theatre = new Theatre();
-    const root = finished(theatre.open(source, 1));
-    const preset = theatre.presets(root.id).find(({ label }) => label === 'quorum (mymain)');
+    const runStore = new RunStore();
+    const root = finished(runStore.open(source, 1));
+    const preset = runStore.presets(root.id).find(({ label }) => label === 'quorum (mymain)');
     const fork = finished(
-      theatre.fork(root.id, {
+      runStore.fork(root.id, {
         kind: 'setting',
         process: 'sentinels',
         directive: preset?.directive ?? '',

@@ -3,7 +3,7 @@ import { readerIn } from '../../../../scenarios/node/io/files.ts';
 import { saveRun } from '../../../../scenarios/index.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 import { namedScenario, readSource } from '../../../../viz/model/source.ts';
-import { Theatre } from '../../../../viz/model/theatre.ts';
+import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
 
@@ -17,7 +17,7 @@ describe('readSource', () => {
   test('a saved run brings its seed and its hash', () => {
     const source = read(JSON.stringify(saveRun(scenario, 9, 'abc')));
     expect(source).toMatchObject({ seed: 9, traceHash: 'abc', trace: null });
-    const view = finished(new Theatre().openSource(source));
+    const view = finished(new RunStore().openSource(source));
     expect(view.origin).toEqual({ kind: 'saved', traceHash: 'abc' });
     expect(view.report.traceHash).toBe(runScenario(scenario, 9).traceHash);
   });

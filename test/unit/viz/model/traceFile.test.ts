@@ -3,7 +3,7 @@ import { readerIn } from '../../../../scenarios/node/io/files.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
 import { readSource } from '../../../../viz/model/source.ts';
-import { type RunView, Theatre } from '../../../../viz/model/theatre.ts';
+import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
 import {
   type TraceFile,
   differenceFromFile,
@@ -22,7 +22,7 @@ const traceOf = (scenario: ResolvedScenario): string[] => {
 const headerOf = (lines: readonly string[]): TraceFile => readTraceHeader(lines.join('\n'), 'run.jsonl') as TraceFile;
 
 const open = (lines: readonly string[]): RunView =>
-  finished(new Theatre().openSource(readSource(`${lines.join('\n')}\n`, 'run.jsonl', 1, readerIn(null))));
+  finished(new RunStore().openSource(readSource(`${lines.join('\n')}\n`, 'run.jsonl', 1, readerIn(null))));
 
 describe('traces', () => {
   const ours = resolvedScenario('replication/primary-killed');
@@ -51,8 +51,8 @@ describe('traces', () => {
       durationMs: 27_000,
       settlingMs: 0,
     });
-    const theatre = new Theatre();
-    const view = finished(theatre.openSource(readSource(strange.join('\n'), 'run.jsonl', 1, readerIn(null))));
+    const runStore = new RunStore();
+    const view = finished(runStore.openSource(readSource(strange.join('\n'), 'run.jsonl', 1, readerIn(null))));
     expect(view.origin).toEqual({ kind: 'traceAlone' });
     expect(view.records).toBe(strange.length - 1);
     const kindOf = (name: string): string | undefined => view.lanes.find((lane) => lane.name === name)?.kind;
@@ -61,12 +61,12 @@ describe('traces', () => {
     expect(view.faults.map(({ kind, names }) => [kind, names])).toContainEqual(['kill', ['redis-main']]);
     expect(view.report).toMatchObject({ ok: false, verdicts: [], ledger: { lost: 0 } });
     expect(view.report.ledger.unknown).toBe(view.report.ledger.acknowledged);
-    expect(() => theatre.ask(view.id, 1, 'redis-main', [['PING']])).toThrow('only the trace of this run is available');
-    expect(() => finished(theatre.fork(view.id, { kind: 'plan', entries: [] }))).toThrow(
+    expect(() => runStore.ask(view.id, 1, 'redis-main', [['PING']])).toThrow('only the trace of this run is available');
+    expect(() => finished(runStore.fork(view.id, { kind: 'plan', entries: [] }))).toThrow(
       'only the trace of this run is available',
     );
     expect(view.board.story.map(({ code }) => code).join(' ')).toMatch(/kill .*promoted .*ends\.unjudged$/);
-    expect(theatre.record(view.id, 0).why).not.toHaveLength(0);
+    expect(runStore.record(view.id, 0).why).not.toHaveLength(0);
   });
 
   test('a file that was cut off says so', () => {

@@ -5,17 +5,17 @@ import { chainOf, stepOfRecord } from '../../../../viz/model/story/chains.ts';
 import { MOMENTS_MAX } from '../../../../viz/model/story/story.ts';
 import type { StoryMoment } from '../../../../viz/model/story/storyMoment.ts';
 import { verdictOf } from '../../../../viz/model/story/verdict.ts';
-import { type RunView, Theatre } from '../../../../viz/model/theatre.ts';
+import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
 import { forkTitle, storyWords } from '../../../../viz/texts/storyWords.ts';
 import { phrased } from '../../../../viz/texts/text.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { finished } from '../../../support/finished.ts';
 
-const theatre = new Theatre();
+const runStore = new RunStore();
 const runs = new Map<string, RunView>();
 
 const runOf = (name: string): RunView => {
-  const run = runs.get(name) ?? finished(theatre.open(scenarioWithFile(name), 1));
+  const run = runs.get(name) ?? finished(runStore.open(scenarioWithFile(name), 1));
   runs.set(name, run);
   return run;
 };
@@ -48,7 +48,7 @@ test.each(Object.entries(TOLD))('%s tells its turns in their order, and not too 
 });
 
 test('a redirection with ASK is told when there is one', () => {
-  const { story } = finished(new Theatre().open(scenarioWithFile('cluster/resharding'), 2)).board;
+  const { story } = finished(new RunStore().open(scenarioWithFile('cluster/resharding'), 2)).board;
   expect(story.map((moment) => storyWords(moment).title)).toContain('n1 replies with ASK.');
 });
 
@@ -98,7 +98,7 @@ describe('Why', () => {
 });
 
 test("a fork tells each of the user's actions, even one without effect, and takes its title from the last", () => {
-  const forks = new Theatre();
+  const forks = new RunStore();
   const { id } = finished(forks.open(scenarioWithFile('lessons/split-brain'), 1));
   const first = finished(forks.fork(id, { kind: 'plan', entries: [command(at(20_000), 'n1', 'GET', 'mine')] }));
   const { story } = finished(

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import replicationCompose from '../../../../scenarios/seeds/replication.compose.yaml?raw';
 import { FATES } from '../../../../viz/model/operations.ts';
 import { namedScenario } from '../../../../viz/model/source.ts';
-import { Theatre } from '../../../../viz/model/theatre.ts';
+import { RunStore } from '../../../../viz/model/runStore.ts';
 import { hitAt } from '../../../../viz/timeline/hit.ts';
 import { layOut, rowsNamed } from '../../../../viz/timeline/layout.ts';
 import { operationStrokes, seenMarks } from '../../../../viz/timeline/marksLayer.ts';
@@ -11,9 +11,9 @@ import { type Scene, columnsOf, xOf } from '../../../../viz/timeline/scene.ts';
 import { realTime } from '../../../../viz/timeline/timeMap.ts';
 import { finished } from '../../../support/finished.ts';
 
-const theatre = new Theatre();
+const runStore = new RunStore();
 const run = finished(
-  theatre.open(
+  runStore.open(
     { ...namedScenario('replication/primary-power-loss', () => replicationCompose), expects: { verdicts: {} } },
     2,
   ),
@@ -35,7 +35,7 @@ const sceneOf = (from: number, to: number, beside: number): Scene => {
     width: WIDTH,
     height: layout.height,
     palette: {} as Scene['palette'],
-    slice: theatre.slice(run.id, {
+    slice: runStore.slice(run.id, {
       edges: Float64Array.from({ length: columns + 1 }, (_, edge) => map.at(left + (edge * (right - left)) / columns)),
       lanes: names.length,
       laneOf: Int16Array.from(run.nodes, (name) => names.indexOf(name)),

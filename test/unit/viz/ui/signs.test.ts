@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { SENTINEL_EVENT } from '../../../../engine/protocol/sentinelNames.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import type { Moment, MomentKind } from '../../../../viz/model/moments.ts';
-import { Theatre } from '../../../../viz/model/theatre.ts';
+import { RunStore } from '../../../../viz/model/runStore.ts';
 import { TABLES, text } from '../../../../viz/texts/text.ts';
 import { hitAt } from '../../../../viz/timeline/hit.ts';
 import { layOut } from '../../../../viz/timeline/layout.ts';
@@ -16,7 +16,7 @@ import { SIGNS, markOf } from '../../../../viz/ui/signs.ts';
 import { realTime } from '../../../../viz/timeline/timeMap.ts';
 import { finished } from '../../../support/finished.ts';
 
-const run = finished(new Theatre().open(scenarioWithFile('sentinel/primary-killed'), 1));
+const run = finished(new RunStore().open(scenarioWithFile('sentinel/primary-killed'), 1));
 const layout = layOut(run.lanes, run.beliefs, { clients: 'Clients', zone: 'Zone', beliefs: 'Beliefs' });
 
 /** One minute, ten pixels a second, with these marks alone. */

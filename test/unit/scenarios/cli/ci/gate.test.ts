@@ -178,9 +178,9 @@ describe('findings and requirements against a baseline', () => {
 
   test('warns of a fix that was not safe to deploy directly', () => {
     const rollout = { safety: 'steps', hazard: 'lost', steps: [], evidence: '', runs: 2, phrases: {} } as const;
-    const mend = { change: '', edits: [], verified: true, evidence: '', rollout };
+    const fix = { change: '', edits: [], verified: true, evidence: '', rollout };
     const gapsAfter = (found: typeof NO_VOLUME) => against({ findings: [found] }, { findings: [] }).comparison?.gaps;
-    expect(gapsAfter({ ...NO_VOLUME, mend })).toMatchObject([{ kind: 'rollout', names: ['no-volume'] }]);
+    expect(gapsAfter({ ...NO_VOLUME, mend: fix })).toMatchObject([{ kind: 'rollout', names: ['no-volume'] }]);
     expect(gapsAfter(NO_VOLUME)).toEqual([]);
   });
 

@@ -2,7 +2,7 @@
 import { gateOpening } from '../../../../../scenarios/cli/ci/gateOpening.ts';
 import { type CheckDeploymentOptions, loadDeployment } from '../../../../../scenarios/check/checkDeployment.ts';
 import { type FaultCoverage, checkOutcomeOf } from '../../../../../scenarios/check/summary/checkOutcome.ts';
-import type { Cell } from '../../../../../scenarios/check/failures.ts';
+import type { FaultCase } from '../../../../../scenarios/check/failures.ts';
 import type { Finding, FindingSeverity } from '../../../../../scenarios/check/findings/finding.ts';
 import { judgeRequirements, parseRequirements } from '../../../../../scenarios/check/requirements.ts';
 import type { CheckRow } from '../../../../../scenarios/check/table.ts';
@@ -116,7 +116,7 @@ const printedOf = (made: Made): Printed => {
   const required =
     asked.require === undefined
       ? null
-      : judgeRequirements(parseRequirements(asked.require), report, cells as unknown as readonly Cell[]);
+      : judgeRequirements(parseRequirements(asked.require), report, cells as unknown as readonly FaultCase[]);
   const show = (cell: string): string => `npx faultline check compose.yaml --show '${cell}'`;
   return { ok: true, topology, report, findings, required, opening: [], fixed: null, written: NOTHING_WRITTEN, show };
 };

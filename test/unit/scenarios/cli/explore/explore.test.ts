@@ -151,9 +151,9 @@ describe('explore', () => {
     expect(shrunk.status).toBe(1);
     expect(JSON.parse(shrunk.out)).toMatchObject({ check: 'ledger-no-bugs', entries: 0 });
     // Without the bug it is as it should be: that is what the regression test waits for.
-    const { planted, ...mended } = JSON.parse(readFileSync(join(directory, file), 'utf8')) as Record<string, unknown>;
+    const { planted, ...fixed } = JSON.parse(readFileSync(join(directory, file), 'utf8')) as Record<string, unknown>;
     expect(planted).toEqual([BUG]);
-    writeFileSync(join(directory, 'mended.json'), JSON.stringify(mended));
+    writeFileSync(join(directory, 'mended.json'), JSON.stringify(fixed));
     expect(faultline('replay', 'mended.json', '--quiet').out).toContain('no longer reproduces the saved failure');
     await expect(shrinkCommand(join(directory, 'mended.json'), {})).rejects.toThrow(
       /does not fail with ledger-no-bugs/,

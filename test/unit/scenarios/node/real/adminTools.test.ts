@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { inWords } from '../../../../../sim/text/phrase.ts';
 import type { AdminTask } from '../../../../../sim/client/cluster/clusterAdmin.ts';
 import { NameBook } from '../../../../../scenarios/node/real/net/nameBook.ts';
-import { type FaultParts, strike } from '../../../../../scenarios/node/real/realFaults.ts';
+import { type FaultParts, inject } from '../../../../../scenarios/node/real/realFaults.ts';
 import { RealHost } from '../../../../../scenarios/node/real/realHost.ts';
 import type { RealProcess } from '../../../../../scenarios/node/real/realProcess.ts';
 import { ms } from '../../../../../engine/core/units.ts';
@@ -38,7 +38,7 @@ describe("a plan's redis-cli in the real world", () => {
 
   test('moves slots from the place of one node to that of another, over the network', () => {
     const outcomes: string[] = [];
-    const found = strike(
+    const found = inject(
       parts,
       { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n2', slots: '0-9' } },
       (outcome) => outcomes.push(inWords(outcome)),
@@ -53,17 +53,17 @@ describe("a plan's redis-cli in the real world", () => {
 
   test('has nobody to work for where a name means nobody, and is not done where nobody knows whom a role means', () => {
     expect(
-      strike(parts, { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n9', slots: 1 } }, () => undefined),
+      inject(parts, { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n9', slots: 1 } }, () => undefined),
     ).toBe('nobody');
-    expect(strike(parts, { when: at, do: 'fixSlots', target: 'n9' }, () => undefined)).toBe('nobody');
-    expect(strike(parts, { when: at, do: 'fixSlots', target: 'the owner of slot 7' }, () => undefined)).toHaveProperty(
+    expect(inject(parts, { when: at, do: 'fixSlots', target: 'n9' }, () => undefined)).toBe('nobody');
+    expect(inject(parts, { when: at, do: 'fixSlots', target: 'the owner of slot 7' }, () => undefined)).toHaveProperty(
       'notDone',
     );
   });
 
   test('a command has the node ID of whom it names, and is not sent where there is none', () => {
-    const replicate = (idOf: string): ReturnType<typeof strike> =>
-      strike(
+    const replicate = (idOf: string): ReturnType<typeof inject> =>
+      inject(
         parts,
         { when: at, do: 'command', target: 'n1', with: { argv: ['CLUSTER', 'REPLICATE', { idOf }] } },
         () => undefined,
@@ -75,7 +75,7 @@ describe("a plan's redis-cli in the real world", () => {
   });
 
   test('is killed by its name', () => {
-    expect(strike(parts, { when: at, do: 'kill', target: 'redis-cli' }, () => undefined)).toEqual({
+    expect(inject(parts, { when: at, do: 'kill', target: 'redis-cli' }, () => undefined)).toEqual({
       resolved: 'redis-cli',
       outcome: 'killed',
     });

@@ -12,11 +12,11 @@ import { orderDifferences, partsOf } from '../../../../../scenarios/cli/compare/
 import { type EndOfRun, judgeReal, needsOf } from '../../../../../scenarios/node/real/realChecks.ts';
 import { KUBERNETES_DELAYS } from '../../../../../sim/topology/platform.ts';
 import { claimOf, slotOwners } from '../../../../../scenarios/node/real/clusterRoles.ts';
-import { type FaultParts, strike } from '../../../../../scenarios/node/real/realFaults.ts';
+import { type FaultParts, inject } from '../../../../../scenarios/node/real/realFaults.ts';
 import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
 import { findScenario, resolve } from '../../../../../scenarios/index.ts';
-import { observedLedger } from '../../../../../sim/check/ledger/observedLedger.ts';
-import { newFinalRead } from '../../../../../sim/check/ledger/finalRead.ts';
+import { observedLedger } from '../../../../../sim/verify/ledger/observedLedger.ts';
+import { newFinalRead } from '../../../../../sim/verify/ledger/finalRead.ts';
 import { History } from '../../../../../sim/client/history.ts';
 import type { Verdict } from '../../../../../sim/scenario.ts';
 import { type Roster, machineNames, processNames } from '../../../../../sim/fault/roles.ts';
@@ -206,7 +206,7 @@ describe('roles', () => {
       },
     } as unknown as FaultParts;
     const cut = (groups: readonly (readonly string[])[], oneWay: boolean): unknown =>
-      strike(parts, { when: { atMs: 0 }, do: 'partition', with: { groups, oneWay } }, () => undefined);
+      inject(parts, { when: { atMs: 0 }, do: 'partition', with: { groups, oneWay } }, () => undefined);
     expect(cut([['zone east', 'C1'], ['m-a', 'zone west'], ['the others']], false)).toMatchObject({
       resolved: 'm-a C1 | m-b m-c | P1',
     });

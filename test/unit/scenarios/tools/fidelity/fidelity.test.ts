@@ -16,7 +16,7 @@ import {
 } from '../../../../../scenarios/tools/fidelity/fidelityState.ts';
 import { fidelityTable } from '../../../../../scenarios/tools/fidelity/fidelityTable.ts';
 import { NameBook } from '../../../../../scenarios/node/real/net/nameBook.ts';
-import { strike } from '../../../../../scenarios/node/real/realFaults.ts';
+import { inject } from '../../../../../scenarios/node/real/realFaults.ts';
 import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { expandScenario } from '../../../../../sim/index.ts';
 
@@ -137,7 +137,7 @@ describe('docs/fidelity.md', () => {
       const scenario = resolve(findScenario(name) ?? expect.fail(`no scenario is called ${name}`), readerIn(null));
       for (const entry of expandScenario(scenario, 1).plan)
         expect(
-          strike(nobody, entry, () => undefined),
+          inject(nobody, entry, () => undefined),
           `${name}: ${entry.do}`,
         ).not.toHaveProperty('notDone');
       return digestOf(scenario);

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { editFiles, editsOf, placementText } from '../../../../../sim/importers/fix/editFiles.ts';
-import type { Mend } from '../../../../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../../../../sim/importers/fix/fix.ts';
 
-const edited = (file: string, text: string, mend: Mend): string | null =>
-  editFiles([{ file, text }], mend)?.[0]?.text ?? null;
+const edited = (file: string, text: string, fix: Fix): string | null =>
+  editFiles([{ file, text }], fix)?.[0]?.text ?? null;
 
 const COMPOSE = `# ours
 services:
@@ -88,7 +88,7 @@ describe('mends in a compose file', () => {
 
   test('redis-cli gets what a client needs, and what a shell is told is left alone', () => {
     const node = 'services:\n  node:\n    image: redis:7.0\n    command: redis-server --cluster-enabled yes\n';
-    const password: Mend = { kind: 'password', password: 'secret' };
+    const password: Fix = { kind: 'password', password: 'secret' };
     const after = edited(
       'c.yaml',
       `${node}  init:\n    image: redis:7.0\n    command: redis-cli --cluster create node:6379 --cluster-yes\n`,
@@ -169,7 +169,7 @@ describe('mends in Helm values that say little', () => {
 });
 
 describe('mends in the values of other charts', () => {
-  test.each<[string, string, Mend, string]>([
+  test.each<[string, string, Fix, string]>([
     [
       'redis-ha',
       'redis-ha: { replicas: 3, haproxy: {} }\n',
@@ -195,7 +195,7 @@ describe('mends in the values of other charts', () => {
       { kind: 'sentinels', count: 3, quorum: 2 },
       'slaveCount: 3\n',
     ],
-  ])('%s', (_what, text, mend, expected) => expect(edited('v.yaml', text, mend)).toContain(expected));
+  ])('%s', (_what, text, fix, expected) => expect(edited('v.yaml', text, fix)).toContain(expected));
 
   test('of several files the one that has the last word', () => {
     const files = [

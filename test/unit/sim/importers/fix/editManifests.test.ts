@@ -1,12 +1,11 @@
-/** Mends in manifests change the lines that say it, wherever these stand, and no others. */
+/** Fixes in manifests change the lines that say it, wherever these stand, and no others. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
-import type { Mend } from '../../../../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../../../../sim/importers/fix/fix.ts';
 import type { Pod } from '../../../../../sim/topology/platform.ts';
 
-const edited = (text: string, mend: Mend): string | null =>
-  editFiles([{ file: 'a.yaml', text }], mend)?.[0]?.text ?? null;
+const edited = (text: string, fix: Fix): string | null => editFiles([{ file: 'a.yaml', text }], fix)?.[0]?.text ?? null;
 
 const PODS = `# ours
 apiVersion: v1

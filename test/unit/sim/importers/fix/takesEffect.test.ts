@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { type DeploymentFile, importDeployment } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
-import type { Mend } from '../../../../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../../../../sim/importers/fix/fix.ts';
 import { takesEffect } from '../../../../../sim/importers/fix/takesEffect.ts';
 import { chartChoiceOf } from '../../../../../sim/importers/helm/chartNaming.ts';
 import { type Topology, directiveOf } from '../../../../../sim/topology/topology.ts';
@@ -26,18 +26,18 @@ const load = (sample: Sample, files: readonly DeploymentFile[] = filesOf(sample)
 
 const fixed = (
   sample: Sample,
-  mend: Mend,
+  fix: Fix,
   files: readonly DeploymentFile[] = filesOf(sample),
 ): readonly DeploymentFile[] => {
   const topology = load(sample, files);
-  return editFiles(files, mend, chartChoiceOf(topology), { topology, read: readerOf(sample) }) ?? files;
+  return editFiles(files, fix, chartChoiceOf(topology), { topology, read: readerOf(sample) }) ?? files;
 };
 
-const directive = (line: string): Mend => ({ kind: 'directive', words: line.split(' ') });
+const directive = (line: string): Fix => ({ kind: 'directive', words: line.split(' ') });
 
 const lineCount = (files: readonly DeploymentFile[]): number => files.flatMap(({ text }) => text.split('\n')).length;
 
-const OTHERS: readonly Mend[] = [
+const OTHERS: readonly Fix[] = [
   { kind: 'restart' },
   { kind: 'volume' },
   { kind: 'apart' },
@@ -82,7 +82,7 @@ describe.each(Object.entries(DEPLOYMENTS))('%s', (_name, sample) => {
   });
 
   test('every other fix gives files that load, and keeps the directives', () => {
-    const loaded = OTHERS.map((mend) => load(sample, fixed(sample, mend)));
+    const loaded = OTHERS.map((fix) => load(sample, fixed(sample, fix)));
     const kept = ({ processes }: Topology): readonly string[] =>
       processes.flatMap(({ name, directives }) => directives.map((words) => `${name} ${words.join(' ')}`));
     for (const after of loaded) expect([after.chart, kept(after)]).toEqual([before.chart, kept(before)]);
@@ -111,8 +111,8 @@ describe.each(Object.entries(DEPLOYMENTS))('%s', (_name, sample) => {
 });
 
 /** The added and removed lines. */
-const changeOf = (sample: Sample, mend: Mend): string =>
-  fixed(sample, mend)
+const changeOf = (sample: Sample, fix: Fix): string =>
+  fixed(sample, fix)
     .flatMap(({ file, text }) => diffLines(sample.files[file] ?? '', text))
     .map(({ added, removed, value }) => (added || removed ? value.replace(/^(?=.)/gm, added ? '+' : '-') : ''))
     .join('');
@@ -120,7 +120,7 @@ const changeOf = (sample: Sample, mend: Mend): string =>
 const values = (text: string, chart: string): Sample => ({ files: { 'v.yaml': text }, chart });
 const sampleNamed = (name: string): Sample => DEPLOYMENTS[name] ?? { files: {} };
 
-test.each<[string, Sample, Mend, string]>([
+test.each<[string, Sample, Fix, string]>([
   [
     'the default of commonConfiguration, which may load modules',
     values('architecture: standalone\n', 'bitnami/redis@24.0.4'),
@@ -186,8 +186,8 @@ test.each<[string, Sample, Mend, string]>([
     { kind: 'restart' },
     '+    restart: unless-stopped\r\n',
   ],
-])('a fix keeps %s', (_what, sample, mend, change) => {
-  expect(changeOf(sample, mend)).toBe(change);
+])('a fix keeps %s', (_what, sample, fix, change) => {
+  expect(changeOf(sample, fix)).toBe(change);
 });
 
 test('services that share their mounts get a volume each', () => {
@@ -207,8 +207,8 @@ test('a change that hides the flags of an env_file does not count', () => {
     files: { 'c.yaml': 'services:\n  a: { image: bitnami/redis, env_file: a.env }\n' },
     beside: { 'a.env': 'ALLOW_EMPTY_PASSWORD=yes\nREDIS_EXTRA_FLAGS=--maxmemory 1gb\n' },
   };
-  const mend = directive('appendfsync always');
-  const after = load(sample, fixed(sample, mend));
+  const fix = directive('appendfsync always');
+  const after = load(sample, fixed(sample, fix));
   expect(directiveOf(after.processes[0] ?? { directives: [] }, 'appendfsync')).toEqual(['always']);
-  expect([takesEffect(mend, load(sample), after), takesEffect(mend, after, load(sample))]).toEqual([false, false]);
+  expect([takesEffect(fix, load(sample), after), takesEffect(fix, after, load(sample))]).toEqual([false, false]);
 });

@@ -1,7 +1,7 @@
 /** Which chart and version an import uses, what it reports as assumed, and what it refuses. */
 import { describe, expect, test } from 'vitest';
 import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
-import type { Mend } from '../../../../../sim/importers/fix/mend.ts';
+import type { Fix } from '../../../../../sim/importers/fix/fix.ts';
 import { chartChoiceOf } from '../../../../../sim/importers/helm/chartNaming.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
 import { linesOf, loadTexts, processNamed, whatRuns } from '../../../../support/deploymentTexts.ts';
@@ -119,14 +119,14 @@ test("the Valkey project's sentinels have their own pods, and version 1.0 counts
   ]);
 });
 
-test.each<[string, string, Mend, string, string]>([
+test.each<[string, string, Fix, string, string]>([
   [AMBIGUOUS, 'cloudpirates/redis', { kind: 'appendOnly' }, 'redis-1', 'appendonly yes'],
   [AMBIGUOUS, 'cloudpirates/valkey', { kind: 'appendOnly' }, 'valkey-1', 'appendonly yes'],
   ['{}', 'cloudpirates/redis', { kind: 'replicas', count: 2 }, 'redis-2', 'port 6379'],
   [VALKEY, 'valkey/valkey', { kind: 'appendOnly' }, 'valkey-1', 'appendonly yes'],
   [VALKEY, 'valkey/valkey', { kind: 'replicas', count: 2 }, 'valkey-2', 'port 6379'],
-])('a fix of %j uses the keys of %s: %j', (text, chart, mend, process, line) => {
-  const [edited] = editFiles([{ file: 'v.yaml', text }], mend, chartChoiceOf(load(text, chart))) ?? [];
+])('a fix of %j uses the keys of %s: %j', (text, chart, fix, process, line) => {
+  const [edited] = editFiles([{ file: 'v.yaml', text }], fix, chartChoiceOf(load(text, chart))) ?? [];
   const topology = load(edited?.text ?? '', chart);
   expect(linesOf(topology, process)).toContain(line);
   expect(topology.warnings.filter((warning) => warning.includes('ignored'))).toEqual([]);

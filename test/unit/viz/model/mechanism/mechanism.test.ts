@@ -5,11 +5,11 @@ import { runScenario } from '../../../../../sim/run/run.ts';
 import { tallyOf } from '../../../../../viz/model/mechanism/tallies.ts';
 import { positionAt, thinned } from '../../../../../viz/model/mechanism/writeTree.ts';
 import { Board, type BoardServer } from '../../../../../viz/model/story/boardState.ts';
-import { type RunView, Theatre } from '../../../../../viz/model/theatre.ts';
+import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../../simulation/resolved.ts';
 import { finished } from '../../../../support/finished.ts';
 
-const theatre = new Theatre();
+const runStore = new RunStore();
 
 /** Every write adds one member to a set. */
 const setsOnly = (scenario: ResolvedScenario): ResolvedScenario => ({
@@ -18,7 +18,7 @@ const setsOnly = (scenario: ResolvedScenario): ResolvedScenario => ({
   workload: { clients: scenario.workload.clients.filter(({ kind }) => kind === 'setAdd'), probes: [] },
 });
 const open = (name: string, change: (scenario: ResolvedScenario) => ResolvedScenario = (same) => same): RunView =>
-  finished(theatre.open(change(resolvedScenario(name)), 1));
+  finished(runStore.open(change(resolvedScenario(name)), 1));
 const serversAt = (run: RunView, seconds: number): readonly BoardServer[] =>
   new Board(run).stateAt(seconds * 1e6).servers;
 const serverAt = (run: RunView, seconds: number, name: string): BoardServer | undefined =>
@@ -27,11 +27,11 @@ const serverAt = (run: RunView, seconds: number, name: string): BoardServer | un
 const quoted = (reply: string): readonly string[] => [...reply.matchAll(/"([^"]*)"/g)].map(([, word = '']) => word);
 
 const membersAt = ({ id }: RunView, seconds: number, node: string): ReadonlySet<string> => {
-  const keys = quoted(theatre.ask(id, seconds * 1e6, node, [['KEYS', '*']])[0] ?? '');
+  const keys = quoted(runStore.ask(id, seconds * 1e6, node, [['KEYS', '*']])[0] ?? '');
   const sets =
     keys.length === 0
       ? []
-      : theatre.ask(
+      : runStore.ask(
           id,
           seconds * 1e6,
           node,
@@ -112,7 +112,7 @@ describe('sentinels', () => {
     for (const seconds of times) {
       for (const { name: node, suspicion } of serversAt(run, seconds)) {
         if (suspicion === undefined) continue;
-        const words = quoted(theatre.ask(run.id, seconds * 1e6, node, [['SENTINEL', 'MASTERS']])[0] ?? '');
+        const words = quoted(runStore.ask(run.id, seconds * 1e6, node, [['SENTINEL', 'MASTERS']])[0] ?? '');
         const field = (key: string): string => words[words.indexOf(key) + 1] ?? '';
         const quorum = Number(field('quorum'));
         expect({ ...suspicion, suspect: suspicion.suspect !== null }, `${node} at ${seconds} s`).toMatchObject({

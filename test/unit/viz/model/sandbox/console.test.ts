@@ -2,17 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { categoriesOf, completionsOf } from '../../../../../viz/model/console/commandWords.ts';
 import type { ConsoleChange } from '../../../../../viz/model/console/consoleFork.ts';
 import { Board } from '../../../../../viz/model/story/boardState.ts';
-import { Theatre } from '../../../../../viz/model/theatre.ts';
+import { RunStore } from '../../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../../simulation/resolved.ts';
 import { finished } from '../../../../support/finished.ts';
 
 describe('a command that is typed into a finished run', () => {
-  const theatre = new Theatre();
-  const root = finished(theatre.open(resolvedScenario('sentinel/minority-primary'), 1));
+  const runStore = new RunStore();
+  const root = finished(runStore.open(resolvedScenario('sentinel/minority-primary'), 1));
   const type = (parent: number, node: string, seconds: number, line: string) => {
     const change: ConsoleChange = { kind: 'console', node, at: seconds * 1e6, argv: line.split(' ') };
-    const view = finished(theatre.fork(parent, change));
-    return { view, ...theatre.consoleResult(view.id, change) };
+    const view = finished(runStore.fork(parent, change));
+    return { view, ...runStore.consoleResult(view.id, change) };
   };
 
   test('is acknowledged by the isolated primary, and is one more lost write', () => {
@@ -24,14 +24,14 @@ describe('a command that is typed into a finished run', () => {
     expect(new Board(view).stateAt(25.1e6).clients).toContainEqual(
       expect.objectContaining({ name: 'cli-n1', told: 'lost' }),
     );
-    const held = [25.1e6, view.endAt].map((at) => theatre.ask(view.id, at, 'n1', [['GET', 'mine']])[0]);
+    const held = [25.1e6, view.endAt].map((at) => runStore.ask(view.id, at, 'n1', [['GET', 'mine']])[0]);
     expect(held).toEqual(['"hello"', '(nil)']);
     expect(type(view.id, 'n1', 26, 'APPEND mine !').reply).toBe('(integer) 6');
   });
 
   test('survives if it was written before the partition', () => {
     const { view, fate } = type(root.id, 'n1', 5, 'SET mine hello');
-    expect([fate, ...theatre.ask(view.id, view.endAt, 'n1', [['GET', 'mine']])]).toEqual(['kept', '"hello"']);
+    expect([fate, ...runStore.ask(view.id, view.endAt, 'n1', [['GET', 'mine']])]).toEqual(['kept', '"hello"']);
   });
 
   test('is refused by a replica, after the clients have stopped, and for an unknown node', () => {

@@ -8,12 +8,12 @@ import { Board, type BoardServer, type BoardState } from '../../../../../viz/mod
 import { FLIGHT_KINDS } from '../../../../../viz/model/story/flights.ts';
 import { TOLD_COLUMNS } from '../../../../../viz/model/story/told.ts';
 import { FATES } from '../../../../../viz/model/operations.ts';
-import { type RunView, Theatre } from '../../../../../viz/model/theatre.ts';
+import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../../simulation/resolved.ts';
 import { finished } from '../../../../support/finished.ts';
 
-const theatre = new Theatre();
-const opened = (name: string): RunView => finished(theatre.open(resolvedScenario(name), 1));
+const runStore = new RunStore();
+const opened = (name: string): RunView => finished(runStore.open(resolvedScenario(name), 1));
 const split = opened('sentinel/minority-primary');
 const cluster = opened('cluster/primary-killed');
 

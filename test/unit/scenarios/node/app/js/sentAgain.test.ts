@@ -50,9 +50,9 @@ test('more parcels than orders, and one setting that mends it', async () => {
   expect(usual.told['parcels']).toBeGreaterThan(usual.told['orders'] ?? Infinity);
   expect(usual.report.apps?.[0]?.executedTwice).toBe((usual.told['parcels'] ?? 0) - (usual.told['orders'] ?? 0));
 
-  const mended = await shop({ SEND_AGAIN: 'no' });
-  const { orders = 0, done = 0, failed = 0, parcels = 0 } = mended.told;
-  expect(mended.report.apps?.[0]?.sentAgain).toBe(0);
+  const fixed = await shop({ SEND_AGAIN: 'no' });
+  const { orders = 0, done = 0, failed = 0, parcels = 0 } = fixed.told;
+  expect(fixed.report.apps?.[0]?.sentAgain).toBe(0);
   expect(parcels).toBeLessThanOrEqual(orders);
   // Calls whose answer was lost never end then, neither well nor badly. The last ones are under way.
   expect(orders - done - failed).toBeGreaterThan(5);

@@ -1,0 +1,282 @@
+/** One run of a fault case, and what of it the table needs. */
+import { said } from '../../engine/core/said.ts';
+import { assert } from '../../engine/core/errors.ts';
+import { lastErrorOf } from '../../sim/app/appRun.ts';
+import { SERVED_CHECK, SERVICE_CHECK } from '../../sim/run/judge.ts';
+import { type RunReport, type WorkloadFactory, runScenario } from '../../sim/index.ts';
+import type { Operation } from '../../sim/client/history.ts';
+import type { ProbeRecord } from '../../sim/client/probe.ts';
+import { worstDowntime, worstGroup } from '../../sim/outcome/availability.ts';
+import {
+  type ClientGroup,
+  type Downtime,
+  type Measurement,
+  type Race,
+  type RunOmission,
+  type RunOutcome,
+  notMeasured,
+  statement,
+} from '../../sim/outcome/outcome.ts';
+import { type DowntimeCategory, rowFiguresOf } from '../../sim/outcome/releasedFigures.ts';
+import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
+import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { APPS_CHECK } from '../../sim/verify/evidence/appsServed.ts';
+import { failuresOf } from '../../sim/run/failures.ts';
+import { type Causes, causesOf, usualError } from './summary/causes.ts';
+import { FAULT_MS, WAITING_CLIENT } from './caseScenario.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';
+import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
+import { runOmissionsOf } from '../../sim/outcome/scope.ts';
+
+export type Availability = DowntimeCategory;
+
+/** The part of a run's outcome that is shown in a table row. */
+export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted' | 'size'>, Causes {
+  readonly downtime: Measurement<Downtime>;
+  /** The client group that had this downtime, if that group is an application. */
+  readonly application: string | null;
+  /** Clients that were cut off by the fault and did not recover while it was active. */
+  readonly stranded: readonly string[];
+}
+
+export interface CaseOutcome {
+  readonly seed: number;
+  readonly outcome: RowOutcome;
+  /** Availability for the built-in clients, or for an application if its downtime is known to be worse. */
+  readonly availability: Availability;
+  readonly acknowledged: number;
+  readonly lost: number;
+  /**
+   * Writes acknowledged before the fault, and how many of them were lost. All or nearly all are lost if a node
+   * restarted empty.
+   */
+  readonly before: { readonly acknowledged: number; readonly lost: number };
+  /** Number of acknowledged writes that could not be verified because no server was available. */
+  readonly unknown: number;
+  /** Write downtime of the built-in clients between the injection and the end of the fault, in simulated ms. */
+  readonly writeOutageMs: number;
+  readonly readOutageMs: number;
+  /** The write downtime of a rollout's client without a timeout, if it differs. The others leave it out. */
+  readonly waitingOutageMs?: number;
+  /** Number of failovers that reached the point of announcing a new primary to clients. */
+  readonly switches: number;
+  /** What the run's race was about, if it had one. */
+  readonly race?: Race['about'];
+  /** Set if the run violated the simulator's own invariants. Nothing is measured then, and it supports no statement. */
+  readonly isUnsound?: true;
+  /** Set if a sentinel entered TILT mode. */
+  readonly hasTilted?: true;
+  /** The outcome of each plan step, in plan order. */
+  readonly strikes: readonly string[];
+  /** Set if a step of the plan was refused, or had not finished by the end of the run. */
+  readonly isPlanOpen?: true;
+  /**
+   * Problems with the run itself: safety violations and steps that matched no target (bugs in Faultline or its engine),
+   * or that no client had been served.
+   */
+  readonly problems: readonly Wording[];
+  /** Results for each application, by name. Absent if no application ran. */
+  readonly apps?: readonly CaseApp[];
+  /** What went wrong for all applications together. Absent if no application ran. */
+  readonly harms?: Harms;
+  /** Why no client was served, or why no server is available at the end. `null` if neither is the case. */
+  readonly unserved: Unserved | null;
+  /** The nodes that accept writes at the end of the run. */
+  readonly primaries: readonly string[];
+  /** Data nodes that are down at the end of the run, or cannot read their primary's snapshots. */
+  readonly leftBehind: readonly string[];
+  /** As in the scope of the run. */
+  readonly unmodelled?: readonly string[];
+  /** What start scripts did in the run that is not modelled. Absent if there is nothing. */
+  readonly omissions?: readonly RunOmission[];
+}
+
+export interface Unserved {
+  readonly text: string;
+  /** The same text in localisable form. */
+  readonly phrase?: Phrase;
+}
+
+/** The result for one application instance in one run. */
+export interface CaseApp {
+  readonly name: string;
+  readonly outageMs: number;
+  readonly downtime: Measurement<Downtime>;
+  /** Whether at least one of its commands succeeded. */
+  readonly hasWorked: boolean;
+  readonly writes: { readonly acknowledged: number; readonly lost: number };
+  readonly executedTwice: number;
+  /** The last error that the instance printed, or else its last line of output. Empty if it printed nothing. */
+  readonly said: string;
+}
+
+const NO_WRITES: CaseApp['writes'] = { acknowledged: 0, lost: 0 };
+
+/**
+ * `workloads`: applications that take part. What was lost of theirs is told beside the rest, so that the deployment's
+ * figures stay its own.
+ */
+export const runFaultCase = (
+  scenario: ResolvedScenario,
+  seed: number,
+  workloads: readonly WorkloadFactory[] = [],
+  endsEarly: boolean = false,
+): CaseOutcome => {
+  let probes: readonly ProbeRecord[] = [];
+  let early: readonly Operation[] = [];
+  const report = runScenario(scenario, seed, {
+    workloads,
+    endsEarly,
+    onEnd: (end) => {
+      probes = end.probes;
+      early = end.history.operations.filter(
+        ({ outcome, completedAt }) =>
+          outcome === 'ok' && completedAt !== null && completedAt < FAULT_MS * MICROS_PER_MS,
+      );
+    },
+  });
+  const { apps = [], ledger } = report;
+  const isOther = ({ client }: { readonly client: string }): boolean => apps.every(({ name }) => name !== client);
+  const lostBefore = ledger.lostWrites.filter((write) => write.acknowledgedMs < FAULT_MS && isOther(write)).length;
+  const outcome = outcomeOf(scenario, report, probes, { acknowledged: early.filter(isOther).length, lost: lostBefore });
+  const check = violatedIn(report);
+  if (check !== undefined) return unsound(outcome, check);
+  if (apps.length === 0) return outcome;
+  const sum = (of: (writes: typeof NO_WRITES) => number): number =>
+    apps.reduce((total, { writes = NO_WRITES }) => total + of(writes), 0);
+  return {
+    ...outcome,
+    acknowledged: ledger.acknowledged - sum(({ acknowledged }) => acknowledged),
+    lost: ledger.lost - sum(({ lost }) => lost),
+    harms: harmsOf(apps),
+    apps: apps.map(({ name, outageMs, answered, errors, messages, writes = NO_WRITES, executedTwice = 0, output }) => ({
+      name,
+      outageMs,
+      downtime: worstDowntime(
+        groupsOf(report)
+          .filter((group) => group.name === name)
+          .map((group) => ({ ...group, isCutOff: false })),
+      ),
+      hasWorked: answered + (messages?.received ?? 0) > Object.values(errors).reduce((all, count) => all + count, 0),
+      writes,
+      executedTwice,
+      said: lastErrorOf(output) ?? '',
+    })),
+  };
+};
+
+/** The first violated invariant of the simulator. That clients and applications were served is none. */
+const violatedIn = (report: RunReport): string | undefined =>
+  failuresOf(report).find(
+    ({ kind, about }) => kind === 'check' && ![SERVED_CHECK, SERVICE_CHECK, APPS_CHECK].includes(about),
+  )?.about;
+
+const unsound = ({ seed, problems, strikes }: CaseOutcome, check: string): CaseOutcome => {
+  const unknown = notMeasured(phrase('unmeasured.unsound', { check }));
+  return {
+    seed,
+    isUnsound: true,
+    outcome: { data: unknown, downtime: unknown, redundancy: unknown, application: null, stranded: [], restarted: [] },
+    availability: 'serves on',
+    acknowledged: 0,
+    lost: 0,
+    before: { acknowledged: 0, lost: 0 },
+    unknown: 0,
+    writeOutageMs: 0,
+    readOutageMs: 0,
+    switches: 0,
+    strikes,
+    problems,
+    unserved: null,
+    primaries: [],
+    leftBehind: [],
+  };
+};
+
+const groupsOf = ({ outcome }: RunReport): readonly ClientGroup[] => outcome?.availability.groups ?? [];
+
+const outcomeOf = (
+  scenario: ResolvedScenario,
+  report: RunReport,
+  probes: readonly ProbeRecord[],
+  before: CaseOutcome['before'],
+): CaseOutcome => {
+  const { outcome, ledger, seed, failures, failurePhrases = failures, failovers = [] } = report;
+  assert(outcome !== undefined, 'a simulated run must have an outcome');
+  const {
+    data,
+    redundancy,
+    restarted,
+    size,
+    availability: { downtime, groups },
+  } = outcome;
+  const { durationMs } = size ?? scenario;
+  const worst = worstGroup(groups);
+  const stranded = groups
+    .filter((group) => group.isCutOff && group.downtime.measured && !('totalMs' in group.downtime.value))
+    .map(({ name }) => name);
+  return {
+    seed,
+    outcome: {
+      data,
+      downtime,
+      application: worst?.kind === 'application' ? worst.name : null,
+      stranded,
+      redundancy,
+      restarted,
+      ...(size === undefined ? {} : { size }),
+      ...causesOf(scenario.topology, report, outcome),
+    },
+    ...(outcome.race === undefined ? {} : { race: outcome.race.about }),
+    acknowledged: ledger.acknowledged,
+    lost: ledger.lost,
+    before,
+    unknown: ledger.unknown,
+    ...rowFiguresOf(outcome.availability, probes, {
+      fromMs: FAULT_MS,
+      toMs: durationMs,
+      waitingClient: WAITING_CLIENT,
+    }),
+    problems: failurePhrases,
+    unserved: unservedIn(report),
+    primaries: report.nodes
+      .filter(({ state, role }) => state === 'running' && role === 'primary')
+      .map(({ name }) => name),
+    leftBehind: leftBehindIn(report),
+    ...unmodelledOf([outcome.scope]),
+    ...runOmissionsOf([outcome.scope]),
+    switches: failovers.filter(({ switchedMs }) => switchedMs !== null).length,
+    ...(report.sentinels?.some(({ hasTilted }) => hasTilted) === true ? { hasTilted: true } : {}),
+    strikes: report.strikes.map(({ outcome }) => outcome),
+    ...(report.strikes.some(isOpen) ? { isPlanOpen: true } : {}),
+  };
+};
+
+const UNFINISHED: readonly string[] = ['strike.podsWaiting', 'strike.scaling', 'strike.notUpdated'];
+
+const isOpen = ({ resolved, refused, phrase }: RunReport['strikes'][number]): boolean =>
+  resolved === null || refused === true || UNFINISHED.includes(phrase?.code ?? '');
+
+const leftBehindIn = ({ verdicts, nodes }: RunReport): readonly string[] => [
+  ...new Set([
+    ...nodes.filter(({ state }) => state === 'dead').map(({ name }) => name),
+    ...verdicts.flatMap(({ excusePhrase }) => (excusePhrase === undefined ? [] : strangersIn(excusePhrase))),
+  ]),
+];
+
+const strangersIn = ({ code, values }: Phrase): readonly string[] =>
+  code === 'stall.newerSnapshots'
+    ? [String(values['node'])]
+    : Object.values(values).flatMap((value) => (typeof value === 'object' ? strangersIn(value) : []));
+
+const unservedIn = (report: RunReport): Unserved | null => {
+  const found = report.verdicts.find(
+    ({ name, verdict }) => verdict === 'violated' && (name === SERVED_CHECK || name === SERVICE_CHECK),
+  );
+  if (found === undefined) return null;
+  const error = usualError(report, { members: (report.clients ?? []).map(({ name }) => name) });
+  if (error === null || found.name !== SERVICE_CHECK || found.phrase?.code !== 'service.stillFail')
+    return { text: found.detail, ...(found.phrase === undefined ? {} : { phrase: found.phrase }) };
+  return statement(said`writes were rejected with ${error}`);
+};

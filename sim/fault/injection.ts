@@ -1,0 +1,185 @@
+/**
+ * The parts of a kind of fault or action: the row that describes it, the result of a step, and functions that read an
+ * entry's parameters.
+ *
+ * Always holds: a step on several targets is one step, and ends for all of them at once.
+ */
+import { said } from '../../engine/core/said.ts';
+import type { Machine } from '../machine/machine.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import { type Wording, allOf } from '../text/phrase.ts';
+import type { PlanEntry } from '../scenario.ts';
+import type { Reach } from './hindrances.ts';
+import type { Parameters } from '../schema/parameters.ts';
+import { PlanError } from './planError.ts';
+import { resolveMachines, resolveProcesses } from './target.ts';
+import type { WorldParts } from './worldParts.ts';
+import type { ActionName, FaultName, KindName } from './kindName.ts';
+
+/**
+ * The result of injecting a fault or performing an action. `null` instead means that the target matched nothing, so
+ * nothing was tested.
+ */
+export interface Strike {
+  /** What the target resolved to. */
+  readonly resolved: string;
+  readonly outcome: Wording;
+  /** Ends the fault. Absent if the fault cannot be ended. */
+  readonly undo?: () => void;
+  /** What the fault affects. Absent if it cannot stop any node from replying. */
+  readonly reach?: Reach;
+}
+
+/**
+ * Reports the outcome of an action that takes time. `isRefused` means that the reply was an error or never arrived, so
+ * the action had no effect.
+ */
+export type Report = (outcome: Wording, isRefused?: boolean) => void;
+
+/**
+ * The definition of a fault or action, used by plans, the web UI menu, the list of kinds and the reference. Only some
+ * kinds are supported with real processes.
+ */
+export interface KindRow {
+  readonly name: KindName;
+  /** A one-sentence description. */
+  readonly says: string;
+  readonly isFault: boolean;
+  readonly needsTarget: boolean;
+  /** The required parameters of `with`. */
+  readonly parameters: readonly string[];
+  /** All parameters that `with` accepts. */
+  readonly takes: Parameters;
+  /** Whether `heal` ends it. */
+  readonly isHealed: boolean;
+  /** The label in the web UI menu, or `null` if it is not offered there. */
+  readonly label: string | null;
+  /** The reason why it does not accept `forMs`, or `null` if it has a duration and does accept it. */
+  readonly isOver: string | null;
+  /** An example step for the reference, without `when`. */
+  readonly example: Omit<PlanEntry, 'when'>;
+  /** Validates a step before the run. Throws `PlanError` if its parameters can never work. */
+  check?(entry: PlanEntry): void;
+  strike(parts: WorldParts, entry: PlanEntry, report: Report): Strike | null;
+}
+
+/** The target and parameters of a kind. */
+export interface KindTraits
+  extends Pick<KindRow, 'says'>, Partial<Pick<KindRow, 'needsTarget' | 'isOver' | 'isHealed' | 'label' | 'check'>> {
+  /** Parameters that must be in `with`, and those that may be. */
+  readonly needs?: Parameters;
+  readonly may?: Parameters;
+  /** What the example cannot take from the parameters, where the target is not the primary. */
+  readonly example?: Pick<PlanEntry, 'target' | 'with'>;
+}
+
+const EXAMPLE_MS = 5000;
+
+/** Numbers are those that a form proposes. */
+const exampleOf = (
+  name: string,
+  { needs = {}, needsTarget = true, isOver = null, example = {} }: KindTraits,
+): KindRow['example'] => {
+  const initial = Object.entries(needs).flatMap(([parameter, { initial: value }]) =>
+    value === undefined ? [] : [[parameter, value] as const],
+  );
+  const parameters = { ...Object.fromEntries(initial), ...example.with };
+  const target = example.target ?? (needsTarget ? 'the primary' : undefined);
+  return {
+    do: name,
+    ...(target === undefined ? {} : { target }),
+    ...(isOver === null ? { forMs: EXAMPLE_MS } : {}),
+    ...(Object.keys(parameters).length === 0 ? {} : { with: parameters }),
+  };
+};
+
+const kind = (name: KindName, isFault: boolean, step: KindRow['strike'], traits: KindTraits): KindRow => {
+  const {
+    says,
+    needs = {},
+    may = {},
+    needsTarget = true,
+    isOver = null,
+    isHealed = false,
+    label = null,
+    check,
+  } = traits;
+  return {
+    name,
+    says,
+    isFault,
+    needsTarget,
+    parameters: Object.keys(needs),
+    takes: { ...needs, ...may },
+    isOver,
+    isHealed,
+    label,
+    strike: step,
+    example: exampleOf(name, traits),
+    ...(check === undefined ? {} : { check }),
+  };
+};
+
+/** A fault: it lasts until its time is over or settling begins. */
+export const fault = (name: FaultName, step: KindRow['strike'], traits: KindTraits): KindRow =>
+  kind(name, true, step, traits);
+
+/** An action of a human: its effect stays. */
+export const action = (name: ActionName, step: KindRow['strike'], traits: KindTraits): KindRow =>
+  kind(name, false, step, { isOver: 'it runs once and its effect is permanent', ...traits });
+
+export const textOf = (entry: PlanEntry, name: string): string => {
+  const value = entry.with?.[name];
+  if (typeof value !== 'string') throw new PlanError(said`'${entry.do}': with.${name} must be a string`);
+  return value;
+};
+
+export const numberOf = (entry: PlanEntry, name: string, otherwise: number | null = null): number => {
+  const value = entry.with?.[name] ?? otherwise;
+  if (typeof value !== 'number') throw new PlanError(said`'${entry.do}': with.${name} must be a number`);
+  return value;
+};
+
+/** The command comes from somebody without the password: `with.stranger`. */
+export const isStranger = (entry: PlanEntry): boolean => entry.with?.['stranger'] === true;
+
+export const together = (strikes: readonly Strike[]): Strike | null => {
+  const [first] = strikes;
+  if (first === undefined || strikes.length === 1) return first ?? null;
+  const undos = strikes.flatMap(({ undo }) => (undo === undefined ? [] : [undo]));
+  const reaches = strikes.flatMap(({ reach }) => (reach === undefined ? [] : [reach]));
+  return {
+    resolved: strikes.map(({ resolved }) => resolved).join(' '),
+    outcome: allOf(strikes.map(({ outcome }) => outcome)),
+    ...(undos.length === 0 ? {} : { undo: (): void => undos.forEach((undo) => undo()) }),
+    ...(reaches.length === 0
+      ? {}
+      : {
+          reach: {
+            processes: reaches.flatMap(({ processes }) => processes ?? []),
+            machines: reaches.flatMap(({ machines }) => machines ?? []),
+            stands: (): boolean => reaches.some(({ stands }) => stands?.() ?? true),
+          },
+        }),
+  };
+};
+
+export const onProcess =
+  (act: (process: SimProcess, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'resolved'>): KindRow['strike'] =>
+  (parts, entry) =>
+    together(
+      resolveProcesses(parts, entry.target as string).map((process) => ({
+        resolved: process.name,
+        ...act(process, entry, parts),
+      })),
+    );
+
+export const onMachine =
+  (act: (machine: Machine, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'resolved'>): KindRow['strike'] =>
+  (parts, entry) =>
+    together(
+      resolveMachines(parts, entry.target as string).map((machine) => ({
+        resolved: machine.name,
+        ...act(machine, entry, parts),
+      })),
+    );

@@ -1,0 +1,204 @@
+/** A change to a deployment as data, whatever file and key it needs. `editFiles.ts` makes it in each kind of file. */
+import { configName, roleOfWord } from '../../../engine/index.ts';
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { BYTES_PER_MIB, msAsSeconds } from '../../../engine/core/units.ts';
+
+export type Fix =
+  /** A directive for every data node: `['min-replicas-to-write', '1']`. */
+  | { readonly kind: 'directive'; readonly words: readonly string[] }
+  /** Turns the append-only file on at every data node. */
+  | { readonly kind: 'appendOnly' }
+  | { readonly kind: 'quorum'; readonly quorum: number }
+  | { readonly kind: 'downAfter'; readonly ms: number }
+  | { readonly kind: 'failoverTimeout'; readonly ms: number }
+  /** The number of sentinels, and the quorum. */
+  | { readonly kind: 'sentinels'; readonly count: number; readonly quorum: number }
+  /** The number of replicas of the primary. */
+  | { readonly kind: 'replicas'; readonly count: number }
+  /** The restart policy. */
+  | { readonly kind: 'restart' }
+  /** Puts the data directory of every data node on a volume. */
+  | { readonly kind: 'volume' }
+  /** A password from a variable or a Secret. `password` is a placeholder for files that can refer to neither. */
+  | { readonly kind: 'password'; readonly password: string }
+  /** Gives each data node its own `requirepass` as `masterauth`. */
+  | { readonly kind: 'masterauth' }
+  /** Makes Docker's DNS server deny unknown short names itself, for these Compose services. */
+  | { readonly kind: 'resolver'; readonly services: readonly string[] }
+  /** A node for each pod. */
+  | { readonly kind: 'apart' }
+  /** How many pods may be away at once while nodes are drained. */
+  | { readonly kind: 'budget'; readonly away: number }
+  /** How often in a row the liveness probe of a data node may fail, or its startup probe. */
+  | { readonly kind: 'liveness'; readonly failures: number; readonly probe?: 'startup' }
+  /** The memory limit of every data node, in whole MB. */
+  | { readonly kind: 'memory'; readonly bytes: number }
+  /** The time between SIGTERM and SIGKILL for every data node. */
+  | { readonly kind: 'grace'; readonly seconds: number }
+  /** How long a rolling update waits after each data pod. */
+  | { readonly kind: 'minReady'; readonly seconds: number }
+  /** The machine of each process and the zone of each machine: a placement file. */
+  | {
+      readonly kind: 'place';
+      readonly machines: Readonly<Record<string, readonly string[]>>;
+      readonly zones: Readonly<Record<string, readonly string[]>>;
+    };
+
+/** Where a Compose file gets a new password from, and where a chart does. */
+export const PASSWORD_VARIABLE = 'REDIS_PASSWORD';
+export const PASSWORD_SECRET = 'redis-password';
+
+const OUTPUT_LIMIT = 'client-output-buffer-limit';
+
+/** Whether CONFIG SET makes the whole change, so that no server has to restart. */
+export const isSetAtRuntime = (fix: Fix): fix is Fix & { readonly kind: 'directive' } =>
+  fix.kind === 'directive' && [OUTPUT_LIMIT, 'repl-backlog-size', 'repl-timeout'].includes(fix.words[0] ?? '');
+
+/** The directive that a fix sets on data nodes; null if it is another kind of change. */
+export const directiveOfFix = (fix: Fix): readonly string[] | null =>
+  fix.kind === 'directive' ? fix.words : fix.kind === 'appendOnly' ? ['appendonly', 'yes'] : null;
+
+/** The option that a fix sets for each primary that a sentinel monitors; null if it sets none. */
+export const sentinelOptionOf = (fix: Fix): { readonly name: string; readonly value: string } | null => {
+  switch (fix.kind) {
+    case 'downAfter':
+      return { name: 'down-after-milliseconds', value: String(fix.ms) };
+    case 'failoverTimeout':
+      return { name: 'failover-timeout', value: String(fix.ms) };
+    case 'password':
+      return { name: 'auth-pass', value: fix.password };
+    default:
+      return null;
+  }
+};
+
+/**
+ * Whether the directive `words` takes the place of this line. Output limits have a line for each class of clients, and
+ * sentinels one for each option and primary.
+ */
+export const replaces = (words: readonly string[], line: string): boolean => {
+  const [name = '', ...values] = line.trim().replace(/["']/g, '').split(/\s+/);
+  const first = values[0]?.toLowerCase() ?? '';
+  if (configName(name.toLowerCase()) !== configName(words[0] ?? '')) return false;
+  if (words[0] === 'sentinel') return first === words[1] && values[1] === words[2];
+  return words[0] !== OUTPUT_LIMIT || (values.length === words.length - 1 && roleOfWord(first) === words[1]);
+};
+
+/** A list of directives with this one, in the place of the last one that it replaces or else at the end. */
+export const withLine = (lines: readonly string[], words: readonly string[]): readonly string[] => {
+  const index = lines.findLastIndex((line) => replaces(words, line));
+  return index < 0 ? [...lines, words.join(' ')] : lines.with(index, words.join(' '));
+};
+
+/** `24Gi` or `512Mi`, as Kubernetes writes it. */
+export const memoryQuantity = (bytes: number): string => {
+  const mebibytes = Math.ceil(bytes / BYTES_PER_MIB);
+  return mebibytes % 1024 === 0 ? `${mebibytes / 1024}Gi` : `${mebibytes}Mi`;
+};
+
+/** As text for tables: `quorum 2`. */
+export const describeFix = (fix: Fix): Sentence => {
+  switch (fix.kind) {
+    case 'directive':
+      return fix.words.join(' ');
+    case 'appendOnly':
+      return 'appendonly yes';
+    case 'quorum':
+      return said`quorum ${fix.quorum}`;
+    case 'downAfter':
+      return `down-after-milliseconds ${fix.ms}`;
+    case 'failoverTimeout':
+      return `failover-timeout ${fix.ms}`;
+    case 'sentinels':
+      return said`${fix.count} sentinels, quorum ${fix.quorum}`;
+    case 'replicas':
+      return said`${fix.count} replicas`;
+    case 'restart':
+      return said`restart policy unless-stopped`;
+    case 'volume':
+      return said`a volume for the data directory`;
+    case 'password':
+      return said`a password`;
+    case 'masterauth':
+      return said`masterauth on every data node`;
+    case 'resolver':
+      return said`dns_opt ndots:1 and no search domain for ${fix.services.join(', ')}, so that Docker denies the name itself`;
+    case 'apart':
+      return said`a separate node for each pod`;
+    case 'budget':
+      return said`a disruption budget with maxUnavailable ${fix.away}`;
+    case 'liveness':
+      return fix.probe === undefined
+        ? said`liveness probe failureThreshold ${fix.failures}`
+        : said`startup probe failureThreshold ${fix.failures}`;
+    case 'memory':
+      return said`a memory limit of ${memoryQuantity(fix.bytes)}`;
+    case 'grace':
+      return said`a grace period of ${fix.seconds} s`;
+    case 'minReady':
+      return `minReadySeconds ${fix.seconds}`;
+    case 'place':
+      return said`a different placement`;
+  }
+};
+
+/** What the change gives up or uses, in one sentence. */
+export const costOfFix = (fix: Fix): Sentence => {
+  switch (fix.kind) {
+    case 'directive':
+      return costOfDirective(fix.words);
+    case 'appendOnly':
+      return said`The AOF uses disk space and I/O, and its rewrites fork the server.`;
+    case 'quorum':
+      return said`A failover starts when ${fix.quorum} sentinels agree, and not with fewer.`;
+    case 'downAfter':
+      return said`A primary that is unresponsive for ${msAsSeconds(fix.ms, 0)} s is replaced, and none sooner.`;
+    case 'failoverTimeout':
+      return said`Sentinels stop waiting for replicas after ${msAsSeconds(fix.ms, 0)} s, so several may sync at the same time.`;
+    case 'sentinels':
+      return said`${fix.count} sentinels must run on separate machines, and clients must find the primary through them.`;
+    case 'replicas':
+      return said`Each added replica needs the memory of the whole dataset.`;
+    case 'restart':
+      return said`A server that crashes repeatedly is restarted without notice, so restarts need monitoring.`;
+    case 'volume':
+      return said`Each volume uses storage until it is deleted.`;
+    case 'password':
+      return said`Every client and health check needs the password.`;
+    case 'masterauth':
+      return said`The password is in one more place.`;
+    case 'resolver':
+      return said`These containers need fully qualified names for hosts outside Docker.`;
+    case 'apart':
+      return said`A pod stays pending while no node is free of its peers.`;
+    case 'budget':
+      return said`Node drains take longer, and wait while a pod is not ready.`;
+    case 'liveness':
+      return said`A server that hangs is restarted later.`;
+    case 'memory':
+      return said`The machine of each data node must have that much memory.`;
+    case 'grace':
+      return said`A server serves no client during its final save, so planned stops take longer.`;
+    case 'minReady':
+      return said`An update waits that long after each pod.`;
+    case 'place':
+      return said`Servers must move to other machines.`;
+  }
+};
+
+const costOfDirective = ([name = '', value = '']: readonly string[]): Sentence => {
+  if (name === OUTPUT_LIMIT) return said`A primary may use that much more memory during a full sync, beyond maxmemory.`;
+  if (name === 'repl-backlog-size')
+    return said`Every data node uses ${value} more memory, which counts towards maxmemory.`;
+  if (name === 'repl-timeout') return said`A broken replication link is noticed later.`;
+  if (name === 'min-replicas-to-write') return said`The primary rejects writes while no replica is connected.`;
+  if (name === 'min-replicas-max-lag')
+    return said`The primary rejects writes whenever its replicas have been silent for over ${value} s, even if they are only busy.`;
+  if (name === 'appendfsync') return said`Every write waits for the disk.`;
+  if (name === 'maxmemory-policy') return said`A server that is full rejects writes instead of evicting keys.`;
+  if (name === 'cluster-node-timeout')
+    return said`A primary that is unresponsive for ${msAsSeconds(Number(value), 0)} s is replaced, and none sooner.`;
+  return name === 'maxmemory'
+    ? said`At ${value}, the server evicts keys or rejects writes, as its maxmemory-policy specifies.`
+    : said`Any replica can become the primary.`;
+};

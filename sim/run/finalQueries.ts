@@ -1,0 +1,163 @@
+/**
+ * The requests at the end of a run, sent through the network like all others. One client reads everything that was
+ * written, which also tells who serves. The nodes get a moment to agree. If slots were moved, each primary is asked for
+ * its keys.
+ */
+import { type Bytes, ScenarioError, bytes, keySlot, micros } from '../../engine/index.ts';
+import { recordFinalReads } from '../verify/consistency/keyHistories.ts';
+import { whyNotInStep } from '../verify/invariants/convergence.ts';
+import { lastReader } from '../verify/ledger/clusterFinalRead.ts';
+import { type FinalReadResult, type WantedKey, newFinalRead } from '../verify/ledger/finalRead.ts';
+import { type Inventory, inventoryTask, newInventory } from '../verify/ledger/keysInPlace.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
+import { NOBODY_SERVES, type Serving, servedByOne, servedByRanges } from '../verify/views/serving.ts';
+import { adminProgram } from '../client/cluster/clusterAdmin.ts';
+import { keptKeys } from '../client/work/keys.ts';
+import { isWriter } from '../client/workload.ts';
+import type { Locator } from '../scenario.ts';
+import { clusterPassword } from '../topology/clusterSetup.ts';
+import { serviceWay } from '../topology/serviceWay.ts';
+import type { World } from './world.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { probeKey } from '../client/probe.ts';
+
+/** Time limits for answers and for nodes to agree, and the interval of looks. */
+const FINAL_READ_MS = 10_000;
+const AGREEMENT_MS = 1000;
+const FINAL_STEP_MS = 50;
+
+export interface LastAnswers {
+  readonly read: FinalReadResult;
+  readonly serving: Serving;
+  /** Null: no slot was moved. */
+  readonly inventory: Inventory | null;
+}
+
+/** Whether the final read found a primary for every key. */
+export const isAllServed = (world: World, read: FinalReadResult): boolean => {
+  const serving = servingAfter(world, read);
+  return serving.primaries.length > 0 && world.history.operations.every(({ key }) => serving.of(key) !== null);
+};
+
+/** The requests that follow the final read. Runs the world while waiting for replies. */
+export const finalQueries = (world: World, read: FinalReadResult): LastAnswers => {
+  if (read.isPrimary) recordFinalReads(world.history, world.scenario.workload.clients, read, world.kernel.now);
+  const serving = servingAfter(world, read);
+  if (serving.primaries.length > 0) awaitAgreement(world, serving);
+  const inventory = takeInventory(world);
+  // A server may have been killed meanwhile.
+  return { read, serving: servingAfter(world, read), inventory };
+};
+
+/**
+ * One more client reads everything that was written: from the primary that the living sentinels name, or else from the
+ * server or cluster that the workload uses. A proxy is bypassed, so that the data can be verified even if it is down.
+ */
+export const readBack = (world: World): FinalReadResult => {
+  const result = newFinalRead();
+  const clients = world.scenario.workload.clients.filter(isWriter);
+  // A user's own workloads have no fixed way, so the one that fits the deployment is used.
+  const way = clients[0] ?? world.scenario.workload.probes[0] ?? serviceWay(world.scenario.topology);
+  if (way instanceof ScenarioError) return result;
+  const believed =
+    world.observers.watch.primary((way.sentinel ?? way.sentinelOnce)?.name) ??
+    world.proxies.primaryBehind(way.server) ??
+    primaryOfOutside(world, way);
+  const locator = believed === null ? way : directLocator(believed, way);
+  const keys = [...world.applications.ownKeys.values(), ...keptKeys(clients), ...placesOfOthers(world)];
+  const {
+    kernel,
+    observers: { ledger },
+  } = world;
+  ledger.evictions.lastReadBegins();
+  world
+    .addClientProcess(
+      world.freeName('reader'),
+      clients[0]?.zone ?? 'reader',
+      lastReader(locator, keys, result, () => kernel.now),
+    )
+    .start();
+  const until = kernel.now + FINAL_READ_MS * MICROS_PER_MS;
+  while (!result.done && kernel.now < until) kernel.runUntil(micros(kernel.now + FINAL_STEP_MS * MICROS_PER_MS));
+  return result;
+};
+
+/**
+ * Outside clients may have followed a manual promotion that no name reflects. Returns the `address:port` of the node
+ * that executed the last write if it is a running primary, or else of the only such primary.
+ */
+const primaryOfOutside = ({ applications, history, observers, views }: World, { server }: Locator): string | null => {
+  if (applications.outside.length === 0 || server === undefined) return null;
+  const last = history.operations.at(-1);
+  const writer = last === undefined ? undefined : observers.ledger.write(last)?.executedBy;
+  const primaries = views.filter(({ isAlive, role }) => isAlive && role === 'primary');
+  const primary = primaries.find((view) => view === writer || primaries.length === 1);
+  return primary === undefined ? null : `${primary.process.machine.address}:${primary.port}`;
+};
+
+/**
+ * In a cluster, a key of each slot with writes that are not read back (of applications, and those that expire): they
+ * are looked for where it is served.
+ */
+const placesOfOthers = ({ history, scenario: { topology, workload } }: World): readonly WantedKey[] => {
+  if (topology.cluster === undefined) return [];
+  const read = new Set(keptKeys(workload.clients).map(({ key }) => key));
+  // Outside clients may have written nothing.
+  const probed = workload.outside === undefined ? [] : workload.probes.map(probeKey);
+  const keys = [...probed, ...history.operations.flatMap(({ key }) => (read.has(key) ? [] : [key]))];
+  return [...new Map(keys.map((key) => [keySlot(key), key] as const)).values()].map((key) => ({
+    key,
+    isSet: false,
+    isPlaceOnly: true,
+  }));
+};
+
+/** The primaries that the final read found. One that is loading answers ROLE, but its data cannot be verified. */
+const servingAfter = (world: World, { isPrimary, server, servers }: FinalReadResult): Serving => {
+  if (!isPrimary) return NOBODY_SERVES;
+  const loadedAt = (place: Bytes): NodeView | null => {
+    const view = world.observers.places.node(place);
+    return view?.id === null ? null : view;
+  };
+  if (server !== null) return servedByOne(loadedAt(bytes(server)));
+  const owners = [...servers].flatMap(([key, place]) => {
+    const view = loadedAt(place);
+    return view === null ? [] : [[key, view] as const];
+  });
+  return servedByRanges(new Map(owners), (place) => world.observers.places.node(place));
+};
+
+const directLocator = (server: string, { password }: Locator): Locator =>
+  password === undefined ? { server } : { server, password };
+
+/** If slots were moved, asks each primary for its keys; null: none was. */
+const takeInventory = (world: World): Inventory | null => {
+  const {
+    kernel,
+    scenario: { topology },
+    observers: { ledger, clusterWatch },
+  } = world;
+  if (clusterWatch.views.length === 0 || (world.toolsStarted === 0 && ledger.moves.moved === 0)) return null;
+  const inventory = newInventory();
+  const primaries = world.views.filter(({ isAlive, role }) => isAlive && role === 'primary');
+  const places = new Map(primaries.map((view) => [view, bytes(`${view.process.machine.address}:${view.port}`)]));
+  world
+    .addClientProcess(
+      world.freeName('inventory'),
+      'reader',
+      adminProgram(inventoryTask(places, clusterPassword(topology), inventory)),
+    )
+    .start();
+  const until = kernel.now + FINAL_READ_MS * MICROS_PER_MS;
+  while (!inventory.done && kernel.now < until) kernel.runUntil(micros(kernel.now + FINAL_STEP_MS * MICROS_PER_MS));
+  return inventory;
+};
+
+/** Lets packets that are under way arrive, such as a PING in a replication stream. */
+const awaitAgreement = (world: World, serving: Serving): void => {
+  const { kernel, views } = world;
+  const until = kernel.now + AGREEMENT_MS * MICROS_PER_MS;
+  while (kernel.now < until && views.some((view) => whyNotInStep(serving, view) !== null)) {
+    kernel.runUntil(micros(kernel.now + FINAL_STEP_MS * MICROS_PER_MS));
+  }
+};

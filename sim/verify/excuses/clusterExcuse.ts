@@ -1,0 +1,186 @@
+/**
+ * Why a cluster could not serve all slots again: too few primaries with slots are left for a majority, a range of slots
+ * has lost its primary and every replica that could be elected, a slot was given to a node that had lost it by then, a
+ * node still imports a slot from a primary that was replaced, a replica took over with an outdated epoch, a primary
+ * waits by a clock that went back, or takes no writes without replicas that are dead.
+ *
+ * Source: Redis 7.0 cluster.c, clusterUpdateState and clusterHandleSlaveFailover.
+ */
+import type { Bytes } from '../../../engine/index.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import type { FinalState } from '../check.ts';
+import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
+import type { NodeView } from '../views/nodeView.ts';
+import { directiveOf } from '../../topology/topology.ts';
+import { neededReplicas } from './missingReplicas.ts';
+import { refusing } from './refusing.ts';
+import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
+import { newerSnapshots } from './versionExcuse.ts';
+
+/** `config-epochs-unique` has no excuse: two living primaries always settle on different epochs. */
+export const clusterExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
+  check === 'config-epochs-unique'
+    ? null
+    : (noMajority(world, state) ??
+      outdatedWin(world, state) ??
+      uncovered(world, state) ??
+      stillImporting(check, state) ??
+      unclaimed(state) ??
+      (check === 'service-restored' ? (rejoinsLate(world, state) ?? withoutReplicas(world, state)) : null));
+
+/** The owners by the slot map of a living node; dead nodes have no map. */
+const ownersOf = (clusterNodes: readonly ClusterView[]): readonly ClusterView[] => {
+  const living = clusterNodes.filter((view) => view.isAlive && view.slotOwners.size > 0);
+  // The map of a node that imports a slot may be out of date.
+  const witness = living.find(({ importing }) => importing.length === 0) ?? living[0];
+  if (witness === undefined) return [];
+  const owners = witness.slotOwners;
+  return clusterNodes.filter(({ id }) => id !== null && owners.has(id));
+};
+
+const noMajority = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
+  const owners = ownersOf(clusterNodes);
+  const dead = owners.flatMap(({ node }) => world.deadForGood(node.process) ?? []);
+  const needed = Math.floor(owners.length / 2) + 1;
+  const left = owners.length - dead.length;
+  return owners.length === 0 || left >= needed
+    ? null
+    : phrase('stall.fewPrimaries', { left, all: owners.length, needed, why: allOf(dead, 'list') });
+};
+
+const uncovered = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
+  const proofs = ownersOf(clusterNodes).map((owner) => {
+    const dead = world.deadForGood(owner.node.process);
+    if (dead === null) return null;
+    const replicas = clusterNodes.filter((view) => view !== owner && isReplicaOf(world, view, owner));
+    const gone = replicas.map(
+      ({ node }) => world.deadForGood(node.process) ?? neverConnected(world, node) ?? mayNotBeElected(world, node),
+    );
+    const proven = gone.filter((one) => one !== null);
+    return proven.length < gone.length
+      ? null
+      : allOf([phrase('stall.slotsOf', { node: owner.name, why: dead }), ...proven], 'list');
+  });
+  const known = proofs.filter((proof) => proof !== null);
+  return known.length === 0 ? null : allOf(known);
+};
+
+/**
+ * A replica that reused its votes has an older epoch than the dead primary that it replaced, so no other node accepts
+ * its claim.
+ */
+const outdatedWin = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
+  for (const view of clusterNodes.filter(
+    ({ ownsSlots, reusedEpoch, configEpoch }) => ownsSlots && reusedEpoch === configEpoch,
+  )) {
+    const slot = view.owners.indexOf(view.id);
+    for (const { owners } of clusterNodes) {
+      const owner = clusterNodeCalled(clusterNodes, owners[slot] ?? null);
+      const why =
+        owner === null || owner.configEpoch <= view.configEpoch ? null : world.deadForGood(owner.node.process);
+      if (owner !== null && why !== null)
+        return phrase('stall.outdatedWin', { node: view.name, epoch: view.configEpoch, owner: owner.name, why });
+    }
+  }
+  return null;
+};
+
+/**
+ * A node ignores claims for a slot that it imports. If the source is replaced during the move, the target never learns
+ * of the new owner, and with full coverage required it stops serving its own slots.
+ */
+const stillImporting = (check: string, { clusterNodes }: FinalState): Phrase | null => {
+  const living = clusterNodes.filter(({ isAlive }) => isAlive);
+  for (const view of living) {
+    if (check !== 'slot-maps-agree' && (check !== 'service-restored' || view.isOk)) continue;
+    for (const slot of view.importing) {
+      const owner = living.find(({ id, owners }) => id !== null && owners[slot] === id);
+      if (owner !== undefined && view.owners[slot] !== owner.id)
+        return phrase('stall.importing', { node: view.name, slot, owner: owner.name });
+    }
+  }
+  return null;
+};
+
+/**
+ * Two moves of slots at once, in opposite directions: the target takes a slot, then hears from the source, which has
+ * taken a newer epoch for another slot and does not know yet that this one is gone. So the target gives it back, and
+ * the source is told to give it away. From then on no node claims it, and Redis has nothing that fixes that.
+ */
+const unclaimed = ({ clusterNodes }: FinalState): Phrase | null => {
+  const living = clusterNodes.filter(({ isAlive }) => isAlive);
+  for (const view of living) {
+    for (const slot of view.commanded) {
+      const taker = clusterNodeCalled(living, view.owners[slot] ?? null);
+      if (taker === null || taker === view || living.some(({ id, owners }) => id !== null && owners[slot] === id))
+        continue;
+      return phrase('stall.unclaimed', { slot, node: view.name, taker: taker.name });
+    }
+  }
+  return null;
+};
+
+/**
+ * A primary that found the cluster down takes no part in it until some seconds have passed since then, by its wall
+ * clock: with a clock that went back that takes until it has caught up.
+ */
+const rejoinsLate = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
+  const waiting = ownersOf(clusterNodes)
+    .filter(({ isAlive, isOk }) => isAlive && !isOk)
+    .map(({ node }) => clockWentBack(world, node));
+  const proven = waiting.filter((one) => one !== null);
+  return proven.length === 0 ? null : allOf(proven);
+};
+
+/**
+ * Primaries that answer NOREPLICAS, whose replicas are dead for good or cannot read their snapshots. A cluster gives
+ * them others only where a primary has more replicas than it needs.
+ */
+const withoutReplicas = (world: StalledWorld, state: FinalState): Wording | null => {
+  const { clusterNodes } = state;
+  const replicasOf = (primary: NodeView): readonly ClusterView[] =>
+    clusterNodes.filter((view) => placeOf(world, view) === primary);
+  const unable = ({ node }: ClusterView): Phrase | null =>
+    world.deadForGood(node.process) ?? newerSnapshots(world, node);
+  if (clusterNodes.some(({ node }) => replicasOf(node).filter(({ isAlive }) => isAlive).length > 1)) return null;
+  const proofs = refusing(world, state, 'NOREPLICAS').map((primary) => {
+    const replicas = replicasOf(primary);
+    const needed = neededReplicas(world, primary);
+    // Whoever was promoted has none of his own: the one that he has replaced should be it.
+    const why = (replicas.length > 0 ? replicas : clusterNodes).map(unable).filter((reason) => reason !== null);
+    return why.length === 0 || replicas.length - why.length >= needed
+      ? null
+      : phrase('stall.minReplicas', { node: primary.name, needed, why: allOf(why, 'list') });
+  });
+  return proofs.length === 0 || proofs.includes(null) ? null : allOf(proofs.filter((proof) => proof !== null));
+};
+
+/** A replica whose configuration forbids it to ask for votes. */
+const mayNotBeElected = ({ topology }: StalledWorld, { name }: NodeView): Phrase | null => {
+  const spec = topology.processes.find((process) => process.name === name);
+  return spec !== undefined && directiveOf(spec, 'cluster-replica-no-failover')?.[0] === 'yes'
+    ? phrase('stall.noFailover', { node: name })
+    : null;
+};
+
+/**
+ * A replica that was never connected to its primary since its start counts its data as too old, and never asks for
+ * votes.
+ */
+const neverConnected = ({ topology }: StalledWorld, node: NodeView): Phrase | null => {
+  const spec = topology.processes.find(({ name }) => name === node.name);
+  if (spec === undefined || directiveOf(spec, 'cluster-replica-validity-factor')?.[0] === '0') return null;
+  return node.isAlive && node.role === 'replica' && !node.wasConnected
+    ? phrase('stall.oldData', { node: node.name })
+    : null;
+};
+
+/** A dead node has no role any more: the primary that it followed last counts. */
+const isReplicaOf = (world: StalledWorld, view: ClusterView, owner: ClusterView): boolean =>
+  placeOf(world, view) === owner.node;
+
+/** The primary that it follows; null: it is one itself, or nobody has that address. */
+const placeOf = (world: StalledWorld, view: ClusterView): NodeView | null => {
+  const place: Bytes | null = view.isAlive ? view.node.primary : view.lastPrimary;
+  return place === null ? null : world.find(place);
+};

@@ -1,0 +1,116 @@
+/** What excuses are computed from: the final state, the plan as it took effect, and the restart policies. */
+import type { Bytes } from '../../../engine/index.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
+import type { SyncLoop } from '../../outcome/outcome.ts';
+import type { Reconciler } from '../../operators/reconciler.ts';
+import type { StrikeReport } from '../../report.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
+import type { FindNode } from '../views/namedNodes.ts';
+import type { NodeView } from '../views/nodeView.ts';
+
+export interface StalledWorld {
+  readonly topology: Topology;
+  readonly strikes: readonly StrikeReport[];
+  /** Why the process is dead and stays so until a human starts it; null: it is not. */
+  deadForGood(process: SimProcess): Phrase | null;
+  /**
+   * The probes whose writes still fail, and the code of the error that each was answered last; null: it had no answer.
+   */
+  refusals(): readonly { readonly key: Bytes; readonly refusal: string | null }[];
+  /** The data nodes that clients with a fixed server connect to. */
+  entries(): readonly NodeView[];
+  /** The proxies through which clients connect. */
+  readonly proxies?: readonly SimProcess[];
+  /** The Kubernetes operator, if there is one. */
+  readonly reconciler?: Pick<Reconciler, 'whyStuck' | 'actedAfter'> | null;
+  readonly find: FindNode;
+  readonly nowMs: number;
+  /** Servers that never finish loading or syncing at the declared size. */
+  readonly loops?: readonly SyncLoop[];
+}
+
+/**
+ * After a failed sync of its append-only file a server refuses writes and answers PING with MISCONF until a sync
+ * succeeds. But it syncs only when there is something to write, and a rewrite does not help, so it can stay like that
+ * for ever. Null: it is not in that state.
+ * Source: flushAppendOnlyFile and writeCommandsDeniedByDiskError of Redis 7.0; compared with redis-server 7.0.15 on a
+ * failing disk.
+ */
+export const refusesAfterFailedSync = ({ name, process, hasFailedSync }: NodeView): Phrase | null =>
+  process.state !== 'running' || !hasFailedSync ? null : phrase('stall.failedSync', { node: name });
+
+/**
+ * The node's wall clock was set back by more than the time since then. Delays that the server measures by it, such as
+ * the one before a diskless snapshot, do not end until the clock has caught up. Null: it was not.
+ */
+export const clockWentBack = ({ strikes, nowMs }: StalledWorld, { name, process }: NodeView): Phrase | null => {
+  const jump = strikes.find(({ entry, resolved, atMs }) => {
+    const byMs = entry.with?.['byMs'];
+    return (
+      entry.do === 'clockJump' &&
+      typeof byMs === 'number' &&
+      byMs < 0 &&
+      atMs !== null &&
+      atMs - byMs > nowMs &&
+      (resolved?.split(' ') ?? []).includes(process.machine.name)
+    );
+  });
+  return jump === undefined
+    ? null
+    : phrase('stall.clockBack', {
+        node: name,
+        seconds: -Number(jump.entry.with?.['byMs']) / 1000,
+        at: (jump.atMs ?? 0) / 1000,
+      });
+};
+
+/** Actions and commands by which a human sets roles. */
+const ROLE_ACTIONS: readonly string[] = ['promote', 'follow'];
+const ROLE_COMMANDS: readonly string[] = ['REPLICAOF', 'FAILOVER'];
+
+const setsRoles = ({ entry }: StrikeReport): boolean => {
+  const argv = entry.with?.['argv'];
+  const [word] = Array.isArray(argv) ? argv : [];
+  return (
+    ROLE_ACTIONS.includes(entry.do) ||
+    (entry.do === 'command' && typeof word === 'string' && ROLE_COMMANDS.includes(word.toUpperCase()))
+  );
+};
+
+/** The node's role was set by a human, or by its configuration when it last started; null: nobody ever set a role. */
+export const humanRoles = ({ strikes, topology }: StalledWorld, view: NodeView): Phrase | null => {
+  const last = strikes
+    .filter((step) => step.resolved !== null && setsRoles(step))
+    .sort((left, right) => (left.atMs ?? 0) - (right.atMs ?? 0))
+    .at(-1);
+  if (last === undefined) return null;
+  const spec = topology.processes.find(({ name }) => name === view.name);
+  const role =
+    view.role === 'replica'
+      ? phrase('stall.replicaOf', { primary: view.primary ?? phrase('found.nobody') })
+      : phrase('stall.aPrimary');
+  const isAsConfigured =
+    spec !== undefined && view.role !== null && isConfigured(spec, view) && view.process.starts > 1;
+  return phrase(isAsConfigured ? 'stall.asConfigured' : 'stall.asLeft', {
+    node: view.name,
+    role,
+    entry: last.entry.do,
+    at: (last.atMs ?? 0) / 1000,
+  });
+};
+
+const isConfigured = (spec: ProcessSpec, view: NodeView): boolean =>
+  (directiveOf(spec, 'replicaof') !== null) === (view.role === 'replica');
+
+/** The node, its primary, that one's primary, and so on; stops at a node that was seen before. */
+export const lineage = ({ find }: StalledWorld, view: NodeView): readonly NodeView[] => {
+  const chain: NodeView[] = [];
+  for (
+    let at: NodeView | null = view;
+    at !== null && !chain.includes(at);
+    at = at.primary === null ? null : find(at.primary)
+  )
+    chain.push(at);
+  return chain;
+};

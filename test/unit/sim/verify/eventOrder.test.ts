@@ -1,0 +1,70 @@
+/**
+ * Events that a scenario expects in an order: they came, one is missing, one came too early, or nobody could ever have
+ * heard of it.
+ */
+import { describe, expect, test } from 'vitest';
+import { defineScenario } from '../../../../scenarios/index.ts';
+import { type EventPattern, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
+import { EventOrder } from '../../../../sim/verify/evidence/eventOrder.ts';
+import { inWords } from '../../../../sim/text/phrase.ts';
+
+type Order = NonNullable<NonNullable<ScenarioFile['expects']>['order']>;
+
+const failures = (order: Order): readonly string[] =>
+  runScenario(
+    defineScenario({
+      name: 'x',
+      topology: {
+        processes: [{ name: 'n1' }, { name: 'n2', follows: 'n1' }, { name: 's1', kind: 'sentinel' }],
+        watch: { downAfterMs: 2000 },
+      },
+      plan: [{ when: { atMs: 10_000 }, do: 'stop', target: 'n1' }],
+      durationMs: 20_000,
+      settlingMs: 5000,
+      expects: { order },
+    }),
+    1,
+  ).failures;
+
+const ODOWN = { kind: 'note.odown' } as const;
+const PROMOTED = { kind: 'note.role', node: 'n2', fields: { role: 'primary' } } as const;
+const FOLLOWS = { kind: 'note.role', node: 'n2', fields: { role: 'replica' } } as const;
+
+describe('a run', () => {
+  test('in which they come in that order is as expected', () => {
+    expect(failures([FOLLOWS, ODOWN, { kind: 'note.leader', node: 's1' }, PROMOTED])).toEqual([]);
+  });
+
+  test('says which came too early, which is missing, and since when it was waited for', () => {
+    expect(failures([ODOWN, FOLLOWS])[0]).toMatch(
+      /^expected order: note\.role of n2 \(role replica\) occurred too early, at [\d,]+ ms; note\.odown occurred at 1[2-4],\d{3} ms$/,
+    );
+    expect(failures([PROMOTED, { kind: 'note.slots' }])[0]).toMatch(
+      /^expected order: note\.slots did not occur after note\.role of n2 \(role primary\), which occurred at 1\d,\d{3} ms$/,
+    );
+    expect(failures([{ kind: 'note.slots' }, ODOWN])).toEqual(['expected order: note.slots never occurred']);
+  });
+});
+
+test('one event stands for one place, and one that came too early may come again', () => {
+  const heard = (events: string): string | null => {
+    const order = new EventOrder(['a', 'b', 'b'].map((kind): EventPattern => ({ kind })));
+    [...events].forEach((event, index) => order.happened(index, ({ kind }) => kind === event));
+    const failure = order.failure();
+    return failure === null ? null : inWords(failure);
+  };
+  expect(['abb', 'babxb', 'abba'].map(heard)).toEqual([null, null, null]);
+  expect(heard('ab')).toBe('expected order: b did not occur after b, which occurred at 1 ms');
+  expect(heard('bba')).toBe('expected order: b occurred too early, at 1 ms; a occurred at 2 ms');
+});
+
+test.each<readonly [string, unknown, string]>([
+  ['an event that does not exist', [ODOWN, { kind: 'note.odwn' }], "expects.order[1].kind: no event named 'note.odwn'"],
+  ['a field that it does not tell', [{ kind: 'note.odown', fields: { role: 'primary' } }], 'expects.order[0].fields: '],
+  [
+    'a process that does not exist',
+    [{ kind: 'note.odown', node: 's9' }],
+    "expects.order[0].node: no process named 's9'",
+  ],
+  ['none', [], 'expects.order: must not be empty'],
+])('refused: %s', (_, order, message) => expect(() => failures(order as Order)).toThrow(message));

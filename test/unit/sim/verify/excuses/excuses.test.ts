@@ -1,0 +1,295 @@
+/** Which stalls are excused, by what proof; and that nothing else is. */
+import { describe, expect, test } from 'vitest';
+import { bytes, epoch } from '../../../../../engine/index.ts';
+import { replicationChaos } from '../../../../../scenarios/catalog/replication/chaos.ts';
+import { sentinelChaos } from '../../../../../scenarios/catalog/sentinel/chaos.ts';
+import { clusterChaos } from '../../../../../scenarios/catalog/cluster/chaos.ts';
+import type { PlanEntry, RunReport, Scenario, Topology, VerdictReport } from '../../../../../sim/index.ts';
+import type { FinalState } from '../../../../../sim/verify/check.ts';
+import { sentinelExcuse } from '../../../../../sim/verify/excuses/sentinelExcuse.ts';
+import { SentinelView } from '../../../../../sim/verify/views/sentinelView.ts';
+import type { StalledWorld } from '../../../../../sim/verify/excuses/stalledWorld.ts';
+import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
+import { inWords } from '../../../../../sim/text/phrase.ts';
+import { runScenario } from '../../../../../sim/run/run.ts';
+
+const run = (
+  scenario: Scenario,
+  plan: readonly PlanEntry[],
+  bugs: readonly string[] = [],
+  change: (topology: Topology) => Topology = (same) => same,
+): RunReport =>
+  runScenario(
+    { ...scenario, topology: change(scenario.topology as Topology), plan, durationMs: 14_000, settlingMs: 40_000 },
+    1,
+    { bugs },
+  );
+
+const verdictOf = (report: RunReport, name: string): VerdictReport | undefined =>
+  report.verdicts.find((verdict) => verdict.name === name);
+const stall = (report: RunReport): VerdictReport | undefined => verdictOf(report, 'stall-is-excusable');
+const stop = (target: string, atMs = 8000): PlanEntry => ({ when: { atMs }, do: 'stop', target });
+
+describe('without sentinels', () => {
+  test('no stall', () =>
+    expect(stall(run(replicationChaos, []))).toMatchObject({ verdict: 'holds', detail: 'no unavailability' }));
+
+  test('the primary is dead, and only a human replaces it: the liveness checks were not exercised', () => {
+    const report = run(replicationChaos, [stop('redis-main')]);
+    expect(stall(report)).toMatchObject({ verdict: 'holds' });
+    expect(stall(report)?.detail).toContain('redis-main was stopped manually and never restarted');
+    for (const name of ['service-restored', 'convergence'])
+      expect(verdictOf(report, name)?.verdict).toBe('not exercised');
+  });
+
+  test('roles are as a human left them', () => {
+    const report = run(replicationChaos, [{ when: { atMs: 8000 }, do: 'promote', target: 'redis-replica-1' }]);
+    expect(stall(report)?.detail).toContain(
+      "redis-replica-1 is a primary, as set by an operator; roles were last set by 'promote' at 8 s",
+    );
+  });
+
+  test('the primary takes no writes without replicas, and a human has sent them away', () => {
+    const away = ['redis-replica-1', 'redis-replica-2'].map((target): PlanEntry => ({
+      when: { atMs: 8000 },
+      do: 'command',
+      target,
+      with: { argv: ['REPLICAOF', 'NO', 'ONE'] },
+    }));
+    const careful = (topology: Topology): Topology => ({
+      ...topology,
+      processes: topology.processes.map((process) => ({
+        ...process,
+        directives: [...process.directives, ['min-replicas-to-write', '1']],
+      })),
+    });
+    expect(stall(run(replicationChaos, away, [], careful))?.detail).toContain(
+      'redis-main rejects writes with fewer than 1 replica: redis-replica-1 is a primary, as set by an operator',
+    );
+  });
+
+  test('where no scenario asks for the excuse, a stall stays a violation', () => {
+    const { verdicts, failures } = run({ ...replicationChaos, expects: { verdicts: { 'service-restored': 'any' } } }, [
+      stop('redis-main'),
+    ]);
+    expect(verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('violated');
+    expect(failures).toEqual([]);
+  });
+});
+
+describe('with sentinels', () => {
+  test('too few of them are left', () => {
+    const report = run(sentinelChaos, [stop('s1'), stop('s2'), stop('n1', 9000)]);
+    expect(stall(report)).toMatchObject({ verdict: 'holds' });
+    expect(stall(report)?.detail).toContain('1 of 3 sentinels is left, but 2 are required: s1 was stopped manually');
+  });
+
+  test('nobody can be promoted', () => {
+    const barred = (topology: Topology): Topology => ({
+      ...topology,
+      processes: topology.processes.map((process) =>
+        process.name === 'n2'
+          ? { ...process, directives: [...process.directives, ['replica-priority', '0']] }
+          : process,
+      ),
+    });
+    const report = run(sentinelChaos, [stop('n3'), stop('n1', 9000)], [], barred);
+    expect(stall(report)?.detail).toContain(
+      'no replica can be promoted: n2 has replica-priority 0, n3 was stopped manually',
+    );
+  });
+
+  const adding =
+    (kind: string, ...lines: readonly (readonly string[])[]) =>
+    (topology: Topology): Topology => ({
+      ...topology,
+      processes: topology.processes.map((process) =>
+        process.kind === kind ? { ...process, directives: [...process.directives, ...lines] } : process,
+      ),
+    });
+
+  test('a replica of another node is left alone for failover-timeout', () => {
+    const chained: PlanEntry = {
+      when: { atMs: 8000 },
+      do: 'command',
+      target: 'n3',
+      with: { argv: ['REPLICAOF', '10.0.0.2', '6379'] },
+    };
+    const report = run(
+      sentinelChaos,
+      [chained],
+      [],
+      adding('sentinel', ['sentinel', 'failover-timeout', 'mymain', '180000']),
+    );
+    expect(stall(report)).toMatchObject({ verdict: 'holds' });
+    expect(stall(report)?.detail).toContain(
+      'n3 replicates from 10.0.0.2:6379, and the sentinels wait for failover-timeout (180 s) before reconfiguring it',
+    );
+    expect(
+      stall(run(sentinelChaos, [chained], [], adding('sentinel', ['sentinel', 'failover-timeout', 'mymain', '5000'])))
+        ?.detail,
+    ).toBe('no unavailability');
+  });
+
+  test('the primary misses its replicas, and takes no writes without them', () => {
+    const report = run(
+      sentinelChaos,
+      [stop('n3'), stop('n2', 9000)],
+      [],
+      adding('redis', ['min-replicas-to-write', '1'], ['min-replicas-max-lag', '5']),
+    );
+    expect(stall(report)).toMatchObject({ verdict: 'holds' });
+    expect(stall(report)?.detail).toContain(
+      'n1 rejects writes with fewer than 1 replica: n2 was stopped manually and never restarted, n3 was',
+    );
+  });
+
+  test('the data of the only replica are too old', () => {
+    const quick = (topology: Topology): Topology => ({
+      ...topology,
+      processes: topology.processes.map((process) => ({
+        ...process,
+        directives: process.directives.map((line) =>
+          line[1] === 'down-after-milliseconds' ? [...line.slice(0, 3), '500'] : line,
+        ),
+      })),
+    });
+    const report = run(
+      sentinelChaos,
+      [
+        stop('n3', 2000),
+        { when: { atMs: 3000 }, do: 'partition', with: { groups: [['n1'], ['n2']] } },
+        { when: { atMs: 3100 }, do: 'reset', target: 'n2' },
+        stop('n1', 11_000),
+      ],
+      [],
+      quick,
+    );
+    expect(stall(report)).toMatchObject({ verdict: 'holds' });
+    expect(stall(report)?.detail).toContain('n2 lost its replication link at 3.1');
+  });
+
+  test('all data nodes came back at other addresses', () => {
+    const moves = ['n1', 'n2', 'n3'].map((target, index): PlanEntry => ({
+      when: { atMs: 8000 },
+      do: 'newAddress',
+      target,
+      forMs: 1000,
+      with: { address: `10.9.0.${index + 1}` },
+    }));
+    const report = run(sentinelChaos, moves);
+    expect(stall(report)).toMatchObject({ verdict: 'holds' });
+    expect(stall(report)?.detail).toContain(
+      'there is no node at 10.0.0.1:6379, which the sentinels report as the primary of mymain',
+    );
+    expect(stall(report)?.detail).toContain('no sentinel knows n2 at its current address 10.9.0.2');
+  });
+
+  test('enough of them, and nobody does it: no excuse', () => {
+    const report = run(sentinelChaos, [stop('n1')], ['neverFailsOver']);
+    expect(stall(report)).toMatchObject({ verdict: 'violated' });
+    expect(verdictOf(report, 'service-restored')?.verdict).toBe('violated');
+    expect(run(sentinelChaos, [stop('n1')]).failures).toEqual([]);
+  });
+});
+
+describe('sentinels that disagree', () => {
+  /** Who holds which primary with which configuration epoch; the last one may be dead. */
+  const divided = (
+    beliefs: readonly (readonly [primary: string, epoch: number])[],
+    isLastDead = false,
+  ): string | null => {
+    const sentinels = beliefs.map(([primary, configEpoch], index) => {
+      const state = isLastDead && index === beliefs.length - 1 ? 'dead' : 'running';
+      const view = new SentinelView(
+        { name: `s${index + 1}`, state, kernel: { now: 0 } } as unknown as SimProcess,
+        26379,
+      );
+      view.note({ kind: 'belief', name: bytes('mymain'), primary: bytes(primary) });
+      view.note({ kind: 'epoch', name: bytes('mymain'), current: epoch(configEpoch), config: epoch(configEpoch) });
+      return view;
+    });
+    const excuse = sentinelExcuse('sentinels-agree', {} as StalledWorld, { sentinels } as unknown as FinalState);
+    return excuse === null ? null : inWords(excuse);
+  };
+
+  // Seed 1126 of sentinel/chaos: a failover that waited for a replica was overtaken by one back to the primary that it
+  // replaced.
+  test('in one epoch: no hello changes their minds', () => {
+    expect(
+      divided([
+        ['a:1', 2],
+        ['a:1', 2],
+        ['b:1', 2],
+      ]),
+    ).toBe(
+      's1 sees a:1 as the primary of mymain and s3 sees b:1, both with config epoch 2: hello messages cannot resolve the tie',
+    );
+  });
+
+  test('in different epochs, or with a dead one: no excuse', () => {
+    expect(
+      divided([
+        ['a:1', 3],
+        ['a:1', 3],
+        ['b:1', 2],
+      ]),
+    ).toBeNull();
+    expect(
+      divided([
+        ['a:1', 2],
+        ['c:1', 1],
+        ['b:1', 1],
+      ]),
+    ).toBeNull();
+    expect(
+      divided(
+        [
+          ['a:1', 2],
+          ['a:1', 2],
+          ['b:1', 2],
+        ],
+        true,
+      ),
+    ).toBeNull();
+    expect(
+      divided([
+        ['a:1', 2],
+        ['a:1', 2],
+        ['a:1', 2],
+      ]),
+    ).toBeNull();
+  });
+});
+
+describe('in a cluster', () => {
+  test('a range has nobody left', () => {
+    const report = run(clusterChaos, [stop('n1'), stop('n5')]);
+    expect(stall(report)).toMatchObject({ verdict: 'holds' });
+    expect(stall(report)?.detail).toContain('no node serves the slots of n1: n1 was stopped manually');
+  });
+
+  test('no majority of the primaries is left', () => {
+    const report = run(clusterChaos, [stop('n1'), stop('n2')]);
+    expect(stall(report)?.detail).toContain(
+      '1 of 3 primaries with slots is left, but 2 must agree: n1 was stopped manually',
+    );
+  });
+
+  const withLine =
+    (...line: readonly string[]) =>
+    (topology: Topology): Topology => ({
+      ...topology,
+      processes: topology.processes.map((process) => ({ ...process, directives: [...process.directives, line] })),
+    });
+
+  test('a primary takes no writes without its replica, and that is dead', () => {
+    const report = run(clusterChaos, [stop('n5')], [], withLine('min-replicas-to-write', '1'));
+    expect(stall(report)?.detail).toContain('n1 rejects writes with fewer than 1 replica: n5 was stopped manually');
+  });
+
+  test('a replica may not be elected', () => {
+    const report = run(clusterChaos, [stop('n1')], [], withLine('cluster-replica-no-failover', 'yes'));
+    expect(stall(report)?.detail).toContain('n5 cannot be elected: cluster-replica-no-failover is yes');
+  });
+});

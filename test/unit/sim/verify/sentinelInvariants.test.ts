@@ -1,0 +1,387 @@
+/** Sentinel's promises, each with notes that keep it and notes that break it. */
+import { describe, expect, test } from 'vitest';
+import { type Bytes, type Note, SENTINEL_EVENT, bytes, causeId } from '../../../../engine/index.ts';
+import type { Check, FinalState } from '../../../../sim/verify/check.ts';
+import { EpochsNeverGoBack } from '../../../../sim/verify/invariants/epochsNeverGoBack.ts';
+import { FailoverNeedsQuorum } from '../../../../sim/verify/invariants/failoverNeedsQuorum.ts';
+import { NamedNodes } from '../../../../sim/verify/views/namedNodes.ts';
+import { OneLeaderPerEpoch } from '../../../../sim/verify/invariants/oneLeaderPerEpoch.ts';
+import { OneVotePerEpoch } from '../../../../sim/verify/invariants/oneVotePerEpoch.ts';
+import { OnlyListedPromoted } from '../../../../sim/verify/invariants/onlyListedPromoted.ts';
+import { PriorityZero } from '../../../../sim/verify/invariants/priorityZero.ts';
+import type { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
+import { A, B, say, sentinel, view } from './fixtures.ts';
+
+/** Lets named sentinels say their notes; event 1 is the first. */
+const verdictOf = (check: Check, notes: readonly (readonly [string, Note])[]): readonly [string, string, number?] => {
+  const views = new Map<string, SentinelView>();
+  for (const [index, [name, note]] of notes.entries()) {
+    const one = views.get(name) ?? sentinel(name);
+    views.set(name, one);
+    one.note(note);
+    check.sentinelNote?.(one, note, causeId(index + 1));
+  }
+  const { verdict, detail, event } = check.finish({} as FinalState);
+  return event === undefined ? [verdict, detail] : [verdict, detail, event];
+};
+
+describe('one-vote-per-epoch', () => {
+  test('one for each epoch, and each sentinel its own', () => {
+    expect(
+      verdictOf(new OneVotePerEpoch(), [
+        ['s1', say.vote(1, A)],
+        ['s2', say.vote(1, B)],
+        ['s1', say.vote(2, B)],
+        ['s1', say.vote(2, B)],
+      ]),
+    ).toEqual(['holds', '4 votes']);
+  });
+
+  test('two in one epoch, with other votes between them, as after a restart', () => {
+    const check = new OneVotePerEpoch();
+    const first = sentinel('s1');
+    check.sentinelNote(first, say.vote(3, A), causeId(1));
+    first.ended();
+    check.sentinelNote(first, say.vote(4, A), causeId(2));
+    check.sentinelNote(first, say.vote(3, B), causeId(3));
+    expect(check.finish()).toMatchObject({
+      verdict: 'violated',
+      detail: 's1 voted in epoch 3 of mymain for aaaaaaaa and also for bbbbbbbb',
+      event: 3,
+    });
+  });
+
+  test('a primary that is watched anew is another one', () => {
+    expect(
+      verdictOf(new OneVotePerEpoch(), [
+        ['s1', say.vote(1, A)],
+        ['s1', say.event(SENTINEL_EVENT.unmonitor)],
+        ['s1', say.vote(1, B)],
+      ])[0],
+    ).toBe('holds');
+  });
+
+  test.each([
+    [true, 'holds'],
+    [false, 'violated'],
+  ])('a restart with a new configuration file (%s), as some entrypoints make one', (hasNewConfig, verdict) => {
+    const [voter, other] = [sentinel('s1'), sentinel('s2')];
+    const [votes, leaders] = [new OneVotePerEpoch(), new OneLeaderPerEpoch([voter, other])];
+    for (const [index, [leader, candidate]] of (
+      [
+        [voter, A],
+        [other, B],
+      ] as const
+    ).entries()) {
+      Object.assign(voter.process, { starts: index + 1, hasNewConfig });
+      voter.note(say.vote(1, candidate));
+      votes.sentinelNote(voter, say.vote(1, candidate), causeId(index));
+      leaders.sentinelNote(leader, say.leader(1, candidate, 2), causeId(index));
+    }
+    expect([votes.finish().verdict, leaders.finish().verdict]).toEqual([verdict, verdict]);
+  });
+
+  test('nobody votes', () => expect(verdictOf(new OneVotePerEpoch(), [])[0]).toBe('not exercised'));
+});
+
+describe('one-leader-per-epoch', () => {
+  test('each epoch has its own', () => {
+    expect(
+      verdictOf(new OneLeaderPerEpoch([]), [
+        ['s1', say.leader(1, A, 2)],
+        ['s2', say.leader(2, B, 2)],
+      ]),
+    ).toEqual(['holds', '2 elections']);
+  });
+
+  test('two in one epoch', () => {
+    expect(
+      verdictOf(new OneLeaderPerEpoch([]), [
+        ['s1', say.leader(1, A, 2)],
+        ['s2', say.leader(1, B, 2)],
+      ]),
+    ).toEqual(['violated', 's1 and s2 were both elected in epoch 1 of mymain', 2]);
+  });
+
+  test('who was told to lead was not elected', () => {
+    expect(
+      verdictOf(new OneLeaderPerEpoch([]), [
+        ['s1', say.leader(1, A, 1, 3, 2, true)],
+        ['s2', say.leader(1, B, 2)],
+      ])[0],
+    ).toBe('holds');
+  });
+});
+
+describe('elections as Redis counts them', () => {
+  const late = (note: Note): Note => ({ ...note, countedEpoch: 2 }) as Note;
+
+  test('two groups that do not know each other may have a leader each', () => {
+    const all = ['s1', 's2', 's3', 's4'].map((name) => sentinel(name));
+    for (const one of all) one.note(say.belief('10.0.0.1:6379'));
+    const verdict = (known: number): string => {
+      const check = new OneLeaderPerEpoch(all);
+      for (const [index, leader] of [A, B].entries())
+        check.sentinelNote(all[index] as SentinelView, say.leader(1, leader, 2, known), causeId(1));
+      return check.finish().verdict;
+    };
+    expect(verdict(2)).toBe('not exercised');
+    expect(verdict(4)).toBe('violated');
+  });
+
+  test('votes of the current epoch count for a failover of an earlier one', () => {
+    expect(
+      verdictOf(new OneLeaderPerEpoch([]), [
+        ['s1', say.leader(1, A, 2)],
+        ['s2', late(say.leader(1, B, 2))],
+      ])[0],
+    ).toBe('holds');
+    const begun = [
+      ['s1', say.odown(2, 2)],
+      ['s1', say.event(SENTINEL_EVENT.tryFailover)],
+      ['s1', say.vote(1, A)],
+      ['s2', say.vote(2, A)],
+    ] as const;
+    expect(verdictOf(new FailoverNeedsQuorum(), [...begun, ['s1', late(say.leader(1, A, 2))]])[0]).toBe('holds');
+    expect(verdictOf(new FailoverNeedsQuorum(), [...begun, ['s1', say.leader(1, A, 2)]])[0]).toBe('violated');
+  });
+});
+
+describe('epochs-never-go-back', () => {
+  test('forward, or the same again after a restart', () => {
+    expect(
+      verdictOf(new EpochsNeverGoBack(), [
+        ['s1', say.epoch(0, 0)],
+        ['s1', say.epoch(2, 1)],
+        ['s1', say.epoch(2, 2)],
+        ['s2', say.epoch(1, 1)],
+      ]),
+    ).toEqual(['holds', '4 epochs']);
+  });
+
+  test.each([
+    [say.epoch(2, 1), 's1 went back from epoch 3 to 2'],
+    [say.epoch(3, 0), 's1 went back from config epoch 1 to 0 for mymain'],
+  ])('back, though the process was another', (note, detail) => {
+    const check = new EpochsNeverGoBack();
+    const first = sentinel('s1');
+    check.sentinelNote(first, say.epoch(3, 1), causeId(1));
+    first.ended();
+    check.sentinelNote(first, note, causeId(2));
+    expect(check.finish()).toMatchObject({ verdict: 'violated', detail, event: 2 });
+  });
+
+  test('the epoch of a failover that was begun counts over a restart once a vote was given in it', () => {
+    const begun = (...more: readonly Note[]): string => {
+      const check = new EpochsNeverGoBack();
+      const first = sentinel('s1');
+      const notes = [say.epoch(1, 0), say.vote(1, A), say.epoch(2, 0), say.event(SENTINEL_EVENT.tryFailover), ...more];
+      for (const note of notes) check.sentinelNote(first, note, causeId(1));
+      Object.assign(first.process, { starts: 2 });
+      check.sentinelNote(first, say.epoch(1, 0), causeId(2));
+      return check.finish().verdict;
+    };
+    expect(begun()).toBe('holds');
+    expect(begun(say.vote(2, A))).toBe('violated');
+    // Within one life nothing goes back.
+    expect(begun(say.epoch(1, 0))).toBe('violated');
+  });
+
+  test('a newer configuration with the same primary counts over a restart once something was saved behind it', () => {
+    const heard = (...more: readonly Note[]): string => {
+      const check = new EpochsNeverGoBack();
+      const first = sentinel('s1');
+      for (const note of [say.epoch(2, 1), say.event(SENTINEL_EVENT.switchPrimary), say.epoch(2, 2), ...more])
+        check.sentinelNote(first, note, causeId(1));
+      Object.assign(first.process, { starts: 2 });
+      check.sentinelNote(first, say.epoch(2, 1), causeId(2));
+      return check.finish().verdict;
+    };
+    expect(heard()).toBe('holds');
+    expect(heard(say.vote(3, A))).toBe('violated');
+  });
+
+  test('a primary that is watched anew begins anew, the sentinel does not', () => {
+    const removed = [
+      ['s1', say.epoch(3, 3)],
+      ['s1', say.event(SENTINEL_EVENT.unmonitor)],
+    ] as const;
+    expect(verdictOf(new EpochsNeverGoBack(), [...removed, ['s1', say.epoch(3, 0)]])[0]).toBe('holds');
+    expect(verdictOf(new EpochsNeverGoBack(), [...removed, ['s1', say.epoch(2, 0)]])[0]).toBe('violated');
+  });
+});
+
+describe('failover-needs-quorum-and-majority', () => {
+  const begun = [
+    ['s1', say.odown(2, 2)],
+    ['s1', say.event(SENTINEL_EVENT.tryFailover)],
+    ['s1', say.vote(1, A)],
+  ] as const;
+  const verdict = (...notes: readonly (readonly [string, Note])[]): readonly [string, string, number?] =>
+    verdictOf(new FailoverNeedsQuorum(), notes);
+
+  test('enough agreed, enough voted', () => {
+    expect(verdict(...begun, ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)])).toEqual([
+      'holds',
+      '1 election with the votes counted',
+    ]);
+  });
+
+  test('the primary came back after the start: the election goes on', () => {
+    expect(
+      verdict(
+        ...begun,
+        ['s1', say.event(SENTINEL_EVENT.noOdown)],
+        ['s2', say.vote(1, A)],
+        ['s1', say.leader(1, A, 2)],
+      )[0],
+    ).toBe('holds');
+  });
+
+  test('forced: nothing is needed', () => {
+    expect(verdict(['s1', say.leader(1, A, 1, 3, 2, true)])[0]).toBe('not exercised');
+  });
+
+  test.each([
+    [
+      'fewer votes than the majority',
+      [...begun, ['s1', say.leader(1, A, 1)]],
+      's1 led a failover of mymain in epoch 1 with only 1 of the 2 required votes',
+    ],
+    [
+      'a majority, and not the quorum',
+      [
+        ['s1', say.odown(3, 3)],
+        ['s1', say.event(SENTINEL_EVENT.tryFailover)],
+        ['s1', say.vote(1, A)],
+        ['s2', say.vote(1, A)],
+        ['s1', say.leader(1, A, 2, 3, 3)],
+      ],
+      's1 led a failover of mymain in epoch 1 with only 2 of the 3 required votes',
+    ],
+    [
+      'votes that nobody gave',
+      [...begun, ['s2', say.vote(1, B)], ['s1', say.leader(1, A, 2)]],
+      's1 led a failover of mymain in epoch 1, but received votes from 1 sentinel and needed 2',
+    ],
+    [
+      'a primary that nobody held to be down',
+      [...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
+      's1 led a failover of mymain in epoch 1, but the primary was not ODOWN',
+    ],
+    [
+      'a primary that was back before the start',
+      [
+        begun[0],
+        ['s1', say.event(SENTINEL_EVENT.noOdown)],
+        ...begun.slice(1),
+        ['s2', say.vote(1, A)],
+        ['s1', say.leader(1, A, 2)],
+      ],
+      's1 led a failover of mymain in epoch 1, but the primary was not ODOWN',
+    ],
+    [
+      'fewer than the quorum agreed',
+      [['s1', say.odown(1, 2)], ...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
+      's1 led a failover of mymain in epoch 1, but only 1 agreed that the primary was down and the quorum is 2',
+    ],
+  ] as readonly (readonly [string, readonly (readonly [string, Note])[], string])[])('%s', (_, notes, detail) => {
+    expect(verdict(...notes).slice(0, 2)).toEqual(['violated', detail]);
+  });
+});
+
+describe('priority-zero-never-promoted', () => {
+  test('any other priority', () => {
+    expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 1)]])).toEqual([
+      'holds',
+      '1 replica selected for promotion',
+    ]);
+  });
+  test('zero', () => {
+    expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 0)]])).toEqual([
+      'violated',
+      's1 selected 10.0.0.2:6379, whose priority is 0',
+      1,
+    ]);
+  });
+});
+
+describe('only-listed-replicas-promoted', () => {
+  const nodes = { '1': view('r0'), '2': view('r1'), '3': view('below') };
+  const find = (place: Bytes): (typeof nodes)['1'] | null => nodes[place.slice(7, 8) as keyof typeof nodes] ?? null;
+
+  /** r1 follows r0, and `below` follows r1; the sentinels believe in r0. */
+  const chosen = (...notes: readonly Note[]): readonly [string, string, number?] => {
+    const named = new NamedNodes(find);
+    for (const [node, primary] of [
+      [nodes['2'], '10.0.0.1:6379'],
+      [nodes['3'], '10.0.0.2:6379'],
+    ] as const) {
+      node.primary = bytes(primary);
+      named.note(node, { kind: 'sync', state: 'connected', detail: '', because: [] });
+    }
+    named.sentinelNote(say.belief('10.0.0.1:6379'));
+    for (const note of notes) named.sentinelNote(note);
+    return verdictOf(
+      new OnlyListedPromoted(named, find),
+      notes.map((note) => ['s1', note] as const),
+    );
+  };
+
+  test('a direct replica; and the primary that was, once it was replaced', () => {
+    expect(chosen(say.selected('10.0.0.2:6379'))[0]).toBe('holds');
+    expect(chosen(say.selected('10.0.0.2:6379'), say.belief('10.0.0.2:6379'), say.selected('10.0.0.1:6379'))).toEqual([
+      'holds',
+      '2 replicas selected for promotion',
+    ]);
+  });
+
+  test('a replica of a replica, before and after that one was a primary', () => {
+    expect(chosen(say.selected('10.0.0.3:6379'))).toEqual([
+      'violated',
+      's1 selected below, which was never a replica of any primary of mymain',
+      1,
+    ]);
+    expect(chosen(say.belief('10.0.0.2:6379'), say.selected('10.0.0.3:6379'))[0]).toBe('holds');
+  });
+
+  test('nobody at all', () => {
+    expect(chosen(say.selected('10.0.0.9:6379'))).toEqual([
+      'violated',
+      's1 selected 10.0.0.9:6379, which is not a data node',
+      1,
+    ]);
+  });
+
+  test('who only asked for a synchronisation in vain is not listed', () => {
+    const named = new NamedNodes(find);
+    const asked = nodes['3'];
+    asked.primary = bytes('10.0.0.1:6379');
+    named.sentinelNote(say.belief('10.0.0.1:6379'));
+    named.note(asked, { kind: 'sync', state: 'handshake', detail: 'ping', because: [] });
+    expect(named.has(bytes('mymain'), asked)).toBe(false);
+    named.note(asked, { kind: 'sync', state: 'handshake', detail: 'psync', because: [] });
+    expect(named.has(bytes('mymain'), asked)).toBe(true);
+    named.note(asked, {
+      kind: 'sync',
+      state: 'connect',
+      detail: "NOMASTERLINK Can't SYNC while not connected with my master",
+      because: [],
+    });
+    expect(named.has(bytes('mymain'), asked)).toBe(false);
+    named.note(asked, { kind: 'sync', state: 'transfer', detail: '', because: [] });
+    expect(named.has(bytes('mymain'), asked)).toBe(true);
+  });
+
+  test('who has waited for a snapshot was listed, even if it is refused later', () => {
+    const named = new NamedNodes(find);
+    const asked = nodes['3'];
+    asked.primary = bytes('10.0.0.1:6379');
+    named.sentinelNote(say.belief('10.0.0.1:6379'));
+    for (const detail of ['closed by primary', "NOMASTERLINK Can't SYNC while not connected with my master"]) {
+      named.note(asked, { kind: 'sync', state: 'handshake', detail: 'psync', because: [] });
+      named.note(asked, { kind: 'sync', state: 'connect', detail, because: [] });
+      expect(named.has(bytes('mymain'), asked)).toBe(true);
+    }
+  });
+});

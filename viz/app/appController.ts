@@ -1,0 +1,548 @@
+/**
+ * What can be done with a run beside looking at it: forks by menu and by a changed setting, comparison, search, the
+ * list of events, filters, keys, the address bar, files. The parts know nothing of each other; here they meet.
+ */
+import { KIND_NAMES } from '../../sim/time/kinds.ts';
+import { AddressBar } from './addressBar.ts';
+import { showAdvice } from './advising.ts';
+import type { Choice } from './choice.ts';
+import type { Dock, PanelName } from './dock.ts';
+import { element, find } from '../ui/dom.ts';
+import { Forking } from './forking.ts';
+import { addressOf, bareAddress, withLesson } from './link.ts';
+import { type Place, standingAt } from '../model/actions.ts';
+import { NodeConsole } from './nodeConsole.ts';
+import { type OwnLesson, ownLessonText, readOwnLessonFile } from '../model/ownLesson.ts';
+import { NONE } from '../model/recording.ts';
+import type { Origin, RecordView, RunView } from '../model/runStore.ts';
+import { OPENING, opening } from './opening.ts';
+import type { Session } from './session.ts';
+import { type Stage, messageOf } from './stage.ts';
+import { storyWords } from '../texts/storyWords.ts';
+import { LANGUAGES, language, speak, text } from '../texts/text.ts';
+import type { Testing } from '../check/testing.ts';
+import { StoppedError, type RunStoreClient } from '../worker/runStoreClient.ts';
+import { hasSandbox, openSandbox } from './sandboxLink.ts';
+import { toggleTheme } from './theme.ts';
+import { EventListView } from '../panels/eventList.ts';
+import { type SaveFormat, acceptDrops, copyLink, filesPanel, saveFile } from '../panels/filesPanel.ts';
+import { type Filter, NO_FILTER, filterPanel } from '../panels/filters.ts';
+import type { Hit } from '../timeline/hit.ts';
+import { type KeyRow, keySheet, listenForKeys } from '../panels/keys.ts';
+import { legend } from '../panels/legend.ts';
+import { LessonEditor } from '../panels/lessonEditor.ts';
+import { Menu } from '../panels/menu.ts';
+import { moreMenu } from '../panels/more.ts';
+import type { Player } from '../timeline/player.ts';
+import { type Scene, timeAt, xOf } from '../timeline/scene.ts';
+import { SearchPanel } from '../panels/searchPanel.ts';
+import type { QuorumSheet } from '../quorum/quorumSheet.ts';
+import { clearAlert, showAlert } from '../ui/alert.ts';
+import { openSheet } from '../ui/sheet.ts';
+import type { Timeline } from '../timeline/timeline.ts';
+
+export interface UseParts {
+  readonly stage: Stage;
+  readonly session: Session;
+  readonly choice: Choice;
+}
+
+const PAN_STEP = 0.2;
+
+export class AppController {
+  readonly session: Session;
+  private readonly client: RunStoreClient;
+  private readonly timeline: Timeline;
+  private readonly player: Player;
+  private readonly stage: Stage;
+  private readonly choice: Choice;
+  private readonly dock: Dock;
+  /** The form of a changed setting, in the panel that compares. */
+  private readonly setting = element('section', { id: 'setting', 'aria-label': text('tool.setting') });
+  private readonly menu: Menu;
+  private readonly searching: SearchPanel;
+  private readonly list: EventListView;
+  private readonly forking: Forking;
+  private readonly console: NodeConsole;
+  private readonly address: AddressBar;
+  private readonly sheet: HTMLDialogElement;
+  private filter: Filter = NO_FILTER;
+  private opened: RecordView | null = null;
+  private hit: Hit | null = null;
+  /** Takes what is dropped on the page. */
+  testing: Testing | null = null;
+  quorum: QuorumSheet | null = null;
+
+  constructor({ stage, session, choice }: UseParts) {
+    const { client, timeline, player, dock } = stage;
+    this.client = client;
+    this.timeline = timeline;
+    this.player = player;
+    this.stage = stage;
+    this.choice = choice;
+    this.session = session;
+    this.dock = dock;
+    this.searching = new SearchPanel({
+      search: (query) => this.session.ask((run) => client.ask('search', { run, text: query })),
+      go: (row) => void stage.openRecord(row),
+    });
+    this.list = new EventListView({
+      ask: (request) => this.session.ask((run) => client.ask('events', { run, request })),
+      go: (row) => void stage.openRecord(row),
+    });
+    this.menu = new Menu(document.body, {
+      chosen: (entries) => void this.forking.inject(entries).catch((error: unknown) => this.sayError(error)),
+      record: () => {
+        const row = this.hit?.row ?? null;
+        return row === null ? null : () => void stage.openRecord(row);
+      },
+      inspect: (node, at) => {
+        void stage.ask(node, at);
+        this.console.prompt.focus();
+      },
+      nodes: () => this.session.current?.view.lanes.map(({ name }) => name) ?? [],
+    });
+    const keys = this.keys();
+    this.sheet = keySheet(keys);
+    document.body.append(this.sheet);
+    listenForKeys(keys);
+    dock.panel('search').append(this.searching.root);
+    dock.panel('events').append(this.list.root);
+    dock.panel('files').append(...filesPanel(this.files));
+    dock.panel('legend').append(...legend());
+    dock.panel('own').append(this.editor.root);
+    const tree = element('section', { id: 'forks' });
+    dock
+      .panel('forks')
+      .append(
+        tree,
+        element('details', { class: 'setting' }, element('summary', {}, text('tool.setting')), this.setting),
+      );
+    dock.opened = (name) => this.fill(name);
+    acceptDrops(
+      (transfer) => void this.testing?.drop(transfer).catch((error: unknown) => this.sayError(error)),
+      this.files.say,
+    );
+    find('tools', HTMLElement).prepend(this.shareButton(), this.more());
+    document.querySelector('.stage')?.setAttribute('aria-label', text('key.picture'));
+    this.forking = new Forking({ stage, session, tree, setting: this.setting, reveal: () => dock.show('forks') });
+    this.console = new NodeConsole(stage, session, this.forking);
+    dock.panel('node').prepend(this.console.root);
+    stage.onInspected = (node) => this.console.use(node);
+    this.address = new AddressBar({
+      stage,
+      session,
+      forking: this.forking,
+      filter: () => this.filter,
+      refilter: (filter) => {
+        this.apply(filter);
+        if (dock.current === 'filters') void this.fillFilters();
+      },
+    });
+  }
+
+  shown(run: RunView): void {
+    this.session.note(run);
+    if (this.session.branches.length === 1) this.console.clear();
+    clearAlert();
+    this.testing?.conceal();
+    this.choice.show(this.session.source?.kind === 'named' ? run.report.scenario : null, run.report.seed);
+    this.opened = null;
+    this.searching.forget();
+    this.list.load(run.nodes, KIND_NAMES);
+    this.forking.fillTree();
+    if (this.dock.current === 'filters' || this.dock.current === 'forks') this.fill(this.dock.current);
+    void this.fillRemedy(run);
+    const notice = noticeOf(run.origin, run);
+    if (notice !== '') this.stage.say(notice);
+    this.moved();
+  }
+
+  /** Time, window or choice have changed. */
+  moved(): void {
+    this.list.seek(this.player.now, this.timeline.selected);
+    this.address.moved();
+  }
+
+  recordOpened(record: RecordView): void {
+    this.opened = record;
+    this.moved();
+  }
+
+  /** Opens what the address names. */
+  start(): Promise<void> {
+    return this.address.start();
+  }
+
+  /** One event back or on: from the one that is open, or from the time that is shown. */
+  async step(by: 1 | -1): Promise<void> {
+    const run = this.session.current?.view;
+    if (run === undefined) return;
+    const isOpen =
+      this.opened !== null && this.opened.row === this.timeline.selected && this.opened.at === this.player.now;
+    let row = (this.opened?.row ?? 0) + by;
+    if (!isOpen) {
+      const { nowPlace } = await this.session.ask((id) =>
+        this.client.ask('events', {
+          run: id,
+          request: { node: '', kind: '', word: '', text: '', from: null, around: this.player.now, count: 0 },
+        }),
+      );
+      row = by < 0 ? nowPlace : nowPlace + 1;
+    }
+    if (row > NONE && row < run.records) await this.stage.explain(row);
+  }
+
+  /** The picture, a lane's name or a key asks for the menu. `x` and `y`: in the window. */
+  openMenu(hit: Hit, x: number, y: number): void {
+    const scene = this.timeline.scene();
+    if (scene === null || this.isCovered) return;
+    this.hit = hit;
+    this.player.pause();
+    this.menu.open(placeOf(hit, scene), x, y);
+  }
+
+  private shareButton(): HTMLElement {
+    const made = element('button', { type: 'button', id: 'share' }, text('tool.share'));
+    made.addEventListener('click', () => void copyLink(this.files));
+    return made;
+  }
+
+  private more(): HTMLElement {
+    const { dock, stage } = this;
+    const panels = (['search', 'events', 'filters', 'files', 'own', 'legend'] as const).map((name) => ({
+      name,
+      said: text(`dock.${name}`),
+      chosen: () => dock.show(name),
+    }));
+    return moreMenu([
+      ...(hasSandbox() ? [{ name: 'sandbox', said: text('welcome.sandbox'), chosen: openSandbox }] : []),
+      { name: 'explore', said: text('explore.title'), chosen: () => this.choice.open() },
+      { name: 'lessons', said: text('lessons.title'), chosen: () => openSheet('lessons') },
+      { name: 'test', said: text('test.title'), chosen: () => this.testing?.ask() },
+      { name: 'quorum', said: text('quorum.title'), chosen: () => this.quorum?.open() },
+      { name: 'report', said: text('report.title'), chosen: () => openSheet('reports') },
+      ...panels,
+      { name: 'projector', said: text('tool.projector'), chosen: () => stage.project() },
+      { name: 'violation', said: text('control.violation'), chosen: () => stage.jumpToViolation() },
+      ...LANGUAGES.filter(([other]) => other !== language).map(([other, name]) => ({
+        name: other,
+        said: name,
+        chosen: () => speak(other),
+      })),
+      {
+        name: 'theme',
+        said: text('tool.theme'),
+        chosen: () => {
+          toggleTheme();
+          this.timeline.repaint();
+        },
+      },
+      { name: 'keys', said: text('tool.keys'), chosen: () => this.sheet.showModal() },
+    ]);
+  }
+
+  /** Below the story: what would have helped. */
+  private fillRemedy(run: RunView): Promise<void> {
+    return showAdvice(run, {
+      stage: this.stage,
+      session: this.session,
+      compare: ({ change }) => void this.forking.forkAndWatch(change).catch((error: unknown) => this.sayError(error)),
+      inject: () => this.openMenuByKey(),
+    });
+  }
+
+  private openMenuByKey(): void {
+    const scene = this.timeline.scene();
+    if (scene === null) return;
+    const at = this.timeline.now ?? timeAt(scene, scene.width / 2);
+    const focused =
+      document.activeElement instanceof HTMLElement && document.activeElement.classList.contains('lane')
+        ? document.activeElement.title
+        : null;
+    const isOpen = focused === null && this.opened !== null && this.opened.row === this.timeline.selected;
+    const box = document.querySelector(this.stage.isDetailed ? '.stage' : '#picture')?.getBoundingClientRect();
+    const hit: Hit =
+      isOpen && this.opened !== null
+        ? { row: this.opened.row, lane: this.opened.node, at: this.opened.at, text: '' }
+        : { row: null, lane: focused, at, text: '' };
+    const top = scene.layout.laneRows.get(hit.lane ?? '')?.top ?? 0;
+    this.openMenu(
+      hit,
+      (box?.left ?? 0) + Math.max(0, Math.min(scene.width, xOf(scene, hit.at))),
+      (box?.top ?? 0) + top,
+    );
+  }
+
+  private keys(): readonly KeyRow[] {
+    const { timeline, player, stage } = this;
+    return [
+      { keys: [' '], shown: '␣', says: 'key.play', press: () => stage.transport.playOrPause() },
+      {
+        keys: ['ArrowLeft', 'ArrowRight'],
+        shown: '← →',
+        says: 'key.pan',
+        // Some presentation remotes send arrows.
+        press: (key) =>
+          stage.isDetailed
+            ? timeline.pan(key === 'ArrowLeft' ? -PAN_STEP : PAN_STEP)
+            : stage.transport.step(key === 'ArrowLeft' ? -1 : 1),
+      },
+      {
+        keys: ['+', '=', '-', '_'],
+        shown: '+ −',
+        says: 'key.zoom',
+        press: (key) => timeline.zoom(key === '+' || key === '=' ? 0.5 : 2),
+      },
+      { keys: ['0'], shown: '0', says: 'key.whole', press: () => timeline.look({ from: 0, to: 1 }) },
+      {
+        keys: ['Home', 'End'],
+        shown: 'Home End',
+        says: 'key.ends',
+        press: (key) => player.seek(key === 'Home' ? 0 : (this.session.current?.view.endAt ?? 0)),
+      },
+      { keys: [',', '.'], shown: ', .', says: 'key.step', press: (key) => void this.step(key === ',' ? -1 : 1) },
+      // A presenter's remote sends the latter two.
+      {
+        keys: ['n', 'p', 'PageDown', 'PageUp'],
+        shown: 'n p',
+        says: 'key.moment',
+        press: (key) => stage.transport.step(key === 'n' || key === 'PageDown' ? 1 : -1),
+      },
+      { keys: ['b'], shown: 'b', says: 'tool.projector', press: () => stage.project() },
+      { keys: ['v'], shown: 'v', says: 'key.violation', press: () => stage.jumpToViolation() },
+      { keys: ['l'], shown: 'l', says: 'key.loss', press: () => this.jumpToLoss() },
+      { keys: ['/'], shown: '/', says: 'key.search', press: () => this.reveal('search') },
+      { keys: ['m'], shown: 'm', says: 'key.menu', press: () => this.openMenuByKey() },
+      { keys: ['f'], shown: 'f', says: 'key.forks', press: () => this.reveal('forks') },
+      { keys: ['e'], shown: 'e', says: 'key.events', press: () => this.reveal('events') },
+      { keys: ['c'], shown: 'c', says: 'key.setting', press: () => this.revealSetting() },
+      { keys: ['g'], shown: 'g', says: 'key.filters', press: () => this.reveal('filters') },
+      { keys: ['o'], shown: 'o', says: 'key.files', press: () => this.reveal('files') },
+      { keys: ['?'], shown: '?', says: 'key.sheet', press: () => this.sheet.showModal() },
+    ];
+  }
+
+  /** A lesson asks what will happen: nothing may tell before it is answered. */
+  private get isCovered(): boolean {
+    return this.timeline.coveredFrom !== null;
+  }
+
+  private reveal(name: PanelName): void {
+    if (!this.isCovered) this.dock.show(name);
+  }
+
+  private revealSetting(): void {
+    if (this.isCovered) return;
+    this.dock.show('forks');
+    (this.setting.closest('details') as HTMLDetailsElement).open = true;
+    this.setting.querySelector('select')?.focus();
+  }
+
+  private jumpToLoss(): void {
+    const losses = this.session.current?.view.operations.losses ?? [];
+    const rows = losses.map(({ row, lostRow }) => (row === NONE ? lostRow : row)).filter((row) => row !== NONE);
+    if (rows.length === 0) this.stage.say(text('key.noLoss'));
+    else void this.stage.explain(Math.min(...rows));
+  }
+
+  /** A panel came into sight. */
+  private fill(name: PanelName): void {
+    if (this.session.current === null) return;
+    if (name === 'forks') {
+      this.forking.fillTree();
+      void this.forking.fillSetting();
+    } else if (name === 'search') this.searching.focus();
+    else if (name === 'events') this.list.focus();
+    else if (name === 'filters') void this.fillFilters();
+  }
+
+  private async fillFilters(): Promise<void> {
+    const words = await this.session.ask((run) => this.client.ask('messageWords', { run }));
+    const names = this.session.current?.view.lanes.map(({ name }) => name) ?? [];
+    this.dock
+      .panel('filters')
+      .replaceChildren(...filterPanel(words, names, this.filter, (filter) => this.apply(filter)));
+  }
+
+  private apply(filter: Filter): void {
+    this.filter = filter;
+    this.timeline.hiddenFamilies = filter.hiddenFamilies;
+    this.timeline.hiddenNodes = filter.hiddenNodes;
+    this.timeline.isWordShown = (word) => !filter.hiddenWords.has(word);
+    this.timeline.refilter();
+    this.address.moved();
+  }
+
+  /** A lesson of somebody's own about the run that is shown. */
+  readonly editor: LessonEditor = new LessonEditor({
+    here: () => {
+      const at = Math.round(this.player.now);
+      const moment = this.stage.current()?.board.story.findLast((one) => one.at <= at + 1);
+      const words = moment === undefined ? null : storyWords(moment);
+      return { at, text: words === null ? '' : `${words.title} ${words.why}` };
+    },
+    seek: (at) => this.player.seek(at),
+    take: (lesson) =>
+      void this.lessonAddress(lesson).then((address) => {
+        if (address !== null) openAnew(address);
+      }),
+    link: (lesson) => void copyLink({ link: () => this.lessonAddress(lesson), say: this.files.say }),
+    save: (lesson) =>
+      void this.lessonAddress(null).then((address) => {
+        if (address === null) return;
+        const { search, hash } = new URL(address);
+        saveFile(
+          `${lesson.title.replace(/[^\p{L}\p{N}]+/gu, '-')}.lesson.json`,
+          new Blob([ownLessonText(`${search}${hash}`, lesson)], { type: 'application/json' }),
+        );
+      }),
+  });
+
+  /** The run that the first screen plays, at the moment that is seen. */
+  private openingAddress(endAt: number): Promise<string> {
+    return addressOf(
+      {
+        source: { scenario: OPENING.scenario },
+        seed: OPENING.seed,
+        forks: [],
+        shown: 0,
+        traceHash: null,
+        view: {
+          isDetailed: false,
+          mode: 'real',
+          from: 0,
+          to: endAt,
+          now: this.player.now,
+          row: null,
+          slot: 0,
+          filter: NO_FILTER,
+        },
+      },
+      location.href,
+    );
+  }
+
+  /** The address of the run with this lesson; null: nothing is shown, or it is too long for a link, which is said. */
+  private async lessonAddress(lesson: OwnLesson | null): Promise<string | null> {
+    const address = await this.address.address();
+    if (address === null) this.stage.say(text('files.noLink'));
+    return address === null || lesson === null ? address : withLesson(address, lesson);
+  }
+
+  private readonly files = {
+    link: (): Promise<string | null> =>
+      this.session.current === null && opening !== null ? this.openingAddress(opening.endAt) : this.address.write(),
+    open: (name: string, content: string): void => void this.openFile(name, content),
+    save: (format: SaveFormat): void => void this.save(format).catch((error: unknown) => this.sayError(error)),
+    say: (message: string): void => this.stage.say(message),
+  };
+
+  /**
+   * A file of any kind that `source.ts` reads. `seed`: for one that brings none along; without it the one that is
+   * shown.
+   */
+  async openFile(
+    name: string,
+    content: string,
+    seed: number = this.session.current?.view.report.seed ?? 1,
+  ): Promise<void> {
+    try {
+      const lesson = readOwnLessonFile(content);
+      if (lesson !== null) {
+        openAnew(await withLesson(new URL(lesson.run, bareAddress(location.href)).href, lesson));
+        return;
+      }
+      this.stage.say(text('page.running'));
+      const view = await this.session.open({ kind: 'text', name, text: content, seed }, (virtualMs) =>
+        this.stage.running(virtualMs),
+      );
+      this.stage.say('');
+      this.stage.show(view);
+    } catch (error) {
+      this.sayError(error);
+    }
+  }
+
+  private async save(format: SaveFormat): Promise<void> {
+    const scene = this.timeline.scene();
+    const report = this.session.current?.view.report;
+    if (scene === null || report === undefined) return;
+    const name = `${report.scenario.replace(/[^A-Za-z0-9-]+/g, '-')}-seed${report.seed}`;
+    if (format === 'film') {
+      const run = this.session.current?.view;
+      if (run === undefined) return;
+      const { filmOf } = await import('../export/exportFilm.ts');
+      const film = await filmOf(run, report.scenario, (share) =>
+        this.stage.say(text('files.filming', { percent: Math.round(share * 100) })),
+      );
+      this.stage.say('');
+      saveFile(`${name}.gif`, film);
+    } else if (format === 'svg') {
+      const { sceneSvg } = await import('../export/exportSvg.ts');
+      saveFile(
+        `${name}.svg`,
+        new Blob([sceneSvg(scene, `${report.scenario}, seed ${report.seed}`)], { type: 'image/svg+xml' }),
+      );
+    } else if (format === 'png') {
+      const { scenePng } = await import('../export/exportPng.ts');
+      saveFile(`${name}.png`, await scenePng(scene));
+    } else {
+      const [from, to] = [timeAt(scene, 0), timeAt(scene, scene.width)];
+      const content = await this.session.ask((run) => this.client.ask('export', { run, format, from, to }));
+      const type = format === 'shiviz' ? 'text/plain' : 'application/json';
+      saveFile(format === 'shiviz' ? `${name}.shiviz.log` : `${name}.${format}.json`, new Blob([content], { type }));
+    }
+  }
+
+  private sayError(error: unknown): void {
+    void messageOf(error).then((message) => {
+      this.stage.say(message);
+      if (!(error instanceof StoppedError)) showAlert(message);
+    });
+  }
+}
+
+/** Loads the page at an address that may differ from this one by its fragment alone. */
+const openAnew = (address: string): void => {
+  history.pushState(null, '', address);
+  location.reload();
+};
+
+/** A message is a link between two nodes; elsewhere a lane, or only a time. */
+const placeOf = ({ row, lane, at }: Hit, { slice: seen, layout, run }: Scene): Place => {
+  const slice = seen?.messages;
+  const names = [...layout.laneRows.keys()];
+  const arrow = row === null || slice?.kind !== 'arrows' ? NONE : slice.row.indexOf(row);
+  if (arrow !== NONE && slice?.kind === 'arrows') {
+    return {
+      at,
+      what: 'link',
+      node: '',
+      from: names[slice.fromLane[arrow] as number] ?? '',
+      to: names[slice.toLane[arrow] as number] ?? '',
+    };
+  }
+  const kind = run.lanes.find(({ name }) => name === lane)?.kind;
+  const what =
+    kind === undefined || kind === 'other' ? 'time' : kind === 'client' || kind === 'probe' ? 'client' : 'server';
+  const node = what === 'time' ? '' : (lane ?? '');
+  return { at, what, node, from: '', to: '', ...(what === 'server' ? { standing: standingAt(run, node, at) } : {}) };
+};
+
+const noticeOf = (origin: Origin, { report: { traceHash } }: RunView): string => {
+  switch (origin.kind) {
+    case 'fresh':
+      return '';
+    case 'saved':
+      return origin.traceHash === traceHash
+        ? text('origin.same')
+        : text('origin.mismatch', { wanted: origin.traceHash, got: traceHash });
+    case 'trace':
+      return origin.differsAt === null
+        ? text('origin.trace')
+        : text('origin.traceDiffers', { number: origin.differsAt });
+    case 'traceAlone':
+      return text('origin.traceAlone');
+  }
+};
