@@ -47,18 +47,23 @@ const INSIDE: readonly string[] = [
 ];
 
 const AS_WRITTEN = { mangle: false, compress: false } as const;
+const WITH_SHORT_LOCALS = {
+  mangle: { toplevel: false, keepNames: { function: true, class: true } },
+  compress: false,
+  codegen: { removeWhitespace: true },
+} as const;
 /**
  * The largest ones, that no error of a user's leaves from, are put on one line. The rest keep their
  * lines: Node prints that of an error that nobody catches.
  */
-const ON_ONE_LINE: readonly string[] = ['engine', 'ciReports', 'checkCommand', 'realRun', 'ko'];
+const ON_ONE_LINE: readonly string[] = ['engine', 'ciReports', 'checkCommand', 'realRun', 'ko', 'redisConnection'];
 
 const shortened = (): Plugin => ({
   name: 'shortened',
   generateBundle: (_options, bundle) => {
     for (const chunk of Object.values(bundle)) {
       if (chunk.type !== 'chunk' || chunk.isEntry || !ON_ONE_LINE.includes(chunk.name)) continue;
-      chunk.code = minifySync(chunk.fileName, chunk.code, { ...AS_WRITTEN, codegen: { removeWhitespace: true } }).code;
+      chunk.code = minifySync(chunk.fileName, chunk.code, WITH_SHORT_LOCALS).code;
     }
   },
 });

@@ -2,7 +2,7 @@
  * Collects from a finished world what its outcome is computed from: each write with its fate, and the service that each
  * client had.
  */
-import { keySlot } from '../../engine/index.ts';
+import { type Bytes, keySlot } from '../../engine/index.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import type { AppRun } from '../app/appRun.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
@@ -66,12 +66,16 @@ export const acknowledgedWrites = (
     .sort((left, right) => left.sentMs - right.sentMs);
 };
 
+const livingOwner = (world: World, key: Bytes): NodeView | null => {
+  const owner = world.observers.clusterWatch.owner(keySlot(key))?.node;
+  return owner?.isAlive === true ? owner : null;
+};
+
 /** The primary that serves the write's key at the end, if its history lacks the write. */
 const primaryWithout = ({ world, serving }: Ended, write: ExecutedWrite): NodeView | null => {
   const { key } = write.operation;
   // The final read asks only for the slots of clients, and a probe may have another.
-  const owner = world.observers.clusterWatch.owner(keySlot(key))?.node;
-  const primary = serving.of(key) ?? (owner?.isAlive === true ? owner : null);
+  const primary = serving.of(key) ?? livingOwner(world, key);
   return primary === null ||
     primary.id === null ||
     world.observers.ledger.moves.passes(primary.id, primary.offset, write)
@@ -79,22 +83,17 @@ const primaryWithout = ({ world, serving }: Ended, write: ExecutedWrite): NodeVi
     : primary;
 };
 
-export const probedWrites = (ended: Ended): readonly ProbedWrite[] =>
-  ended.world.probes.flatMap((probe) =>
-    acknowledgedOf(probe).flatMap(({ value, invokedAt, completedAt }) => {
+export const probedWrites = (ended: Ended): readonly ProbedWrite[] => {
+  const writes: ProbedWrite[] = [];
+  for (const probe of ended.world.probes)
+    for (const { value, invokedAt, completedAt } of acknowledgedOf(probe)) {
       const write = ended.world.probeWrites.find(probe, value);
-      return write === undefined
-        ? []
-        : [
-            {
-              id: write.id,
-              sentMs: invokedAt / MICROS_PER_MS,
-              acknowledgedMs: completedAt / MICROS_PER_MS,
-              isLost: primaryWithout(ended, write) !== null,
-            },
-          ];
-    }),
-  );
+      if (write === undefined) continue;
+      const [sentMs, acknowledgedMs] = [invokedAt / MICROS_PER_MS, completedAt / MICROS_PER_MS];
+      writes.push({ id: write.id, sentMs, acknowledgedMs, isLost: primaryWithout(ended, write) !== null });
+    }
+  return writes;
+};
 
 /**
  * An acknowledged write is no service if its primary's history was given up. Writes that a crash of their primary

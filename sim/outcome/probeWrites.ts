@@ -47,6 +47,9 @@ export class ProbeWrites {
   find(probe: ProbeRecord, value: number): ExecutedWrite | undefined {
     const followed = this.byProbe.get(probe);
     const history = followed?.histories[value];
-    return history === undefined ? undefined : { ...history, offset: followed?.offsets[value] ?? 0 };
+    if (history === undefined) return undefined;
+    // A spread takes several times as long, and this is called for every write of a probe.
+    const { id, executedBy, operation } = history;
+    return { id, executedBy, operation, offset: followed?.offsets[value] ?? 0 };
   }
 }

@@ -15,7 +15,11 @@ const ROOT = packageRoot();
 const SAMPLES = ['sentinel.compose.yaml', 'cluster.compose.yaml', 'kubernetes.values.yaml'];
 const SPEEDUP = 5;
 const GROWTH_MAX = 10;
-const CAMPAIGN = ['run', 'cluster/primary-killed', '--seeds', '60', '--workers', '1'];
+/** Each with the release that it must not be slower than. */
+const CAMPAIGNS = [
+  ['cluster/primary-killed', '7248f32'],
+  ['replication/primary-power-loss', 'fa176cb'],
+] as const;
 
 /** Prints the microseconds of all threads to descriptor 3. */
 const REPORTER = `data:text/javascript,${encodeURIComponent(`
@@ -88,13 +92,11 @@ export const checkBench = (onProgress: Progress): readonly BenchRow[] => {
       check(ROOT, clusterFile(30)),
       check(ROOT, clusterFile(6)),
     ),
-    row(
-      '60 seeds of cluster/primary-killed, against 7248f32',
-      1,
-      3,
-      () => cpuSeconds(ROOT, CAMPAIGN),
-      () => cpuSeconds(release('7248f32'), CAMPAIGN),
-    ),
+    ...CAMPAIGNS.map(([scenario, commit]) => {
+      const campaign = (folder: string) => (): number =>
+        cpuSeconds(folder, ['run', scenario, '--seeds', '60', '--workers', '1']);
+      return row(`60 seeds of ${scenario}, against ${commit}`, 1, 3, campaign(ROOT), campaign(release(commit)));
+    }),
   ];
 };
 

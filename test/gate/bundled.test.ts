@@ -7,7 +7,7 @@ import { shareOf } from '../support/shares.ts';
 
 const SEEDS = 'scenarios/seeds';
 
-const LARGEST = ['cluster.compose.yaml', 'five-pods.values.yaml'];
+const LARGEST = ['kubernetes.values.yaml', 'cluster.compose.yaml', 'five-pods.values.yaml'];
 const others = readdirSync(SEEDS).filter((name) => name.endsWith('.yaml') && !LARGEST.includes(name));
 
 test.each(shareOf([...others, ...LARGEST], others.length))(

@@ -56,7 +56,7 @@ describe('the default has the verdicts and findings of --seeds 12', () => {
 });
 
 describe('a run that ends early', () => {
-  test.each(shareOf(['sentinel.compose.yaml', 'kubernetes.values.yaml', 'cluster.compose.yaml'], 2))(
+  test.each(shareOf(['sentinel.compose.yaml', 'kubernetes.values.yaml', 'cluster.compose.yaml']))(
     'has the outcome of the full run: %s',
     async (file) => {
       const topology = loadDeployment({ files: [sample(file)], place: null }, {});

@@ -6,15 +6,19 @@ import { stepPhrases } from '../../sim/explain/stepWords.ts';
 import { CHAIN_MAX, whyOf } from '../../sim/explain/why.ts';
 import { runScenario } from '../../sim/index.ts';
 import { inWords } from '../../sim/text/phrase.ts';
-import { shareOf } from '../support/shares.ts';
+import { countOf, shareOf } from '../support/shares.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 import { resolvedScenario } from './resolved.ts';
 
 const SEEDS = Array.from({ length: 50 }, (_, index) => index + 1);
 
-const CASES = scenarios.flatMap(({ name, plan }) =>
-  (Array.isArray(plan) ? shareOf(SEEDS.slice(0, 3)) : shareOf(SEEDS, 5)).map((seed) => [name, seed] as const),
-);
+/** Outside the nightly run, every third scenario with a fixed plan. */
+const STRIDE = countOf(1, 3);
+
+const CASES = scenarios.flatMap(({ name, plan }, index) => {
+  const seeds = !Array.isArray(plan) ? shareOf(SEEDS, 3) : index % STRIDE === 0 ? shareOf(SEEDS.slice(0, 3)) : [];
+  return seeds.map((seed) => [name, seed] as const);
+});
 
 test.each(CASES)('%s, seed %i', (name, seed) => {
   const scenario = resolvedScenario(name);

@@ -36,6 +36,5 @@ export const minReplicas: Scenario = {
     verdicts: everythingHolds,
     // One client, ten a second: three to five seconds, where `primary-isolated` loses eighteen.
     lost: { min: 20, max: 50 },
-    downtimeMs: { min: 5000, max: 8000 },
   },
 };

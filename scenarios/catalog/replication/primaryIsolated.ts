@@ -33,6 +33,5 @@ export const primaryIsolated: Scenario = {
     verdicts: everythingHolds,
     // C1 wrote ten a second for some fifteen seconds to the wrong side.
     lost: { min: 50, max: 250 },
-    downtimeMs: { min: 5000, max: 8000 },
   },
 };

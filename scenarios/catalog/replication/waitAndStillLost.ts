@@ -45,7 +45,5 @@ export const waitAndStillLost: Scenario = {
     // Three clients, ten writes a second each, for five seconds: and WAIT had spoken for all of them.
     lost: { min: 135, max: 160 },
     waitedLost: { min: 135, max: 160 },
-    // Those five seconds, and six until the promotion.
-    downtimeMs: { min: 10_000, max: 13_000 },
   },
 };

@@ -53,8 +53,6 @@ export const minorityPrimary: Scenario = {
     lost: { min: 1300, max: 1600 },
     // The clients beside it get no error, although their writes are discarded.
     unavailableMs: { max: 0 },
-    // That of the majority, until its failover.
-    downtimeMs: { min: 3000, max: 30_000 },
   },
 };
 
@@ -77,6 +75,5 @@ export const minorityPrimaryMinReplicas: Scenario = {
     lost: { min: 180, max: 240 },
     // Measured: 6 to 24 s on the side of the majority, see above.
     unavailableMs: { min: 3000, max: 30_000 },
-    downtimeMs: { min: 3000, max: 30_000 },
   },
 };

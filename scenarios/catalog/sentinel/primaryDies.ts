@@ -109,7 +109,6 @@ export const primaryIsolated: Scenario = {
     failovers: { min: 1, max: 1 },
     // Measured: 370 to 374: ten a second, for 25 s of partition and the 12 s until the sentinels reach and demote it.
     lost: { min: 300, max: 450 },
-    downtimeMs: OUTAGE_MS,
     unavailableMs: OUTAGE_MS,
   },
 };

@@ -62,13 +62,17 @@ export const fidelityPage = (
 
 const agrees = (row: Comparison): boolean => isMeasured(row) && row.ok;
 
+const hasDowntime = ({ figures, worlds }: Comparison): boolean =>
+  figures.some(({ name, spreads }) => name === 'downtime' && (spreads[worlds.at(-1) ?? ''] ?? null) !== null);
+
 const summary = (all: readonly Series[]): readonly string[] => {
   const measured = all.flatMap(([, rows]) => rows).filter(isMeasured);
   const scenarios = (rows: readonly Comparison[]): number => new Set(rows.map(({ scenario }) => scenario)).size;
   const different = measured.filter((row) => !agrees(row));
   return [
-    `The simulation agrees with real servers in **${measured.length - different.length} of ${measured.length}** measured rows, on data loss, failover time, downtime,`,
+    `The simulation agrees with real servers in **${measured.length - different.length} of ${measured.length}** measured rows, on data loss, failover time, write outage,`,
     `verdicts and the order of events. A row is one scenario on one version. ${scenarios(measured) - scenarios(different)} of ${scenarios(measured)} scenarios agree on every version that they were measured on.`,
+    `The [downtime](reports.md#downtime) that reports print was compared in ${measured.filter(hasDowntime).length} of the rows. The write outage is that of the least affected zone.`,
     '',
     '| version | agree | differ | not measured |',
     '|---|---|---|---|',

@@ -7,15 +7,16 @@ import type { PlanEntry } from '../../../../../sim/scenario.ts';
 import { unexplained } from '../../../../../scenarios/tools/fidelity/differential.ts';
 import { generatedPlan } from '../../../../../scenarios/tools/fidelity/generatedPlans.ts';
 
-const run = (promoted: string | null, unavailableMs: number, lostPercent = 0): MeasuredRun => ({
+const run = (promoted: string | null, downtimeMs: number, lostPercent = 0): MeasuredRun => ({
   verdicts: {},
   notDone: [],
   figures: {
     acknowledged: 100,
     lost: lostPercent,
     lostPercent,
-    unavailableMs,
-    failoverMs: promoted === null ? null : unavailableMs,
+    unavailableMs: downtimeMs,
+    downtimeMs,
+    failoverMs: promoted === null ? null : downtimeMs,
     orders: promoted === null ? {} : { [promoted]: ['election-won'], n9: ['fail-heard'] },
   },
 });

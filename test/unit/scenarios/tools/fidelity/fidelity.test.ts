@@ -90,8 +90,12 @@ describe('the state of a campaign', () => {
 describe('docs/fidelity.md', () => {
   test('its table has a row for each world', () => {
     const text = fidelityTable([compare([4000, 4100], [5000, 6000])]);
-    expect(text).toContain('| `x/y` | virtual | 2 | 0 % (0–0) | 4050 ms (4000–4100) | 1000 ms (1000–1000) | 0 |  |');
-    expect(text).toContain('|  | real | 2 | 0 % (0–0) | 5500 ms (5000–6000) | 1000 ms (1000–1000) | 0 | different |');
+    expect(text).toContain(
+      '| `x/y` | virtual | 2 | 0 % (0–0) | 4050 ms (4000–4100) | 1000 ms (1000–1000) | – | – | 0 |  |',
+    );
+    expect(text).toContain(
+      '|  | real | 2 | 0 % (0–0) | 5500 ms (5000–6000) | 1000 ms (1000–1000) | – | – | 0 | different |',
+    );
     expect(fidelityTable([compare([4000], [])])).toContain('| not measured |');
   });
 

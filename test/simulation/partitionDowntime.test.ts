@@ -1,0 +1,38 @@
+/**
+ * The downtime of the catalog's partitions, on the main side and for the clients that are cut off. These bounds are not
+ * in `expects`, where they would also bind an application that a user adds to the scenario.
+ */
+import { expect, test } from 'vitest';
+import { runScenario } from '../../sim/index.ts';
+import { downtimeLengths } from '../../sim/outcome/availability.ts';
+import { shareOf } from '../support/shares.ts';
+import { resolvedScenario } from './resolved.ts';
+
+type Seconds = readonly [min: number, max: number];
+
+/** docs/fidelity.md has most of them on real servers. */
+const BOUNDS: readonly (readonly [name: string, downtime: Seconds, cutOff: Seconds])[] = [
+  ['replication/link-cut', [0, 0], [0, 0]],
+  ['replication/primary-isolated', [5, 8], [14, 20]],
+  ['replication/min-replicas', [5, 8], [14, 20]],
+  ['replication/wait-and-still-lost', [10, 13], [0, 0]],
+  ['sentinel/primary-isolated', [3, 9], [34, 40]],
+  ['sentinel/minority-primary', [3, 30], [69, 75]],
+  ['sentinel/minority-primary-min-replicas', [3, 30], [60, 75]],
+  ['cluster/minority-partition', [5.5, 12], [30, 33]],
+  ['cluster/one-way-partition', [0, 1], [0, 1]],
+];
+
+test.each(BOUNDS)('%s', (name, downtime, cutOff) => {
+  for (const seed of shareOf([1, 2, 3, 4, 5])) {
+    const { outcome } = runScenario(resolvedScenario(name), seed);
+    const { downtimeMs, cutOffMs = 0 } = downtimeLengths(outcome?.availability ?? expect.fail('no outcome'));
+    for (const [lengthMs, [min, max]] of [
+      [downtimeMs, downtime],
+      [cutOffMs, cutOff],
+    ] as const) {
+      expect(lengthMs, `seed ${seed}`).toBeGreaterThanOrEqual(min * 1000);
+      expect(lengthMs, `seed ${seed}`).toBeLessThanOrEqual(max * 1000);
+    }
+  }
+});
