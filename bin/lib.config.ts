@@ -56,7 +56,15 @@ const WITH_SHORT_LOCALS = {
  * The largest ones, that no error of a user's leaves from, are put on one line. The rest keep their
  * lines: Node prints that of an error that nobody catches.
  */
-const ON_ONE_LINE: readonly string[] = ['engine', 'ciReports', 'checkCommand', 'realRun', 'ko', 'redisConnection'];
+const ON_ONE_LINE: readonly string[] = [
+  'engine',
+  'ciReports',
+  'checkCommand',
+  'realRun',
+  'ko',
+  'redisConnection',
+  'esm',
+];
 
 const shortened = (): Plugin => ({
   name: 'shortened',

@@ -19,6 +19,7 @@ import {
 } from '../../sim/outcome/outcome.ts';
 import { type DowntimeCategory, rowFiguresOf } from '../../sim/outcome/releasedFigures.ts';
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
+import { statusOf } from '../../sim/text/planPhrases.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { APPS_CHECK } from '../../sim/verify/evidence/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
@@ -253,10 +254,8 @@ const outcomeOf = (
   };
 };
 
-const UNFINISHED: readonly string[] = ['strike.podsWaiting', 'strike.scaling', 'strike.notUpdated'];
-
-const isOpen = ({ resolved, refused, phrase }: RunReport['strikes'][number]): boolean =>
-  resolved === null || refused === true || UNFINISHED.includes(phrase?.code ?? '');
+const isOpen = (step: RunReport['strikes'][number]): boolean =>
+  step.resolved === null || step.refused === true || statusOf(step) === 'unfinished' || statusOf(step) === 'idle';
 
 const leftBehindIn = ({ verdicts, nodes }: RunReport): readonly string[] => [
   ...new Set([

@@ -40,7 +40,7 @@ export const AS = (): Flag => [
 ];
 export const MOCKS = (): Flag => [
   '--mocks <file>',
-  say`Load mocks for what --app needs and the simulation lacks; see docs/mocks.md`,
+  say`Load mocks for what --app needs and the simulation lacks; see docs/app-runtime.md`,
 ];
 export const APP_LOG = (): Flag => [
   '--app-log <file>',

@@ -7,6 +7,7 @@ import { type DomainEvent, type EventOf, eventName, isAbort } from '../events/do
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { World } from '../run/world.ts';
 import { type Phrase, inWords } from '../text/phrase.ts';
+import { statusOf } from '../text/planPhrases.ts';
 import { type ServerState, serverStates } from './liveState.ts';
 
 /** The kinds of events, with their meaning. */
@@ -82,11 +83,12 @@ export class LiveEvents {
   private lookAtPlan(): void {
     const { plan } = this.world;
     if (this.told.size === plan.length) return;
-    for (const [index, { entry, atMs, resolved, phrase, outcome }] of plan.reports().entries()) {
+    for (const [index, step] of plan.reports().entries()) {
+      const { entry, atMs, resolved, phrase, outcome } = step;
       if (atMs === null || this.told.has(index)) continue;
       this.told.add(index);
       // The reply to a command comes later.
-      const result = phrase?.code === 'strike.unanswered' ? said`sent` : (phrase ?? outcome);
+      const result = statusOf(step) === 'unanswered' ? said`sent` : (phrase ?? outcome);
       const text = said`${entry.do} ${resolved ?? entry.target ?? ''}: ${result}`;
       this.add('fault', resolved, text, atMs);
     }

@@ -10,6 +10,7 @@ import { type Events, summarise } from './runSummary.ts';
 import { scopeOf, withRunOmissions } from './scope.ts';
 import { unmodelledIn } from './unmodelled.ts';
 import { phrase } from '../text/phrase.ts';
+import { statusOf } from '../text/planPhrases.ts';
 import { instant } from '../text/wording.ts';
 import { separates } from './partitions.ts';
 
@@ -53,7 +54,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
     ...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client)),
   ].sort();
   // An update that replaced nothing is no evidence of availability.
-  const idle = done.every((step) => step.phrase?.code === 'strike.notUpdated') ? done[0]?.phrase : undefined;
+  const idle = done.every((step) => statusOf(step) === 'idle') ? done[0]?.phrase : undefined;
   const unmodelled = unmodelledIn(world, events, ended.firstStepMs);
   const upgrades = done.flatMap(({ entry }) => (entry.do === 'upgrade' ? [String(entry.with?.['to'])] : []));
   const omissions = world.servers.flatMap((server) =>

@@ -106,3 +106,17 @@ export const STEP_OUTCOMES = {
   'admin.hasSlots': 'the node is not empty: move its slots to another node first',
   'admin.noPrimaryLeft': 'no primary is left for its replica',
 } as const;
+
+/** `unanswered`: a command has no reply yet. `unfinished`: pods are still awaited. `idle`: it changed nothing. */
+export type StepStatus = 'unanswered' | 'unfinished' | 'idle';
+
+const STATUSES: Readonly<Record<string, StepStatus>> = {
+  'strike.unanswered': 'unanswered',
+  'strike.podsWaiting': 'unfinished',
+  'strike.scaling': 'unfinished',
+  'strike.notUpdated': 'idle',
+} satisfies Partial<Record<keyof typeof STEP_OUTCOMES, StepStatus>>;
+
+/** What programs ask of a step's outcome, in place of its message. Null: it is complete, or was not injected. */
+export const statusOf = ({ phrase }: { readonly phrase?: { readonly code: string } }): StepStatus | null =>
+  STATUSES[phrase?.code ?? ''] ?? null;
