@@ -66,12 +66,31 @@ const ON_ONE_LINE: readonly string[] = [
   'esm',
 ];
 
-const shortened = (): Plugin => ({
-  name: 'shortened',
+const GETTER =
+  /^Object\.defineProperty\(exports, "([\w$]+)", \{\s+enumerable: true,\s+get: function\(\) \{\s+return ([\w$]+);\s+\}\s+\}\);$/gm;
+/** The bundler turns `const` and `let` alike into `var`. */
+const DEFINED = /^(?:function|class|(?:const|var)(?= [\w$]+ = )) ([\w$]+)/gm;
+const REASSIGNED = /(?<![\w$.]|(?:const|let|var) )[\w$]+(?= [-+*/|&?]*= |\+\+|--)|(?<=\+\+|--)[\w$]+/g;
+
+/**
+ * The bundler exports what files share through getters, which cost a simulation about 4 % of its time. A constant needs
+ * none.
+ */
+const withPlainExports = (code: string): string => {
+  const constants = new Set([...code.matchAll(DEFINED)].map(([, name]) => name));
+  for (const [name] of code.matchAll(REASSIGNED)) constants.delete(name);
+  return code.replace(GETTER, (getter, key: string, name: string) =>
+    constants.has(name) ? `exports.${key} = ${name};` : getter,
+  );
+};
+
+const optimised = (): Plugin => ({
+  name: 'optimised',
   generateBundle: (_options, bundle) => {
     for (const chunk of Object.values(bundle)) {
-      if (chunk.type !== 'chunk' || chunk.isEntry || !ON_ONE_LINE.includes(chunk.name)) continue;
-      chunk.code = minifySync(chunk.fileName, chunk.code, WITH_SHORT_LOCALS).code;
+      if (chunk.type !== 'chunk' || chunk.isEntry) continue;
+      chunk.code = withPlainExports(chunk.code);
+      if (ON_ONE_LINE.includes(chunk.name)) chunk.code = minifySync(chunk.fileName, chunk.code, WITH_SHORT_LOCALS).code;
     }
   },
 });
@@ -79,7 +98,7 @@ const shortened = (): Plugin => ({
 const config: UserConfig = {
   root: ROOT,
   publicDir: false,
-  plugins: [withoutNode(), shortened(), notices().emit()],
+  plugins: [withoutNode(), optimised(), notices().emit()],
   // The one that asks for nothing of Node: the library's simulator runs in browsers too.
   resolve: { alias: [{ find: /^yaml$/, replacement: `${ROOT}node_modules/yaml/browser/index.js` }] },
   ssr: { noExternal: true, external: ['fast-check'] },
