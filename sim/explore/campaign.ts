@@ -159,6 +159,7 @@ export class Campaign {
       events: known.events + run.events,
       bugs: known.bugs + run.bugs,
       coverage: mergeCoverage(known.coverage, run.coverage),
+      caveats: (run.caveats ?? []).reduce((all, one) => ({ ...all, [one]: (all[one] ?? 0) + 1 }), known.caveats),
       best: remember(known.best, candidate, run, this.features),
       firsts: isFirst ? [...known.firsts, interestingOf(candidate, run)] : known.firsts,
       groups: failure === undefined ? known.groups : addToGroups(known.groups, candidate, run, failure),

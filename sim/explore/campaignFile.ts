@@ -30,11 +30,9 @@ const candidateLike = (model: object, optional: Fields = {}): Field =>
     { plan: listOf(like({ do: '', when: {} })), ...optional },
   );
 
-const LENGTHS: Fields = { downtimeMs: orNull(count()), cutOffMs: count() };
+const HARM: Fields = { downtimeMs: orNull(count()), cutOffMs: count(), caveats: listOf(TEXT) };
 
-const INTERESTING = listOf(
-  candidateLike({ lost: 0, unavailableMs: 0, signature: '', features: [], tried: 0 }, LENGTHS),
-);
+const INTERESTING = listOf(candidateLike({ lost: 0, unavailableMs: 0, signature: '', features: [], tried: 0 }, HARM));
 
 const GROUP: ObjectField = {
   ...classLike(
@@ -53,7 +51,7 @@ const GROUP: ObjectField = {
   }),
 };
 
-const { excuses: _excuses, firsts: _firsts, ...ALWAYS_SAVED } = NEW_CAMPAIGN;
+const { excuses: _excuses, firsts: _firsts, caveats: _caveats, ...ALWAYS_SAVED } = NEW_CAMPAIGN;
 
 const TALLY = entries(Infinity, count());
 
@@ -65,9 +63,9 @@ export const STATE: ObjectField = {
       best: record({ loss: INTERESTING, outage: INTERESTING, rare: INTERESTING }),
       groups: listOf(GROUP),
     }).fields,
-    { excuses: listOf(classLike({ detail: '', count: 0, seeds: [] })), firsts: INTERESTING },
+    { excuses: listOf(classLike({ detail: '', count: 0, seeds: [] })), firsts: INTERESTING, caveats: TALLY },
   ),
-  // Earlier builds saved neither of the optional lists, and no downtimes. Fields keep the order in which they are written.
+  // Earlier builds saved none of the optional fields, and no downtimes. Fields keep the order in which they are written.
   finish: (state: CampaignState) => ({
     ...NEW_CAMPAIGN,
     ...state,
@@ -95,7 +93,7 @@ const SUMMARY = like(
     excuses: [],
   },
   {},
-  LENGTHS,
+  HARM,
 );
 
 const SOURCES = record({

@@ -56,6 +56,8 @@ export interface CampaignState {
   readonly bugs: number;
   readonly coverage: Coverage;
   readonly tallies: Tallies;
+  /** How many runs had each caveat. */
+  readonly caveats: Readonly<Record<string, number>>;
   readonly best: Best;
   /** Runs with a feature that no earlier one had. So the first run with the rarest feature of all is among them. */
   readonly firsts: readonly Interesting[];
@@ -76,6 +78,7 @@ export const NEW_CAMPAIGN: CampaignState = {
   bugs: 0,
   coverage: NO_COVERAGE,
   tallies: { lost: {}, unavailableMs: {}, downtimeMs: {}, failoverMs: {} },
+  caveats: {},
   best: NOTHING_YET,
   firsts: [],
   groups: [],

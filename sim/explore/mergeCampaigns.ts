@@ -32,6 +32,7 @@ export const mergeCampaigns = (shards: readonly CampaignState[]): CampaignState 
       downtimeMs: counts(({ tallies }) => tallies.downtimeMs),
       failoverMs: counts(({ tallies }) => tallies.failoverMs),
     },
+    caveats: counts(({ caveats }) => caveats),
     best: mergeBest(shards.map(({ best }) => best)),
     firsts: firstsOf(shards.flatMap(({ firsts }) => firsts)),
     groups: mergeClasses(

@@ -5,6 +5,7 @@
  * Always holds: among equal runs the earlier one stays, so the lists depend only on the order of the runs.
  */
 import type { DowntimeLengths } from '../outcome/availability.ts';
+import type { Caveat } from '../outcome/caveats.ts';
 import type { Candidate } from './candidate.ts';
 import type { RunSummary } from './runSummary.ts';
 import type { Feature } from './signature.ts';
@@ -16,8 +17,14 @@ export type Objective = (typeof OBJECTIVES)[number];
 /** Runs that an objective keeps. */
 export const KEPT_MAX = 16;
 
-/** A run that the search keeps for mutation. Those of released states have no `downtimeMs`. */
-export interface Interesting extends Candidate, Partial<DowntimeLengths> {
+/** What released states lack of a run. */
+export interface Harm extends Partial<DowntimeLengths> {
+  /** What the numbers do not show. Absent if there is nothing. */
+  readonly caveats?: readonly Caveat[];
+}
+
+/** A run that the search keeps for mutation. */
+export interface Interesting extends Candidate, Harm {
   readonly traceHash: string;
   readonly entries: number;
   readonly lost: number;
@@ -38,13 +45,14 @@ export const rarityOf = (features: readonly Feature[], counts: ReadonlyMap<Featu
 
 export const interestingOf = (candidate: Candidate, run: RunSummary): Interesting => {
   const { traceHash, entries, lost, unavailableMs, signature, features } = run;
-  return { ...candidate, traceHash, entries, lost, unavailableMs, ...lengthsIn(run), signature, features, tried: 0 };
+  return { ...candidate, traceHash, entries, lost, unavailableMs, ...harmIn(run), signature, features, tried: 0 };
 };
 
-/** Only the fields of the downtime. */
-export const lengthsIn = ({ downtimeMs, cutOffMs }: Partial<DowntimeLengths>): Partial<DowntimeLengths> => ({
+/** Only those fields. */
+export const harmIn = ({ downtimeMs, cutOffMs, caveats }: Harm): Harm => ({
   ...(downtimeMs === undefined ? {} : { downtimeMs }),
   ...(cutOffMs === undefined ? {} : { cutOffMs }),
+  ...(caveats === undefined ? {} : { caveats }),
 });
 
 /** Where the downtime is not known, that of the least affected zone is its lower bound. */

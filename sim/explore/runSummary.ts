@@ -4,6 +4,7 @@
  */
 import { allOf, inWords } from '../text/phrase.ts';
 import { type DowntimeLengths, downtimeLengths } from '../outcome/availability.ts';
+import { type Caveat, caveatsOf } from '../outcome/caveats.ts';
 import type { RunReport } from '../report.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { type Candidate, candidateFailures } from './candidate.ts';
@@ -25,6 +26,8 @@ export interface RunSummary extends Detail, Partial<DowntimeLengths> {
   readonly lost: number;
   readonly bugs: number;
   readonly unavailableMs: number;
+  /** Absent if there are none. */
+  readonly caveats?: readonly Caveat[];
   /** For each completed failover by sentinels: the time from its begin to the switch. */
   readonly failoverMs: readonly number[];
   readonly virtualMs: number;
@@ -49,6 +52,7 @@ export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, repo
   const failures = candidateFailures(scenario, candidate, report);
   const features = featuresOf(report);
   const [first] = failures;
+  const caveats = report.outcome === undefined ? [] : caveatsOf(report.outcome);
   return {
     traceHash: report.traceHash,
     failures,
@@ -58,6 +62,7 @@ export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, repo
     bugs: report.ledger.bugs,
     unavailableMs: report.unavailableMs,
     ...(report.outcome === undefined ? {} : downtimeLengths(report.outcome.availability)),
+    ...(caveats.length === 0 ? {} : { caveats }),
     failoverMs: (report.failovers ?? []).flatMap(({ switchedMs, atMs }) =>
       switchedMs === null ? [] : [Math.ceil(switchedMs - atMs)],
     ),

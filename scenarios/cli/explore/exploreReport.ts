@@ -8,7 +8,14 @@ import { expandedOf } from '../../../sim/explore/candidate.ts';
 import { neverExercised } from '../../../sim/explore/coverage.ts';
 import { type Detail, type FailureClass, INTERNAL_CHECK, classIn } from '../../../sim/explore/failureClass.ts';
 import { type Distribution, distribution } from '../../../sim/explore/histogram.ts';
-import { type Interesting, OBJECTIVES, type Objective, lengthsIn, rarityOf } from '../../../sim/explore/objectives.ts';
+import {
+  type Harm,
+  type Interesting,
+  OBJECTIVES,
+  type Objective,
+  harmIn,
+  rarityOf,
+} from '../../../sim/explore/objectives.ts';
 import type { ShrinkStep } from '../../../sim/explore/shrink.ts';
 import type { Consequence } from '../../../sim/explore/consequences.ts';
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
@@ -20,7 +27,7 @@ import type { Outputs } from '../../node/io/outputs.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
 import { type ShardPart, shardPart } from './shardPart.ts';
 import type { ExploredFailure } from './shrinkGroups.ts';
-import type { DowntimeLengths } from '../../../sim/outcome/availability.ts';
+import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import { unmodelledOf } from '../../../sim/outcome/unmodelled.ts';
 
 export interface FailedRow extends FailureClass, Detail {
@@ -51,7 +58,7 @@ export interface FailedRow extends FailureClass, Detail {
   readonly replay: string;
 }
 
-export interface WorstRow extends Partial<DowntimeLengths> {
+export interface WorstRow extends Harm {
   readonly seed: number;
   readonly lost: number;
   /** How long the least affected zone had no write acknowledged. */
@@ -99,6 +106,8 @@ export interface ExploreReport {
   /** The downtime per run. Runs that were resumed from a state of an earlier release are not in it. */
   readonly downtimeMs: Distribution;
   readonly failoverMs: Distribution;
+  /** The number of runs whose loss or downtime was not measured, or whose clients never recovered. */
+  readonly caveats: Readonly<Record<Caveat, number>>;
   /** The number of distinct run signatures. */
   readonly signatures: number;
   /** The number of lost writes that no rule explains, in all runs. */
@@ -149,6 +158,7 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
     unavailableMs: distribution(tallyFrom(state.tallies.unavailableMs)),
     downtimeMs: distribution(tallyFrom(state.tallies.downtimeMs)),
     failoverMs: distribution(tallyFrom(state.tallies.failoverMs)),
+    caveats: { lossUnmeasured: 0, downtimeUnmeasured: 0, neverRecovered: 0, ...state.caveats },
     signatures: Object.keys(state.signatures).length,
     bugs: state.bugs,
     virtualMs: state.virtualMs,
@@ -246,7 +256,7 @@ const worstRow = async (
     seed,
     lost,
     unavailableMs,
-    ...lengthsIn(worst),
+    ...harmIn(worst),
     entries,
     signature,
     rarity: rarity(worst, state.features),

@@ -7,8 +7,9 @@ import { tallyFrom } from '../../../sim/explore/campaignState.ts';
 import { histogram } from '../../../sim/explore/histogram.ts';
 import { OBJECTIVES, type Objective } from '../../../sim/explore/objectives.ts';
 import { consequenceLines } from './consequenceText.ts';
+import { caveatLines } from '../output/caveatText.ts';
 import { excuseText } from '../output/excuseText.ts';
-import type { ExploreReport, FailedRow, NotExercised } from './exploreReport.ts';
+import type { ExploreReport, FailedRow, NotExercised, WorstRow } from './exploreReport.ts';
 import type { Pace } from './exploreOutput.ts';
 import type { Explored } from './exploreRun.ts';
 import { isEnglish, markText, say, shown, worded } from '../../node/io/language.ts';
@@ -53,6 +54,7 @@ export const exploreText = (
     ...charts
       .filter(([, counts]) => Object.keys(counts).length > 0)
       .map(([title, counts]) => `${colours.bold(title)}\n${indent(histogram(tallyFrom(counts)).join('\n'))}`),
+    caveatLines(report.caveats).map(colours.yellow).join('\n'),
     excuseText(style, report.excuses),
     interestingText(style, report),
     sometimesText(style, report),
@@ -122,8 +124,8 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
           ['', 'lost', 'downtime', ...(hasCutOff ? ['of partitioned clients'] : []), 'plan steps', 'similar runs'],
           found.map(({ title, row }) => [
             title,
-            grouped(row.lost),
-            typeof row.downtimeMs === 'number' ? worded(duration(row.downtimeMs)) : say`not measured`,
+            row.lost === 0 && row.caveats?.includes('lossUnmeasured') === true ? say`not measured` : grouped(row.lost),
+            downtimeText(row),
             ...(hasCutOff ? [row.cutOffMs === undefined ? '' : worded(duration(row.cutOffMs))] : []),
             String(row.entries),
             grouped(row.rarity),
@@ -132,6 +134,12 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
         // Below the table: its columns break lines, and nobody could paste these.
         ...found.map(({ title, row }) => indent(say`${title}, reproduce: ${row.replay}`)),
       ].join('\n');
+};
+
+const downtimeText = ({ downtimeMs, caveats = [] }: WorstRow): string => {
+  if (typeof downtimeMs !== 'number') return say`not measured`;
+  const time = worded(duration(downtimeMs));
+  return caveats.includes('neverRecovered') ? say`${time}; some clients never recovered` : time;
 };
 
 const sometimesText = (style: Style, { sometimes = [] }: ExploreReport): string =>

@@ -9,7 +9,9 @@ import { neverTrueText } from '../output/neverTrueText.ts';
 import type { RunsPart } from './runsPart.ts';
 import type { Style } from '../output/tables.ts';
 import { grouped, indent, plural, seconds, table, wrap } from '../output/tables.ts';
-import { type CampaignRun, type Caveat } from '../../node/runner/campaignRun.ts';
+import type { Caveat } from '../../../sim/outcome/caveats.ts';
+import type { CampaignRun } from '../../node/runner/campaignRun.ts';
+import { caveatLines } from '../output/caveatText.ts';
 import { toleratedText } from '../output/appText.ts';
 import { APP_FIGURES, sum } from '../../../sim/outcome/appFigures.ts';
 import { figureText } from '../output/appFigures.ts';
@@ -191,14 +193,9 @@ const appRows = ({ apps = {} }: CampaignReport): readonly (readonly string[])[] 
   });
 
 /** What the runs suffered, whether their scenario expects it or not. */
-export const campaignHarm = ({
-  runs,
-  outcomes: { lostData, lossUnmeasured, downtimeUnmeasured, neverRecovered },
-}: CampaignReport): readonly string[] => [
+export const campaignHarm = ({ runs, outcomes: { lostData, ...caveats } }: CampaignReport): readonly string[] => [
   ...(lostData === 0 ? [] : [say`acknowledged writes were lost in ${grouped(lostData)} of ${plural(runs, 'run')}`]),
-  ...(lossUnmeasured === 0 ? [] : [say`data loss was not fully measured in ${plural(lossUnmeasured, 'run')}`]),
-  ...(neverRecovered === 0 ? [] : [say`some clients never recovered in ${plural(neverRecovered, 'run')}`]),
-  ...(downtimeUnmeasured === 0 ? [] : [say`downtime was not fully measured in ${plural(downtimeUnmeasured, 'run')}`]),
+  ...caveatLines(caveats),
 ];
 
 export const campaignText = (

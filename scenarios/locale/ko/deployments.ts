@@ -527,4 +527,8 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     'Redis 또는 센티널의 로그여서 배포 구성을 알 수 없습니다. {0} 중 하나를 지정하세요',
   "is output of INFO, which does not describe the deployment; pass {0}, and add a data node's INFO with --info to use its size and write rate":
     'INFO 출력이어서 배포 구성을 알 수 없습니다. {0} 중 하나를 지정하고, 데이터 크기와 쓰기 속도를 쓰려면 데이터 노드의 INFO를 --info로 추가하세요',
+  '{0}: cluster-config-file is outside the data directory; in the simulation, it lasts as long as the data':
+    '{0}: cluster-config-file이 데이터 디렉터리 밖에 있습니다. 시뮬레이션에서는 데이터와 같은 기간 동안 유지됩니다',
+  'no Service in these files selects these pods, so simulated clients do not wait for their readiness; pass the Service too':
+    '이 파일들에는 이 파드를 선택하는 Service가 없으므로 시뮬레이션의 클라이언트는 준비 상태를 기다리지 않습니다. Service도 함께 전달하세요',
 };

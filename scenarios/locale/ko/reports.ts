@@ -365,4 +365,5 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'Downtime per run (ms), measured in {0}': '실행별 중단 시간(밀리초), {0}에서 측정',
   'of partitioned clients': '분리된 클라이언트',
   'downtime not measured': '중단 시간 측정 못 함',
+  '{0}; some clients never recovered': '{0}, 일부 클라이언트는 끝내 복구되지 않음',
 };

@@ -3,14 +3,11 @@ import { passApplicationError } from '../../../sim/app/applicationError.ts';
 import { sometimesOf } from '../../../sim/explore/coverage.ts';
 import { type Excuse, excusesOf } from '../../../sim/explore/runSummary.ts';
 import { FIGURES, type FigureName } from '../../../sim/outcome/figures.ts';
-import type { RunOutcome } from '../../../sim/outcome/outcome.ts';
+import { type Caveat, caveatsOf } from '../../../sim/outcome/caveats.ts';
 import { type RunReport, type AppReport } from '../../../sim/report.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { placedMessage } from '../app/js/ownErrors.ts';
 import { APP_FIGURES, UNKNOWN, together } from '../../../sim/outcome/appFigures.ts';
-
-/** Data loss was not measured; the downtime of some clients was not measured; some clients never recovered. */
-export type Caveat = 'lossUnmeasured' | 'downtimeUnmeasured' | 'neverRecovered';
 
 /** One run of a campaign. */
 export interface CampaignRun {
@@ -52,14 +49,6 @@ const appFiguresOf = (apps: readonly AppReport[]): NonNullable<CampaignRun['apps
       return value === null ? [] : [[key, value === UNKNOWN ? null : value]];
     }),
   );
-
-const caveatsOf = ({ data, availability: { groups } }: RunOutcome): readonly Caveat[] => [
-  ...(data.measured ? [] : ['lossUnmeasured' as const]),
-  ...(groups.length > 0 && groups.every(({ downtime }) => downtime.measured) ? [] : ['downtimeUnmeasured' as const]),
-  ...(groups.some(({ downtime }) => downtime.measured && downtime.value.recovery === 'never')
-    ? ['neverRecovered' as const]
-    : []),
-];
 
 /** `verify` repeats the run, and returns how the repetition differed. */
 export const campaignRun = async (

@@ -9,6 +9,7 @@ import { importComposeHosts } from '../compose/composeHosts.ts';
 import { type ComposeProject, joinedByNetwork } from '../compose/composeProject.ts';
 import { importConf } from '../conf/confTopology.ts';
 import { withKnownDirectives, withUnmodelledSettings } from '../conf/knownDirectives.ts';
+import { withNodesFilesInData } from '../conf/nodesPath.ts';
 import { importNodesConf } from '../conf/nodesConf.ts';
 import { importHelmValues, isHelmValues } from '../helm/helm.ts';
 import { ImageVersions } from '../imageVersions.ts';
@@ -54,7 +55,7 @@ export const importDeployment = (
 /** Earlier releases, which `without` stands for, knew only the settings of Redis 7.0. */
 const withSettings = (topology: Topology, { without }: DeploymentChoice): Topology =>
   without === undefined
-    ? withUnmodelledSettings(withKnownDirectives(topology))
+    ? withNodesFilesInData(withUnmodelledSettings(withKnownDirectives(topology)))
     : withKnownDirectives(topology, VERSION_DEFAULT);
 
 /** The error of a file in another format says nothing about that file. */

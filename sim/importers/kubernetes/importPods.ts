@@ -183,12 +183,19 @@ const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadTe
   };
 };
 
+const NO_SERVICE = omitted(
+  'file',
+  said`no Service in these files selects these pods, so simulated clients do not wait for their readiness; pass the Service too`,
+);
+
 /** What only pods have. */
 const ofPod = (reader: ComposeReader, process: ProcessSpec, own: PodNode, all: readonly PodNode[]): ProcessSpec => {
   const { isFromInit, pod, container, node } = own;
   const probes = probesOf(reader, container);
   const preStop = preStopOf(reader, container);
   const isFirst = all.find((other) => other.pod === pod) === own;
+  if (probes.readiness !== undefined && pod.sharedNames.length === 0 && isFirst)
+    reader.warnAt(placeIn(own.workload.manifest, 'spec'), NO_SERVICE);
   return {
     ...process,
     restartDelays: KUBERNETES_DELAYS,

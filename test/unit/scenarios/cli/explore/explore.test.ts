@@ -66,6 +66,14 @@ test('the objective outage ranks by the downtime that run prints, with that of t
   expect(faultline(...words).out).toMatch(new RegExp(`longest downtime +[\\d,]+ +${majority} +${minority}`));
 });
 
+test('a loss that was not measured is not shown as none', () => {
+  const plan = [{ when: { atMs: 500 }, do: 'stop', target: 'the primary' }];
+  writeFileSync(join(directory, 'stopped.json'), JSON.stringify({ ...small, settlingMs: 3000, plan }));
+  const { out } = faultline(...'explore stopped.json --seeds 2 --no-mutate --no-shrink --workers 1'.split(' '));
+  expect(out).toContain('data loss was not fully measured in 2 runs');
+  expect(out).toMatch(/longest downtime +not measured +[\d.]+ s; some clients/);
+});
+
 describe('the flags of explore', () => {
   test.each([
     ['500ms', 500],

@@ -1,0 +1,14 @@
+/** In how many runs the numbers do not tell everything. */
+import type { Caveat } from '../../../sim/outcome/caveats.ts';
+import { say } from '../../node/io/language.ts';
+import { plural } from './tables.ts';
+
+export const caveatLines = ({
+  lossUnmeasured = 0,
+  downtimeUnmeasured = 0,
+  neverRecovered = 0,
+}: Partial<Record<Caveat, number>>): readonly string[] => [
+  ...(lossUnmeasured === 0 ? [] : [say`data loss was not fully measured in ${plural(lossUnmeasured, 'run')}`]),
+  ...(neverRecovered === 0 ? [] : [say`some clients never recovered in ${plural(neverRecovered, 'run')}`]),
+  ...(downtimeUnmeasured === 0 ? [] : [say`downtime was not fully measured in ${plural(downtimeUnmeasured, 'run')}`]),
+];
