@@ -94,22 +94,30 @@ describe('sentinels with passwords, names and renamed commands beside redis-sent
     ])(
       '%s: the primary is held to be down, and set right by SENTINEL SET',
       (_what, lines) =>
-        withSides({ ...SECRET, lines, isReady: null }, async (sides) => {
-          await same(sides, async (side) => {
-            await side.hasPublished(['+sdown master']);
-            const flags = fields(side.sentinel.cli('SENTINEL', 'MASTER', NAME)).get('flags');
-            side.sentinel.cli('SENTINEL', 'SET', NAME, 'auth-user', 'default', 'auth-pass', PASSWORD);
-            await side.hasPublished(['-sdown master', '+slave']);
-            await eventually(
-              () => side.knowsReplicas(1),
-              (knows) => knows,
-            );
-            const events = side
-              .published()
-              .filter((event) => !/failover|-odown|\+odown|epoch|vote|elected/.test(event));
-            return { flags: flags?.replace(/,failover_in_progress|o_down,/g, ''), events: [...new Set(events)].sort() };
-          });
-        }),
+        withSides(
+          { ...SECRET, lines: [...lines, `sentinel down-after-milliseconds ${NAME} 600000`], isReady: null },
+          async (sides) => {
+            await same(sides, async (side) => {
+              // Only now is the test sure to have subscribed.
+              side.sentinel.cli('SENTINEL', 'SET', NAME, 'down-after-milliseconds', '2500');
+              await side.hasPublished(['+sdown master']);
+              const flags = fields(side.sentinel.cli('SENTINEL', 'MASTER', NAME)).get('flags');
+              side.sentinel.cli('SENTINEL', 'SET', NAME, 'auth-user', 'default', 'auth-pass', PASSWORD);
+              await side.hasPublished(['-sdown master', '+slave']);
+              await eventually(
+                () => side.knowsReplicas(1),
+                (knows) => knows,
+              );
+              const events = side
+                .published()
+                .filter((event) => !/failover|-odown|\+odown|epoch|vote|elected/.test(event));
+              return {
+                flags: flags?.replace(/,failover_in_progress|o_down,/g, ''),
+                events: [...new Set(events)].sort(),
+              };
+            });
+          },
+        ),
       TEST_MS,
     );
 

@@ -89,7 +89,8 @@ const DOWN = ['busy', 'misconf', 'noauth', 'nothing', 'number', 'err', 'lower'];
 
 describe('down or not, and what is set right, beside redis-sentinel 7.0', () =>
   requireRedis(() => {
-    test.concurrent(
+    // These two run alone: the redis-cli calls of other tests would stall their nodes.
+    test(
       'answers to PING, valid and not',
       async () => {
         const [real, ours] = await Promise.all(
@@ -122,7 +123,7 @@ describe('down or not, and what is set right, beside redis-sentinel 7.0', () =>
       TEST_MS,
     );
 
-    test.concurrent(
+    test(
       'what a primary says of itself',
       async () => {
         const [real, ours] = await Promise.all(

@@ -279,6 +279,7 @@ const SENTINEL_WORDS: readonly string[] = [
   'failover',
   'flushconfig',
   'get-master-addr-by-name',
+  'help',
   'info-cache',
   'is-master-down-by-addr',
   'master',
@@ -416,7 +417,8 @@ describe("a sentinel's answers beside redis-sentinel 7.0", () =>
             await asked(LOOKING);
             await asked(CHANGES);
             await asked(WATCHING);
-            await asked(SENTINEL_WORDS.map((word) => `SENTINEL ${word}`));
+            // HELP is in our own words: help.test.ts compares it.
+            await asked(SENTINEL_WORDS.filter((word) => word !== 'help').map((word) => `SENTINEL ${word}`));
             await asked(SHARED);
           }),
         TEST_MS,
