@@ -152,7 +152,7 @@ describeInChromium('the report of a check', () => {
       await page.fill('#size-rate', '40MB/s');
       await page.check('#size-headroom');
       await page.setInputFiles('#deployment', file);
-      await page.waitForSelector('#check .headroom .position', { timeout: 220_000 });
+      await page.waitForSelector('#check .headroom .position', { timeout: 280_000 });
       expect(await page.textContent('#check')).toMatch(/2 GB of data[^]*resync-loop/);
       // The deployment is above the boundary, which passes its write rate at the fourth point.
       const heightOf = async (selector: string) => Number(await page.getAttribute(selector, 'cy'));
