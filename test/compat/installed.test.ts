@@ -60,7 +60,8 @@ const run = (generation: string, ...words: readonly string[]): Promise<Said> =>
       said.out += text;
     });
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      said.errors += text;
+      // A command that takes more than half a minute reports its progress.
+      said.errors = `${said.errors}${text}`.replace(/^\d+ of \d+ [a-z ]+\n/gm, '');
     });
     child.on('close', (status) => resolve({ status, ...said }));
   });

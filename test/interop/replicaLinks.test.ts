@@ -106,7 +106,8 @@ describe('links between primaries and replicas', () =>
     it.each(KINDS.flatMap((primary) => KINDS.map((replica) => [primary, replica] as const)))(
       'a replica that loads for longer than the timeout is not dropped: %s -> %s',
       async (primaryKind, replicaKind) => {
-        const timeout = ['--repl-timeout', '2'];
+        // Loading takes five seconds. Signs of life come once a second, and are timed in whole seconds.
+        const timeout = ['--repl-timeout', '3'];
         await withServers([startServerProcess(primaryKind, [...PRIMARY, ...timeout])], async (primary) => {
           if (primary === undefined) return;
           primary.cli('DEBUG', 'POPULATE', '250', 'key', '2000');
