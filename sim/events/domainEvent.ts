@@ -2,7 +2,8 @@
  * What servers do in a failover, in the terms of Redis's own logs. Explanations, failover reports, interactive runs and
  * the web UI read these events. Invariants read the engine's instrumentation events instead, to stay independent.
  *
- * Nothing here depends on the engine: every field is something that a server logs or that follows from earlier events.
+ * Nothing here depends on the engine's types. Real servers log most of it, but not refusals, redirections, assigned slots
+ * or whether they started empty.
  */
 import type { Phrase } from '../text/phrase.ts';
 

@@ -95,7 +95,7 @@ export class SentinelDecoder {
       case SENTINEL_EVENT.tryFailover:
         return { kind: 'candidate', ...peer(), epoch: watch.epoch, isManual: false };
       case SENTINEL_EVENT.abortNotElected: {
-        // Traces of the first release have no tally.
+        // Without a tally `known` is 0, and explanations leave the event out.
         const { votes = 0, known = 0, quorum = 0 } = tally ?? {};
         return { kind: 'notElected', ...peer(), votes, known, quorum };
       }

@@ -1,6 +1,7 @@
 /** The domain events agree with what the servers log, which is also all that real servers offer. */
 import { describe, expect, test } from 'vitest';
 import type { DomainEvent } from '../../../../sim/events/domainEvent.ts';
+import { NoteDecoder } from '../../../../sim/events/noteDecoder.ts';
 import { runScenario } from '../../../../sim/index.ts';
 import { domainEventsOf } from '../../../../viz/model/mechanism/domainEvents.ts';
 import { Recording } from '../../../../viz/model/recording.ts';
@@ -65,14 +66,11 @@ describe('each domain event has a log line of the same server', () => {
   });
 });
 
-test('a full sync that is cut off has failed', () => {
-  const { events } = observe('size/resync-loop');
-  const kinds = events.map(({ kind }) => kind);
-  expect(kinds.filter((kind) => kind === 'syncFailed' || kind === 'linkLost').length).toBeGreaterThan(0);
-  for (const failed of events.filter(({ kind }) => kind === 'syncFailed')) {
-    const before = events.findLast(
-      ({ node, event, text }) => node === failed.node && event < failed.event && text !== undefined,
-    );
-    expect(before?.kind).toBe('syncBegan');
-  }
+test('a link that ends during the transfer is a failed sync, and a lost link after it', () => {
+  const decoder = new NoteDecoder(() => null);
+  const kinds: string[] = [];
+  decoder.subscribe(({ kind }) => kinds.push(kind));
+  for (const state of ['handshake', 'transfer', 'connect', 'transfer', 'connected', 'connect'] as const)
+    decoder.dataNote({ node: 'n1', atMs: 0, event: 1 }, { kind: 'sync', state, detail: '', because: [] });
+  expect(kinds).toEqual(['connecting', 'syncBegan', 'syncFailed', 'syncBegan', 'linked', 'linkLost']);
 });
