@@ -99,7 +99,12 @@ const FIGURES: readonly {
   { name: 'failover', unit: 'ms', of: ({ failoverMs }) => failoverMs },
   { name: 'write outage', unit: 'ms', of: ({ unavailableMs }) => unavailableMs },
   { name: 'downtime', unit: 'ms', of: ({ downtimeMs }) => downtimeMs ?? null, isIn: hasDowntime },
-  { name: 'downtime of partitioned clients', unit: 'ms', of: ({ cutOffMs }) => cutOffMs ?? 0, isIn: hasDowntime },
+  {
+    name: 'downtime of partitioned clients',
+    unit: 'ms',
+    of: ({ downtimeMs, cutOffMs }) => cutOffMs ?? (typeof downtimeMs === 'number' ? 0 : null),
+    isIn: hasDowntime,
+  },
 ];
 
 /** The first column is what the others are held against. */

@@ -103,8 +103,8 @@ export interface ExploreReport {
   readonly lost: Distribution;
   /** How long the least affected zone had no write acknowledged. */
   readonly unavailableMs: Distribution;
-  /** The downtime per run. Runs that were resumed from a state of an earlier release are not in it. */
-  readonly downtimeMs: Distribution;
+  /** The downtime per run. Runs that were resumed from a state of an earlier release are not in it. Absent if no run measured it. */
+  readonly downtimeMs?: Distribution;
   readonly failoverMs: Distribution;
   /** The number of runs whose loss or downtime was not measured, or whose clients never recovered. */
   readonly caveats: Readonly<Record<Caveat, number>>;
@@ -129,6 +129,7 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
   const { marks, kinds, checks, sometimes = [] } = neverExercised(state.coverage, scenario);
   // Where other shards search too, one of them may have such a run.
   const untested = options.shard.count > 1 ? [] : sometimes;
+  const downtimes = tallyFrom(state.tallies.downtimeMs);
   const used = new Map<string, number>();
   const failed: FailedRow[] = [];
   for (const failure of explored.failures) failed.push(await failedRow(explored, failure, { options, outputs, used }));
@@ -156,7 +157,7 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
     excuses: state.excuses,
     lost: distribution(tallyFrom(state.tallies.lost)),
     unavailableMs: distribution(tallyFrom(state.tallies.unavailableMs)),
-    downtimeMs: distribution(tallyFrom(state.tallies.downtimeMs)),
+    ...(downtimes.size === 0 ? {} : { downtimeMs: distribution(downtimes) }),
     failoverMs: distribution(tallyFrom(state.tallies.failoverMs)),
     caveats: { lossUnmeasured: 0, downtimeUnmeasured: 0, neverRecovered: 0, ...state.caveats },
     signatures: Object.keys(state.signatures).length,

@@ -60,7 +60,7 @@ const filesIn = (name: string): Readonly<Record<string, string>> =>
 test('the objective outage ranks by the downtime that run prints, with that of the minority beside it', () => {
   const words = 'explore sentinel/minority-primary --objective outage --seeds 2 --no-mutate --workers 1'.split(' ');
   const { worst, downtimeMs } = JSON.parse(faultline(...words, '--json').out) as ExploreReport;
-  expect(worst.outage).toMatchObject({ unavailableMs: 0, downtimeMs: downtimeMs.max });
+  expect(worst.outage).toMatchObject({ unavailableMs: 0, downtimeMs: downtimeMs?.max ?? NaN });
   const { out } = faultline('run', 'sentinel/minority-primary', '--seed', String(worst.outage?.seed));
   const [, minority, majority] = /Downtime: ([\d.]+ s).*minority\); ([\d.]+ s)/.exec(out) ?? expect.fail(out);
   expect(faultline(...words).out).toMatch(new RegExp(`longest downtime +[\\d,]+ +${majority} +${minority}`));
