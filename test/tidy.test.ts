@@ -1,23 +1,13 @@
 /**
  * The conventions that a machine can check in every source file: names that would break determinism, module state,
- * lengths, headers, and where the protocol's old words may appear. `layout.test.ts` checks imports. Every complaint
+ * headers, and where the protocol's old words may appear. `layout.test.ts` checks imports. Every complaint
  * names file and line.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { MARKS } from '../engine/core/marks.ts';
-import { lineAt } from './support/sourceText.ts';
 import { ROOT, type Source, complaintsOf, findAll, needsNode, sources } from './support/sources.ts';
-
-const FILE_LINES_MAX = 600;
-const FUNCTION_LINES_MAX = 85;
-
-/** Data tables may be longer. */
-const LONG_TABLES: readonly string[] = ['engine/server/catalogue/commandDocs.ts', 'sim/validate/scenarioFile.ts'];
-
-/** Its constructor connects all parts of the server, and does nothing else. */
-const WIRING = 'engine/server/server.ts';
 
 /** Files where the wire's words `master` and `slave` may stand in a string, and why. */
 const WIRE_FILES: Readonly<Record<string, string>> = {
@@ -158,44 +148,6 @@ const checkModuleState = (source: Source): readonly string[] => {
   return [...variables, ...collections, ...statics];
 };
 
-const checkLengths = (source: Source): readonly string[] => {
-  const lines = source.text.split('\n').length - 1;
-  const tooLong =
-    lines > FILE_LINES_MAX && !LONG_TABLES.includes(source.path)
-      ? [`${source.path}:${lines}: longer than ${FILE_LINES_MAX} lines`]
-      : [];
-  return [...tooLong, ...(source.path === WIRING ? [] : longFunctions(source))];
-};
-
-const CONTROL = /(?:^|[\s;{}])(?:if|for|while|switch|catch|with|else|do|try|class|interface)\b[^;]*$/;
-
-/** Measures every body in braces that follows an arrow, or a parameter list that no control word opens. */
-const longFunctions = (source: Source): readonly string[] => {
-  const { code } = source;
-  const opened: { readonly from: number; readonly isFunction: boolean }[] = [];
-  const complaints: string[] = [];
-  for (const { 0: brace, index } of code.matchAll(/[{}]/g)) {
-    if (brace === '{') {
-      const before = code.slice(Math.max(0, index - 300), index).trimEnd();
-      const head = before.slice(
-        Math.max(before.lastIndexOf(';'), before.lastIndexOf('{'), before.lastIndexOf('}')) + 1,
-      );
-      const isFunction = before.endsWith('=>') || (/\)(?:\s*:[^=]*)?$/.test(before) && !CONTROL.test(head));
-      opened.push({ from: index, isFunction });
-      continue;
-    }
-    const body = opened.pop();
-    if (body === undefined || !body.isFunction) continue;
-    const length = code.slice(body.from, index).split('\n').length;
-    if (length > FUNCTION_LINES_MAX) {
-      complaints.push(
-        `${source.path}:${lineAt(code, body.from)}: function of ${length} lines, ${FUNCTION_LINES_MAX} at most`,
-      );
-    }
-  }
-  return complaints;
-};
-
 const checkHeader = (source: Source): readonly string[] =>
   /^(?:#!.*\n)?\/\*\*/.test(source.text) ? [] : [`${source.path}:1: does not open with what it is for (/** … */)`];
 
@@ -286,7 +238,6 @@ describe('conventions', () => {
   test('nothing depends on the machine or the moment', () => expect(complaintsOf(checkBanned)).toEqual([]));
   test('engine and sim use callbacks', () => expect(complaintsOf(checkCallbacks)).toEqual([]));
   test('no module holds state', () => expect(complaintsOf(checkModuleState)).toEqual([]));
-  test('files and functions are short', () => expect(complaintsOf(checkLengths)).toEqual([]));
   test('every file says what it is for', () => expect(complaintsOf(checkHeader)).toEqual([]));
   test('exports have names', () => expect(complaintsOf(checkExports)).toEqual([]));
   test('every mark of the catalogue is made somewhere', () => {

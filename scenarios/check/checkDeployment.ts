@@ -132,17 +132,18 @@ const PAIR_SEEDS_DEFAULT = 4;
 
 /**
  * Rejects with `ScenarioError` for files that cannot be used, and with `ConfigError` for such options; never for a
- * deployment that fails.
+ * deployment that fails. `loaded`: the result of `loadDeployment`, if the caller has it.
  */
 export const checkDeployment = async (
   files: readonly DeploymentFile[],
   options: CheckDeploymentOptions & { readonly runner: CheckRunner },
+  loaded?: Topology,
 ): Promise<DeploymentCheck> => {
   const requirements = options.require === undefined ? null : parseRequirements(options.require);
   const plan = planOf(options, requirements);
   const deployment: Deployment = { files, place: options.place?.text ?? null, read: options.read };
   const load = (given: Deployment): Topology => loadDeployment(given, options);
-  const topology = load(deployment);
+  const topology = loaded ?? load(deployment);
   const table = new FaultTable(topology, plan);
   await table.run();
   const wantsFindings = options.findings !== false && table.unserved === null;

@@ -6,7 +6,8 @@ import type { ExpandedScenario } from '../scenario.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { allProcesses } from '../topology/proxies.ts';
 import type { Copies } from './copies.ts';
-import type { Milestone, MilestoneLog, MilestoneOf } from './milestones.ts';
+import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
+import type { MilestoneLog } from './milestones.ts';
 import type { Draft } from './step.ts';
 
 /** What has watched the run. */
@@ -38,8 +39,8 @@ export class Course {
   readonly steps: Draft[] = [];
   /** For each step of the plan: when its effect ended. */
   readonly untilMs: Map<Draft, number> = new Map();
-  private readonly byKind: ReadonlyMap<string, readonly Milestone[]>;
-  private readonly lives: ReadonlyMap<string, readonly Milestone[]>;
+  private readonly byKind: ReadonlyMap<string, readonly DomainEvent[]>;
+  private readonly lives: ReadonlyMap<string, readonly DomainEvent[]>;
 
   constructor(scenario: ExpandedScenario, { milestones: log, chronicle, copies }: Witnesses, report: RunReport) {
     const named = (kind: string): readonly string[] =>
@@ -63,17 +64,17 @@ export class Course {
     return step;
   }
 
-  all<Kind extends Milestone['kind']>(kind: Kind): readonly MilestoneOf<Kind>[] {
-    return (this.byKind.get(kind) ?? []) as readonly MilestoneOf<Kind>[];
+  all<Kind extends DomainEvent['kind']>(kind: Kind): readonly EventOf<Kind>[] {
+    return (this.byKind.get(kind) ?? []) as readonly EventOf<Kind>[];
   }
 
   /** The last start, change of role or end of a node up to a time. */
-  stateAt(node: string, atMs: number): Milestone | undefined {
+  stateAt(node: string, atMs: number): DomainEvent | undefined {
     return this.lives.get(node)?.findLast((one) => one.atMs <= atMs);
   }
 
   /** Null: it is down, or still starting. */
-  roleAt(node: string, atMs: number): MilestoneOf<'role'> | null {
+  roleAt(node: string, atMs: number): EventOf<'role'> | null {
     const state = this.stateAt(node, atMs);
     return state?.kind === 'role' ? state : null;
   }

@@ -6,7 +6,7 @@
 import { sentinelFailovers } from '../report.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import type { Course } from './course.ts';
-import type { Milestone, MilestoneOf } from './milestones.ts';
+import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
 import { replacementOf } from './nodeSteps.ts';
 import { type Draft, type StepFact, type StepValue, draft, justBefore } from './step.ts';
 
@@ -14,8 +14,8 @@ const WEIGHT = { blocked: 90, agreed: 74, forced: 68, stopped: 58, elected: 46, 
 /** A failover that takes no longer than this for its next stage is not blocked. */
 const STAGE_MS = 3000;
 
-type Suspicion = MilestoneOf<'suspected'>;
-type Verdict = MilestoneOf<'agreed' | 'failed'>;
+type Suspicion = EventOf<'suspected'>;
+type Verdict = EventOf<'agreed' | 'failed'>;
 
 export const addFailoverSteps = (course: Course): void => {
   for (const election of course.all('elected')) course.add(elected(course, election));
@@ -87,7 +87,7 @@ const gaveUp = ({ node, other }: { readonly node: string; readonly other: string
 });
 
 /** Whether an election was won since the loser found the primary to be down. */
-const isDuring = (course: Course, won: Milestone, lost: MilestoneOf<'notElected'>): boolean => {
+const isDuring = (course: Course, won: DomainEvent, lost: EventOf<'notElected'>): boolean => {
   const since = course.all('agreed').findLast(({ node, atMs }) => node === lost.node && atMs <= lost.atMs)?.atMs ?? 0;
   return won.atMs >= Math.max(since, lost.atMs - ELECTION_MS) - STAGE_MS && won.atMs <= lost.atMs;
 };
@@ -97,7 +97,7 @@ const ELECTION_MS = 11_000;
 
 const block = (
   course: Course,
-  when: Pick<Milestone, 'atMs' | 'node'> & { readonly event?: number },
+  when: Pick<DomainEvent, 'atMs' | 'node'> & { readonly event?: number },
   code: StepCode,
   values: Readonly<Record<string, StepValue>>,
   facts: readonly StepFact[],
@@ -122,7 +122,7 @@ const block = (
 };
 
 /** The step of a milestone is made when it is first needed. */
-const once = (course: Course, { event }: Milestone, code: StepCode, make: () => Draft): Draft =>
+const once = (course: Course, { event }: DomainEvent, code: StepCode, make: () => Draft): Draft =>
   course.steps.find((step) => step.event === event && step.code.startsWith(code)) ?? course.add(make());
 
 const suspected = (course: Course, suspicion: Suspicion): Draft =>
@@ -180,7 +180,7 @@ const verdictBefore = (
   return verdict === undefined ? undefined : confirmed(course, verdict);
 };
 
-const elected = (course: Course, election: MilestoneOf<'elected'>): Draft => {
+const elected = (course: Course, election: EventOf<'elected'>): Draft => {
   const { node, other, votes, known, isForced, atMs } = election;
   const order = course.last(
     ['command'],
@@ -220,7 +220,7 @@ interface Episode {
 const episodesOf = (course: Course): readonly Episode[] => {
   const episodes: Episode[] = [];
   const open = new Map<string, Episode>();
-  const changes: Milestone[] = [...course.all('suspected'), ...course.all('cleared'), ...course.all('ended')];
+  const changes: DomainEvent[] = [...course.all('suspected'), ...course.all('cleared'), ...course.all('ended')];
   for (const change of changes.sort((left, right) => left.event - right.event)) {
     if (change.kind === 'suspected') {
       const { other } = change;
@@ -315,7 +315,7 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
   const { other, atMs } = verdict;
   const cause = confirmed(course, verdict);
   const replicas = course.replicasOf(other, atMs);
-  const isOfReplica = (one: Milestone): boolean => replicas.includes(one.node) && one.atMs >= atMs && one.atMs < toMs;
+  const isOfReplica = (one: DomainEvent): boolean => replicas.includes(one.node) && one.atMs >= atMs && one.atMs < toMs;
   const stale = course.all('tooOld').find(isOfReplica);
   const candidate = course.all('candidate').find(isOfReplica);
   const steps: Draft[] = [];
@@ -344,7 +344,7 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
 };
 
 /** A primary with replicas stays down, and there is nothing that could replace it. */
-const addUnwatched = (course: Course, { node, atMs }: MilestoneOf<'ended'>): void => {
+const addUnwatched = (course: Course, { node, atMs }: EventOf<'ended'>): void => {
   if (course.isCluster || course.report.operator !== undefined) return;
   const wasPrimary = course.roleAt(node, justBefore(atMs))?.isPrimary === true;
   const isWatched = course.sentinels.some((sentinel) => course.isUp(sentinel, atMs));

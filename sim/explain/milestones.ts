@@ -1,14 +1,10 @@
 /** The few domain events of a run that explanations are made of, in their order. */
-import { type DomainEvent, type EventOf, REFUSALS } from '../events/domainEvent.ts';
-
-export type Milestone = DomainEvent;
-
-export type MilestoneOf<Kind extends Milestone['kind']> = EventOf<Kind>;
+import { type DomainEvent, REFUSALS } from '../events/domainEvent.ts';
 
 const MILESTONES_MAX = 20_000;
 
 export class MilestoneLog {
-  readonly milestones: Milestone[] = [];
+  readonly milestones: DomainEvent[] = [];
   /** When the log became full. Nothing is known of later times. */
   fullAtMs: number = Infinity;
 
@@ -20,13 +16,13 @@ export class MilestoneLog {
   }
 }
 
-const KEPT: ReadonlySet<Milestone['kind']> = new Set([
+const KEPT: ReadonlySet<DomainEvent['kind']> = new Set([
   ...(['role', 'ended', 'sentinelUp', 'tilt', 'synced', 'agreed', 'elected', 'notElected'] as const),
   ...(['noGoodReplica', 'timedOut', 'delayed', 'migrating', 'clusterDown', 'tooOld', 'ASK', 'MOVED'] as const),
   ...REFUSALS,
 ]);
 
-const milestoneOf = (event: DomainEvent): Milestone | null => {
+const milestoneOf = (event: DomainEvent): DomainEvent | null => {
   switch (event.kind) {
     case 'suspected':
     case 'failed':

@@ -3,7 +3,7 @@ import { phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { loopPhrase } from '../text/wording.ts';
 import type { Course } from './course.ts';
-import type { MilestoneOf } from './milestones.ts';
+import type { EventOf } from '../events/domainEvent.ts';
 import { type Draft, type StepFact, draft, justBefore } from './step.ts';
 
 const WEIGHT = {
@@ -24,7 +24,7 @@ const ORDER_MS = 1000;
 /** A leader promotes its replica within this time. */
 const FAILOVER_MS = 60_000;
 
-type Role = MilestoneOf<'role'>;
+type Role = EventOf<'role'>;
 
 /** Processes that exited or that the platform ended, and what a Kubernetes operator did. */
 export const addPlatformSteps = (course: Course): void => {

@@ -10,8 +10,7 @@ import { loopPhrase } from '../text/wording.ts';
 import { type Course, isOneOf } from './course.ts';
 import { anomaliesOf } from './dataSteps.ts';
 import { REPEAT_MS } from '../events/dataNodeDecoder.ts';
-import { REFUSALS } from '../events/domainEvent.ts';
-import type { Milestone } from './milestones.ts';
+import { type DomainEvent, REFUSALS } from '../events/domainEvent.ts';
 import { deployedAt } from './nodeSteps.ts';
 import { type Draft, type StepFact, draft } from './step.ts';
 
@@ -54,7 +53,7 @@ export const beginning = (course: Course): Draft => {
 export const addRefusalSteps = (course: Course): void => {
   for (const error of REFUSALS)
     for (const same of groupBy(course.all(error), ({ node }) => node)) {
-      const isFirst = (one: Milestone, index: number): boolean =>
+      const isFirst = (one: DomainEvent, index: number): boolean =>
         one.atMs - (same[index - 1]?.atMs ?? -Infinity) > 2 * REPEAT_MS;
       for (const [index, first] of same.entries()) {
         if (!isFirst(first, index)) continue;

@@ -13,14 +13,14 @@
 import { type Host, bytes, ms } from '../../engine/index.ts';
 import { Operator } from '../client/operator.ts';
 import { parseServerName } from '../client/redisClient.ts';
-import { type Phrase, type Wording, inWords, phrase } from '../text/phrase.ts';
+import { type Wording, inWords, phrase } from '../text/phrase.ts';
 import type { HealthProbe, HealthQuestion } from '../topology/platform.ts';
 import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
 import { LOOPBACK } from '../net/netStack.ts';
 import { type HookPod, runFailoverHook } from './failoverHook.ts';
 import type { Machine } from './machine.ts';
 import { runPreStop } from './preStop.ts';
-import { SimProcess } from './simProcess.ts';
+import { SimProcess, type Termination } from './simProcess.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { startSidecar } from './splitBrainSidecar.ts';
 import { INIT_DONE_EVERY_MS } from './haInit.ts';
@@ -88,9 +88,9 @@ export class Kubelet {
 
   /**
    * Runs the container's hook, then SIGTERM, and SIGKILL when the grace period is over. `ended` is called when it is
-   * dead. `why`: the probe that failed.
+   * dead.
    */
-  end(process: SimProcess, ended: () => void, why?: Phrase): void {
+  end(process: SimProcess, ended: () => void, termination?: Termination): void {
     const watched = this.containers.get(process);
     if (process.state === 'dead' || watched === undefined) return;
     process.whenEnded(ended);
@@ -104,7 +104,7 @@ export class Kubelet {
       if (isHookOver || !this.isCurrent(watched)) return;
       isHookOver = true;
       const leftMs = graceMs - (process.kernel.now - since) / MICROS_PER_MS;
-      process.terminateWithin(Math.max(SHUTDOWN_MS_MIN, leftMs), () => {}, why);
+      process.terminateWithin(Math.max(SHUTDOWN_MS_MIN, leftMs), () => {}, termination);
     };
     this.agent.submit(() => {
       if (this.host === null || watched.spec.preStop === undefined) {
@@ -205,7 +205,7 @@ export class Kubelet {
       failure === timedOut(timeoutMs)
         ? phrase('end.probeTimeout', { ms: timeoutMs })
         : failure.split(/\r?\n/, 1).join();
-    this.end(process, () => {}, phrase('end.probe', { probe: kind, failure: shown }));
+    this.end(process, () => {}, { reason: 'probe', why: phrase('end.probe', { probe: kind, failure: shown }) });
   }
 
   /** `done` hears the first failure; null: all were answered as wanted. */

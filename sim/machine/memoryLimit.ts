@@ -41,7 +41,7 @@ export const limitMemory = (
         'warning',
         `Out of memory: ${held} bytes are needed, and the container may have ${bytesMax}. The kernel kills the process`,
       );
-      process.killWithChildren(phrase(reasonOf(process), { limit: bytesMax }));
+      process.killWithChildren({ reason: 'memory', why: phrase(reasonOf(process), { limit: bytesMax }) });
     }
   };
   const lookAfter = (delayMicros: number): void => {

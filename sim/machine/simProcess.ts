@@ -26,14 +26,15 @@ export type Program = (host: Host) => void;
 /** The status that a shell gives a process which SIGTERM has ended. */
 export const TERMINATED = 143;
 
-/**
- * How a process exited. `why` is the platform's reason for terminating it, such as a memory limit, a failed Kubernetes
- * probe or an expired grace period.
- */
-export type ProcessEnd =
-  | { readonly kind: 'exit'; readonly status: number; readonly why?: Phrase }
-  | { readonly kind: 'kill'; readonly why?: Phrase }
-  | { readonly kind: 'power'; readonly why?: undefined };
+/** Why the platform, and not the plan, ended a process: for programs, and for people. */
+export interface Termination {
+  readonly reason: 'memory' | 'probe' | 'grace' | 'sidecar';
+  readonly why: Phrase;
+}
+
+/** How a process exited. */
+export type ProcessEnd = ({ readonly kind: 'exit'; readonly status: number } | { readonly kind: 'kill' | 'power' }) &
+  Partial<Termination>;
 
 /** A sentence that names the process and the platform's reason for ending it; null: the platform did not end it. */
 export const endedByPlatform = (
@@ -132,7 +133,7 @@ export class SimProcess {
   server: DataServerHandle | null = null;
   private running: Running | null = null;
   /** The platform's reason for the SIGTERM sent to the running process, or `undefined` if there is none. */
-  private terminatedFor: Phrase | undefined;
+  private terminatedFor: Termination | undefined;
   private isStopped = false;
   /** The version after an upgrade, or `null` if the process runs the version given in the topology. */
   version: VersionName | null = null;
@@ -204,18 +205,17 @@ export class SimProcess {
 
   /**
    * Sends SIGKILL. The kernel sends the written data, then FIN, or a RST if there is unread input. Connections held by
-   * a child process close only when the child exits too. `why` is the platform's reason, if the kill does not come from
-   * the plan.
+   * a child process close only when the child exits too.
    */
-  kill(why?: Phrase): void {
+  kill(termination?: Termination): void {
     if (this.running === null) return;
     this.kernel.observe(KIND.kill, this.node, this.starts, 0, null);
-    this.end({ kind: 'kill', ...(why === undefined ? {} : { why }) });
+    this.end({ kind: 'kill', ...termination });
   }
 
   /** Records why the platform is about to make the running process exit. */
-  explainEnd(why: Phrase): void {
-    if (this.running !== null) this.terminatedFor ??= why;
+  explainEnd(termination: Termination): void {
+    if (this.running !== null) this.terminatedFor ??= termination;
   }
 
   /** Sets the SIGTERM handler of the running program. */
@@ -244,18 +244,26 @@ export class SimProcess {
 
   /**
    * Sends SIGTERM, then SIGKILL if the process is still running after `graceMs`. `ended` reports which signal ended it,
-   * unless power was lost first. `why` is the platform's reason, if the request does not come from the plan.
+   * unless power was lost first.
    */
-  terminateWithin(graceMs: number, ended: (end: ProcessEnd, isOutOfTime: boolean) => void, why?: Phrase): void {
+  terminateWithin(
+    graceMs: number,
+    ended: (end: ProcessEnd, isOutOfTime: boolean) => void,
+    termination?: Termination,
+  ): void {
     const { kernel, starts } = this;
     const isRunning = this.state !== 'dead';
     let isOutOfTime = false;
     const killing = new Later(KIND.plan, this.node, starts, 0, () => {
       isOutOfTime = true;
       const ms = Math.ceil(graceMs);
-      this.killWithChildren(why === undefined ? phrase('end.grace', { ms }) : phrase('end.graceAfter', { why, ms }));
+      this.killWithChildren(
+        termination === undefined
+          ? { reason: 'grace', why: phrase('end.grace', { ms }) }
+          : { ...termination, why: phrase('end.graceAfter', { why: termination.why, ms }) },
+      );
     });
-    if (isRunning) this.terminatedFor ??= why;
+    if (isRunning) this.terminatedFor ??= termination;
     this.terminate((end) => {
       kernel.cancel(killing);
       ended(end, isOutOfTime);
@@ -264,8 +272,8 @@ export class SimProcess {
   }
 
   /** Kills the process and all its children, as a container runtime does. */
-  killWithChildren(why?: Phrase): void {
-    this.kill(why);
+  killWithChildren(termination?: Termination): void {
+    this.kill(termination);
     for (const orphan of [...this.machine.orphans]) if (orphan.isOf(this)) orphan.end();
   }
 
@@ -345,8 +353,7 @@ export class SimProcess {
   /** Called by `Running` after the program's last turn. */
   exited(status: number): void {
     this.kernel.observe(KIND.exit, this.node, status, this.starts, this.kernel.tracing ? { status } : null);
-    const why = this.terminatedFor;
-    this.end({ kind: 'exit', status, ...(why === undefined ? {} : { why }) });
+    this.end({ kind: 'exit', status, ...this.terminatedFor });
   }
 
   /** Returns the next connection number for a destination, counted across restarts. */

@@ -102,7 +102,7 @@ class SplitBrainSidecar {
     this.host.log('warning', `${spec.name} disagrees with the sentinels: its sidecar reconfigures and restarts it`);
     this.script.init((decision) => {
       writeAtStart(process.directory, CONFIG_FILE, configText(decidedDirectives(spec, decision)));
-      process.explainEnd(phrase('end.sidecar'));
+      process.explainEnd({ reason: 'sidecar', why: phrase('end.sidecar') });
       this.send('SHUTDOWN', () => this.roundAfter());
     });
   }

@@ -31,11 +31,8 @@ interface Followed {
   dropsFor: SizeCause | null;
 }
 
-const causeOf = ({ why }: ProcessEnd, isSaving: boolean): SizeCause | null => {
-  if (why?.code.startsWith('end.memory') === true) return 'memory';
-  if (why?.code === 'end.probe' || why?.code === 'end.graceAfter') return 'probe';
-  return why?.code === 'end.grace' && isSaving ? 'grace' : null;
-};
+const causeOf = ({ reason }: ProcessEnd, isSaving: boolean): SizeCause | null =>
+  reason === 'memory' || reason === 'probe' || (reason === 'grace' && isSaving) ? reason : null;
 
 const isLoading = ({ process }: NodeView): boolean => process.server?.phase() === 'loading';
 

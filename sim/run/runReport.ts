@@ -101,12 +101,7 @@ export const reportOf = (
     clients,
     order: world.order?.failure() ?? null,
     logged: (expected: LogExpectation) => world.logged.get(expected) ?? 0,
-    follows: new Map(
-      world.views.map(({ name, primary }) => [
-        name,
-        primary === null ? null : (observers.places.node(primary)?.name ?? primary),
-      ]),
-    ),
+    follows: primariesFollowed(world),
   };
   const failures = [
     ...failuresOf(world, measured, results),
@@ -149,6 +144,10 @@ export const reportOf = (
     ...(sentinels.length === 0 ? {} : { sentinels: sentinels.map(sentinelReport) }),
   });
 };
+
+/** For each data node: the name of its primary, or null. */
+const primariesFollowed = ({ views, observers: { places } }: World): ReadonlyMap<string, string | null> =>
+  new Map(views.map(({ name, primary }) => [name, primary === null ? null : (places.node(primary)?.name ?? primary)]));
 
 /** The reports of programs that only some runs have. */
 const otherPrograms = ({ reconciler }: World, apps: readonly AppReport[]): Pick<RunReport, 'operator' | 'apps'> => ({

@@ -103,12 +103,7 @@ export const layOutBoard = (
   height: number,
 ): BoardLayout => {
   const lanes = source.lanes.filter(({ kind }) => kind !== 'probe' && kind !== 'other');
-  const groups =
-    partition === null ? [lanes] : partition.groups.map((names) => lanes.filter((lane) => isOf(lane, names)));
-  const strays = lanes.filter((lane) => !groups.some((group) => group.includes(lane)));
-  const sides = groups
-    .map((group, index) => (index === groups.length - 1 ? [...group, ...strays] : group))
-    .filter((group) => group.length > 0);
+  const sides = sidesOf(lanes, partition);
   const families = familiesOf(source, lanes);
   const weights = sides.map((side) =>
     Math.max(
@@ -184,6 +179,15 @@ export const layOutBoard = (
     width,
     height,
   };
+};
+
+const sidesOf = (lanes: readonly Lane[], partition: FaultSpan | null): readonly (readonly Lane[])[] => {
+  const groups =
+    partition === null ? [lanes] : partition.groups.map((names) => lanes.filter((lane) => isOf(lane, names)));
+  const strays = lanes.filter((lane) => !groups.some((group) => group.includes(lane)));
+  return groups
+    .map((group, index) => (index === groups.length - 1 ? [...group, ...strays] : group))
+    .filter((group) => group.length > 0);
 };
 
 const proxiesIn = (lanes: readonly Lane[]): readonly Lane[] => lanes.filter(({ kind }) => kind === 'proxy');

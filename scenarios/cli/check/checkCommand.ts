@@ -104,9 +104,11 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
     inherited: inheritedNames(flags),
     unreadOverride: unreadOverride(settings.paths),
   };
-  const result = await checkDeployment(files, { ...asked, runner: runs.runner, onProgress: showRows(options) }).finally(
-    () => runs.close(),
-  );
+  const result = await checkDeployment(
+    files,
+    { ...asked, runner: runs.runner, onProgress: showRows(options) },
+    topology,
+  ).finally(() => runs.close());
   const redactor = new SourceTexts(files, read, choice.variables).redactor(topology);
   const acceptances = (config?.values.accept?.findings ?? []).map(({ id, reason }) => ({
     id,
