@@ -1,4 +1,5 @@
 /** What a run says at its end: the JSON document of `faultline run`, with the names that others build on. */
+import type { Causes } from './why/causes.ts';
 import type { RunExplanation } from './explain/step.ts';
 import type { NodeHistory, RunOutcome } from './outcome/outcome.ts';
 import type { Phrase, Wording } from './text/phrase.ts';
@@ -419,6 +420,8 @@ export interface RunReport {
   readonly outcome?: RunOutcome;
   /** What happened and why, step by step. Absent in reports from real Redis and from earlier versions. */
   readonly explanation?: RunExplanation;
+  /** With `--why`: what its harms depend on, by experiment. */
+  readonly causes?: Causes;
   /** A hash of all events. The same scenario and seed give the same hash. */
   readonly traceHash: string;
   /** The simulated length of the run. */

@@ -56,6 +56,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/validate',
   'sim/live',
   'sim/explore',
+  'sim/why',
   'sim/index.ts',
   'scenarios/locale',
   'scenarios/authoring',

@@ -2,7 +2,7 @@
  * What `import 'faultline'` gives on Node.js. `docs/library.md` is the manual. Most tests need only these functions:
  *
  * - `explore` runs a scenario with many seeds, and `expectHolds` throws if one of them failed.
- * - `runScenario` runs it once.
+ * - `runScenario` runs it once, and `findCauses` finds what its loss or downtime depends on.
  * - `app` adds your application to the runs.
  * - `deployment` loads your Compose file, Helm values or redis.conf, and `checkDeployment` injects every fault into it.
  * - `up` serves a deployment on real ports, for tests that make their own connections.
@@ -12,6 +12,7 @@
  */
 export { explore, expectHolds } from './explore.ts';
 export { runScenario } from './runScenario.ts';
+export { findCauses } from './findCauses.ts';
 export { app } from './app.ts';
 export { deployment } from './deployment.ts';
 export { checkDeployment } from './libraryCheck.ts';
@@ -23,6 +24,9 @@ export { type Exploration, type ExploreOptions, FoundFailure } from './explore.t
 export { App, type TestAppOptions } from './app.ts';
 export type { AppOptions } from '../node/app/js/loadApp.ts';
 export type { CustomCode } from './customCode.ts';
+export type { FindCausesOptions } from './findCauses.ts';
+export type { Causes, ChangeReport, Experiment, HarmReport } from '../../sim/why/causes.ts';
+export type { Harm, Observation } from '../../sim/why/observation.ts';
 export type { NodeCheckOptions } from './libraryCheck.ts';
 export type { FailedRun } from './libraryFailure.ts';
 export type { Headroom } from '../check/headroom.ts';

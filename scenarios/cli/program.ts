@@ -42,6 +42,7 @@ import {
   APP,
   APP_LOG,
   AS,
+  CHANGE,
   CHART,
   ENV,
   FILE,
@@ -50,6 +51,7 @@ import {
   PROFILE,
   WATCHDOG,
   WATCHDOG_MEMORY,
+  WHY,
   collect,
 } from './sharedFlags.ts';
 
@@ -205,6 +207,9 @@ const addReplay = (program: Command, finish: (status: number) => void): void => 
     .option('--module <files...>', say`Load the custom invariants and workloads that the run used`)
     .option('--property <file>', say`Load the property module that the run used`)
     .option(...APP_LOG())
+    .option(...WHY())
+    .option(...CHANGE())
+    .option('--workers <count>', say`Use this many worker threads with --why (default: number of cores)`)
     .option('--json', say`Print one JSON document to standard output`)
     .option('--verbose', say`Print all report tables`)
     .option('--quiet', say`Print a one-line summary`)
@@ -242,9 +247,11 @@ const addRun = (program: Command, finish: (status: number) => void): void => {
       say`Scenario name, JSON scenario, saved run, or deployment (Compose file, Helm values, Kubernetes manifests, redis.conf)`,
     )
     .option('--seed <seed>', say`Use this decimal seed, or start from it with --seeds (default: 1)`)
+    .option(...WHY())
+    .option(...CHANGE())
     .option('--seeds <count>', say`Run this many seeds and show distributions`)
     .option('--shard <i/n>', say`Run only shard i of n (with --seeds)`)
-    .option('--workers <count>', say`Use this many worker threads with --seeds (default: number of cores)`)
+    .option('--workers <count>', say`Use this many worker threads with --seeds or --why (default: number of cores)`)
     .option('--csv <file>', say`Write all metrics as CSV, one row per run (with --seeds)`)
     .option(
       '--world <world>',
@@ -472,7 +479,9 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
       say`Write a patch and fixed copies with the fixes that can be rolled out safely and the settings that --require needs, and compare the results`,
     )
     .option('--migrate', say`With --fix: also write the fixes that need a migration of data or clients`)
-    .option('--show <fault>', say`Show one run of this fault in full, using --seed; works with --save and --html`);
+    .option('--show <fault>', say`Show one run of this fault in full, using --seed; works with --save and --html`)
+    .option('--why', say`With --show: find what the loss or downtime of that run depends on, by experiment`)
+    .option('--change <names>', say`With --show: repeat an experiment of --why`);
   addCheckInputsAndOutputs(command)
     .addHelpText('after', CHECK_EXAMPLES())
     .action(async (files: string[], flags: CheckFlags) =>

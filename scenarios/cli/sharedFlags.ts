@@ -54,3 +54,11 @@ export const WATCHDOG_MEMORY = (): Flag => [
   '--watchdog-memory <MB>',
   say`Stop if memory grows by this much in a run with --app (default: half the heap limit)`,
 ];
+export const WHY = (): Flag => [
+  '--why',
+  say`Find the steps and settings that the loss or downtime depends on, by running again with each one changed`,
+];
+export const CHANGE = (): Flag => [
+  '--change <names>',
+  say`Repeat an experiment of --why: make these changes first (comma-separated names)`,
+];

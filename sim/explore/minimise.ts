@@ -7,11 +7,14 @@
  *
  * Source: Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002: ddmin by complements.
  */
-import type { Attempts } from './shrink.ts';
 
-type Fails<Item> = (items: readonly Item[]) => Attempts<boolean>;
+/** `fails` may yield whatever runs it needs. */
+type Fails<Item, Asked, Answer> = (items: readonly Item[]) => Generator<Asked, boolean, Answer>;
 
-export function* minimise<Item>(given: readonly Item[], fails: Fails<Item>): Attempts<readonly Item[]> {
+export function* minimise<Item, Asked, Answer>(
+  given: readonly Item[],
+  fails: Fails<Item, Asked, Answer>,
+): Generator<Asked, readonly Item[], Answer> {
   let items = given;
   if (items.length > 0 && (yield* fails([]))) return [];
   let parts = 2;
@@ -27,11 +30,11 @@ export function* minimise<Item>(given: readonly Item[], fails: Fails<Item>): Att
 }
 
 /** The list without one of `parts` parts of about the same size; null: each is needed. */
-function* withoutOnePart<Item>(
+function* withoutOnePart<Item, Asked, Answer>(
   items: readonly Item[],
   parts: number,
-  fails: Fails<Item>,
-): Attempts<readonly Item[] | null> {
+  fails: Fails<Item, Asked, Answer>,
+): Generator<Asked, readonly Item[] | null, Answer> {
   for (let part = 0; part < parts; part++) {
     const from = Math.floor((items.length * part) / parts);
     const to = Math.floor((items.length * (part + 1)) / parts);

@@ -25,7 +25,7 @@ export const serversAt = (
 };
 
 /** The backends behind the proxy's port for writes. */
-const writeBackendsOf = ({ directives, port }: ProcessSpec): readonly Section[] => {
+export const writeBackendsOf = ({ directives, port }: ProcessSpec): readonly Section[] => {
   const config = readProxyConfig(directives);
   return config.frontends.filter(({ ports }) => ports.includes(port)).flatMap((one) => backendsOf(config, one));
 };

@@ -37,7 +37,7 @@ import { Locator } from '../ci/locations.ts';
 import { repositoryRoot } from '../ci/repository.ts';
 import { choiceOf, deploymentWords, inheritedNames } from '../options/deploymentFlags.ts';
 import { sizeWords } from '../options/sizeFlags.ts';
-import { readerBeside, shownPath } from '../../node/io/files.ts';
+import { readerBeside, remembering, shownPath } from '../../node/io/files.ts';
 import { Outputs } from '../../node/io/outputs.ts';
 import { appFlags } from '../../node/runner/savedOwn.ts';
 import { readSinglePage, withCheck } from '../output/singlePage.ts';
@@ -61,7 +61,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const place = readPlacement(settings);
   const deployment: Deployment = { files, place: place?.text ?? null };
   // Files go by the paths that were typed, and so does what they refer to.
-  const read = readerBeside('.');
+  const { read, found } = remembering(readerBeside('.'));
   const choice = choiceOf(flags);
   const programs = await appsOf(flags, () => ({ files, read, choice }), true);
   const loading: LoadOptions = {
@@ -79,7 +79,8 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   if (flags.upgradeTo !== undefined) return upgradeCommand(topology, flags, options, again);
   if (flags.show !== undefined) {
     const withinMs = options.asked.withinMs ?? withinOf(topology);
-    return showRun(scenarioCalled(topology, flags.show, withinMs, placesOf(apps)), flags.show, again, flags, apps);
+    const scenario = scenarioCalled(topology, flags.show, withinMs, placesOf(apps));
+    return showRun(scenario, flags.show, again, flags, apps, [...files, ...found]);
   }
   if (options.asked.require !== undefined && options.asked.accept?.includes('service') !== true)
     refuseUnknown(topology);

@@ -1,4 +1,5 @@
 /** `check --show`: one run of a fault or of an upgrade step, reported like any other run. */
+import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { AppSpec } from '../../node/app/appSpec.ts';
 import type { CheckFlags } from '../options/checkOptions.ts';
@@ -11,8 +12,9 @@ export const showRun = (
   scenario: ResolvedScenario,
   name: string,
   again: string,
-  { seed, html, save, appLog, json, quiet, verbose }: CheckFlags,
+  { seed, html, save, appLog, json, quiet, verbose, why, change, workers }: CheckFlags,
   apps: readonly AppSpec[] = [],
+  files: readonly DeploymentFile[] = [],
 ): Promise<number> =>
   runInputs(
     [
@@ -23,12 +25,15 @@ export const showRun = (
         planted: [],
         failure: null,
         again: `${again} --show '${name}'`,
+        files,
         own: { ...NOTHING_OWN, apps },
       },
     ],
     parseRunFlags(
       Object.fromEntries(
-        Object.entries({ seed, html, save, appLog, json, quiet, verbose }).filter(([, value]) => value !== undefined),
+        Object.entries({ seed, html, save, appLog, json, quiet, verbose, why, change, workers: why && workers }).filter(
+          ([, value]) => value !== undefined,
+        ),
       ),
     ),
   );

@@ -29,6 +29,8 @@ export interface CheckFlags extends AppFlags, DnsFlags {
   readonly spread?: boolean;
   readonly only?: string;
   readonly show?: string;
+  readonly why?: boolean;
+  readonly change?: string;
   readonly upgradeTo?: string;
   readonly findings?: boolean;
   readonly finding?: string;
@@ -87,6 +89,8 @@ export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
     throw new ConfigError(said`--save: requires --show, because it saves a single run`);
   if (flags.appLog !== undefined && flags.show === undefined)
     throw new ConfigError(said`--app-log: requires --show, because it applies to a single run`);
+  if ((flags.why === true || flags.change !== undefined) && flags.show === undefined)
+    throw new ConfigError(said`--why and --change require --show, because they apply to a single run`);
   if (flags.upgradeTo !== undefined && flags.require !== undefined)
     throw new ConfigError(said`--require: cannot be used with --upgrade-to, because it applies to faults`);
   if (flags.fix === true && flags.findings === false)

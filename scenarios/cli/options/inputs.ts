@@ -4,7 +4,7 @@
  */
 import { parseJson } from '../../node/io/parseJson.ts';
 import { existsSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve as resolvePath } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, oneOf, said } from '../../../engine/core/said.ts';
 import type { FailureClass } from '../../../sim/explore/failureClass.ts';
@@ -12,7 +12,7 @@ import { checkScenario } from '../../../sim/validate/checkScenario.ts';
 import { inFile } from '../../../sim/schema/problems.ts';
 import { nearest } from '../../../sim/text/nearest.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
+import { type DeploymentFile, importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
 import { redactSecrets, redactTopology } from '../../../sim/importers/secrets/placeholders.ts';
 import type { ReadText, Topology } from '../../../sim/topology/topology.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor, scenarios } from '../../index.ts';
@@ -22,7 +22,7 @@ import { placedIn, servicesIn } from './appFlags.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import { withoutTapes } from '../../node/runner/taped.ts';
 import { type DeploymentFlags, choiceOf, deploymentFiles, deploymentWords, versionChoice } from './deploymentFlags.ts';
-import { readerBeside, readerIn, readTextFile, shownPath } from '../../node/io/files.ts';
+import { readerBeside, readerIn, readTextFile, remembering, shownPath } from '../../node/io/files.ts';
 import { NOTHING_OWN, type OwnModules, loadOwn } from '../../node/runner/ownModules.ts';
 import { ownFlags, ownFor, unjudged } from '../../node/runner/savedOwn.ts';
 import { type SizeFlags, sizeChoiceOf, sizeWords } from './sizeFlags.ts';
@@ -50,6 +50,8 @@ export interface Input {
   readonly unjudged?: Sentence | null;
   /** The text of its file, then of those that its import looked for, by name; null: it could not be read. */
   readonly texts?: ReadonlyMap<string, string | null>;
+  /** The files that it was made from, by the paths that reports show. */
+  readonly files?: readonly DeploymentFile[];
   /** The scenario comes from the state of a search, and `argument` now loads as another. */
   readonly isStored?: boolean;
 }
@@ -148,7 +150,11 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
     texts.set(file, found);
     return found;
   };
-  return { ...loadText(path, text, noting, given, flags), texts };
+  const input = loadText(path, text, noting, given, flags);
+  const files = [...texts].flatMap(([file, found]) =>
+    found === null ? [] : [{ file: shownPath(resolvePath(dirname(path), file)), text: found }],
+  );
+  return { ...input, texts, files };
 };
 
 const loadText = (path: string, text: string, read: ReadText, given: OwnModules, flags: DeploymentFlags): Input => {
@@ -196,13 +202,10 @@ const asWanted = (input: Input, { as, chart }: DeploymentFlags): Input =>
 
 /** Files of `-f`, which are one deployment. */
 export const loadTogether = (files: readonly string[], given: OwnModules, flags: DeploymentFlags): Input => {
-  const topology = importDeployment(
-    deploymentFiles([], flags),
-    readerBeside('.'),
-    servicesIn(given.apps ?? []),
-    choiceOf(flags),
-  );
-  return withAgain(deployed(topology, files.join(' '), given), [], flags);
+  const named = deploymentFiles([], flags);
+  const { read, found } = remembering(readerBeside('.'));
+  const topology = importDeployment(named, read, servicesIn(given.apps ?? []), choiceOf(flags));
+  return { ...withAgain(deployed(topology, files.join(' '), given), [], flags), files: [...named, ...found] };
 };
 
 const deployed = (imported: Topology, argument: string, given: OwnModules): Input => {

@@ -30,6 +30,8 @@ export interface RunFlags extends AppFlags {
   readonly module?: readonly string[];
   readonly property?: string;
   readonly vary?: string;
+  readonly why?: boolean;
+  readonly change?: string;
   readonly inspect?: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
@@ -56,6 +58,10 @@ export interface RunOptions {
   readonly html: string | null;
   /** Gets a line for each run of a campaign. */
   readonly csv: string | null;
+  /** Whether to find the causes by experiment. */
+  readonly why: boolean;
+  /** The IDs of the changes to make before the run. */
+  readonly changes: readonly string[];
   readonly json: boolean;
   readonly quiet: boolean;
   readonly verbose: boolean;
@@ -96,14 +102,19 @@ export const parseShard = (text: string): Shard => {
 export const parseRunFlags = (flags: RunFlags): RunOptions => {
   const seeds = flags.seeds === undefined ? null : parseCount(flags.seeds, '--seeds', RUNS_MAX);
   if (seeds === null && flags.shard !== undefined) throw new ConfigError(said`--shard: requires --seeds`);
-  if (seeds === null && flags.workers !== undefined) throw new ConfigError(said`--workers: requires --seeds`);
+  if (seeds === null && flags.workers !== undefined && flags.why !== true)
+    throw new ConfigError(said`--workers: requires --seeds or --why`);
   if (seeds === null && flags.csv !== undefined) throw new ConfigError(said`--csv: requires --seeds`);
-  for (const name of ['trace', 'save', 'html', 'appLog'] as const) {
+  for (const name of ['trace', 'save', 'html', 'appLog', 'why', 'change'] as const) {
     if (seeds !== null && flags[name] !== undefined)
       throw new ConfigError(
         said`--${name === 'appLog' ? 'app-log' : name}: applies to a single run and cannot be used with --seeds`,
       );
   }
+  if (flags.why === true && flags.change !== undefined)
+    throw new ConfigError(
+      said`--why: cannot be used with --change; save the changed run with --save, and replay that with --why`,
+    );
   const seed = flags.seed === undefined ? DEFAULT_SEED : parseSeed(flags.seed);
   if (seeds !== null && !Number.isSafeInteger(seed + seeds)) {
     throw new ConfigError(said`--seed: ${seed} is too large to be the first of ${seeds} seeds`);
@@ -119,6 +130,8 @@ export const parseRunFlags = (flags: RunFlags): RunOptions => {
     save: flags.save ?? null,
     html: flags.html ?? null,
     csv: flags.csv ?? null,
+    why: flags.why === true,
+    changes: flags.change?.split(',') ?? [],
     json: flags.json === true,
     quiet: flags.quiet === true,
     verbose: flags.verbose === true,

@@ -7,6 +7,9 @@ import type { RunOutcome, RunTopic } from '../../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
+import type { Wording } from '../../../sim/text/phrase.ts';
+import { harmsIn, observe } from '../../../sim/why/observation.ts';
+import { causeDetails, causeLines } from './causesText.ts';
 import { findScenario } from '../../index.ts';
 import { incidents } from '../../catalog/incidents/index.ts';
 import { appsText, toleratedText } from './appText.ts';
@@ -28,6 +31,7 @@ export const runReportText = (
   scenario: ResolvedScenario,
   given: RunReport,
   verbose: boolean = false,
+  changes: readonly Wording[] = [],
 ): string => {
   const report = withNodeNames(given);
   const hasTables = verbose || report.outcome === undefined;
@@ -35,7 +39,8 @@ export const runReportText = (
     .filter(({ atMs, resolved }) => atMs !== null && resolved !== null)
     .sort((left, right) => (left.atMs ?? 0) - (right.atMs ?? 0));
   return [
-    lead(style, report, hasTables),
+    lead(style, report, hasTables, changes),
+    report.causes === undefined ? '' : causeDetails(style, report.causes, hasTables),
     report.outcome === undefined ? '' : timelineText(style, report, steps),
     hasTables ? '' : stepsText(style, steps),
     hasTables ? whyText(style, report) : '',
@@ -53,8 +58,8 @@ const linesOf = (style: Style, { outcome }: RunReport, topics: readonly RunTopic
     .filter(({ topic }) => topics.includes(topic))
     .map(({ tone, phrase }) => toned(style, tone, worded(phrase)));
 
-/** Its lines are not wrapped, so that there are few. A failure takes the place of the cause. */
-const lead = (style: Style, report: RunReport, hasTables: boolean): string => {
+/** Its lines are not wrapped, so that there are few.  */
+const lead = (style: Style, report: RunReport, hasTables: boolean, changes: readonly Wording[]): string => {
   const { colours } = style;
   const [untested] = untestedPhrases(report);
   const [failure] = report.failures;
@@ -65,12 +70,19 @@ const lead = (style: Style, report: RunReport, hasTables: boolean): string => {
   return [
     ...(untested === undefined ? [] : [colours.red(worded(untested))]),
     `${colours.bold(shown(report.scenario))}  ${say`seed ${report.seed}`}`,
-    ...linesOf(style, report, ['faults', 'data', 'downtime', 'applications', ...(report.ok ? ['cause' as const] : [])]),
+    ...changes.map((change) => say`Changed: ${worded(change)}`),
+    ...linesOf(style, report, ['faults', 'data', 'downtime', 'applications', 'cause']),
+    ...(report.causes === undefined ? [] : causeLines(report.causes)),
     ...(failed === null ? [] : [colours.red(failed.replaceAll('\n', ' '))]),
     ...(report.outcome === undefined || report.replay === ''
       ? []
-      : [hasTables ? say`Next: ${report.replay} --html run.html` : say`Next: ${report.replay} --verbose`]),
+      : [say`Next: ${report.replay} ${nextFlag(report, hasTables, changes.length > 0)}`]),
   ].join('\n');
+};
+
+const nextFlag = (report: RunReport, hasTables: boolean, isChanged: boolean): string => {
+  if (report.causes === undefined && !isChanged && harmsIn(observe(report)).length > 0) return '--why';
+  return hasTables ? '--html run.html' : '--verbose';
 };
 
 const stepsText = (style: Style, steps: RunReport['strikes']): string =>
@@ -113,9 +125,7 @@ const background = (style: Style, scenario: ResolvedScenario, report: RunReport,
     ...incidents
       .filter((incident) => incident.scenario.name === report.scenario)
       .map(({ reports }) => say`Reported: ${reports.join('\n          ')}`),
-    ...linesOf(style, report, [...(report.ok ? [] : ['cause' as const]), 'redundancy', 'scope']).map((line) =>
-      wrap(style, line, 2),
-    ),
+    ...linesOf(style, report, ['redundancy', 'scope']).map((line) => wrap(style, line, 2)),
     ...listed.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
     ...(hasTables || warnings.length === listed.length
       ? []

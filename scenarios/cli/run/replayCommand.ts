@@ -18,17 +18,16 @@ import { Outputs } from '../../node/io/outputs.ts';
 import { type RunFlags, parseRunFlags } from '../options/options.ts';
 import { NOTHING_OWN, ownModules } from '../../node/runner/ownModules.ts';
 import { placedMessage } from '../../node/app/js/ownErrors.ts';
-import { type Outcome, runOnce } from './runCommand.ts';
+import { type Outcome, runInputs, runOnce } from './runCommand.ts';
 import { runnerFor } from '../../node/runner/runWith.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
-export const replayCommand = async (
-  path: string,
-  flags: Pick<RunFlags, 'json' | 'quiet' | 'module' | 'property' | 'appLog'>,
-): Promise<number> => {
+export const replayCommand = async (path: string, flags: RunFlags): Promise<number> => {
   const saved = loadSavedRun(path);
   const input = savedInput(saved, path, await ownModules(flags.module ?? [], flags.property ?? null));
   await checkInput(input);
+  // A changed run is not the saved one, so there is nothing to compare.
+  if (flags.change !== undefined) return runInputs([input], parseRunFlags(flags));
   const outputs = new Outputs();
   const outcome = await runAgain(input, saved, flags, outputs);
   if (outcome === null) return outputs.finish(1);
@@ -62,7 +61,7 @@ export const replayCommand = async (
 const runAgain = async (
   input: Input,
   { seed, failure }: SavedRun,
-  flags: Pick<RunFlags, 'json' | 'quiet' | 'appLog'>,
+  flags: RunFlags,
   outputs: Outputs,
 ): Promise<Outcome<RunReport> | null> => {
   try {

@@ -6,7 +6,9 @@ import { dirname } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { Tapes } from '../../../sim/app/tapeRecorder.ts';
-import { verifyScenario } from '../../../sim/index.ts';
+import { expandScenario, verifyScenario } from '../../../sim/index.ts';
+import type { Wording } from '../../../sim/text/phrase.ts';
+import { causeLines } from '../output/causesText.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import { SHOWN_EVENTS_MAX } from '../../../sim/trace/traceEvent.ts';
 import { failureClasses } from '../../../sim/explore/failureClass.ts';
@@ -56,6 +58,8 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
     if (flags.module !== undefined || flags.property !== undefined)
       throw new ConfigError(said`--module and --property are supported only for simulated runs`);
     if (flags.inspect === true) throw new ConfigError(said`--inspect: supported only for simulated runs`);
+    if (flags.why === true || flags.change !== undefined)
+      throw new ConfigError(said`--why and --change are supported only for simulated runs`);
     return (await import('./runReal.ts')).runReal(targets, flags);
   }
   for (const name of ['network', 'server', 'sentinelServer'] as const) {
@@ -80,6 +84,8 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
   );
   if (flags.inspect === true && (options.seeds !== null || flags.vary !== undefined))
     throw new ConfigError(said`--inspect: debugs a single run and cannot be used with --seeds or --vary`);
+  if ((options.why || options.changes.length > 0) && (flags.vary !== undefined || flags.inspect === true))
+    throw new ConfigError(said`--why and --change cannot be used with --vary or --inspect`);
   const apps = flags.inspect === true ? stopping(named) : named;
   const own = await ownModules(flags.module ?? [], flags.property ?? null);
   const variation = flags.vary === undefined ? null : variationFor(flags.vary, options);
@@ -131,15 +137,17 @@ const replayOf = ({ argument, seed: savedSeed, again, own = NOTHING_OWN }: Input
 
 /** One run, reported. Rejects where it cannot be made, or ends in an error. */
 export const runOnce = async (
-  input: Input,
+  given: Input,
   options: RunOptions,
   outputs: Outputs = new Outputs(),
 ): Promise<Outcome<RunReport>> => {
-  const seed = input.seed ?? options.seed;
+  const seed = given.seed ?? options.seed;
+  const { input, changes } = await changedInput(given, seed, options);
   const page = options.html === null ? null : pageFor(input);
   const own = await loadOwn(input.own ?? NOTHING_OWN);
   const tapes = options.save === null && options.html === null ? null : new Tapes();
   const report = await judged(own.property, timedRun(input, seed, options, own, { tapes, outputs }));
+  const causes = options.why ? await (await import('./whyRuns.ts')).causesOf(input, report, options) : null;
   const differs = options.verify ? verifyFailures(input, seed, report.traceHash, own) : [];
   const others = [...differs, ...(input.unjudged === undefined || input.unjudged === null ? [] : [input.unjudged])];
   const failures = [...report.failures, ...others.map(String)];
@@ -149,6 +157,7 @@ export const runOnce = async (
     ok,
     failures,
     ...(others.length === 0 ? {} : { failurePhrases: [...(report.failurePhrases ?? report.failures), ...others] }),
+    ...(causes === null ? {} : { causes }),
   };
   const { save, html } = options;
   if (save !== null) outputs.write(save, () => savedRunText(savedOf(input, report, dirname(save), tapes)));
@@ -174,13 +183,30 @@ export const runOnce = async (
         ? [
             summary,
             ...failures.map((failure, index) => worded(final.failurePhrases?.[index], failure)),
+            ...(causes === null ? [] : causeLines(causes)),
             ...(ok ? [] : [say`reproduce: ${final.replay}`]),
           ].join('\n')
-        : runReportText(styleFor(process.stdout), input.scenario, final, options.verbose),
+        : runReportText(styleFor(process.stdout), input.scenario, final, options.verbose, changes),
     );
     if (options.verify && ok) print(say`verified: two more runs produced the same trace`);
   }
   return { ok, json: final };
+};
+
+const changeWords = ({ changes }: RunOptions): readonly string[] =>
+  changes.length === 0 ? [] : ['--change', quoteArgument(changes.join(','))];
+
+/** The input with the changes of `--change`, and their labels. */
+const changedInput = async (
+  input: Input,
+  seed: number,
+  { changes: ids }: RunOptions,
+): Promise<{ readonly input: Input; readonly changes: readonly Wording[] }> => {
+  if (ids.length === 0) return { input, changes: [] };
+  const { changesCalled, withChanges } = await import('../../../sim/why/changes.ts');
+  const scenario = expandScenario(input.scenario, seed);
+  const changes = changesCalled(scenario, ids);
+  return { input: { ...input, scenario: withChanges(scenario, changes) }, changes: changes.map(({ label }) => label) };
 };
 
 /** The page that the run will be put into. Before the run, so that nobody waits for one that cannot be shown. */
@@ -236,7 +262,7 @@ const timedRun = (
     );
     const wallMs = Math.max(1, Math.round(performance.now() - started));
     if (writer !== null) outputs.tried(() => writer.commit());
-    return { ...report, wallMs, replay: replayOf(input, seed) };
+    return { ...report, wallMs, replay: [replayOf(input, seed), ...changeWords(options)].join(' ') };
   } catch (error) {
     writer?.abandon();
     throw error;

@@ -73,3 +73,16 @@ export const reasonOf = (error: unknown): Sentence => {
   if (code === 'ENOSPC') return said`no space left on device`;
   return code === '' ? said`cannot be accessed` : said`cannot be accessed (${code})`;
 };
+
+/** A reader that adds each file to `found` when it is first read. */
+export const remembering = (
+  inner: ReadText,
+): { readonly read: ReadText; readonly found: readonly { readonly file: string; readonly text: string }[] } => {
+  const found: { readonly file: string; readonly text: string }[] = [];
+  const read: ReadText = (file) => {
+    const text = inner(file);
+    if (found.every((one) => one.file !== file)) found.push({ file, text });
+    return text;
+  };
+  return { read, found };
+};

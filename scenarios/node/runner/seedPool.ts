@@ -1,6 +1,8 @@
-/** Worker threads for everything that runs many seeds: `run --seeds`, `explore`, `check` and the library. */
+/** Worker threads for everything that runs many seeds: `run --seeds`, `--why`, `explore`, `check` and the library. */
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { Trial } from '../../../sim/why/lab.ts';
+import type { Observation } from '../../../sim/why/observation.ts';
 import type { CaseOutcome } from '../../check/caseRun.ts';
 import type { CheckJob } from '../../check/runs.ts';
 import { WorkerPool } from '../io/workerPool.ts';
@@ -27,6 +29,7 @@ export interface SeedTasks {
   };
   readonly report: { readonly job: OfSeed & { readonly kind: 'report' }; readonly result: SeedResult };
   readonly check: { readonly job: CheckJob & { readonly kind: 'check' }; readonly result: CaseOutcome };
+  readonly trial: { readonly job: Trial & { readonly kind: 'trial' }; readonly result: Observation | null };
   readonly explore: { readonly job: ExploreJob; readonly result: ExploreResult };
 }
 

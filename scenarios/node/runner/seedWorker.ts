@@ -9,6 +9,7 @@ import { type LoadedOwn, loadOwn } from './ownModules.ts';
 import { runnerOf } from './runWith.ts';
 import type { SeedSetup, SeedTasks } from './seedPool.ts';
 import { runSeed } from './seedResult.ts';
+import { observeTrial } from './trials.ts';
 import { describeDifference } from './verify.ts';
 
 type Task = SeedTasks[keyof SeedTasks];
@@ -19,8 +20,9 @@ const loading = loadOwn(modules);
 const work = (own: LoadedOwn, job: Task['job']): Task['result'] | Promise<Task['result']> => {
   const { checks, workloads } = own;
   if (job.kind === 'check') return runFaultCase(job.scenario, job.seed, job.hasApps ? workloads : [], job.endsEarly);
-  const scenario = scenarios[job.scenario] as ResolvedScenario;
   const runner = runnerOf(own, planted);
+  if (job.kind === 'trial') return observeTrial(runner.run, job);
+  const scenario = scenarios[job.scenario] as ResolvedScenario;
   switch (job.kind) {
     case 'report':
       return runSeed(scenario, job.seed, { checks, workloads }, planted);

@@ -1,0 +1,64 @@
+/** `findCauses`: what the loss or downtime of a run depends on, by experiment. */
+import { availableParallelism } from 'node:os';
+import { redactSecrets, runScenario } from '../../sim/index.ts';
+import { type Described, orNull } from '../../sim/schema/field.ts';
+import { type Causes, searchCauses } from '../../sim/why/causes.ts';
+import { harmsIn, observe } from '../../sim/why/observation.ts';
+import { FUNCTION, checkArgument, checkOptions, integer } from '../authoring/checkOptions.ts';
+import { runTrials } from '../node/runner/trials.ts';
+import { CUSTOM_CODE, type CustomCode, isFunction, loadCode } from './customCode.ts';
+import { SAVED_IN, commandFor } from './librarySave.ts';
+import { type FilePath, PATH, pathOf } from './paths.ts';
+import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
+
+/** Options for `findCauses`. */
+export interface FindCausesOptions extends CustomCode {
+  /** Number of worker threads. Default: the number of cores. */
+  readonly workers?: number;
+  /** Maximum number of runs after the first. Default: 39, or 119 if there are many settings. */
+  readonly runsMax?: number;
+  /**
+   * The directory in which a run that is not built in is saved, for the commands that repeat the experiments. With
+   * `null`, nothing is saved. Default: `faultline-failures`.
+   */
+  readonly saveTo?: FilePath | null;
+  /** Called after each run, with the number of runs so far. */
+  readonly onProgress?: (runs: number) => void;
+}
+
+const OPTIONS: Described<FindCausesOptions> = {
+  ...CUSTOM_CODE,
+  workers: integer(1),
+  runsMax: integer(0),
+  saveTo: orNull(PATH),
+  onProgress: FUNCTION,
+};
+
+/**
+ * Runs a scenario, and finds the steps and settings that its data loss, downtime, lost redundancy and violated
+ * invariants depend on, like `faultline run --why`. The seed is 1 by default. Rejects with `ScenarioError` if the
+ * arguments are invalid.
+ */
+export const findCauses = async (
+  source: ScenarioSource,
+  seed: number = 1,
+  options: FindCausesOptions = {},
+): Promise<Causes> => {
+  checkArgument('findCauses', 'seed', seed, integer(0));
+  checkOptions('findCauses', options, OPTIONS);
+  const { workers = availableParallelism(), runsMax, saveTo = SAVED_IN, onProgress, ...given } = options;
+  const { checks = [], workloads = [], bugs = [] } = given;
+  const scenario = redactSecrets(scenarioOf('findCauses', source, workloads.length === 0));
+  const code = await loadCode(given);
+  const run: typeof runScenario = (one, at) => runScenario(one, at, { ...code.parts, bugs });
+  const report = run(scenario, seed);
+  const setup = { scenario, builtIn: builtInName(source), code, saveTo: saveTo === null ? null : pathOf(saveTo) };
+  const replay = harmsIn(observe(report)).length === 0 ? null : commandFor(setup, seed);
+  // Functions cannot be sent to a worker.
+  const isHere = workers === 1 || [...checks, ...workloads].some(isFunction);
+  return runTrials(
+    searchCauses({ ...scenario, plan: report.plan }, report, { replay, ...(runsMax === undefined ? {} : { runsMax }) }),
+    isHere ? { run } : { planted: bugs, own: code.modules, workers },
+    onProgress,
+  );
+};

@@ -1,0 +1,21 @@
+/** `--why`: makes the experiments on worker threads, with progress. */
+import type { RunReport } from '../../../sim/report.ts';
+import { type Causes, searchCauses } from '../../../sim/why/causes.ts';
+import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
+import { runTrials } from '../../node/runner/trials.ts';
+import type { Input } from '../options/inputs.ts';
+import type { RunOptions } from '../options/options.ts';
+import { type Progress, progressBar } from '../output/progress.ts';
+
+export const causesOf = async (
+  { scenario, planted, own = NOTHING_OWN, files = [] }: Input,
+  report: RunReport,
+  { workers, quiet }: RunOptions,
+): Promise<Causes> => {
+  let bar: Progress | undefined;
+  const onBudget = (runsMax: number): void => {
+    bar = progressBar(runsMax, quiet, 'experiments at most');
+  };
+  const trials = searchCauses({ ...scenario, plan: report.plan }, report, { files, onBudget });
+  return runTrials(trials, { planted, own, workers }, (runs) => bar?.update(runs)).finally(() => bar?.stop());
+};

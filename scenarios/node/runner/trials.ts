@@ -1,0 +1,46 @@
+/** Makes the runs of a search for causes. */
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { passApplicationError } from '../../../sim/app/applicationError.ts';
+import type { AsyncRun } from '../../../sim/explore/shrink.ts';
+import type { Trial, Trials } from '../../../sim/why/lab.ts';
+import { type Observation, observe } from '../../../sim/why/observation.ts';
+import type { RunWith } from './runWith.ts';
+import { seedPool } from './seedPool.ts';
+
+/** Null: the changed scenario cannot be set up. */
+export const observeTrial = async (run: AsyncRun, { scenario, seed }: Trial): Promise<Observation | null> => {
+  try {
+    return observe(await run(scenario, seed));
+  } catch (error) {
+    passApplicationError(error);
+    if (error instanceof ScenarioError || error instanceof ConfigError) return null;
+    throw error;
+  }
+};
+
+/** On worker threads, or with `run` on this one. `onRun` gets the number of runs that are complete. */
+export const runTrials = async <Result>(
+  trials: Trials<Result>,
+  where: (RunWith & { readonly workers: number }) | { readonly run: AsyncRun },
+  onRun: (runs: number) => void = () => undefined,
+): Promise<Result> => {
+  const pool =
+    'run' in where ? null : seedPool<'trial'>({ planted: where.planted, own: where.own, scenarios: [] }, where.workers);
+  let runs = 0;
+  try {
+    let step = trials.next();
+    while (step.done !== true) {
+      const jobs = step.value.map((trial) => ({ ...trial, kind: 'trial' }) as const);
+      const results = [...((await pool?.run(jobs, () => onRun(++runs))) ?? [])];
+      if ('run' in where)
+        for (const job of jobs) {
+          results.push(await observeTrial(where.run, job));
+          onRun(++runs);
+        }
+      step = trials.next(results);
+    }
+    return step.value;
+  } finally {
+    await pool?.close();
+  }
+};

@@ -1,0 +1,97 @@
+/** Experiments as sentences. Every figure is that of a run with the original seed. */
+import { said } from '../../engine/core/said.ts';
+import { type Statement, statement } from '../outcome/outcome.ts';
+import { type Phrase, type Wording, allOf } from '../text/phrase.ts';
+import { duration, listed } from '../text/wording.ts';
+import type { Change } from './change.ts';
+import { type Harm, type Observation, amountOf, worsened } from './observation.ts';
+import type { Finding } from './search.ts';
+
+const PLACES_MAX = 2;
+
+const downtimeEffect = (before: number, after: number): Phrase => {
+  if (before === Infinity)
+    return after === 0
+      ? said`writes continue instead of stopping for good`
+      : said`writes return after ${duration(after)} instead of never`;
+  if (before === 0) return said`there is ${duration(after)} of downtime instead of none`;
+  return after === 0
+    ? said`there is no downtime instead of ${duration(before)}`
+    : said`the downtime is ${duration(after)} instead of ${duration(before)}`;
+};
+
+const lossEffect = (before: Observation, { lost }: Observation): Phrase => {
+  const count = (writes: number): Phrase => ({ code: '{count,}', values: { count: writes } });
+  if (lost === 0) return said`no write is lost instead of ${count(before.lost)}`;
+  return before.lost === 0
+    ? said`${count(lost)} {0|write is|writes are} lost`
+    : said`${count(lost)} {0|write is|writes are} lost instead of ${count(before.lost)}`;
+};
+
+const effectOn = (harm: Harm, before: Observation, after: Observation): Phrase => {
+  const [was, is] = [amountOf(before, harm), amountOf(after, harm)];
+  switch (harm.kind) {
+    case 'downtime':
+      return downtimeEffect(was, is);
+    case 'loss':
+      return lossEffect(before, after);
+    case 'redundancy':
+      return is === 0
+        ? said`all replicas are in sync at the end`
+        : said`${is} {0|replica is|replicas are} missing at the end instead of ${was}`;
+    case 'invariant':
+      return is === 0 ? said`${harm.name} is not violated` : said`${harm.name} is violated`;
+  }
+};
+
+const together = (parts: readonly Wording[]): Wording =>
+  parts.length < 2 ? (parts[0] ?? '') : said`${allOf(parts.slice(0, -1), 'list')}, and ${parts.at(-1) ?? ''}`;
+
+/** `Without X on n2 (redis.conf:14), writes return after 4.2 s instead of never.` */
+export const describeExperiment = (
+  changes: readonly Change[],
+  located: readonly { readonly places: readonly string[] }[],
+  harms: readonly Harm[],
+  before: Observation,
+  after: Observation,
+): Statement => {
+  const labels = changes.map(({ label }, index): Wording => {
+    const { places = [] } = located[index] ?? {};
+    return places.length === 0 ? label : said`${label} (${listed(places, PLACES_MAX)})`;
+  });
+  const conditions = labels.reduce((others, label) => said`${others} and ${label}`);
+  const { text, phrase } = statement(
+    said`${conditions}, ${together(harms.map((harm) => effectOn(harm, before, after)))}.`,
+  );
+  return { text: capitalised(text), phrase };
+};
+
+export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+export const describeCost = (changes: readonly Change[], before: Observation, after: Observation): Statement | null => {
+  const measured = worsened(before, after).map((harm) => effectOn(harm, before, after));
+  const parts = [
+    ...(measured.length === 0 ? [] : [said`In this run, ${together(measured)}.`]),
+    ...changes.flatMap(({ cost }) => cost ?? []),
+  ];
+  return parts.length === 0 ? null : statement(said`Cost: ${parts.reduce((others, next) => said`${others} ${next}`)}`);
+};
+
+const nameOf = (harm: Harm): Phrase =>
+  harm.kind === 'invariant'
+    ? said`the violation of ${harm.name}`
+    : { loss: said`the data loss`, downtime: said`the downtime`, redundancy: said`the lost redundancy` }[harm.kind];
+
+/** For a harm without a cause. */
+export const describeNothing = ({ harm, isSteady, seeds, harmed, unconfirmed }: Finding): Statement => {
+  const name = nameOf(harm);
+  if (!isSteady)
+    return statement(
+      said`Cause not determined for ${name}: it occurs with only ${harmed.length} of ${seeds.length} seeds, so any change could remove it by chance.`,
+    );
+  return statement(
+    unconfirmed.length === 0
+      ? said`Cause not determined for ${name}: no change that was tried clearly reduces it in all seeds.`
+      : said`Cause not determined for ${name}: the runs were used up.`,
+  );
+};

@@ -1,0 +1,194 @@
+/** Finds what the harms of a run depend on, by experiment. `docs/why.md` describes the method. */
+import type { DeploymentFile } from '../importers/deployment/importDeployment.ts';
+import { groupBy } from '../groupBy.ts';
+import type { Statement } from '../outcome/outcome.ts';
+import type { RunReport } from '../report.ts';
+import type { ExpandedScenario } from '../scenario.ts';
+import { quoteArgument } from '../text/command.ts';
+import { inWords } from '../text/phrase.ts';
+import { describeCost, describeExperiment, describeNothing } from './causeWords.ts';
+import type { Change, ChangeKind, Evidence } from './change.ts';
+import { changesOf } from './changes.ts';
+import { Lab, type Trials } from './lab.ts';
+import { type Harm, type Observation, amountOf, harmsIn, observe, worsened } from './observation.ts';
+import { type Finding, Search } from './search.ts';
+import { placesOf } from './settingPlaces.ts';
+
+/** One change of an experiment. */
+export interface ChangeReport {
+  /** Its name for `--change`. */
+  readonly id: string;
+  readonly kind: ChangeKind;
+  /** What it changes, in English. */
+  readonly text: string;
+  /** Where the deployment's files have the setting, as `file:line`. Empty if that is not known. */
+  readonly places: readonly string[];
+}
+
+/** The same run with a few changes, each of which is needed, and with clearly less harm. */
+export interface Experiment extends Statement {
+  readonly changes: readonly ChangeReport[];
+  /** The harms that it reduces. */
+  readonly reduces: readonly Harm[];
+  /** The seeds with which it was confirmed for at least one of them. */
+  readonly seeds: readonly number[];
+  /** Its result with the original seed. */
+  readonly result: Observation;
+  /** What gets worse in the run, and what a fix gives up. `null` if neither is known. */
+  readonly cost: Statement | null;
+  /** The command that repeats it, or `null` if there is none. */
+  readonly replay: string | null;
+}
+
+/** What the experiments showed about one harm. */
+export interface HarmReport {
+  readonly harm: Harm;
+  /** The seeds that were run unchanged. `harmedSeeds` are those that have this harm. */
+  readonly seeds: readonly number[];
+  readonly harmedSeeds: readonly number[];
+  /** The experiments that reduce it, as indexes. */
+  readonly experiments: readonly number[];
+  /** Why there are none. Absent if there are some. */
+  readonly note?: Statement;
+}
+
+/** What the harms of a run depend on. */
+export interface Causes {
+  /** The run that is explained. */
+  readonly original: Observation;
+  /** Empty if nothing went wrong. */
+  readonly harms: readonly HarmReport[];
+  /** The confirmed experiments: settings first, the most effective at the top, and then steps of the plan. */
+  readonly experiments: readonly Experiment[];
+  /** The other changes that were run, and did not clearly help in all seeds. */
+  readonly tried: readonly ChangeReport[];
+  /** The changes that could not be run, or that the budget had too few runs for. */
+  readonly undecided: readonly ChangeReport[];
+  /** The number of runs, without the original. `runsMax` is the budget. */
+  readonly runs: number;
+  readonly runsMax: number;
+}
+
+export interface CauseOptions {
+  /** The files that the scenario was made from, in which settings are located. */
+  readonly files?: readonly DeploymentFile[];
+  /** The command that repeats the run. Default: the one in its report. */
+  readonly replay?: string | null;
+  /** Maximum number of runs. Default: 40, and up to 120 if there are more than 22 changes to try. */
+  readonly runsMax?: number;
+  /** Try only these changes, each alone. */
+  readonly only?: (change: Change) => boolean;
+  /** Called with the budget before the first run. */
+  readonly onBudget?: (runsMax: number) => void;
+}
+
+/** With the original run, they make 40 and 120. */
+const RUNS = { small: 39, large: 119 } as const;
+const SMALL_CHANGES_MAX = 22;
+
+/** `scenario` must have the plan that `report` ran. */
+export function* searchCauses(
+  scenario: ExpandedScenario,
+  report: RunReport,
+  options: CauseOptions = {},
+): Trials<Causes> {
+  const { files = [], replay = report.replay, only } = options;
+  const original = observe(report);
+  const harms = harmsIn(original);
+  const evidence: Evidence = {
+    report,
+    has: (...kinds) => harms.some(({ kind }) => kinds.includes(kind)),
+    tells: (code) => report.explanation?.steps.some((step) => code.test(step.code)) === true,
+  };
+  const all = changesOf(scenario);
+  const fitting = all.filter(
+    (change) => harms.length > 0 && change.fits?.(evidence) !== false && only?.(change) !== false,
+  );
+  // Fixes are few and chosen for this run, so they come first if the budget is short.
+  const changes = (['fix', 'step', 'setting'] as const).flatMap((kind) => fitting.filter((one) => one.kind === kind));
+  const runsMax = options.runsMax ?? (changes.length <= SMALL_CHANGES_MAX ? RUNS.small : RUNS.large);
+  options.onBudget?.(runsMax);
+  const lab = new Lab(scenario, all, report.seed, original, runsMax);
+  const findings = yield* new Search(lab, report.seed).find(harms, changes, only === undefined);
+  const reportOf = ({ id, kind, label, lines = [] }: Change): ChangeReport => ({
+    id,
+    kind,
+    text: inWords(label),
+    places: placesOf(lines, files),
+  });
+  const resultOf = (set: readonly Change[]): Observation | null | undefined =>
+    lab.result({ changes: set, seed: report.seed });
+  const confirmed = ranked(findings, original, (set) => resultOf(set) as Observation);
+  const experiments = confirmed.map(({ set, result, helped }): Experiment => {
+    const reduces = helped.map(({ harm }) => harm);
+    const reports = set.map(reportOf);
+    return {
+      ...describeExperiment(set, reports, reduces, original, result),
+      changes: reports,
+      reduces,
+      seeds: [...new Set(helped.flatMap(({ harmed }) => harmed))],
+      result,
+      cost: describeCost(set, original, result),
+      replay:
+        replay === null || replay === ''
+          ? null
+          : `${replay} --change ${quoteArgument(set.map(({ id }) => id).join(','))}`,
+    };
+  });
+  const rest = changes.filter((change) => confirmed.every(({ set }) => !set.includes(change)));
+  const isUndecided = (change: Change): boolean =>
+    (resultOf([change]) ?? null) === null || findings.some(({ unconfirmed }) => unconfirmed.flat().includes(change));
+  return {
+    original,
+    harms: findings.map((finding) => ({
+      harm: finding.harm,
+      seeds: finding.seeds,
+      harmedSeeds: finding.harmed,
+      experiments: confirmed.flatMap(({ helped }, index) => (helped.includes(finding) ? [index] : [])),
+      ...(finding.causes.length > 0 ? {} : { note: describeNothing(finding) }),
+    })),
+    experiments,
+    tried: rest.filter((change) => !isUndecided(change)).map(reportOf),
+    undecided: findings.some(({ isSteady }) => isSteady) ? rest.filter(isUndecided).map(reportOf) : [],
+    runs: lab.runs,
+    runsMax,
+  };
+}
+
+interface Confirmed {
+  readonly set: readonly Change[];
+  readonly result: Observation;
+  readonly helped: readonly Finding[];
+}
+
+/** Settings before steps; then those that help with the gravest harm, make nothing worse, and leave the least of it. */
+const ranked = (
+  findings: readonly Finding[],
+  original: Observation,
+  resultOf: (set: readonly Change[]) => Observation,
+): readonly Confirmed[] => {
+  const pairs = findings.flatMap((finding) => finding.causes.map((set) => ({ finding, set })));
+  const keysOf = ({ set, result, helped }: Confirmed): readonly number[] => [
+    Number(set.some(({ kind }) => kind === 'step')),
+    findings.indexOf(helped[0] as Finding),
+    set.filter(({ isBlunt }) => isBlunt).length,
+    worsened(original, result).length,
+    -helped.length,
+    Math.sign(amountOf(result, (helped[0] as Finding).harm)),
+    set.filter(({ kind }) => kind === 'fix').length,
+  ];
+  return groupBy(pairs, ({ set }) => set.map(({ id }) => id).join())
+    .map((same): Confirmed => ({
+      set: same[0].set,
+      result: resultOf(same[0].set),
+      helped: same.map(({ finding }) => finding),
+    }))
+    .sort((left, right) => {
+      const others = keysOf(right);
+      return (
+        keysOf(left)
+          .map((key, index) => key - (others[index] ?? 0))
+          .find((difference) => difference !== 0) ?? 0
+      );
+    });
+};

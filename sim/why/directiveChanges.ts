@@ -1,0 +1,144 @@
+/**
+ * Experiments on the directives of servers and sentinels: each is removed from all processes that have the same lines.
+ *
+ * Always holds: a label has no password, and no secret name of a command.
+ */
+import {
+  Config,
+  HARMLESS_SETTINGS,
+  SENTINEL_DIRECTIVE,
+  configName,
+  directiveProblem,
+  versionOf,
+} from '../../engine/index.ts';
+import { said } from '../../engine/core/said.ts';
+import { groupBy } from '../groupBy.ts';
+import { mapDirective } from '../importers/secrets/passwordPlaces.ts';
+import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/sentinelDirectives.ts';
+import type { ProcessSpec, Topology } from '../topology/topology.ts';
+import { type Change, type Words, dataNodesIn, editLines, editProcesses, namesOf, sentinelsIn } from './change.ts';
+
+/** They say what the deployment is. Without them it would be another one. */
+const DEFINING: readonly string[] = [
+  ...['port', 'tls-port', 'dir', 'replicaof', 'cluster-enabled', 'sentinel monitor', 'sentinel myid'],
+  ...['sentinel known-sentinel', `sentinel ${SENTINEL_DIRECTIVE.knownReplica}`, 'sentinel resolve-hostnames'],
+];
+/** Without effect in a simulation. */
+const INERT: ReadonlySet<string> = new Set([
+  ...Object.values(HARMLESS_SETTINGS).flat(),
+  ...['loglevel', 'logfile', 'pidfile', 'daemonize', 'always-show-logo', 'set-proc-title', 'proc-title-template'],
+]);
+const PROTECTIVE =
+  /^(?:appendonly|appendfsync|masterauth|masteruser|requirepass|protected-mode|cluster-node-timeout|sentinel (?:auth-|down-after|failover-timeout))/;
+const SENTINEL_DEFAULTS: Readonly<Record<string, string>> = {
+  'sentinel down-after-milliseconds': String(DOWN_AFTER_MS_DEFAULT),
+  'sentinel failover-timeout': String(FAILOVER_TIMEOUT_MS_DEFAULT),
+  'sentinel parallel-syncs': '1',
+};
+/** Their second word is part of their identity. */
+const QUALIFIED: readonly string[] = ['sentinel', 'rename-command', 'client-output-buffer-limit', 'user'];
+/** If more processes have values of their own, such as addresses, the directive is removed from all at once. */
+const VARIANTS_MAX = 2;
+
+const keyOf = ([first = '', second = '']: Words): string => {
+  const name = configName(first.toLowerCase());
+  return QUALIFIED.includes(name) ? `${name} ${name === 'rename-command' ? second.toUpperCase() : second}` : name;
+};
+
+/** The words of a line up to its first secret. */
+export const publicWords = (words: Words): Words => {
+  const mapped = mapDirective(words, (password) => `${password}?`);
+  const secrets = [
+    mapped.findIndex((word, index) => word !== words[index]),
+    ...words.flatMap((word, index) => (word.toLowerCase() !== 'rename-command' ? [] : [index + (index === 0 ? 2 : 3)])),
+  ].filter((index) => index >= 0);
+  return words.slice(0, Math.min(words.length, ...secrets));
+};
+
+export const quoted = (lines: readonly Words[]): string =>
+  [...new Set(lines.map((words) => `\`${words.map((word) => (word === '' ? '""' : word)).join(' ')}\``))].join(', ');
+
+interface Holder {
+  readonly process: ProcessSpec;
+  readonly lines: readonly Words[];
+}
+
+export const directiveChanges = (topology: Topology): readonly Change[] => [
+  ...revisionChanges(topology.processes),
+  ...[dataNodesIn(topology), sentinelsIn(topology)].flatMap((processes) =>
+    keysIn(processes.flatMap(({ directives }) => directives))
+      .filter((key) => !DEFINING.includes(key) && !INERT.has(key))
+      .flatMap((key) => removals(key, processes)),
+  ),
+];
+
+const keysIn = (lines: readonly Words[]): readonly string[] => [...new Set(lines.map(keyOf))];
+
+const linesWith = (key: string, { directives }: Pick<ProcessSpec, 'directives'>): readonly Words[] =>
+  directives.filter((words) => keyOf(words) === key);
+
+const idOf = (prefix: string, key: string): string => `${prefix}-${key.toLowerCase().replace(/[^\w.-]+/g, '-')}`;
+
+const removals = (key: string, processes: readonly ProcessSpec[]): readonly Change[] => {
+  const holders = processes
+    .map((process): Holder => ({ process, lines: linesWith(key, process) }))
+    .filter((holder) => holder.lines.length > 0 && !isDefault(key, holder));
+  const variants = groupBy(holders, ({ lines }) => JSON.stringify(lines));
+  const isMixed = variants.length > VARIANTS_MAX;
+  return (isMixed ? [holders] : variants).map((same) => {
+    const meant = same.map(({ process }) => process);
+    const lines = isMixed ? [key.split(' ')] : (same[0]?.lines ?? []).map(publicWords);
+    const isSecret = JSON.stringify(lines) !== JSON.stringify(same[0]?.lines);
+    return {
+      id: idOf('no', key),
+      kind: 'setting',
+      label: said`without ${quoted(lines)} on ${namesOf(meant)}`,
+      // Without their values, the lines of other processes look the same.
+      lines: isSecret && variants.length === VARIANTS_MAX ? [] : lines,
+      isProtective: PROTECTIVE.test(key),
+      apply: editProcesses(meant, (one) => editLines(one, (all) => all.filter((words) => keyOf(words) !== key))),
+    };
+  });
+};
+
+/** Whether the lines only repeat the default of the process's version. */
+const isDefault = (key: string, { process, lines }: Holder): boolean => {
+  if (key.startsWith('sentinel ')) return lines.every((words) => words.at(-1) === SENTINEL_DEFAULTS[key]);
+  const config = new Config(undefined, versionOf(process.version));
+  const valueOf = (): string | undefined =>
+    [...config.present()].find(({ parameter }) => configName(parameter.name) === key.split(' ')[0])?.value;
+  const before = valueOf();
+  return (
+    before !== undefined && lines.every((words) => directiveProblem(config, words) === null) && valueOf() === before
+  );
+};
+
+/** Each difference between a process's definition and its next one is undone. */
+const revisionChanges = (processes: readonly ProcessSpec[]): readonly Change[] => {
+  const differences = processes.flatMap((process) => {
+    const { next } = process;
+    return next === undefined
+      ? []
+      : keysIn([...next.directives, ...process.directives])
+          .map((key) => ({ process, key, old: linesWith(key, process), lines: linesWith(key, next) }))
+          .filter(({ old, lines }) => JSON.stringify(old) !== JSON.stringify(lines));
+  });
+  return groupBy(differences, ({ key, lines }) => JSON.stringify([key, lines])).map((same) => {
+    const [{ key, old, lines }] = same;
+    const meant = same.map(({ process }) => process);
+    return {
+      id: idOf('no-new', key),
+      kind: 'setting',
+      label:
+        lines.length > 0
+          ? said`without the new ${quoted(lines.map(publicWords))} on ${namesOf(meant)}`
+          : said`with ${quoted(old.map(publicWords))} kept on ${namesOf(meant)}`,
+      lines: lines.map(publicWords),
+      apply: editProcesses(meant, (one) => {
+        if (one.next === undefined) return one;
+        const others = one.next.directives.filter((words) => keyOf(words) !== key);
+        return { ...one, next: { ...one.next, directives: [...others, ...linesWith(key, one)] } };
+      }),
+    };
+  });
+};

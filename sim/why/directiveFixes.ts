@@ -1,0 +1,218 @@
+/** Experiments that add a directive or change its value: the settings whose defaults or values often cause harm. */
+import { SENTINEL_DIRECTIVE, versionOf } from '../../engine/index.ts';
+import { type Sentence, said } from '../../engine/core/said.ts';
+import { costOfFix } from '../importers/fix/fix.ts';
+import type { RunReport } from '../report.ts';
+import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/sentinelDirectives.ts';
+import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../topology/topology.ts';
+import {
+  type Change,
+  type Evidence,
+  type Words,
+  dataNodesIn,
+  editProcesses,
+  lineOf,
+  namesOf,
+  sentinelsIn,
+  withDirective,
+} from './change.ts';
+import { quoted } from './directiveChanges.ts';
+
+type Fits = (evidence: Evidence) => boolean;
+
+/** Below this, a healthy primary is replaced whenever it is briefly busy. */
+const TIMEOUT_MS_MIN = 1000;
+const TIMEOUT_MS_USUAL = 5000;
+const NODE_TIMEOUT_MS_DEFAULT = 15_000;
+
+const BLUNT: readonly string[] = ['down-after-milliseconds', 'cluster-node-timeout'];
+
+const shorter = (ms: number): number =>
+  Math.min(ms, TIMEOUT_MS_USUAL, Math.max(TIMEOUT_MS_MIN, Math.floor(ms / 1500 + 0.5) * 500));
+
+const losesData: Fits = ({ has }) => has('loss', 'invariant');
+const losesUnsaved: Fits = ({ has, tells }) => has('loss', 'invariant') && tells(/^(?:back|destroyed)/);
+const syncsBadly: Fits = ({ has, tells, report }) =>
+  report.outcome?.size === undefined ? has('redundancy') && tells(/^unsynced/) : report.outcome.size.fullSyncs > 0;
+
+export const directiveFixes = (topology: Topology): readonly Change[] => [
+  ...passwordFixes(topology),
+  ...sentinelFixes(sentinelsIn(topology)),
+  ...dataFixes(topology),
+];
+
+/** No change if all the processes have these values already. `otherwise` is the default. */
+const setTo = (
+  processes: readonly ProcessSpec[],
+  start: Words,
+  { value, otherwise, cost }: { readonly value: string; readonly otherwise: string; readonly cost?: Sentence },
+  fits: Fits,
+): readonly Change[] => {
+  const values = value.split(' ');
+  const valueOf = (process: ProcessSpec): string => lineOf(process, start)?.slice(start.length).join(' ') ?? otherwise;
+  const others = [...new Set(processes.map(valueOf))].filter((now) => now !== value);
+  if (others.length === 0) return [];
+  const isSentinel = start[0] === 'sentinel';
+  const line = quoted([[...start, ...values]]);
+  return [
+    {
+      id: `${start[Number(isSentinel)]}=${values.join('-')}`,
+      kind: 'fix',
+      label: said`with ${line} in place of ${quoted(others.map((now) => [now]))}`,
+      lines: processes.flatMap((process) => (valueOf(process) === value ? [] : [lineOf(process, start) ?? []])),
+      cost: cost ?? costOfFix({ kind: 'directive', words: [...start, ...values] }),
+      setting: { process: isSentinel ? 'sentinels' : 'data', directive: start.join(' '), value },
+      isBlunt: BLUNT.includes(start[Number(isSentinel)] ?? ''),
+      fits,
+      apply: editProcesses(processes, (process) => withDirective(process, start, values)),
+    },
+  ];
+};
+
+const dataFixes = (topology: Topology): readonly Change[] => {
+  const nodes = dataNodesIn(topology);
+  const [first = { directives: [] }] = nodes;
+  const numberOf = (name: string, otherwise: number): number => Number(directiveOf(first, name)?.[0] ?? otherwise);
+  const set = (name: string, value: string | number, otherwise: string | number, fits: Fits, cost?: Sentence) =>
+    setTo(nodes, name.split(' '), { value: String(value), otherwise: String(otherwise), ...(cost && { cost }) }, fits);
+  const replicas = topology.cluster?.replicas ?? nodes.length - 1;
+  const needed = numberOf('min-replicas-to-write', 0);
+  const hasAof = nodes.some((node) => directiveOf(node, 'appendonly')?.[0] === 'yes');
+  const getsAof = nodes.some(({ next }) => next !== undefined && directiveOf(next, 'appendonly')?.[0] === 'yes');
+  const aofCost = costOfFix({ kind: 'appendOnly' });
+  return [
+    ...(getsAof ? [] : set('appendonly', 'yes', 'no', losesUnsaved, aofCost)),
+    ...(hasAof ? set('appendfsync', 'always', 'everysec', losesUnsaved) : []),
+    ...Array.from({ length: Math.max(0, replicas - needed) }, (_, index) => needed + index + 1).flatMap((count) =>
+      set(
+        'min-replicas-to-write',
+        count,
+        0,
+        (evidence) => losesData(evidence) && count === replicasBesidePrimary(evidence.report) + 1,
+        said`A primary rejects writes while it has fewer replicas in sync.`,
+      ),
+    ),
+    ...(needed > 0 && numberOf('min-replicas-max-lag', 10) > 2 ? set('min-replicas-max-lag', 2, 10, losesData) : []),
+    ...(replicas === 0
+      ? []
+      : [
+          ...set('client-output-buffer-limit replica', '0 0 0', '256mb 64mb 60', syncsBadly, UNLIMITED),
+          ...set(
+            'repl-backlog-size',
+            '256mb',
+            '1mb',
+            (evidence) => syncsBadly(evidence) && topology.size !== undefined,
+          ),
+          ...set('repl-timeout', Math.max(600, numberOf('repl-timeout', 60)), 60, syncsBadly),
+        ]),
+    ...(topology.cluster === undefined
+      ? []
+      : [
+          ...set(
+            'cluster-node-timeout',
+            shorter(numberOf('cluster-node-timeout', NODE_TIMEOUT_MS_DEFAULT)),
+            NODE_TIMEOUT_MS_DEFAULT,
+            ({ tells }) => tells(/^(?:failed|suspected)/),
+          ),
+          ...set(
+            'cluster-replica-validity-factor',
+            0,
+            10,
+            ({ tells }) => tells(/^tooOld/),
+            said`A replica takes over however old its data is.`,
+          ),
+        ]),
+  ];
+};
+
+const UNLIMITED = said`A slow replica can fill the memory of its primary.`;
+
+const sentinelFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => {
+  const [first] = sentinels;
+  const [, , name = '', host = '', port = '', quorum = ''] = first?.directives.find(isMonitor) ?? [];
+  if (first === undefined || name === '') return [];
+  const longest = (option: string, otherwise: number): number =>
+    Math.max(...sentinels.map((one) => Number(lineOf(one, ['sentinel', option, name])?.[3] ?? otherwise)));
+  const set = (option: string, ms: number, otherwise: number, cost: Sentence, fits: Fits): readonly Change[] =>
+    setTo(sentinels, ['sentinel', option, name], { value: String(ms), otherwise: String(otherwise), cost }, fits);
+  const downAfter = (ms: number, fits: Fits): readonly Change[] =>
+    set('down-after-milliseconds', ms, DOWN_AFTER_MS_DEFAULT, costOfFix({ kind: 'downAfter', ms }), fits);
+  const downAfterMs = longest('down-after-milliseconds', DOWN_AFTER_MS_DEFAULT);
+  const retryMs = shorter(longest('failover-timeout', FAILOVER_TIMEOUT_MS_DEFAULT));
+  const lower = Math.max(1, Math.min(Number(quorum) - 1, Math.floor(sentinels.length / 2) + 1));
+  const monitor = ['sentinel', 'monitor', name, host, port];
+  const quorumCost = costOfFix({ kind: 'quorum', quorum: lower });
+  return [
+    ...setTo(sentinels, monitor, { value: String(lower), otherwise: String(lower), cost: quorumCost }, ({ tells }) =>
+      tells(/^(?:noQuorum|notElected)/),
+    ).map((change) => ({ ...change, id: `quorum=${lower}`, label: said`with quorum ${lower} in place of ${quorum}` })),
+    // A faster failover can make an anomaly worse without a metric showing it.
+    ...downAfter(shorter(downAfterMs), ({ has }) => has('downtime') && !has('invariant')),
+    ...downAfter(
+      Math.max(downAfterMs * 5, DOWN_AFTER_MS_DEFAULT),
+      (evidence) => losesData(evidence) && evidence.tells(/^promoted\.(?:rival|paused)/) && evidence.tells(STALLS),
+    ),
+    ...set(
+      'failover-timeout',
+      retryMs,
+      FAILOVER_TIMEOUT_MS_DEFAULT,
+      costOfFix({ kind: 'failoverTimeout', ms: retryMs }),
+      ({ tells }) => tells(/^(?:leaderLost|notElected|timedOut|delayed|noGoodReplica)/),
+    ),
+    ...(versionOf(first.version).name.startsWith('redis-6')
+      ? []
+      : set(
+          SENTINEL_DIRECTIVE.rebootPeriod,
+          TIMEOUT_MS_USUAL,
+          0,
+          said`A primary that has restarted and loads for longer is replaced.`,
+          ({ tells }) => tells(/^rejects\.LOADING/),
+        )),
+  ];
+};
+
+const STALLS = /^(?:pause|command\.slow)$/;
+
+const isMonitor = ([name, option]: Words): boolean => name === 'sentinel' && option === 'monitor';
+
+/** Replicas and sentinels get the password of the data nodes, if these share one. */
+const passwordFixes = (topology: Topology): readonly Change[] => {
+  const [password = null, ...others] = new Set(dataNodesIn(topology).map(passwordOf));
+  if (password === null || others.length > 0) return [];
+  const fix = (id: string, all: readonly ProcessSpec[], startOf: (one: ProcessSpec) => Words): readonly Change[] => {
+    const meant = all.filter((one) => lineOf(one, startOf(one))?.at(-1) !== password);
+    const [first] = meant;
+    if (first === undefined) return [];
+    return [
+      {
+        id,
+        kind: 'fix',
+        label: said`with the password of the data nodes as ${quoted([startOf(first).slice(0, 2)])} on ${namesOf(meant)}`,
+        cost: costOfFix({ kind: 'masterauth' }),
+        apply: editProcesses(meant, (one) => withDirective(one, startOf(one), [password])),
+      },
+    ];
+  };
+  const nodes = dataNodesIn(topology);
+  return [
+    ...fix('masterauth', nodes.length > 1 ? nodes : [], () => ['masterauth']),
+    ...fix('auth-pass', sentinelsIn(topology), ({ directives }) => [
+      'sentinel',
+      'auth-pass',
+      directives.find(isMonitor)?.[2] ?? '',
+    ]),
+  ];
+};
+
+/** How many replicas were on the side of a primary when the first partition began; 0 if there was none. */
+const replicasBesidePrimary = ({ explanation, nodeHistories = [] }: RunReport): number => {
+  const partition = explanation?.steps.find(({ code }) => code.startsWith('partition'));
+  const cut = partition?.facts.find((fact) => fact.is === 'cut');
+  if (partition === undefined || cut?.is !== 'cut') return 0;
+  const statesOf = (side: readonly string[]): readonly (string | undefined)[] =>
+    nodeHistories
+      .filter(({ name }) => side.includes(name))
+      .map(({ states }) => states.findLast(({ fromMs }) => fromMs < partition.atMs)?.state);
+  const side = [cut.left, cut.right].map(statesOf).find((states) => states.includes('primary')) ?? [];
+  return side.filter((state) => state === 'replica').length;
+};

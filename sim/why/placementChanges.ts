@@ -1,0 +1,132 @@
+/**
+ * Experiments on placement: processes leave shared machines, machines spread over zones, and sentinels are added.
+ *
+ * Always holds: no machine is added to a plan with a partition, whose sides would not include it.
+ */
+import { said } from '../../engine/core/said.ts';
+import { costOfFix } from '../importers/fix/fix.ts';
+import { groupBy } from '../groupBy.ts';
+import type { ExpandedScenario } from '../scenario.ts';
+import { freeAddress } from '../topology/proxies.ts';
+import { type MachineSpec, type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
+import { type Change, editTopology, namesOf, sentinelsIn } from './change.ts';
+
+const SENTINELS = 3;
+const ZONES = 3;
+
+export const placementChanges = ({ topology, plan }: ExpandedScenario): readonly Change[] => {
+  const mayAddMachines =
+    plan.every((step) => step.do !== 'partition') && topology.machines.every(({ pod }) => pod === undefined);
+  return [
+    ...(mayAddMachines ? [...apart(topology), ...moreSentinels(topology)] : []),
+    ...(plan.some(({ target }) => target?.startsWith('zone ') === true) ? zones(topology) : []),
+  ];
+};
+
+const withMachine = (machines: readonly MachineSpec[], name: string, beside: string): readonly MachineSpec[] => [
+  ...machines,
+  { name, zone: machines.find((one) => one.name === beside)?.zone ?? '', address: freeAddress(machines) },
+];
+
+/** A primary stays, since other processes refer to its address. */
+const apart = (topology: Topology): readonly Change[] => {
+  const rankOf = (process: ProcessSpec): number =>
+    process.kind === 'sentinel' ? 2 : Number(directiveOf(process, 'replicaof') !== null);
+  const moved = groupBy(topology.processes, ({ machine }) => machine).flatMap((same) =>
+    [...same].sort((left, right) => rankOf(left) - rankOf(right)).slice(1),
+  );
+  if (moved.length === 0) return [];
+  return [
+    {
+      id: 'apart',
+      kind: 'fix',
+      label: said`with a machine of its own for each of ${namesOf(moved)}`,
+      cost: costOfFix({ kind: 'place', machines: {}, zones: {} }),
+      apply: (scenario) => moved.reduce(moveOut, scenario),
+    },
+  ];
+};
+
+/** Clients then reach the process by its own name. */
+const moveOut = (scenario: ExpandedScenario, { name, machine, port }: ProcessSpec): ExpandedScenario => {
+  const { topology, workload } = scenario;
+  const own = `${name}-machine`;
+  const address = topology.machines.find((one) => one.name === machine)?.address ?? machine;
+  const neighbours = topology.processes.filter((one) => one.machine === machine);
+  const places = [machine, address, ...neighbours.map((one) => one.name)].map((host) => `${host}:${port}`);
+  const redirect = (_: string, value: unknown): unknown =>
+    typeof value === 'string' && places.includes(value) ? `${name}:${port}` : value;
+  const redirected = <Clients>(clients: Clients): Clients => JSON.parse(JSON.stringify(clients), redirect) as Clients;
+  return {
+    ...scenario,
+    topology: {
+      ...topology,
+      machines: withMachine(topology.machines, own, machine),
+      processes: topology.processes.map((one) => (one.name === name ? { ...one, machine: own } : one)),
+    },
+    workload: { ...workload, clients: redirected(workload.clients), probes: redirected(workload.probes) },
+  };
+};
+
+/** Copies of the last sentinel, without the directives that identify it. */
+const moreSentinels = (topology: Topology): readonly Change[] => {
+  const sentinels = sentinelsIn(topology);
+  const model = sentinels.at(-1);
+  if (model === undefined || sentinels.length >= SENTINELS) return [];
+  const { entrypoint: _entrypoint, next: _next, ...plain } = model;
+  const directives = model.directives.filter(
+    (words) => !/^(?:bind|sentinel (?:myid|announce-ip)) /.test(words.join(' ')),
+  );
+  const names = Array.from({ length: SENTINELS - sentinels.length }, (_, index) => `added-sentinel-${index + 1}`);
+  const add = editTopology((one) => ({
+    ...one,
+    machines: names.reduce((machines, name) => withMachine(machines, name, model.machine), one.machines),
+    processes: [...one.processes, ...names.map((name) => ({ ...plain, name, machine: name, aliases: [], directives }))],
+  }));
+  const known = <Client extends { readonly sentinel?: { readonly sentinels: readonly string[] } }>(client: Client) =>
+    client.sentinel === undefined
+      ? client
+      : {
+          ...client,
+          sentinel: {
+            ...client.sentinel,
+            sentinels: [...client.sentinel.sentinels, ...names.map((name) => `${name}:${model.port}`)],
+          },
+        };
+  return [
+    {
+      id: `sentinels=${SENTINELS}`,
+      kind: 'fix',
+      label: said`with ${SENTINELS} sentinels in place of ${sentinels.length}`,
+      cost: costOfFix({ kind: 'sentinels', count: SENTINELS, quorum: 2 }),
+      fits: ({ tells }) => tells(/^(?:noQuorum|notElected|noSentinel|leaderLost)/),
+      apply: ({ workload, ...scenario }) =>
+        add({
+          ...scenario,
+          workload: { ...workload, clients: workload.clients.map(known), probes: workload.probes.map(known) },
+        }),
+    },
+  ];
+};
+
+/** The data nodes take the zones in turn, and so do the sentinels. In a cluster, each layer of replicas is shifted. */
+const zones = (topology: Topology): readonly Change[] => {
+  const names = [...new Set([...topology.machines.map(({ zone }) => zone), 'added-zone-1', 'added-zone-2'])];
+  const zoneOf = new Map<string, string>();
+  for (const same of groupBy(topology.processes, ({ kind }) => kind))
+    for (const [index, { machine }] of same.entries())
+      if (!zoneOf.has(machine)) zoneOf.set(machine, names[(index + Math.floor(index / ZONES)) % ZONES] ?? '');
+  if (topology.machines.every(({ name, zone }) => (zoneOf.get(name) ?? zone) === zone)) return [];
+  return [
+    {
+      id: 'zones',
+      kind: 'fix',
+      label: said`with the data nodes and sentinels spread evenly over ${ZONES} zones`,
+      cost: costOfFix({ kind: 'place', machines: {}, zones: {} }),
+      apply: editTopology((one) => ({
+        ...one,
+        machines: one.machines.map((machine) => ({ ...machine, zone: zoneOf.get(machine.name) ?? machine.zone })),
+      })),
+    },
+  ];
+};

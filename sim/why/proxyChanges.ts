@@ -1,0 +1,118 @@
+/** Experiments on HAProxy: lines and server options are removed, and health checks are made stricter or faster. */
+import { roleWord } from '../../engine/index.ts';
+import { type Sentence, said } from '../../engine/core/said.ts';
+import { groupBy } from '../groupBy.ts';
+import { type Section, noticesWithinMs, stepsOf } from '../proxy/proxyConfig.ts';
+import { readProxyConfig, serverWords } from '../proxy/readConfig.ts';
+import type { Wording } from '../text/phrase.ts';
+import { writeBackendsOf } from '../topology/proxies.ts';
+import { type ProcessSpec, type Topology, passwordOf } from '../topology/topology.ts';
+import { roleCheck } from '../topology/writtenProxies.ts';
+import { type Change, type Words, dataNodesIn, editProcesses, namesOf } from './change.ts';
+import { quoted } from './directiveChanges.ts';
+
+const REMOVABLE = /^(?:timeout|retries|balance|use-server|hold|hard-stop-after|option (?:redispatch|allbackups))\b/;
+const SERVER_LINES: readonly string[] = ['server', 'server-template', 'default-server'];
+const FLAGS: readonly string[] = ['backup', 'disabled'];
+const OPTIONS: readonly string[] = ['inter', 'fastinter', 'downinter', 'rise', 'fall', 'weight', 'port'];
+const CLOSING: Words = ['on-marked-down', 'shutdown-sessions'];
+const FAST: Words = ['inter', '500', 'fastinter', '500', 'downinter', '500', 'rise', '1', 'fall', '1'];
+/** Checks that notice a change within this time are fast enough. */
+const NOTICE_MS = 3000;
+
+export const proxyChanges = (topology: Topology): readonly Change[] => {
+  const { proxies = [] } = topology;
+  const edited = (edit: (process: ProcessSpec) => readonly Words[]): Change['apply'] =>
+    editProcesses(proxies, (proxy) => ({ ...proxy, directives: edit(proxy) }));
+  const removal = (words: Words, edit: (line: Words) => readonly Words[]): Change => ({
+    id: `no-proxy-${words.slice(0, words.length > 2 ? 2 : 1).join('-')}`,
+    kind: 'setting',
+    label: said`without ${quoted([words])} on ${namesOf(proxies)}`,
+    lines: [words],
+    apply: edited(({ directives }) => directives.flatMap(edit)),
+  });
+  const fix = (id: string, label: Wording, cost: Sentence, edit: Parameters<typeof edited>[0]): Change => ({
+    id,
+    kind: 'fix',
+    label,
+    cost,
+    apply: edited(edit),
+  });
+  const distinct = (all: readonly Words[]): readonly Words[] => groupBy(all, String).map(([words]) => words);
+  const lines = proxies.flatMap(({ directives }) => directives);
+  const backends = proxies.flatMap(writeBackendsOf);
+  const names = namesOf(proxies);
+  const [node] = dataNodesIn(topology);
+  return [
+    ...distinct(lines.filter((line) => REMOVABLE.test(line.join(' ')))).map((words) =>
+      removal(words, (line) => (String(line) === String(words) ? [] : [line])),
+    ),
+    ...distinct(lines.flatMap(optionsIn)).map((words) => removal(words, (line) => [withoutOption(line, words)])),
+    ...(backends.every(({ servers }) => servers.every(({ closesWhenDown }) => closesWhenDown))
+      ? []
+      : [
+          fix(
+            'shutdown-sessions',
+            said`with ${quoted([CLOSING])} on ${names}`,
+            said`A failed health check closes all connections to its server.`,
+            (proxy) => withServerOptions(proxy, CLOSING),
+          ),
+        ]),
+    ...(backends.every(checksRole)
+      ? []
+      : [
+          fix(
+            'role-check',
+            said`with a health check for role:${roleWord('primary')} on ${names}`,
+            said`No server gets connections while there is no primary.`,
+            (proxy) => withRoleCheck(proxy, node === undefined ? null : passwordOf(node)),
+          ),
+        ]),
+    ...(proxies.every(({ directives }) => noticesWithinMs(readProxyConfig(directives)) <= NOTICE_MS)
+      ? []
+      : [
+          fix(
+            'fast-checks',
+            said`with the health checks of ${names} at \`inter 500 rise 1 fall 1\``,
+            said`One slow reply takes a server out of service.`,
+            (proxy) => withServerOptions(proxy, FAST),
+          ),
+        ]),
+  ];
+};
+
+const optionsIn = (line: Words): readonly Words[] =>
+  line.flatMap((word, index) => {
+    if (!SERVER_LINES.includes(line[0] ?? '') || index < serverWords(line[0])) return [];
+    return FLAGS.includes(word) ? [[word]] : OPTIONS.includes(word) ? [line.slice(index, index + 2)] : [];
+  });
+
+const withoutOption = (line: Words, option: Words): Words => {
+  const index = line.findIndex(
+    (_, at) => at >= serverWords(line[0]) && option.every((word, offset) => line[at + offset] === word),
+  );
+  return index < 0 || !SERVER_LINES.includes(line[0] ?? '') ? line : line.toSpliced(index, option.length);
+};
+
+/** For the servers that get writes. Later options override earlier ones. */
+const withServerOptions = (proxy: ProcessSpec, options: Words): readonly Words[] => {
+  const meant = new Set(writeBackendsOf(proxy).flatMap(({ servers }) => servers.map(({ line }) => line)));
+  return proxy.directives.map((words, index) => (meant.has(index) ? [...words, ...options] : words));
+};
+
+const checksRole = (backend: Section): boolean =>
+  backend.serverRules.length > 0 ||
+  (backend.servers.every(({ isChecked }) => isChecked) &&
+    JSON.stringify(stepsOf(backend)).includes(roleWord('primary')));
+
+/** The new check comes before the first server of each backend for writes, and replaces that backend's own. */
+const withRoleCheck = (proxy: ProcessSpec, password: string | null): readonly Words[] => {
+  const backends = writeBackendsOf(proxy);
+  const { lines } = readProxyConfig(proxy.directives);
+  return withServerOptions(proxy, ['check']).flatMap((words, index) => {
+    const backend = backends.find(({ line }) => line === lines[index]?.section?.line);
+    if (backend === undefined) return [words];
+    if (/^(?:option )?(?:tcp|redis)-check/.test(words.join(' '))) return [];
+    return backend.servers[0]?.line === index ? [...roleCheck('primary', password), words] : [words];
+  });
+};

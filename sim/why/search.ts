@@ -1,0 +1,201 @@
+/**
+ * The search for causes: runs the same seed again with one thing changed, then with groups of changes, and confirms
+ * what helped on other seeds.
+ *
+ * Always holds: a set of changes is a cause of a harm only if it helps in every compared seed, by more than those seeds
+ * differ among themselves, and if no member can be left out.
+ */
+import { minimise } from '../explore/minimise.ts';
+import type { Change } from './change.ts';
+import type { Lab, Trials } from './lab.ts';
+import { type Harm, type Observation, amountOf, isAffordable, isClearlyLess, isComparable } from './observation.ts';
+
+/** The original seed and the next ones. */
+const SEEDS_MAX = 7;
+/** The seeds with a harm must outnumber those without by this many. Otherwise any change of timing might remove it. */
+const LEAD_MIN = 3;
+/** Seeds are compared if they have at least this share of the harm, or, if too few do, any of it. */
+const SIMILAR = 1 / 4;
+/** The runs that single changes leave for confirmation, and the runs that groups leave. */
+const RESERVE = { singles: 12, groups: 6 } as const;
+const GROUP_MAX = 4;
+
+export interface Finding {
+  readonly harm: Harm;
+  /** The seeds that were run unchanged, and those of them that have the harm. */
+  readonly seeds: readonly number[];
+  readonly harmed: readonly number[];
+  readonly isSteady: boolean;
+  readonly causes: readonly (readonly Change[])[];
+  /** They helped with the original seed, and the budget ended before they were confirmed. */
+  readonly unconfirmed: readonly (readonly Change[])[];
+}
+
+interface Open extends Pick<Finding, 'harm' | 'seeds' | 'harmed' | 'isSteady'> {
+  candidates: readonly (readonly Change[])[];
+}
+
+export class Search {
+  private readonly lab: Lab;
+  private readonly seed: number;
+
+  constructor(lab: Lab, seed: number) {
+    this.lab = lab;
+    this.seed = seed;
+  }
+
+  /** `changes`: those to try, the most promising first. `triesGroups`: also several at once. */
+  *find(harms: readonly Harm[], changes: readonly Change[], triesGroups: boolean): Trials<readonly Finding[]> {
+    const { lab, seed } = this;
+    if (harms.length === 0 || changes.length === 0) return [];
+    const open: Open[] = [];
+    for (const harm of harms) open.push(yield* this.repeat(harm));
+    const steady = open.filter(({ isSteady }) => isSteady);
+    if (steady.length > 0)
+      yield* lab.run(
+        changes.map((one) => ({ changes: [one], seed })),
+        RESERVE.singles,
+      );
+    for (const one of steady)
+      one.candidates = changes.map((change) => [change]).filter((set) => this.helps(one, set, seed));
+    for (const one of triesGroups ? steady : [])
+      one.candidates = [...one.candidates, ...(yield* this.groups(one, changes))];
+    yield* this.confirm(steady);
+    return open.map(({ candidates, ...one }) => {
+      const isRun = (set: readonly Change[]): boolean =>
+        one.harmed.every((other) => lab.result({ changes: set, seed: other }) !== undefined);
+      return { ...one, causes: candidates.filter(isRun), unconfirmed: candidates.filter((set) => !isRun(set)) };
+    });
+  }
+
+  private unchanged(seed: number): Observation | null {
+    return this.lab.result({ changes: [], seed }) ?? null;
+  }
+
+  /** Runs further seeds, two at a time, until it is clear whether the harm depends on the seed. */
+  private *repeat(harm: Harm): Trials<Open> {
+    const amountIn = (seed: number): number => {
+      const run = this.unchanged(seed);
+      return run === null ? 0 : amountOf(run, harm);
+    };
+    for (let count = LEAD_MIN; ; count += 2) {
+      const seeds = Array.from({ length: count }, (_, index) => (this.seed + index) % Number.MAX_SAFE_INTEGER);
+      yield* this.lab.run(seeds.map((seed) => ({ changes: [], seed })));
+      const amount = amountIn(this.seed);
+      const leadOf = (some: readonly number[]): number => 2 * some.length - count;
+      const similar = seeds.filter((seed) => amountIn(seed) >= amount * SIMILAR);
+      const harmed =
+        leadOf(similar) >= LEAD_MIN || amount === Infinity ? similar : seeds.filter((seed) => amountIn(seed) > 0);
+      const lead = leadOf(harmed);
+      if (lead >= LEAD_MIN || lead + SEEDS_MAX - count < LEAD_MIN)
+        return { harm, seeds, harmed, isSteady: lead >= LEAD_MIN, candidates: [] };
+    }
+  }
+
+  /** Whether the run with these changes is evidence, and has clearly less of the harm than any unchanged run. */
+  private helps({ harm, harmed }: Open, changes: readonly Change[], seed: number): boolean {
+    const [before, after] = [this.unchanged(seed), this.lab.result({ changes, seed }) ?? null];
+    if (before === null || after === null || !this.isEvidence(changes, before, after)) return false;
+    const least = Math.min(...harmed.map((one) => amountOf(this.unchanged(one) ?? before, harm)));
+    return (
+      isClearlyLess(harm, least, amountOf(after, harm)) &&
+      (changes.every(({ kind }) => kind !== 'fix') || isAffordable(before, after))
+    );
+  }
+
+  /** Without one step, later ones may find no target. With other settings, every step must still take effect. */
+  private isEvidence(changes: readonly Change[], before: Observation, after: Observation): boolean {
+    return (
+      isComparable(before, after) && (after.misses <= before.misses || changes.some(({ kind }) => kind === 'step'))
+    );
+  }
+
+  /** Two sufficient causes hide each other, so changes that did not help alone are tried together. */
+  private *groups(open: Open, changes: readonly Change[]): Trials<readonly (readonly Change[])[]> {
+    const before = this.unchanged(this.seed) as Observation;
+    const neutral = changes.filter((change) => {
+      const after = this.lab.result({ changes: [change], seed: this.seed });
+      if (change.isProtective === true || after === null || this.helps(open, [change], this.seed)) return false;
+      // A plan without any of its steps is harmless, even if it does more harm without one of them.
+      if (change.kind === 'step') return true;
+      return after === undefined || (this.isEvidence([change], before, after) && isAffordable(before, after));
+    });
+    const found: (readonly Change[])[] = [];
+    for (const kinds of [['setting'], ['setting', 'fix'], ['step']]) {
+      const isOfKind = ({ kind }: Change): boolean => kinds.includes(kind);
+      const pool = neutral.filter(isOfKind);
+      if (pool.length < 2 || [...open.candidates, ...found].some((set) => set.every(isOfKind))) continue;
+      const group = yield* this.smallest(pool, (set) => this.tries(open, set));
+      if (group !== null) found.push(group);
+    }
+    return found;
+  }
+
+  /** Null: the budget has ended. */
+  private *tries(open: Open, changes: readonly Change[]): Trials<boolean | null> {
+    const wanted = { changes, seed: this.seed };
+    yield* this.lab.run([wanted], RESERVE.groups);
+    return this.lab.result(wanted) === undefined ? null : this.helps(open, changes, this.seed);
+  }
+
+  /**
+   * The fewest of these changes that help together; null if there are none, or the budget ends. Bisection finds each
+   * member in a logarithmic number of runs, and delta debugging then shows that each is needed.
+   */
+  private *smallest(
+    pool: readonly Change[],
+    tries: (changes: readonly Change[]) => Trials<boolean | null>,
+  ): Trials<readonly Change[] | null> {
+    let isSpent = false;
+    function* helps(changes: readonly Change[]): Trials<boolean> {
+      const result = isSpent ? null : yield* tries(changes);
+      isSpent ||= result === null;
+      return result === true;
+    }
+    if (!(yield* helps(pool))) return null;
+    const needed: Change[] = [];
+    for (let high = pool.length; !(yield* helps(needed)); high--) {
+      if (isSpent || high === 0 || needed.length === GROUP_MAX) return null;
+      for (let low = 0; low + 1 < high;) {
+        const middle = Math.floor((low + high) / 2);
+        if (yield* helps([...needed, ...pool.slice(0, middle)])) high = middle;
+        else low = middle;
+      }
+      needed.push(pool[high - 1] as Change);
+    }
+    const group = yield* minimise(needed, helps);
+    return isSpent ? null : this.lab.sorted(group);
+  }
+
+  /**
+   * Drops the candidates that fail with another seed. Each round takes the next candidate of each harm and kind, so that a
+   * budget that ends early has covered them evenly.
+   */
+  private *confirm(all: readonly Open[]): Trials<void> {
+    const queues = all.flatMap((open) =>
+      [false, true].map((isStep) => ({
+        open,
+        sets: open.candidates
+          .filter((set) => set.some(({ kind }) => kind === 'step') === isStep)
+          .sort((left, right) => this.amountWith(open, left) - this.amountWith(open, right)),
+      })),
+    );
+    const rounds = Math.max(0, ...queues.map(({ sets }) => sets.length));
+    const wanted = Array.from({ length: rounds }).flatMap((_, round) =>
+      queues.flatMap(({ open, sets }) =>
+        sets.slice(round, round + 1).flatMap((changes) => open.harmed.map((seed) => ({ changes, seed }))),
+      ),
+    );
+    yield* this.lab.run(wanted);
+    for (const open of all)
+      open.candidates = open.candidates.filter((changes) =>
+        open.harmed.every(
+          (seed) => this.lab.result({ changes, seed }) === undefined || this.helps(open, changes, seed),
+        ),
+      );
+  }
+
+  private amountWith({ harm }: Open, changes: readonly Change[]): number {
+    return amountOf(this.lab.result({ changes, seed: this.seed }) as Observation, harm);
+  }
+}

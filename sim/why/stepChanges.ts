@@ -1,0 +1,28 @@
+/** Experiments on the plan: each step is removed. Equal steps at one time, such as both directions of a link, are one. */
+import { said } from '../../engine/core/said.ts';
+import { targetPhrase } from '../fault/targetWords.ts';
+import { groupBy } from '../groupBy.ts';
+import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
+import { commandText } from '../schema/commandWords.ts';
+import type { Wording } from '../text/phrase.ts';
+import { instant } from '../text/wording.ts';
+import type { Change } from './change.ts';
+
+/** Of a command. */
+const WORDS_MAX = 4;
+
+export const stepChanges = ({ plan }: ExpandedScenario): readonly Change[] =>
+  groupBy(plan, (step) => JSON.stringify([step.when, step.do, step.target, step.with?.['argv']])).map((same) => ({
+    id: `no-step-${plan.indexOf(same[0]) + 1}`,
+    kind: 'step',
+    label: labelOf(same[0]),
+    fits: ({ report }) => (report.strikes[plan.indexOf(same[0])]?.resolved ?? null) !== null,
+    apply: (scenario) => ({ ...scenario, plan: scenario.plan.filter((step) => !same.includes(step)) }),
+  }));
+
+const labelOf = ({ when, do: kind, target, with: values }: PlanEntry): Wording => {
+  const what = kind === 'command' ? commandText(values?.['argv']).split(' ').slice(0, WORDS_MAX).join(' ') : kind;
+  const step = target === undefined ? `\`${what}\`` : said`\`${what}\` on ${targetPhrase(target) ?? target}`;
+  if ('after' in when) return said`without the step ${step} after ${when.after.kind}`;
+  return said`without the step ${step} at ${instant('atMs' in when ? when.atMs : when.atMicros / 1000)}`;
+};
