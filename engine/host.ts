@@ -10,6 +10,7 @@
 import type { Ballast } from './core/ballast.ts';
 import type { Bytes } from './core/bytes.ts';
 import type { Note } from './core/notes.ts';
+import type { Obstacle } from './core/obstacles.ts';
 import type { CauseId, Micros, Ms, UnixMs } from './core/units.ts';
 
 /**
@@ -290,6 +291,8 @@ export interface Host {
   exit(status: number): void;
   log(level: LogLevel, message: string): void;
   note(note: Note): void;
+  /** Receives the reasons why the program could not do something, for explanations. */
+  obstacle?(obstacle: Obstacle): void;
   /** Returns the simulated event being handled, for use in `because`. Returns `NO_CAUSE` on real hosts. */
   cause(): CauseId;
 }

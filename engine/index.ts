@@ -10,6 +10,7 @@ export * from './core/errors.ts';
 export * from './core/hash.ts';
 export * from './core/marks.ts';
 export * from './core/notes.ts';
+export type { Obstacle, Unfitness } from './core/obstacles.ts';
 export * from './core/random.ts';
 export * from './core/said.ts';
 export * from './core/units.ts';

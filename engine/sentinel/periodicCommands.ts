@@ -3,6 +3,7 @@
  * Source: sentinelReconnectInstance, sentinelSendPeriodicCommands, sentinelPingReplyCallback in sentinel.c of Redis
  * 7.0.
  */
+import { errorKind } from '../core/obstacles.ts';
 import { EMPTY, bytes, upper } from '../core/bytes.ts';
 import { ErrorReply, PushReply, type Reply, Status, VerbatimReply } from '../protocol/reply.ts';
 import { CommandConnection } from './commandConnection.ts';
@@ -188,6 +189,12 @@ const pingAnswered = (sentinel: Sentinel, instance: Instance, reply: Reply): voi
       const script = sentinel.command(primaryOf(instance), 'SCRIPT');
       if (send(instance, [script, bytes('KILL')], () => {})) instance.scriptKillSent = true;
     }
+    if (!VALID_REPLY.test(reply.text) && instance.kind !== 'sentinel')
+      sentinel.host.obstacle?.({
+        kind: 'pingRefused',
+        instance: sentinel.place(instance.address),
+        error: errorKind(reply.text),
+      });
   }
   link.lastPongMs = now;
 };

@@ -3,6 +3,8 @@
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { COMMAND_SLAVEOF } from '../protocol/wireNames.ts';
+import { errorKind } from '../core/obstacles.ts';
+import { ErrorReply, type Reply } from '../protocol/reply.ts';
 import type { InstanceAddress } from './address.ts';
 import type { WatchedReplica } from './instance.ts';
 import { send } from './sendCommand.ts';
@@ -18,14 +20,25 @@ export const sendReplicaof = (sentinel: Sentinel, replica: WatchedReplica, to: I
   const target = to === null ? [bytes('NO'), bytes('ONE')] : [sentinel.shown(to), bytes(String(to.port))];
   const endsFailover =
     replica.reportsFailover === true && sentinel.services.settings.version.behaviour.coordinatesFailovers;
-  const commands: readonly (readonly Bytes[])[] = [
-    [name('MULTI')],
-    ...(endsFailover ? [[name('FAILOVER'), bytes('ABORT')]] : []),
-    [name(COMMAND_SLAVEOF), ...target],
-    ...killClients(name),
-    [name('EXEC')],
+  const commandsOf = (called: typeof name): readonly (readonly Bytes[])[] => [
+    [called('MULTI')],
+    ...(endsFailover ? [[called('FAILOVER'), bytes('ABORT')]] : []),
+    [called(COMMAND_SLAVEOF), ...target],
+    ...killClients(called),
+    [called('EXEC')],
   ];
-  return commands.every((argv) => send(replica, argv, () => {}));
+  const standard = commandsOf(bytes).map(([command]) => String(command).toUpperCase());
+  const errors: { readonly command: string; readonly error: string }[] = [];
+  const replied = (command: string, reply: Reply): void => {
+    if (!(reply instanceof ErrorReply)) return;
+    errors.push({ command, error: errorKind(reply.text) });
+    const [first] = errors;
+    // Without MULTI, each command takes effect by itself.
+    const hasFailed = first?.command !== 'MULTI' || errors.some((one) => one.command === COMMAND_SLAVEOF.toUpperCase());
+    if (command === 'EXEC' && first !== undefined && hasFailed)
+      sentinel.host.obstacle?.({ kind: 'orderRefused', instance: sentinel.place(replica.address), ...first });
+  };
+  return commandsOf(name).every((argv, index) => send(replica, argv, (reply) => replied(standard[index] ?? '', reply)));
 };
 
 /** The node saves its configuration and disconnects its clients. `name`: a command's name at this node. */

@@ -3,6 +3,7 @@
  * Source: sentinelSelectSlave, compareSlavesForPromotion in sentinel.c of Redis 7.0.
  */
 import { compare, lower } from '../core/bytes.ts';
+import type { Unfitness } from '../core/obstacles.ts';
 import type { WatchedPrimary, WatchedReplica } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';
 
@@ -19,23 +20,26 @@ const LINK_DOWN_AFTERS = 10;
 
 /** Returns null if no replica is suitable. */
 export const selectReplica = (sentinel: Sentinel, primary: WatchedPrimary): WatchedReplica | null => {
-  const candidates = [...primary.replicas.values()].filter((replica) => isEligible(sentinel, primary, replica));
+  const replicas = [...primary.replicas.values()];
+  const candidates = replicas.filter((replica) => unfitnessOf(sentinel, primary, replica) === null);
+  for (const replica of candidates.length === 0 ? replicas : []) {
+    const reason = unfitnessOf(sentinel, primary, replica) as Unfitness;
+    sentinel.host.obstacle?.({ kind: 'unfit', instance: sentinel.place(replica.address), reason });
+  }
   return candidates.sort(byPreference)[0] ?? null;
 };
 
-const isEligible = (sentinel: Sentinel, primary: WatchedPrimary, replica: WatchedReplica): boolean => {
+/** Null: it can be promoted. */
+const unfitnessOf = (sentinel: Sentinel, primary: WatchedPrimary, replica: WatchedReplica): Unfitness | null => {
   const now = sentinel.nowMs;
   const { ping, info } = sentinel.periods;
+  const { isSdown, link, priority, infoMs, primaryLinkDownMs } = replica;
   const infoAgeMsMax = primary.isSdown ? ping * INFO_PING_PERIODS : info * INFO_PERIODS;
   const linkDownMsMax = (primary.isSdown ? now - primary.sdownSinceMs : 0) + primary.downAfterMs * LINK_DOWN_AFTERS;
-  return (
-    !replica.isSdown &&
-    !replica.link.isDisconnected &&
-    now - replica.link.lastAvailableMs <= ping * AVAILABLE_PING_PERIODS &&
-    (replica.priority !== 0 || sentinel.services.bugs.promotesPriorityZero) &&
-    now - replica.infoMs <= infoAgeMsMax &&
-    replica.primaryLinkDownMs <= linkDownMsMax
-  );
+  if (isSdown || link.isDisconnected || now - link.lastAvailableMs > ping * AVAILABLE_PING_PERIODS) return 'down';
+  if (priority === 0 && !sentinel.services.bugs.promotesPriorityZero) return 'priority';
+  if (now - infoMs > infoAgeMsMax) return 'noInfo';
+  return primaryLinkDownMs > linkDownMsMax ? 'oldData' : null;
 };
 
 /** Lower priority first, then greater offset, then smaller run ID. Replicas without a run ID come last. */

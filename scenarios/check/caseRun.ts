@@ -23,7 +23,8 @@ import { statusOf } from '../../sim/text/planPhrases.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { APPS_CHECK } from '../../sim/verify/evidence/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
-import { type Causes, causesOf, usualError } from './summary/causes.ts';
+import type { Statement } from '../../sim/outcome/outcome.ts';
+import { groupBy } from '../../sim/groupBy.ts';
 import { FAULT_MS, WAITING_CLIENT } from './caseScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';
@@ -227,7 +228,7 @@ const outcomeOf = (
       redundancy,
       restarted,
       ...(size === undefined ? {} : { size }),
-      ...causesOf(scenario.topology, report, outcome),
+      ...causesOf(report),
     },
     ...(outcome.race === undefined ? {} : { race: outcome.race.about }),
     acknowledged: ledger.acknowledged,
@@ -274,8 +275,28 @@ const unservedIn = (report: RunReport): Unserved | null => {
     ({ name, verdict }) => verdict === 'violated' && (name === SERVED_CHECK || name === SERVICE_CHECK),
   );
   if (found === undefined) return null;
-  const error = usualError(report, { members: (report.clients ?? []).map(({ name }) => name) });
+  const error = usualError(report);
   if (error === null || found.name !== SERVICE_CHECK || found.phrase?.code !== 'service.stillFail')
     return { text: found.detail, ...(found.phrase === undefined ? {} : { phrase: found.phrase }) };
   return statement(said`writes were rejected with ${error}`);
+};
+
+/** What caused the harm of a run. Each is absent if there was no such harm, or if the run does not show its cause. */
+interface Causes {
+  readonly lossCause?: Statement;
+  readonly downtimeCause?: Statement;
+}
+
+const causesOf = ({ explanation }: RunReport): Causes => {
+  const { loss, downtime } = explanation?.accounts ?? {};
+  return { ...(loss?.cause && { lossCause: loss.cause }), ...(downtime?.cause && { downtimeCause: downtime.cause }) };
+};
+
+/** The error reply behind most failed requests, if any. Each also costs a request while reconnecting. */
+const usualError = ({ clients = [] }: RunReport): string | null => {
+  const errors = clients.flatMap((client) => Object.entries(client.errors));
+  const total = (some: Readonly<typeof errors>): number => some.reduce((sum, [, count]) => sum + count, 0);
+  const replies = errors.filter(([error]) => /^[A-Z]{3}/.test(error));
+  const usual = groupBy(replies, ([error]) => error).find((same) => 3 * total(same) > total(errors));
+  return usual?.[0][0].split(' ')[0] ?? null;
 };

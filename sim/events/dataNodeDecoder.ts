@@ -1,5 +1,5 @@
 /** The domain events of data nodes: roles, replication, and the failovers of a cluster. */
-import { type Bytes, CLUSTER_BY_HAND, type ClusterNote, type Note } from '../../engine/index.ts';
+import { type Bytes, CLUSTER_BY_HAND, type ClusterNote, type Note, type Obstacle } from '../../engine/index.ts';
 import type { Happening, Origin, Peer, Refusal, RoleChange } from './domainEvent.ts';
 
 type NoteOf<Kind extends Note['kind']> = Extract<Note, { readonly kind: Kind }>;
@@ -21,6 +21,8 @@ const SHARE = /^(\d+) of (\d+)/;
 
 const NOTHING: readonly Happening[] = [];
 
+type Overflow = Obstacle & { readonly kind: 'overflowed' };
+
 interface NodeState {
   /** Whether it has had a role since its last start. */
   hasRole: boolean;
@@ -32,6 +34,11 @@ interface NodeState {
   hasDiscarded: boolean;
   link: NoteOf<'sync'>['state'];
   readonly repeatedAt: Map<string, number>;
+  /** Its last ID in a cluster, and whether it has reported one since its last start. */
+  id: string | null;
+  hasId: boolean;
+  /** Of the replica that it is about to drop. */
+  overflow: Overflow | null;
 }
 
 export class DataNodeDecoder {
@@ -50,6 +57,19 @@ export class DataNodeDecoder {
         return ofHistory(this.stateOf(node), note);
       case 'sync':
         return [ofLink(this.stateOf(node), note)];
+      case 'replica': {
+        const state = this.stateOf(node);
+        const { overflow } = state;
+        if (overflow === null || note.event !== 'dropped') return NOTHING;
+        state.overflow = null;
+        return [{ ...overflow, ...this.peerAt(note.replica) }];
+      }
+      case 'epoch': {
+        const state = this.stateOf(node);
+        const isNew = !state.hasId && state.id !== null && state.id !== note.name;
+        Object.assign(state, { id: note.name, hasId: true });
+        return isNew ? [{ kind: 'newId' }] : NOTHING;
+      }
       case 'vote':
         return [voted(note)];
       case 'leader':
@@ -71,9 +91,14 @@ export class DataNodeDecoder {
     }
   }
 
+  overflowed(node: string, overflow: Overflow): void {
+    this.stateOf(node).overflow = overflow;
+  }
+
   ended(node: string): void {
     const state = this.nodes.get(node);
-    if (state !== undefined) Object.assign(state, { hasRole: false, hasDiscarded: false, link: 'none' });
+    if (state !== undefined)
+      Object.assign(state, { hasRole: false, hasId: false, hasDiscarded: false, link: 'none', overflow: null });
   }
 
   private stateOf(node: string): NodeState {
@@ -85,6 +110,9 @@ export class DataNodeDecoder {
       hasDiscarded: false,
       link: 'none',
       repeatedAt: new Map(),
+      id: null,
+      hasId: false,
+      overflow: null,
     };
     this.nodes.set(node, state);
     return state;
@@ -131,7 +159,7 @@ const ofHistory = (
   state.isEmpty = reason === 'start' && digestLo === 0 && digestHi === 0;
   state.hasDiscarded = reason === 'emptied';
   return [
-    ...(discards ? [{ kind: 'discarded' } as const] : []),
+    ...(discards ? [{ kind: 'discarded', isEarly: !isFull } as const] : []),
     ...(isFull || reason === 'partial-sync' ? [{ kind: 'synced', isFull, replicationId: id, offset } as const] : []),
   ];
 };
@@ -142,6 +170,8 @@ const ofLink = (state: NodeState, { state: link, detail: text }: NoteOf<'sync'>)
   if (link === 'connected') return { kind: 'linked', text };
   if (link === 'transfer') return { kind: 'syncBegan', text };
   if (link === 'connect' && before === 'transfer') return { kind: 'syncFailed', text };
+  if (link === 'connect' && (before === 'connecting' || before === 'handshake') && text !== 'REPLICAOF')
+    return { kind: 'connectFailed', text };
   return { kind: link === 'connect' && before === 'connected' ? 'linkLost' : 'connecting', text };
 };
 

@@ -2,8 +2,8 @@
  * What servers do in a failover, in the terms of Redis's own logs. Explanations, failover reports, interactive runs and
  * the web UI read these events. Invariants read the engine's instrumentation events instead, to stay independent.
  *
- * Nothing here depends on the engine's types. Real servers log most of it, but not refusals, redirections, assigned slots
- * or whether they started empty.
+ * Nothing here depends on the engine's types. Real servers log most of it, but not refusals, obstacles, redirections,
+ * assigned slots or whether they started empty.
  */
 import type { Phrase } from '../text/phrase.ts';
 
@@ -55,11 +55,11 @@ type OfProcess =
   | { readonly kind: 'ended'; readonly end: Ending }
   | { readonly kind: 'sentinelUp' | 'tilt' | 'tiltEnded' | Refusal };
 
-/** `syncBegan`: of a full sync. `linked`: it replicates. `connecting`: any other step towards that. */
+/** `syncBegan`: of a full sync. `linked`: it replicates. `connectFailed`: before a sync began. `connecting`: any other step. */
 type OfReplication =
-  | { readonly kind: 'connecting' | 'syncBegan' | 'syncFailed' | 'linked' | 'linkLost' }
-  /** Its dataset was dropped for a primary's snapshot. */
-  | { readonly kind: 'discarded' }
+  | { readonly kind: 'connecting' | 'connectFailed' | 'syncBegan' | 'syncFailed' | 'linked' | 'linkLost' }
+  /** Its dataset was dropped for a primary's snapshot. `isEarly`: before it had loaded that snapshot. */
+  | { readonly kind: 'discarded'; readonly isEarly: boolean }
   | { readonly kind: 'synced'; readonly isFull: boolean; readonly replicationId: string; readonly offset: number };
 
 /** `suspected`: SDOWN or PFAIL. `agreed`: ODOWN. `failed`: FAIL. `isPrimary` is about the other node. */
@@ -93,7 +93,7 @@ type OfSentinelSetup =
 type OfCluster =
   /** `address` is the node's own ID. */
   | { readonly kind: 'clusterUp' | 'clusterDown'; readonly address: string }
-  | { readonly kind: 'tooOld' | 'ASK' | 'MOVED' }
+  | { readonly kind: 'tooOld' | 'ASK' | 'MOVED' | 'newId' }
   | { readonly kind: 'migrating'; readonly slot: number }
   /** `owner` is a node ID. */
   | {
@@ -103,7 +103,27 @@ type OfCluster =
       readonly isByCommand: boolean;
     };
 
-export type Happening = (OfProcess | OfReplication | OfDetection | OfFailover | OfSentinelSetup | OfCluster) & {
+/** What a process could not do with its peer, or to which servers a proxy sends new connections. */
+type OfObstacle =
+  | { readonly kind: 'routed'; readonly servers: readonly string[] }
+  | (Peer &
+      (
+        | { readonly kind: 'orderRefused'; readonly command: string; readonly error: string }
+        | { readonly kind: 'pingRefused'; readonly error: string }
+        | { readonly kind: 'unfit'; readonly reason: 'down' | 'priority' | 'noInfo' | 'oldData' }
+        | { readonly kind: 'connectionsKept'; readonly count: number }
+        | { readonly kind: 'overflowed'; readonly bytes: number; readonly limitBytes: number }
+      ));
+
+export type Happening = (
+  | OfProcess
+  | OfReplication
+  | OfDetection
+  | OfFailover
+  | OfSentinelSetup
+  | OfCluster
+  | OfObstacle
+) & {
   /** Of a sentinel's event: the name under which it monitors the primary. */
   readonly monitored?: string;
   /** The server's own words, if it has any: a sentinel's whole event, or the reason of another. */

@@ -3,7 +3,8 @@
  *
  * Always holds: it only reads, so the trace does not depend on it. Subscribers get the events in their order.
  */
-import type { Bytes, Note, StepNote } from '../../engine/index.ts';
+import type { Bytes, Note, Obstacle, StepNote } from '../../engine/index.ts';
+import { BETWEEN_SERVERS } from '../proxy/proxyConfig.ts';
 import { DataNodeDecoder } from './dataNodeDecoder.ts';
 import type { Ending, Happening, Origin, Peer, Subscriber } from './domainEvent.ts';
 import { SentinelDecoder } from './sentinelDecoder.ts';
@@ -43,6 +44,19 @@ export class NoteDecoder {
     if (step !== 'migrating' || slot === null || this.tools.has(origin.node)) return;
     this.tools.add(origin.node);
     this.emit({ ...origin, node: this.peerAt(node).other }, [{ kind: 'migrating', slot }]);
+  }
+
+  /** An overflow does not name its replica, so it is reported when that replica is dropped. */
+  obstacle(origin: Origin, obstacle: Obstacle): void {
+    if (obstacle.kind === 'overflowed') return this.dataNodes.overflowed(origin.node, obstacle);
+    const { instance, ...rest } = obstacle;
+    this.emit(origin, [{ ...rest, ...this.peerAt(instance) }]);
+  }
+
+  /** `places`: the servers that may get a proxy's next connection. */
+  routed(origin: Origin, places: Bytes | null): void {
+    const servers = (places?.split(BETWEEN_SERVERS) ?? []).map((place) => this.peerAt(place as Bytes).other);
+    this.emit(origin, [{ kind: 'routed', servers }]);
   }
 
   ended(origin: Origin, end: Ending): void {

@@ -10,6 +10,9 @@ const WEIGHT = { largest: 98, lock: 98, violated: 94, doomed: 86, further: 63, a
 /** Only the largest losses of a run become steps. */
 const LOSSES_MAX = 24;
 
+/** A connection outlasts the routing that made it. */
+const ROUTED_MS = 15_000;
+
 type Fate = 'discarded' | 'destroyed' | 'stranded' | 'removed';
 
 const FATES: Readonly<Record<string, Fate>> = {
@@ -51,14 +54,8 @@ export const addLossSteps = (course: Course): readonly Draft[] => {
   const { lostWrites } = course.report.ledger;
   const [first] = [...lostWrites].sort((left, right) => left.acknowledgedMs - right.acknowledgedMs);
   if (first === undefined) return [];
-  const { client, operation, acknowledgedMs } = first;
   course.add(
-    draft({ atMs: acknowledgedMs }, lostWrites.length === 1 ? 'doomed.only' : 'doomed', WEIGHT.doomed, {
-      tone: 'loss',
-      about: [client],
-      values: { client, command: operationText(operation) },
-      facts: [{ is: 'acknowledged', client, operation }],
-    }),
+    doomedStep(lostWrites.find(({ acknowledgedBy }) => (acknowledgedBy ?? 0) > 0) ?? first, lostWrites.length),
   );
   const copies = lostWrites.flatMap((write) => {
     const copy = lastCopyOf(write);
@@ -76,6 +73,21 @@ export const addLossSteps = (course: Course): readonly Draft[] => {
     if (untold <= 0) return [];
     untold -= writes;
     return course.add(loss(course, copy, write, writes, rank === 0 ? WEIGHT.largest : WEIGHT.further));
+  });
+};
+
+/** A write that WAIT confirmed is the most surprising loss. */
+const doomedStep = ({ client, operation, acknowledgedMs, acknowledgedBy }: LostWrite, lost: number): Draft => {
+  const replicas = acknowledgedBy ?? 0;
+  const code = replicas > 0 ? 'doomed.waited' : lost === 1 ? 'doomed.only' : 'doomed';
+  return draft({ atMs: acknowledgedMs }, code, WEIGHT.doomed, {
+    tone: 'loss',
+    about: [client],
+    values: { client, command: operationText(operation), ...(replicas > 0 ? { replicas } : {}) },
+    facts: [
+      { is: 'acknowledged', client, operation },
+      ...(replicas > 0 ? [{ is: 'waited', client, operation, replicas } as const] : []),
+    ],
   });
 };
 
@@ -117,7 +129,15 @@ const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number,
     about: [node],
     values: { node, writes, ...(fate === 'discarded' ? {} : { rule }) },
     facts: facts[fate],
-    causes: [...write.chain.flatMap((step) => causesOf(course, step)), ...delays(course, write.acknowledgedMs, node)],
+    causes: [
+      ...write.chain.flatMap((step) => causesOf(course, step)),
+      ...delays(course, write.acknowledgedMs, node),
+      course.last(
+        ['routed.several'],
+        write.acknowledgedMs,
+        (step) => (course.untilMs.get(step) ?? 0) >= write.invokedMs - ROUTED_MS && step.about.includes(node),
+      ),
+    ],
   });
 };
 
@@ -125,7 +145,10 @@ const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number,
 const causesOf = (course: Course, step: CauseStep): readonly (Draft | undefined)[] => {
   const { node, atMs } = step;
   const isOfNode = ({ about }: Draft): boolean => about[0] === node;
-  if (isPromotion(step)) return [course.last(['promoted'], atMs, isOfNode)];
+  if (isPromotion(step)) {
+    const back = course.last(['back'], atMs, isOfNode);
+    return [course.last(['promoted'], atMs, isOfNode), back];
+  }
   switch (fateOf(step)) {
     case 'destroyed':
       return [course.triggerOf(node, atMs)];
@@ -223,11 +246,23 @@ const anomaly = (course: Course, verdict: VerdictReport, isFirst: boolean): Draf
   if (lock === null)
     return { ...violation(verdict, atMs, isFirst ? WEIGHT.violated : WEIGHT.repeated, causes), tone: 'loss' };
   const { key, clients, forMs } = lock;
+  const [client = '', second = ''] = clients;
+  const takenMs = evidence.find((call) => call.client === client)?.completedMs ?? null;
+  const taken =
+    takenMs === null || takenMs > atMs
+      ? undefined
+      : course.add(
+          draft({ atMs: takenMs }, 'lockTaken', WEIGHT.doomed, {
+            about: [client],
+            values: { key, client },
+            facts: [{ is: 'lockTaken', key, client }],
+          }),
+        );
   return draft({ atMs, event }, 'lockHeld', WEIGHT.lock, {
     tone: 'loss',
     about: clients,
-    values: { key, clients, forMs },
+    values: { key, clients, forMs, first: client, second },
     facts: [{ is: 'lockHeld', key, clients, forMs }],
-    causes,
+    causes: [taken, ...causes],
   });
 };

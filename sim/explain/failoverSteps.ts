@@ -5,12 +5,23 @@
  */
 import { sentinelFailovers } from '../report.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
+import { phrase } from '../text/phrase.ts';
+import { listed } from '../text/wording.ts';
 import type { Course } from './course.ts';
 import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
 import { replacementOf } from './nodeSteps.ts';
 import { type Draft, type StepFact, type StepValue, draft, justBefore } from './step.ts';
 
-const WEIGHT = { blocked: 90, agreed: 74, forced: 68, stopped: 58, elected: 46, suspected: 40, repeated: 22 } as const;
+const WEIGHT = {
+  blocked: 90,
+  agreed: 74,
+  forced: 68,
+  stopped: 58,
+  clusterDown: 70,
+  elected: 46,
+  suspected: 40,
+  repeated: 22,
+} as const;
 /** A failover that takes no longer than this for its next stage is not blocked. */
 const STAGE_MS = 3000;
 
@@ -32,7 +43,20 @@ export const addFailoverSteps = (course: Course): void => {
     for (const abort of course.all(code)) {
       const { node, other, atMs } = abort;
       const election = course.last(['elected', 'forced'], atMs, ({ about }) => about[0] === node);
-      block(course, abort, code, { node, other }, [gaveUp(abort)], election);
+      const unfit = course.all('unfit').filter((one) => one.node === node && one.atMs === atMs);
+      if (code === 'timedOut' || unfit.length === 0)
+        block(course, abort, code, { node, other }, [gaveUp(abort)], election);
+      else {
+        const reasons = unfit.map(({ reason, other: replica }) => phrase(`story.unfit.${reason}`, { replica }));
+        const facts = unfit.map(({ reason, other: replica }): StepFact => ({
+          is: 'unfit',
+          node,
+          other: replica,
+          reason,
+        }));
+        const values = { node, other, reasons: listed(reasons) };
+        block(course, abort, 'noGoodReplica.unfit', values, [gaveUp(abort), ...facts], election);
+      }
     }
   for (const { sentinel: node, epoch, outcome, atMs: beganMs } of sentinelFailovers(course.report)) {
     const end = course.all('ended').find((one) => one.node === node && one.atMs >= beganMs);
@@ -63,7 +87,7 @@ export const addStallSteps = (course: Course): void => {
     const hasVerdict = course.all('failed').some((one) => Math.abs(one.atMs - atMs) < STAGE_MS / 10);
     if (!isCutOff || hasVerdict || course.last(['clusterDown'], atMs, ({ about }) => about.includes(node))) continue;
     course.add(
-      draft(down, 'clusterDown', WEIGHT.stopped, {
+      draft(down, 'clusterDown', WEIGHT.clusterDown, {
         tone: 'outage',
         about: [node],
         values: { node },

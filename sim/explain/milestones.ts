@@ -7,18 +7,50 @@ export class MilestoneLog {
   readonly milestones: DomainEvent[] = [];
   /** When the log became full. Nothing is known of later times. */
   fullAtMs: number = Infinity;
+  private readonly retries: Map<string, Record<'count' | 'seenMs' | 'keptMs', number>> = new Map();
 
   add(event: DomainEvent): void {
     const milestone = milestoneOf(event);
-    if (milestone === null) return;
+    if (milestone === null || this.isRepeated(milestone)) return;
     if (this.milestones.length < MILESTONES_MAX) this.milestones.push(milestone);
     else this.fullAtMs = Math.min(this.fullAtMs, event.atMs);
   }
+
+  /** Of attempts that fail in the same way again and again, the first few are kept, and then one now and then. */
+  private isRepeated({ kind, node, atMs, text = '', ...rest }: DomainEvent): boolean {
+    if (!RETRIED.has(kind)) return false;
+    const key = `${node} ${kind} ${text} ${'other' in rest ? rest.other : ''}`;
+    const last = this.retries.get(key);
+    const count = last === undefined || atMs - last.seenMs > RETRY_GAP_MS ? 1 : last.count + 1;
+    const isKept = count <= RETRIES_KEPT || atMs - (last?.keptMs ?? 0) >= RETRY_GAP_MS;
+    this.retries.set(key, { count, seenMs: atMs, keptMs: isKept ? atMs : (last?.keptMs ?? 0) });
+    return !isKept;
+  }
 }
+
+const RETRIED: ReadonlySet<DomainEvent['kind']> = new Set([
+  'connectFailed',
+  'syncFailed',
+  'syncBegan',
+  'pingRefused',
+] as const);
+const RETRIES_KEPT = 5;
+const RETRY_GAP_MS = 10_000;
 
 const KEPT: ReadonlySet<DomainEvent['kind']> = new Set([
   ...(['role', 'ended', 'sentinelUp', 'tilt', 'synced', 'agreed', 'elected', 'notElected'] as const),
   ...(['noGoodReplica', 'timedOut', 'delayed', 'migrating', 'clusterDown', 'tooOld', 'ASK', 'MOVED'] as const),
+  ...([
+    'orderRefused',
+    'unfit',
+    'connectionsKept',
+    'overflowed',
+    'routed',
+    'newId',
+    'clusterUp',
+    'replicaFound',
+  ] as const),
+  ...RETRIED,
   ...REFUSALS,
 ]);
 
@@ -39,6 +71,8 @@ const milestoneOf = (event: DomainEvent): DomainEvent | null => {
         ? null
         : { ...event, kind: 'cleared', ...former, isPrimary: true };
     }
+    case 'discarded':
+      return event.isEarly ? event : null;
     case 'notElected':
       return event.known === 0 ? null : event;
     default:

@@ -1,8 +1,7 @@
 /** What nodes did: they exited and restarted, took a new role, synced, and redirected clients. */
 import { phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
-import { loopPhrase } from '../text/wording.ts';
-import type { Course } from './course.ts';
+import { type Course, isOneOf } from './course.ts';
 import type { EventOf } from '../events/domainEvent.ts';
 import { type Draft, type StepFact, draft, justBefore } from './step.ts';
 
@@ -15,6 +14,7 @@ const WEIGHT = {
   redirected: 55,
   migrating: 50,
   demoted: 38,
+  rivalDemoted: 61,
   fullSync: 36,
   partialSync: 24,
   repeated: 20,
@@ -31,11 +31,18 @@ export const addPlatformSteps = (course: Course): void => {
   for (const { atMs, kind, pod, phrase: action } of course.report.operator?.actions ?? []) {
     if (pod === null || (kind !== 'promote' && kind !== 'delete' && kind !== 'reset')) continue;
     const isRepeated = course.last(['operated'], atMs, ({ values }) => values['kind'] === kind) !== undefined;
+    // The operator records a promotion when it has the reply, just after the server has obeyed.
+    const obeyed = course
+      .all('role')
+      .findLast(
+        (role) => kind === 'promote' && role.node === pod && role.isPrimary && Math.abs(atMs - role.atMs) <= ORDER_MS,
+      );
+    const weight = isRepeated ? WEIGHT.repeated : obeyed === undefined ? WEIGHT.operated : WEIGHT.promoted;
     course.add(
-      draft({ atMs }, 'operated', isRepeated ? WEIGHT.repeated : WEIGHT.operated, {
+      draft({ atMs: Math.min(atMs, obeyed?.atMs ?? atMs) }, 'operated', weight, {
         about: [pod],
         values: { node: pod, action, kind },
-        facts: [{ is: 'operated', node: pod }],
+        facts: [{ is: 'operated', node: pod, atMs }],
         causes: [course.triggersAt(atMs)[0]],
       }),
     );
@@ -130,7 +137,14 @@ const promoted = (course: Course, role: Role, old: string | null): Draft => {
         old === null ? undefined : course.triggersAt(atMs).find((step) => step !== order && step.about.includes(old)),
       ]
     : [election ?? course.triggerOf(old ?? node, atMs)];
-  const { code, facts } = old === null ? { code: 'promoted.alone' as const, facts: [] } : succession(course, role, old);
+  const { isEmpty = false, atMs: sinceMs = 0 } = course.roleAt(node, justBefore(atMs)) ?? {};
+  const hasSynced = course.all('synced').some((one) => one.node === node && one.atMs >= sinceMs && one.atMs <= atMs);
+  const { code, facts } =
+    isEmpty && !hasSynced && !course.isCluster
+      ? { code: 'promoted.empty' as const, facts: [{ is: 'empty', node } as const] }
+      : old === null
+        ? { code: 'promoted.alone' as const, facts: [] }
+        : succession(course, role, old);
   return draft(role, code, WEIGHT.promoted, {
     about: old === null ? [node] : [node, old],
     values: old === null ? { node } : { node, other: old },
@@ -169,19 +183,21 @@ const demoted = (course: Course, role: Role): Draft => {
   const promotion = replacementOf(course, node, atMs);
   const since = promotion?.atMs ?? atMs - ORDER_MS;
   const isAbout = (step: Draft): boolean => step.atMs >= since && step.about.includes(node);
-  return draft(role, 'demoted', WEIGHT.demoted, {
+  const own = course.last(['promoted'], atMs, ({ about }) => about.includes(node));
+  const wasRival = own !== undefined && isOneOf(own, ['promoted.rival', 'promoted.paused']);
+  return draft(role, 'demoted', wasRival ? WEIGHT.rivalDemoted : WEIGHT.demoted, {
     about: [node],
     values: { node, other: primary ?? phrase('found.nobody') },
     facts: [{ is: 'primary', node, atMs: justBefore(atMs) }, roleFact(role)],
     causes: [
-      promotion,
+      wasRival ? own : promotion,
       course.last(['healed', 'resumed', 'back'], atMs, isAbout),
       course.last(['follow', 'command'], atMs, (step) => isAbout(step) && atMs - step.atMs <= ORDER_MS),
     ],
   });
 };
 
-/** Syncs after the first trigger, and loops of syncs. */
+/** Syncs after the first trigger. */
 export const addSyncSteps = (course: Course): void => {
   for (const milestone of course.all('synced')) {
     const { node, atMs, isFull } = milestone;
@@ -195,21 +211,6 @@ export const addSyncSteps = (course: Course): void => {
         values: { node },
         facts: [{ is: 'synced', node, isFull }],
         causes: [trigger],
-      }),
-    );
-  }
-  const { loops = [], interruptions = [] } = course.report.outcome?.size ?? {};
-  for (const loop of loops) {
-    const { node } = loop;
-    const first = interruptions.find((one) => one.node === node);
-    course.add(
-      draft({ atMs: course.endMs }, 'loop', WEIGHT.promoted, {
-        part: 'blocker',
-        tone: 'outage',
-        about: [node],
-        values: { loop: loopPhrase(loop) },
-        facts: [{ is: 'unsynced', node }],
-        causes: [course.triggerOf(node, first?.atMs ?? course.endMs)],
       }),
     );
   }

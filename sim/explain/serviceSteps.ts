@@ -11,10 +11,11 @@ import { type Course, isOneOf } from './course.ts';
 import { anomaliesOf } from './dataSteps.ts';
 import { REPEAT_MS } from '../events/dataNodeDecoder.ts';
 import { type DomainEvent, REFUSALS } from '../events/domainEvent.ts';
-import { deployedAt } from './nodeSteps.ts';
-import { type Draft, type StepFact, draft } from './step.ts';
+import { downAfterMsOf } from '../topology/topology.ts';
+import { deployedAt, replacementOf } from './nodeSteps.ts';
+import { type Draft, type StepFact, draft, justBefore } from './step.ts';
 
-const WEIGHT = { always: 100, stuck: 95, served: 78, rejects: 59, further: 48, begun: 28 } as const;
+const WEIGHT = { always: 100, stuck: 95, unnoticed: 93, served: 78, rejects: 59, further: 48, begun: 28 } as const;
 /** The story begins this long before its first step. */
 const LEAD_MS = 2000;
 /** Servers without data have started by then. */
@@ -23,6 +24,8 @@ const STARTED_MS = 100;
 const MINOR = 20;
 /** Only the longest outages of a group become steps. */
 const OUTAGES_MAX = 6;
+/** The chain of the outcome has room for this many losses. */
+const LOSSES_MAX = 2;
 /** Clients find a repaired deployment within this time. */
 const RECOVERY_MS = 15_000;
 /** They say only that there was no reply. */
@@ -60,7 +63,12 @@ export const addRefusalSteps = (course: Course): void => {
         const next = same.findIndex((one, place) => place > index && isFirst(one, place));
         const last = same[(next < 0 ? same.length : next) - 1] ?? first;
         const { node, atMs } = first;
-        const trigger = course.triggerOf(node, atMs) ?? course.latest(atMs, ({ part }) => part === 'trigger');
+        const reason = course.last(
+          ['followsItself', 'connectionsKept'],
+          last.atMs,
+          ({ about }) => error === 'READONLY' && about.includes(node),
+        );
+        const trigger = reason ?? course.triggerOf(node, atMs) ?? course.latest(atMs, ({ part }) => part === 'trigger');
         if (last === first || trigger === undefined) continue;
         const code = `rejects.${error}` as const;
         const step = draft(first, code, course.last([code], atMs) === undefined ? WEIGHT.rejects : MINOR, {
@@ -72,8 +80,32 @@ export const addRefusalSteps = (course: Course): void => {
           causes: [trigger],
         });
         course.untilMs.set(course.add(step), last.atMs);
+        if (error === 'LOADING') addUnnoticed(course, step, last);
       }
     }
+};
+
+/** A primary loads for a while after a restart, and its sentinels never suspect it. */
+const addUnnoticed = (course: Course, loading: Draft, { node: other, atMs }: DomainEvent): void => {
+  const node = course.sentinels.find((name) => course.isUp(name, atMs) && !course.isPaused(name, atMs));
+  const endedMs = course.stateAt(other, atMs)?.atMs ?? 0;
+  const wasPrimary = course.roleAt(other, justBefore(endedMs))?.isPrimary === true && !course.isUp(other, atMs);
+  const isSuspected = course
+    .all('suspected')
+    .some((one) => one.other === other && one.atMs >= loading.atMs && one.atMs <= atMs);
+  const isReplaced = replacementOf(course, other, atMs) !== undefined;
+  const isLong = atMs - loading.atMs >= downAfterMsOf(course.scenario.topology);
+  if (node === undefined || !wasPrimary || isSuspected || isReplaced || !isLong) return;
+  course.add(
+    draft({ atMs }, 'unnoticed', WEIGHT.unnoticed, {
+      part: 'blocker',
+      tone: 'outage',
+      about: [other],
+      values: { other },
+      facts: [{ is: 'trusts', node, other }],
+      causes: [loading],
+    }),
+  );
 };
 
 /** The members of a group that are not availability probes. */
@@ -104,7 +136,11 @@ export const addOutageSteps = (course: Course): readonly Draft[] => {
 };
 
 const addOutage = (course: Course, group: ClientGroup, { fromMs, toMs }: Span, isMain: boolean): Draft => {
-  const clients = clientsOf(course.report, group);
+  const isActive = (name: string): boolean => {
+    const spec = course.scenario.workload.clients.find((client) => client.name === name);
+    return (spec?.fromMs ?? 0) < (toMs ?? Infinity) && (spec?.untilMs ?? Infinity) > fromMs;
+  };
+  const clients = clientsOf(course.report, group).filter((name) => group.kind !== 'zone' || isActive(name));
   const who = clients.length > 0 ? clients : phrase('group.zone', { name: group.name });
   const outage: StepFact = { is: 'outage', group: group.name, clients, fromMs, toMs };
   const atMs = toMs ?? course.endMs;
@@ -125,8 +161,9 @@ const addOutage = (course: Course, group: ClientGroup, { fromMs, toMs }: Span, i
     repair?.code === 'point' ||
     (blockers.some((step) => step.atMs < promotion.atMs) && repair?.code !== 'over');
   const isRepaired = isNeeded && repair !== undefined && atMs - repair.atMs <= RECOVERY_MS;
+  const route = course.last(['routed'], atMs, isWithin);
   const demotion = course.last(['demoted'], fromMs + LATE_MS / 10, isWithin);
-  const causes = [...triggers, demotion, ...blockers, promotion, isRepaired ? repair : undefined];
+  const causes = [...triggers, demotion, ...blockers, promotion, route, isRepaired ? repair : undefined];
   const hasDiscards = group.discarded.some((span) => span.fromMs < atMs && endOf(span) > fromMs);
   const error = frequentError(course.report, clients);
   const facts = error === null ? [outage] : [outage, { is: 'frequentError', clients, error } as const];
@@ -175,7 +212,7 @@ export interface Results {
   readonly outages: readonly Draft[];
 }
 
-export const ending = (course: Course, { losses: [loss], anomalies: [anomaly], outages: [outage] }: Results): Draft => {
+export const ending = (course: Course, { losses, anomalies: [anomaly], outages: [outage] }: Results): Draft => {
   const { outcome, ledger } = course.report;
   const { acknowledged, lost } = ledger;
   const lineOf = (topic: string): Phrase | string =>
@@ -187,22 +224,45 @@ export const ending = (course: Course, { losses: [loss], anomalies: [anomaly], o
     [isMeasured && lost > 0, acknowledged === 1 ? 'ends.lost.only' : 'ends.lost'],
     [anomaly !== undefined, 'ends.violated'],
     [!isMeasured, 'ends.unmeasured'],
+    [course.last(['loop', 'unsynced'], course.endMs) !== undefined, 'ends.degraded'],
   ];
   const code = codes.find(([applies]) => applies)?.[1] ?? 'ends';
   const check = anomaliesOf(course.report.verdicts)[0]?.name ?? '';
-  const harm = loss ?? anomaly;
+  const harm = losses[0] ?? anomaly;
   // Of an outage that comes with a loss, only what began and prolonged it adds to the explanation.
   const service =
     harm === undefined || isDown ? [outage] : (outage?.causes.filter(({ part }) => part !== 'event') ?? []);
   const lastEvent =
-    course.last(['promoted', 'loop'], course.endMs) ?? course.latest(course.endMs, ({ part }) => part === 'blocker');
+    course.last(['promoted'], course.endMs) ??
+    course.latest(course.endMs, ({ part }) => part === 'blocker') ??
+    course.last(['ask', 'moved', 'migrating'], course.endMs);
+  const unsynced = course.last(['loop', 'unsynced'], course.endMs);
+  // Writes that went down with a server are lost only once another one has taken its place without them.
+  const sealed = harm?.causes.filter(({ atMs, code }) => atMs > harm.atMs && code !== 'back.rival') ?? [];
   return draft({ atMs: course.endMs }, code, WEIGHT.always, {
-    tone: lost > 0 || anomaly !== undefined ? 'loss' : isDown ? 'outage' : code === 'ends' ? 'good' : 'plain',
-    values: { lost, acknowledged, check, data: lineOf('data'), downtime: lineOf('downtime') },
+    tone:
+      lost > 0 || anomaly !== undefined
+        ? 'loss'
+        : isDown || unsynced !== undefined
+          ? 'outage'
+          : code === 'ends'
+            ? 'good'
+            : 'plain',
+    values: {
+      lost,
+      acknowledged,
+      check,
+      data: lineOf('data'),
+      downtime: lineOf('downtime'),
+      redundancy: lineOf('redundancy'),
+    },
     facts: [
       ...(isMeasured ? [{ is: 'ledger', acknowledged, lost } as const] : []),
       ...(code === 'ends.violated' ? [{ is: 'violated', check } as const] : []),
     ],
-    causes: harm === undefined && outage === undefined ? [lastEvent] : [harm, ...service],
+    causes:
+      harm === undefined && outage === undefined
+        ? [unsynced ?? lastEvent]
+        : [harm, ...losses.slice(1, LOSSES_MAX), ...sealed, ...service, unsynced],
   });
 };

@@ -4,6 +4,7 @@
  * Always holds: steps are sorted by time, a step's causes come before it, and every name and number in a sentence is
  * part of one of its facts. `test/support/stepFacts.ts` checks the facts against the nodes.
  */
+import type { Accounts } from './accounts.ts';
 import type { Phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 
@@ -16,7 +17,20 @@ export type StepValue = string | number | Phrase | readonly string[];
 /** One thing that a sentence asserts, named by `is`. It holds at the time of its step, or at `atMs` if that is set. */
 export type StepFact = { readonly atMs?: number } & (
   | {
-      readonly is: 'running' | 'paused' | 'down' | 'primary' | 'empty' | 'tilted' | 'tooOld' | 'led' | 'unsynced';
+      readonly is:
+        | 'running'
+        | 'paused'
+        | 'down'
+        | 'primary'
+        | 'empty'
+        | 'tilted'
+        | 'tooOld'
+        | 'led'
+        | 'unsynced'
+        | 'unlinked'
+        | 'syncing'
+        | 'flushed'
+        | 'newId';
       readonly node: string;
     }
   | { readonly is: 'replica'; readonly node: string; readonly of: string | null }
@@ -48,7 +62,18 @@ export type StepFact = { readonly atMs?: number } & (
       readonly needed: number;
     }
   | { readonly is: 'forced' | 'candidate' | 'gaveUp' | 'delayed'; readonly node: string; readonly other: string }
-  | { readonly is: 'sameSlots'; readonly node: string; readonly other: string }
+  | {
+      readonly is: 'refusedOrder' | 'refusedPing';
+      readonly node: string;
+      readonly other: string;
+      readonly error: string;
+    }
+  | { readonly is: 'unfit'; readonly node: string; readonly other: string; readonly reason: string }
+  | { readonly is: 'keptConnections'; readonly node: string; readonly other: string; readonly count: number }
+  | { readonly is: 'routes'; readonly node: string; readonly servers: readonly string[] }
+  | { readonly is: 'waited'; readonly client: string; readonly operation: string; readonly replicas: number }
+  | { readonly is: 'lockTaken'; readonly key: string; readonly client: string }
+  | { readonly is: 'sameSlots' | 'overflowed' | 'trusts'; readonly node: string; readonly other: string }
   | { readonly is: 'noReplica' | 'noSentinel' | 'clusterDown'; readonly node: string }
   | { readonly is: 'migrating'; readonly node: string; readonly slot: number }
   | { readonly is: 'synced'; readonly node: string; readonly isFull: boolean }
@@ -103,6 +128,8 @@ export interface RunExplanation {
   readonly steps: readonly ExplanationStep[];
   /** The chain of at most seven steps that led to the outcome, as indexes. */
   readonly why: readonly number[];
+  /** The cause of each harm. Absent in reports of earlier versions, and if only a trace is left. */
+  readonly accounts?: Accounts;
 }
 
 /** A step before it has its place among the others. */

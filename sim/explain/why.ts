@@ -16,6 +16,7 @@ export const withoutRepeats = (steps: readonly ExplanationStep[], indexes: reado
   const keyOf = (index: number): string => {
     const { code, values, about, planIndexes, part } = steps[index] as ExplanationStep;
     if (part === 'blocker') return code;
+    if (code === 'elected') return `${code} ${about[1]}`;
     return planIndexes.length > 0 ? `#${index}` : `${code} ${String(values['other'] ?? about[0])}`;
   };
   return groupBy(indexes, keyOf).map(([first]) => first);

@@ -204,5 +204,7 @@ export const CONTAINER_KINDS: readonly KindRow[] = [
     may: { graceMs: milliseconds('grace period for the old container (default: its own, or 10000)', GRACE_MS) },
     example: { with: { to: 'redis-8.2' } },
   }),
-  action('stop', stop, { says: 'Stops the process manually, so that no restart policy restarts it.' }),
+  action('stop', stop, {
+    says: 'Kills the process with SIGKILL, like docker kill, so that no restart policy restarts it. Use terminate for SIGTERM, which lets it save first.',
+  }),
 ];

@@ -6,7 +6,8 @@
 import { said } from '../../engine/core/said.ts';
 import type { LinkChange } from '../net/link.ts';
 import type { NetStack } from '../net/netStack.ts';
-import { phrase } from '../text/phrase.ts';
+import { type Phrase, type Wording, phrase } from '../text/phrase.ts';
+import { listed, rateText } from '../text/wording.ts';
 import type { PlanEntry, PlanValue } from '../scenario.ts';
 import { type Parameters, flag, groups, milliseconds, number, target } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
@@ -87,16 +88,21 @@ const sidesOf = (parts: WorldParts, entry: PlanEntry): Sides | null => {
 };
 
 const linkChange =
-  (change: (entry: PlanEntry) => LinkChange): KindRow['strike'] =>
+  (
+    change: (entry: PlanEntry) => LinkChange,
+    describe: (entry: PlanEntry, links: Phrase) => Phrase,
+  ): KindRow['strike'] =>
   (parts, entry) => {
     const sides = sidesOf(parts, entry);
     if (sides === null) return null;
     const { source, targets, isBothWays } = sides;
+    const namesOf = (stacks: readonly NetStack[]): Wording => listed(stacks.map(({ name }) => name));
+    const to = entry.with?.['to'] === undefined ? phrase('strike.everyone') : namesOf(targets);
     const undos = [parts.network.changeLinks(source, targets, change(entry))];
     if (isBothWays) undos.push(parts.network.changeLinks(targets, source, change(entry)));
     return {
       resolved: source.map((stack) => stack.name).join(' '),
-      outcome: phrase('strike.links'),
+      outcome: describe(entry, phrase(isBothWays ? 'strike.between' : 'strike.fromTo', { from: namesOf(source), to })),
       undo: () => undos.forEach((one) => one.undo()),
       reach: { paths: [{ from: source, to: targets }, ...(isBothWays ? [{ from: targets, to: source }] : [])] },
     };
@@ -147,7 +153,10 @@ export const LINK_KINDS: readonly KindRow[] = [
   }),
   fault(
     'clog',
-    linkChange((entry) => ({ clogMicros: numberOf(entry, 'delayMs') * MICROS_PER_MS })),
+    linkChange(
+      (entry) => ({ clogMicros: numberOf(entry, 'delayMs') * MICROS_PER_MS }),
+      (entry, links) => phrase('strike.clog', { ms: numberOf(entry, 'delayMs'), links }),
+    ),
     onLinks({
       says: 'Adds latency to the link.',
       label: 'Add latency',
@@ -157,7 +166,10 @@ export const LINK_KINDS: readonly KindRow[] = [
   ),
   fault(
     'jitter',
-    linkChange((entry) => ({ jitterMicros: numberOf(entry, 'upToMs') * MICROS_PER_MS })),
+    linkChange(
+      (entry) => ({ jitterMicros: numberOf(entry, 'upToMs') * MICROS_PER_MS }),
+      (entry, links) => phrase('strike.jitter', { ms: numberOf(entry, 'upToMs'), links }),
+    ),
     onLinks({
       says: 'Adds a random delay to each packet.',
       label: 'Add jitter',
@@ -167,7 +179,10 @@ export const LINK_KINDS: readonly KindRow[] = [
   ),
   fault(
     'lossy',
-    linkChange((entry) => ({ lossPerMillion: numberOf(entry, 'percent') * PER_MILLION_PER_PERCENT })),
+    linkChange(
+      (entry) => ({ lossPerMillion: numberOf(entry, 'percent') * PER_MILLION_PER_PERCENT }),
+      (entry, links) => phrase('strike.lossy', { percent: numberOf(entry, 'percent'), links }),
+    ),
     onLinks({
       says: 'Drops packets, which are retransmitted later.',
       label: 'Drop packets',
@@ -177,7 +192,10 @@ export const LINK_KINDS: readonly KindRow[] = [
   ),
   fault(
     'bandwidth',
-    linkChange((entry) => ({ bandwidthBytesPerMs: Math.max(1, numberOf(entry, 'bytesPerSecond')) / MS_PER_SECOND })),
+    linkChange(
+      (entry) => ({ bandwidthBytesPerMs: Math.max(1, numberOf(entry, 'bytesPerSecond')) / MS_PER_SECOND }),
+      (entry, links) => phrase('strike.bandwidth', { rate: rateText(numberOf(entry, 'bytesPerSecond')), links }),
+    ),
     onLinks({
       says: 'Limits the bandwidth of the link.',
       label: 'Limit bandwidth',

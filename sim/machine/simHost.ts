@@ -2,6 +2,7 @@
  * The Host for programs in the virtual world: a thin layer over `Running`, machine and disk. Each start has its own; it
  * does nothing once the process is dead.
  */
+import type { Obstacle } from '../../engine/core/obstacles.ts';
 import { type Bytes } from '../../engine/core/bytes.ts';
 import type { Note } from '../../engine/core/notes.ts';
 import { type CauseId, type Micros, type Ms, type UnixMs, micros, unixMs } from '../../engine/core/units.ts';
@@ -216,6 +217,11 @@ export class SimHost implements Host {
     const because = notes?.because === undefined ? NO_IDS : notes.because(process, note);
     const event = observeNote(kernel, node, note, because);
     if (notes !== null) notes.note(process, note, event);
+  }
+
+  obstacle(obstacle: Obstacle): void {
+    const { process } = this.running;
+    process.notes?.obstacle?.(process, obstacle);
   }
 
   cause(): CauseId {

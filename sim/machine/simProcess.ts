@@ -4,6 +4,7 @@
  *     dead --start--> running --pause--> paused --unpause--> running
  *     running, paused --kill, power, exit--> dead
  */
+import type { Obstacle } from '../../engine/core/obstacles.ts';
 import type { Note } from '../../engine/core/notes.ts';
 import { type CauseId, micros, MICROS_PER_MS } from '../../engine/core/units.ts';
 import { assert } from '../../engine/core/errors.ts';
@@ -51,6 +52,8 @@ export interface NoteSink {
   because?(process: SimProcess, note: Note): readonly CauseId[];
   /** Handles an instrumentation event. `event` is the ID of its trace record. */
   note(process: SimProcess, note: Note, event: CauseId): void;
+  /** Handles the reason why a program could not do something. */
+  obstacle?(process: SimProcess, obstacle: Obstacle): void;
 }
 
 export interface SimProcessOptions {

@@ -168,7 +168,9 @@ const lossOf = (
             separates(one, server.process.machine.name, last.shard?.process.machine.name ?? ''),
         );
   const rpoMs = evidence.isIrregular === true ? spanMs : windowMs(episode, last, shard, evidence);
-  if (partition === undefined) return { ...known, extent: 'recent', rpoMs };
+  // Single writes after the partition do not show what happened to those during it.
+  const isLater = evidence.isIrregular === true && last.sentMs > (partition?.toMs ?? Infinity);
+  if (partition === undefined || isLater) return { ...known, extent: 'recent', rpoMs };
   // If the primary accepted writes until the partition ended, a longer partition loses more.
   if (last.acknowledgedMs > partition.toMs - LATE_MS) return { ...known, extent: 'isolated', rpoMs: null };
   return { ...known, extent: 'isolated', rpoMs, ...allowedBy(spec, rpoMs) };

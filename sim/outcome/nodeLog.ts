@@ -116,6 +116,8 @@ export class NodeLog {
         .map(({ view }) => view.name);
       return measured({ state: 'degraded', replicas, inSync: inSync - strays.length, missing });
     }
+    // Copies of a server that clients cannot use protect nothing.
+    if (this.isCluster && serving.length === 0) return notMeasured(phrase('unmeasured.noPrimary'));
     if (degradedAtMs === null && wholeSinceMs <= firstFaultMs) return measured({ state: 'kept' });
     const afterMs = Math.ceil(wholeSinceMs - Math.min(firstFaultMs, degradedAtMs ?? Infinity));
     return measured({ state: 'restored', atMs: wholeSinceMs, afterMs, isAfterRepair: wholeSinceMs > repairMs });

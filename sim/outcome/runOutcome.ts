@@ -1,5 +1,6 @@
 /** Computes the outcome of a finished run. */
 import type { StrikeReport } from '../report.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
 import { type AppService, availabilityOf } from './availability.ts';
 import { dataLossOf } from './dataLoss.ts';
 import { type Ended, acknowledgedWrites, probedWrites, witnessOf } from './evidence.ts';
@@ -12,7 +13,6 @@ import { unmodelledIn } from './unmodelled.ts';
 import { phrase } from '../text/phrase.ts';
 import { statusOf } from '../text/planPhrases.ts';
 import { instant } from '../text/wording.ts';
-import { separates } from './partitions.ts';
 
 /** How a run ended. */
 export interface RunEnd {
@@ -28,20 +28,12 @@ const untracked = (
     ? null
     : notMeasured(phrase('unmeasured.untrackedWrites', { at: instant(untrackedFromMs), acknowledged, lost }));
 
-const neededFailover = ({ world: { views, nodeLog }, partitions }: Ended): boolean => {
-  const machines = views.map(({ process }) => process.machine.name);
-  const hasStopped = nodeLog
-    .histories()
-    .some(({ states }) =>
-      states.some(
-        ({ state }, index) => (state === 'down' || state === 'paused') && states[index - 1]?.state === 'primary',
-      ),
-    );
-  const isSplit = partitions.some((one) =>
-    machines.some((left) => machines.some((right) => separates(one, left, right))),
-  );
-  return views.length > 1 && (hasStopped || isSplit);
-};
+/** In a cluster, clients need not have a key on every primary. */
+const slotOwners = ({ world }: Ended): readonly NodeView[] =>
+  world.observers.clusterWatch
+    .owners()
+    .filter(({ node, ownsSlots }) => ownsSlots && node.isAlive && node.role === 'primary')
+    .map(({ node }) => node);
 
 export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Events): RunOutcome => {
   const { world, serving, partitions, endMs } = ended;
@@ -87,7 +79,10 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
       repairMs: scenario.durationMs,
       endMs,
     }),
-    redundancy: world.nodeLog.redundancy(ended.firstStepMs, scenario.durationMs, serving.primaries),
+    redundancy: world.nodeLog.redundancy(ended.firstStepMs, scenario.durationMs, [
+      ...serving.primaries,
+      ...slotOwners(ended),
+    ]),
     scope: {
       ...withRunOmissions(scopeOf(scenario, upgrades), [{ omissions }]),
       ...(unmodelled.length === 0 ? {} : { unmodelled }),
@@ -101,12 +96,6 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   const unrestarted = [...world.views, ...world.sentinels]
     .filter(({ process }) => world.restarts.isLeftDown(process))
     .map(({ name }) => name);
-  const { processes, proxies = [] } = scenario.topology;
-  const ofProxies = proxies.flatMap(({ name, machine }) =>
-    processes.some((server) => server.machine === machine) ? [name] : [name, machine],
-  );
-  return {
-    ...known,
-    summary: summarise(known, events, { unrestarted, proxies: ofProxies, neededFailover: neededFailover(ended) }),
-  };
+  const isInteractive = scenario.workload.outside !== undefined;
+  return { ...known, summary: summarise(known, events, { unrestarted, isInteractive }) };
 };

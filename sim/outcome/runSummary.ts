@@ -1,10 +1,9 @@
 /**
- * The summary of a run, one line for each topic: what was injected, what was lost, for how long, why, and what the
- * result assumes.
+ * The summary of a run, one line for each topic: what was injected, what was lost, for how long, and what the
+ * result assumes. `sim/explain/accounts.ts` adds the causes.
  */
 import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
 import type { RunReport } from '../report.ts';
-import { worstGroup } from './availability.ts';
 import { groupBy } from '../groupBy.ts';
 import {
   type Availability,
@@ -16,7 +15,7 @@ import {
   statement,
 } from './outcome.ts';
 import { compareSeverity, downtimeSeverity } from './severity.ts';
-import { LATE_MS, covers } from './spans.ts';
+import { LATE_MS } from './spans.ts';
 import {
   described,
   downtimePhrase,
@@ -50,23 +49,19 @@ const line = (topic: RunTopic, tone: Line['tone'], message: Phrase): Line => ({ 
 export interface Servers {
   /** Those that are down at the end only because they have no restart policy. */
   readonly unrestarted: readonly string[];
-  /** The names of the proxies, and of the machines that run nothing else. */
-  readonly proxies: readonly string[];
-  /** Whether a primary that has other data nodes stopped, or a partition separated data nodes. */
-  readonly neededFailover: boolean;
+  /** Whether the run was interactive, and so has no scenario file to edit. */
+  readonly isInteractive: boolean;
 }
 
 export const summarise = (facts: Facts, events: Events, servers: Servers): readonly Line[] => {
-  const { unrestarted } = servers;
+  const { unrestarted, isInteractive } = servers;
   const { redundancy, scope } = facts;
-  const cause = causeOf(facts, events, servers);
   const omitted = [...new Set(scope.omissions.map(({ name }) => name))];
   return [
     line('faults', 'neutral', faultsOf(events)),
     dataLine(facts, events),
     downtimeLine(facts.availability),
     ...appLines(events),
-    ...(cause === null ? [] : [line('cause', 'neutral', phrase('summary.cause', { cause }))]),
     line(
       'redundancy',
       redundancy.measured && redundancy.value.state !== 'degraded' ? 'neutral' : 'warning',
@@ -74,7 +69,13 @@ export const summarise = (facts: Facts, events: Events, servers: Servers): reado
     ),
     ...(unrestarted.length === 0
       ? []
-      : [line('redundancy', 'warning', phrase('summary.unrestarted', { nodes: listed(unrestarted) }))]),
+      : [
+          line(
+            'redundancy',
+            'warning',
+            phrase(isInteractive ? 'summary.stillDown' : 'summary.unrestarted', { nodes: listed(unrestarted) }),
+          ),
+        ]),
     ...(facts.size === undefined ? [] : [sizeLine(facts.size)]),
     line(
       'scope',
@@ -136,6 +137,7 @@ const faultsOf = ({ strikes }: Events): Phrase => {
           .map((side) => side.split(' '))
           .sort((left, right) => left.length - right.length)[0] ?? [],
     );
+    if (targets.every((name) => name === 'world')) return phrase('summary.untargeted', { what, at: instant(atMs) });
     return phrase('summary.step', { what, targets: listed([...new Set(targets)]), at: instant(atMs) });
   });
   return steps.length === 0 ? phrase('summary.noFaults') : phrase('summary.faults', { steps: listed(steps, 2) });
@@ -214,74 +216,4 @@ const isSimilar = (left: ClientGroup, right: ClientGroup): boolean => {
     Math.abs(amount - otherAmount) < LATE_MS / 2 &&
     (left.discarded.length === 0) === (right.discarded.length === 0)
   );
-};
-
-/**
- * The most frequent cause of the loss; otherwise a violated invariant; otherwise what ended the downtime, or kept it
- * from ending.
- */
-const causeOf = (
-  { availability }: Facts,
-  { ledger, failovers = [], verdicts, addresses = {}, clients = [], strikes }: Events,
-  servers: Servers,
-): Wording | null => {
-  const [[lost] = [], ...others] = [...groupBy(ledger.lostWrites, ({ cause }) => cause)].sort(
-    (left, right) => right.length - left.length,
-  );
-  if (lost !== undefined)
-    return phrase(others.length === 0 ? 'why.lost' : 'why.mostlyLost', { cause: lost.phrase ?? lost.cause });
-  const violated = verdicts.filter(({ verdict }) => verdict === 'violated');
-  const explained =
-    violated.find(({ name }) => name === 'service-restored') ??
-    // A run without clients, such as a shrunk one, fails for another reason.
-    violated.find((verdict) => verdict.phrase?.code !== 'service.nobodyAsked') ??
-    violated[0];
-  if (explained !== undefined) {
-    return phrase('why.violated', {
-      check: explained.name,
-      detail: explained.excusePhrase ?? explained.excuse ?? explained.phrase ?? explained.detail,
-    });
-  }
-  const worst = worstGroup(availability.groups);
-  const errors =
-    worst?.kind === 'client' && availability.groups.length > 1
-      ? clients.find(({ name }) => name === worst.name)?.errors
-      : undefined;
-  const [error] = Object.entries(errors ?? {}).sort(([, left], [, right]) => right - left)[0] ?? [];
-  if (worst !== undefined && error !== undefined) return phrase('why.clientFails', { client: worst.name, error });
-  const outages = worst?.downtime.measured === true ? worst.outages : [];
-  const switched = failovers.filter(({ switchedMs }) => switchedMs !== null);
-  const failover = switched.find(({ switchedMs }) =>
-    outages.some((span) => covers({ ...span, toMs: span.toMs === null ? null : span.toMs + LATE_MS }, switchedMs ?? 0)),
-  );
-  if (failover === undefined)
-    return outages.length === 0 || switched.length > 0 ? null : whyWithoutFailover(strikes, servers);
-  const promoted = 'replica' in failover ? failover.replica : nameAt(addresses, failover.chosen ?? '?');
-  return phrase('why.failover', {
-    began: instant(failover.atMs),
-    node: promoted,
-    at: instant(failover.switchedMs ?? 0),
-  });
-};
-
-/** A pod's host name begins with the name of its server. */
-const nameAt = (addresses: Readonly<Record<string, string>>, place: string): string =>
-  addresses[place] ?? Object.values(addresses).find((name) => place.split(/[.:]/)[0] === name) ?? place;
-
-/** A failover does not repair a proxy. Null: faults affected both a proxy and something else, so either may be the cause. */
-const whyWithoutFailover = (strikes: Events['strikes'], { proxies, neededFailover }: Servers): Wording | null => {
-  // A partition resolves to its sides: `a b | c`.
-  const affected = strikes.flatMap(({ resolved }) =>
-    resolved === null
-      ? []
-      : [
-          resolved
-            .split(' | ')
-            .map((side) => side.split(' '))
-            .find((side) => side.every((name) => proxies.includes(name))) ?? [],
-        ],
-  );
-  if (affected.every((names) => names.length === 0)) return neededFailover ? phrase('why.noFailover') : null;
-  if (affected.some((names) => names.length === 0)) return null;
-  return phrase('why.proxy', { proxies: listed([...new Set(affected.flat())]) });
 };

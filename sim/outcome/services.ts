@@ -109,6 +109,18 @@ export const attemptsOf = (witness: Witness, operations: readonly Operation[]): 
     ),
   );
 
+/** A client finds a deployment that serves others within this time. */
+const START_MS_MAX = 5000;
+
+/** When a client's start was over: at its first success, unless it had failed for long while the probes were served. */
+const startedMs = ({ probes }: Witness, firstSentMs: number, firstServedMs: number): number => {
+  const probedMs = Math.max(
+    ...probes.map(({ acknowledged }) => (acknowledged.completedAt[0] ?? Infinity) / MICROS_PER_MS),
+  );
+  const dueMs = Math.max(firstSentMs, probedMs);
+  return probes.length > 0 && firstServedMs - dueMs > START_MS_MAX ? dueMs : firstServedMs;
+};
+
 /** The built-in and custom clients whose writes the ledger follows. */
 const clientServices = (witness: Witness): readonly ClientService[] => {
   const { history, workload } = witness;
@@ -133,7 +145,7 @@ const clientServices = (witness: Witness): readonly ClientService[] => {
           client,
           shards.flatMap((attempts) => outagesOf(attempts)),
           shards,
-          first === null ? undefined : first / MICROS_PER_MS,
+          first === null ? undefined : startedMs(witness, fromMs, first / MICROS_PER_MS),
         ),
       };
     })

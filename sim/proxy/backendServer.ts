@@ -9,7 +9,7 @@
  *
  * Source: HAProxy 2.6 configuration manual, "check", "inter", "rise" and "fall"; `test/interop/haproxy.test.ts`.
  */
-import { type Bytes, type Host, ms } from '../../engine/index.ts';
+import { type Bytes, type Host, bytes, ms } from '../../engine/index.ts';
 import { HealthCheck } from './healthCheck.ts';
 import type { Section, ServerConfig } from './proxyConfig.ts';
 
@@ -86,6 +86,8 @@ export class BackendServer {
   private report(wasUp: boolean, reason: string): void {
     const { isUp, config } = this;
     if (wasUp && !isUp && config.closesWhenDown) for (const session of [...this.sessions]) session.close();
+    else if (wasUp && !isUp && this.sessions.size > 0)
+      this.host.obstacle?.({ kind: 'connectionsKept', instance: bytes(this.place), count: this.sessions.size });
     if (wasUp !== isUp)
       this.host.log('warning', `Server ${this.backend.name}/${config.name} is ${isUp ? 'UP' : 'DOWN'}: ${reason}`);
     this.changed(this);

@@ -10,6 +10,8 @@ import type { CheckResult } from '../verify/check.ts';
 import { failuresOf } from './failures.ts';
 import { findKind } from '../fault/kinds.ts';
 import { FIGURES, type Measured } from '../outcome/figures.ts';
+import { downtimeLengths } from '../outcome/availability.ts';
+import { LATE_MS } from '../outcome/spans.ts';
 import type { RunOutcome } from '../outcome/outcome.ts';
 import { described, downtimePhrase } from '../text/wording.ts';
 import { type Phrase, type Wording, inWords, phrase } from '../text/phrase.ts';
@@ -218,29 +220,30 @@ export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expe
  * was tested.
  */
 export const untestedOf = (
-  report: Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts'> & { readonly ledger: Fates },
+  report: Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts' | 'outcome'> & { readonly ledger?: Fates },
 ): readonly string[] => untestedPhrases(report).map((line) => inWords(line));
 
 /** The same text in localisable form. */
 export const untestedPhrases = (report: Parameters<typeof untestedOf>[0]): readonly Phrase[] =>
   failuresOf(report).flatMap(({ kind, about, text }, index) => {
-    const {
-      verdicts,
-      ledger: { acknowledged, unknown },
-      failurePhrases = [],
-    } = report;
+    const { verdicts, outcome, failurePhrases = [] } = report;
     const said = failurePhrases[index] ?? text;
-    if (kind === 'entry') return [phrase('untested.part', { what: said })];
-    if (kind !== 'check') return [];
-    if (about === SERVED_CHECK) {
-      return verdicts
-        .filter(({ name }) => name === SERVED_CHECK)
-        .map((verdict) => phrase('untested.all', { what: verdict.phrase ?? verdict.detail }));
-    }
-    return about === SERVICE_CHECK && acknowledged > 0 && unknown === acknowledged
-      ? [phrase('untested.part', { what: said })]
-      : [];
+    // A kill that caused no failover has still tested something, if it cost data or service.
+    if (kind === 'entry')
+      return typeof said === 'object' && said.code === 'failure.noFailover' && isHarmed(outcome)
+        ? []
+        : [phrase('untested.part', { what: said })];
+    return kind !== 'check' || about !== SERVED_CHECK
+      ? []
+      : verdicts
+          .filter(({ name }) => name === SERVED_CHECK)
+          .map((verdict) => phrase('untested.all', { what: verdict.phrase ?? verdict.detail }));
   });
+
+const isHarmed = (outcome: RunOutcome | undefined): boolean =>
+  outcome !== undefined &&
+  ((outcome.data.measured && outcome.data.value.writes > 0) ||
+    (downtimeLengths(outcome.availability).downtimeMs ?? 0) >= LATE_MS);
 
 /** The expected verdict of a check; null: the scenario does not name it, or does not judge it. */
 export const expectedOf = (expected: Expectations['verdicts'], name: string): Verdict | null => {

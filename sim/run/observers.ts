@@ -2,7 +2,7 @@
  * Everything that observes a world while it runs: the views of nodes, the logs of failovers, the ledger, the causes of
  * decisions, and the checks. Each note goes to those that need it.
  */
-import { type Bytes, type CauseId, type Note, micros, SENTINEL_EVENT } from '../../engine/index.ts';
+import { type Bytes, type CauseId, type Note, type Obstacle, micros, SENTINEL_EVENT } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { causePhrase } from '../text/causeWords.ts';
 import { Chronicle } from '../verify/causes/chronicle.ts';
@@ -228,6 +228,15 @@ export class Observers {
     else if (note.kind === 'mark') this.mark(note.name);
     else if (note.kind === 'step') this.events.toolNote(this.origin(name, this.kernel.lastId), note);
     else if (note.kind === 'redirect') this.clusterWatch.redirects.clientNote(note, name, this.kernel.cause());
+  }
+
+  proxyNote(process: SimProcess, note: Note, event: CauseId): void {
+    this.clientNote(process, note);
+    if (note.kind === 'belief') this.events.routed(this.origin(process.name, event), note.primary);
+  }
+
+  obstacle({ name }: SimProcess, obstacle: Obstacle): void {
+    this.events.obstacle(this.origin(name, 0), obstacle);
   }
 
   /** A process of the deployment has ended. */

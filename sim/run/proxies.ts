@@ -55,8 +55,9 @@ export class Proxies {
     this.states.set(process, []);
     for (const alias of aliases) world.network.names.balanced.add(alias);
     process.notes = {
-      note: (_, note) => {
-        world.observers.clientNote(process, note);
+      obstacle: (_, obstacle) => world.observers.obstacle(process, obstacle),
+      note: (_, note, event) => {
+        world.observers.proxyNote(process, note, event);
         world.observers.changedAt = world.kernel.now;
       },
     };

@@ -356,6 +356,7 @@ export class World {
     if (spec.kind === 'proxy') return this.proxies.add(process, spec);
     process.notes = {
       ...this.causes(),
+      obstacle: (from, obstacle) => this.observers.obstacle(from, obstacle),
       ...(spec.kind === 'sentinel' ? this.watchSentinel(process, spec.port) : this.watchDataNode(process, spec.port)),
     };
   }

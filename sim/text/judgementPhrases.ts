@@ -95,7 +95,7 @@ export const FAILURES = {
   'failure.notDone': "plan step '{entry}' was not completed: {why}",
   'failure.refused': "plan step '{entry}' failed: {node} replied: {outcome}",
   'failure.noFailover':
-    "plan step 'kill' did not test a failover: the restart policy restarted {node} before it was detected as down. Use 'power' or 'pause', or set \"failovers\": {bound} in expects if this is intended",
+    "plan step 'kill' caused no failover: the restart policy restarted {node} before it was detected as down. Use 'power' or 'pause', or set \"failovers\": {bound} in expects if this is intended",
   'untested.part': 'NOT TESTED: {what}',
   'untested.all': 'NOTHING WAS TESTED: {what}',
   'verdict.holds': 'holds',

@@ -161,7 +161,7 @@ interface Confirmed {
   readonly helped: readonly Finding[];
 }
 
-/** Settings before steps; then those that help with the gravest harm, make nothing worse, and leave the least of it. */
+/** Specific settings, blunt ones, and steps; among each, those that help with the gravest harm, make nothing worse, and leave the least of it. */
 const ranked = (
   findings: readonly Finding[],
   original: Observation,
@@ -170,8 +170,8 @@ const ranked = (
   const pairs = findings.flatMap((finding) => finding.causes.map((set) => ({ finding, set })));
   const keysOf = ({ set, result, helped }: Confirmed): readonly number[] => [
     Number(set.some(({ kind }) => kind === 'step')),
-    findings.indexOf(helped[0] as Finding),
     set.filter(({ isBlunt }) => isBlunt).length,
+    findings.indexOf(helped[0] as Finding),
     worsened(original, result).length,
     -helped.length,
     Math.sign(amountOf(result, (helped[0] as Finding).harm)),

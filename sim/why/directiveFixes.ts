@@ -3,6 +3,7 @@ import { SENTINEL_DIRECTIVE, versionOf } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { costOfFix } from '../importers/fix/fix.ts';
 import type { RunReport } from '../report.ts';
+import { renamedUnknown } from '../topology/renamedCommands.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/sentinelDirectives.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../topology/topology.ts';
 import {
@@ -37,6 +38,7 @@ const syncsBadly: Fits = ({ has, tells, report }) =>
 
 export const directiveFixes = (topology: Topology): readonly Change[] => [
   ...passwordFixes(topology),
+  ...renameFixes(topology),
   ...sentinelFixes(sentinelsIn(topology)),
   ...dataFixes(topology),
 ];
@@ -201,6 +203,31 @@ const passwordFixes = (topology: Topology): readonly Change[] => {
       'auth-pass',
       directives.find(isMonitor)?.[2] ?? '',
     ]),
+  ];
+};
+
+/** Sentinels learn the new names of the commands that all data nodes have renamed. */
+const renameFixes = (topology: Topology): readonly Change[] => {
+  const renamed = renamedUnknown(topology).filter(
+    ({ to, nodes }) => to !== '' && nodes.length === dataNodesIn(topology).length,
+  );
+  const sentinels = sentinelsIn(topology);
+  if (renamed.length === 0) return [];
+  const commands = renamed.map(({ command }) => command).join(', ');
+  return [
+    {
+      id: 'sentinel-rename-command',
+      kind: 'fix',
+      label: said`with ${'`sentinel rename-command`'} for ${commands} on ${namesOf(sentinels)}`,
+      cost: said`The new name is in one more place.`,
+      apply: editProcesses(sentinels, (sentinel) => {
+        const name = sentinel.directives.find(isMonitor)?.[2] ?? '';
+        return renamed.reduce(
+          (one, { command, to }) => withDirective(one, ['sentinel', 'rename-command', name, command], [to]),
+          sentinel,
+        );
+      }),
+    },
   ];
 };
 

@@ -6,7 +6,8 @@
 import { downtimeLengths } from '../outcome/availability.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import type { RunReport } from '../report.ts';
-import { EXCUSE_CHECK, SERVED_CHECK, SERVICE_CHECK } from '../run/judge.ts';
+import { ownViolations } from '../outcome/violations.ts';
+import { SERVED_CHECK } from '../run/judge.ts';
 
 /** The results of one run that experiments compare. */
 export interface Observation {
@@ -36,23 +37,17 @@ export type Harm =
   | { readonly kind: 'loss' | 'downtime' | 'redundancy' }
   | { readonly kind: 'invariant'; readonly name: string };
 
-const OF_SERVICE: readonly string[] = [SERVED_CHECK, SERVICE_CHECK, EXCUSE_CHECK];
-/** They judge the state at the end, which is unsettled if the service or a replica is still down. */
-const OF_END: readonly string[] = ['convergence', 'one-writable-primary', 'sentinels-agree', 'slot-maps-agree'];
 /** A gain leaves at most this share of a harm. */
 const LEFT_MAX = 2 / 3;
 /** Timing alone moves a loss by a few writes, so a smaller one must vanish. */
 const WRITES_MIN = 10;
 
-export const observe = ({ traceHash, ledger, outcome, verdicts, strikes, apps = [] }: RunReport): Observation => {
+export const observe = (report: RunReport): Observation => {
+  const { traceHash, ledger, outcome, verdicts, strikes, apps = [] } = report;
   const { data, availability, redundancy } = outcome ?? {};
   const isEndless = availability?.downtime.measured === true && availability.downtime.value.recovery === 'never';
   const replicas = redundancy?.measured === true ? redundancy.value : null;
   const missingReplicas = replicas?.state === 'degraded' ? replicas.replicas - replicas.inSync : 0;
-  const restating = [...OF_SERVICE, ...(isEndless || missingReplicas > 0 ? OF_END : [])];
-  const violated = verdicts
-    .filter(({ verdict, isSometimes }) => verdict === 'violated' && isSometimes !== true)
-    .map(({ name }) => name);
   return {
     traceHash,
     acknowledged: ledger.acknowledged,
@@ -62,8 +57,8 @@ export const observe = ({ traceHash, ledger, outcome, verdicts, strikes, apps = 
     downtimeMs: availability === undefined ? null : downtimeLengths(availability).downtimeMs,
     isEndless,
     missingReplicas,
-    violated: violated.filter((name) => !restating.includes(name)),
-    wasServed: !violated.includes(SERVED_CHECK),
+    violated: ownViolations(report).map(({ name }) => name),
+    wasServed: !verdicts.some(({ name, verdict }) => name === SERVED_CHECK && verdict === 'violated'),
     misses:
       strikes.filter(({ resolved, refused }) => resolved === null || refused === true).length +
       apps.filter(({ silentFromMs }) => silentFromMs !== undefined).length,

@@ -50,7 +50,10 @@ export class LiveNodes {
     this.visit = new Visit(scenario, seed);
     this.world = this.visit.world;
     this.inside = this.world as unknown as WorldInside;
-    for (const { process } of [...this.world.views, ...this.world.sentinels])
+    for (const process of [
+      ...[...this.world.views, ...this.world.sentinels].map((view) => view.process),
+      ...this.world.proxies.processes,
+    ])
       process.onLog = (text) => {
         this.log.push({ node: process.name, at: this.now, text });
         for (const sentinel of this.announcing) this.sentinels.set(process, { sentinel, start: process.starts });

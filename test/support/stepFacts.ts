@@ -189,6 +189,53 @@ const CHECKS: Checks = {
     const factor = server?.config.number('cluster-replica-validity-factor') ?? 0;
     return factor > 0 && (server?.replicaSide.dataAgeMs ?? 0) > factor * (nodes.cluster(node)?.nodeTimeoutMs ?? 0);
   },
+  refusedOrder: ({ other }, { nodes }) =>
+    [...(nodes.server(other)?.state.errors.values() ?? [])].some((count) => count > 0),
+  refusedPing: ({ other, error }, { nodes }) =>
+    nodes.process(other).state === 'dead' ||
+    (nodes.server(other)?.state.errors.get(error.split(' ')[0] as never) ?? 0) > 0,
+  unfit: ({ node, other, reason }, { nodes }) =>
+    [...(nodes.sentinel(node)?.primaries.values() ?? [])]
+      .flatMap(({ replicas }) => [...replicas.values()])
+      .filter(({ address: { ip, hostname, port } }) => nodes.isAt(other, ip, port) || nodes.isAt(other, hostname, port))
+      .some(({ isSdown, link, priority, primaryLinkDownMs, infoMs }) => {
+        const nowMs = nodes.sentinel(node)?.nowMs ?? NaN;
+        if (reason === 'down') return isSdown || link.isDisconnected || nowMs - link.lastAvailableMs > 5000;
+        return reason === 'priority'
+          ? priority === 0
+          : reason === 'oldData'
+            ? primaryLinkDownMs > 0
+            : nowMs - infoMs > 5000;
+      }),
+  trusts: ({ node, other }, { nodes }) => nodes.watched(node, other)?.isSdown === false,
+  keptConnections: ({ node }, { nodes }) => nodes.hasLogged(node, /is DOWN/),
+  routes: ({ node, servers }, { nodes }) => {
+    const states = new Map<string, boolean>();
+    for (const line of nodes.log.filter((one) => one.node === node)) {
+      const [, server, state] = /^Server (\S+) is (UP|DOWN)/.exec(line.text) ?? [];
+      if (server !== undefined) states.set(server, state === 'UP');
+    }
+    // A server that the log does not mention has been UP from the start.
+    return servers.length > 0 ? nodes.process(node).state !== 'dead' : [...states.values()].includes(false);
+  },
+  newId: ({ node }, { nodes }) =>
+    nodes.process(node).starts > 1 && nodes.hasLogged(node, /No cluster configuration found/),
+  syncing: ({ node }, { nodes }) => nodes.hasLogged(node, /Full resync|Retrying with SYNC|RDB channel|dual channel/i),
+  flushed: ({ node }, { nodes }) =>
+    nodes.log.some((line) => line.node === node && line.at <= nodes.now && /Flushing old data/.test(line.text)),
+  overflowed: ({ node }, { nodes }) =>
+    nodes.log.some(
+      (line) => line.node === node && nodes.now - line.at < 200_000 && /output buffer limits/.test(line.text),
+    ),
+  unlinked: ({ node }, { nodes }) => nodes.server(node)?.replicaSide.state !== 'connected',
+  waited: ({ client, operation, replicas }, { report }) =>
+    report.ledger.lostWrites.some(
+      (write) => write.client === client && write.operation === operation && write.acknowledgedBy === replicas,
+    ),
+  lockTaken: ({ key, client }, { nodes }) =>
+    nodes.world.history.calls.some(
+      (call) => call.client === client && call.key === key && call.what === 'acquire' && call.completedAt === nodes.now,
+    ),
   sameSlots: ({ node, other }, { nodes }) =>
     Array.from({ length: 16_384 }, (_, slot) => slot).some((slot) =>
       [node, other].every((name) => nodes.cluster(name)?.myself.slots.has(slot)),
@@ -250,7 +297,7 @@ const CHECKS: Checks = {
 };
 
 /** Values that quote the plan or the report, and assert nothing of their own. */
-const QUOTED: readonly string[] = ['what', 'outcome', 'command', 'detail', 'excuse', 'rule'];
+const QUOTED: readonly string[] = ['what', 'outcome', 'command', 'detail', 'excuse', 'rule', 'amount', 'limit'];
 
 /** The names and numbers that a sentence shows, but that none of its facts has. */
 const unbacked = ({ code, values, facts }: ExplanationStep): readonly string[] => {

@@ -6,6 +6,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { ProcessSpec } from '../../sim/topology/topology.ts';
+import { withDirective } from '../../sim/why/change.ts';
 import type { ForkChange } from './runStore.ts';
 
 export interface Preset {
@@ -114,21 +115,11 @@ export const withSetting = (
   const isMeant = (name: string, kind: string): boolean =>
     process === name || (process === 'sentinels' ? kind === 'sentinel' : process === 'data' && kind !== 'sentinel');
   const name = directive.split(' ');
-  const set = [...name, ...value.split(/\s+/).filter((word) => word !== '')];
+  const values = value.split(/\s+/).filter((word) => word !== '');
   const processes = topology.processes.map((spec) =>
-    isMeant(spec.name, spec.kind) ? { ...spec, directives: withDirective(spec.directives, name, set) } : spec,
+    isMeant(spec.name, spec.kind) ? withDirective(spec, name, values) : spec,
   );
   if (processes.every((spec, index) => spec === topology.processes[index]))
     throw new ScenarioError(said`unknown process '${process}'`);
   return { ...topology, processes };
-};
-
-/** `set` stands where the directive stood last: some must come before others. */
-const withDirective = (
-  directives: readonly (readonly string[])[],
-  name: readonly string[],
-  set: readonly string[],
-): readonly (readonly string[])[] => {
-  const place = directives.findLastIndex((words) => name.every((word, index) => words[index] === word));
-  return place < 0 ? [...directives, set] : directives.with(place, set);
 };

@@ -1,8 +1,9 @@
 /** Below the story: a setting that was run and helped, with its cost; and where an incident was reported. */
 import { incidents } from '../../scenarios/catalog/incidents/index.ts';
 import { duration } from '../../sim/text/wording.ts';
-import type { Advice, Candidate, Harm, Remedy } from '../model/remedy.ts';
+import type { Advice, Candidate, Remedy } from '../model/remedy.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
+import type { Observation } from '../../sim/why/observation.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 
@@ -65,8 +66,8 @@ export const remedyBox = (state: AdviceState, events: RemedyEvents): HTMLElement
 
 const settingOf = ({ directive, value }: Candidate): string => `${directive} ${value}`;
 
-const downtimeOf = ({ downtimeMs, isDownAtEnd }: Harm): Phrase =>
-  isDownAtEnd ? { code: 'remedy.endless', values: {} } : duration(downtimeMs ?? 0);
+const downtimeOf = ({ downtimeMs, isEndless }: Observation): Phrase =>
+  isEndless ? { code: 'remedy.endless', values: {} } : duration(downtimeMs ?? 0);
 
 const gainText = ({ helps, before, after }: Remedy): string => {
   if (helps === 'anomaly') return text('remedy.noAnomaly');

@@ -1,5 +1,6 @@
 /** The report that an interactive run would have if it ended now, and the ways to take the run elsewhere. */
 import type { RunReport } from '../../sim/report.ts';
+import type { Phrase } from '../../sim/text/phrase.ts';
 import { addressOf } from '../app/link.ts';
 import { pageAddress } from '../app/sandboxLink.ts';
 import { saveFile } from '../panels/filesPanel.ts';
@@ -11,6 +12,20 @@ import { action, words } from './words.ts';
 
 const LOST_SHOWN_MAX = 20;
 const TONES = { good: 'good', neutral: '', warning: 'warn', bad: 'bad' } as const;
+
+/** The sandbox has no zones, and shows no availability probes. */
+const withoutZones = ({ code, values }: Phrase): Phrase =>
+  code === 'group.zone'
+    ? { code: 'group.others', values: {} }
+    : {
+        code,
+        values: Object.fromEntries(
+          Object.entries(values).map(([name, value]) => [
+            name,
+            typeof value === 'object' ? withoutZones(value) : value,
+          ]),
+        ),
+      };
 
 const linesOf = ({ outcome, ledger, traceHash }: RunReport, now: number, speak: Speak): readonly HTMLElement[] => {
   const lost = ledger.lostWrites
@@ -27,7 +42,7 @@ const linesOf = ({ outcome, ledger, traceHash }: RunReport, now: number, speak: 
   return [
     element('p', { class: 'quiet' }, words('reportAbout', { seconds: number(now / 1e6, 1) })),
     ...(outcome?.summary ?? []).flatMap(({ topic, tone, phrase }) => [
-      element('p', { class: TONES[tone] }, speak(phrase)),
+      element('p', { class: TONES[tone] }, speak(withoutZones(phrase))),
       ...(topic === 'data' && lost.length > 0
         ? [element('ul', { class: 'bad' }, ...[...lost, ...more].map((line) => element('li', {}, line)))]
         : []),

@@ -26,6 +26,8 @@ export const storyEnglish = {
   'verdict.cutOffUntilRepaired': 'cut-off clients down until repair',
   'verdict.down': 'down until the run was stopped',
   'verdict.broken': 'not as expected: {what}',
+  'verdict.noReplica': 'no replica in sync',
+  'verdict.degraded': '{inSync} of {replicas} replicas in sync',
   'verdict.well': 'nothing lost, no downtime',
   'verdict.survived': 'nothing lost',
 

@@ -28,6 +28,8 @@ export const storyKorean: Readonly<Record<keyof typeof storyEnglish, string>> = 
   'verdict.cutOffUntilRepaired': '고립된 클라이언트는 복구 때까지 중단',
   'verdict.down': '실행을 멈출 때까지 서비스 중단',
   'verdict.broken': '예상과 다름: {what}',
+  'verdict.noReplica': '동기화된 복제본 없음',
+  'verdict.degraded': '복제본 {replicas}개 중 {inSync}개 동기화됨',
   'verdict.well': '유실 없음, 중단 없음',
   'verdict.survived': '유실 없음',
 

@@ -278,6 +278,12 @@ export class Networking {
       'warning',
       `Client ${describeClient(client, this.host.wallMs())} scheduled to be closed ASAP for overcoming of output buffer limits.`,
     );
+    if (client.type === 'replica') {
+      const { hardBytes, softBytes } = this.outputLimits.replica;
+      const { bytes: held } = client.outputMemory;
+      const limitBytes = hardBytes > 0 && held >= hardBytes ? hardBytes : softBytes;
+      this.host.obstacle?.({ kind: 'overflowed', bytes: held, limitBytes });
+    }
     client.isOverLimit = true;
     client.closing = true;
   };

@@ -9,6 +9,7 @@
  * file syncs, which in Redis run beside the process, go on.
  * Source: migrateCommand in cluster.c, syncio.c and anetResolve in anet.c of Redis 7.0, for behaviour.
  */
+import type { Obstacle } from '../../core/obstacles.ts';
 import type { Ballast } from '../../core/ballast.ts';
 import { waitFor } from '../../core/waitFor.ts';
 import type {
@@ -284,6 +285,10 @@ export class HeldHost implements Host {
 
   note(note: Note): void {
     this.inner.note(note);
+  }
+
+  obstacle(obstacle: Obstacle): void {
+    this.inner.obstacle?.(obstacle);
   }
 
   cause(): CauseId {

@@ -1,5 +1,6 @@
 /** What is wrong with sentinels: how many, where, and what they are told. */
 import { said } from '../../../engine/core/said.ts';
+import { renamedUnknown } from '../../../sim/topology/renamedCommands.ts';
 import { type Topology, directiveOf, hostOf } from '../../../sim/topology/topology.ts';
 import type { FindingRule } from './finding.ts';
 import {
@@ -205,6 +206,32 @@ const priorityZeroOnly: FindingRule = {
   },
 };
 
+const renamedCommand: FindingRule = {
+  id: 'renamed-command',
+  severity: 'high',
+  meaning: '`rename-command` has removed a command that sentinels send in a failover, so no replica is promoted.',
+  fix: 'Add `sentinel rename-command` to every sentinel. A command that is renamed to `""` must be restored.',
+  suspect: (topology) => {
+    const primary = primaryOf(topology);
+    const renamed = renamedUnknown(topology);
+    if (primary === null || renamed.length === 0) return null;
+    const name = sentinelsOf(topology)[0]?.directives.find(([, option]) => option === 'monitor')?.[2] ?? '';
+    const lines = (start: string): string => renamed.map(({ command }) => `${start} ${command}`).join(', ');
+    return {
+      says: said`${lines('rename-command')} on the data nodes removes what sentinels send in a failover: no replica is promoted`,
+      where: originsOf([...new Set(renamed.flatMap(({ nodes }) => nodes))]),
+      proof: caseProof(`${hostOf(topology, primary)}/power`),
+      isBad: isDown,
+      shows: showsOutage,
+      // The new name is a secret, which a diff would show.
+      mend: null,
+      advice: renamed.some(({ to }) => to === '')
+        ? said`remove ${lines('rename-command')}, and restrict clients with ACL rules instead`
+        : said`add ${lines(`sentinel rename-command ${name}`)} to every sentinel, followed by the new name, which all data nodes must share`,
+    };
+  },
+};
+
 /** Replicas and nobody who would promote one. */
 const noSentinels: FindingRule = {
   id: 'no-sentinels',
@@ -236,6 +263,7 @@ export const SENTINEL_RULES: readonly FindingRule[] = [
   quorumTooHigh,
   quorumTooLow,
   priorityZeroOnly,
+  renamedCommand,
   downAfterTooShort,
   downAfterTooLong,
 ];

@@ -21,6 +21,7 @@ const SETTINGS: readonly (readonly [rule: RegExp, setting: RegExp])[] = [
   [/^slow-dns-/, /MASTER_HOST|PRIMARY_HOST|sentinel\s+monitor/i],
   [/^min-replicas-/, /min.?(?:replicas|slaves).?to.?write/i],
   [/^only-replicas-of-priority-/, /(?:replica|slave).?priority/i],
+  [/^renamed-command$/, /rename-command\W+(?:CONFIG|SLAVEOF|CLIENT|EXEC|INFO|PING)|DISABLE_COMMANDS|disableCommands/i],
   [/^empty-password$/, /ALLOW_EMPTY_PASSWORD|protected-mode|^\s*(?:auth|usePassword)\s*:/],
   [/^no-restart-policy$/, /^\s*restart(?:_policy)?\s*:/],
   [/^no-volume$/, /^\s*(?:persistence|persistentVolume|tmpfs|-?\s*emptyDir)\s*:/],

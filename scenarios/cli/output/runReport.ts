@@ -3,9 +3,11 @@
  * the end. `verbose` adds the tables of `runTables.ts`.
  */
 import { untestedPhrases } from '../../../sim/run/judge.ts';
+import { LATE_MS, covers } from '../../../sim/outcome/spans.ts';
 import type { RunOutcome, RunTopic } from '../../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
-import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { PlanEntry, ResolvedScenario } from '../../../sim/scenario.ts';
+import { commandText } from '../../../sim/schema/commandWords.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
@@ -93,7 +95,7 @@ const stepsText = (style: Style, steps: RunReport['strikes']): string =>
         .map(({ entry, atMs, resolved, phrase, outcome }, index) =>
           wrap(
             style,
-            `${stepMark(index)}  ${seconds(atMs ?? 0)}  ${entry.do} ${shown(resolved ?? '')}: ${worded(phrase, outcome)}`,
+            `${stepMark(index)}  ${seconds(atMs ?? 0)}  ${stepName(entry, resolved ?? '')}: ${worded(phrase, outcome)}`,
             3,
           ),
         ),
@@ -102,6 +104,16 @@ const stepsText = (style: Style, steps: RunReport['strikes']): string =>
         : []),
     ].join('\n'),
   );
+
+/** A longer command is cut. */
+const COMMAND_MAX = 60;
+
+const stepName = ({ do: kind, with: values }: PlanEntry, resolved: string): string => {
+  const command = commandText(values?.['argv']);
+  const sent = command.length > COMMAND_MAX ? `${command.slice(0, COMMAND_MAX)}…` : command;
+  if (kind === 'command') return say`${shown(sent)} sent to ${shown(resolved)}`;
+  return resolved === 'world' ? kind : `${kind} ${shown(resolved)}`;
+};
 
 /** A built-in scenario describes and expects what its own versions do. */
 const otherVersionNote = ({ name, topology }: ResolvedScenario): readonly string[] => {
@@ -120,7 +132,7 @@ const background = (style: Style, scenario: ResolvedScenario, report: RunReport,
   const listed = hasTables ? [] : warnings.slice(0, WARNINGS_MAX);
   return [
     ...(hasTables ? [] : whyParagraph(style, report)),
-    ...(scenario.teaches === '' ? [] : [wrap(style, teachesText(scenario))]),
+    ...(scenario.teaches === '' ? [] : [wrap(style, say`The scenario's author says: ${teachesText(scenario)}`, 2)]),
     ...otherVersionNote(scenario).map((line) => wrap(style, line)),
     ...incidents
       .filter((incident) => incident.scenario.name === report.scenario)
@@ -159,19 +171,57 @@ export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly
   ];
 };
 
-const verdictText = (style: Style, { ok, outcome, ledger: { lost }, verdicts, apps = [] }: RunReport): string => {
+/** Servers in a loop, and clients that waited for their first success until the plan had begun. */
+const troublesOf = ({ outcome, explanation, strikes }: RunReport): readonly string[] => {
+  const firstMs = Math.min(...strikes.flatMap(({ atMs }) => atMs ?? []));
+  const unserved = (outcome?.availability.groups ?? []).filter(
+    ({ kind, outages }) =>
+      kind === 'client' && outages.some((span) => covers(span, firstMs - LATE_MS) && span.toMs !== null),
+  );
+  const stuck = (explanation?.steps ?? []).filter(({ code }) => /^(?:loop|unsynced)/.test(code));
+  return [
+    ...stuck.map(({ about }) => say`${shown(about[0] ?? '')} never got in sync`),
+    ...unserved.map(({ name }) => say`${shown(name)} was not served even before the first step`),
+  ];
+};
+
+/** `unserved`: the warnings about clients that never had a success. */
+const verdictText = (
+  style: Style,
+  { expects }: ResolvedScenario,
+  report: RunReport,
+  unserved: readonly string[],
+): string => {
   const { colours } = style;
+  const {
+    ok,
+    outcome,
+    ledger: { lost },
+    verdicts,
+    apps = [],
+  } = report;
   if (!ok) return colours.red(say`NOT OK`);
-  const harm =
+  const measured =
     outcome !== undefined ? harmOf(outcome) : lost === 0 ? [] : [say`${plural(lost, 'acknowledged write')} lost`];
-  const violated =
-    harm.length > 0
-      ? []
-      : verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => say`${shown(name)} violated`);
+  const found = [...measured, ...troublesOf(report)];
+  const violated = verdicts
+    .filter(({ verdict }) => verdict === 'violated')
+    .map(({ name }) => say`${shown(name)} violated`);
+  const harm = found.length > 0 ? found : [...violated, ...unserved.map(shown)];
   const ofApps = apps.reduce((sum, { writes }) => sum + (writes?.lost ?? 0), 0);
-  return harm.length + violated.length === 0
-    ? colours.green(say`OK: the run matches the scenario's expectations`)
-    : colours.yellow(wrap(style, toleratedText([...harm, ...violated], ofApps)));
+  const expectsAnything = Object.keys({ ...expects, ...expects.verdicts }).length > 1;
+  if (harm.length === 0)
+    return colours.green(
+      expectsAnything ? say`OK: the run matches the scenario's expectations` : say`OK: no invariant is violated`,
+    );
+  return colours.yellow(
+    wrap(
+      style,
+      expectsAnything
+        ? toleratedText(harm, ofApps)
+        : say`${harm.join('; ')}. The scenario has no expectations, so this does not fail the run.`,
+    ),
+  );
 };
 
 const footer = (style: Style, scenario: ResolvedScenario, report: RunReport, hasTables: boolean): string => {
@@ -183,7 +233,7 @@ const footer = (style: Style, scenario: ResolvedScenario, report: RunReport, has
   const untimed = isInteractive ? say`trace hash ${report.traceHash}, ${plural(report.events, 'event')}` : run;
   return [
     ...(hasTables ? [] : [invariantsText(style, report)]),
-    ...(isInteractive && report.ok ? [] : [verdictText(style, report)]),
+    ...(isInteractive && report.ok ? [] : [verdictText(style, scenario, report, warnings)]),
     ...report.failures.map((failure, index) =>
       indent(style.colours.red(wrap(style, worded(report.failurePhrases?.[index], failure), 2))),
     ),

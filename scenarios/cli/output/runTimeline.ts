@@ -73,6 +73,7 @@ export const timelineText = (
   const columns = style.width - labelWidth - 4;
   const lastMs = Math.max(
     ...stepTimes,
+    ...(outcome?.size?.interruptions ?? []).map(({ atMs }) => atMs),
     ...nodes.map(({ states }) => states.at(-1)?.fromMs ?? 0),
     ...groups.map(({ outages }) => outages.at(-1)).map((span) => (span === undefined ? 0 : endOf(span))),
   );

@@ -70,7 +70,6 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '--csv: requires --seeds': '--csv: --seeds와 함께 써야 합니다',
   '--csv: supported only for simulated runs': '--csv: 시뮬레이션 실행에만 쓸 수 있습니다',
   '--csv: cannot be used with --vary': '--csv: 한 캠페인의 실행을 위한 것이라 --vary와 함께 쓸 수 없습니다',
-  '--workers: requires --seeds': '--workers: --seeds와 함께 써야 합니다',
   '--{0}: applies to a single run and cannot be used with --seeds':
     '--{0}: 한 번의 실행에만 쓸 수 있습니다. --seeds와는 함께 쓸 수 없습니다',
   '--seed: {0} is too large to be the first of {1} seeds': '--seed: {0}부터는 시드 {1}개가 남지 않습니다',

@@ -90,8 +90,6 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   "delay before a new pod's containers start (default: 2000)":
     '새 파드의 컨테이너가 시작할 때까지 걸리는 시간. 없으면 2000',
   'Kubernetes replaces the pod automatically': '플랫폼이 스스로 새 파드를 만듭니다',
-  'Stops the process manually, so that no restart policy restarts it.':
-    '운영자가 프로세스를 멈춥니다. 재시작 정책으로도 다시 시작하지 않습니다.',
   'Moves slots from the target to another node, like redis-cli --cluster reshard.':
     'redis-cli --cluster reshard처럼 대상의 슬롯을 다른 노드로 옮깁니다.',
   'the destination node': '슬롯을 받을 노드',
@@ -154,4 +152,6 @@ export const faultsKorean: Readonly<Record<string, string>> = {
     '모든 애플리케이션이 명령을 완료했고, 오류 뒤에도 작업을 멈추지 않았습니다.',
   'grace period for the old container after SIGTERM (default: its own, or killed immediately)':
     'SIGTERM 뒤 이전 컨테이너가 종료될 때까지 기다리는 시간. 없으면 컨테이너의 유예 시간, 그것도 없으면 바로 강제 종료',
+  'Kills the process with SIGKILL, like docker kill, so that no restart policy restarts it. Use terminate for SIGTERM, which lets it save first.':
+    'docker kill처럼 SIGKILL로 프로세스를 종료하며, 재시작 정책으로 재시작되지 않습니다. 먼저 저장하게 하려면 SIGTERM을 보내는 terminate를 쓰세요.',
 };

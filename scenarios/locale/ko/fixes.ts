@@ -200,4 +200,10 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '이미지가 시뮬레이션한 Redis 6.2보다 오래되어 명령이나 설정이 없을 수 있습니다. 먼저 복사본에서 시험하세요.',
   'Give it to every client at the same time as to the servers: before Redis 6, a server without a password rejects AUTH.':
     '서버와 동시에 모든 클라이언트에 설정하세요. Redis 6 이전에는 비밀번호가 없는 서버가 AUTH를 거부합니다.',
+  '{0} on the data nodes removes what sentinels send in a failover: no replica is promoted':
+    '데이터 노드의 {0} 설정이 센티널이 페일오버에서 보내는 명령을 없애므로 어떤 복제본도 승격되지 않습니다',
+  'remove {0}, and restrict clients with ACL rules instead':
+    '{0} 설정을 지우고, 대신 ACL 규칙으로 클라이언트를 제한하세요',
+  'add {0} to every sentinel, followed by the new name, which all data nodes must share':
+    '모든 센티널에 {0} 설정과 새 이름을 추가하세요. 새 이름은 모든 데이터 노드에서 같아야 합니다',
 };

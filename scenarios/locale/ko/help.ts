@@ -32,8 +32,6 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Run this many seeds and show distributions': '시드 여러 개로 실행하고 분포 보기',
   'Run only shard i of n (with --seeds)': '--seeds와 함께: n으로 나눈 것 중 i번째만',
   'Write all metrics as CSV, one row per run (with --seeds)': '--seeds와 함께: 실행마다 모든 수치를 한 줄씩 기록',
-  'Use this many worker threads with --seeds (default: number of cores)':
-    '--seeds와 함께: 작업 스레드 수(기본값: 코어 수)',
   'Choose virtual (simulation) or real (real Redis processes, Linux only) (default: virtual)':
     'virtual 또는 real. real은 Linux에서 실제 Redis 프로세스로 실행(기본값: virtual)',
   'Choose the network for --world real: namespaces (requires root) or loopback proxies (default: depends on your privileges)':
@@ -268,4 +266,14 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Run only faults whose name contains this text': '이름에 이 글자가 있는 장애만 실행',
   'Set a variable for --app and deployment files; NAME alone takes its value from the shell (repeatable)':
     '--app과 배포 파일의 변수. NAME만 쓰면 셸의 값을 가져옴. 여러 번 쓸 수 있음',
+  'Use this many worker threads with --why (default: number of cores)': '--why에 쓸 워커 스레드 수(기본값: 코어 수)',
+  'Use this many worker threads with --seeds or --why (default: number of cores)':
+    '--seeds나 --why에 쓸 워커 스레드 수(기본값: 코어 수)',
+  'With --show: find what the loss or downtime of that run depends on, by experiment':
+    '--show와 함께: 그 실행의 유실이나 중단이 무엇에 달려 있는지 실험으로 찾습니다',
+  'With --show: repeat an experiment of --why': '--show와 함께: --why의 실험을 다시 실행합니다',
+  'Find the steps and settings that the loss or downtime depends on, by running again with each one changed':
+    '단계와 설정을 하나씩 바꿔 다시 실행해, 유실이나 중단이 무엇에 달려 있는지 찾습니다',
+  'Repeat an experiment of --why: make these changes first (comma-separated names)':
+    '--why의 실험을 다시 실행합니다. 이 변경을 먼저 적용합니다(쉼표로 구분한 이름)',
 };

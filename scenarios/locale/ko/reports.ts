@@ -333,8 +333,6 @@ export const reportsKorean: Readonly<Record<string, string>> = {
     '쓰기 수는 애플리케이션을 제외한 내장 클라이언트의 것입니다.',
   "{0}. This is within the scenario's expectations.": '{0}. 시나리오의 예상이 이를 허용함.',
   'NOT OK: {0}': '실패: {0}',
-  'Next: {0} --html run.html': '다음: {0} --html run.html',
-  'Next: {0} --verbose': '다음: {0} --verbose',
   'and {0} more': '그 밖에 {0}',
   '{0,} {0|step|steps}': '단계 {0,}개',
   '{0,} {0|warning|warnings}': '경고 {0,}개',
@@ -366,4 +364,12 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'of partitioned clients': '분리된 클라이언트',
   'downtime not measured': '중단 시간 측정 못 함',
   '{0}; some clients never recovered': '{0}, 일부 클라이언트는 끝내 복구되지 않음',
+  'Next: {0} {1}': '다음: {0} {1}',
+  '{0} sent to {1}': '{1}에 보낸 {0}',
+  "The scenario's author says: {0}": '시나리오 작성자의 설명: {0}',
+  '{0} never got in sync': '{0:은} 끝내 동기화되지 않음',
+  '{0} was not served even before the first step': '{0:은} 첫 단계 전에도 서비스를 받지 못함',
+  'OK: no invariant is violated': 'OK: 위반된 불변식이 없습니다',
+  '{0}. The scenario has no expectations, so this does not fail the run.':
+    '{0}. 시나리오에 기대 조건이 없으므로 실행은 실패하지 않습니다.',
 };

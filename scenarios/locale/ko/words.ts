@@ -151,4 +151,5 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   replace: '교체',
   'lag then crash': '복제 지연 뒤 정지',
   'downtime ms': '중단 시간(ms)',
+  'experiments at most': '최대 실험 수',
 };

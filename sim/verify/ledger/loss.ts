@@ -191,6 +191,15 @@ export class Loss {
     return null;
   }
 
+  /** The promoted node, if it got the write only after its acknowledgement and still had it when it went down. */
+  laterHolder({ node, event: promotedIn }: LossStep): NodeView | null {
+    const view = this.state.views.find(({ name }) => name === node);
+    if (view === undefined || this.write.holders.includes(view)) return null;
+    const hadIt = ({ event, what, fromId, fromOffset }: PositionChange): boolean =>
+      event < promotedIn && what.kind === 'ended' && this.isIn(fromId, fromOffset);
+    return this.changesOf(view).some(hadIt) ? view : null;
+  }
+
   /** Whether the history up to there has the write where it was executed. */
   private isIn(id: Bytes | null, offset: number): boolean {
     return id !== null && this.evidence.tree.contains(id, offset, this.write.id, this.write.offset);

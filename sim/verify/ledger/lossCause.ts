@@ -21,7 +21,7 @@ export const causeOf = (
     ? phrase('cause.leftOut')
     : (byTelling(copies, laterDiscard) ??
       (promotion === null ? null : byFailover(loss, copies, promotion)) ??
-      byCopies(loss, copies, laterDiscard !== null));
+      byCopies(loss, copies, laterDiscard !== null, promotion));
 
 /** Losses that what became of one copy explains, such as an eviction or a move of the key; null: this is none. */
 const byTelling = (copies: readonly LostCopy[], laterDiscard: LossStep | null): Phrase | null => {
@@ -55,14 +55,23 @@ const byFailover = (loss: Loss, copies: readonly LostCopy[], promotion: LossStep
   return phrase(loss.hasPrimaryDied ? 'cause.diedRejoined' : 'cause.replaced');
 };
 
-const byCopies = (loss: Loss, copies: readonly LostCopy[], isDiscardedLater: boolean): Phrase => {
+const byCopies = (
+  loss: Loss,
+  copies: readonly LostCopy[],
+  isDiscardedLater: boolean,
+  promotion: LossStep | null,
+): Phrase => {
   if (loss.state.views.length === 1 && copies.every(({ fate }) => fate === 'died')) return phrase('cause.diedAlone');
   const own = ownCopy(loss, copies);
   const others = copies.filter((copy) => copy !== own);
   if (own?.fate === 'died') {
     if (others.length === 0 && loss.wasSucceeded(loss.write.executedBy, own.step)) return phrase('cause.succeeded');
     if (isDiscardedLater || others.some(({ fate }) => fate === 'discarded')) return phrase('cause.discarded');
-    return phrase(others.length === 0 ? 'cause.died' : 'cause.notChosen');
+    if (others.length === 0) return phrase('cause.died');
+    if (others.some(({ fate, step }) => fate === 'died' && step.node === promotion?.node))
+      return phrase('cause.restartedWithout');
+    if (others.every(({ fate }) => fate === 'died')) return phrase('cause.allDied');
+    return phrase(promotion === null ? 'cause.onlyOnReplicas' : 'cause.notChosen');
   }
   if (own?.fate !== 'discarded') return phrase('cause.notServing');
   return phrase(loss.hasPrimaryDied && others.length === 0 ? 'cause.diedBack' : 'cause.isolated');

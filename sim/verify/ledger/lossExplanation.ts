@@ -70,8 +70,11 @@ const arrivedWrite = (write: WriteRecord, { id, offset, node, event, at, holders
   holders,
 });
 
-const explainHere = (loss: Loss, copies: readonly LostCopy[]): Explanation => {
+const explainHere = (loss: Loss, acknowledged: readonly LostCopy[]): Explanation => {
   const promotion = loss.promotion();
+  const holder = promotion === null ? null : loss.laterHolder(promotion);
+  const later = holder === null ? [] : [lostCopy(loss, holder)];
+  const copies = [...acknowledged, ...later.filter(({ fate }) => fate === 'died')];
   const leftOut = loss.leftOut();
   const hasDied = copies.some(({ fate, step }) => fate === 'died' && step.node === loss.write.executedBy.name);
   const laterDiscard = hasDied ? loss.laterDiscard() : null;
@@ -117,6 +120,12 @@ export const lossClass = (cause: Phrase): Phrase => {
   return cause.code === 'cause.ended'
     ? lossClass(inner)
     : { ...cause, values: { ...cause.values, cause: lossClass(inner) } };
+};
+
+/** What `lossClass` leaves out. */
+export const platformReasons = (cause: Phrase | undefined): readonly Phrase[] => {
+  const { cause: inner, end } = cause?.values ?? {};
+  return typeof inner === 'object' ? [...platformReasons(inner), ...(typeof end === 'object' ? [end] : [])] : [];
 };
 
 /** The explanation as reports have it. */

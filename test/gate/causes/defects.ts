@@ -9,7 +9,6 @@ const step = (seconds: number, what: string, target: string, rest: object = {}) 
 });
 const STOP = [step(15, 'stop', 'n1')];
 const POWER = [step(15, 'power', 'n1')];
-const DROP_REPLICAS = [step(20, 'command', 'n1', { with: { argv: ['CLIENT', 'KILL', 'TYPE', 'replica'] } })];
 
 const withPasswords = (scenario: ScenarioFile): void => {
   set(dataNodes(scenario), 'requirepass hunter2');
@@ -56,7 +55,7 @@ export const DEFECTS: readonly Defect[] = [
       const [primary] = dataNodes(one);
       if (primary !== undefined) primary.directives = primary.directives.filter(([name]) => name !== 'masterauth');
     },
-    plan: [step(15, 'power', 'n1', { forMs: 15_000 })],
+    plan: [step(15, 'stop', 'n1'), step(30, 'start', 'n1')],
     named: /masterauth/,
   },
   {
@@ -159,7 +158,7 @@ export const DEFECTS: readonly Defect[] = [
       set(dataNodes(one), 'repl-diskless-sync-delay 0');
     },
     plant: (one) => set(dataNodes(one), 'client-output-buffer-limit replica 16mb 8mb 5', 2),
-    plan: DROP_REPLICAS,
+    plan: [step(20, 'stop', 'n2'), step(25, 'start', 'n2')],
     named: /client-output-buffer-limit/,
   },
   {

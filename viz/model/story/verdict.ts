@@ -8,7 +8,7 @@ import type { Phrase } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
 
 export interface Pill {
-  /** Red is for lost or damaged data, amber for downtime and for what was not measured. */
+  /** Red is for lost or damaged data, amber for downtime, for lost redundancy and for what was not measured. */
   readonly tone: 'good' | 'outage' | 'loss';
   readonly phrase: Phrase;
 }
@@ -31,8 +31,20 @@ export const verdictOf = (report: Judged, isFork: boolean): readonly Pill[] => {
   const data = [...lossOf(outcome, damage.length > 0), ...damage];
   const service = downtimeOf(outcome);
   const isIntact = data.length + broken.length === 0;
-  const intact = isIntact ? [pill('good', service.length === 0 ? 'verdict.well' : 'verdict.survived')] : [];
-  return [...intact, ...data, ...service, ...broken];
+  const copies = redundancyOf(outcome);
+  const tone = copies.length === 0 ? 'good' : 'outage';
+  const intact = isIntact ? [pill(tone, service.length === 0 ? 'verdict.well' : 'verdict.survived')] : [];
+  return [...intact, ...data, ...service, ...copies, ...broken];
+};
+
+/** Without a primary, no replica can be in sync, which adds nothing. */
+const redundancyOf = ({ redundancy, availability: { downtime } }: RunOutcome): readonly Pill[] => {
+  if (!redundancy.measured || redundancy.value.state !== 'degraded') return [];
+  if (downtime.measured && downtime.value.recovery === 'never') return [];
+  const { inSync, replicas } = redundancy.value;
+  return [
+    inSync === 0 ? pill('outage', 'verdict.noReplica') : pill('outage', 'verdict.degraded', { inSync, replicas }),
+  ];
 };
 
 /** Where an invariant has found damage, it adds nothing that the ledger could not measure it. */

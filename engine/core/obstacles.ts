@@ -1,0 +1,24 @@
+/**
+ * Why a program could not do what it tried, where neither its log nor its instrumentation events say so. Obstacles serve
+ * explanations only. They are not part of the trace, so a new kind changes no trace hash.
+ */
+import type { Bytes } from './bytes.ts';
+
+/** Why a sentinel would not promote a replica. */
+export type Unfitness = 'down' | 'priority' | 'noInfo' | 'oldData';
+
+/** `instance` is the `address:port` of the other server. */
+export type Obstacle =
+  /** A sentinel's transaction that changes a role has failed. `command` is the standard name of the first that failed. */
+  | { readonly kind: 'orderRefused'; readonly instance: Bytes; readonly command: string; readonly error: string }
+  /** A data node has replied to a sentinel's PING with an error that does not count as a sign of life. */
+  | { readonly kind: 'pingRefused'; readonly instance: Bytes; readonly error: string }
+  | { readonly kind: 'unfit'; readonly instance: Bytes; readonly reason: Unfitness }
+  /** A proxy has marked a server as down, and left this many connections to it open. */
+  | { readonly kind: 'connectionsKept'; readonly instance: Bytes; readonly count: number }
+  /** A primary is about to drop a replica whose output buffer has this size. */
+  | { readonly kind: 'overflowed'; readonly bytes: number; readonly limitBytes: number };
+
+/** The kind of an error reply, without the arguments that it may quote. */
+export const errorKind = (text: string): string =>
+  /^ERR unknown command|^ERR max number of clients|^\S+/.exec(text)?.[0] ?? '';

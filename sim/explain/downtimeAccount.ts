@@ -1,0 +1,139 @@
+/** Accounts for the deployment's downtime: the fault, whatever blocked recovery, and where the time went. */
+import { worstGroup } from '../outcome/availability.ts';
+import { type ClientGroup, type Span, type Statement, statement } from '../outcome/outcome.ts';
+import { LATE_MS, covers, endOf, lengthWithin } from '../outcome/spans.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
+import { duration } from '../text/wording.ts';
+import { nodeTimeouts } from '../topology/clusterSetup.ts';
+import { downAfterMsOf } from '../topology/topology.ts';
+import { type Course, isOneOf } from './course.ts';
+import { type Phase, phasesOf, rounded } from './phases.ts';
+import { type Draft, justBefore } from './step.ts';
+import { stepPhrases } from './stepWords.ts';
+
+/** Why clients could not write. */
+export interface DowntimeAccount {
+  /** What blocked recovery, or else where the time went. `null` if that was not determined. */
+  readonly cause: Statement | null;
+  /** They add up to the downtime. Empty if it never ended. */
+  readonly phases: readonly Phase[];
+}
+
+/** Reports show tenths of seconds. */
+const SHOWN_MS = 100;
+/** Lighter blockers repeat others, or blocked nothing that was needed. */
+const BLOCKER_WEIGHT_MIN = 59;
+/** Blockers of this weight are the origin of the others. */
+const ROOT_WEIGHT = 93;
+
+/** A blocker that appears in the last part of an outage did not make it long. */
+const LASTING = 1 / 3;
+
+export const sentenceOf = (step: Draft): Phrase => {
+  const { title, reason } = stepPhrases(step);
+  return phrase('why.sentences', { first: title, second: reason });
+};
+
+export const sentences = (parts: readonly Wording[]): Wording =>
+  parts.reduce((first, second) => phrase('why.sentences', { first, second }));
+
+/** `outage`: the step that ends the longest outage, or says that it never ends. */
+export const downtimeAccountOf = (
+  course: Course,
+  outage: Draft | undefined,
+): { readonly account: DowntimeAccount; readonly line: Phrase } | null => {
+  const { groups = [], downtime } = course.report.outcome?.availability ?? {};
+  const group = worstGroup(groups);
+  if (downtime?.measured !== true || group === undefined || group.outages.length === 0) return null;
+  const isEndless = downtime.value.recovery === 'never';
+  const totalMs = lengthWithin(group.outages, 0, course.endMs);
+  const phases = isEndless ? [] : phasesOf(course, group);
+  const known = phases.reduce((sum, { name, ms }) => sum + (name === 'undetermined' ? 0 : ms), 0);
+  const time =
+    phases.length === 0 ? null : phasesPhrase(totalMs < SHOWN_MS ? phases : rounded(phases, SHOWN_MS, totalMs));
+  const lengthOf = (span: Span): number => endOf(span) - span.fromMs;
+  const [longest = { fromMs: 0, toMs: null }] = [...group.outages].sort(
+    (left, right) => lengthOf(right) - lengthOf(left),
+  );
+  const blocked =
+    (outage === undefined ? null : blockerOf(outage, lengthOf(longest), phases)) ??
+    (isEndless ? strayWrites(course, group) : tooShort(course, longest, phases));
+  const cause = blocked ?? (2 * known >= totalMs ? time : null);
+  const trigger = triggerAt(course, longest.fromMs);
+  const count = group.outages.length;
+  const why = [...(trigger === undefined ? [] : [stepPhrases(trigger).title]), ...(blocked === null ? [] : [blocked])];
+  const parts = [
+    ...(cause === null || why.length === 0
+      ? []
+      : [count > 1 ? phrase('why.longest', { count, why: sentences(why) }) : sentences(why)]),
+    ...(time === null || known === 0 ? [] : [phrase(count > 1 ? 'why.allPhases' : 'why.phases', { phases: time })]),
+  ];
+  return {
+    account: { cause: cause === null ? null : statement(cause), phases },
+    line:
+      cause === null
+        ? (sentences([phrase('summary.noDowntimeCause'), ...parts]) as Phrase)
+        : phrase('summary.downtimeCause', { cause: sentences(parts) }),
+  };
+};
+
+/** Until they stopped, the clients got an OK from a node whose writes are lost. */
+const strayWrites = ({ scenario }: Course, { discarded }: ClientGroup): Phrase | null =>
+  discarded.some((span) => endOf(span) >= scenario.durationMs - LATE_MS) ? phrase('why.strayWrites') : null;
+
+/** The primary was unavailable for less than the timeout, so no node suspected it. */
+const tooShort = (course: Course, span: Span, phases: readonly Phase[]): Phrase | null => {
+  const { topology } = course.scenario;
+  const ms = course.isCluster ? Math.max(...nodeTimeouts(topology).values()) : downAfterMsOf(topology);
+  const lengthMs = endOf(span) - span.fromMs;
+  const isStall = phases.some(({ name, ms: own }) => (name === 'fault' || name === 'restart') && 2 * own >= lengthMs);
+  const trigger = triggerAt(course, span.fromMs);
+  const isSuspected = course.all('suspected').some(({ atMs }) => covers(span, atMs));
+  if (!isStall || isSuspected || lengthMs < LATE_MS || lengthMs > ms + LATE_MS) return null;
+  const setting = course.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
+  return trigger !== undefined && hitsPrimary(course, trigger) ? phrase('why.tooShort', { setting, ms }) : null;
+};
+
+const hitsPrimary = (course: Course, { about, atMs }: Draft): boolean =>
+  course.primariesAt(justBefore(atMs)).some((node) => about.includes(node));
+
+/** The step that began an outage: of those in effect, the latest that hit a primary, or else the latest. */
+const triggerAt = (course: Course, fromMs: number): Draft | undefined => {
+  // A client notices a fault with its next write, or has sent one just before it.
+  const triggers = course.triggersAt(fromMs + LATE_MS / 10);
+  const trigger = triggers.find((one) => hitsPrimary(course, one)) ?? triggers[0];
+  // A clean exit is the effect of the step that asked for it.
+  return trigger?.code === 'exited' ? (trigger.causes[0] ?? trigger) : trigger;
+};
+
+const phasesPhrase = (phases: readonly Phase[]): Phrase => {
+  const parts = phases.map(({ name, ms, detail }) => {
+    const phase = phrase(`phase.${name}`, { time: duration(ms) });
+    return detail === undefined ? phase : phrase('phase.detail', { phase, detail });
+  });
+  return { code: '{phases}', values: { phases: allOf(parts, 'list') } };
+};
+
+/** The deepest blocker. The proof that recovery was impossible says more than one that is only a symptom. */
+const blockerOf = (outage: Draft, totalMs: number, phases: readonly Phase[]): Phrase | null => {
+  const isLasting = ({ atMs, weight }: Draft): boolean =>
+    weight >= ROOT_WEIGHT || !isOneOf(outage, ['served']) || outage.atMs - atMs >= totalMs * LASTING;
+  const [blocker] = outage.causes
+    .filter(({ part, weight }) => part === 'blocker' && weight >= BLOCKER_WEIGHT_MIN)
+    .filter(isLasting)
+    // A server that these clients do not use may reject others.
+    .filter(
+      ({ code }) =>
+        phases.length === 0 ||
+        !code.startsWith('rejects.') ||
+        phases.some(({ name, detail }) => code === `rejects.${name === 'loading' ? 'LOADING' : detail}`),
+    )
+    .sort((left, right) => right.weight - left.weight || left.atMs - right.atMs);
+  const { excuse } = outage.values;
+  if (blocker !== undefined && (blocker.weight >= ROOT_WEIGHT || isOneOf(blocker, ['loop', 'expired'])))
+    return sentenceOf(blocker);
+  // Sentinels wait after any attempt, whatever made it fail.
+  const isWaiting = blocker !== undefined && JSON.stringify(excuse ?? '').includes('stall.triedBefore');
+  if (excuse !== undefined && !isWaiting) return phrase('why.blocked', { why: excuse as Wording });
+  return blocker === undefined ? null : sentenceOf(blocker);
+};

@@ -1,0 +1,86 @@
+/** Accounts for every lost write, by the classes and rules of the ledger. */
+import { groupBy } from '../groupBy.ts';
+import { type Statement, statement } from '../outcome/outcome.ts';
+import { worstOf } from '../outcome/severity.ts';
+import type { LostWrite, RunReport } from '../report.ts';
+import { type Phrase, type Wording, allOf, inWords, phrase } from '../text/phrase.ts';
+import { lossClass, platformReasons } from '../verify/ledger/lossExplanation.ts';
+import { sentences } from './downtimeAccount.ts';
+
+/** Why writes were lost. */
+export interface LossAccount {
+  /** The cause of the worst loss in a few words, or `null` if it was not determined. */
+  readonly cause: Statement | null;
+  /** The lost writes by their cause, the most frequent first. They add up to all lost writes. */
+  readonly shares: readonly { readonly writes: number; readonly cause: Statement }[];
+}
+
+/** The rules of the ledger under which a replica took the place of the primary. */
+const PROMOTIONS: readonly string[] = ['rule.asynchronous', 'rule.notTold', 'rule.minority'];
+
+/** Why the disk of the server that acknowledged a write did not keep it. */
+const ON_DISK: Readonly<Record<string, Phrase>> = {
+  'rule.containerReplaced': phrase('because.noVolume'),
+  'rule.removedByScript': phrase('because.script'),
+  'rule.memoryOnly': phrase('because.noAof'),
+  'rule.everysecPower': phrase('because.everysec'),
+  'rule.noSync': phrase('because.noSync'),
+};
+const SHARES_MAX = 3;
+
+export const lossAccountOf = (report: RunReport): { readonly account: LossAccount; readonly line: Phrase } | null => {
+  const classes = [...groupBy(report.ledger.lostWrites, ({ cause }) => cause)].sort(
+    (left, right) => right.length - left.length,
+  );
+  if (classes.length === 0) return null;
+  const causeOf = ({ phrase: own, cause }: LostWrite): Phrase => own ?? { code: '{cause}', values: { cause } };
+  const shares = classes.map((same) => ({ writes: same.length, cause: statement(causeOf(same[0])) }));
+  const { brief, disk } = worstCause(report);
+  const kinds = groupBy(shares, ({ cause }) => inWords(lossClass(cause.phrase))).map((same) => ({
+    cause: lossClass(same[0].cause.phrase),
+    writes: same.reduce((sum, { writes }) => sum + writes, 0),
+  }));
+  const others = kinds.slice(SHARES_MAX).reduce((sum, { writes }) => sum + writes, 0);
+  const reasons = [...platformReasons(shares[0]?.cause.phrase), ...(disk === null ? [] : [disk])];
+  const parts: readonly Wording[] = [
+    ...kinds
+      .slice(0, SHARES_MAX)
+      .map((kind) => phrase(kinds.length === 1 ? 'why.all' : kind.writes === 1 ? 'why.oneShare' : 'why.share', kind)),
+    ...(others === 0 ? [] : [phrase('why.otherShares', { writes: others })]),
+    ...(reasons.length === 0 ? [] : [phrase('why.reasons', { reasons: allOf(reasons) })]),
+  ];
+  return {
+    account: { cause: brief === null ? null : statement(brief), shares },
+    line: phrase('summary.lossCause', { cause: sentences(parts) }),
+  };
+};
+
+/** `disk`: set if the primary's own disk should have kept the writes, and why it did not. */
+const worstCause = ({ ledger, outcome }: RunReport): Record<'brief' | 'disk', Phrase | null> => {
+  if (outcome?.data.measured !== true) return { brief: null, disk: null };
+  const { node, extent } = outcome.data.value;
+  const ruleOn = ({ chain }: LostWrite): string => chain.find((step) => step.node === node)?.rulePhrase?.code ?? '';
+  const classes = groupBy(
+    ledger.lostWrites.filter((write) => ruleOn(write) !== ''),
+    (write) => `${write.cause} ${ruleOn(write)}`,
+  );
+  const [write] = worstOf(classes, ({ length }) => [0, length]) ?? [];
+  if (write?.phrase === undefined) return { brief: null, disk: null };
+  const rules = write.chain.map(({ rulePhrase }) => rulePhrase?.code ?? '');
+  const wasReplaced = rules.some((rule) => PROMOTIONS.includes(rule));
+  const disk =
+    ['snapshot', 'shard', 'dataset'].includes(extent) || !wasReplaced ? (ON_DISK[ruleOn(write)] ?? null) : null;
+  if (disk !== null)
+    return {
+      brief: lossClass(write.phrase).code === 'cause.discarded' ? phrase('because.copied', { why: disk }) : disk,
+      disk,
+    };
+  if (
+    !wasReplaced ||
+    (extent !== 'isolated' && extent !== 'recent') ||
+    lossClass(write.phrase).code === 'cause.restartedWithout'
+  )
+    return { brief: write.phrase, disk };
+  const recent = rules.includes('rule.asynchronous') ? 'because.lacking' : 'because.replaced';
+  return { brief: phrase(extent === 'isolated' ? 'because.isolated' : recent), disk };
+};

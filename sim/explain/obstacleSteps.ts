@@ -1,0 +1,236 @@
+/** Who refused what: servers that reject sentinels, lost identities, replicas that cannot sync, and proxies. */
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
+import type { EventOf } from '../events/domainEvent.ts';
+import { groupBy } from '../groupBy.ts';
+import { LATE_MS } from '../outcome/spans.ts';
+import type { StepCode } from '../text/stepPhrases.ts';
+import { amountText, duration, loopPhrase } from '../text/wording.ts';
+import { sizeModelIn, sizeTimesOf } from '../topology/size.ts';
+import type { Course } from './course.ts';
+import { type Draft, type StepFact, draft, justBefore } from './step.ts';
+
+/** Above the blockers of a failover, which are often their effects. */
+const WEIGHT = { root: 93, loop: 92, several: 85, overflowed: 76, flushed: 75, syncBegan: 61, routed: 34 } as const;
+/** A replica that has failed this often in a row is not just unlucky. */
+const FAILURES_MIN = 3;
+
+const blocker = (course: Course, step: Draft, untilMs: number): Draft => {
+  const added = course.add({ ...step, part: 'blocker', tone: 'outage' });
+  course.untilMs.set(added, untilMs);
+  return added;
+};
+
+/** Needs the steps of roles. */
+export const addObstacleSteps = (course: Course): void => {
+  addSentinelRefusals(course);
+  addIdentitySteps(course);
+  addProxySteps(course);
+};
+
+const addSentinelRefusals = (course: Course): void => {
+  for (const same of groupBy(course.all('orderRefused'), ({ other, command }) => `${other} ${command}`)) {
+    const [{ node, other, command, error, atMs }] = same;
+    const isRenamed = course.scenario.topology.processes.some(
+      ({ name, directives }) =>
+        name === other &&
+        directives.some(([word, from = '']) => word === 'rename-command' && from.toUpperCase() === command),
+    );
+    const change = course.all('role').find((role) => role.node === other && role.atMs > (same.at(-1)?.atMs ?? 0));
+    const step = draft({ atMs }, isRenamed ? 'orderRefused.renamed' : 'orderRefused', WEIGHT.root, {
+      about: [other, node],
+      values: { node, other, command, error },
+      facts: [{ is: 'refusedOrder', node, other, error }],
+      causes: [course.last(['elected', 'forced'], atMs, ({ about }) => about[0] === node)],
+    });
+    blocker(course, step, change?.atMs ?? course.endMs);
+  }
+  for (const same of groupBy(course.all('pingRefused'), ({ error }) => error)) {
+    const [{ node, other, error, atMs }] = same;
+    const lastMs = same.at(-1)?.atMs ?? atMs;
+    if (lastMs - atMs < LATE_MS) continue;
+    const step = draft({ atMs }, 'pingRefused', WEIGHT.root, {
+      about: [other, node],
+      values: { node, other, error },
+      facts: [{ is: 'refusedPing', node, other, error }],
+      causes: [course.triggersAt(atMs).find(({ about }) => about.includes(other))],
+    });
+    // Sentinels that never had a valid reply know no replicas, even after the primary has gone.
+    const isFromStart = course.all('replicaFound').every((found) => found.node !== node);
+    blocker(course, step, isFromStart ? course.endMs : lastMs);
+  }
+};
+
+const addIdentitySteps = (course: Course): void => {
+  for (const role of course.all('role')) {
+    const { node, primary, atMs } = role;
+    if (primary !== node || course.roleAt(node, justBefore(atMs))?.primary === node) continue;
+    const step = draft({ atMs }, 'followsItself', WEIGHT.root, {
+      about: [node],
+      values: { node },
+      facts: [{ is: 'replica', node, of: node }],
+      causes: [
+        course.last(['back', 'demoted'], atMs, ({ about }) => about[0] === node) ?? course.triggerOf(node, atMs),
+      ],
+    });
+    const next = course.all('role').find((one) => one.node === node && one.atMs > atMs && one.primary !== node);
+    blocker(course, step, next?.atMs ?? course.endMs);
+  }
+  for (const { node, atMs } of course.all('newId')) {
+    const endedMs = course.all('ended').findLast((one) => one.node === node && one.atMs <= atMs)?.atMs ?? atMs;
+    const primaries = course.primariesAt(justBefore(endedMs));
+    const isAlone = primaries.length === 1 && primaries[0] === node;
+    const step = draft({ atMs }, isAlone ? 'newId.alone' : 'newId', WEIGHT.root, {
+      about: [node],
+      values: { node },
+      facts: [{ is: 'newId', node }],
+      causes: [course.triggerOf(node, endedMs)],
+    });
+    const promotion = course.steps.find(
+      ({ code, about, atMs: ms }) => code.startsWith('promoted') && about[1] === node && ms >= endedMs,
+    );
+    // A replica that is forgotten, or a primary that has been replaced, keeps nobody from writing.
+    if (primaries.includes(node) && (promotion?.atMs ?? Infinity) > atMs)
+      blocker(course, step, promotion?.atMs ?? course.endMs);
+    else course.add(step);
+  }
+};
+
+const addProxySteps = (course: Course): void => {
+  for (const [{ node, other, count, atMs }] of groupBy(
+    course.all('connectionsKept'),
+    ({ other, atMs }) => `${other} ${atMs}`,
+  )) {
+    const nextMs = course.all('role').find((role) => role.node === other && role.atMs > atMs)?.atMs ?? course.endMs;
+    const refusals = course
+      .all('READONLY')
+      .filter((one) => one.node === other && one.atMs > atMs && one.atMs <= nextMs);
+    if (refusals.length < 2) continue;
+    const step = draft({ atMs }, 'connectionsKept', WEIGHT.root, {
+      about: [node, other],
+      values: { node, other, count },
+      facts: [{ is: 'keptConnections', node, other, count }],
+      causes: [course.last(['demoted', 'back'], atMs, ({ about }) => about[0] === other)],
+    });
+    blocker(course, step, refusals.at(-1)?.atMs ?? atMs);
+  }
+  for (const same of groupBy(course.all('routed'), ({ node }) => node))
+    for (const [index, route] of same.entries()) addRoute(course, route, same[index + 1]?.atMs ?? course.endMs);
+};
+
+const addRoute = (course: Course, route: EventOf<'routed'>, untilMs: number): void => {
+  const { node, servers, atMs } = route;
+  const cause = course.last(['promoted', 'back'], atMs, ({ about }) => servers.includes(about[0] ?? ''));
+  const common = { about: [node, ...servers], facts: [{ is: 'routes', node, servers }] as readonly StepFact[] };
+  // All servers count as up until their first check.
+  if (untilMs - atMs < LATE_MS || (servers.length > 0 && cause === undefined && untilMs < course.endMs)) return;
+  if (servers.length === 0) {
+    if (untilMs >= course.endMs && course.primariesAt(untilMs).length > 0)
+      blocker(course, draft(route, 'routed.none', WEIGHT.root, { ...common, values: { node } }), untilMs);
+    return;
+  }
+  if (servers.length === 1 && cause === undefined) return;
+  const code = servers.length > 1 ? 'routed.several' : 'routed';
+  const step = draft(route, code, servers.length > 1 ? WEIGHT.several : WEIGHT.routed, {
+    ...common,
+    values: { node, servers },
+    causes: [cause],
+  });
+  course.untilMs.set(course.add(step), untilMs);
+};
+
+/** Replicas that are running at the end, and still not in sync. Needs the steps of roles. */
+export const addUnsyncedSteps = (course: Course): void => {
+  const { size, redundancy } = course.report.outcome ?? {};
+  const missing =
+    redundancy?.measured === true && redundancy.value.state === 'degraded' ? redundancy.value.missing : [];
+  for (const loop of size?.loops ?? []) {
+    const { node } = loop;
+    const firstMs = size?.interruptions.find((one) => one.node === node)?.atMs ?? course.endMs;
+    const needed = loop.cause === 'outputBuffer' ? bufferNeeded(course) : null;
+    const step = draft({ atMs: course.endMs }, needed === null ? 'loop' : 'loop.buffer', WEIGHT.loop, {
+      about: [node],
+      values: { node, loop: loopPhrase(loop), ...needed },
+      facts: [{ is: 'unsynced', node }],
+      causes: [
+        failedSync(course, node, firstMs - LATE_MS) ?? course.triggerOf(node, firstMs) ?? lastTrigger(course, firstMs),
+      ],
+    });
+    blocker(course, step, course.endMs);
+  }
+  for (const node of missing.filter((name) => size?.loops.every((loop) => loop.node !== name) !== false))
+    addUnsynced(course, node);
+};
+
+const lastTrigger = (course: Course, atMs: number): Draft | undefined =>
+  course.latest(atMs, ({ part }) => part === 'trigger');
+
+/** An estimate from the assumed speeds, since no sync was completed. */
+const bufferNeeded = ({ scenario: { topology } }: Course): Draft['values'] | null => {
+  const model = sizeModelIn(topology);
+  if (model === null) return null;
+  const { syncMs } = sizeTimesOf(model, 1, true);
+  return { time: duration(syncMs), amount: amountText((model.writeBytesPerSecond * syncMs) / MS_PER_SECOND) };
+};
+
+/** The first full sync of a replica from this time on that ended in an overflow, or with its data flushed. */
+const failedSync = (course: Course, node: string, fromMs: number): Draft | undefined => {
+  const overflow = course.all('overflowed').find(({ other, atMs }) => other === node && atMs >= fromMs);
+  const flush = course.all('discarded').find((one) => one.node === node && one.isEarly && one.atMs >= fromMs);
+  const atMs = overflow?.atMs ?? flush?.atMs;
+  if (atMs === undefined) return undefined;
+  const began = course.all('syncBegan').findLast((one) => one.node === node && one.atMs <= atMs);
+  const isInSync = course
+    .all('synced')
+    .some((one) => one.node === node && one.atMs >= (began?.atMs ?? 0) && one.atMs <= atMs);
+  const own = course.last(['demoted', 'back'], atMs, ({ about }) => about[0] === node);
+  const origin = own ?? course.triggerOf(node, began?.atMs ?? atMs) ?? lastTrigger(course, atMs);
+  const add = (
+    when: { readonly atMs: number },
+    code: StepCode,
+    weight: number,
+    rest: Parameters<typeof draft>[3],
+  ): Draft => course.add(draft(when, code, weight, { about: [node], values: { node }, ...rest }));
+  const cause =
+    began === undefined || isInSync
+      ? origin
+      : add(began, 'syncBegan', WEIGHT.syncBegan, { facts: [{ is: 'syncing', node }], causes: [origin] });
+  if (overflow === undefined)
+    return add({ atMs }, 'flushed', WEIGHT.flushed, {
+      tone: 'outage',
+      facts: [{ is: 'flushed', node }],
+      causes: [cause],
+    });
+  const { node: primary, bytes, limitBytes } = overflow;
+  return add({ atMs }, 'overflowed', WEIGHT.overflowed, {
+    tone: 'outage',
+    about: [primary, node],
+    values: { node: primary, other: node, amount: amountText(bytes), limit: amountText(limitBytes) },
+    facts: [{ is: 'overflowed', node: primary, other: node }],
+    causes: [cause],
+  });
+};
+
+const addUnsynced = (course: Course, node: string): void => {
+  const { endMs } = course;
+  const { primary: other = null, atMs: sinceMs = 0 } = course.roleAt(node, endMs) ?? {};
+  if (other === null || other === node || !course.isUp(other, endMs)) return;
+  const syncedMs = course.all('synced').findLast((one) => one.node === node)?.atMs ?? 0;
+  const fromMs = Math.max(sinceMs, syncedMs);
+  const failures = [...course.all('syncFailed'), ...course.all('connectFailed')]
+    .filter((one) => one.node === node && one.atMs >= fromMs && one.atMs <= endMs)
+    .sort((left, right) => left.atMs - right.atMs);
+  const last = failures.at(-1);
+  if (last === undefined || failures.length < FAILURES_MIN) return;
+  const own = course.last(['demoted', 'back'], last.atMs, ({ about }) => about[0] === node);
+  const step = draft({ atMs: last.atMs }, 'unsynced', WEIGHT.loop, {
+    about: [node, other],
+    values: { node, other, detail: (last.text ?? '').replace(/\.$/, '') },
+    facts: [
+      { is: 'replica', node, of: other },
+      { is: 'unlinked', node, atMs: endMs },
+    ],
+    causes: [failedSync(course, node, fromMs) ?? own ?? course.triggerOf(node, last.atMs)],
+  });
+  // It blocks only redundancy, so it is no cause of a downtime.
+  course.add({ ...step, tone: 'outage' });
+};

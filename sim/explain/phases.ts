@@ -1,0 +1,246 @@
+/**
+ * Splits a downtime into phases, by the steps that fall into its outages.
+ *
+ * Always holds: the phases add up to the downtime. Time that no step accounts for is `undetermined`.
+ */
+import { worstGroup } from '../outcome/availability.ts';
+import type { ClientGroup, Span } from '../outcome/outcome.ts';
+import { LATE_MS, endOf, lengthWithin } from '../outcome/spans.ts';
+import { nodeTimeouts } from '../topology/clusterSetup.ts';
+import { type Course, isOneOf } from './course.ts';
+import { type Draft, justBefore } from './step.ts';
+
+/** Where several apply, the first of them counts. */
+const PHASE_NAMES = [
+  'discarded',
+  'promotion',
+  'election',
+  'detection',
+  'operator',
+  'loading',
+  'rejected',
+  'proxy',
+  'restart',
+  'fault',
+  'client',
+  'undetermined',
+] as const;
+
+export type PhaseName = (typeof PHASE_NAMES)[number];
+
+/** A part of the downtime. `docs/why.md` defines the phases. */
+export interface Phase {
+  readonly name: PhaseName;
+  readonly ms: number;
+  /** The setting that accounts for it, or the error that servers replied with. */
+  readonly detail?: string;
+}
+
+interface Period {
+  readonly name: PhaseName;
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly detail?: string;
+}
+
+/** Clients find a repaired deployment within this time, unless something else is wrong. */
+const CLIENT_MS_MAX = 5000;
+/** A write that was sent this long before a fault may be the first to fail. */
+const GAP_MS_MAX = 250;
+
+/** In the order in which they first occur. The group's downtime must have ended. */
+export const phasesOf = (course: Course, group: ClientGroup): readonly Phase[] => {
+  const known = [...failoverPeriods(course), ...serverPeriods(course), ...faultPeriods(course)];
+  const discarded = group.discarded.map(({ fromMs, toMs }): Period => ({
+    name: 'discarded',
+    fromMs,
+    toMs: toMs ?? Infinity,
+  }));
+  const pieces = group.outages.flatMap((span) => {
+    const periods = [...discarded, ...known].filter(
+      ({ fromMs, toMs }) => fromMs < endOf(span) && toMs > span.fromMs - LATE_MS,
+    );
+    return split(span, [...periods, ...clientPeriods(course, group, span, periods)]);
+  });
+  const phases = new Map<PhaseName, Phase>();
+  for (const { name, fromMs, toMs, detail } of pieces) {
+    const before = phases.get(name);
+    const isShared = detail !== undefined && (before === undefined || before.detail === detail);
+    phases.set(name, { name, ms: (before?.ms ?? 0) + toMs - fromMs, ...(isShared ? { detail } : {}) });
+  }
+  return rounded([...phases.values()], 1, lengthWithin(group.outages, 0, course.endMs));
+};
+
+/** Rounds to multiples of `unitMs` so that they still add up to `totalMs`, and drops those that become zero. */
+export const rounded = (phases: readonly Phase[], unitMs: number, totalMs: number): readonly Phase[] => {
+  let [sumMs, givenMs] = [0, 0];
+  return phases.flatMap((phase, index) => {
+    sumMs += phase.ms;
+    const ms = Math.floor((index === phases.length - 1 ? totalMs : sumMs) / unitMs + 0.5) * unitMs - givenMs;
+    givenMs += ms;
+    return ms === 0 ? [] : [{ ...phase, ms }];
+  });
+};
+
+const split = (span: Span, periods: readonly Period[]): readonly Period[] => {
+  const inside = periods
+    .flatMap(({ fromMs, toMs }) => [fromMs, toMs])
+    .filter((ms) => ms > span.fromMs && ms < endOf(span));
+  const times = [...new Set([span.fromMs, ...inside, endOf(span)])].sort((left, right) => left - right);
+  const ranked = [...periods].sort((left, right) => PHASE_NAMES.indexOf(left.name) - PHASE_NAMES.indexOf(right.name));
+  const at = (ms: number): Period | undefined => ranked.find(({ fromMs, toMs }) => fromMs <= ms && ms < toMs);
+  return times.slice(1).map((toMs, index) => {
+    const fromMs = times[index] as number;
+    const period = at(fromMs) ?? (toMs - fromMs <= GAP_MS_MAX ? at(toMs) : undefined);
+    const isReconnecting = toMs - fromMs <= CLIENT_MS_MAX && periods.some((one) => one.toMs === fromMs);
+    return { name: isReconnecting ? 'client' : 'undetermined', ...period, fromMs, toMs };
+  });
+};
+
+/** Follows each promotion back through its election to the fault. */
+const failoverPeriods = (course: Course): readonly Period[] =>
+  course.steps
+    .filter((step) => isOneOf(step, ['promoted']))
+    .flatMap((promotion): readonly Period[] => {
+      const {
+        atMs,
+        about: [node = '', old = node],
+      } = promotion;
+      const period = (name: PhaseName, fromMs: number, toMs: number): Period => ({ name, fromMs, toMs });
+      const [cause] = promotion.causes;
+      const later = (codes: Parameters<typeof isOneOf>[1]): Draft | undefined =>
+        course.steps.find((step) => isOneOf(step, codes) && step.atMs >= atMs && step.about.includes(node));
+      const fix = course.steps.find((step) => step.code === 'fixSlots' && step.atMs >= atMs);
+      const after = [
+        ...(fix === undefined ? [] : [period('operator', atMs, fix.atMs)]),
+        ...[later(['point'])].flatMap((step) => (step === undefined ? [] : [period('operator', atMs, step.atMs)])),
+        ...[later(['routed'])].flatMap((step) => (step === undefined ? [] : [period('proxy', atMs, step.atMs)])),
+      ];
+      if (cause === undefined) return after;
+      const promoting = period('promotion', cause.atMs, atMs);
+      if (isOneOf(cause, ['promote', 'operated', 'command', 'forced'])) {
+        const faultMs =
+          promotion.causes.find((step) => step !== cause && step.part === 'trigger')?.atMs ??
+          lostAt(course, old, atMs) ??
+          lostAt(course, node, justBefore(atMs));
+        return [promoting, period('operator', faultMs ?? cause.atMs, cause.atMs), ...after];
+      }
+      if (!isOneOf(cause, ['elected'])) return after;
+      return [promoting, ...detectionPeriods(course, old, cause.atMs), ...after];
+    });
+
+/** When a primary went down, if it has not been a primary since. */
+const lostAt = (course: Course, node: string, atMs: number): number | undefined => {
+  const role = course.all('role').findLast((one) => one.node === node && one.isPrimary && one.atMs < atMs);
+  return course
+    .all('ended')
+    .find((one) => one.node === node && one.atMs >= (role?.atMs ?? Infinity) && one.atMs <= atMs)?.atMs;
+};
+
+/** From the fault to the first verdict that no node had withdrawn before the election, and from there to the election. */
+const detectionPeriods = (course: Course, old: string, electedMs: number): readonly Period[] => {
+  const isOfOld = ({ other, atMs }: { readonly other: string; readonly atMs: number }): boolean =>
+    other === old && atMs <= electedMs;
+  const verdicts = [...course.all('agreed'), ...course.all('failed')]
+    .filter(isOfOld)
+    .sort((left, right) => left.atMs - right.atMs);
+  const clearedMs =
+    course.all('cleared').findLast((one) => isOfOld(one) && one.atMs < (verdicts.at(-1)?.atMs ?? 0))?.atMs ?? 0;
+  const verdict = verdicts.find(({ atMs }) => atMs >= clearedMs);
+  if (verdict === undefined) return [];
+  const suspicion = course
+    .all('suspected')
+    .find((one) => isOfOld(one) && one.atMs >= clearedMs && one.atMs <= verdict.atMs);
+  const timeoutMs = suspicion?.timeoutMs ?? nodeTimeouts(course.scenario.topology).get(verdict.node);
+  // A fault that began after the timeout had started did not start it.
+  const latestMs = (suspicion ?? verdict).atMs - (timeoutMs ?? 0) + LATE_MS;
+  const fromMs = (course.triggerOf(old, latestMs) ?? course.triggerOf(old, verdict.atMs) ?? suspicion ?? verdict).atMs;
+  const waitMs = verdict.atMs - fromMs;
+  const isTimeout = timeoutMs !== undefined && waitMs >= timeoutMs - LATE_MS && waitMs <= 2 * timeoutMs;
+  const setting = `${course.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds'} ${timeoutMs}`;
+  return [
+    { name: 'detection', fromMs, toMs: verdict.atMs, ...(isTimeout ? { detail: setting } : {}) },
+    { name: 'election', fromMs: verdict.atMs, toMs: electedMs },
+  ];
+};
+
+/** Primaries that were down, loading or rejecting writes. */
+const serverPeriods = (course: Course): readonly Period[] => {
+  const replacedAt = (node: string, fromMs: number): number =>
+    course.steps.find((step) => isOneOf(step, ['promoted']) && step.about[1] === node && step.atMs >= fromMs)?.atMs ??
+    Infinity;
+  const downs = course.all('ended').flatMap(({ node, atMs: fromMs }): readonly Period[] => {
+    const isReplaced = course.last(['promoted'], fromMs, ({ about }) => about.includes(node))?.about[1] === node;
+    if (course.roleAt(node, justBefore(fromMs))?.isPrimary !== true || isReplaced) return [];
+    const backMs = course.all('role').find((one) => one.node === node && one.atMs > fromMs)?.atMs ?? Infinity;
+    const toMs = Math.min(backMs, replacedAt(node, fromMs));
+    const loadingMs = course.all('LOADING').find((one) => one.node === node && one.atMs >= fromMs)?.atMs ?? toMs;
+    const upMs = course.all('clusterUp').find((one) => one.node === node && one.atMs >= backMs)?.atMs ?? backMs;
+    const routedMs = course.steps.find(
+      (step) => isOneOf(step, ['routed']) && step.atMs >= backMs && step.about.includes(node),
+    )?.atMs;
+    return [
+      { name: 'restart', fromMs, toMs },
+      { name: 'loading', fromMs: loadingMs, toMs },
+      ...(toMs < backMs ? [] : [{ name: 'rejected', fromMs: backMs, toMs: upMs, detail: 'CLUSTERDOWN' } as const]),
+      ...(toMs < backMs || routedMs === undefined ? [] : [{ name: 'proxy', fromMs: backMs, toMs: routedMs } as const]),
+    ];
+  });
+  const refusals = course.steps.flatMap((step): readonly Period[] => {
+    const [, error = ''] = step.code.split('rejects.');
+    const isOfPrimary = course.roleAt(step.about[0] ?? '', step.atMs)?.isPrimary === true;
+    // Refusals are reported once a second.
+    const toMs = (course.untilMs.get(step) ?? step.atMs) + LATE_MS;
+    return error === 'READONLY' || (error !== '' && isOfPrimary)
+      ? [{ name: 'rejected', fromMs: step.atMs, toMs, detail: error }]
+      : [];
+  });
+  return [...downs, ...refusals].filter(({ fromMs, toMs }) => fromMs < toMs);
+};
+
+/** Faults that stall a primary or a proxy while it runs, or that affect the network. Each ends with that primary's term. */
+const faultPeriods = (course: Course): readonly Period[] =>
+  course.steps.flatMap((step): readonly Period[] => {
+    const { about, atMs: fromMs, part, code } = step;
+    const primaries = course.primariesAt(justBefore(fromMs)).filter((node) => about.includes(node));
+    const isProxy = course.scenario.topology.proxies?.some(({ name }) => about.includes(name)) === true;
+    const isStall = isOneOf(step, [
+      'pause',
+      'partition',
+      'clog',
+      'lossy',
+      'bandwidth',
+      'slow',
+      'stuckDisk',
+      'slowDisk',
+    ]);
+    const isOfNames = isOneOf(step, ['silentNames', 'slowNames', 'wrongName']);
+    if (part !== 'trigger' || !(isOfNames || isProxy || (isStall && primaries.length > 0))) return [];
+    const promotion = course.steps.find(
+      (one) => isOneOf(one, ['promoted']) && primaries.includes(one.about[1] ?? '') && one.atMs >= fromMs,
+    );
+    const toMs = Math.min(course.untilMs.get(step) ?? fromMs, promotion?.atMs ?? Infinity);
+    return toMs > fromMs ? [{ name: 'fault', fromMs, toMs, detail: String(step.values['what'] ?? code) }] : [];
+  });
+
+/** The short time after the last repair, and the time in which other clients were served. */
+const clientPeriods = (
+  course: Course,
+  group: ClientGroup,
+  span: Span,
+  periods: readonly Period[],
+): readonly Period[] => {
+  const toMs = endOf(span);
+  const demotion = course.last(['demoted'], toMs, ({ atMs }) => atMs >= span.fromMs - LATE_MS);
+  const repairedMs = Math.max(
+    demotion?.atMs ?? -Infinity,
+    ...periods.map((period) => period.toMs).filter((ms) => ms <= toMs),
+  );
+  const zones = course.report.outcome?.availability.groups.filter(({ kind }) => kind === 'zone') ?? [];
+  const zone = group.kind === 'zone' ? undefined : worstGroup(zones);
+  const othersDownMs = Math.max(span.fromMs, ...(zone?.outages ?? []).filter(({ fromMs }) => fromMs < toMs).map(endOf));
+  return [
+    ...(toMs - repairedMs <= CLIENT_MS_MAX ? [{ name: 'client', fromMs: repairedMs, toMs } as const] : []),
+    ...(zone === undefined ? [] : [{ name: 'client', fromMs: othersDownMs, toMs } as const]),
+  ];
+};

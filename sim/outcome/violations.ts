@@ -1,0 +1,21 @@
+/** The violated invariants that are a harm of their own. */
+import type { RunReport, VerdictReport } from '../report.ts';
+
+const OF_SERVICE: readonly string[] = ['clients-served', 'service-restored', 'stall-is-excusable'];
+/** They judge the state at the end, which is unsettled if the service or a replica is still down. */
+const OF_END: readonly string[] = ['convergence', 'one-writable-primary', 'sentinels-agree', 'slot-maps-agree'];
+
+/** Without those that only restate the downtime or the lost redundancy. */
+export const ownViolations = ({
+  outcome,
+  verdicts,
+}: Pick<RunReport, 'outcome' | 'verdicts'>): readonly VerdictReport[] => {
+  const { availability, redundancy } = outcome ?? {};
+  const isUnsettled =
+    (availability?.downtime.measured === true && availability.downtime.value.recovery === 'never') ||
+    (redundancy?.measured === true && redundancy.value.state === 'degraded');
+  const restating = [...OF_SERVICE, ...(isUnsettled ? OF_END : [])];
+  return verdicts.filter(
+    ({ name, verdict, isSometimes }) => verdict === 'violated' && isSometimes !== true && !restating.includes(name),
+  );
+};

@@ -1,0 +1,28 @@
+/** Commands that sentinels need, and that data nodes know under another name or not at all. */
+import { COMMAND_SLAVEOF } from '../../engine/protocol/wireNames.ts';
+import type { ProcessSpec, Topology } from './topology.ts';
+
+/** A failover cannot do without these. */
+const NEEDED: readonly string[] = [COMMAND_SLAVEOF.toUpperCase(), 'CONFIG', 'CLIENT', 'EXEC', 'INFO', 'PING'];
+
+export interface RenamedCommand {
+  readonly command: string;
+  /** Its new name, which is a secret; empty if it is disabled. */
+  readonly to: string;
+  readonly nodes: readonly ProcessSpec[];
+}
+
+/** Those that some sentinel has no matching `sentinel rename-command` for. */
+export const renamedUnknown = ({ processes }: Topology): readonly RenamedCommand[] =>
+  NEEDED.flatMap((command) => {
+    const nameOn = ({ directives }: ProcessSpec): string | undefined =>
+      directives.findLast(([word, from = '']) => word === 'rename-command' && from.toUpperCase() === command)?.[2];
+    const nodes = processes.filter((process) => process.kind === 'redis' && nameOn(process) !== undefined);
+    const to = nodes[0] === undefined ? undefined : nameOn(nodes[0]);
+    const knows = ({ directives }: ProcessSpec): boolean =>
+      directives.some(
+        ([, option, , from = '', name]) => option === 'rename-command' && from.toUpperCase() === command && name === to,
+      );
+    const sentinels = processes.filter(({ kind }) => kind === 'sentinel');
+    return to === undefined || sentinels.every(knows) ? [] : [{ command, to, nodes }];
+  });
