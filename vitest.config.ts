@@ -27,7 +27,7 @@ const LONG = [
     'simulation',
     `
     chaos clients clusterScenarios consistency crossedMoves determinism drawnSettings eviction explore findings incidents lessons memory
-    mutants plantedBugs quorum reshardingScenarios sentinelFailover sentinelScenarios size sizeFindings startScripts stories valkeyCluster`,
+    mutants outageReports plantedBugs quorum reshardingScenarios sentinelFailover sentinelScenarios size sizeFindings startScripts stories valkeyCluster`,
   ),
   ...named('property', 'appCounts linearizability'),
   ...named('unit/viz/model/sandbox', 'console grade'),
@@ -104,7 +104,7 @@ export default defineConfig({
         maxWorkers: 3,
       }),
       project('browser-slow', 3, { ...NATIVE, include: ['test/browser/*.test.ts'] }),
-      project('long-slow', 3, { ...NATIVE, include: [...NOT_QUICK, 'test/gate/*.test.ts'] }),
+      project('long-slow', 3, { ...NATIVE, include: [...NOT_QUICK, 'test/gate/**/*.test.ts'] }),
     ],
   },
 });

@@ -56,4 +56,11 @@ export {
   SENTINEL_FIELD,
   SENTINEL_TEXT,
 } from './protocol/sentinelNames.ts';
-export { INFO_REPLICATION, configAlias, configName, roleOfWord, roleWord } from './protocol/wireNames.ts';
+export {
+  COMMAND_SLAVEOF,
+  INFO_REPLICATION,
+  configAlias,
+  configName,
+  roleOfWord,
+  roleWord,
+} from './protocol/wireNames.ts';

@@ -24,7 +24,7 @@ import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { APPS_CHECK } from '../../sim/verify/evidence/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
 import type { Statement } from '../../sim/outcome/outcome.ts';
-import { groupBy } from '../../sim/groupBy.ts';
+import { usualError } from '../../sim/explain/downtimeAccount.ts';
 import { FAULT_MS, WAITING_CLIENT } from './caseScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';
@@ -275,7 +275,7 @@ const unservedIn = (report: RunReport): Unserved | null => {
     ({ name, verdict }) => verdict === 'violated' && (name === SERVED_CHECK || name === SERVICE_CHECK),
   );
   if (found === undefined) return null;
-  const error = usualError(report);
+  const error = usualError(report.clients ?? []);
   if (error === null || found.name !== SERVICE_CHECK || found.phrase?.code !== 'service.stillFail')
     return { text: found.detail, ...(found.phrase === undefined ? {} : { phrase: found.phrase }) };
   return statement(said`writes were rejected with ${error}`);
@@ -290,13 +290,4 @@ interface Causes {
 const causesOf = ({ explanation }: RunReport): Causes => {
   const { loss, downtime } = explanation?.accounts ?? {};
   return { ...(loss?.cause && { lossCause: loss.cause }), ...(downtime?.cause && { downtimeCause: downtime.cause }) };
-};
-
-/** The error reply behind most failed requests, if any. Each also costs a request while reconnecting. */
-const usualError = ({ clients = [] }: RunReport): string | null => {
-  const errors = clients.flatMap((client) => Object.entries(client.errors));
-  const total = (some: Readonly<typeof errors>): number => some.reduce((sum, [, count]) => sum + count, 0);
-  const replies = errors.filter(([error]) => /^[A-Z]{3}/.test(error));
-  const usual = groupBy(replies, ([error]) => error).find((same) => 3 * total(same) > total(errors));
-  return usual?.[0][0].split(' ')[0] ?? null;
 };

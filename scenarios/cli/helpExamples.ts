@@ -42,6 +42,7 @@ export const RUN_EXAMPLES = (): string =>
   examples(
     [
       ['npx faultline run sentinel/primary-killed --seed 7', say`Run one seed and print the report`],
+      ['npx faultline run sentinel/minority-primary --why', say`Find what the loss depends on`],
       ['npx faultline run my-compose.yaml --seeds 200', say`Run 200 seeds on your deployment`],
       ['npx faultline run sentinel/primary-killed --html run.html', say`Write an HTML report to share`],
       ['npx faultline run sentinel/primary-killed --app worker.ts', say`Run your application with its client library`],

@@ -113,8 +113,10 @@ const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number,
   const restart = course
     .all('role')
     .find((role) => role.node === node && role.change === 'started' && role.atMs >= atMs);
+  // A large dataset is flushed long before the snapshot has been loaded.
+  const sync = course.all('syncBegan').findLast((began) => began.node === node && began.atMs <= atMs);
   const facts: Readonly<Record<Fate, readonly StepFact[]>> = {
-    discarded: [dropped],
+    discarded: [{ ...dropped, sinceMs: justBefore(sync?.atMs ?? atMs) }],
     destroyed: [
       { is: 'down', node },
       { ...dropped, atMs: Math.min(restart?.atMs ?? atMs, course.endMs) },

@@ -1,6 +1,9 @@
 /** Accounts for the deployment's downtime: the fault, whatever blocked recovery, and where the time went. */
+import { groupBy } from '../groupBy.ts';
+import type { ClientReport } from '../report.ts';
 import { worstGroup } from '../outcome/availability.ts';
 import { type ClientGroup, type Span, type Statement, statement } from '../outcome/outcome.ts';
+import { groupName } from '../outcome/runSummary.ts';
 import { LATE_MS, covers, endOf, lengthWithin } from '../outcome/spans.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
 import { duration } from '../text/wording.ts';
@@ -13,7 +16,7 @@ import { stepPhrases } from './stepWords.ts';
 
 /** Why clients could not write. */
 export interface DowntimeAccount {
-  /** What blocked recovery, or else where the time went. `null` if that was not determined. */
+  /** In whole sentences: what blocked recovery, or else where the time went. `null` if that was not determined. */
   readonly cause: Statement | null;
   /** They add up to the downtime. Empty if it never ended. */
   readonly phases: readonly Phase[];
@@ -57,8 +60,9 @@ export const downtimeAccountOf = (
   );
   const blocked =
     (outage === undefined ? null : blockerOf(outage, lengthOf(longest), phases)) ??
-    (isEndless ? strayWrites(course, group) : tooShort(course, longest, phases));
-  const cause = blocked ?? (2 * known >= totalMs ? time : null);
+    (isEndless ? strayWrites(course, group) : withoutFailover(course, longest, phases)) ??
+    (2 * known < totalMs ? rejections(course, group) : null);
+  const cause = blocked ?? (time !== null && 2 * known >= totalMs ? phrase('why.phases', { phases: time }) : null);
   const trigger = triggerAt(course, longest.fromMs);
   const count = group.outages.length;
   const why = [...(trigger === undefined ? [] : [stepPhrases(trigger).title]), ...(blocked === null ? [] : [blocked])];
@@ -66,7 +70,7 @@ export const downtimeAccountOf = (
     ...(cause === null || why.length === 0
       ? []
       : [count > 1 ? phrase('why.longest', { count, why: sentences(why) }) : sentences(why)]),
-    ...(time === null || known === 0 ? [] : [phrase(count > 1 ? 'why.allPhases' : 'why.phases', { phases: time })]),
+    ...(time === null || known === 0 ? [] : [phasesSentence(course, groups, group, time)]),
   ];
   return {
     account: { cause: cause === null ? null : statement(cause), phases },
@@ -77,21 +81,52 @@ export const downtimeAccountOf = (
   };
 };
 
+/** Names the group if clients that were cut off had a longer downtime, which reports show first. */
+const phasesSentence = (
+  { endMs }: Course,
+  groups: readonly ClientGroup[],
+  group: ClientGroup,
+  phases: Phrase,
+): Phrase => {
+  const totalOf = ({ outages }: ClientGroup): number => lengthWithin(outages, 0, endMs);
+  return groups.some((other) => totalOf(other) >= totalOf(group) + LATE_MS / 2)
+    ? phrase('why.phasesOf', { group: groupName(group), phases })
+    : phrase(group.outages.length > 1 ? 'why.allPhases' : 'why.phases', { phases });
+};
+
 /** Until they stopped, the clients got an OK from a node whose writes are lost. */
 const strayWrites = ({ scenario }: Course, { discarded }: ClientGroup): Phrase | null =>
   discarded.some((span) => endOf(span) >= scenario.durationMs - LATE_MS) ? phrase('why.strayWrites') : null;
 
-/** The primary was unavailable for less than the timeout, so no node suspected it. */
-const tooShort = (course: Course, span: Span, phases: readonly Phase[]): Phrase | null => {
+const rejections = ({ report }: Course, { members }: ClientGroup): Phrase | null => {
+  const error = usualError((report.clients ?? []).filter(({ name }) => members.includes(name)));
+  return error === null ? null : phrase('why.rejected', { error });
+};
+
+/** The error reply behind most failed requests, if any. Each also costs a request while reconnecting. */
+export const usualError = (clients: readonly ClientReport[]): string | null => {
+  const errors = clients.flatMap((client) => Object.entries(client.errors));
+  const total = (some: Readonly<typeof errors>): number => some.reduce((sum, [, count]) => sum + count, 0);
+  const replies = errors.filter(([error]) => /^[A-Z]{3}/.test(error));
+  const usual = groupBy(replies, ([error]) => error).find((same) => 3 * total(same) > total(errors));
+  return usual?.[0][0].split(' ')[0] ?? null;
+};
+
+/** Why a primary that was unavailable was not replaced, if no node even suspected it. */
+const withoutFailover = (course: Course, span: Span, phases: readonly Phase[]): Phrase | null => {
   const { topology } = course.scenario;
-  const ms = course.isCluster ? Math.max(...nodeTimeouts(topology).values()) : downAfterMsOf(topology);
   const lengthMs = endOf(span) - span.fromMs;
-  const isStall = phases.some(({ name, ms: own }) => (name === 'fault' || name === 'restart') && 2 * own >= lengthMs);
+  const isStall = phases.some(({ name, ms }) => (name === 'fault' || name === 'restart') && 2 * ms >= lengthMs);
   const trigger = triggerAt(course, span.fromMs);
   const isSuspected = course.all('suspected').some(({ atMs }) => covers(span, atMs));
-  if (!isStall || isSuspected || lengthMs < LATE_MS || lengthMs > ms + LATE_MS) return null;
+  if (!isStall || isSuspected || lengthMs < LATE_MS || trigger === undefined || !hitsPrimary(course, trigger))
+    return null;
+  if (course.dataNodes.length === 1) return phrase('why.noReplica');
+  if (!course.isCluster && course.sentinels.length === 0)
+    return topology.operator === undefined ? phrase('why.noSentinels') : null;
+  const ms = course.isCluster ? Math.max(...nodeTimeouts(topology).values()) : downAfterMsOf(topology);
   const setting = course.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
-  return trigger !== undefined && hitsPrimary(course, trigger) ? phrase('why.tooShort', { setting, ms }) : null;
+  return lengthMs > ms + LATE_MS ? null : phrase('why.tooShort', { setting, ms });
 };
 
 const hitsPrimary = (course: Course, { about, atMs }: Draft): boolean =>

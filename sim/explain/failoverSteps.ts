@@ -17,7 +17,7 @@ const WEIGHT = {
   agreed: 74,
   forced: 68,
   stopped: 58,
-  clusterDown: 70,
+  clusterDown: 83,
   elected: 46,
   suspected: 40,
   repeated: 22,

@@ -21,6 +21,7 @@ const PHASE_NAMES = [
   'rejected',
   'proxy',
   'restart',
+  'shutdown',
   'fault',
   'client',
   'undetermined',
@@ -174,12 +175,19 @@ const serverPeriods = (course: Course): readonly Period[] => {
     if (course.roleAt(node, justBefore(fromMs))?.isPrimary !== true || isReplaced) return [];
     const backMs = course.all('role').find((one) => one.node === node && one.atMs > fromMs)?.atMs ?? Infinity;
     const toMs = Math.min(backMs, replacedAt(node, fromMs));
+    const startedMs = course.stateAt(node, justBefore(fromMs))?.atMs ?? 0;
+    const order = course.last(
+      ['terminate', 'recreate', 'upgrade', 'deletePod'],
+      fromMs,
+      ({ about, atMs }) => about.includes(node) && atMs >= startedMs,
+    );
     const loadingMs = course.all('LOADING').find((one) => one.node === node && one.atMs >= fromMs)?.atMs ?? toMs;
     const upMs = course.all('clusterUp').find((one) => one.node === node && one.atMs >= backMs)?.atMs ?? backMs;
     const routedMs = course.steps.find(
       (step) => isOneOf(step, ['routed']) && step.atMs >= backMs && step.about.includes(node),
     )?.atMs;
     return [
+      ...(order === undefined ? [] : [{ name: 'shutdown', fromMs: order.atMs, toMs: fromMs } as const]),
       { name: 'restart', fromMs, toMs },
       { name: 'loading', fromMs: loadingMs, toMs },
       ...(toMs < backMs ? [] : [{ name: 'rejected', fromMs: backMs, toMs: upMs, detail: 'CLUSTERDOWN' } as const]),

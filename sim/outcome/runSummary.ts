@@ -171,6 +171,9 @@ const appLines = ({ apps = [] }: Events): readonly Line[] => {
   return [line('applications', tone, phrase('summary.apps', { harms: describeHarms(harms) }))];
 };
 
+export const groupName = ({ kind, name }: ClientGroup): Wording =>
+  kind === 'zone' ? phrase('group.zone', { name }) : name;
+
 /** Groups that never recovered come first; groups with the same downtime are named together. */
 export const downtimeLine = ({ downtime, groups }: Availability): Line => {
   const sorted = [...groups].sort((left, right) =>
@@ -187,10 +190,7 @@ export const downtimeLine = ({ downtime, groups }: Availability): Line => {
     const time = described(first.downtime, downtimePhrase);
     const told = first.discarded.length === 0 ? time : phrase('downtime.discarded', { time });
     if (alike.length === 1 || !first.downtime.measured) return told;
-    return phrase('downtime.ofGroups', {
-      time: told,
-      groups: listed(same.map(({ kind, name }) => (kind === 'zone' ? phrase('group.zone', { name }) : name))),
-    });
+    return phrase('downtime.ofGroups', { time: told, groups: listed(same.map(groupName)) });
   });
   const [worst] = sorted;
   const [rank, amount] = downtimeSeverity(worst?.downtime ?? downtime);

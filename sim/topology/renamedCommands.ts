@@ -1,5 +1,5 @@
 /** Commands that sentinels need, and that data nodes know under another name or not at all. */
-import { COMMAND_SLAVEOF } from '../../engine/protocol/wireNames.ts';
+import { COMMAND_SLAVEOF } from '../../engine/index.ts';
 import type { ProcessSpec, Topology } from './topology.ts';
 
 /** A failover cannot do without these. */

@@ -59,7 +59,7 @@ export const describeExperiment = (
     const { places = [] } = located[index] ?? {};
     return places.length === 0 ? label : said`${label} (${listed(places, PLACES_MAX)})`;
   });
-  const conditions = labels.reduce((others, label) => said`${others} and ${label}`);
+  const conditions = labels.reduce((others, label) => said`${others} and also ${label}`);
   const { text, phrase } = statement(
     said`${conditions}, ${together(harms.map((harm) => effectOn(harm, before, after)))}.`,
   );

@@ -170,7 +170,7 @@ const ranked = (
   const pairs = findings.flatMap((finding) => finding.causes.map((set) => ({ finding, set })));
   const keysOf = ({ set, result, helped }: Confirmed): readonly number[] => [
     Number(set.some(({ kind }) => kind === 'step')),
-    set.filter(({ isBlunt }) => isBlunt).length,
+    set.filter(({ isBlunt, isProtective }) => isBlunt === true || isProtective === true).length,
     findings.indexOf(helped[0] as Finding),
     worsened(original, result).length,
     -helped.length,

@@ -87,7 +87,7 @@ export const editLines = (process: ProcessSpec, edit: (lines: readonly Words[]) 
   ...(process.next === undefined ? {} : { next: { ...process.next, directives: edit(process.next.directives) } }),
 });
 
-export const beginsWith = ([name = '', ...rest]: Words, [wanted = '', ...others]: Words): boolean =>
+const beginsWith = ([name = '', ...rest]: Words, [wanted = '', ...others]: Words): boolean =>
   configName(name.toLowerCase()) === configName(wanted) &&
   others.every((word, index) => rest[index]?.toLowerCase() === word.toLowerCase());
 

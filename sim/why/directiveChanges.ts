@@ -46,7 +46,7 @@ const keyOf = ([first = '', second = '']: Words): string => {
 };
 
 /** The words of a line up to its first secret. */
-export const publicWords = (words: Words): Words => {
+const publicWords = (words: Words): Words => {
   const mapped = mapDirective(words, (password) => `${password}?`);
   const secrets = [
     mapped.findIndex((word, index) => word !== words[index]),

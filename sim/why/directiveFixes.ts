@@ -95,6 +95,7 @@ const dataFixes = (topology: Topology): readonly Change[] => {
       ),
     ),
     ...(needed > 0 && numberOf('min-replicas-max-lag', 10) > 2 ? set('min-replicas-max-lag', 2, 10, losesData) : []),
+    ...set('stop-writes-on-bgsave-error', 'no', 'yes', ({ tells }) => tells(/^rejects\.MISCONF/), UNSAVED),
     ...(replicas === 0
       ? []
       : [
@@ -104,6 +105,13 @@ const dataFixes = (topology: Topology): readonly Change[] => {
             '256mb',
             '1mb',
             (evidence) => syncsBadly(evidence) && topology.size !== undefined,
+          ),
+          ...set(
+            'repl-diskless-sync-delay',
+            0,
+            5,
+            ({ tells }) => tells(/^rejects\.NOREPLICAS/) && tells(/^fullSync/),
+            APART,
           ),
           ...set('repl-timeout', Math.max(600, numberOf('repl-timeout', 60)), 60, syncsBadly),
         ]),
@@ -127,6 +135,8 @@ const dataFixes = (topology: Topology): readonly Change[] => {
   ];
 };
 
+const UNSAVED = said`Clients no longer notice that snapshots fail.`;
+const APART = said`Replicas that connect at almost the same time no longer share a snapshot.`;
 const UNLIMITED = said`A slow replica can fill the memory of its primary.`;
 
 const sentinelFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => {

@@ -5,6 +5,7 @@ import { groupBy } from '../groupBy.ts';
 import { type Section, noticesWithinMs, stepsOf } from '../proxy/proxyConfig.ts';
 import { readProxyConfig, serverWords } from '../proxy/readConfig.ts';
 import type { Wording } from '../text/phrase.ts';
+import { isAddress } from '../topology/addresses.ts';
 import { writeBackendsOf } from '../topology/proxies.ts';
 import { type ProcessSpec, type Topology, passwordOf } from '../topology/topology.ts';
 import { roleCheck } from '../topology/writtenProxies.ts';
@@ -15,8 +16,8 @@ const REMOVABLE = /^(?:timeout|retries|balance|use-server|hold|hard-stop-after|o
 const SERVER_LINES: readonly string[] = ['server', 'server-template', 'default-server'];
 const FLAGS: readonly string[] = ['backup', 'disabled'];
 const OPTIONS: readonly string[] = ['inter', 'fastinter', 'downinter', 'rise', 'fall', 'weight', 'port'];
-const CLOSING: Words = ['on-marked-down', 'shutdown-sessions'];
-const FAST: Words = ['inter', '500', 'fastinter', '500', 'downinter', '500', 'rise', '1', 'fall', '1'];
+const CLOSING: readonly string[] = ['on-marked-down', 'shutdown-sessions'];
+const FAST: readonly string[] = ['inter', '500', 'fastinter', '500', 'downinter', '500', 'rise', '1', 'fall', '1'];
 /** Checks that notice a change within this time are fast enough. */
 const NOTICE_MS = 3000;
 
@@ -68,6 +69,7 @@ export const proxyChanges = (topology: Topology): readonly Change[] => {
             (proxy) => withRoleCheck(proxy, node === undefined ? null : passwordOf(node)),
           ),
         ]),
+    ...resolverFix(proxies),
     ...(proxies.every(({ directives }) => noticesWithinMs(readProxyConfig(directives)) <= NOTICE_MS)
       ? []
       : [
@@ -78,6 +80,26 @@ export const proxyChanges = (topology: Topology): readonly Change[] => {
             (proxy) => withServerOptions(proxy, FAST),
           ),
         ]),
+  ];
+};
+
+/** Without `resolvers`, HAProxy looks a server's name up only when it starts. */
+const resolverFix = (proxies: readonly ProcessSpec[]): readonly Change[] => {
+  const servers = proxies.flatMap(writeBackendsOf).flatMap((backend) => backend.servers);
+  if (servers.every(({ host, resolvers }) => isAddress(host) || resolvers !== null)) return [];
+  const option = ['resolvers', 'added'];
+  return [
+    {
+      id: 'resolvers',
+      kind: 'fix',
+      label: said`with ${quoted([['resolvers']])} on ${namesOf(proxies)}`,
+      cost: said`The proxy depends on DNS while it runs.`,
+      fits: ({ tells }) => tells(/^(?:newAddress|recreate|deletePod|rollingUpdate|drain|point)/),
+      apply: editProcesses(proxies, (proxy) => ({
+        ...proxy,
+        directives: [...withServerOptions(proxy, option), option],
+      })),
+    },
   ];
 };
 

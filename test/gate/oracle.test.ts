@@ -147,7 +147,10 @@ describe('npm start', () => {
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
     readonly scripts: { readonly start: string };
   };
-  const words = scripts.start.split(' ').slice(2);
+  const words = scripts.start
+    .split(' ')
+    .slice(2)
+    .filter((word) => word !== '--why');
   const scenario = resolve(findScenario(words[1] ?? '') as Scenario, readerIn(null));
   const { when } = stepsOf(scenario).find((step) => step.do === 'power') ?? {};
   const faultMs = when !== undefined && 'atMs' in when ? when.atMs : NaN;

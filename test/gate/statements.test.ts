@@ -102,7 +102,7 @@ describe('the causes in the opening', () => {
       SENTINEL,
       'main/power',
       'downtime',
-      /^Worst downtime: \d\.\d s, .* only after 2\.\d s \(down-after-milliseconds 2000\)/,
+      /^Worst downtime: \d\.\d s, .* detection 2\.\d s \(down-after-milliseconds 2000\)/,
     ],
     [SENTINEL, 'main/lag', 'loss', /last 0\.5 s .*: a replica that lacked them was promoted/],
     [SENTINEL, 'main/partition-with', 'loss', /all writes to the isolated primary.*: it kept accepting writes/],
@@ -114,7 +114,12 @@ describe('the causes in the opening', () => {
       /whole dataset.*has no volume, and the replicas resynced/,
     ],
     [{ ...SENTINEL, persistence: 'none' }, 'main/kill', 'loss', /whole dataset.*has no AOF, and the replicas resynced/],
-    [{ ...SENTINEL, replicas: 1, needsReplica: true }, 'copy1/power', 'downtime', /rejected with NOREPLICAS\.$/],
+    [
+      { ...SENTINEL, replicas: 1, needsReplica: true },
+      'copy1/power',
+      'downtime',
+      /rejects (?:writes with fewer than 1 replica|requests with NOREPLICAS)/,
+    ],
     [{ ...SENTINEL, kind: 'replication' }, 'main/pause', 'downtime', /as long as main\/pause lasts .* no sentinels/],
     [{ ...SENTINEL, sentinels: 1, kind: 'standalone' }, 'main/pause', 'downtime', /no replica to take over/],
   ] as const)('%j, %s', async (settings, only, topic, cause) => {

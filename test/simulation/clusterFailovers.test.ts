@@ -142,7 +142,7 @@ test('the stream of a primary that hands over stands still: it sends no pings to
   expect(
     report.strikes.map(({ outcome }) => outcome),
     report.replay,
-  ).toEqual(['links changed', 'OK']);
+  ).toEqual(['1,500 ms of extra latency between n5 and n1', 'OK']);
   // Longer than a period, or this would show nothing.
   expect(handedOverAt - pausedAt).toBeGreaterThan(1_200_000);
   expect(handedOverAt).toBeLessThan(20_000_000);

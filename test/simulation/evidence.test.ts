@@ -136,9 +136,8 @@ test('what was not tested is what a report says first', () => {
   expect(untested({ workload: { clients: [], probes: [] } })[0]).toMatch(
     /^NOTHING WAS TESTED: no client sent a request/,
   );
-  expect(untested({ plan: [{ when: at(8000), do: 'stop', target: 'redis-main' }] })).toEqual([
-    expect.stringMatching(/^NOT TESTED: service-restored: .* acknowledged writes could not be verified/),
-  ]);
+  // An outage that never ends is a result.
+  expect(untested({ plan: [{ when: at(8000), do: 'stop', target: 'redis-main' }] })).toEqual([]);
   expect(
     untested({ plan: [{ when: at(5000), do: 'command', target: 'redis-main', with: { argv: ['SETT', 'a'] } }] }),
   ).toEqual([expect.stringMatching(/^NOT TESTED: plan step 'command' failed: /)]);
@@ -187,7 +186,7 @@ describe('a plan that came to nothing', () => {
       )?.name ?? '';
     const plan = [kill(at(10_000), primary)];
     expect(failuresOf(watched, { topology: restarted, plan })[0]).toContain(
-      `plan step 'kill' did not test a failover: the restart policy restarted ${primary} before it was detected as down`,
+      `plan step 'kill' caused no failover: the restart policy restarted ${primary} before it was detected as down`,
     );
     expect(
       failuresOf(watched, { topology: restarted, plan, expects: { verdicts: {}, failovers: { max: 0 } } }),

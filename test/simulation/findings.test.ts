@@ -33,7 +33,7 @@ interface Fixture {
   readonly file: string;
   readonly text: string;
   readonly place?: string;
-  /** Nothing fixes it. */
+  /** It has no fix that edits the files. */
   readonly isHopeless?: true;
 }
 
@@ -60,6 +60,15 @@ const FIXTURES: Readonly<Record<string, Fixture>> = {
       'REDIS_MASTER_HOST=redis-main\n      - REDIS_EXTRA_FLAGS=--replica-priority 0',
     ),
   ),
+  'renamed-command': {
+    ...compose(
+      SENTINELS.replace(
+        'REDIS_MASTER_HOST=redis-main',
+        'REDIS_MASTER_HOST=redis-main\n      - REDIS_EXTRA_FLAGS=--rename-command CONFIG hidden',
+      ),
+    ),
+    isHopeless: true,
+  },
   'down-after-too-short': compose(variable(SENTINELS, 'REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS', '1000')),
   'down-after-too-long': { file: 'values.yaml', text: HELM },
   'pods-may-share-a-node': {

@@ -253,10 +253,14 @@ describe('the summary of a run', () => {
 
   test('blames a fault of the proxy on the proxy, not on a missing failover', () => {
     const cut: PlanEntry = { when: at(10_000), do: 'partition', with: { groups: [['main'], ['lb']] }, forMs: 2500 };
-    for (const fault of [pause('lb'), cut])
-      expect(lineOf('cause', [fault])).toBe('Cause: the fault affected the proxy through which clients connect (lb)');
-    expect(lineOf('cause', [pause('main')])).toBe('Cause: no automatic failover was completed');
-    expect(lineOf('cause', [pause('lb'), pause('copy')])).toBeUndefined();
+    expect(lineOf('cause', [pause('lb')])).toBe(
+      'Cause of the downtime: lb is paused. Phases: fault in effect 2.5 s (pause).',
+    );
+    expect(lineOf('cause', [cut])).toMatch(
+      /^Cause of the downtime: The network splits\. Phases: fault in effect 2\.\d s \(partition\)/,
+    );
+    expect(lineOf('cause', [pause('main')])).toMatch(/^Cause of the downtime: main is paused\. No failover begins/);
+    expect(lineOf('cause', [pause('lb'), pause('copy')])).not.toMatch(/failover/);
   });
 
   test('does not call containers machines, unless they have hosts of their own', () => {

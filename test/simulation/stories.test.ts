@@ -5,6 +5,7 @@ import { korean } from '../../scenarios/locale/ko/index.ts';
 import { stepPhrases } from '../../sim/explain/stepWords.ts';
 import { CHAIN_MAX, whyOf } from '../../sim/explain/why.ts';
 import { runScenario } from '../../sim/index.ts';
+import { downtimeMsOf } from '../../sim/outcome/figures.ts';
 import { inWords } from '../../sim/text/phrase.ts';
 import { countOf, shareOf } from '../support/shares.ts';
 import { falseSteps } from '../support/stepFacts.ts';
@@ -20,10 +21,25 @@ const CASES = scenarios.flatMap(({ name, plan }, index) => {
   return seeds.map((seed) => [name, seed] as const);
 });
 
+/** What a scenario's headline says must be a step of its story. */
+const CLAUSES: readonly (readonly [clause: RegExp, code: RegExp])[] = [
+  [/HAProxy/, /^(?:routed|connectionsKept)/],
+  [/operator promotes/, /^operated/],
+  [/WAIT.*\blost\b/, /^doomed\.waited/],
+  [/hold the lock/, /^lockTaken/],
+  [/(?:is|then) demoted/, /^demoted/],
+  [/stops accepting writes/, /^(?:clusterDown|rejects)/],
+  [/flushes its data/, /^(?:flushed|discarded\.emptied)/],
+  [/retries forever|never gets its data/, /^(?:unsynced|loop)/],
+  [/overflows? .*full sync/, /^overflowed/],
+  [/\bTILT\b/, /^tilt/],
+  [/restart(?:s|ed) empty|comes back empty/, /^(?:back|promoted)\.empty/],
+];
+
 test.each(CASES)('%s, seed %i', (name, seed) => {
   const scenario = resolvedScenario(name);
   const report = runScenario(scenario, seed);
-  const { steps = [], why = [] } = report.explanation ?? {};
+  const { steps = [], why = [], accounts = {} } = report.explanation ?? {};
   expect(falseSteps(scenario, report)).toEqual([]);
   expect(steps.map(({ atMs }) => atMs)).toEqual(steps.map(({ atMs }) => atMs).sort((left, right) => left - right));
   for (const [index, step] of steps.entries()) {
@@ -33,6 +49,19 @@ test.each(CASES)('%s, seed %i', (name, seed) => {
     );
     expect(whyOf(steps, index).length).toBeLessThanOrEqual(CHAIN_MAX);
   }
+  const { loss, downtime } = accounts;
+  expect((loss?.shares ?? []).reduce((sum, { writes }) => sum + writes, 0)).toBe(report.ledger.lost);
+  if (downtime !== undefined && downtime.phases.length > 0) {
+    expect(downtime.phases.reduce((sum, { ms }) => sum + ms, 0)).toBe(downtimeMsOf(report));
+    expect(downtime.phases.filter(({ ms }) => ms <= 0)).toEqual([]);
+  }
+  for (const [clause, code] of CLAUSES.filter(
+    ([one]) => Array.isArray(scenario.plan) && seed === 1 && one.test(scenario.teaches),
+  ))
+    expect(
+      steps.map((step) => step.code),
+      `${scenario.teaches} ${clause}`,
+    ).toContainEqual(expect.stringMatching(code));
   // Harm that a plan caused is traced back to that plan.
   const isHarmed = report.ledger.lost > 0 || steps.some(({ code }) => /^(?:served|stuck)/.test(code));
   if (isHarmed) expect(why.map((index) => steps[index]?.part)).toContain('trigger');

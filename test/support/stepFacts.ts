@@ -219,7 +219,10 @@ const CHECKS: Checks = {
     return servers.length > 0 ? nodes.process(node).state !== 'dead' : [...states.values()].includes(false);
   },
   newId: ({ node }, { nodes }) =>
-    nodes.process(node).starts > 1 && nodes.hasLogged(node, /No cluster configuration found/),
+    nodes.process(node).starts > 1 &&
+    nodes.log.some(
+      (line) => line.node === node && nodes.now - line.at < 1000 && /No cluster configuration/.test(line.text),
+    ),
   syncing: ({ node }, { nodes }) => nodes.hasLogged(node, /Full resync|Retrying with SYNC|RDB channel|dual channel/i),
   flushed: ({ node }, { nodes }) =>
     nodes.log.some((line) => line.node === node && line.at <= nodes.now && /Flushing old data/.test(line.text)),

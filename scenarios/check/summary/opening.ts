@@ -185,10 +185,12 @@ const downtimeLine = (report: CheckReport): OpeningLine => {
     return assuming(application === null ? harm : said`${harm}, for ${application}`, race?.downtimeVariant);
   };
   const worst = worstIn(ownRows(report));
-  const told = worst && because(lengthOf(worst), worst.outcome.downtimeCause);
+  const cause = worst?.outcome.downtimeCause;
+  const told = worst && (cause === undefined ? because(lengthOf(worst), undefined) : lengthOf(worst));
   const isKnown = report.faults.every(({ outcome }) => outcome.downtime.measured);
   const tone = worst !== undefined && !isSurvived(worst) ? 'bad' : worst === undefined && isKnown ? 'good' : 'warning';
-  return line('downtime', tone, said`Worst downtime: ${withUnknown(told ?? null, report.faults, 'downtime')}.`);
+  const sentence = said`Worst downtime: ${withUnknown(told ?? null, report.faults, 'downtime')}.`;
+  return line('downtime', tone, cause === undefined ? sentence : said`${sentence} ${cause.phrase}`);
 };
 
 const changeLines = ({ findings, accepted = [], otherwise }: OpeningFacts): readonly OpeningLine[] => {

@@ -276,4 +276,5 @@ export const helpKorean: Readonly<Record<string, string>> = {
     '단계와 설정을 하나씩 바꿔 다시 실행해, 유실이나 중단이 무엇에 달려 있는지 찾습니다',
   'Repeat an experiment of --why: make these changes first (comma-separated names)':
     '--why의 실험을 다시 실행합니다. 이 변경을 먼저 적용합니다(쉼표로 구분한 이름)',
+  'Find what the loss depends on': '유실이 무엇에 달려 있는지 찾기',
 };

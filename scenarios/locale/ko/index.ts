@@ -28,7 +28,6 @@ import { platformsKorean } from './platforms.ts';
 import { operatorsKorean } from './operators.ts';
 import { chartsKorean } from './charts.ts';
 import { liveKorean } from './live.ts';
-import { whyKorean } from './why.ts';
 import { sizesKorean } from './sizes.ts';
 
 /** Sentences that are known by their English. */
@@ -54,7 +53,6 @@ export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
   chartsKorean,
   sizesKorean,
   liveKorean,
-  whyKorean,
 ];
 
 const sentences: Readonly<Record<string, string>> = Object.assign({}, ...SENTENCES);

@@ -372,4 +372,105 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'OK: no invariant is violated': 'OK: 위반된 불변식이 없습니다',
   '{0}. The scenario has no expectations, so this does not fail the run.':
     '{0}. 시나리오에 기대 조건이 없으므로 실행은 실패하지 않습니다.',
+
+  // The experiments of --why.
+  '--why and --change require --show, because they apply to a single run':
+    '--why와 --change는 실행 하나에 적용되므로 --show가 필요합니다',
+  '--workers: requires --seeds or --why': '--workers: --seeds나 --why가 필요합니다',
+  '--why: cannot be used with --change; save the changed run with --save, and replay that with --why':
+    '--why: --change와 함께 쓸 수 없습니다. 변경한 실행을 --save로 저장한 뒤 --why로 재생하세요',
+  '--why and --change are supported only for simulated runs': '--why와 --change는 시뮬레이션 실행에서만 지원됩니다',
+  '--why and --change cannot be used with --vary or --inspect':
+    '--why와 --change는 --vary나 --inspect와 함께 쓸 수 없습니다',
+  'Experiments: none, since nothing was lost, unavailable or violated': '실험: 유실, 중단, 위반이 없어 하지 않았습니다',
+  'Experiments ({0}):': '실험({0}):',
+  'No setting that was tried clearly helps.': '시도한 설정 가운데 뚜렷이 도움이 되는 것은 없습니다.',
+  'Each experiment was confirmed on at least three of the seeds {0}. To repeat one:':
+    '각 실험은 시드 {0} 가운데 셋 이상에서 확인했습니다. 다시 실행하려면:',
+  'Also tried, without a clear gain (names for --change): {0}':
+    '시도했지만 뚜렷한 효과가 없던 변경(--change에 쓰는 이름): {0}',
+  'Also tried, without a clear gain: {0} other {0|change|changes} (--verbose lists them)':
+    '시도했지만 뚜렷한 효과가 없던 변경: {0}개(--verbose로 목록 표시)',
+  'Undecided, because they could not be run or the runs were used up: {0}':
+    '실행할 수 없었거나 실행 횟수를 다 써서 판정하지 못한 변경: {0}',
+  'Changed: {0}': '변경: {0}',
+  'writes continue instead of stopping for good': '쓰기가 영영 멈추지 않고 계속됩니다',
+  'writes return after {0} instead of never': '영영 멈추던 쓰기가 {0} 뒤에 돌아옵니다',
+  'there is {0} of downtime instead of none': '없던 중단이 {0} 생깁니다',
+  'there is no downtime instead of {0}': '{0} 동안의 중단이 없어집니다',
+  'the downtime is {0} instead of {1}': '중단 시간이 {1} 대신 {0}입니다',
+  'no write is lost instead of {0}': '{0}건이던 쓰기 유실이 없어집니다',
+  '{0} {0|write is|writes are} lost': '쓰기 {0}건이 유실됩니다',
+  '{0} {0|write is|writes are} lost instead of {1}': '유실되는 쓰기가 {1}건 대신 {0}건입니다',
+  'all replicas are in sync at the end': '마지막에 모든 복제본이 동기화되어 있습니다',
+  '{0} {0|replica is|replicas are} missing at the end instead of {1}':
+    '마지막에 모자란 복제본이 {1}개 대신 {0}개입니다',
+  '{0} is not violated': '{0} 위반이 없어집니다',
+  '{0} is violated': '{0} 위반이 생깁니다',
+  'In this run, {0}.': '이 실행에서는 {0}.',
+  'the violation of {0}': '{0} 위반',
+  'the data loss': '데이터 유실',
+  'the downtime': '중단',
+  'the lost redundancy': '이중화 상실',
+  'Cause not determined for {0}: it occurs with only {1} of {2} seeds, so any change could remove it by chance.':
+    '{0}의 원인은 밝히지 못했습니다. 시드 {2}개 가운데 {1}개에서만 일어나므로 어떤 변경이든 우연히 없앨 수 있습니다.',
+  'Cause not determined for {0}: no change that was tried clearly reduces it in all seeds.':
+    '{0}의 원인은 밝히지 못했습니다. 시도한 변경 가운데 모든 시드에서 뚜렷이 줄이는 것이 없습니다.',
+  'Cause not determined for {0}: the runs were used up.': '{0}의 원인은 밝히지 못했습니다. 실행 횟수를 다 썼습니다.',
+  '--change: {0}': '--change: {0}',
+  change: '변경',
+  'without {0} on {1}': '{1}에서 {0} 설정을 빼면',
+  'without the new {0} on {1}': '{1}에서 새 {0} 설정을 빼면',
+  'with {0} kept on {1}': '{1}에 {0} 설정을 그대로 두면',
+  'with {0} in place of {1}': '{1} 대신 {0} 설정을 쓰면',
+  'A primary rejects writes while it has fewer replicas in sync.':
+    '동기화된 복제본이 이보다 적은 동안 프라이머리가 쓰기를 거부합니다.',
+  'A replica takes over however old its data is.': '데이터가 아무리 오래된 복제본도 프라이머리가 됩니다.',
+  'A slow replica can fill the memory of its primary.': '느린 복제본이 프라이머리의 메모리를 가득 채울 수 있습니다.',
+  'with quorum {0} in place of {1}': '쿼럼을 {1} 대신 {0:으로} 하면',
+  'A primary that has restarted and loads for longer is replaced.':
+    '재시작한 뒤 이보다 오래 로드하는 프라이머리는 교체됩니다.',
+  'with the password of the data nodes as {0} on {1}': '{1}의 {0} 설정에 데이터 노드의 비밀번호를 쓰면',
+  'with {0} for {1} on {2}': '{2}에 {1}에 대한 {0} 설정을 두면',
+  'The new name is in one more place.': '새 이름이 한 곳에 더 적힙니다.',
+  'with a machine of its own for each of {0}': '{0} 각각에 전용 머신을 주면',
+  'with {0} sentinels in place of {1}': '센티널을 {1}개 대신 {0}개 두면',
+  'with the data nodes and sentinels spread evenly over {0} zones': '데이터 노드와 센티널을 영역 {0}개에 고르게 나누면',
+  'without the {0} probe of {1}': '{1}의 {0} 프로브를 빼면',
+  'without the memory limit of {0}': '{0}의 메모리 한도를 없애면',
+  'without the restart policy of {0}': '{0}의 재시작 정책을 없애면',
+  'without the limit on the restarts of {0}': '{0}의 재시작 횟수 제한을 없애면',
+  "with Docker's short restart backoff for {0}": '{0}에 Docker의 짧은 재시작 대기 시간을 쓰면',
+  'without the preStop hook of {0}': '{0}의 preStop 훅을 빼면',
+  'without the sidecar of {0}': '{0}의 사이드카를 빼면',
+  'without what the start script of {0} does at a restart': '{0}의 시작 스크립트가 재시작할 때 하는 일을 빼면',
+  'with the data directory of {0} on a volume that is kept': '{0}의 데이터 디렉터리를 유지되는 볼륨에 두면',
+  'with the configuration file of {0} kept across restarts': '{0}의 설정 파일을 재시작해도 유지하면',
+  "Later changes of the deployment's settings no longer reach that file.":
+    '나중에 배포의 설정을 바꿔도 그 파일에는 반영되지 않습니다.',
+  'with the restart policy unless-stopped for {0}': '{0}에 재시작 정책 unless-stopped를 쓰면',
+  'with a grace period of {0} s between SIGTERM and SIGKILL': 'SIGTERM과 SIGKILL 사이의 유예 기간을 {0}초로 하면',
+  'with {0} on the same version as {1} ({2})': '{0}의 버전을 {1}의 버전({2})에 맞추면',
+  'with a tiny dataset in place of the size of {0}': '{0} 대신 아주 작은 데이터셋을 쓰면',
+  'without the write rate of {0}': '{0}의 쓰기 부하를 없애면',
+  'without the caching and delays of DNS': 'DNS의 캐시와 지연을 없애면',
+  'without the latency between zones': '영역 사이의 지연을 없애면',
+  'with TLS certificates that do not expire': '만료되지 않는 TLS 인증서를 쓰면',
+  'without the clock offsets of the machines': '머신들의 시계 차이를 없애면',
+  'with {0} on {1}': '{1}에 {0} 설정을 두면',
+  'A failed health check closes all connections to its server.':
+    '헬스 체크가 실패하면 그 서버로 가는 연결이 모두 닫힙니다.',
+  'with a health check for role:{0} on {1}': '{1}에서 헬스 체크로 role:{0} 응답을 확인하면',
+  'No server gets connections while there is no primary.':
+    '프라이머리가 없는 동안에는 어떤 서버도 연결을 받지 않습니다.',
+  'with the health checks of {0} at `inter 500 rise 1 fall 1`': '{0}의 헬스 체크를 `inter 500 rise 1 fall 1`로 하면',
+  'One slow reply takes a server out of service.': '응답이 한 번만 늦어도 서버가 서비스에서 빠집니다.',
+  '`{0}` on {1}': '{1}에 대한 `{0}`',
+  'without the step {0} after {1}': '{1} 뒤의 {0} 단계를 빼면',
+  'without the step {0} at {1}': '{1}의 {0} 단계를 빼면',
+  'Clients no longer notice that snapshots fail.': '스냅샷이 실패해도 클라이언트는 알 수 없습니다.',
+  'Replicas that connect at almost the same time no longer share a snapshot.':
+    '거의 동시에 연결한 복제본들이 스냅샷을 함께 쓰지 못합니다.',
+  'The proxy depends on DNS while it runs.': '프록시가 실행 중에도 DNS에 의존합니다.',
+  '{0} and also {1}': '{0}, 그리고 {1}',
 };

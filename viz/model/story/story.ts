@@ -15,25 +15,32 @@ export const MOMENTS_MAX = 10;
 const HEAVY = 60;
 const ENOUGH = 7;
 const MINOR = 20;
+/** A heavy step that led to the outcome ranks this much higher. */
+const IN_WHY = 20;
 /** Of the triggers of an outcome, and of its blockers, the story must have this many. */
 const CAUSES_MAX = 4;
 
 export const buildStory = (source: StorySource): readonly StoryMoment[] => {
   const steps = source.report.explanation?.steps ?? [];
   const all = [...steps.keys()];
+  const why = source.report.explanation?.why ?? [];
+  const weightOf = (index: number): number => steps[index]?.weight ?? 0;
+  const rankOf = (index: number): number =>
+    weightOf(index) + (weightOf(index) >= HEAVY && why.includes(index) ? IN_WHY : 0);
   const where = (indexes: readonly number[], isMeant: (step: ExplanationStep) => boolean): readonly number[] =>
     indexes.filter((index) => isMeant(steps[index] as ExplanationStep));
   const causes = withoutRepeats(steps, ancestorsOf(steps, steps.length - 1));
   const chosen = new Set([
     ...where(all, ({ code }) => /^(?:begins|ends)\b/.test(code)),
-    ...where(causes, ({ part }) => part === 'trigger').slice(0, CAUSES_MAX),
+    ...where(causes, ({ part }) => part === 'trigger')
+      .filter((index, rank) => rank === 0 || weightOf(index) >= HEAVY)
+      .slice(0, CAUSES_MAX),
     ...where(causes, ({ part }) => part === 'blocker').slice(0, CAUSES_MAX),
   ]);
   const injected = where(all, (step) => isInjected(source, step) || isPinned(source, step));
-  const weightOf = (index: number): number => steps[index]?.weight ?? 0;
   // The user's actions are told in addition, so that a fork does not lose the turns of its parent.
   for (const index of injected) chosen.delete(index);
-  for (const index of all.filter((one) => !injected.includes(one)).sort((a, b) => weightOf(b) - weightOf(a) || a - b))
+  for (const index of all.filter((one) => !injected.includes(one)).sort((a, b) => rankOf(b) - rankOf(a) || a - b))
     if (weightOf(index) > MINOR && chosen.size < (weightOf(index) >= HEAVY ? MOMENTS_MAX : ENOUGH)) chosen.add(index);
   return [...chosen, ...injected]
     .map((index) => momentOf(source, index))

@@ -105,9 +105,10 @@ describe('faultline', () => {
       'Data',
       'Downtime',
       'Cause',
+      'Cause',
       'Next',
     ]);
-    expect(said.out.split('\n').length).toBeLessThanOrEqual(40);
+    expect(said.out.split('\n').length).toBeLessThanOrEqual(42);
     expect(said.out).not.toMatch(/Write ledger|\bOK: /);
     const verbose = faultline('run', SCENARIO, '--verbose').out;
     for (const words of [

@@ -16,13 +16,12 @@ const whyOf = ({ explanation }: RunReport): readonly ExplanationStep[] =>
 const textsOf = ({ explanation }: RunReport): string => explanation?.steps.map(({ text }) => text).join('\n') ?? '';
 
 const CHAINS: Readonly<Record<string, string>> = {
-  'lessons/split-brain': 'partition suspected agreed elected promoted.rival.two healed discarded',
-  'cluster/minority-partition':
-    'partition suspected.pfail failed elected.cluster promoted.rival.slots healed discarded',
+  'lessons/split-brain': 'partition agreed elected promoted.rival.two healed demoted discarded',
+  'cluster/minority-partition': 'partition failed elected.cluster promoted.rival.slots healed demoted discarded',
   'sentinel/two-sentinels': 'power suspected agreed.alone notElected back.primary discarded',
   'sentinel/primary-paused': 'command.slow suspected agreed elected promoted.rival.two served',
   'sentinel/manual-failover-under-load': 'command forced promoted.rival.two demoted discarded',
-  'sentinel/lock-held-twice': 'clog power suspected agreed elected promoted lockHeld',
+  'sentinel/lock-held-twice': 'clog lockTaken power agreed elected promoted lockHeld',
   'lessons/quorum-and-majority': 'kill kill suspected noQuorum back.primary served',
 };
 

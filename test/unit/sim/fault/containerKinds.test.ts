@@ -21,7 +21,7 @@ describe('recreate', () => {
 
   test('without one they are gone, and the replicas are emptied', () => {
     const run = runFault(entry, volumes(false));
-    expect(run.strike.outcome).toBe('container replaced; data lost');
+    expect(run.strike.outcome).toBe('container replaced; its disk is erased');
     // Three clients write ten times a second.
     expect(run.report.ledger.lost).toBeGreaterThan(50);
     expect(run.report.ledger.bugs).toBe(0);

@@ -205,5 +205,5 @@ describe('redundancy', () => {
 test('the cause of a failure without clients is the broken invariant, not the missing clients', () => {
   const scenario = { ...resolvedScenario('sentinel/chaos'), workload: { clients: [], probes: [] } };
   const { outcome } = runScenario(scenario, 7, { bugs: ['votesTwice'] });
-  expect(lineOf(outcome as RunOutcome, 'cause')).toMatch(/^Cause: one-vote-per-epoch is violated/);
+  expect(lineOf(outcome as RunOutcome, 'cause')).toMatch(/^Violated: one-vote-per-epoch: /);
 });

@@ -1,6 +1,7 @@
 /** Advice is offered only if its run helps, and the fork that the user then opens is that run. */
 import { expect, test } from 'vitest';
-import { type Advice, advise, gainOf, harmOf } from '../../../../viz/model/remedy.ts';
+import { type Advice, advise } from '../../../../viz/model/remedy.ts';
+import { observe } from '../../../../sim/why/observation.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
@@ -22,12 +23,12 @@ test('an isolated primary needs more replicas than it had on its side', () => {
   });
   if (remedy === null) return;
   expect(remedy.after.lost).toBeLessThan(300);
-  expect(harmOf(finished(runStore.fork(run.id, remedy.change)).report)).toEqual(remedy.after);
+  expect(observe(finished(runStore.fork(run.id, remedy.change)).report)).toEqual(remedy.after);
 });
 
 test('a setting that saves no write is run and dropped, for one that does', () => {
   const { remedy, tried } = adviceFor('cluster/minority-partition');
-  expect(tried.map(({ directive }) => directive)).toEqual(['min-replicas-to-write', 'cluster-node-timeout']);
+  expect(tried.map(({ directive }) => directive)).toEqual(['min-replicas-to-write']);
   expect(remedy?.directive).toBe('cluster-node-timeout');
   expect(remedy?.after.lost).toBeLessThan(43);
   expect(remedy?.after.downtimeMs).toBeLessThan(9000);
@@ -50,11 +51,6 @@ test('nothing is tried for a run without harm', () => {
   expect(adviceFor('cluster/resharding')).toEqual({ remedy: null, tried: [] });
 });
 
-test('fewer lost writes are no gain if writes went unverified or a fault missed', () => {
-  const { report } = played('sentinel/two-sentinels');
-  const better = { ...report, ledger: { ...report.ledger, lost: 0 } };
-  expect(gainOf(report, better)).toBe('loss');
-  expect(gainOf(report, report)).toBeNull();
-  expect(gainOf(report, { ...better, ledger: { ...better.ledger, unknown: 6 } })).toBeNull();
-  expect(gainOf(report, { ...better, strikes: [] })).toBeNull();
+test('a faster failover is not offered while a replica never gets in sync', () => {
+  expect(adviceFor('upgrade/failover-too-early').remedy).toBeNull();
 });

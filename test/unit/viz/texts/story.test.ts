@@ -26,11 +26,18 @@ const codesOf = (moments: readonly StoryMoment[]): string => moments.map(({ code
 const TOLD: Readonly<Record<string, string>> = {
   'sentinel/primary-killed': 'begins.watched kill agreed promoted served back.rival ends',
   'sentinel/two-sentinels': 'begins.watched power agreed.alone notElected back.primary served ends.lost',
-  'sentinel/certificate-expires': 'expired kill noGoodReplica stuck ends.unmeasured',
+  'sentinel/certificate-expires': 'expired kill noGoodReplica.unfit stuck ends.unmeasured',
   'sentinel/helm-rolling-update': 'rollingUpdate forced served ends',
-  'sentinel/lock-held-twice': 'clog power promoted lockHeld ends.violated',
+  'sentinel/lock-held-twice': 'clog lockTaken power promoted lockHeld ends.violated',
+  'upgrade/failover-too-early': 'upgrade promoted flushed unsynced ends.degraded',
+  'operator/promotes-empty-pod': 'kill operated promoted.empty discarded ends.lost',
+  'sentinel/haproxy-two-primaries': 'promoted back.rival routed.several discarded ends.lost',
+  'replication/wait-and-still-lost': 'doomed.waited destroyed promoted discarded ends.lost',
+  'cluster/minority-partition': 'partition clusterDown discarded ends.lost',
+  'sentinel/primary-paused': 'command.slow promoted.rival.two demoted ends',
+  'size/resync-loop': 'recreate overflowed loop.buffer ends.degraded',
   'incidents/charts-5418': 'newAddress promoted back.rival doomed stranded ends.lost',
-  'replication/primary-power-loss': 'begins doomed power noSentinel promoted discarded ends.lost',
+  'replication/primary-power-loss': 'begins doomed power noSentinel destroyed promoted discarded ends.lost',
   'replication/slow-replica-dropped': 'begins pause resumed fullSync ends',
   'cluster/resharding': 'begins.several moveSlots migrating moved ends',
   'persistence/power-loss-everysec': 'begins.alone doomed power destroyed back.primary served ends.lost',
@@ -63,6 +70,10 @@ describe('the verdict', () => {
     ]);
   });
 
+  test('is not green while no replica is in sync', () => {
+    expect(pillsOf('size/resync-loop').at(-1)).toBe('outage: no replica in sync');
+  });
+
   test('is not green where loss was not measured', () => {
     expect(pillsOf('sentinel/certificate-expires')).toEqual([
       'outage: data loss not measured',
@@ -92,7 +103,9 @@ describe('Why', () => {
   test('leads from the partition to the discard for any lost write, as it does for the run', () => {
     const run = runOf('sentinel/minority-primary');
     for (const { row } of run.operations.losses.filter((_, index) => index % 200 === 0))
-      expect(codesOf(chainOf(run, stepOfRecord(run, row) ?? -1))).toBe(`${FAILOVER} healed discarded`);
+      expect(codesOf(chainOf(run, stepOfRecord(run, row) ?? -1))).toBe(
+        'partition agreed elected promoted.rival.two healed demoted discarded',
+      );
     expect(chainOf(run).map(({ step }) => step)).toEqual(run.report.explanation?.why);
   });
 });

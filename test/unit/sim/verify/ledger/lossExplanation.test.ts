@@ -147,7 +147,7 @@ describe('permitted', () => {
     story.note('primary', history('full-sync', B, 70, A));
     expect(story.explain('first', 'primary')).toMatchObject({
       permitted: true,
-      cause: 'accepted by an isolated primary and discarded at the next full sync',
+      cause: 'accepted by a primary that later became a replica, and discarded in its full sync',
     });
   });
 
@@ -179,8 +179,11 @@ describe('permitted', () => {
     story.note('primary', { kind: 'role', role: 'primary', primary: null, because: [] });
     story.note('first', history('promotion', B, 50, A));
     const { permitted, cause, chain } = story.explain('first', 'primary');
-    expect({ permitted, cause }).toEqual({ permitted: true, cause: 'held by a node that is not serving clients' });
-    expect(chain[0]).toMatchObject({ event: 0, rule: 'another node is serving: clients are not directed to this one' });
+    expect({ permitted, cause }).toEqual({
+      permitted: true,
+      cause: 'stranded on a node other than the current primary',
+    });
+    expect(chain[0]).toMatchObject({ event: 0, rule: 'another node is the current primary, and lacks the write' });
   });
 
   test('still held by a replica that never came to resynchronise', () => {

@@ -1,0 +1,35 @@
+/** The oracle of `--why`: it names a defect that was planted among harmless settings, and none of those. */
+import { expect, test } from 'vitest';
+import { runScenario } from '../../../sim/index.ts';
+import { amountOf, harmsIn, isClearlyLess, observe } from '../../../sim/why/observation.ts';
+import { countOf, shareOf } from '../../support/shares.ts';
+import { falseSteps } from '../../support/stepFacts.ts';
+import { DEFECTS } from './defects.ts';
+import { HARMLESS, withDefect } from './healthy.ts';
+import { LATER_DEFECTS } from './laterDefects.ts';
+import { loaded, searched } from './search.ts';
+
+/** Outside the nightly run, every fourth defect with one seed. */
+const CASES = [...DEFECTS, ...LATER_DEFECTS]
+  .filter((_, index) => index % countOf(1, 4) === 0)
+  .flatMap((defect) => shareOf([1, 2, 3]).map((seed) => [defect.name, seed, defect] as const));
+
+test('there are at least 30 defects', () => expect(DEFECTS.length + LATER_DEFECTS.length).toBeGreaterThanOrEqual(30));
+
+test.each(CASES)('%s, seed %i', { timeout: 300_000 }, (_, seed, defect) => {
+  const scenario = loaded(withDefect(defect, seed), seed);
+  const { report, causes } = searched(scenario, seed);
+  const healthy = observe(runScenario(loaded(withDefect(defect, seed, false), seed), seed));
+  const isExposed = harmsIn(causes.original).some((harm) =>
+    isClearlyLess(harm, amountOf(causes.original, harm), amountOf(healthy, harm)),
+  );
+  expect(isExposed, 'the plan exposes the defect').toBe(true);
+
+  const texts = causes.experiments.map(({ text }) => text);
+  expect(texts).toContainEqual(expect.stringMatching(defect.named));
+  expect(texts.filter((text) => HARMLESS.some((line) => text.includes(`\`${line}\``)))).toEqual([]);
+  expect(JSON.stringify(causes)).not.toMatch(/hunter2|hidden-config/);
+  expect(causes.runs).toBeLessThan(40);
+  expect(report.ledger.bugs, 'losses without explanation').toBe(0);
+  expect(falseSteps(scenario, report)).toEqual([]);
+});

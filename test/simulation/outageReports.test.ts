@@ -1,0 +1,91 @@
+/** Outages of kinds that people have reported: the report tells their mechanism, and the experiments name their cause. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { runReportText } from '../../scenarios/cli/output/runReport.ts';
+import { styleFor } from '../../scenarios/cli/output/tables.ts';
+import { runScenario } from '../../sim/index.ts';
+import { loaded, searched } from '../gate/causes/search.ts';
+import { shareOf } from '../support/shares.ts';
+import { falseSteps } from '../support/stepFacts.ts';
+
+interface Outage {
+  readonly says: readonly RegExp[];
+  readonly never?: RegExp;
+  /** Among the first three experiments. */
+  readonly cause: RegExp;
+}
+
+const OUTAGES: Readonly<Record<string, Outage>> = {
+  'aof-switched-on': {
+    says: [/snapshot that was ignored when the server restarted with appendonly yes/],
+    never: /without explanation/,
+    cause: /^Without the new `appendonly yes` on n1, no write is lost/,
+  },
+  'renamed-config': {
+    says: [/n2 rejects the order of s1 .* CONFIG .* rename-command/],
+    never: /hidden-config/,
+    cause: /^Without `rename-command CONFIG` on n2, writes return after 4\.\d s instead of never/,
+  },
+  'follows-itself': { says: [/n1 is a replica of itself/], cause: /^Without the new `replicaof n1 6379`/ },
+  'proxy-keeps-connection': {
+    says: [/haproxy marks n1 as DOWN, but keeps 1 connection/, /FAILOVER sent to n1: OK/],
+    cause: /^With `on-marked-down shutdown-sessions`/,
+  },
+  'proxy-never-served': {
+    says: [/^Downtime: 16\.0 s \(app\)/m, /haproxy marks n2 as DOWN/, /app was not served even before the first step/],
+    never: /^OK/m,
+    cause: /^With `on-marked-down shutdown-sessions`/,
+  },
+  'replica-restarts-stale': {
+    says: [
+      /250 writes was replicated, but lost by a replica that restarted without it/,
+      /n2 is back .* n2 is promoted/s,
+      /SIGKILL/,
+    ],
+    never: /not promoted|permanently/,
+    cause: /^With `appendonly yes` in place of `no`, 10 writes are lost instead of 260/,
+  },
+  'healthy-primaries-listed': {
+    says: [/\(down or out of sync: n1\)/, /detection 18\.0 s \(cluster-node-timeout 15000\)/],
+    cause: /cluster-node-timeout/,
+  },
+  'new-id-wipes-replica': {
+    says: [/480 of 480 .* the whole dataset/, /lost its nodes\.conf.* no primary is left to vote/],
+    never: /in sync again/,
+    cause: /on a volume that is kept, writes return/,
+  },
+  'long-load': { says: [/LOADING is a valid reply/, /loading 40\.5 s/], cause: /master-reboot-down-after-period/ },
+  'sync-loop': {
+    says: [
+      /n1 disconnects n2 .* allows 256 MB.* about 769 MB/,
+      /CLIENT KILL TYPE replica sent to n1/,
+      /^ +0 s .* 60 s/m,
+    ],
+    never: /within the scenario's expectations/,
+    cause: /client-output-buffer-limit/,
+  },
+};
+
+const scenarioOf = (name: string) =>
+  loaded(JSON.parse(readFileSync(`test/simulation/outages/${name}.json`, 'utf8')) as object);
+
+describe('the report', () => {
+  test.each(Object.entries(OUTAGES))('of %s is true, and tells the mechanism', (name, { says, never }) => {
+    const scenario = scenarioOf(name);
+    const report = runScenario(scenario, 1);
+    const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, report);
+    for (const pattern of says) expect(text).toMatch(pattern);
+    expect(text).not.toMatch(/NOT TESTED|not determined/);
+    if (never !== undefined) expect(text).not.toMatch(never);
+    expect(text).toMatch(/^Next: .* --why$/m);
+    expect(falseSteps(scenario, report)).toEqual([]);
+  });
+});
+
+describe('the experiments', () => {
+  test.each(shareOf(Object.entries(OUTAGES), 6))('on %s name the cause', { timeout: 240_000 }, (name, { cause }) => {
+    const { causes } = searched(scenarioOf(name));
+    expect(causes.experiments.slice(0, 3).map(({ text }) => text)).toContainEqual(expect.stringMatching(cause));
+    expect(causes.runs).toBeLessThan(40);
+  });
+});

@@ -1,0 +1,101 @@
+/** The search, with made-up results in place of runs. */
+import { describe, expect, test } from 'vitest';
+import type { ExpandedScenario } from '../../../../sim/scenario.ts';
+import type { Change } from '../../../../sim/why/change.ts';
+import { Lab } from '../../../../sim/why/lab.ts';
+import { type Observation, harmsIn } from '../../../../sim/why/observation.ts';
+import { Search } from '../../../../sim/why/search.ts';
+
+const WELL: Observation = {
+  traceHash: '',
+  acknowledged: 1000,
+  lost: 0,
+  unverified: 0,
+  lossSpanMs: 0,
+  downtimeMs: 0,
+  isEndless: false,
+  missingReplicas: 0,
+  violated: [],
+  wasServed: true,
+  misses: 0,
+};
+const LOSS: Observation = { ...WELL, lost: 300, lossSpanMs: 10_000 };
+
+const change = (id: string, kind: Change['kind'] = 'setting'): Change => ({
+  id,
+  kind,
+  label: id,
+  apply: (scenario) => ({ ...scenario, name: `${scenario.name} ${id}` }),
+});
+const settings = (count: number): Change[] => Array.from({ length: count }, (_, index) => change(`s${index}`));
+
+const search = (changes: readonly Change[], run: (ids: string[], seed: number) => Observation | null, runsMax = 39) => {
+  const original = run([], 1) as Observation;
+  const lab = new Lab({ name: '', expects: { verdicts: {} } } as ExpandedScenario, changes, 1, original, runsMax);
+  const trials = new Search(lab, 1).find(harmsIn(original), changes, true);
+  let step = trials.next();
+  while (step.done !== true)
+    step = trials.next(step.value.map(({ scenario, seed }) => run(scenario.name.split(' ').slice(1), seed)));
+  const [finding] = step.value;
+  return { ...finding, runs: lab.runs, found: finding?.causes.map((set) => set.map(({ id }) => id).join('+')) };
+};
+
+describe('causes', () => {
+  test('each necessary setting is one', () => {
+    const { found } = search(settings(10), (ids) => (ids.includes('s2') || ids.includes('s7') ? WELL : LOSS));
+    expect(found).toEqual(['s2', 's7']);
+  });
+
+  test.each([
+    [16, 39, ['s0', 's15']],
+    [60, 119, ['s3', 's41']],
+    [60, 119, ['s11', 's12', 's59']],
+  ])('among %i settings, within %i runs: %j only together', (count, runsMax, needed) => {
+    const { found, runs } = search(
+      settings(count),
+      (ids) => (needed.every((id) => ids.includes(id)) ? WELL : LOSS),
+      runsMax,
+    );
+    expect(found).toEqual([needed.join('+')]);
+    expect(runs).toBeLessThanOrEqual(runsMax);
+  });
+
+  test('a group that the budget could not reduce is not reported', () => {
+    expect(search(settings(16), (ids) => (ids.includes('s0') && ids.includes('s15') ? WELL : LOSS), 30).found).toEqual(
+      [],
+    );
+  });
+});
+
+describe('luck', () => {
+  test('a change that helps with one seed is no cause', () => {
+    expect(search(settings(3), (ids, seed) => (ids.includes('s1') && seed === 1 ? WELL : LOSS)).found).toEqual([]);
+  });
+
+  test('nothing is tried for a harm that most seeds lack', () => {
+    const result = search(settings(3), (ids, seed) => (ids.length === 0 && seed === 1 ? LOSS : WELL));
+    expect(result).toMatchObject({ isSteady: false, harmed: [1], found: [], runs: 4 });
+  });
+
+  test('a gain must exceed the differences between seeds', () => {
+    const lostWith = (seed: number): number => [300, 100, 280][seed - 1] ?? 0;
+    const { found } = search(settings(2), (ids, seed) => ({
+      ...LOSS,
+      lost: lostWith(seed) * (ids.length > 0 ? 0.6 : 1),
+    }));
+    expect(found).toEqual([]);
+  });
+});
+
+test.each<[string, Partial<Observation> | null]>([
+  ['serves no client', { wasServed: false }],
+  ['never recovers', { isEndless: true }],
+  ['leaves writes unverified', { unverified: 300 }],
+  ['lets the fault miss', { misses: 1 }],
+  ['rejects writes for longer than the loss lasted', { downtimeMs: 30_000 }],
+  ['violates an invariant', { violated: ['linearizable'] }],
+  ['cannot be run', null],
+])('a fix is none if it %s', (_, result) => {
+  const fixed = result && { ...WELL, ...result };
+  expect(search([change('fix', 'fix')], (ids) => (ids.length > 0 ? fixed : LOSS)).found).toEqual([]);
+});
