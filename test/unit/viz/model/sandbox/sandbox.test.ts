@@ -177,3 +177,8 @@ describe('a session', () => {
     expect(() => new Sandbox(readScript(script))).toThrow(message);
   });
 });
+
+test('a write to a replica that was promoted by hand is not lost to a failover', () => {
+  const { ledger } = played(STARTS.sentinel, 'n2 REPLICAOF NO ONE', 'n2 SET a 1', 25).run.finish();
+  expect(ledger.lostWrites.map(({ phrase }) => phrase?.code)).toEqual(['cause.isolated']);
+});
