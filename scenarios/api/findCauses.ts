@@ -36,7 +36,8 @@ const OPTIONS: Described<FindCausesOptions> = {
 
 /**
  * Runs a scenario, and finds the steps and settings that its data loss, downtime, lost redundancy and violated
- * invariants depend on, like `faultline run --why`. The seed is 1 by default. Rejects with `ScenarioError` if the
+ * invariants depend on, like `faultline run --why`. The seed is 1 by default. A run that is not built in is saved
+ * (see `saveTo`). Rejects with `ScenarioError` if the
  * arguments are invalid.
  */
 export const findCauses = async (

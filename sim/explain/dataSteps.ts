@@ -58,7 +58,9 @@ export const addLossSteps = (course: Course): readonly Draft[] => {
     doomedStep(lostWrites.find(({ acknowledgedBy }) => (acknowledgedBy ?? 0) > 0) ?? first, lostWrites.length),
   );
   const copies = lostWrites.flatMap((write) => {
-    const copy = lastCopyOf(write);
+    // What happens while the data is read back is not part of the story.
+    const within = write.chain.filter((step) => step.atMs <= course.endMs || fateOf(step) === 'stranded');
+    const copy = lastCopyOf({ ...write, chain: within });
     return copy === undefined ? [] : [{ write, copy }];
   });
   const losses = [...groupBy(copies, ({ copy }) => keyOf(copy))]
@@ -134,6 +136,7 @@ const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number,
     causes: [
       ...write.chain.flatMap((step) => causesOf(course, step)),
       ...delays(course, write.acknowledgedMs, node),
+      course.steps.find((step) => step.code === 'promoted.stale' && step.about[1] === node && step.atMs >= atMs),
       course.last(
         ['routed.several'],
         write.acknowledgedMs,

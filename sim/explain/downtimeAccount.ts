@@ -121,6 +121,11 @@ const withoutFailover = (course: Course, span: Span, phases: readonly Phase[]): 
   const isSuspected = course.all('suspected').some(({ atMs }) => covers(span, atMs));
   if (!isStall || isSuspected || lengthMs < LATE_MS || trigger === undefined || !hitsPrimary(course, trigger))
     return null;
+  // A failover is no remedy for a primary that is only cut off from a proxy or a client.
+  const cut = trigger.facts.find((fact) => fact.is === 'cut');
+  const hasData = (side: readonly string[]): boolean => side.some((node) => course.dataNodes.includes(node));
+  if (trigger.code.startsWith('partition') && !(cut?.is === 'cut' && hasData(cut.left) && hasData(cut.right)))
+    return null;
   if (course.dataNodes.length === 1) return phrase('why.noReplica');
   if (!course.isCluster && course.sentinels.length === 0)
     return topology.operator === undefined ? phrase('why.noSentinels') : null;
@@ -161,7 +166,9 @@ const blockerOf = (outage: Draft, totalMs: number, phases: readonly Phase[]): Ph
       ({ code }) =>
         phases.length === 0 ||
         !code.startsWith('rejects.') ||
-        phases.some(({ name, detail }) => code === `rejects.${name === 'loading' ? 'LOADING' : detail}`),
+        phases.some(({ name, detail = '' }) =>
+          (name === 'loading' ? 'LOADING' : detail).includes(code.slice('rejects.'.length)),
+        ),
     )
     .sort((left, right) => right.weight - left.weight || left.atMs - right.atMs);
   const { excuse } = outage.values;

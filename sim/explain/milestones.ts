@@ -49,6 +49,8 @@ const KEPT: ReadonlySet<DomainEvent['kind']> = new Set([
     'newId',
     'clusterUp',
     'replicaFound',
+    'selected',
+    'switched',
   ] as const),
   ...RETRIED,
   ...REFUSALS,

@@ -78,6 +78,26 @@ export const addRoleSteps = (course: Course): void => {
     else if (isPrimary) course.add(promoted(course, role, before.primary));
     else if (course.latest(atMs, ({ part }) => part === 'trigger') !== undefined) course.add(demoted(course, role));
   }
+  for (const selection of course.all('selected')) addStaleChoice(course, selection);
+};
+
+/** Sentinels may choose a node that has restarted as a primary, so that no role changes. */
+const addStaleChoice = (course: Course, { node: leader, other: node, atMs: selectedMs }: EventOf<'selected'>): void => {
+  const election = course.last(['elected', 'forced'], selectedMs, ({ about }) => about[0] === leader);
+  const end = [...course.all('switched'), ...course.all('timedOut')]
+    .filter((one) => one.node === leader && one.atMs >= selectedMs)
+    .sort((left, right) => left.atMs - right.atMs)[0];
+  const [role, old] = [course.roleAt(node, justBefore(selectedMs)), election?.about[1]];
+  if (end?.kind !== 'switched' || old === undefined || role?.isPrimary !== true) return;
+  if (course.roleAt(node, end.atMs) !== role) return;
+  course.add(
+    draft({ atMs: selectedMs }, 'promoted.stale', WEIGHT.promoted, {
+      about: [node, old],
+      values: { node, other: old },
+      facts: [roleFact(role), { is: 'chosen', node, other: old }],
+      causes: [election, course.last(['back'], selectedMs, ({ about }) => about[0] === node)],
+    }),
+  );
 };
 
 const roleFact = ({ node, isPrimary, primary }: Role): StepFact =>

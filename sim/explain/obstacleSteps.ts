@@ -129,11 +129,16 @@ const addRoute = (course: Course, route: EventOf<'routed'>, untilMs: number): vo
     return;
   }
   if (servers.length === 1 && cause === undefined) return;
-  const code = servers.length > 1 ? 'routed.several' : 'routed';
+  const several = course.last(
+    ['routed.several'],
+    atMs,
+    (one) => one.about[0] === node && course.untilMs.get(one) === atMs,
+  );
+  const code = servers.length > 1 ? 'routed.several' : several === undefined ? 'routed' : 'routed.only';
   const step = draft(route, code, servers.length > 1 ? WEIGHT.several : WEIGHT.routed, {
     ...common,
     values: { node, servers },
-    causes: [cause],
+    causes: [cause, several],
   });
   course.untilMs.set(course.add(step), untilMs);
 };

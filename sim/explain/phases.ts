@@ -3,10 +3,12 @@
  *
  * Always holds: the phases add up to the downtime. Time that no step accounts for is `undetermined`.
  */
+import { groupBy } from '../groupBy.ts';
 import { worstGroup } from '../outcome/availability.ts';
 import type { ClientGroup, Span } from '../outcome/outcome.ts';
 import { LATE_MS, endOf, lengthWithin } from '../outcome/spans.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
+import { sentinelTimeoutOf } from '../topology/topology.ts';
 import { type Course, isOneOf } from './course.ts';
 import { type Draft, justBefore } from './step.ts';
 
@@ -63,13 +65,20 @@ export const phasesOf = (course: Course, group: ClientGroup): readonly Phase[] =
     );
     return split(span, [...periods, ...clientPeriods(course, group, span, periods)]);
   });
-  const phases = new Map<PhaseName, Phase>();
-  for (const { name, fromMs, toMs, detail } of pieces) {
-    const before = phases.get(name);
-    const isShared = detail !== undefined && (before === undefined || before.detail === detail);
-    phases.set(name, { name, ms: (before?.ms ?? 0) + toMs - fromMs, ...(isShared ? { detail } : {}) });
-  }
-  return rounded([...phases.values()], 1, lengthWithin(group.outages, 0, course.endMs));
+  const phases = groupBy(pieces, ({ name }) => name).map((same): Phase => {
+    const detail = detailOf(same);
+    return { name: same[0].name, ms: lengthOf(same), ...(detail === '' ? {} : { detail }) };
+  });
+  return rounded(phases, 1, lengthWithin(group.outages, 0, course.endMs));
+};
+
+const lengthOf = (periods: readonly Period[]): number =>
+  periods.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+
+/** The details of the pieces of one phase, if they account for most of it. */
+const detailOf = (pieces: readonly Period[]): string => {
+  const known = pieces.filter(({ detail }) => detail !== undefined);
+  return 3 * lengthOf(known) < 2 * lengthOf(pieces) ? '' : [...new Set(known.map(({ detail }) => detail))].join(', ');
 };
 
 /** Rounds to multiples of `unitMs` so that they still add up to `totalMs`, and drops those that become zero. */
@@ -159,9 +168,18 @@ const detectionPeriods = (course: Course, old: string, electedMs: number): reado
   const waitMs = verdict.atMs - fromMs;
   const isTimeout = timeoutMs !== undefined && waitMs >= timeoutMs - LATE_MS && waitMs <= 2 * timeoutMs;
   const setting = `${course.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds'} ${timeoutMs}`;
+  const retryMs = sentinelTimeoutOf(course.scenario.topology, 'failover-timeout');
+  const isRetry =
+    electedMs - verdict.atMs >= retryMs &&
+    course.all('delayed').some((one) => isOfOld(one) && one.atMs >= verdict.atMs);
   return [
     { name: 'detection', fromMs, toMs: verdict.atMs, ...(isTimeout ? { detail: setting } : {}) },
-    { name: 'election', fromMs: verdict.atMs, toMs: electedMs },
+    {
+      name: 'election',
+      fromMs: verdict.atMs,
+      toMs: electedMs,
+      ...(isRetry ? { detail: `failover-timeout ${retryMs}` } : {}),
+    },
   ];
 };
 

@@ -153,8 +153,13 @@ const addOutage = (course: Course, group: ClientGroup, { fromMs, toMs }: Span, i
   // A client notices a fault with its next write, or has sent one just before it.
   const triggers = course.triggersAt(fromMs + LATE_MS / 10).slice(0, 2);
   const isWithin = (step: Draft): boolean => step.atMs >= fromMs - LATE_MS;
-  const repair = course.last(['back', 'healed', 'resumed', 'over', 'point', 'demoted', 'fixSlots'], atMs, isWithin);
   const promotion = course.last(['promoted'], atMs, isWithin);
+  const needsReplica = promotion !== undefined || blockers.some(({ code }) => code === 'rejects.NOREPLICAS');
+  const repair = course.last(
+    ['back', 'healed', 'resumed', 'over', 'point', 'demoted', 'fixSlots'],
+    atMs,
+    (step) => isWithin(step) && (step.code !== 'back.replica' || needsReplica),
+  );
   // After an unhindered failover, only a DNS record still has to change.
   const isNeeded =
     promotion === undefined ||

@@ -61,7 +61,11 @@ export type StepFact = { readonly atMs?: number } & (
       readonly known: number;
       readonly needed: number;
     }
-  | { readonly is: 'forced' | 'candidate' | 'gaveUp' | 'delayed'; readonly node: string; readonly other: string }
+  | {
+      readonly is: 'forced' | 'candidate' | 'gaveUp' | 'delayed' | 'chosen';
+      readonly node: string;
+      readonly other: string;
+    }
   | {
       readonly is: 'refusedOrder' | 'refusedPing';
       readonly node: string;

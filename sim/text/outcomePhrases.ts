@@ -82,7 +82,7 @@ export const OUTCOME = {
   'extent.snapshot': 'everything since the last RDB snapshot (up to {time} of writes at this rate)',
   'extent.evicted': 'keys that {node} evicted because its memory was full',
   'extent.scattered': 'part of what was written over {time}',
-  'extent.shard': 'all data in the shard of {node}',
+  'extent.shard': 'all data that {node} served',
   'extent.dataset': 'the whole dataset',
 
   'downtime.none': 'none',

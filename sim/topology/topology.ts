@@ -8,6 +8,7 @@ import type { Phrase } from '../text/phrase.ts';
 import type { KubeOperator } from './kubeOperator.ts';
 import type { Dns, DockerDns } from './dns.ts';
 import type { HealthProbes, Pod, PreStop, RestartDelays, Sidecar } from './platform.ts';
+import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from './sentinelDirectives.ts';
 import type { StartScript } from './startScript.ts';
 
 /** The version of a process that does not set `version`. */
@@ -372,16 +373,23 @@ export const configFileOf = ({ kind, configFile }: ProcessSpec): ConfigFileKeepi
 export const directiveOf = ({ directives }: Pick<ProcessSpec, 'directives'>, name: string): readonly string[] | null =>
   directives.findLast(([word = '']) => word === name || configName(word) === name)?.slice(1) ?? null;
 
-const DOWN_AFTER_MS_DEFAULT = 30_000;
-
 /** Returns the longest `down-after-milliseconds` of the sentinels, or 0 if there are none. */
-export const downAfterMsOf = ({ processes }: Topology): number =>
+export const downAfterMsOf = (topology: Topology): number => sentinelTimeoutOf(topology, 'down-after-milliseconds');
+
+/** The longest value that a sentinel has for an option, in ms; 0 without sentinels. */
+export const sentinelTimeoutOf = (
+  { processes }: Topology,
+  option: 'down-after-milliseconds' | 'failover-timeout',
+): number =>
   Math.max(
     0,
     ...processes
       .filter(({ kind }) => kind === 'sentinel')
       .map(({ directives }) =>
-        Number(directives.find((words) => words[1] === 'down-after-milliseconds')?.[3] ?? DOWN_AFTER_MS_DEFAULT),
+        Number(
+          directives.find((words) => words[1] === option)?.[3] ??
+            (option === 'failover-timeout' ? FAILOVER_TIMEOUT_MS_DEFAULT : DOWN_AFTER_MS_DEFAULT),
+        ),
       ),
   );
 

@@ -9,7 +9,9 @@ import type { Finding } from './search.ts';
 
 const PLACES_MAX = 2;
 
-const downtimeEffect = (before: number, after: number): Phrase => {
+const downtimeEffect = (before: number, after: number, isOneOutage: boolean): Phrase => {
+  if (before === Infinity && after > 0 && !isOneOutage)
+    return said`the downtime is ${duration(after)} in total instead of endless`;
   if (before === Infinity)
     return after === 0
       ? said`writes continue instead of stopping for good`
@@ -32,7 +34,7 @@ const effectOn = (harm: Harm, before: Observation, after: Observation): Phrase =
   const [was, is] = [amountOf(before, harm), amountOf(after, harm)];
   switch (harm.kind) {
     case 'downtime':
-      return downtimeEffect(was, is);
+      return downtimeEffect(was, is, after.isOneOutage);
     case 'loss':
       return lossEffect(before, after);
     case 'redundancy':
@@ -83,14 +85,17 @@ const nameOf = (harm: Harm): Phrase =>
     : { loss: said`the data loss`, downtime: said`the downtime`, redundancy: said`the lost redundancy` }[harm.kind];
 
 /** For a harm without a cause. */
-export const describeNothing = ({ harm, isSteady, seeds, harmed, unconfirmed }: Finding): Statement => {
+export const describeNothing = (
+  { harm, isSteady, seeds, harmed, unconfirmed }: Finding,
+  hasTried: boolean,
+): Statement => {
   const name = nameOf(harm);
   if (!isSteady)
     return statement(
       said`Cause not determined for ${name}: it occurs with only ${harmed.length} of ${seeds.length} seeds, so any change could remove it by chance.`,
     );
   return statement(
-    unconfirmed.length === 0
+    unconfirmed.length === 0 && hasTried
       ? said`Cause not determined for ${name}: no change that was tried clearly reduces it in all seeds.`
       : said`Cause not determined for ${name}: the runs were used up.`,
   );

@@ -145,7 +145,9 @@ export function* searchCauses(
       seeds: finding.seeds,
       harmedSeeds: finding.harmed,
       experiments: confirmed.flatMap(({ helped }, index) => (helped.includes(finding) ? [index] : [])),
-      ...(finding.causes.length > 0 ? {} : { note: describeNothing(finding) }),
+      ...(finding.causes.length > 0
+        ? {}
+        : { note: describeNothing(finding, rest.length === 0 || !rest.every(isUndecided)) }),
     })),
     experiments,
     tried: rest.filter((change) => !isUndecided(change)).map(reportOf),

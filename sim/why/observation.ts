@@ -3,8 +3,8 @@
  *
  * Always holds: a run in which a fault missed, writes went unverified or clients were not served shows no gain.
  */
-import { downtimeLengths } from '../outcome/availability.ts';
-import { LATE_MS } from '../outcome/spans.ts';
+import { downtimeLengths, worstGroup } from '../outcome/availability.ts';
+import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
 import type { RunReport } from '../report.ts';
 import { ownViolations } from '../outcome/violations.ts';
 import { SERVED_CHECK } from '../run/judge.ts';
@@ -22,6 +22,8 @@ export interface Observation {
   readonly downtimeMs: number | null;
   /** Whether the downtime never ended. */
   readonly isEndless: boolean;
+  /** Whether the downtime is a single outage in which writes failed, rather than several, or writes that were lost later. */
+  readonly isOneOutage: boolean;
   /** Replicas that are down or out of sync at the end. */
   readonly missingReplicas: number;
   /** The violated invariants, except those that only restate the downtime or the missing replicas. */
@@ -46,6 +48,7 @@ export const observe = (report: RunReport): Observation => {
   const { traceHash, ledger, outcome, verdicts, strikes, apps = [] } = report;
   const { data, availability, redundancy } = outcome ?? {};
   const isEndless = availability?.downtime.measured === true && availability.downtime.value.recovery === 'never';
+  const { outages = [], discarded = [] } = worstGroup(availability?.groups ?? []) ?? {};
   const replicas = redundancy?.measured === true ? redundancy.value : null;
   const missingReplicas = replicas?.state === 'degraded' ? replicas.replicas - replicas.inSync : 0;
   return {
@@ -56,6 +59,7 @@ export const observe = (report: RunReport): Observation => {
     lossSpanMs: data?.measured === true ? data.value.spanMs : 0,
     downtimeMs: availability === undefined ? null : downtimeLengths(availability).downtimeMs,
     isEndless,
+    isOneOutage: outages.length === 1 && lengthWithin(discarded, 0, Infinity) < LATE_MS,
     missingReplicas,
     violated: ownViolations(report).map(({ name }) => name),
     wasServed: !verdicts.some(({ name, verdict }) => name === SERVED_CHECK && verdict === 'violated'),

@@ -97,10 +97,9 @@ export class Search {
     const [before, after] = [this.unchanged(seed), this.lab.result({ changes, seed }) ?? null];
     if (before === null || after === null || !this.isEvidence(changes, before, after)) return false;
     const least = Math.min(...harmed.map((one) => amountOf(this.unchanged(one) ?? before, harm)));
-    return (
-      isClearlyLess(harm, least, amountOf(after, harm)) &&
-      (changes.every(({ kind }) => kind !== 'fix') || isAffordable(before, after))
-    );
+    // A setting without which there is no failover also keeps the replicas as they were.
+    const isPriced = changes.some(({ kind }) => kind === 'fix' || (kind !== 'step' && harm.kind === 'redundancy'));
+    return isClearlyLess(harm, least, amountOf(after, harm)) && (!isPriced || isAffordable(before, after));
   }
 
   /** Without one step, later ones may find no target. With other settings, every step must still take effect. */

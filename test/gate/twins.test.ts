@@ -172,7 +172,7 @@ const TWINS: readonly Twins[] = [
     'a cluster node that restarts empty',
     'node1/restart',
     'rpo<=1s',
-    /node1\/restart: .* all data in the shard of node1/,
+    /node1\/restart: .* all data that node1 served/,
     CLUSTER,
     { persistence: 'none' },
   ),

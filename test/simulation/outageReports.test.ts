@@ -26,6 +26,24 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     never: /hidden-config/,
     cause: /^Without `rename-command CONFIG` on n2, writes return after 4\.\d s instead of never/,
   },
+  'stale-primary-chosen': {
+    says: [
+      /detection 6\.\d s .* election 20\.\d s \(failover-timeout 10000\)/,
+      /The sentinels choose n1 to replace n2/,
+    ],
+    never: /primary down/,
+    cause: /min-replicas-to-write|Without the step `stop`|failover-timeout/,
+  },
+  'no-masterauth': {
+    says: [/Cause of the lost redundancy: n1 keeps failing to sync with n2\. .*NOAUTH/],
+    never: /wait for failover-timeout/,
+    cause: /^With the password of the data nodes as `masterauth` on n1/,
+  },
+  'replica-returns-late': {
+    says: [/n1 is back as a primary → Downtime ends/],
+    never: /n5 is back as a replica →/,
+    cause: /^Without the step `kill`/,
+  },
   'follows-itself': { says: [/n1 is a replica of itself/], cause: /^Without the new `replicaof n1 6379`/ },
   'proxy-keeps-connection': {
     says: [/haproxy marks n1 as DOWN, but keeps 1 connection/, /FAILOVER sent to n1: OK/],

@@ -173,6 +173,12 @@ const CHECKS: Checks = {
   candidate: ({ node }, { nodes }) => nodes.hasLogged(node, /Starting a failover election/),
   gaveUp: ({ node, other }, { nodes }) =>
     nodes.watched(node, other) !== undefined && nodes.hasLogged(node, /-failover-abort/),
+  chosen: ({ node, other }, { nodes }) =>
+    nodes.log.some(({ at, text }) => {
+      const [, host = '', port, oldHost = '', oldPort] =
+        /\+selected-slave \S+ \S+ (\S+) (\d+) @ \S+ (\S+) (\d+)/.exec(text) ?? [];
+      return at === nodes.now && nodes.isAt(node, host, Number(port)) && nodes.isAt(other, oldHost, Number(oldPort));
+    }),
   led: ({ node }, { nodes }) =>
     /elected-leader/.test(
       nodes.log.findLast((line) => line.node === node && /elected-leader|failover-(?:end|abort)/.test(line.text))

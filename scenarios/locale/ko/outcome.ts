@@ -73,7 +73,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'extent.snapshot': '마지막 RDB 스냅샷 이후의 모든 것(이 쓰기 속도에서 최대 {time})',
   'extent.evicted': '메모리가 가득 차 {node:이} 축출한 키',
   'extent.scattered': '{time} 동안 쓴 것의 일부',
-  'extent.shard': '{node} 샤드의 모든 데이터',
+  'extent.shard': '{node:이} 맡았던 모든 데이터',
   'extent.dataset': '데이터 전체',
 
   'downtime.none': '없음',

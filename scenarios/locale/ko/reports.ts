@@ -473,4 +473,5 @@ export const reportsKorean: Readonly<Record<string, string>> = {
     '거의 동시에 연결한 복제본들이 스냅샷을 함께 쓰지 못합니다.',
   'The proxy depends on DNS while it runs.': '프록시가 실행 중에도 DNS에 의존합니다.',
   '{0} and also {1}': '{0}, 그리고 {1}',
+  'the downtime is {0} in total instead of endless': '중단이 끝없이 이어지지 않고 모두 {0}입니다',
 };

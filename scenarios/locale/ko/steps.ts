@@ -317,4 +317,8 @@ export const stepsKorean: Readonly<Record<keyof typeof STEPS, string>> = {
   'story.how.failed': '실패하거나 응답을 기다립니다',
   'story.how.discarded': '실패하거나, 기다리거나, OK를 받고도 나중에 버려집니다',
   'story.how.error': '{how}. 가장 많이 받은 오류는 {error}입니다',
+  'story.promoted.stale': '센티널이 {other:을} 대신할 노드로 {node:을} 고릅니다.',
+  'story.promoted.stale.why': '이미 프라이머리로 동작하고 있으며 {other}에서 복제하지 않습니다.',
+  'story.routed.only': '{node:이} 새 연결을 {servers}에만 보냅니다.',
+  'story.routed.only.why': '지금까지는 여러 서버를 UP 상태로 보았습니다.',
 };

@@ -1,7 +1,7 @@
 /** A change to a deployment as data, whatever file and key it needs. `editFiles.ts` makes it in each kind of file. */
 import { configName, roleOfWord } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { BYTES_PER_MIB, msAsSeconds } from '../../../engine/core/units.ts';
+import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 export type Fix =
   /** A directive for every data node: `['min-replicas-to-write', '1']`. */
@@ -152,9 +152,9 @@ export const costOfFix = (fix: Fix): Sentence => {
     case 'quorum':
       return said`A failover starts when ${fix.quorum} sentinels agree, and not with fewer.`;
     case 'downAfter':
-      return said`A primary that is unresponsive for ${msAsSeconds(fix.ms, 0)} s is replaced, and none sooner.`;
+      return said`A primary that is unresponsive for ${fix.ms / MS_PER_SECOND} s is replaced, and none sooner.`;
     case 'failoverTimeout':
-      return said`Sentinels stop waiting for replicas after ${msAsSeconds(fix.ms, 0)} s, so several may sync at the same time.`;
+      return said`Sentinels stop waiting for replicas after ${fix.ms / MS_PER_SECOND} s, so several may sync at the same time.`;
     case 'sentinels':
       return said`${fix.count} sentinels must run on separate machines, and clients must find the primary through them.`;
     case 'replicas':
@@ -197,7 +197,7 @@ const costOfDirective = ([name = '', value = '']: readonly string[]): Sentence =
   if (name === 'appendfsync') return said`Every write waits for the disk.`;
   if (name === 'maxmemory-policy') return said`A server that is full rejects writes instead of evicting keys.`;
   if (name === 'cluster-node-timeout')
-    return said`A primary that is unresponsive for ${msAsSeconds(Number(value), 0)} s is replaced, and none sooner.`;
+    return said`A primary that is unresponsive for ${Number(value) / MS_PER_SECOND} s is replaced, and none sooner.`;
   return name === 'maxmemory'
     ? said`At ${value}, the server evicts keys or rejects writes, as its maxmemory-policy specifies.`
     : said`Any replica can become the primary.`;

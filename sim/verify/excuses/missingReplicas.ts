@@ -27,7 +27,7 @@ export const missingReplicas = (check: string, world: StalledWorld, state: Final
   const away = awayFrom(world, state, primary);
   const reasons = away.map((view) =>
     view.isAlive
-      ? (leftAlone(world, state, name, view) ?? newerSnapshots(world, view))
+      ? ((follows(world, view, primary) ? null : leftAlone(world, state, name, view)) ?? newerSnapshots(world, view))
       : world.deadForGood(view.process),
   );
   const known = reasons.filter((reason) => reason !== null);
@@ -51,10 +51,10 @@ export const replicasLeftAway = (world: StalledWorld, state: FinalState, primary
 };
 
 const awayFrom = (world: StalledWorld, { views }: FinalState, primary: NodeView): readonly NodeView[] =>
-  views.filter(
-    (view) =>
-      view !== primary && (view.primary === null || world.find(view.primary) !== primary || view.sync !== 'connected'),
-  );
+  views.filter((view) => view !== primary && (!follows(world, view, primary) || view.sync !== 'connected'));
+
+const follows = (world: StalledWorld, view: NodeView, primary: NodeView): boolean =>
+  view.primary !== null && world.find(view.primary) === primary;
 
 /** `away`: why so many of the others cannot be its replicas. Null: enough could be. */
 const tooFew = (

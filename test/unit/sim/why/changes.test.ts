@@ -43,7 +43,7 @@ test('a line that repeats the default is no change, and an unknown name is an er
     'no-appendonly',
     'no-timeout',
   ]);
-  expect(() => changesCalled(scenario, ['no-timeuot'])).toThrow(/--change: unknown change 'no-timeuot'.*no-timeout/);
+  expect(() => changesCalled(scenario, ['no-timeuot'])).toThrow(/--change: no change named 'no-timeuot'.*no-timeout/);
 });
 
 test.each([

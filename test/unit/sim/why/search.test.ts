@@ -14,6 +14,7 @@ const WELL: Observation = {
   lossSpanMs: 0,
   downtimeMs: 0,
   isEndless: false,
+  isOneOutage: true,
   missingReplicas: 0,
   violated: [],
   wasServed: true,
