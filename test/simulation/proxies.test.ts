@@ -259,7 +259,7 @@ describe('the summary of a run', () => {
     expect(lineOf('cause', [cut])).toMatch(
       /^Cause of the downtime: The network splits\. Phases: fault in effect 2\.\d s \(partition\)/,
     );
-    expect(lineOf('cause', [pause('main')])).toMatch(/^Cause of the downtime: main is paused\. No failover begins/);
+    expect(lineOf('cause', [pause('main')])).toMatch(/^Cause of the downtime: main is paused\. There are no sentinels/);
     expect(lineOf('cause', [pause('lb'), pause('copy')])).not.toMatch(/failover/);
   });
 
