@@ -28,7 +28,7 @@ export const accountsOf = (
   outage: Draft | undefined,
 ): { readonly accounts: Accounts; readonly outcome: RunOutcome } => {
   const { report } = course;
-  const [loss, downtime] = [lossAccountOf(report), downtimeAccountOf(course, outage)];
+  const [loss, downtime] = [lossAccountOf(course), downtimeAccountOf(course, outage)];
   const isEndless = downtime?.account.phases.length === 0;
   // Without a primary, no replica can be in sync.
   const redundancy = isEndless ? undefined : unsyncedCause(course, outcome);

@@ -45,6 +45,12 @@ export const lastCopyOf = ({ chain }: LostWrite): CauseStep | undefined =>
     .filter((step) => !isPromotion(step))
     .reduce<CauseStep | undefined>((last, step) => (step.atMs >= (last?.atMs ?? 0) ? step : last), undefined);
 
+/** Whether a replica still had the write when the run ended, and discarded it when stopped servers were started. */
+export const isAfterRun = ({ endMs }: Course, write: LostWrite): boolean => {
+  const copy = lastCopyOf(write);
+  return copy !== undefined && copy.atMs > endMs && fateOf(copy) === 'discarded';
+};
+
 /** Keys are evicted and deleted one by one, but make one step. */
 const keyOf = (copy: CauseStep): string =>
   `${copy.node} ${fateOf(copy)} ${fateOf(copy) === 'removed' ? copy.phrase?.code : copy.atMs}`;
@@ -58,9 +64,7 @@ export const addLossSteps = (course: Course): readonly Draft[] => {
     doomedStep(lostWrites.find(({ acknowledgedBy }) => (acknowledgedBy ?? 0) > 0) ?? first, lostWrites.length),
   );
   const copies = lostWrites.flatMap((write) => {
-    // What happens while the data is read back is not part of the story.
-    const within = write.chain.filter((step) => step.atMs <= course.endMs || fateOf(step) === 'stranded');
-    const copy = lastCopyOf({ ...write, chain: within });
+    const copy = lastCopyOf(write);
     return copy === undefined ? [] : [{ write, copy }];
   });
   const losses = [...groupBy(copies, ({ copy }) => keyOf(copy))]
@@ -109,7 +113,8 @@ const countAt = ({ report, copies }: Course, copy: CauseStep): number => {
 
 const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number, weight: number): Draft => {
   const { node } = copy;
-  const fate = fateOf(copy);
+  const isLater = isAfterRun(course, write);
+  const fate = isLater ? 'stranded' : fateOf(copy);
   const atMs = fate === 'stranded' ? course.endMs : copy.atMs;
   const dropped = { is: 'dropped', node, writes, sinceMs: justBefore(atMs) } as const;
   const restart = course
@@ -126,12 +131,16 @@ const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number,
     stranded: [{ is: 'holds', node, writes }],
     removed: [{ is: 'lacks', node, writes }],
   };
-  const code: StepCode = copy.phrase?.code === 'step.emptied' ? 'discarded.emptied' : fate;
+  const code: StepCode = isLater
+    ? 'discarded.later'
+    : copy.phrase?.code === 'step.emptied'
+      ? 'discarded.emptied'
+      : fate;
   const rule = copy.rulePhrase ?? copy.rule ?? write.phrase ?? write.cause;
-  return draft({ atMs, event: copy.event }, code, weight, {
+  return draft(isLater ? { atMs } : { atMs, event: copy.event }, code, weight, {
     tone: 'loss',
     about: [node],
-    values: { node, writes, ...(fate === 'discarded' ? {} : { rule }) },
+    values: { node, writes, ...(fateOf(copy) === 'discarded' ? {} : { rule }) },
     facts: facts[fate],
     causes: [
       ...write.chain.flatMap((step) => causesOf(course, step)),

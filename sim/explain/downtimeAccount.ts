@@ -158,8 +158,13 @@ const phasesPhrase = (phases: readonly Phase[]): Phrase => {
 const blockerOf = (outage: Draft, totalMs: number, phases: readonly Phase[]): Phrase | null => {
   const isLasting = ({ atMs, weight }: Draft): boolean =>
     weight >= ROOT_WEIGHT || !isOneOf(outage, ['served']) || outage.atMs - atMs >= totalMs * LASTING;
+  // A missing quorum is minor while the primary is healthy, unless these clients cannot reach it either.
+  const isCutOff = phases.some(({ name, ms }) => name === 'fault' && 2 * ms >= totalMs);
   const [blocker] = outage.causes
-    .filter(({ part, weight }) => part === 'blocker' && weight >= BLOCKER_WEIGHT_MIN)
+    .filter(
+      ({ part, weight, code }) =>
+        part === 'blocker' && (weight >= BLOCKER_WEIGHT_MIN || (code === 'noQuorum' && isCutOff)),
+    )
     .filter(isLasting)
     // A server that these clients do not use may reject others.
     .filter(

@@ -378,7 +378,11 @@ const addUnwatched = (course: Course, { node, atMs }: EventOf<'ended'>): void =>
     { is: 'down', node },
     { is: 'noSentinel', node },
   ];
-  const step = block(course, { atMs, node }, 'noSentinel', { other: node }, facts, course.triggerOf(node, atMs));
   const next = course.all('role').find((role) => role.isPrimary && role.atMs > atMs);
-  course.untilMs.set(step, next?.atMs ?? course.endMs);
+  const untilMs = next?.atMs ?? course.endMs;
+  const code = course.all('sentinelUp').some((up) => up.atMs > atMs && up.atMs < untilMs)
+    ? 'noSentinel.yet'
+    : 'noSentinel';
+  const step = block(course, { atMs, node }, code, { other: node }, facts, course.triggerOf(node, atMs));
+  course.untilMs.set(step, untilMs);
 };

@@ -5,6 +5,8 @@ import { worstOf } from '../outcome/severity.ts';
 import type { LostWrite, RunReport } from '../report.ts';
 import { type Phrase, type Wording, allOf, inWords, phrase } from '../text/phrase.ts';
 import { lossClass, platformReasons } from '../verify/ledger/lossExplanation.ts';
+import type { Course } from './course.ts';
+import { isAfterRun } from './dataSteps.ts';
 import { sentences } from './downtimeAccount.ts';
 
 /** Why writes were lost. */
@@ -28,7 +30,8 @@ const ON_DISK: Readonly<Record<string, Phrase>> = {
 };
 const SHARES_MAX = 3;
 
-export const lossAccountOf = (report: RunReport): { readonly account: LossAccount; readonly line: Phrase } | null => {
+export const lossAccountOf = (course: Course): { readonly account: LossAccount; readonly line: Phrase } | null => {
+  const { report } = course;
   const classes = [...groupBy(report.ledger.lostWrites, ({ cause }) => cause)].sort(
     (left, right) => right.length - left.length,
   );
@@ -48,6 +51,7 @@ export const lossAccountOf = (report: RunReport): { readonly account: LossAccoun
       .map((kind) => phrase(kinds.length === 1 ? 'why.all' : kind.writes === 1 ? 'why.oneShare' : 'why.share', kind)),
     ...(others === 0 ? [] : [phrase('why.otherShares', { writes: others })]),
     ...(reasons.length === 0 ? [] : [phrase('why.reasons', { reasons: allOf(reasons) })]),
+    ...(classes[0]?.every((write) => isAfterRun(course, write)) === true ? [phrase('why.afterRun')] : []),
   ];
   return {
     account: { cause: brief === null ? null : statement(brief), shares },

@@ -117,6 +117,7 @@ export const OUTCOME = {
   'why.otherShares': '{writes,} more had other causes.',
   'why.reasons': 'Reason: {reasons}.',
   'why.longest': 'In the longest of {count} outages: {why}',
+  'why.afterRun': 'The resync followed the run, when the stopped servers were started to read the data back.',
   'why.allPhases': 'Phases of all outages: {phases}.',
   'why.strayWrites': 'Clients keep writing to a node other than the current primary, so their writes are lost.',
   'why.noReplica': 'There is no replica to take over.',

@@ -202,6 +202,8 @@ export const STEPS = {
   'story.tilt.why': 'It has noticed a jump in time, and takes no action until it leaves that mode.',
   'story.noSentinel': 'Nothing replaces {other} automatically.',
   'story.noSentinel.why': 'No sentinel is running, and replicas do not promote themselves.',
+  'story.noSentinel.yet': 'Nothing replaces {other} for now.',
+  'story.noSentinel.yet.why': 'No sentinel is running until later, and replicas do not promote themselves.',
   'story.noReplica': 'No replica can replace {other}.',
   'story.noReplica.why': 'It has none that is running.',
   'story.tooOld': '{node} does not try to replace {other}.',
@@ -277,6 +279,9 @@ export const STEPS = {
   'story.discarded': '{node} discards {writes,} acknowledged {writes|write|writes}.',
   'story.discarded.why':
     "In a full sync, it replaces its data with its primary's, which lacks {writes|that write|them}.",
+  'story.discarded.later': '{node} still has {writes,} acknowledged {writes|write|writes} that will be lost.',
+  'story.discarded.later.why':
+    'It discards {writes|that write|them} when the stopped servers are started to read the data back.',
   'story.discarded.emptied': '{node} discards {writes,} acknowledged {writes|write|writes}.',
   'story.discarded.emptied.why': 'It flushes its data to load a snapshot that never fully arrives.',
   'story.destroyed': '{writes,} acknowledged {writes|write goes|writes go} down with {node}.',

@@ -37,7 +37,8 @@ export const withChanges = (scenario: ExpandedScenario, changes: readonly Change
   return {
     ...changes.reduce((changed, { apply }) => apply(changed), scenario),
     teaches: '',
-    expects: { verdicts: { ...Object.fromEntries(named), ...SAFETY_ONLY.verdicts } },
+    // A change may well make a failover unnecessary.
+    expects: { failovers: { min: 0 }, verdicts: { ...Object.fromEntries(named), ...SAFETY_ONLY.verdicts } },
   };
 };
 

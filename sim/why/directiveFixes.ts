@@ -32,7 +32,8 @@ const shorter = (ms: number): number =>
   Math.min(ms, TIMEOUT_MS_USUAL, Math.max(TIMEOUT_MS_MIN, Math.floor(ms / 1500 + 0.5) * 500));
 
 const losesData: Fits = ({ has }) => has('loss', 'invariant');
-const losesUnsaved: Fits = ({ has, tells }) => has('loss', 'invariant') && tells(/^(?:back|destroyed)/);
+const losesUnsaved: Fits = ({ has, tells }) =>
+  has('loss', 'invariant') && tells(/^(?:back|destroyed|discarded\.later)/);
 const syncsBadly: Fits = ({ has, tells, report }) =>
   report.outcome?.size === undefined ? has('redundancy') && tells(/^unsynced/) : report.outcome.size.fullSyncs > 0;
 
@@ -60,7 +61,7 @@ const setTo = (
     {
       id: `${start[Number(isSentinel)]}=${values.join('-')}`,
       kind: 'fix',
-      label: said`with ${line} in place of ${quoted(others.map((now) => [now]))}`,
+      label: said`with ${line} in place of ${quoted((others.length > 1 ? others.filter((now) => now !== otherwise) : others).map((now) => [now]))}`,
       lines: processes.flatMap((process) => (valueOf(process) === value ? [] : [lineOf(process, start) ?? []])),
       cost: cost ?? costOfFix({ kind: 'directive', words: [...start, ...values] }),
       setting: { process: isSentinel ? 'sentinels' : 'data', directive: start.join(' '), value },

@@ -14,6 +14,8 @@ export interface Observation {
   readonly traceHash: string;
   readonly acknowledged: number;
   readonly lost: number;
+  /** Whether all data of a primary is lost. */
+  readonly isTotalLoss: boolean;
   /** Acknowledged writes that could not be read back. */
   readonly unverified: number;
   /** The time from the first lost write to the last. */
@@ -55,6 +57,7 @@ export const observe = (report: RunReport): Observation => {
     traceHash,
     acknowledged: ledger.acknowledged,
     lost: ledger.lost,
+    isTotalLoss: data?.measured === true && ['shard', 'dataset'].includes(data.value.extent),
     unverified: ledger.unknown,
     lossSpanMs: data?.measured === true ? data.value.spanMs : 0,
     downtimeMs: availability === undefined ? null : downtimeLengths(availability).downtimeMs,

@@ -96,6 +96,8 @@ export class Search {
   private helps({ harm, harmed }: Open, changes: readonly Change[], seed: number): boolean {
     const [before, after] = [this.unchanged(seed), this.lab.result({ changes, seed }) ?? null];
     if (before === null || after === null || !this.isEvidence(changes, before, after)) return false;
+    // Fewer writes may have been made, but none was saved.
+    if (harm.kind === 'loss' && after.isTotalLoss) return false;
     const least = Math.min(...harmed.map((one) => amountOf(this.unchanged(one) ?? before, harm)));
     // A setting without which there is no failover also keeps the replicas as they were.
     const isPriced = changes.some(({ kind }) => kind === 'fix' || (kind !== 'step' && harm.kind === 'redundancy'));

@@ -44,6 +44,10 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     never: /n5 is back as a replica →/,
     cause: /^Without the step `kill`/,
   },
+  'quorum-out-of-reach': {
+    says: [/Cause of the downtime: The network splits\. The sentinels do not reach the quorum/],
+    cause: /^With quorum 1 in place of 2/,
+  },
   'follows-itself': { says: [/n1 is a replica of itself/], cause: /^Without the new `replicaof n1 6379`/ },
   'proxy-keeps-connection': {
     says: [/haproxy marks n1 as DOWN, but keeps 1 connection/, /FAILOVER sent to n1: OK/],

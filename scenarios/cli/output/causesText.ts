@@ -20,7 +20,7 @@ export const causeLines = ({ harms, experiments, runs }: Causes): readonly strin
         ),
         ...harms.flatMap(({ note }) => (note === undefined ? [] : [indent(worded(note.phrase))])),
         ...(experiments.length > 0 && !hasSetting(experiments)
-          ? [indent(say`No setting that was tried clearly helps.`)]
+          ? [indent(say`No setting that was tried clearly helps without doing other harm.`)]
           : []),
       ];
 
@@ -42,8 +42,12 @@ export const causeDetails = (
       ? []
       : [
           isListed
-            ? wrap(style, say`Also tried, without a clear gain (names for --change): ${names(tried)}`, 2)
-            : say`Also tried, without a clear gain: ${tried.length} other {0|change|changes} (--verbose lists them)`,
+            ? wrap(
+                style,
+                say`Also tried, without a clear gain or with other harm (names for --change): ${names(tried)}`,
+                2,
+              )
+            : say`Also tried, without a clear gain or with other harm: ${tried.length} other {0|change|changes} (--verbose lists them)`,
         ]),
     ...(undecided.length === 0
       ? []

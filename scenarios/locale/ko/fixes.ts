@@ -206,4 +206,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '{0} 설정을 지우고, 대신 ACL 규칙으로 클라이언트를 제한하세요',
   'add {0} to every sentinel, followed by the new name, which all data nodes must share':
     '모든 센티널에 {0} 설정과 새 이름을 추가하세요. 새 이름은 모든 데이터 노드에서 같아야 합니다',
+  'One sentinel that loses sight of a healthy primary starts a failover.':
+    '센티널 하나만 정상 프라이머리를 놓쳐도 페일오버가 시작됩니다.',
 };

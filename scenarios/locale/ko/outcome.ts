@@ -184,4 +184,5 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'app.unseen': '{apps}의 동작은 판정할 수 없음. 메시지를 기다리기만 하거나 녹화가 끝남',
   'failure.downtimeUnbounded': 'downtimeMs에 상한이 있지만 중단 시간은 다음과 같음: {downtime}',
   'app.printed': '{what}. 출력: {line}',
+  'why.afterRun': '재동기화는 실행이 끝난 뒤 데이터를 다시 읽으려고 멈춘 서버를 시작했을 때 일어났습니다.',
 };

@@ -384,12 +384,13 @@ export const reportsKorean: Readonly<Record<string, string>> = {
     '--why와 --change는 --vary나 --inspect와 함께 쓸 수 없습니다',
   'Experiments: none, since nothing was lost, unavailable or violated': '실험: 유실, 중단, 위반이 없어 하지 않았습니다',
   'Experiments ({0}):': '실험({0}):',
-  'No setting that was tried clearly helps.': '시도한 설정 가운데 뚜렷이 도움이 되는 것은 없습니다.',
+  'No setting that was tried clearly helps without doing other harm.':
+    '시도한 설정 가운데 다른 피해 없이 뚜렷이 도움이 되는 것은 없습니다.',
   'Each experiment was confirmed on at least three of the seeds {0}. To repeat one:':
     '각 실험은 시드 {0} 가운데 셋 이상에서 확인했습니다. 다시 실행하려면:',
-  'Also tried, without a clear gain (names for --change): {0}':
+  'Also tried, without a clear gain or with other harm (names for --change): {0}':
     '시도했지만 뚜렷한 효과가 없던 변경(--change에 쓰는 이름): {0}',
-  'Also tried, without a clear gain: {0} other {0|change|changes} (--verbose lists them)':
+  'Also tried, without a clear gain or with other harm: {0} other {0|change|changes} (--verbose lists them)':
     '시도했지만 뚜렷한 효과가 없던 변경: {0}개(--verbose로 목록 표시)',
   'Undecided, because they could not be run or the runs were used up: {0}':
     '실행할 수 없었거나 실행 횟수를 다 써서 판정하지 못한 변경: {0}',
@@ -474,4 +475,5 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'The proxy depends on DNS while it runs.': '프록시가 실행 중에도 DNS에 의존합니다.',
   '{0} and also {1}': '{0}, 그리고 {1}',
   'the downtime is {0} in total instead of endless': '중단이 끝없이 이어지지 않고 모두 {0}입니다',
+  'All data of a primary is still lost.': '그래도 프라이머리의 데이터는 모두 유실됩니다.',
 };

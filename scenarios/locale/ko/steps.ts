@@ -321,4 +321,8 @@ export const stepsKorean: Readonly<Record<keyof typeof STEPS, string>> = {
   'story.promoted.stale.why': '이미 프라이머리로 동작하고 있으며 {other}에서 복제하지 않습니다.',
   'story.routed.only': '{node:이} 새 연결을 {servers}에만 보냅니다.',
   'story.routed.only.why': '지금까지는 여러 서버를 UP 상태로 보았습니다.',
+  'story.discarded.later': '{node}에는 나중에 유실될 확인된 쓰기 {writes,}건이 아직 있습니다.',
+  'story.discarded.later.why': '데이터를 다시 읽으려고 멈춘 서버를 시작하면 이를 버립니다.',
+  'story.noSentinel.yet': '당분간 {other:을} 대신할 노드가 없습니다.',
+  'story.noSentinel.yet.why': '센티널이 나중에야 실행되고, 레플리카는 스스로 승격하지 않습니다.',
 };

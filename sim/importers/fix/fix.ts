@@ -150,7 +150,9 @@ export const costOfFix = (fix: Fix): Sentence => {
     case 'appendOnly':
       return said`The AOF uses disk space and I/O, and its rewrites fork the server.`;
     case 'quorum':
-      return said`A failover starts when ${fix.quorum} sentinels agree, and not with fewer.`;
+      return fix.quorum === 1
+        ? said`One sentinel that loses sight of a healthy primary starts a failover.`
+        : said`A failover starts when ${fix.quorum} sentinels agree, and not with fewer.`;
     case 'downAfter':
       return said`A primary that is unresponsive for ${fix.ms / MS_PER_SECOND} s is replaced, and none sooner.`;
     case 'failoverTimeout':

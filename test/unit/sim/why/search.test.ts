@@ -15,6 +15,7 @@ const WELL: Observation = {
   downtimeMs: 0,
   isEndless: false,
   isOneOutage: true,
+  isTotalLoss: false,
   missingReplicas: 0,
   violated: [],
   wasServed: true,
@@ -99,4 +100,16 @@ test.each<[string, Partial<Observation> | null]>([
 ])('a fix is none if it %s', (_, result) => {
   const fixed = result && { ...WELL, ...result };
   expect(search([change('fix', 'fix')], (ids) => (ids.length > 0 ? fixed : LOSS)).found).toEqual([]);
+});
+
+test('fewer writes in a dataset that is still lost are no gain', () => {
+  const all = { ...LOSS, isTotalLoss: true };
+  const run = (ids: string[]) => (ids.includes('s0') ? { ...all, lost: 100 } : ids.includes('s1') ? WELL : all);
+  expect(search(settings(2), run).found).toEqual(['s1']);
+});
+
+test('a setting that keeps the replicas at the price of a loss is no cause of their absence', () => {
+  const missing = { ...WELL, missingReplicas: 1 };
+  const run = (ids: string[]) => (ids.includes('s0') ? LOSS : ids.includes('s1') ? WELL : missing);
+  expect(search(settings(2), run).found).toEqual(['s1']);
 });
