@@ -79,6 +79,25 @@ export class Course {
     return state?.kind === 'role' ? state : null;
   }
 
+  /** The node that a replica follows at a time. If it follows a name that was changed, it has gone along on reconnecting. */
+  primaryOf({ node, primary, address, atMs: sinceMs }: EventOf<'role'>, atMs: number): string | null {
+    const point = this.report.strikes.findLast(
+      ({ entry, atMs: ms }) =>
+        entry.do === 'point' &&
+        ms !== null &&
+        ms > sinceMs &&
+        ms <= atMs &&
+        address?.startsWith(`${String(entry.with?.['name'])}:`),
+    );
+    const hasReconnected = [...this.all('synced'), ...this.all('syncFailed'), ...this.all('connectFailed')].some(
+      (one) => one.node === node && one.atMs > (point?.atMs ?? Infinity) && one.atMs <= atMs,
+    );
+    return (
+      (hasReconnected ? point?.resolved?.split(' ').find((name) => this.dataNodes.includes(name)) : undefined) ??
+      primary
+    );
+  }
+
   isUp(node: string, atMs: number): boolean {
     return (this.stateAt(node, atMs)?.kind ?? 'ended') !== 'ended';
   }
@@ -110,14 +129,16 @@ export class Course {
     return this.latest(atMs, (step) => isOneOf(step, codes) && isMeant(step));
   }
 
-  /** The triggers that were in effect at a time or had just ended, the latest first. */
+  /** The triggers that were in effect at a time or had just ended, the latest first. Of simultaneous ones, commands are last. */
   triggersAt(atMs: number): readonly Draft[] {
     return this.steps
       .filter(
         (step) =>
           step.part === 'trigger' && step.atMs <= atMs && atMs <= (this.untilMs.get(step) ?? step.atMs) + AFTERMATH_MS,
       )
-      .sort((left, right) => right.atMs - left.atMs);
+      .sort(
+        (left, right) => right.atMs - left.atMs || Number(left.code === 'command') - Number(right.code === 'command'),
+      );
   }
 
   /** What most likely disturbed a node: a current trigger that hit it, an earlier one that did, or any current one. */

@@ -75,7 +75,7 @@ export const addRoleSteps = (course: Course): void => {
     if (before === undefined || course.stateAt(node, atMs) !== role) continue;
     if (before.kind === 'ended') course.add(restarted(course, role, before.atMs));
     else if (before.kind !== 'role' || before.isPrimary === isPrimary) continue;
-    else if (isPrimary) course.add(promoted(course, role, before.primary));
+    else if (isPrimary) course.add(promoted(course, role, course.primaryOf(before, atMs)));
     else if (course.latest(atMs, ({ part }) => part === 'trigger') !== undefined) course.add(demoted(course, role));
   }
   for (const selection of course.all('selected')) addStaleChoice(course, selection);

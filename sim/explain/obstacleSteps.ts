@@ -217,7 +217,8 @@ const failedSync = (course: Course, node: string, fromMs: number): Draft | undef
 
 const addUnsynced = (course: Course, node: string): void => {
   const { endMs } = course;
-  const { primary: other = null, atMs: sinceMs = 0 } = course.roleAt(node, endMs) ?? {};
+  const role = course.roleAt(node, endMs);
+  const [other, sinceMs] = role === null ? [null, 0] : [course.primaryOf(role, endMs), role.atMs];
   if (other === null || other === node || !course.isUp(other, endMs)) return;
   const syncedMs = course.all('synced').findLast((one) => one.node === node)?.atMs ?? 0;
   const fromMs = Math.max(sinceMs, syncedMs);

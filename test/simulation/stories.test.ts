@@ -63,6 +63,6 @@ test.each(CASES)('%s, seed %i', (name, seed) => {
       `${scenario.teaches} ${clause}`,
     ).toContainEqual(expect.stringMatching(code));
   // Harm that a plan caused is traced back to that plan.
-  const isHarmed = report.ledger.lost > 0 || steps.some(({ code }) => /^(?:served|stuck)/.test(code));
+  const isHarmed = report.ledger.lost > 0 || steps.some(({ code }) => /^(?:served|stuck)\b/.test(code));
   if (isHarmed) expect(why.map((index) => steps[index]?.part)).toContain('trigger');
 });
