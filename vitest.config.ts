@@ -49,7 +49,7 @@ const REAL_TIME = named(
   `
   ackOffset atomicMigration brokenStream chain clientsOnReal clusterAddresses clusterBus clusterChangeover clusterCli clusterCliRest clusterClients
   clusterFailover clusterFunctions clusterLoading clusterOwners clusterRedirect clusterReplies clusterVersions coordinatedFailover dualChannel
-  disklessLoad examples haproxy hashExpiry libraryDeployments live liveCommand operatorsTools realApps realWorld redis6 replicaLinks rolloutSteps sentinelAuth sentinelClients sentinelDown
+  disklessLoad examples haproxy hashExpiry libraryDeployments live liveCommand operatorsTools pytestPlugin pythonQueues realApps realWorld redis6 replicaLinks rolloutSteps sentinelAuth sentinelClients sentinelDown
   sentinelEvents sentinelFull sentinelGarbage sentinelMixed sentinelNodeRedis sentinelOvertaken sentinelReplies sentinelScripts
   sentinelSwap sentinelTiming serverReplication sharedSearch silentNames snapshotChannel startScripts swapInPlace valkeyCluster`,
 );

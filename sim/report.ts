@@ -300,7 +300,7 @@ export interface AppCallsReport {
   readonly longestMs: number;
 }
 
-/** An application's jobs: list elements, jobs of Bull and BullMQ, and the entries of consumer groups. */
+/** An application's jobs: those of Bull, BullMQ, Celery, RQ and plain list queues, and the entries of consumer groups. */
 export interface AppJobsReport {
   /** Number of jobs that the application enqueued and that were acknowledged. */
   readonly added: number;
@@ -320,6 +320,10 @@ export interface AppJobsReport {
    * waiting. Absent if no application consumes them in a recognisable way.
    */
   readonly neverRun?: number;
+  /** Number of runs that were a queue's own retry of a failed job. Absent if there were none. */
+  readonly retried?: number;
+  /** Number of jobs that ran although the application got no acknowledgement for them. Absent if there were none. */
+  readonly unacknowledged?: number;
 }
 
 /** An application's part in streams that are read by consumer groups. An entry counts once in each group. */
@@ -370,6 +374,11 @@ export interface AppReport extends AppTrafficReport {
   readonly starts: number;
   /** Present if its downtime was not measured, as when it stopped sending commands. The outcome gives the reason. */
   readonly isOutageUnmeasured?: true;
+  /**
+   * What began the application's longest outage: a command with its first key, and the server of that connection. The
+   * command is `null` if the connection was idle. Absent if that is not known.
+   */
+  readonly outageSource?: { readonly command: string | null; readonly server: string };
   /** Number of acknowledged write commands of any kind, and how many of them were lost by the end of the run. */
   readonly writes?: { readonly acknowledged: number; readonly lost: number };
   /**
@@ -381,6 +390,8 @@ export interface AppReport extends AppTrafficReport {
   readonly calls?: AppCallsReport;
   /** Present only if the application enqueued or dequeued jobs. */
   readonly jobs?: AppJobsReport;
+  /** The application's queues whose jobs could not be followed, and that `jobs` leaves out. Absent if there are none. */
+  readonly unmeasuredQueues?: readonly string[];
   /** Each is present only if the application uses consumer groups, Pub/Sub or locks. */
   readonly streams?: AppStreamsReport;
   readonly messages?: AppMessagesReport;

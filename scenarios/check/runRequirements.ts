@@ -73,28 +73,39 @@ const downtimeBreach = ({ outageMsMax }: Requirements, { availability }: RunOutc
     : null;
 };
 
+/** `mayReadOnly`: other runs may have the writes. */
+const breachesOf = (
+  requirements: Requirements,
+  { outcome, acknowledged, lost, stepsLeft }: RunEvidence,
+  mayReadOnly: boolean,
+): readonly (Phrase | null)[] => {
+  const { data } = outcome;
+  const isReadOnly = mayReadOnly && !data.measured && data.reason.phrase.code === 'unmeasured.noWrites';
+  return [
+    isReadOnly ? null : lossBreach(requirements, data, lost / Math.max(1, acknowledged)),
+    downtimeBreach(requirements, outcome),
+    stepsLeft === 0 ? null : said`the run ended before ${stepsLeft} {0|step|steps} of the scenario's plan`,
+  ];
+};
+
+/** Whether this run fails the requirements, whatever the others show. */
+export const failsAlone = (requirements: Requirements, run: RunEvidence): boolean =>
+  breachesOf(requirements, run, true).some((reason) => reason !== null) ||
+  HARM_NAMES.some((name) => run.harms[name] !== undefined && harmBreach(requirements, name, run.harms) !== null);
+
 export const judgeRuns = (
   requirements: Requirements,
   runs: readonly RunEvidence[],
   accepted: readonly OmissionName[] = [],
 ): Judgement => {
   const hasWrites = runs.some(({ acknowledged }) => acknowledged > 0);
-  const breachesOf = ({ outcome, acknowledged, lost, stepsLeft }: RunEvidence): readonly (Phrase | null)[] => {
-    const { data } = outcome;
-    const isReadOnly = hasWrites && !data.measured && data.reason.phrase.code === 'unmeasured.noWrites';
-    return [
-      isReadOnly ? null : lossBreach(requirements, data, lost / Math.max(1, acknowledged)),
-      downtimeBreach(requirements, outcome),
-      stepsLeft === 0 ? null : said`the run ended before ${stepsLeft} {0|step|steps} of the scenario's plan`,
-    ];
-  };
   const harms = worstHarms(runs.map((run) => run.harms));
   const omissions = runs[0]?.outcome.scope.omissions ?? [];
   const reasons = !runs.some(({ hasCommands }) => hasCommands)
     ? [said`no outside client read or wrote any data`]
     : [
         ...runs.flatMap((run) =>
-          breachesOf(run).map((reason) =>
+          breachesOf(requirements, run, hasWrites).map((reason) =>
             reason === null || runs.length === 1 ? reason : said`run ${run.number}: ${reason}`,
           ),
         ),

@@ -42,6 +42,7 @@ export const addUp = (program: Command, finish: (status: number) => void, argv: 
     .option('--save <file>', say`Save the run for \`npx faultline replay\``)
     .option('--html <file>', say`Write a self-contained HTML report of the run`)
     .option('--view', say`Serve a web UI that shows the deployment and injects faults, and print its address`)
+    .option('--stop-on-eof', say`Stop when standard input ends, as it does when the parent process exits`)
     .option('--json', say`Print JSON lines: the addresses, each event, and the result`)
     .option('--verbose', say`Print all report tables`)
     .option('--quiet', say`Print no events and no report, only the verdict`)

@@ -19,6 +19,8 @@ export interface Call {
   isBlocking: boolean;
   /** The application got an error, so it does not see a reply that arrives later. */
   hasFailed: boolean;
+  /** A queue's library made it for itself, and handles its failure. */
+  isInternal: boolean;
 }
 
 /** A library has announced that it sends a command again. Its earlier attempt was sent no sooner than `sinceAt`. */
@@ -68,7 +70,7 @@ export class AppCalls {
   begin(command: string, role?: CallRole): WatchedCall {
     const name = unifiedName(command.toLowerCase());
     const { open, retries } = this;
-    const call = { atMicros: this.now(), isBlocking: mayBlock(name), hasFailed: false };
+    const call = { atMicros: this.now(), isBlocking: mayBlock(name), hasFailed: false, isInternal: false };
     const unsent = this.unsent.get(name) ?? new Set();
     const announced: Retry[] = [];
     this.seen.add(name);
@@ -87,7 +89,7 @@ export class AppCalls {
       if (!open.delete(call)) return;
       this.lastSettledAt = this.now();
       if (!call.isBlocking) this.ended(call, error !== null && !OWN_ERROR.test(error));
-      if (isError) this.errors.add(error);
+      if (isError && !call.isInternal) this.errors.add(error);
     };
     const retried = (again: string): void => {
       const retry = { name: unifiedName(again.toLowerCase()), sinceAt: call.atMicros };

@@ -42,6 +42,21 @@ export const mayBlock = (name: string): boolean => WAITING.has(name);
 export const isBlocking = (name: string, argv: readonly string[]): boolean =>
   WAITING.has(name) && (!name.startsWith('xread') || argv.some((word) => word.toLowerCase() === 'block'));
 
+/** The keys on which a blocking command waits. */
+export const blockedKeys = (name: string, argv: readonly string[]): readonly string[] => {
+  if (name.endsWith('mpop')) return argv.slice(3, 3 + Number(argv[2]));
+  if (!name.startsWith('xread')) return name === 'wait' ? [] : argv.slice(1, /move|push/.test(name) ? 2 : -1);
+  const streams = argv.slice(argv.findIndex((word) => word.toLowerCase() === 'streams') + 1);
+  return streams.slice(0, streams.length / 2);
+};
+
+/** Commands that can be replicated as DEL or HDEL. With any other, the server has removed what it found expired. */
+const DELETING = /^(?:del|unlink|getdel|getex|h?p?expire|h[gs]etex|hgetdel|hdel|m?set|restore|spop|increx|eval|fcall)/;
+
+/** Whether an effect in the replication stream is the server's own removal of an expired key or field. */
+export const isExpiry = (effect: string, commands: readonly { readonly name: string }[]): boolean =>
+  /^(?:h?del|unlink)$/.test(effect) && !commands.some(({ name }) => DELETING.test(name) && !name.endsWith('time'));
+
 /** For how long a blocking command asks to wait, in microseconds; infinite if it sets no limit. */
 export const blockMicrosOf = (name: string, argv: readonly string[]): number => {
   const isInMs = name === 'wait' || name.startsWith('xread');

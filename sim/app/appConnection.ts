@@ -102,7 +102,7 @@ export class AppConnectionTraffic {
   /** `isLost`: it was not the application that ended it. */
   ended(isLost: boolean): void {
     const isBroken = isLost && !this.isLeft;
-    for (const sent of this.unanswered.values()) if (!sent.isOver) this.traffic.lost(sent, this);
+    for (const sent of this.unanswered.values()) if (!sent.isOver) this.traffic.lost(sent, this, isBroken);
     for (const subscription of this.subscriptions.values()) this.traffic.disconnected(subscription, isBroken);
     this.subscriptions.clear();
     if (isBroken && this.isPaired && this.isData) this.traffic.broke(this);

@@ -21,6 +21,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Uses } from './uses/uses.ts';
 import type { Fates } from './command.ts';
 import type { Wait } from './waits.ts';
+import type { Skip } from './outside/arrivals.ts';
 import { OutsideClient } from './outside/outsideClient.ts';
 import { ShardGaps, type Shards } from './outside/shardGaps.ts';
 
@@ -55,7 +56,7 @@ export interface Outcome extends Fates {
   isStalled(wait: Wait): boolean;
 }
 
-export type AppDowntime = Pick<AppReport, 'outageMs' | 'isOutageUnmeasured'>;
+export type AppDowntime = Pick<AppReport, 'outageMs' | 'isOutageUnmeasured' | 'outageSource'>;
 
 export class AppRun {
   /** It stands for a client outside the simulation, whose refused connections and whose calls cannot be seen. */
@@ -143,9 +144,19 @@ export class AppRun {
     return this.traffic.commands > 0 || this.traffic.hasSubscribed;
   }
 
-  /** See `AppTraffic.lookAtServers`. A scripted client makes all its attempts within the simulation. */
+  /** Whether the operating system refuses its connections unseen. A scripted client makes all within the simulation. */
+  get hasHiddenAttempts(): boolean {
+    return this.app instanceof OutsideClient && !this.app.isScripted;
+  }
+
+  /** The simulated time that passed at full speed, and so did not pass for an outside client. */
+  get skipped(): readonly Skip[] {
+    return this.app instanceof OutsideClient ? this.app.skipped : [];
+  }
+
+  /** See `AppTraffic.lookAtServers`. */
   lookAtServers(isReachable: (server: string) => boolean): void {
-    if (this.app instanceof OutsideClient && !this.app.isScripted) this.traffic.lookAtServers(isReachable);
+    if (this.hasHiddenAttempts) this.traffic.lookAtServers(isReachable);
   }
 
   /** Stops looking at its connections. */

@@ -22,15 +22,27 @@ import { ErrorCounts } from '../client/errorCounts.ts';
 import type { History, Operation, Requests } from '../client/history.ts';
 import { Outage } from '../client/probe.ts';
 import type { AppTrafficReport } from '../report.ts';
-import { LATE_MICROS, blockMicrosOf, isListening, isBlocking, isOfLibrary, unifiedName } from './appCommands.ts';
+import {
+  LATE_MICROS,
+  blockMicrosOf,
+  blockedKeys,
+  isExpiry,
+  isListening,
+  isBlocking,
+  isOfLibrary,
+  unifiedName,
+} from './appCommands.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { toHex } from '../../engine/core/bytes.ts';
+import { hashText } from '../../engine/core/hash.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import type { AppCalls, Call } from './appCalls.ts';
 import { AppConnectionTraffic } from './appConnection.ts';
 import { type Command, itemsOf, nameOf } from './command.ts';
+import { type Failure, Failures } from './failures.ts';
 import { Retries } from './retries.ts';
 import type { ChannelKind, Subscription } from './uses/messages.ts';
+import { isBullWait } from './uses/queues/bull.ts';
 import type { Uses } from './uses/uses.ts';
 import { type Wait, Waits } from './waits.ts';
 import type { Gap, ShardGaps } from './outside/shardGaps.ts';
@@ -40,6 +52,9 @@ const REDIRECTION = /^(?:MOVED|ASK) \d/;
 const ORDINARY_ERROR = /^(?:NOSCRIPT|BUSYGROUP|BUSYKEY|WRONGTYPE) /;
 /** People and test suites provoke errors on purpose, so for an outside client only these are downtime. */
 const UNAVAILABLE = /^(?:BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|NOREPLICAS|OOM|READONLY|TRYAGAIN) /;
+
+/** Commands that do the work of a blocking one without waiting. */
+const TAKING = /pop|lmove|^xread/;
 
 /** A command on a connection. */
 export interface Sent extends Command {
@@ -77,6 +92,9 @@ export interface AppActivity {
   /** Periods in which a command was overdue or calls failed, whatever its other connections did; microseconds. */
   readonly late: readonly (readonly [from: number, to: number])[];
   readonly waits: readonly Wait[];
+  readonly failures: readonly Failure[];
+  /** From the loss of a server while it wanted nothing, to its next visible attempt; microseconds. */
+  readonly silences: readonly (readonly [from: number, to: number])[];
   /** Of its own commands that succeeded; those of its client library do not count. */
   readonly firstServedMs: number | null;
   readonly lastServedMs: number | null;
@@ -103,6 +121,7 @@ export class AppTraffic implements Requests {
   private readonly errors = new ErrorCounts();
   /** By the local port. */
   private readonly connections = new Map<number, AppConnectionTraffic>();
+  private readonly failures = new Failures();
   private readonly retries: Retries;
   private readonly waits: Waits;
   private readonly late: [from: number, to: number][] = [];
@@ -140,6 +159,7 @@ export class AppTraffic implements Requests {
 
   opened({ localAddress, localPort, remoteAddress, remotePort }: Connection, connection: AppConnectionTraffic): void {
     this.place.history.requests.set(localAddress, this);
+    this.failures.attempted(this.place.now());
     this.connections.set(localPort, connection);
     connection.server = this.place.serverAt(bytes(`${remoteAddress}:${remotePort}`));
   }
@@ -152,7 +172,7 @@ export class AppTraffic implements Requests {
   /** The process has ended, and its connections with it. */
   exited(): void {
     for (const connection of this.connections.values()) {
-      for (const sent of connection.pending()) this.waits.end(sent, true);
+      for (const sent of connection.pending()) this.waits.end(sent, 'left');
       for (const subscription of connection.subscriptions.values()) this.disconnected(subscription, true);
       connection.subscriptions.clear();
     }
@@ -162,6 +182,7 @@ export class AppTraffic implements Requests {
     const sent = this.connections.get(port)?.request(request) ?? null;
     // The ledger follows the keys that MIGRATE moves; it writes nothing of its own.
     if (sent === null || sent.text === '' || sent.name === 'migrate') return null;
+    if (isExpiry(nameOf(argv), sent.transaction === 'queued' ? [sent] : [sent, ...sent.transaction])) return null;
     const { name, history, uses, now } = this.place;
     if (sent.operation === null) {
       const what = `${++this.writes}: ${describe(sent.name, argv)}`;
@@ -206,6 +227,8 @@ export class AppTraffic implements Requests {
       late: [...this.late, ...calls.unserved],
       idleSinceMs: isIdle ? inMs(Math.max(this.lastOverAt, calls.lastSettledAt)) : null,
       waits: this.waits.all,
+      failures: this.failures.all,
+      silences: this.failures.silences,
       firstServedMs: inMs(this.firstServedAt),
       lastServedMs: inMs(this.lastServedAt),
       lastFailedMs: inMs(this.lastFailedAt),
@@ -225,9 +248,13 @@ export class AppTraffic implements Requests {
     const own = hash === null ? argv : [unified, hash, ...argv.slice(2)];
     const isQueued = transaction === 'queued';
     const blocks = !isQueued && isBlocking(name, argv);
-    const text = isOfLibrary(name) ? '' : [...(isQueued ? [] : transaction.map((one) => one.text)), ...own].join(' ');
+    const text = isOfLibrary(name)
+      ? ''
+      : [...(isQueued ? [] : transaction.map((one) => one.text)), ...own.map(abridged)].join(' ');
     const repeated = text === '' || isQueued ? null : this.retries.repeated(unified, text);
     const call = calls.written(unified);
+    if (call !== null && isBullWait(name, argv)) call.isInternal = true;
+    this.failures.attempted(now());
     const askedAt = text === '' || isQueued || repeated !== null ? null : calls.claim(unified, blocks, call);
     const sent: Sent = {
       by,
@@ -249,7 +276,7 @@ export class AppTraffic implements Requests {
     if (text === '') return sent;
     this.commands++;
     uses.sent(sent);
-    if (sent.isBlocking) this.waits.begin(sent, subjectOf(sent), connection, false);
+    if (sent.isBlocking) this.waits.begin(sent, subjectOf(sent), connection, { name, keys: blockedKeys(name, argv) });
     return sent;
   }
 
@@ -266,7 +293,7 @@ export class AppTraffic implements Requests {
       if (this.isBroken && isData && error === null && !this.isOfCluster) this.works(now());
       return;
     }
-    this.waits.end(sent, error !== null);
+    this.waits.end(sent, error === null ? 'answered' : 'interrupted');
     if (error !== null && sent.isRetry) this.retries.orphaned(text, sent);
     if (error !== null && REDIRECTION.test(error)) {
       // The library asks the right node then, and that is the same command.
@@ -277,13 +304,14 @@ export class AppTraffic implements Requests {
     this.answered++;
     if (error !== null) {
       this.errors.add(error);
-      if (!sent.isBlocking && this.isFailure(error, proxy === null ? server : null)) this.fails(sentAt);
+      if (!sent.isBlocking && this.isFailure(error, proxy === null ? server : null)) this.fails(sentAt, sent, server);
       return;
     }
     // A server that will refuse the EXEC still queues its commands.
     if (sent.transaction === 'queued') return;
     this.noteIfLate(sent);
     this.served(sentAt);
+    if (TAKING.test(name) && !sent.isBlocking) this.waits.took(sent.argv);
     this.lastServer = proxy ?? server;
     this.lastNode = server;
     if (sent.operation !== null && server !== null) this.writtenTo.add(server);
@@ -300,22 +328,23 @@ export class AppTraffic implements Requests {
     }
   }
 
-  lost(sent: Sent, { server }: AppConnectionTraffic): void {
+  /** `isBroken`: it was not the application that ended the connection. */
+  lost(sent: Sent, { server }: AppConnectionTraffic, isBroken: boolean): void {
     this.over(sent, 'unknown');
     if (sent.text === '') return;
     this.unanswered++;
     if (sent.transaction !== 'queued') this.retries.orphaned(sent.text, sent);
-    this.waits.end(sent, true);
+    this.waits.end(sent, isBroken ? 'interrupted' : 'left');
     this.noteIfLate(sent);
     if (sent.isBlocking) return;
-    this.fails(sent.sentAt);
+    this.fails(sent.sentAt, sent, server);
     this.place.gaps?.lost(server ?? '', sent.sentAt);
   }
 
   subscribed(kind: ChannelKind, channel: Bytes, connection: AppConnectionTraffic): Subscription {
     const { name, uses, now } = this.place;
     const subscription = uses.messages.subscribed(name, kind, channel, now());
-    this.waits.begin(subscription, `${kind}subscribe ${channel}`, connection, true);
+    this.waits.begin(subscription, `${kind}subscribe ${channel}`, connection, null);
     return subscription;
   }
 
@@ -336,14 +365,14 @@ export class AppTraffic implements Requests {
   disconnected(subscription: Subscription, isBroken: boolean): void {
     subscription.isConnected = false;
     if (!isBroken) subscription.untilAt = this.place.now();
-    this.waits.end(subscription, isBroken);
+    this.waits.end(subscription, isBroken ? 'interrupted' : 'answered');
   }
 
   /** A connection to a data node broke: what the application wants from now on has to wait. */
   broke({ server }: AppConnectionTraffic): void {
     this.place.gaps?.lost(server ?? '', this.place.now());
     this.isBroken = true;
-    this.fails(this.place.now());
+    this.fails(this.place.now(), null, server);
   }
 
   /**
@@ -354,8 +383,8 @@ export class AppTraffic implements Requests {
     const { gaps, now } = this.place;
     for (const server of gaps?.servers ?? []) if (!isReachable(server)) gaps?.lost(server, now());
     if (this.lastServer === null || isReachable(this.lastServer)) return;
+    this.fails(now(), null, this.lastServer);
     this.lastServer = null;
-    this.fails(now());
   }
 
   /** `server`: the one that the application chose; null if a proxy did. */
@@ -378,9 +407,11 @@ export class AppTraffic implements Requests {
   }
 
   /** The wait of a command ends now. A blocking one is due at its timeout. */
-  private noteIfLate({ name, argv, sentAt, isBlocking: blocks }: Sent): void {
+  private noteIfLate(sent: Sent): void {
+    const { name, argv, sentAt, isBlocking: blocks } = sent;
     const sinceMicros = sentAt + (blocks ? blockMicrosOf(name, argv) : 0);
     if (this.place.now() - sinceMicros <= LATE_MICROS) return;
+    this.failures.add(sinceMicros, sent, sent.connection.server);
     const last = this.late.at(-1);
     if (last !== undefined && last[0] <= sinceMicros && sinceMicros <= last[1]) last[1] = this.place.now();
     else this.late.push([sinceMicros, this.place.now()]);
@@ -393,7 +424,9 @@ export class AppTraffic implements Requests {
     this.firstServedAt ??= this.place.now();
   }
 
-  private fails(sinceMicros: number): void {
+  /** `sent` is null if the application lost a server without an attempt having failed. */
+  private fails(sinceMicros: number, sent: Sent | null, server: string | null): void {
+    if (sent !== null || !this.outage.isOpen) this.failures.add(sinceMicros, sent, server);
     this.lastFailedAt = this.place.now();
     this.outage.failed(sinceMicros);
   }
@@ -430,9 +463,15 @@ const keyOf = (argv: readonly Bytes[]): Bytes =>
 
 const KEY_IS_SECOND: ReadonlySet<string> = new Set(['bitop', 'xgroup']);
 
+const WORD_LENGTH_MAX = 64 * 1024;
+
+/** A large value is not copied: its beginning, length and hash stand for it. */
+const abridged = (word: string): string =>
+  word.length <= WORD_LENGTH_MAX ? word : `${word.slice(0, 100)}... (${word.length} bytes, ${hashText(word, 0) >>> 0})`;
+
 /** A script and a transaction are told by the first thing that they wrote. */
 const describe = (name: string, argv: readonly Bytes[]): string => {
   const [written = '', ...rest] = argv;
-  const text = [written.toLowerCase(), ...rest].join(' ').replaceAll(/[^\x20-\x7e]+/g, '.');
+  const text = [written.toLowerCase(), ...rest.map(abridged)].join(' ').replaceAll(/[^\x20-\x7e]+/g, '.');
   return written.toLowerCase() === name ? text : `${name}: ${text}`;
 };

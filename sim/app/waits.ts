@@ -19,7 +19,17 @@ export interface Wait {
   toMs: number | null;
   /** Set if it ended without a reply: when the application waited for the same thing again, or null if it never did. */
   resumedMs?: number | null;
-  readonly isSubscription: boolean;
+  /** Null for a subscription. */
+  readonly command: Blocking | null;
+  /** Whether the server or the network ended it. */
+  isInterrupted?: boolean;
+  /** Set if it ended without a reply, and the application never again took anything from its keys. */
+  readonly isAbandoned?: boolean;
+}
+
+export interface Blocking {
+  readonly name: string;
+  readonly keys: readonly string[];
 }
 
 /** A wait that was answered sooner cannot contain an outage that counts. */
@@ -33,12 +43,17 @@ export class Waits {
   /** By their subject: waits that ended without a reply and were not resumed, oldest first. */
   private readonly broken: Map<string, Wait[]> = new Map();
 
+  /** By key: how often it was waited for, and when it was last waited for or popped. */
+  private readonly keys: Map<string, { count: number; lastMs: number }> = new Map();
+  /** By the name of a blocking command: when it was last sent. */
+  private readonly sentMs: Map<string, number> = new Map();
+
   constructor(now: () => number) {
     this.now = now;
   }
 
   get all(): readonly Wait[] {
-    return [...this.past, ...this.open.values()];
+    return [...this.past.map((wait) => ({ ...wait, isAbandoned: this.isAbandoned(wait) })), ...this.open.values()];
   }
 
   of(waiter: object): Wait | undefined {
@@ -46,14 +61,25 @@ export class Waits {
   }
 
   /** `subject`: what it waits for, in terms that stay the same when it is repeated. */
-  begin(waiter: object, subject: string, route: Route, isSubscription: boolean): void {
+  begin(waiter: object, subject: string, route: Route, command: Blocking | null): void {
     const fromMs = this.now() / MICROS_PER_MS;
     const resumed = this.broken.get(subject)?.shift();
     if (resumed !== undefined) resumed.resumedMs = fromMs;
-    this.open.set(waiter, { subject, route, fromMs, toMs: null, isSubscription });
+    this.open.set(waiter, { subject, route, fromMs, toMs: null, command });
+    if (command === null) return;
+    this.sentMs.set(command.name, fromMs);
+    for (const key of command.keys) this.keys.set(key, { count: (this.keys.get(key)?.count ?? 0) + 1, lastMs: fromMs });
   }
 
-  end(waiter: object, isBroken: boolean): void {
+  /** A command has taken from the keys among these words without blocking. */
+  took(words: readonly string[]): void {
+    for (const key of words.map((word) => this.keys.get(word)))
+      if (key !== undefined) key.lastMs = this.now() / MICROS_PER_MS;
+  }
+
+  /** `left`: the application closed the connection, or exited. */
+  end(waiter: object, how: 'answered' | 'interrupted' | 'left'): void {
+    const isBroken = how !== 'answered';
     const wait = this.open.get(waiter);
     if (wait === undefined) return;
     this.open.delete(waiter);
@@ -61,6 +87,15 @@ export class Waits {
     if (isBroken || wait.toMs - wait.fromMs > KEPT_MS_MIN) this.past.push(wait);
     if (!isBroken) return;
     wait.resumedMs = null;
+    wait.isInterrupted = how === 'interrupted';
     append(this.broken, wait.subject, wait);
+  }
+
+  /** A key that is waited for only once, such as that of one reply, is replaced by the next one. */
+  private isAbandoned({ command, resumedMs, toMs }: Wait): boolean {
+    if (command === null || command.keys.length === 0 || resumedMs !== null || toMs === null) return false;
+    const keys = command.keys.flatMap((key) => this.keys.get(key) ?? []);
+    const isReplaced = keys.every(({ count }) => count === 1) && (this.sentMs.get(command.name) ?? 0) >= toMs;
+    return !isReplaced && keys.every(({ lastMs }) => lastMs < toMs);
   }
 }

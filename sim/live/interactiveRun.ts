@@ -97,6 +97,14 @@ export class InteractiveRun {
     }
   }
 
+  /** Advances by time that does not pass for the outside clients, and so is not their downtime. */
+  skip(forMicros: number): void {
+    const from = this.nowMicros;
+    this.advance(from + forMicros);
+    if (this.nowMicros > from)
+      for (const client of this.world.applications.outside) client.skip([from, this.nowMicros]);
+  }
+
   /**
    * Advances until the deployment is ready for a failover, or to `limitMs`, and returns whether it is ready. A real
    * deployment needs this time too.

@@ -3,7 +3,7 @@
  *
  * Always holds: what could not be counted is `UNKNOWN`, and so is any total that it is a part of.
  */
-import type { AppReport } from '../report.ts';
+import type { AppJobsReport, AppReport } from '../report.ts';
 import { type Phrase, type PhraseCode, type Wording, allOf, phrase } from '../text/phrase.ts';
 
 /** Stands for a metric that applies but was not measured. */
@@ -72,9 +72,16 @@ const executedTwice = (app: AppReport): AppValue => app.executedTwice ?? (app.wr
 const ofLocks = ({ locks }: AppReport, key: 'conflicts' | 'conflictMs'): AppValue | undefined =>
   locks?.atLeast === undefined || locks.atLeast[key] === locks[key] ? locks?.[key] : UNKNOWN;
 
-/** Null if all of its jobs are entries of streams, which have rows of their own. */
-const jobsOf = ({ jobs, streams }: AppReport): AppReport['jobs'] =>
-  jobs?.added === streams?.added && jobs?.run === streams?.processed ? undefined : jobs;
+/** A count of jobs is not known if any of the application's queues is not understood. */
+const ofJobs = ({ jobs, unmeasuredQueues }: AppReport, key: keyof AppJobsReport): AppValue | undefined =>
+  unmeasuredQueues === undefined ? jobs?.[key] : UNKNOWN;
+
+/** Undefined if all of its jobs are entries of streams, which have rows of their own. */
+const jobRow = (app: AppReport, key: keyof AppJobsReport): AppValue | undefined => {
+  const { jobs, streams } = app;
+  const isOfStreams = streams !== undefined && jobs?.added === streams.added && jobs.run === streams.processed;
+  return isOfStreams && app.unmeasuredQueues === undefined ? undefined : ofJobs(app, key);
+};
 
 export const APP_FIGURES: readonly AppFigure[] = [
   figure('outageMs', ({ outageMs, isOutageUnmeasured, answered, messages }) =>
@@ -89,11 +96,13 @@ export const APP_FIGURES: readonly AppFigure[] = [
   figure('executedTwice', executedTwice),
   figure('writesAcknowledged', ({ writes }) => writes?.acknowledged),
   figure('writesLost', ({ writes }) => writes?.lost),
-  figure('jobsAdded', (app) => jobsOf(app)?.added),
-  figure('jobsNeverRun', (app) => jobsOf(app)?.neverRun),
-  figure('jobsLost', (app) => jobsOf(app)?.lost),
-  figure('jobsRun', (app) => jobsOf(app)?.run),
-  figure('jobsRunTwice', (app) => jobsOf(app)?.runTwice),
+  figure('jobsAdded', (app) => jobRow(app, 'added')),
+  figure('jobsNeverRun', (app) => jobRow(app, 'neverRun')),
+  figure('jobsLost', (app) => jobRow(app, 'lost')),
+  figure('jobsRun', (app) => jobRow(app, 'run')),
+  figure('jobsRunTwice', (app) => jobRow(app, 'runTwice')),
+  figure('jobsRetried', ({ jobs }) => jobs?.retried, 0),
+  figure('jobsUnacknowledged', ({ jobs }) => jobs?.unacknowledged, 0),
   figure('entriesAdded', ({ streams }) => streams?.added),
   figure('entriesNeverProcessed', ({ streams }) => streams?.neverProcessed),
   figure('entriesLost', ({ streams }) => streams?.lost),
@@ -131,9 +140,9 @@ export const together = (values: readonly AppValue[], isMs: boolean): AppValue =
 };
 
 const HARMS: Readonly<Record<HarmName, (app: AppReport) => AppValue | undefined>> = {
-  'lost-jobs': ({ jobs }) => jobs?.lost,
-  'unprocessed-jobs': ({ jobs }) => jobs?.neverRun,
-  'duplicate-jobs': ({ jobs }) => jobs?.runTwice,
+  'lost-jobs': (app) => ofJobs(app, 'lost'),
+  'unprocessed-jobs': (app) => ofJobs(app, 'neverRun'),
+  'duplicate-jobs': (app) => ofJobs(app, 'runTwice'),
   'pending-entries': ({ streams }) => streams?.pending,
   'lock-conflicts': (app) => ofLocks(app, 'conflicts'),
   'missed-messages': ({ messages }) => messages?.missed,

@@ -17,6 +17,7 @@ import {
   notMeasured,
 } from './outcome.ts';
 import { type Partition, sideOf } from './partitions.ts';
+import type { AppReport } from '../report.ts';
 import { compareSeverity, downtimeSeverity, worstOf } from './severity.ts';
 import { LATE_MS, covers, endOf, lengthWithin, unionOf } from './spans.ts';
 
@@ -47,6 +48,7 @@ export interface AppService extends Service {
   readonly unmeasured: Phrase | null;
   /** Its outages without the discarded periods. One whose end is unknown counts until the run ends. */
   readonly unservedMs: number;
+  readonly source?: AppReport['outageSource'];
 }
 
 export interface AvailabilityEvidence {

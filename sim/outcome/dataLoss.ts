@@ -214,15 +214,17 @@ const windowMs = (
     lostProbes.length > 0
       ? 0
       : episode.reduce(
-          (longest, { sentMs }, index) => Math.max(longest, sentMs - (episode[index - 1]?.sentMs ?? sentMs)),
+          (longest, { sentMs }, index) =>
+            Math.max(longest, sentMs - dueFromMs(episode[index - 1] ?? (episode[0] as AcknowledgedWrite))),
           0,
         );
+  // It accepted none after it had lost them.
+  const goneMs = last.lost?.chain.find(({ node }) => node === last.executed?.executedBy.name)?.atMs ?? Infinity;
+  const dueMs = Math.max(lastMs, Math.min(lastMs + pauseMs, goneMs));
   const crashMs = crashed.get(last.executed?.id ?? '') ?? Infinity;
   return Math.max(
     1,
-    Math.ceil(
-      (crashMs - lastMs <= Math.max(pauseMs, PROBE_PERIOD_MS) ? Math.max(crashMs, lastMs) : lastMs + pauseMs) - fromMs,
-    ),
+    Math.ceil((crashMs - lastMs <= Math.max(pauseMs, PROBE_PERIOD_MS) ? Math.max(crashMs, lastMs) : dueMs) - fromMs),
   );
 };
 
@@ -279,3 +281,7 @@ const snapshotIntervalMs = (spec: ProcessSpec, writesPerMs: number): number | nu
   );
   return intervals.length === 0 ? null : Math.ceil(Math.min(...intervals));
 };
+
+/** A client that waits long for a reply is not pausing between its writes. */
+const dueFromMs = ({ sentMs, acknowledgedMs }: AcknowledgedWrite): number =>
+  acknowledgedMs - sentMs > LATE_MS ? acknowledgedMs : sentMs;

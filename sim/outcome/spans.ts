@@ -60,6 +60,21 @@ export const unionOf = (spans: readonly Span[]): readonly Span[] => {
 export const after = (spans: readonly Span[], fromMs: number): readonly Span[] =>
   spans.filter((span) => endOf(span) > fromMs).map((span) => ({ ...span, fromMs: Math.max(span.fromMs, fromMs) }));
 
+/** The parts outside of `holes`. */
+export const without = (spans: readonly Span[], holes: readonly Span[]): readonly Span[] =>
+  holes.reduce(
+    (left, hole) =>
+      left.flatMap((span) =>
+        endOf(hole) <= span.fromMs || endOf(span) <= hole.fromMs
+          ? [span]
+          : [
+              { fromMs: span.fromMs, toMs: hole.fromMs },
+              { fromMs: endOf(hole), toMs: span.toMs },
+            ].filter((part) => part.fromMs < endOf(part)),
+      ),
+    spans,
+  );
+
 /** Their length between two times, in whole ms. `spans` must not overlap. */
 export const lengthWithin = (spans: readonly Span[], fromMs: number, toMs: number): number =>
   Math.ceil(

@@ -10,10 +10,12 @@ export interface Surroundings {
   readonly nodes: readonly NodeHistory[];
   readonly partitions: readonly Partition[];
   readonly machineOf: (node: string) => string;
+  /** Until when the application could be observed. */
+  readonly endMs: number;
 }
 
-export const stallsOf = (wait: Wait, { app, nodes, partitions, machineOf }: Surroundings): readonly Span[] => {
-  const { route, toMs, resumedMs, isSubscription } = wait;
+export const stallsOf = (wait: Wait, { app, nodes, partitions, machineOf, endMs }: Surroundings): readonly Span[] => {
+  const { route, toMs, resumedMs, command, isAbandoned = false, isInterrupted = false } = wait;
   const hops = [route.proxy, route.server].filter((name) => name !== null);
   const machines = [app, ...hops.map(machineOf)];
   const during = (fromMs: number, untilMs: number | null): readonly Span[] => {
@@ -36,8 +38,9 @@ export const stallsOf = (wait: Wait, { app, nodes, partitions, machineOf }: Surr
       )
       .flatMap((partition) => during(partition.fromMs, endOf(partition))),
   ];
-  // A blocking command need not be repeated, but a subscription that the application did not end is still wanted.
-  const isWanted = resumedMs !== undefined && (resumedMs !== null || isSubscription);
+  // Giving up is not recovering.
+  const isStuck = unreachable.some((span) => span.toMs === toMs) || (isInterrupted && endMs - (toMs ?? 0) > LATE_MS);
+  const isWanted = resumedMs !== undefined && (resumedMs !== null || command === null || (isAbandoned && isStuck));
   return isWanted && toMs !== null && (resumedMs === null || resumedMs > toMs)
     ? [...unreachable, { fromMs: toMs, toMs: resumedMs }]
     : unreachable;

@@ -24,8 +24,8 @@ export const appReports = (
   return [
     ...told.map((tell) => tell()),
     ...apps.map((app, index) => {
-      const surroundings = surroundingsOf(ended, app.name);
-      const { unservedMs, unmeasured } = services[index] as AppService;
+      const surroundings = surroundingsOf(ended, app);
+      const { unservedMs, source, unmeasured } = services[index] as AppService;
       return app.report(
         {
           ledger: report,
@@ -34,7 +34,11 @@ export const appReports = (
           endAt: state.now,
           isStalled: (wait) => stallsOf(wait, surroundings).some(({ toMs }) => toMs === null),
         },
-        { outageMs: unservedMs, ...(unmeasured === null ? {} : { isOutageUnmeasured: true }) },
+        {
+          outageMs: unservedMs,
+          ...(unmeasured === null ? {} : { isOutageUnmeasured: true }),
+          ...(source && { outageSource: source }),
+        },
       );
     }),
   ];

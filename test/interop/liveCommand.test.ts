@@ -37,6 +37,37 @@ const SET = 'redis-cli -u "$REDIS_URL" SET a 1';
 
 requireRedis(() =>
   describe('faultline up', { timeout: 90_000 }, () => {
+    test('reports and saves the first run that fails a requirement', async () => {
+      const post = (path: string, body = '{}') =>
+        `"${process.execPath}" -e 'fetch(process.env.FAULTLINE_URL + "${path}", { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(${body}) })'`;
+      const lose = post('/inject', '{ do: "kill", target: "n1", forMs: 100 }');
+      const { status, out } = await run(
+        'up standalone --require lost<=0% --save failed.json',
+        [SET, lose, post('/reset'), SET].join(' && '),
+      );
+      expect([status, out]).toEqual([
+        1,
+        expect.stringMatching(/Data loss: 1 of 1 .*about run 1 of 2, the first that fails/s),
+      ]);
+      expect((await run('replay failed.json')).out).toContain('Data loss: 1 of 1');
+    });
+
+    test('ends its command when it is killed', async () => {
+      const up = start(['up', 'standalone', '--', 'sh', '-c', 'sleep 100 & echo "pid $!."; wait']);
+      await up.until('.');
+      const pid = Number(/pid (\d+)/.exec(up.seen.out)?.[1]);
+      expect(isAlive(pid)).toBe(true);
+      up.child.kill('SIGKILL');
+      await vi.waitFor(() => expect(isAlive(pid)).toBe(false), { timeout: 10_000 });
+    });
+
+    test('with --stop-on-eof, stops when its input ends', async () => {
+      const up = start(['up', 'standalone', '--json', '--stop-on-eof']);
+      await up.until('"ready"');
+      up.child.stdin.end();
+      expect(await up.ended).toMatchObject({ status: 0, out: expect.stringContaining('"result"') });
+    });
+
     test('shows roles and events, is found by inject, and on Ctrl-C reports and saves', async () => {
       const up = start(['up', 'sentinel', '--save', 'run.json', '--html', 'run.html']);
       await up.until('replica of n1');

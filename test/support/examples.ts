@@ -1,9 +1,10 @@
 /** The examples of `scenarios/examples`, their toolchains, and how a user runs them. */
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
+import { COMMAND } from './programs.ts';
 
 export interface Example {
   readonly folder: string;
@@ -17,7 +18,7 @@ export const EXAMPLES: readonly Example[] = [
   { folder: 'junit', command: ['mvn', '-q', 'test'] },
 ];
 
-/** The virtual environment that `.ci/run` creates. Another pytest may lack redis-py. */
+/** The virtual environment that `.ci/run` creates. Another pytest may lack redis-py, Celery, RQ and the plugin. */
 export const PYTHON_BIN: string = join(packageRoot(), 'build/pytest/bin');
 const PATH = process.env['PATH'] ?? '';
 
@@ -34,7 +35,12 @@ export const runInCopy = async (
   const cwd = mkdtempSync(join(parent, 'faultline-example-'));
   try {
     cpSync(source, cwd, { recursive: true });
-    const env = { ...process.env, PATH: PYTHON_BIN + delimiter + PATH, NO_COLOR: '1', ...variables };
+    // As in a project that has Faultline installed.
+    if (parent === tmpdir()) {
+      mkdirSync(join(cwd, 'node_modules/.bin'), { recursive: true });
+      symlinkSync(COMMAND, join(cwd, 'node_modules/.bin/faultline'));
+    }
+    const env = { ...process.env, FAULTLINE_URL: '', PATH: PYTHON_BIN + delimiter + PATH, NO_COLOR: '1', ...variables };
     const child = spawn(program, words, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], timeout: 170_000 });
     let output = '';
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += String(chunk)));

@@ -48,9 +48,29 @@ export const appsText = (style: Style, { apps = [], outcome, strikes }: RunRepor
   return [
     style.colours.bold(say`Application`),
     ...tables,
-    ...apps.flatMap((app) => [...errorsOf(style, app), ...appOutputText(style, app, strikes)]),
+    ...apps.flatMap((app) => [...notesOf(style, app), ...errorsOf(style, app), ...appOutputText(style, app, strikes)]),
   ].join('\n');
 };
+
+/** What its downtime is owed to, and which of its queues could not be followed. */
+const notesOf = (
+  style: Style,
+  { name, outageSource: source, unmeasuredQueues: queues }: AppReport,
+): readonly string[] => {
+  const outage =
+    source === undefined
+      ? null
+      : source.command === null
+        ? say`The longest outage of ${name} began when it lost ${source.server}.`
+        : say`The longest outage of ${name} began with ${source.command} on its connection to ${source.server}.`;
+  const jobs =
+    queues === undefined
+      ? null
+      : say`Jobs on ${queues.slice(0, QUEUES_MAX).join(', ')} are not measured: a script hands them out in another form, or a worker put them back.`;
+  return [outage, jobs].flatMap((text) => (text === null ? [] : [indent(wrap(style, shown(text), 2))]));
+};
+
+const QUEUES_MAX = 3;
 
 /** The verdict on harm that the scenario expects. Its bounds on writes say nothing about those of applications. */
 export const toleratedText = (harm: readonly string[], lostByApps: number): string =>

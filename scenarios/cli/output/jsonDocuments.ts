@@ -219,7 +219,7 @@ export interface JsonDocuments {
       }
     | { readonly event: LiveEvent }
     | {
-        readonly result: Pick<LiveResult, 'ok' | 'usedRuns' | 'requirement' | 'report'> & {
+        readonly result: Pick<LiveResult, 'ok' | 'usedRuns' | 'reportedRun' | 'requirement' | 'report'> & {
           /** The exit status of the command, or 0 without one. */
           readonly commandStatus: number;
         };

@@ -34,6 +34,7 @@ export const runChild = async (
     stdio: ['inherit', display.ownsStdout ? process.stderr : 'inherit', 'inherit'],
     detached: isGroup,
   });
+  const dismiss = guard(child.pid, isGroup);
   const send = (signal: NodeJS.Signals): void => {
     try {
       if (isGroup && child.pid !== undefined) process.kill(-child.pid, signal);
@@ -62,8 +63,23 @@ export const runChild = async (
     );
   } finally {
     kill();
+    dismiss();
     clearTimeout(killing);
     process.off('exit', kill);
     for (const signal of signals) process.off(signal, interrupt);
   }
+};
+
+/** Its input ends when this process does, even by SIGKILL. */
+const GUARD = `trap '' INT HUP TERM; read -r _; kill -TERM "$0" && sleep ${GRACE_MS / 1000} && kill -KILL "$0"`;
+
+/** Has a shell end the command if this process is killed. Returns what calls that off. */
+const guard = (pid: number | undefined, isGroup: boolean): (() => void) => {
+  if (pid === undefined || process.platform === 'win32') return () => undefined;
+  const shell = spawn('/bin/sh', ['-c', GUARD, String(isGroup ? -pid : pid)], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  });
+  shell.on('error', () => undefined);
+  return () => void shell.kill('SIGKILL');
 };

@@ -27,6 +27,8 @@ export const upCommand = async (
 ): Promise<number> => {
   const hasCommand = command.length > 0;
   const options = { ...parseUpFlags(flags), holdsPlan: hasCommand };
+  if (hasCommand && flags.stopOnEof === true)
+    throw new ConfigError(said`--stop-on-eof: cannot be used with a command, which gets standard input`);
   checkOutput('--save', flags.save);
   checkOutput('--html', flags.html);
   const page = flags.html === undefined ? null : readSinglePage();
@@ -34,7 +36,9 @@ export const upCommand = async (
   const display = displayFor(live, flags, hasCommand);
   let status = 0;
   try {
-    status = hasCommand ? await runChild(live, command, SIGNALS, display) : await serve(live, display.begin);
+    status = hasCommand
+      ? await runChild(live, command, SIGNALS, display)
+      : await serve(live, display.begin, flags.stopOnEof === true);
   } catch (error) {
     await live.close();
     throw error;
@@ -54,15 +58,17 @@ export const upCommand = async (
 };
 
 /** Until a signal. A second one ends the process as usual. */
-const serve = async (live: LiveDeployment, begin: () => void): Promise<number> => {
+const serve = async (live: LiveDeployment, begin: () => void, stopsOnEof: boolean): Promise<number> => {
   const close = (): void => void live.close();
   for (const signal of SIGNALS) process.on(signal, close);
+  if (stopsOnEof) process.stdin.on('end', close).on('error', close).resume();
   const unregister = register(live.url);
   try {
     begin();
     await live.ended;
   } finally {
     unregister();
+    if (stopsOnEof) process.stdin.destroy();
     // A terminal and `npx` each send the same Ctrl-C.
     setTimeout(() => SIGNALS.forEach((signal) => process.off(signal, close)), REPEAT_MS).unref();
   }

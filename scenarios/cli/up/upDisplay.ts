@@ -40,8 +40,8 @@ const jsonDisplay = (live: LiveDeployment, { view }: UpFlags): Display => ({
     live.onEvent = (event) => printJson({ event });
   },
   end: () => undefined,
-  result: ({ ok, usedRuns, requirement, report }, status) =>
-    printJson({ result: { ok, commandStatus: status, usedRuns, requirement, report } }),
+  result: ({ ok, usedRuns, reportedRun, requirement, report }, status) =>
+    printJson({ result: { ok, commandStatus: status, usedRuns, reportedRun, requirement, report } }),
 });
 
 const textDisplay = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean): Display => {
@@ -186,7 +186,7 @@ class Board {
 
 const resultText = (
   style: Style,
-  { report, scenario, usedRuns, requirement }: LiveResult,
+  { report, scenario, usedRuns, reportedRun, requirement }: LiveResult,
   { quiet, verbose = false, hasCommand, status }: UpFlags & { readonly hasCommand: boolean; readonly status: number },
 ): string => {
   const { colours } = style;
@@ -195,10 +195,14 @@ const resultText = (
         say`FAILED: the command never connected to the deployment; it must use REDIS_URL, REDIS_SENTINELS or REDIS_NODES`,
       )
     : colours.yellow(say`No client connected.`);
+  const which =
+    reportedRun === usedRuns
+      ? say`This report is about the last of ${usedRuns} runs between resets.`
+      : say`This report is about run ${reportedRun} of ${usedRuns}, the first that fails the requirement.`;
   const verdict = requirement?.ok === true ? colours.green : colours.red;
   return [
     ...(quiet === true || (usedRuns === 0 && hasCommand) ? [] : ['', runReportText(style, scenario, report, verbose)]),
-    ...(usedRuns > 1 && quiet !== true ? [say`This report is about the last of ${usedRuns} runs between resets.`] : []),
+    ...(usedRuns > 1 && quiet !== true ? [which] : []),
     ...(usedRuns === 0 ? [unused] : []),
     ...(requirement === null ? [] : [verdict(worded(requirement.phrase))]),
     ...(requirement?.reasons ?? []).map(({ phrase }) => indent(wrap(style, worded(phrase), 2))),

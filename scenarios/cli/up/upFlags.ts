@@ -28,6 +28,7 @@ export interface UpFlags extends DeploymentFlags {
   readonly save?: string;
   readonly html?: string;
   readonly view?: boolean;
+  readonly stopOnEof?: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
   readonly verbose?: boolean;

@@ -185,4 +185,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'failure.downtimeUnbounded': 'downtimeMs에 상한이 있지만 중단 시간은 다음과 같음: {downtime}',
   'app.printed': '{what}. 출력: {line}',
   'why.afterRun': '재동기화는 실행이 끝난 뒤 데이터를 다시 읽으려고 멈춘 서버를 시작했을 때 일어났습니다.',
+  'app.jobsRetried': '  큐가 재시도함',
+  'app.jobsUnacknowledged': '  확인 응답 없이 넣음',
+  'unmeasured.appQuiet': '{app:이} {since}에 서버를 잃은 뒤 {at}까지 쉬고 있었거나 연결이 거부됨',
 };

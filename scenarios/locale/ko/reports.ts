@@ -476,4 +476,16 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   '{0} and also {1}': '{0}, 그리고 {1}',
   'the downtime is {0} in total instead of endless': '중단이 끝없이 이어지지 않고 모두 {0}입니다',
   'All data of a primary is still lost.': '그래도 프라이머리의 데이터는 모두 유실됩니다.',
+  'The longest outage of {0} began when it lost {1}.': '{0}의 가장 긴 중단은 {1:을} 잃었을 때 시작되었습니다.',
+  'The longest outage of {0} began with {1} on its connection to {2}.':
+    '{0}의 가장 긴 중단은 {2} 연결의 {1}에서 시작되었습니다.',
+  'Jobs on {0} are not measured: a script hands them out in another form, or a worker put them back.':
+    '{0}의 작업은 측정하지 않았습니다. 스크립트가 다른 형태로 내주거나 워커가 되돌려 놓았습니다.',
+  '{0}[{1}]: must be a time and a later one': '{0}[{1}]: 시각과 그보다 늦은 시각이어야 합니다',
+  'This report is about run {0} of {1}, the first that fails the requirement.':
+    '이 보고서는 실행 {1}개 가운데 요구 사항을 처음 어긴 {0}번 실행에 대한 것입니다.',
+  'Stop when standard input ends, as it does when the parent process exits':
+    '표준 입력이 끝나면(부모 프로세스가 종료될 때처럼) 멈춥니다',
+  '--stop-on-eof: cannot be used with a command, which gets standard input':
+    '--stop-on-eof: 표준 입력을 받는 명령과 함께 쓸 수 없습니다',
 };

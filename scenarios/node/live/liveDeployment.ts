@@ -9,6 +9,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MICROS_PER_MS, MICROS_PER_SECOND } from '../../../engine/core/units.ts';
 import {
+  type ExpandedScenario,
   type InteractiveRun,
   type LiveEvent,
   type LiveState,
@@ -20,6 +21,7 @@ import {
 } from '../../../sim/index.ts';
 import { type RecordingPart, incrementAfter } from '../../../sim/live/increments.ts';
 import { runInSteps } from '../../../sim/run/run.ts';
+import { type SavedRun, saveRun } from '../../index.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
 import { fullHeapMb } from '../io/heap.ts';
 import { ControlServer } from './controlServer.ts';
@@ -208,7 +210,7 @@ export class LiveDeployment {
     for (let leftMicros = ms * MICROS_PER_MS; leftMicros > 0 && this.serving() === current;) {
       const stepMicros = Math.min(leftMicros, MICROS_PER_SECOND);
       leftMicros -= stepMicros;
-      run.advance(run.nowMicros + stepMicros);
+      run.skip(stepMicros);
       pacer.start();
       this.look(current);
       await nextTurn();
@@ -230,13 +232,14 @@ export class LiveDeployment {
    * with `ScenarioError` once the recording has reached its limit.
    */
   async report(): Promise<RunReport> {
-    const { run } = this.serving();
-    const recording = run.recording();
-    if (recording === null)
-      throw new LiveError(
-        said`the recording has reached its limit, so there is a report only when the deployment stops`,
-      );
-    return completed(runInSteps(recording, run.world.kernel.seed));
+    return completed(runInSteps(this.recorded(), this.run.world.kernel.seed));
+  }
+
+  /** The run so far, as `faultline replay` reads it. Rejects like `report`. */
+  async saved(): Promise<SavedRun> {
+    const recording = this.recorded();
+    const { seed, traceHash } = await completed(runInSteps(recording, this.run.world.kernel.seed));
+    return saveRun(recording, seed, traceHash);
   }
 
   /** Serves the web UI for this deployment, and returns its address. Throws `ConfigError` if it is not built. */
@@ -280,6 +283,12 @@ export class LiveDeployment {
     if (current.isHeld) current.pacer.start();
     current.isHeld = false;
     current.pacer.act(change);
+  }
+
+  private recorded(): ExpandedScenario {
+    const recording = this.serving().run.recording();
+    if (recording !== null) return recording;
+    throw new LiveError(said`the recording has reached its limit, so there is a report only when the deployment stops`);
   }
 
   private serving(): Current {

@@ -2,7 +2,13 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ExpandedScenario, InteractiveRun, RunReport } from '../../../sim/index.ts';
 import type { Judgement, Requirements } from '../../check/requirements.ts';
-import { type RunEvidence, evidenceOf, judgeRuns, parseRunRequirements } from '../../check/runRequirements.ts';
+import {
+  type RunEvidence,
+  evidenceOf,
+  failsAlone,
+  judgeRuns,
+  parseRunRequirements,
+} from '../../check/runRequirements.ts';
 import { type SavedRun, saveRun } from '../../index.ts';
 import type { UpOptions } from './upOptions.ts';
 
@@ -12,7 +18,9 @@ export interface LiveResult {
   readonly ok: boolean;
   /** The number of runs in which a client connected. Each reset begins a run. */
   readonly usedRuns: number;
-  /** The report of the last of these runs, or of the last run if there is none. */
+  /** The number of the run that is reported, from 1: the first that fails the requirement, or else the last. */
+  readonly reportedRun: number;
+  /** The report of that run, or of the last run if no client connected. */
   readonly report: RunReport;
   /** The scenario of that run. */
   readonly scenario: ExpandedScenario;
@@ -32,6 +40,8 @@ export const completed = async (steps: Generator<number, RunReport>): Promise<Ru
 const isUsed = ({ world }: InteractiveRun): boolean =>
   world.applications.outside.some(({ connections }) => connections > 0);
 
+type Reported = Pick<LiveResult, 'reportedRun' | 'report' | 'scenario' | 'saved'>;
+
 export class LiveResults {
   private readonly requirements: Requirements | null;
   private readonly accepted: UpOptions['accept'];
@@ -39,6 +49,7 @@ export class LiveResults {
   private usedRuns = 0;
   /** The latest run that had a client. It is kept unfinished, because the report may be about it. */
   private latest: InteractiveRun | null = null;
+  private failed: Reported | null = null;
   /** At most one earlier run is being finished. */
   private finishing: Promise<void> = Promise.resolve();
 
@@ -57,7 +68,7 @@ export class LiveResults {
     if (latest === null || this.requirements === null) return;
     this.finishing = finishing.then(async () => {
       await nextTurn();
-      this.evidence.push(evidenceOf(number, await completed(latest.finishInSteps())));
+      await this.judge(latest, number);
     });
     // `finish` reports its error.
     this.finishing.catch(() => undefined);
@@ -68,20 +79,20 @@ export class LiveResults {
     await this.add(last);
     await this.finishing;
     const { requirements, usedRuns } = this;
-    const run = this.latest ?? last;
+    const latest = await this.judge(this.latest ?? last, usedRuns);
+    const requirement = requirements === null ? null : judgeRuns(requirements, this.evidence, this.accepted);
+    return { ok: usedRuns > 0 && requirement?.ok !== false, usedRuns, ...(this.failed ?? latest), requirement };
+  }
+
+  /** Finishes a run, and keeps it if it is the first to fail. */
+  private async judge(run: InteractiveRun, reportedRun: number): Promise<Reported> {
     const recording = run.recording();
     const report = await completed(run.finishInSteps());
-    const requirement =
-      requirements === null
-        ? null
-        : judgeRuns(requirements, [...this.evidence, evidenceOf(usedRuns, report)], this.accepted);
-    return {
-      ok: usedRuns > 0 && requirement?.ok !== false,
-      usedRuns,
-      report,
-      scenario: run.world.scenario,
-      saved: recording === null ? null : saveRun(recording, report.seed, report.traceHash),
-      requirement,
-    };
+    const saved = recording === null ? null : saveRun(recording, report.seed, report.traceHash);
+    const reported = { reportedRun, report, scenario: run.world.scenario, saved };
+    const evidence = evidenceOf(reportedRun, report);
+    this.evidence.push(evidence);
+    if (this.requirements !== null && failsAlone(this.requirements, evidence)) this.failed ??= reported;
+    return reported;
   }
 }

@@ -73,6 +73,10 @@ const REPLIES: Readonly<Record<Route['returns'] | 'Event' | 'Server' | 'Error', 
     }),
     description: 'The report of `run --json`.',
   },
+  Saved: {
+    ...having({ seed: { type: 'integer' }, traceHash: { type: 'string' }, scenario: { type: 'object' } }),
+    description: 'What `--save` writes.',
+  },
   Recording: having({
     run: typed('integer', 'the number of resets so far'),
     start: typed(['object', 'null'], 'the `scenario` and `seed` of the run; null if the request named this run'),

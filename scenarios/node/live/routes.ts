@@ -13,7 +13,7 @@ export interface Route {
   /** The fields of a POST's JSON body or of a GET's query. `step`: a step, which the run validates. */
   readonly takes: Fields | 'step';
   /** The name of the reply's schema. */
-  readonly returns: 'State' | 'Events' | 'Injection' | 'Waited' | 'Report' | 'Recording';
+  readonly returns: 'State' | 'Events' | 'Injection' | 'Waited' | 'Report' | 'Saved' | 'Recording';
   /** `given` fits `takes`. */
   handle(live: LiveDeployment, given: never): unknown;
 }
@@ -94,6 +94,14 @@ export const ROUTES: readonly Route[] = [
     takes: {},
     returns: 'Report',
     handle: (live) => live.report(),
+  },
+  {
+    method: 'GET',
+    path: '/saved',
+    summary: 'Get the run so far as a file for `replay`; the deployment continues',
+    takes: {},
+    returns: 'Saved',
+    handle: (live) => live.saved(),
   },
   {
     method: 'GET',

@@ -16,6 +16,9 @@ export type Arrival =
   | readonly [atMicros: number, what: 'write', connection: number, chunk: Bytes]
   | readonly [atMicros: number, what: 'close' | 'reset' | 'pause' | 'resume', connection: number];
 
+/** Simulated time that passed at full speed, while the client's own clock hardly moved. */
+export type Skip = readonly [fromMicros: number, toMicros: number];
+
 /** A client outside the simulation, such as a test in another language or a console. It has a machine of its own. */
 export interface OutsideSpec {
   readonly name: string;
@@ -27,6 +30,8 @@ export interface OutsideSpec {
    * else stops there. Without this list, all arrivals happen whatever the replies are.
    */
   readonly heard?: readonly number[];
+  /** It does not count as the client's downtime. */
+  readonly skipped?: readonly Skip[];
 }
 
 export const OUTSIDE_CLIENTS_MAX = 16;
@@ -57,7 +62,15 @@ const readArrivals = (value: unknown, path: string): readonly Arrival[] => {
   });
 };
 
+const readSkips = (value: unknown, path: string): readonly Skip[] =>
+  readAs<number[][]>(listOf(listOf(count(0, Number.MAX_SAFE_INTEGER), 2), ARRIVALS_MAX), value, path).map(
+    ([from = 0, to = 0], index) => {
+      if (to <= from) throw new ScenarioError(said`${path}[${index}]: must be a time and a later one`);
+      return [from, to];
+    },
+  );
+
 export const OUTSIDE: Field = record(
   { name: name(''), zone: name(''), arrivals: made('', readArrivals) },
-  { heard: listOf(count(0, 0xffff_ffff), ARRIVALS_MAX) },
+  { heard: listOf(count(0, 0xffff_ffff), ARRIVALS_MAX), skipped: made('', readSkips) },
 );

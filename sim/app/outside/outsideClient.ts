@@ -19,7 +19,7 @@ import type { SimProcess } from '../../machine/simProcess.ts';
 import { KIND } from '../../time/kinds.ts';
 import { Later } from '../../time/simEvent.ts';
 import type { AppHost } from '../appHost.ts';
-import { ARRIVALS_MAX, type Arrival, type OutsideSpec } from './arrivals.ts';
+import { ARRIVALS_MAX, type Arrival, type OutsideSpec, type Skip } from './arrivals.ts';
 
 /** The outer end of a connection. */
 export interface OutsideListener extends ConnectionHandlers {
@@ -28,6 +28,9 @@ export interface OutsideListener extends ConnectionHandlers {
   /** A chunk of this length was passed on. `hasRoom` is false until the next `onWritable`. */
   onWritten(length: number, hasRoom: boolean): void;
 }
+
+/** Between the steps of one skip, the real clock advances the run a little. */
+const SKIP_GAP_MICROS = 100_000;
 
 interface Link {
   readonly attempt: { cancel(): void };
@@ -39,6 +42,7 @@ export class OutsideClient {
   readonly zone: string;
   /** By the number of the connection. */
   readonly listeners: Map<number, OutsideListener> = new Map();
+  readonly skipped: Skip[];
   /** The numbers of connections and of arrivals so far. */
   connections = 0;
   arrived = 0;
@@ -59,6 +63,7 @@ export class OutsideClient {
     this.name = spec.name;
     this.zone = spec.zone;
     this.spec = spec;
+    this.skipped = [...(spec.skipped ?? [])];
     this.place = place;
   }
 
@@ -104,12 +109,19 @@ export class OutsideClient {
     event.parent = NO_CAUSE;
   }
 
+  /** Adjacent periods are joined. */
+  skip([from, to]: Skip): void {
+    const isJoined = from - (this.skipped.at(-1)?.[1] ?? -Infinity) < SKIP_GAP_MICROS;
+    this.skipped.push([(isJoined ? this.skipped.pop()?.[0] : undefined) ?? from, to]);
+  }
+
   /** What it has done so far; null after `forget`. */
   recording(): OutsideSpec | null {
     const { recorded, name, zone, spec } = this;
     if (recorded === null) return null;
     const heard = spec.heard === undefined ? {} : { heard: [...recorded.heard] };
-    return { name, zone, arrivals: [...recorded.arrivals], ...heard };
+    const skipped = this.skipped.length === 0 ? {} : { skipped: [...this.skipped] };
+    return { name, zone, arrivals: [...recorded.arrivals], ...heard, ...skipped };
   }
 
   /** The recorded arrivals after this time, at most `count`. */

@@ -3,21 +3,24 @@ import type { Bytes, Reply } from '../../../engine/index.ts';
 import type { Operation } from '../../client/history.ts';
 import type { AppJobsReport, AppReport, AppStreamsReport } from '../../report.ts';
 import type { Command, Fates, Follower } from '../command.ts';
-import { Jobs } from './jobs.ts';
+import { jobsReport } from './jobs.ts';
 import { Locks, type TimeOf } from './locks.ts';
 import { Messages, type Subscription } from './messages.ts';
+import { BullQueues } from './queues/bull.ts';
+import { ListQueues } from './queues/lists.ts';
 import { Streams } from './streams.ts';
 
 export class Uses implements Follower {
   readonly messages: Messages = new Messages();
   readonly locks: Locks;
-  private readonly jobs: Jobs = new Jobs();
+  private readonly bull: BullQueues = new BullQueues();
+  private readonly lists: ListQueues = new ListQueues((key) => this.bull.owns(key));
   private readonly streams: Streams = new Streams();
   private readonly all: readonly Follower[];
 
   constructor(timeOf: TimeOf) {
-    this.locks = new Locks((key) => this.jobs.isOfBull(key), timeOf);
-    this.all = [this.jobs, this.streams, this.messages, this.locks];
+    this.locks = new Locks((key) => this.bull.owns(key), timeOf);
+    this.all = [this.bull, this.lists, this.streams, this.messages, this.locks];
   }
 
   sent(command: Command): void {
@@ -37,12 +40,14 @@ export class Uses implements Follower {
     by: string,
     fates: Fates,
     isBroken: (subscription: Subscription) => boolean,
-  ): Pick<AppReport, 'jobs' | 'streams' | 'messages' | 'locks'> {
+  ): Pick<AppReport, 'jobs' | 'unmeasuredQueues' | 'streams' | 'messages' | 'locks'> {
     const streams = this.streams.report(by, fates);
-    const jobs = withEntries(this.jobs.report(by, fates), streams);
+    const ofQueues = jobsReport(by, this.bull, this.lists.records(fates), fates);
+    const jobs = withEntries(ofQueues.jobs ?? null, streams);
     const messages = this.messages.report(by, fates, isBroken);
     const locks = this.locks.report(by, fates);
     return {
+      ...ofQueues,
       ...(jobs === null ? {} : { jobs }),
       ...(streams === null ? {} : { streams }),
       ...(messages === null ? {} : { messages }),
@@ -56,6 +61,7 @@ const withEntries = (jobs: AppJobsReport | null, streams: AppStreamsReport | nul
   if (streams === null) return jobs;
   const { added = 0, run = 0, runTwice = 0, lost = 0, neverRun = 0 } = jobs ?? {};
   return {
+    ...jobs,
     added: added + streams.added,
     run: run + streams.processed,
     runTwice: runTwice + streams.processedTwice,

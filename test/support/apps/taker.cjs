@@ -8,6 +8,8 @@ const options = { host: 'redis', autoResendUnfulfilledCommands: false };
 const [shop, worker] = [new Redis(options), new Redis(options)];
 for (const redis of [shop, worker]) redis.on('error', () => {});
 const pause = (ms, value) => new Promise((resolve) => setTimeout(resolve, ms, value));
+// A list that is popped where it is pushed is a stack, unless a command waits on it.
+const push = process.env.TAKE.startsWith('rpop') ? 'lpush' : 'rpush';
 const pushed = new Set();
 const taken = [];
 const day = { isOver: false };
@@ -24,7 +26,7 @@ const work = async () => {
 const sell = async () => {
   for (let order = 0; order < 100; order++) {
     const jobs = [1, 2, 3].map((part) => `order${order}.${part}`);
-    const answer = await Promise.race([shop.rpush('jobs', ...jobs).catch(() => null), pause(400, null)]);
+    const answer = await Promise.race([shop[push]('jobs', ...jobs).catch(() => null), pause(400, null)]);
     if (answer !== null) for (const job of jobs) pushed.add(job);
     await pause(30);
   }

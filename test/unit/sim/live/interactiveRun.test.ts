@@ -198,7 +198,7 @@ describe('an interactive run', () => {
     dial(run, 'n1')('GET', 'a');
     const report = run.finish();
     expect(lineOf(report, 'downtime')).toMatch(/3\.\d s \(outside\)/);
-    expect(lineOf(report, 'cause')).toMatch(/^Cause of the downtime: The network splits\. There is no replica/);
+    expect(lineOf(report, 'cause')).toMatch(/^Cause of the downtime: The network splits\. Phases/);
     expect(lineOf(report, 'applications')).toBeUndefined();
   });
 

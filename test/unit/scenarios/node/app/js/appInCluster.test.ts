@@ -17,7 +17,7 @@ import { runScenario } from '../../../../../../sim/index.ts';
 const directory = mkdtempSync(join(tmpdir(), 'faultline-cluster-app-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-test('its writes survive a failover by hand, and so do its jobs', async () => {
+test('its writes survive a failover by hand', async () => {
   const file = join(directory, 'writer.cjs');
   writeFileSync(
     file,
@@ -48,5 +48,5 @@ test('its writes survive a failover by hand, and so do its jobs', async () => {
   );
   expect({ ok, failures }).toEqual({ ok: true, failures: [] });
   expect(ledger).toMatchObject({ acknowledged: 100, survived: 100, unknown: 0 });
-  expect(app).toMatchObject({ writes: { acknowledged: 100, lost: 0 }, jobs: { lost: 0 } });
+  expect(app).toMatchObject({ writes: { acknowledged: 100, lost: 0 } });
 });

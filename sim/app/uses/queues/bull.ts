@@ -1,0 +1,66 @@
+/** The jobs of Bull and BullMQ: a script stores each as a hash, and another replies with that hash and its ID. */
+import type { Bytes, Reply } from '../../../../engine/index.ts';
+import type { Operation } from '../../../client/history.ts';
+import { type Command, Creations, type Follower, append, itemsOf, nameOf } from '../../command.ts';
+import { type Delivery, type Job, type QueueRecords, newJob } from './job.ts';
+
+const HASH_WRITES: ReadonlySet<string> = new Set(['hset', 'hmset']);
+
+/** Whether a worker waits for jobs with this command. Its library handles the failures of that call. */
+export const isBullWait = (name: string, [, key = '', target = '']: readonly string[]): boolean =>
+  (name === 'bzpopmin' && key.endsWith(':marker')) ||
+  (name === 'brpoplpush' && key.endsWith(':wait') && target === key.replace(/wait$/, 'active'));
+
+export class BullQueues implements Follower, QueueRecords {
+  readonly jobs: Job[] = [];
+  readonly deliveries: Delivery[] = [];
+  readonly consumed: Set<string> = new Set();
+  private readonly created: Creations<Job> = new Creations();
+  /** By their timestamp, each with the key of its hash. IDs are reused after a loss. */
+  private readonly hashes: Map<string, { readonly key: string; readonly job: Job }[]> = new Map();
+  private readonly prefixes: Set<string> = new Set();
+
+  /** Whether a key belongs to one of the queues, whose lists, streams and locks are its own business. */
+  owns(key: string): boolean {
+    for (const prefix of this.prefixes) if (key.startsWith(prefix)) return true;
+    return false;
+  }
+
+  executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
+    if (command.script === null || !HASH_WRITES.has(nameOf(effect))) return;
+    const [, key = '', ...fields] = effect;
+    const values = fieldsOf(fields);
+    const timestamp = values.get('timestamp');
+    if (timestamp === undefined || !['name', 'data', 'opts'].every((field) => values.has(field))) return;
+    // A custom ID may contain colons; the keys of the script show the queue's prefix.
+    const prefix =
+      command.argv.find((word) => word.endsWith(':id') && key.startsWith(word.slice(0, -2)))?.slice(0, -2) ??
+      key.replace(/[^:]*$/, '');
+    this.prefixes.add(prefix);
+    const job = this.created.next(command.intent, operation, () => {
+      this.jobs.push(newJob(command, prefix));
+      return this.jobs.at(-1) as Job;
+    });
+    append(this.hashes, timestamp, { key, job });
+  }
+
+  answered({ by, script }: Command, reply: Reply): void {
+    const [hash, id] = script === null ? [] : itemsOf(reply);
+    if (typeof id !== 'string') return;
+    const values = fieldsOf(itemsOf(hash));
+    const { job } =
+      this.hashes.get(values.get('timestamp') ?? '')?.findLast((one) => one.key === one.job.queue + id) ?? {};
+    if (job === undefined) return;
+    this.consumed.add(job.queue);
+    this.deliveries.push({ by, job, attempt: Number(values.get('atm') ?? values.get('attemptsMade') ?? 0) });
+  }
+}
+
+const fieldsOf = (items: readonly Reply[]): ReadonlyMap<string, string> => {
+  const values = new Map<string, string>();
+  for (const [index, item] of items.entries()) {
+    const value = items[index + 1];
+    if (index % 2 === 0 && typeof item === 'string' && typeof value === 'string') values.set(item, value);
+  }
+  return values;
+};

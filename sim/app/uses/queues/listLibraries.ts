@@ -1,0 +1,46 @@
+/** The libraries that keep their jobs on lists, and how each identifies a job in an element. */
+
+/** What an element of a library's list stands for. */
+export type Message =
+  /** Elements with the same ID are one job. `isRestored`: a worker has put it back, whether or not it had started it. */
+  | { readonly is: 'task'; readonly id: string; readonly isRetry: boolean; readonly isRestored: boolean }
+  /** The ID of a job, which is queued again when the job is retried. */
+  | { readonly is: 'reference' }
+  /** Traffic between the library's own processes. */
+  | { readonly is: 'internal' };
+
+/** Null: the element is not this library's. */
+type ListLibrary = (list: string, element: string) => Message | null;
+
+interface Envelope {
+  readonly headers?: Partial<Record<'id' | 'task' | 'retries' | 'redelivered', unknown>> | null;
+  readonly properties?: { readonly delivery_tag?: unknown } | null;
+}
+
+const envelopeOf = (element: string): Envelope | null => {
+  if (!element.startsWith('{"body"') || !element.includes('"delivery_tag"')) return null;
+  try {
+    return JSON.parse(element) as Envelope;
+  } catch {
+    return null;
+  }
+};
+
+/** Each publication has a new envelope, so only the header identifies the task. */
+const celery: ListLibrary = (list, element) => {
+  const envelope = envelopeOf(element);
+  if (envelope?.properties?.delivery_tag === undefined) return null;
+  const { id, task, retries = 0, redelivered } = envelope.headers ?? {};
+  if (typeof id !== 'string' || typeof task !== 'string') return list.includes('.pidbox') ? { is: 'internal' } : null;
+  return { is: 'task', id: `${id} ${Number(retries)}`, isRetry: Number(retries) > 0, isRestored: redelivered === true };
+};
+
+/** Lists with a further part in their name hold jobs that a worker has taken already. */
+const rq: ListLibrary = (list) =>
+  list.startsWith('rq:queue:') ? { is: list.endsWith(':intermediate') ? 'internal' : 'reference' } : null;
+
+const LIBRARIES: readonly ListLibrary[] = [celery, rq];
+
+/** Null for an element of a plain list. */
+export const messageOf = (list: string, element: string): Message | null =>
+  LIBRARIES.reduce<Message | null>((found, library) => found ?? library(list, element), null);

@@ -1,0 +1,232 @@
+/**
+ * Jobs on lists. They are recognised by what the nodes write, so it does not matter whether a command, a transaction or
+ * a script wrote it.
+ *
+ * Always holds: a list is a queue only if a known library fills it, a blocking command waits on it, or it is popped at
+ * the end opposite its pushes. A job that a library queued again is the same job. Equal elements that the application
+ * queued separately are different jobs.
+ */
+import type { Bytes, Reply } from '../../../../engine/index.ts';
+import type { Operation } from '../../../client/history.ts';
+import { blockedKeys } from '../../appCommands.ts';
+import { type Command, Creations, type Fates, type Follower, append, nameOf, textsIn } from '../../command.ts';
+import { type Delivery, type Job, type QueueRecords, newJob } from './job.ts';
+import { type Message, messageOf } from './listLibraries.ts';
+
+type End = 'left' | 'right';
+
+interface List {
+  readonly pushedAt: Set<End>;
+  readonly poppedAt: Set<End>;
+  /** The applications that have pushed or popped. */
+  readonly users: Set<string>;
+  kind: 'plain' | 'ofLibrary' | 'internal';
+  isAwaited: boolean;
+}
+
+/** One execution of the command that queued a job. */
+interface Copy {
+  readonly job: Job;
+  readonly operation: Operation;
+  readonly isRestored: boolean;
+}
+
+/** A command that took elements from a list. */
+interface Pop {
+  readonly by: string;
+  readonly list: string;
+  readonly operation: Operation;
+  /** A count may have found fewer. */
+  readonly countMax: number;
+  /** Whether it put them on another list. */
+  readonly isMove: boolean;
+  readonly isScripted: boolean;
+  /** The known elements in its reply; null if no reply arrived. */
+  elements: Bytes[] | null;
+}
+
+/** What the lists showed in a run. */
+export interface ListRecords extends QueueRecords {
+  /** The queues of an application whose jobs cannot be followed. */
+  unmeasured(by: string): readonly string[];
+  /** The number of jobs that an application took for good, with commands whose reply never arrived. */
+  vanished(by: string, missed: readonly Job[]): number;
+}
+
+const PUSHES: ReadonlySet<string> = new Set(['lpush', 'rpush', 'lpushx', 'rpushx']);
+/** Blocking and multi-key pops are replicated as these. */
+const POPS: ReadonlySet<string> = new Set(['lpop', 'rpop']);
+const MOVES: ReadonlySet<string> = new Set(['lmove', 'rpoplpush']);
+const BLOCKING = /^b(?:[lr]pop|lmove|lmpop|rpoplpush)$/;
+
+const endOf = (word: string): End => (/^l/i.test(word) ? 'left' : 'right');
+
+const isQueue = ({ kind, isAwaited, pushedAt, poppedAt }: List): boolean =>
+  kind === 'plain'
+    ? isAwaited || [...pushedAt].some((end) => poppedAt.has(end === 'left' ? 'right' : 'left'))
+    : kind === 'ofLibrary';
+
+export class ListQueues implements Follower {
+  private readonly isForeign: (key: string) => boolean;
+  private readonly lists: Map<string, List> = new Map();
+  private readonly created: Creations<Job> = new Creations();
+  private readonly jobs: Job[] = [];
+  /** By list and element. */
+  private readonly copies: Map<string, Copy[]> = new Map();
+  private readonly pops: Map<Operation, Pop[]> = new Map();
+  /** By the ID in their message. */
+  private readonly tasks: Map<string, Job> = new Map();
+  /** The references that an application has received, by list and element. */
+  private readonly received: Set<string> = new Set();
+
+  /** `isForeign`: the key belongs to another kind of queue. */
+  constructor(isForeign: (key: string) => boolean) {
+    this.isForeign = isForeign;
+  }
+
+  sent({ name, argv }: Command): void {
+    if (BLOCKING.test(name)) for (const key of blockedKeys(name, argv)) this.list(key).isAwaited = true;
+  }
+
+  executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
+    const [name, key = ''] = [nameOf(effect), effect[1]];
+    if (!(PUSHES.has(name) || POPS.has(name) || MOVES.has(name)) || this.isForeign(key)) return;
+    const list = this.list(key);
+    list.users.add(command.by);
+    if (PUSHES.has(name)) {
+      list.pushedAt.add(endOf(name));
+      for (const element of effect.slice(2)) this.pushed(command, key, element, operation);
+      return;
+    }
+    list.poppedAt.add(endOf(name === 'lmove' ? (effect[3] ?? '') : name));
+    append(this.pops, operation, {
+      by: command.by,
+      list: key,
+      operation,
+      countMax: POPS.has(name) ? Number(effect[2] ?? 1) : 1,
+      isMove: MOVES.has(name),
+      isScripted: /^(?:eval|fcall)/.test(command.name),
+      elements: null,
+    });
+  }
+
+  answered({ name }: Command, reply: Reply, operation: Operation | null): void {
+    const pops = operation === null ? [] : (this.pops.get(operation) ?? []);
+    if (pops.length === 0) return;
+    for (const pop of pops) pop.elements ??= [];
+    // These name the list before its elements.
+    for (const text of textsIn(reply).slice(/^(?:b[lr]pop|b?lmpop)$/.test(name) ? 1 : 0)) {
+      const pop = pops.find(
+        ({ list, countMax, elements }) => (elements?.length ?? 0) < countMax && this.copies.has(`${list}\0${text}`),
+      );
+      pop?.elements?.push(text);
+      if (pop !== undefined && this.list(pop.list).kind === 'ofLibrary') this.received.add(`${pop.list}\0${text}`);
+    }
+  }
+
+  records(fates: Fates): ListRecords {
+    const all = [...this.pops.values()].flat();
+    const { deliveries, doubtful } = this.deliveriesOf(all, fates);
+    const filled = new Set(this.jobs.map(({ queue }) => queue));
+    // A script may hand out jobs in another form than they were queued in.
+    for (const { list, isScripted, elements } of all)
+      if (isScripted && elements?.length === 0 && filled.has(list)) doubtful.add(list);
+    const queues = [...this.lists].filter(([, list]) => isQueue(list));
+    const known = new Set(queues.map(([key]) => key).filter((key) => !doubtful.has(key)));
+    const pops = all.filter(({ list }) => known.has(list));
+    return {
+      jobs: this.jobs.filter(({ queue }) => known.has(queue)),
+      deliveries: deliveries.filter(({ job }) => known.has(job.queue)),
+      consumed: new Set(queues.filter(([, list]) => list.isAwaited || list.poppedAt.size > 0).map(([key]) => key)),
+      unmeasured: (by) => queues.filter(([key, { users }]) => doubtful.has(key) && users.has(by)).map(([key]) => key),
+      vanished: (by, missed) => vanished(by, pops, missed, filled, fates),
+    };
+  }
+
+  private list(key: string): List {
+    const list = this.lists.get(key) ?? {
+      pushedAt: new Set(),
+      poppedAt: new Set(),
+      users: new Set(),
+      kind: 'plain',
+      isAwaited: false,
+    };
+    this.lists.set(key, list);
+    return list;
+  }
+
+  private pushed(command: Command, key: string, element: Bytes, operation: Operation): void {
+    const message = messageOf(key, element);
+    if (message !== null) this.list(key).kind = message.is === 'internal' ? 'internal' : 'ofLibrary';
+    const job = this.created.next(command.intent, operation, () => this.jobOf(command, key, element, message));
+    append(this.copies, `${key}\0${element}`, {
+      job,
+      operation,
+      isRestored: message?.is === 'task' && message.isRestored,
+    });
+  }
+
+  private jobOf(command: Command, key: string, element: Bytes, message: Message | null): Job {
+    const known = message?.is === 'task' ? this.tasks.get(message.id) : undefined;
+    known?.intents.push(command.intent);
+    if (known !== undefined) return known;
+    const isRetry =
+      message?.is === 'task' ? message.isRetry : message?.is === 'reference' && this.received.has(`${key}\0${element}`);
+    const job = newJob(command, key, isRetry);
+    if (message?.is === 'task') this.tasks.set(message.id, job);
+    this.jobs.push(job);
+    return job;
+  }
+
+  /**
+   * Of equal elements, a pop takes the oldest that its node had. If there is none, it repeats the last delivery.
+   * `doubtful`: lists that delivered a restored job, which may or may not have run before.
+   */
+  private deliveriesOf(
+    pops: readonly Pop[],
+    { survives, precedes }: Fates,
+  ): { readonly deliveries: readonly Delivery[]; readonly doubtful: Set<string> } {
+    const waiting = new Map<string, Copy[]>();
+    const taken = new Map<Copy, Operation[]>();
+    const last = new Map<string, Copy>();
+    const doubtful = new Set<string>();
+    const deliveries = pops.flatMap(({ by, list, operation, elements }) =>
+      (elements ?? []).map((element) => {
+        const key = `${list}\0${element}`;
+        const all = this.copies.get(key) as Copy[];
+        const left = waiting.get(key) ?? [...all];
+        const index = left.findIndex(
+          (one) => precedes(one.operation, operation) && !taken.get(one)?.some((pop) => precedes(pop, operation)),
+        );
+        const copy = left[index] ?? last.get(key) ?? (all[0] as Copy);
+        if (index >= 0 && survives(operation)) left.splice(index, 1);
+        else append(taken, copy, operation);
+        waiting.set(key, left);
+        last.set(key, copy);
+        if (copy.isRestored) doubtful.add(list);
+        return { by, job: copy.job, attempt: 0 };
+      }),
+    );
+    return { deliveries, doubtful };
+  }
+}
+
+/** `filled`: the lists on which applications have queued jobs. */
+const vanished = (
+  by: string,
+  pops: readonly Pop[],
+  missed: readonly Job[],
+  filled: ReadonlySet<string>,
+  { survives }: Fates,
+): number => {
+  const unheard = new Map<string, Pop[]>();
+  for (const pop of pops) {
+    const isUnheard = pop.elements === null && pop.operation.outcome !== 'pending';
+    if (pop.by === by && isUnheard && !pop.isMove && survives(pop.operation)) append(unheard, pop.list, pop);
+  }
+  return [...unheard].reduce((sum, [list, some]) => {
+    const countMax = some.reduce((count, pop) => count + pop.countMax, 0);
+    const waiting = missed.filter(({ queue }) => queue === list).length;
+    return sum + (filled.has(list) ? Math.min(countMax, waiting) : some.length);
+  }, 0);
+};

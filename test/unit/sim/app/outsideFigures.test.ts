@@ -1,0 +1,132 @@
+/** What is reported of an outside client: which lists are queues, and what counts as its downtime and its writes. */
+import { describe, expect, test } from 'vitest';
+import { bytes, encodeCommand } from '../../../../engine/index.ts';
+import { shapeTopology } from '../../../../scenarios/authoring/shapes.ts';
+import { assertPossible } from '../../../../sim/app/uses/jobs.ts';
+import { InteractiveRun, idleScenario, openScenario, runScenario } from '../../../../sim/index.ts';
+import { harmsOf } from '../../../../sim/outcome/appFigures.ts';
+
+const session = () => {
+  const run = new InteractiveRun(openScenario(idleScenario(shapeTopology('standalone')), {}), 1);
+  run.warmUp();
+  const pass = (ms: number) => run.advance(run.nowMicros + ms * 1000);
+  const ignore = () => undefined;
+  /** Each command has a connection of its own. */
+  const send = (...commands: readonly (string | readonly string[])[]) => {
+    for (const command of commands) {
+      const words = typeof command === 'string' ? command.split(' ') : command;
+      const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
+      run.connect('outside', { host: 'n1', port: 6379 }, handlers, (link) =>
+        link.write(encodeCommand(words.map(bytes))),
+      );
+      pass(20);
+    }
+  };
+  const finish = () => {
+    const report = run.finish();
+    const group = report.outcome?.availability.groups.find(({ kind }) => kind === 'application');
+    return { app: report.apps?.[0] ?? expect.fail('no report'), downtime: group?.downtime };
+  };
+  return { run, pass, send, finish };
+};
+
+const appAfter = (...commands: readonly (string | readonly string[])[]) => {
+  const { send, pass, finish } = session();
+  send(...commands);
+  pass(1500);
+  return finish().app;
+};
+
+describe('a list', () => {
+  test.each(['LPOP l', 'BRPOP l 1', 'LMOVE l m LEFT RIGHT', 'LMPOP 1 l LEFT', 'BLMPOP 1 2 k l RIGHT'])(
+    'is a queue with %s',
+    (take) =>
+      expect(appAfter('RPUSH l a b', take).jobs).toEqual({ added: 2, run: 1, runTwice: 0, lost: 0, neverRun: 1 }),
+  );
+
+  test.each(['RPOP l', 'RPOPLPUSH l m', 'LRANGE l 0 -1', 'LTRIM l 0 0'])('is no queue with %s', (take) =>
+    expect(harmsOf([appAfter('RPUSH l a b', take)])).toEqual({ duplicates: 0 }),
+  );
+
+  test('is not measured if a script replies with something else than its element', () => {
+    const take = (reply: string) => ['EVAL', `local id = redis.call('LPOP', 'l') return ${reply}`, '0'];
+    expect(appAfter('RPUSH l a', take('id')).jobs).toMatchObject({ run: 1 });
+    const app = appAfter('RPUSH l a', take("'payload'"));
+    expect([app.jobs, app.unmeasuredQueues]).toEqual([undefined, ['l']]);
+    expect(harmsOf([app])).toMatchObject({ 'lost-jobs': null, 'duplicate-jobs': null, 'unprocessed-jobs': null });
+  });
+
+  test('is not measured if a Celery worker has put a task back', () => {
+    const envelope = (headers: object) =>
+      JSON.stringify({ body: '', headers: { id: '1', task: 't', ...headers }, properties: { delivery_tag: 'x' } });
+    const take = 'BRPOP celery 1';
+    const app = appAfter(
+      ['LPUSH', 'celery', envelope({})],
+      take,
+      ['RPUSH', 'celery', envelope({ redelivered: true })],
+      take,
+    );
+    expect(app.unmeasuredQueues).toEqual(['celery']);
+  });
+});
+
+test('more runs than jobs and repetitions are impossible', () => {
+  const totals = { added: 10, run: 11, runTwice: 0, lost: 0 };
+  expect(() => assertPossible([totals])).toThrow(/more jobs ran/);
+  for (const more of [{ runTwice: 1 }, { retried: 1 }, { unacknowledged: 1 }])
+    expect(() => assertPossible([{ ...totals, ...more }])).not.toThrow();
+});
+
+test('finding a key expired is no write', () => {
+  const { send, pass, finish } = session();
+  // The server's own cycle runs every 100 ms, and may find some of them first.
+  for (const read of ['GET k', 'EXISTS k', 'LPOP k', 'TTL k', 'EXPIRETIME k']) send('SET k 1 PX 5', read);
+  send('SET k 1', 'DEL k');
+  pass(100);
+  expect(finish().app.writes?.acknowledged).toBe(7);
+});
+
+describe('downtime', () => {
+  const restarted = () => {
+    const one = session();
+    one.send('SET a 1', 'BLPOP jobs 0');
+    one.run.inject({ do: 'kill', target: 'n1', forMs: 500 });
+    one.pass(600);
+    return one;
+  };
+
+  test('does not end for a consumer that never returns, whatever a producer does', () => {
+    const { send, pass, finish } = restarted();
+    send('RPUSH jobs a');
+    pass(2000);
+    send('RPUSH jobs b');
+    expect(finish()).toMatchObject({
+      downtime: { value: { recovery: 'never' } },
+      app: { outageSource: { command: 'BLPOP jobs', server: 'n1' } },
+    });
+  });
+
+  test.each(['BLPOP jobs 0', 'BLPOP other jobs 0', 'LPOP jobs'])('ends with %s', (take) => {
+    const { send, pass, finish } = restarted();
+    send('RPUSH jobs a', take);
+    pass(2000);
+    expect(finish().downtime).toMatchObject({ value: { totalMs: expect.closeTo(600, -3) } });
+  });
+
+  test('leaves out skipped time, also in a replay', () => {
+    const { run, send, finish } = restarted();
+    run.skip(60_000_000);
+    send('BLPOP jobs 1', 'SET a 2');
+    const replayed = runScenario(run.recording() ?? expect.fail('no recording'), 1);
+    const { app, downtime } = finish();
+    expect(downtime).toMatchObject({ value: { totalMs: expect.closeTo(600, -3) } });
+    expect(replayed.apps).toEqual([app]);
+  });
+
+  test('is not measured if the client may have been idle', () => {
+    const { send, pass, finish } = restarted();
+    pass(10_000);
+    send('BLPOP jobs 1', 'SET a 2');
+    expect(finish().downtime).toMatchObject({ reason: { phrase: { code: 'unmeasured.appQuiet' } } });
+  });
+});
