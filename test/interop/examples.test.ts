@@ -1,4 +1,4 @@
-/** Each example of `scenarios/examples` passes under `faultline up sentinel`, and unchanged on real Redis. */
+/** Each example of `scenarios/examples` passes alone, under `faultline up sentinel`, and unchanged on real Redis. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
@@ -14,6 +14,11 @@ describe.each(EXAMPLES)('the example $folder', (example) => {
     it.skip(`needs ${command[0]}: see install_examples in .ci/run`, () => {});
     return;
   }
+
+  it('starts its own deployment', async () => {
+    const { status, output } = await runInCopy(source, command);
+    expect(status, output).toBe(0);
+  });
 
   it('passes under faultline up, which counts both of its writes', async () => {
     const { status, output } = await runInCopy(source, [process.execPath, COMMAND, 'up', 'sentinel', '--', ...command]);

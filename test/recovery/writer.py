@@ -1,4 +1,5 @@
 """Sets each key that it reads from standard input with redis-py, and prints `ok` or the error."""
+
 import os
 import sys
 

@@ -33,6 +33,8 @@ const withControl = async ([primary]: readonly ServerProcess[], variables: Varia
     injected.push(step.do);
   };
   const control = createServer((request, response) => {
+    if (request.url === '/reset')
+      return void response.end(JSON.stringify({ clients: [{ env: variables, addresses: {} }] }));
     if (request.url !== '/inject') return void response.writeHead(404).end();
     text(request)
       .then(inject)

@@ -1,9 +1,13 @@
-// Run with: npx --no -- faultline up sentinel -- go test
+// Run with go test, in a project that has Faultline installed.
 package failover
 
 import (
+	"bufio"
+	"encoding/json"
+	"io"
 	"net/http"
 	"os"
+	"os/exec"
 	"strings"
 	"testing"
 	"time"
@@ -11,7 +15,38 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
+// up starts a deployment for this test and sets its variables, unless FAULTLINE_URL names one already.
+func up(t *testing.T, target string) {
+	if os.Getenv("FAULTLINE_URL") != "" {
+		return
+	}
+	command := exec.Command("npx", "--no", "--", "faultline", "up", target, "--json", "--stop-on-eof")
+	command.Stderr = os.Stderr
+	input, _ := command.StdinPipe()
+	output, _ := command.StdoutPipe()
+	if err := command.Start(); err != nil {
+		t.Fatal("faultline did not start:", err)
+	}
+	lines := bufio.NewReader(output)
+	var first struct {
+		Ready struct{ Env map[string]string }
+	}
+	line, _ := lines.ReadBytes('\n')
+	go io.Copy(io.Discard, lines)
+	t.Cleanup(func() {
+		input.Close()
+		command.Wait()
+	})
+	if err := json.Unmarshal(line, &first); err != nil {
+		t.Fatal("faultline did not start:", err)
+	}
+	for name, value := range first.Ready.Env {
+		t.Setenv(name, value)
+	}
+}
+
 func TestWritesRecoverAfterThePrimaryIsKilled(t *testing.T) {
+	up(t, "sentinel")
 	ctx := t.Context()
 	client := redis.NewFailoverClient(&redis.FailoverOptions{
 		MasterName:    os.Getenv("REDIS_SENTINEL_NAME"),

@@ -1,0 +1,144 @@
+"""What a test can do with its deployment, through the control API."""
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+from urllib.error import HTTPError
+from urllib.request import ProxyHandler, Request, build_opener
+
+from .command import FaultlineError
+
+Address = tuple[str, int]
+Json = dict[str, Any]
+
+# A proxy from the environment cannot reach this machine's loopback interface.
+_OPENER = build_opener(ProxyHandler({}))
+
+
+def _address(text: str) -> Address:
+    host, _, port = text.rpartition(":")
+    return host, int(port)
+
+
+def _ms(seconds: float | None) -> int | None:
+    return None if seconds is None else round(seconds * 1000)
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """The result of a run. `None` means that a quantity was not measured."""
+
+    acknowledged_writes: int
+    lost_writes: int | None
+    downtime: float | None
+    """In seconds, of the most affected client. It is infinite if that client never recovered."""
+    summary: str = field(repr=False)
+    report: Json = field(repr=False)
+    """All that `faultline run --json` prints."""
+
+    def __str__(self) -> str:
+        return self.summary
+
+
+def _outcome(report: Json) -> Outcome:
+    outcome, ledger = report["outcome"], report["ledger"]
+    availability = outcome["availability"]
+    clients = [group["downtime"] for group in availability["groups"] if group["kind"] == "application"]
+    downtimes = [availability["downtime"], *clients]
+    seconds = [one["value"].get("totalMs", float("inf")) / 1000 for one in downtimes if one["measured"]]
+    return Outcome(
+        acknowledged_writes=ledger["acknowledged"],
+        lost_writes=ledger["lost"] if outcome["data"]["measured"] or ledger["acknowledged"] == 0 else None,
+        downtime=max(seconds) if len(seconds) == len(downtimes) or float("inf") in seconds else None,
+        summary="\n".join(line["text"] for line in outcome["summary"]),
+        report=report,
+    )
+
+
+class Faultline:
+    """A running deployment. Its methods raise `FaultlineError` if the simulator rejects a request."""
+
+    def __init__(self, control_url: str) -> None:
+        """Resets the deployment, so that it is empty and healthy."""
+        self._control_url = control_url
+        client = self._request("/reset", {})["clients"][0]
+        self.env: Mapping[str, str] = {**client["env"], "FAULTLINE_URL": control_url}
+        """The variables that `faultline up` gives its command."""
+        self.addresses: Mapping[str, Address] = {name: _address(text) for name, text in client["addresses"].items()}
+        """The address of each server, by its name."""
+
+    @property
+    def url(self) -> str:
+        """The `redis://` URL of a deployment without sentinels or a cluster."""
+        return self._variable("REDIS_URL")
+
+    @property
+    def sentinels(self) -> list[Address]:
+        return [_address(text) for text in self._variable("REDIS_SENTINELS").split(",")]
+
+    @property
+    def sentinel_name(self) -> str:
+        """The name under which the sentinels monitor the primary."""
+        return self._variable("REDIS_SENTINEL_NAME")
+
+    @property
+    def nodes(self) -> list[Address]:
+        """The nodes of a cluster."""
+        return [_address(text) for text in self._variable("REDIS_NODES").split(",")]
+
+    def inject(self, fault: str, target: str | None = None, *, seconds: float | None = None, **parameters: Any) -> None:
+        """Injects any fault or action of a scenario. It lasts `seconds`, or until `heal`."""
+        self._request("/inject", {"do": fault, "target": target, "forMs": _ms(seconds), "with": parameters or None})
+
+    def kill(self, target: str = "primary", *, seconds: float | None = None) -> None:
+        """Kills a server with SIGKILL. It starts again after `seconds`, or with `heal`."""
+        self.inject("kill", target, seconds=seconds)
+
+    def partition(self, *groups: Sequence[str], seconds: float | None = None) -> None:
+        """Separates groups of machines, or one group from all the others. The test's own machine is `outside`."""
+        self.inject("partition", seconds=seconds, groups=[[one] if isinstance(one, str) else one for one in groups])
+
+    def heal(self, target: str | None = None) -> None:
+        """Ends all faults, or those of one server, and starts the servers that are down."""
+        self._request("/heal", {"target": target})
+
+    def wait(self, event: str = "healthy", *, node: str | None = None, timeout: float = 60) -> None:
+        """Waits in real time until the deployment is healthy, or for an event since the last fault, like `failover`."""
+        self._request("/wait", {"event": event, "node": node, "timeoutMs": _ms(timeout)})
+
+    def skip(self, seconds: float) -> None:
+        """Runs this much of the servers' time at full speed. It does not count as a client's downtime."""
+        self._request("/skip", {"ms": _ms(seconds)})
+
+    def state(self) -> Json:
+        """The servers, their roles and the active faults."""
+        return self._request("/state")
+
+    def outcome(self) -> Outcome:
+        """The result if the run ended now, and the deployment recovered. The deployment itself continues."""
+        return _outcome(self._request("/report"))
+
+    def saved_run(self) -> str:
+        """The run so far, as a file for `faultline replay`."""
+        return json.dumps(self._request("/saved"))
+
+    def _variable(self, name: str) -> str:
+        if name not in self.env:
+            known = ", ".join(one for one in self.env if one.startswith("REDIS_"))
+            raise FaultlineError(f"this deployment has no {name}, but {known}; choose another with the marker")
+        return self.env[name]
+
+    def _request(self, path: str, body: Json | None = None) -> Json:
+        __tracebackhide__ = True
+        data = None if body is None else json.dumps({key: one for key, one in body.items() if one is not None}).encode()
+        try:
+            with _OPENER.open(Request(self._control_url + path, data, {"Content-Type": "application/json"})) as reply:
+                result: Json = json.load(reply)
+                return result
+        except HTTPError as error:
+            with error:
+                problem = json.load(error)["error"] if error.headers.get_content_subtype() == "json" else str(error)
+        except OSError as error:
+            problem = f"the deployment does not reply: {error}"
+        raise FaultlineError(problem)
