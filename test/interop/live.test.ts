@@ -133,8 +133,8 @@ describe('a live deployment', { timeout: 90_000 }, () => {
     const [seconds] = String(await second.run('TIME')).split(',');
     expect(Math.abs(Number(seconds) - Date.now() / 1000)).toBeLessThan(3);
     await second.run('SET', 'a', '2');
-    const { ok, usedRuns, report, requirement } = await live.stop();
-    expect([ok, usedRuns, report.ledger.lost]).toEqual([false, 2, 0]);
+    const { ok, usedRuns, reportedRun, report, requirement } = await live.stop();
+    expect([ok, usedRuns, reportedRun, report.ledger.lost]).toEqual([false, 2, 1, 1]);
     expect(requirement?.reasons.map(({ text }) => text)).toEqual([expect.stringMatching(/^run 1: .*lost/)]);
     expect(await Promise.all([port, portIn(new URL(live.url).host)].map(isFree))).toEqual([true, true]);
   });
