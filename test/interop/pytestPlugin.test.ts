@@ -1,7 +1,7 @@
 /** The pytest plugin, from its wheel, in a folder without Node.js packages. */
 import { join } from 'node:path';
 import { tmpdir } from 'node:os';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { PYTEST, PYTHON_BIN, hasToolchain, runInCopy } from '../support/examples.ts';
 
@@ -10,6 +10,11 @@ afterAll(() => rmSync(parent, { recursive: true }));
 
 const run = (line: string, variables = {}) =>
   runInCopy('test/support/python', ['/bin/sh', '-c', line], variables, parent);
+
+test("the manual's test is the one that runs here", () => {
+  const [shown = 'none'] = /@pytest\.mark[^`]*/.exec(readFileSync('docs/pytest.md', 'utf8')) ?? [];
+  expect(readFileSync('test/support/python/test_split_brain.py', 'utf8')).toContain(shown);
+});
 
 if (hasToolchain(PYTEST)) {
   test('a failing test shows its own report and saves its run, also in parallel', { timeout: 170_000 }, async () => {
