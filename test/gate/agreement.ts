@@ -103,7 +103,7 @@ const describesLoss = (text: string, loss: Loss): boolean => {
   const hasSpan = (pattern: RegExp): boolean =>
     isNear(msIn(text, pattern), loss.spanMs, LOSS_TOLERANCE_MS + ROUNDING_MS);
   if (loss.kind === 'dataset') return text.includes('the whole dataset');
-  if (loss.kind === 'shard') return text.includes('all data in the shard');
+  if (loss.kind === 'shard') return text.includes('all data that');
   if (loss.isOngoing) return text.includes('throughout the partition');
   return (
     hasSpan(/the last ([\d.]+) s of writes/) ||
