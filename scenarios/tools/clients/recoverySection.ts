@@ -66,8 +66,8 @@ const rowOf = (recoveries: Recoveries, row: (typeof ROWS)[number]): string => {
 export const recoverySection = (recoveries: Recoveries): string => `
 ## Python, Go and Java
 
-\`scenarios/examples\` has a failover test to copy for pytest, Go and JUnit. Run it in its folder with \`npx faultline up sentinel -- pytest\`
-(or \`go test\`, or \`mvn -q test\`).
+\`scenarios/examples\` has a failover test to copy for pytest, Go and JUnit. Each starts its own deployment: run it in its folder with \`pytest\`
+(and [the plugin](pytest.md)), \`go test\` or \`mvn test\`.
 
 | library | recommended with Sentinel | recommended with Cluster |
 |---|---|---|
