@@ -44,6 +44,7 @@ def test_idle_time_is_not_measured(faultline):
 
 
 def test_mistakes_are_explained(faultline):
+    assert faultline.outcome().lost_writes is None  # Nothing was written, so nothing shows that writes are safe.
     with pytest.raises(FaultlineError, match="has no REDIS_SENTINELS, but REDIS_"):
         _ = faultline.sentinels
     with pytest.raises(FaultlineError, match="kil"):

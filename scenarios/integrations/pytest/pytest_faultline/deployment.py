@@ -49,7 +49,7 @@ def _outcome(report: Json) -> Outcome:
     seconds = [one["value"].get("totalMs", float("inf")) / 1000 for one in downtimes if one["measured"]]
     return Outcome(
         acknowledged_writes=ledger["acknowledged"],
-        lost_writes=ledger["lost"] if outcome["data"]["measured"] or ledger["acknowledged"] == 0 else None,
+        lost_writes=ledger["lost"] if outcome["data"]["measured"] else None,
         downtime=max(seconds) if len(seconds) == len(downtimes) or float("inf") in seconds else None,
         summary="\n".join(line["text"] for line in outcome["summary"]),
         report=report,
