@@ -159,11 +159,11 @@ const blockerOf = (outage: Draft, totalMs: number, phases: readonly Phase[]): Ph
   const isLasting = ({ atMs, weight }: Draft): boolean =>
     weight >= ROOT_WEIGHT || !isOneOf(outage, ['served']) || outage.atMs - atMs >= totalMs * LASTING;
   // A missing quorum is minor while the primary is healthy, unless these clients cannot reach it either.
-  const isCutOff = phases.some(({ name, ms }) => name === 'fault' && 2 * ms >= totalMs);
+  const isUnreachable = phases.some(({ name, ms }) => name === 'fault' && 2 * ms >= totalMs);
   const [blocker] = outage.causes
     .filter(
       ({ part, weight, code }) =>
-        part === 'blocker' && (weight >= BLOCKER_WEIGHT_MIN || (code === 'noQuorum' && isCutOff)),
+        part === 'blocker' && (weight >= BLOCKER_WEIGHT_MIN || (code === 'noQuorum' && isUnreachable)),
     )
     .filter(isLasting)
     // A server that these clients do not use may reject others.
