@@ -82,8 +82,9 @@ export class Course {
   /** The node that a replica follows at a time. If it follows a name that was changed, it has gone along on reconnecting. */
   primaryOf({ node, primary, address, atMs: sinceMs }: EventOf<'role'>, atMs: number): string | null {
     const point = this.report.strikes.findLast(
-      ({ entry, atMs: ms }) =>
+      ({ entry, atMs: ms, resolved }) =>
         entry.do === 'point' &&
+        resolved !== null &&
         ms !== null &&
         ms > sinceMs &&
         ms <= atMs &&

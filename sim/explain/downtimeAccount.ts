@@ -11,7 +11,7 @@ import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { downAfterMsOf } from '../topology/topology.ts';
 import { type Course, isOneOf } from './course.ts';
 import { type Phase, phasesOf, rounded } from './phases.ts';
-import { type Draft, justBefore } from './step.ts';
+import { type Draft, justBefore, rejectionOf } from './step.ts';
 import { stepPhrases } from './stepWords.ts';
 
 /** Why clients could not write. */
@@ -167,14 +167,11 @@ const blockerOf = (outage: Draft, totalMs: number, phases: readonly Phase[]): Ph
     )
     .filter(isLasting)
     // A server that these clients do not use may reject others.
-    .filter(
-      ({ code }) =>
-        phases.length === 0 ||
-        !code.startsWith('rejects.') ||
-        phases.some(({ name, detail = '' }) =>
-          (name === 'loading' ? 'LOADING' : detail).includes(code.slice('rejects.'.length)),
-        ),
-    )
+    .filter((step) => {
+      const error = rejectionOf(step);
+      const names = phases.map(({ name, detail = '' }) => (name === 'loading' ? 'LOADING' : detail));
+      return error === undefined || phases.length === 0 || names.some((name) => name.includes(error));
+    })
     .sort((left, right) => right.weight - left.weight || left.atMs - right.atMs);
   const { excuse } = outage.values;
   if (blocker !== undefined && (blocker.weight >= ROOT_WEIGHT || isOneOf(blocker, ['loop', 'expired'])))

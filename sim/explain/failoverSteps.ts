@@ -181,8 +181,14 @@ const confirmed = (course: Course, verdict: Verdict): Draft =>
   once(course, verdict, verdict.kind, () => {
     const { kind, node, other, agreeing, of, atMs } = verdict;
     const own = course.all('suspected').findLast((one) => one.node === node && one.other === other && one.atMs <= atMs);
-    const counts = agreeing === undefined || of === undefined ? null : { agreeing, of };
-    const code = counts === null ? 'failed.replaced' : kind === 'agreed' && agreeing === 1 ? 'agreed.alone' : kind;
+    const start = course
+      .all('role')
+      .findLast((one) => one.node === node && one.change === 'started' && one.atMs <= atMs);
+    // Until a starting primary has evaluated the cluster's state, it assumes that there is one primary.
+    const isUncounted = kind === 'failed' && of === 1 && atMs - (start?.atMs ?? 0) < STAGE_MS;
+    const counts = agreeing === undefined || of === undefined || isUncounted ? null : { agreeing, of };
+    const uncounted = isUncounted ? 'failed.restarted' : 'failed.replaced';
+    const code = counts === null ? uncounted : kind === 'agreed' && agreeing === 1 ? 'agreed.alone' : kind;
     const isRepeated = course.last([kind], atMs, (step) => step.about[1] === other && atMs - step.atMs < STAGE_MS);
     return draft(verdict, code, isRepeated === undefined ? WEIGHT.agreed : WEIGHT.repeated, {
       about: [node, other],

@@ -10,7 +10,7 @@ import { LATE_MS, endOf, lengthWithin } from '../outcome/spans.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { sentinelTimeoutOf } from '../topology/topology.ts';
 import { type Course, isOneOf } from './course.ts';
-import { type Draft, justBefore } from './step.ts';
+import { type Draft, justBefore, rejectionOf } from './step.ts';
 
 /** Where several apply, the first of them counts. */
 const PHASE_NAMES = [
@@ -213,7 +213,7 @@ const serverPeriods = (course: Course): readonly Period[] => {
     ];
   });
   const refusals = course.steps.flatMap((step): readonly Period[] => {
-    const [, error = ''] = step.code.split('rejects.');
+    const error = rejectionOf(step) ?? '';
     const isOfPrimary = course.roleAt(step.about[0] ?? '', step.atMs)?.isPrimary === true;
     // Refusals are reported once a second.
     const toMs = (course.untilMs.get(step) ?? step.atMs) + LATE_MS;

@@ -4,7 +4,7 @@ import { groupBy } from '../groupBy.ts';
 import type { StrikeReport } from '../report.ts';
 import { commandText } from '../schema/commandWords.ts';
 import { type StepCode, isStepCode } from '../text/stepPhrases.ts';
-import type { Course } from './course.ts';
+import { type Course, isOneOf } from './course.ts';
 import { type Draft, type StepFact, draft, justBefore } from './step.ts';
 import { stepPhrases } from './stepWords.ts';
 
@@ -103,7 +103,7 @@ const injection = (course: Course, same: readonly [Injected, ...Injected[]], isF
   const processes = isProcess ? nodes : [...new Set([...nodes, ...course.processesOn(nodes)])];
   const own = entry.do === 'partition' ? partition(course, one) : effect(course, one, nodes);
   return draft(one, own.code, isFirst ? WEIGHT.first : weightOf(one), {
-    part: REPAIRS.includes(entry.do) || own.code === 'idle' || isHarmless(one) ? 'event' : 'trigger',
+    part: REPAIRS.includes(entry.do) || isOneOf(own, ['idle']) || isHarmless(one) ? 'event' : 'trigger',
     about: processes,
     planIndexes: same.map(({ planIndex }) => planIndex),
     values: {
@@ -142,6 +142,7 @@ const effect = (course: Course, { entry, atMs, outcome }: Injected, nodes: reado
   if (kind === 'kill' || kind === 'pause') {
     const alive = nodes.filter((node) => course.stateAt(node, justBefore(atMs))?.kind !== 'ended');
     if (alive.length === 0) return { code: 'idle' };
+    if (kind === 'pause' && alive.every((node) => isResumedAt(course, node, atMs))) return { code: 'idle.resumed' };
     // Another step at the same instant may have undone it.
     const undoes = course.report.strikes.some(
       (other) => other.atMs === atMs && other.entry.do !== kind && other.entry.do !== 'partition',
@@ -153,6 +154,13 @@ const effect = (course: Course, { entry, atMs, outcome }: Injected, nodes: reado
   if (kind === 'command' && /^debug sleep /i.test(commandText(entry.with?.['argv']))) return { code: 'command.slow' };
   return { code: isStepCode(kind) ? kind : 'injected' };
 };
+
+/** The end of a pause comes after the steps of the same instant, and so undoes a new pause too. */
+const isResumedAt = ({ report }: Course, node: string, atMs: number): boolean =>
+  report.strikes.some(
+    ({ entry, atMs: fromMs, resolved }) =>
+      entry.do === 'pause' && (fromMs ?? NaN) + (entry.forMs ?? NaN) === atMs && resolved?.split(' ').includes(node),
+  );
 
 /** A fault ends after its own time, at the next `heal` if that ends it, or when the recovery phase begins. */
 const endOf = (course: Course, one: Injected, injected: readonly Injected[]): number => {
@@ -209,8 +217,7 @@ const addEnd = (course: Course, one: Injected, injected: readonly Injected[]): v
       end('healed', WEIGHT.healed, { values: sides, facts: [{ is: 'connected', ...sides }] });
   } else if (entry.do === 'pause') {
     const nodes = began.about.filter((node) => course.isPaused(node, atMs));
-    const isPausedAgain = injected.some((other) => other.atMs === atMs);
-    const facts = isPausedAgain ? [] : nodes.map((node): StepFact => ({ is: 'running', node }));
+    const facts = nodes.map((node): StepFact => ({ is: 'running', node }));
     if (nodes.length > 0) end('resumed', WEIGHT.fault, { values: { nodes }, facts, about: nodes });
   } else end('over', WEIGHT.over, { values: { began: stepPhrases(began).title } });
 };

@@ -70,7 +70,8 @@ export const addRefusalSteps = (course: Course): void => {
         );
         const trigger = reason ?? course.triggerOf(node, atMs) ?? course.latest(atMs, ({ part }) => part === 'trigger');
         if (last === first || trigger === undefined) continue;
-        const code = `rejects.${error}` as const;
+        const code =
+          error === 'MISCONF' && course.isCluster ? 'rejects.MISCONF.cluster' : (`rejects.${error}` as const);
         const step = draft(first, code, course.last([code], atMs) === undefined ? WEIGHT.rejects : MINOR, {
           part: 'blocker',
           tone: 'outage',

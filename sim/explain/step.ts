@@ -164,3 +164,6 @@ export const draft = (
 
 /** The last microsecond before a time. */
 export const justBefore = (atMs: number): number => atMs - 0.001;
+
+/** The error with which the step's node rejects requests; undefined for other steps. */
+export const rejectionOf = ({ code }: Draft): string | undefined => /^rejects\.(\w+)/.exec(code)?.[1];

@@ -39,7 +39,9 @@ const isPrimary = (nodes: LiveNodes, node: string): boolean => {
 const follows = (nodes: LiveNodes, node: string, other: string | null): boolean => {
   const primary = nodes.server(node)?.replicaSide.primary ?? null;
   if (primary === null || other === null) return nodes.server(node) !== null && !isPrimary(nodes, node);
-  return nodes.isAt(other, primary.host, primary.port);
+  // An open link outlasts a change of the name.
+  const linked = nodes.server(node)?.replicaSide.client?.connection.remoteAddress;
+  return nodes.isAt(other, linked ?? primary.host, primary.port);
 };
 
 const peerOf = (nodes: LiveNodes, node: string, other: string): readonly ClusterNode[] =>

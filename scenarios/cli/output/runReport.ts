@@ -115,6 +115,11 @@ const stepName = ({ do: kind, with: values }: PlanEntry, resolved: string): stri
   return resolved === 'world' ? kind : `${kind} ${shown(resolved)}`;
 };
 
+/** Values that every run meets, as an experiment or an imported file has them, are no expectations. */
+const isExpecting = ({ verdicts, ...bounds }: ResolvedScenario['expects']): boolean =>
+  Object.values(verdicts).some((verdict) => verdict !== 'any') ||
+  Object.values(bounds).some((bound) => JSON.stringify(bound) !== '{"min":0}');
+
 /** A built-in scenario describes and expects what its own versions do. */
 const otherVersionNote = ({ name, topology }: ResolvedScenario): readonly string[] => {
   const own = findScenario(name)?.topology;
@@ -209,7 +214,7 @@ const verdictText = (
     .map(({ name }) => say`${shown(name)} violated`);
   const harm = found.length > 0 ? found : [...violated, ...unserved.map(shown)];
   const ofApps = apps.reduce((sum, { writes }) => sum + (writes?.lost ?? 0), 0);
-  const expectsAnything = Object.keys({ ...expects, ...expects.verdicts }).length > 1;
+  const expectsAnything = isExpecting(expects);
   if (harm.length === 0)
     return colours.green(
       expectsAnything ? say`OK: the run matches the scenario's expectations` : say`OK: no invariant is violated`,
@@ -219,7 +224,7 @@ const verdictText = (
       style,
       expectsAnything
         ? toleratedText(harm, ofApps)
-        : say`${harm.join('; ')}. The scenario has no expectations, so this does not fail the run.`,
+        : say`${harm.join('; ')}. The run has no expectations, so this does not fail it.`,
     ),
   );
 };

@@ -370,8 +370,8 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   '{0} never got in sync': '{0:은} 끝내 동기화되지 않음',
   '{0} was not served even before the first step': '{0:은} 첫 단계 전에도 서비스를 받지 못함',
   'OK: no invariant is violated': 'OK: 위반된 불변식이 없습니다',
-  '{0}. The scenario has no expectations, so this does not fail the run.':
-    '{0}. 시나리오에 기대 조건이 없으므로 실행은 실패하지 않습니다.',
+  '{0}. The run has no expectations, so this does not fail it.':
+    '{0}. 이 실행에는 기대 조건이 없으므로 실패하지 않습니다.',
 
   // The experiments of --why.
   '--why and --change require --show, because they apply to a single run':
