@@ -28,6 +28,7 @@ import { twoPrimariesAtOnce } from './catalog/cluster/twoPrimariesAtOnce.ts';
 import { twoPrimariesInTurn } from './catalog/cluster/twoPrimariesInTurn.ts';
 import { incidents } from './catalog/incidents/index.ts';
 import { lessons } from './catalog/lessons/index.ts';
+import { managedFailovers } from './catalog/managed/failovers.ts';
 import { promotesEmptyPod, resetBeforeFailure } from './catalog/operator/harmfulRepairs.ts';
 import { persistenceChaos } from './catalog/persistence/chaos.ts';
 import { fullDiskPrimary, fullDiskReplica, slowDiskPrimary } from './catalog/persistence/diskTrouble.ts';
@@ -184,6 +185,7 @@ export const scenarios: readonly Scenario[] = [
   forkExceedsMemory,
   promotesEmptyPod,
   resetBeforeFailure,
+  ...managedFailovers,
   ...lessons.map(({ scenario }) => scenario),
   ...incidents.map(({ scenario }) => scenario),
   ...claimScenarios,

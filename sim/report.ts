@@ -1,4 +1,5 @@
 /** What a run says at its end: the JSON document of `faultline run`, with the names that others build on. */
+import type { Managed } from './topology/managed.ts';
 import type { Causes } from './why/causes.ts';
 import type { RunExplanation } from './explain/step.ts';
 import type { NodeHistory, RunOutcome } from './outcome/outcome.ts';
@@ -374,6 +375,8 @@ export interface AppReport extends AppTrafficReport {
   readonly starts: number;
   /** Present if its downtime was not measured, as when it stopped sending commands. The outcome gives the reason. */
   readonly isOutageUnmeasured?: true;
+  /** With a managed service: its downtime while the endpoint led to a working primary. Absent if that was not measured. */
+  readonly beyondDelayMs?: number;
   /**
    * What began the application's longest outage: a command with its first key, and the server of that connection. The
    * command is `null` if the connection was idle. Absent if that is not known.
@@ -479,6 +482,8 @@ export interface RunReport {
   readonly sentinels?: readonly SentinelReport[];
   /** Present only if a Kubernetes operator manages the deployment. */
   readonly operator?: OperatorReport;
+  /** Present only for a managed service. */
+  readonly managed?: ManagedReport;
   /** One report per application instance. Present only if applications ran. */
   readonly apps?: readonly AppReport[];
   /** The result of each invariant. */
@@ -523,4 +528,20 @@ export interface OperatorAction {
   readonly text: string;
   /** `text` in localisable form. */
   readonly phrase: Phrase;
+}
+
+/** A period in which the endpoint of a managed service led to no working primary. */
+export interface EndpointInterruption {
+  readonly fromMs: number;
+  /** Null if it lasted until the end of the run. */
+  readonly toMs: number | null;
+  /** The endpoint's node before. */
+  readonly former: string;
+  /** Its node afterwards, which is the same if that has returned; null if the interruption did not end. */
+  readonly primary: string | null;
+}
+
+/** What a managed service did. Its delay is an input, and no measurement. */
+export interface ManagedReport extends Managed {
+  readonly interruptions: readonly EndpointInterruption[];
 }

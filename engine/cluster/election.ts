@@ -4,6 +4,7 @@
  * Source: clusterHandleSlaveFailover, clusterSendFailoverAuthIfNeeded,
  * clusterFailoverReplaceYourMaster in cluster.c of Redis 7.0.
  */
+import { bytes } from '../core/bytes.ts';
 import { type MarkName, mark } from '../core/marks.ts';
 import { CLUSTER_BY_HAND } from '../core/notes.ts';
 import { type BusMessage, MESSAGE_FLAG } from './busMessage.ts';
@@ -172,6 +173,7 @@ export const voteIfDeserved = (state: ClusterState, candidate: ClusterNode, { he
   const isForced = (header.messageFlags & MESSAGE_FLAG.forceAck) !== 0;
   const deny = (why: string, reached?: MarkName): void => {
     host.log('warning', `Failover auth denied to ${candidate.name}: ${why}`);
+    host.obstacle?.({ kind: 'voteDenied', instance: bytes(`${candidate.ip}:${candidate.port}`), reason: why });
     if (reached !== undefined) mark(host, reached);
   };
   const pauses = !behaviour.votesWithoutPause && !bugs.clusterVotesTwice;

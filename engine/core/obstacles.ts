@@ -1,5 +1,5 @@
 /**
- * Why a program could not do what it tried, where neither its log nor its instrumentation events say so. Obstacles serve
+ * Why a program could not do what it tried, where its instrumentation events do not say so. Obstacles serve
  * explanations only. They are not part of the trace, so a new kind changes no trace hash.
  */
 import type { Bytes } from './bytes.ts';
@@ -14,6 +14,10 @@ export type Obstacle =
   /** A data node has replied to a sentinel's PING with an error that does not count as a sign of life. */
   | { readonly kind: 'pingRefused'; readonly instance: Bytes; readonly error: string }
   | { readonly kind: 'unfit'; readonly instance: Bytes; readonly reason: Unfitness }
+  /** A cluster's primary has denied a replica its vote. `reason` is that of its log line. */
+  | { readonly kind: 'voteDenied'; readonly instance: Bytes; readonly reason: string }
+  /** A server is about to abort, and has logged this line. */
+  | { readonly kind: 'crashed'; readonly reason: string }
   /** A proxy has marked a server as down, and left this many connections to it open. */
   | { readonly kind: 'connectionsKept'; readonly instance: Bytes; readonly count: number }
   /** A primary is about to drop a replica whose output buffer has this size. */

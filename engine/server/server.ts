@@ -447,6 +447,10 @@ class Server implements DataServerHandle {
     this.host.later(() => this.ending.signal(shutdownOptions(words)));
   }
 
+  isHandingOver(): boolean {
+    return this.failover.state !== 'no-failover';
+  }
+
   phase(): 'loading' | 'serving' | 'ending' {
     if (this.state.loading) return 'loading';
     return this.ending.isWaiting ? 'ending' : 'serving';

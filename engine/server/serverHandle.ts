@@ -20,6 +20,8 @@ export interface DataServerHandle extends ServerHandle {
   saveIfConfigured?(): void;
   /** Returns whether the process is blocked by the final save of a declared dataset. */
   isSavingAtExit?(): boolean;
+  /** Returns whether a FAILOVER command has paused its writes. */
+  isHandingOver?(): boolean;
   /** Returns the slots that this cluster node is importing. */
   importingSlots(): readonly number[];
 }

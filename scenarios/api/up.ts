@@ -13,7 +13,7 @@ import { deployment } from './deployment.ts';
 import { isPath, pathOf } from './paths.ts';
 import { type ScenarioSource, scenarioOf } from './scenarioOf.ts';
 
-/** `standalone`, `replication`, `sentinel` or `cluster`; a topology or the path of a deployment file; or a scenario. */
+/** `standalone`, `replication`, `sentinel`, `cluster` or `managed`; a topology or the path of a deployment file; or a scenario. */
 export type UpTarget = Shape | Topology | ScenarioSource;
 
 const PORT_MAX = 65_535;

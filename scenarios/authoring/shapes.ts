@@ -1,8 +1,9 @@
-/** The four basic deployments, with timeouts short enough for tests and demonstrations. */
+/** The basic deployments, with timeouts short enough for tests and demonstrations. */
+import { MANAGED_DEFAULT } from '../../sim/topology/managed.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { clusterTopology, sentinelTopology, topologyOf } from './topologies.ts';
 
-export const SHAPES = ['standalone', 'replication', 'sentinel', 'cluster'] as const;
+export const SHAPES = ['standalone', 'replication', 'sentinel', 'cluster', 'managed'] as const;
 
 export type Shape = (typeof SHAPES)[number];
 
@@ -27,9 +28,14 @@ export interface ShapeOptions {
   readonly directives?: readonly (readonly string[])[];
 }
 
-/** Data nodes are named `n1`, `n2`, …, and sentinels `s1`, `s2`, …. Nothing is persisted or restarted. */
+/** Data nodes are named `n1`, `n2`, …, and sentinels `s1`, `s2`, …. Nothing is persisted, and only a managed service restarts them. */
 export const shapeTopology = (shape: Shape, options: ShapeOptions = {}): Topology => {
-  const { primaries = 3, replicas = shape === 'cluster' ? 1 : 2, sentinels = 3, quorum = 2 } = options;
+  const {
+    primaries = 3,
+    replicas = shape === 'cluster' || shape === 'managed' ? 1 : 2,
+    sentinels = 3,
+    quorum = 2,
+  } = options;
   const { detectionMs = DETECTION_MS } = options;
   const directives = [...DIRECTIVES, ...(options.directives ?? [])];
   if (shape === 'sentinel') {
@@ -39,8 +45,9 @@ export const shapeTopology = (shape: Shape, options: ShapeOptions = {}): Topolog
   if (shape === 'cluster')
     return clusterTopology({ name: shape, primaries, replicasEach: replicas, nodeTimeoutMs: detectionMs, directives });
   const others = Array.from({ length: shape === 'standalone' ? 0 : replicas }, (_, index) => `n${index + 2}`);
-  return topologyOf(shape, [
+  const topology = topologyOf(shape, [
     { name: 'n1', directives },
     ...others.map((name) => ({ name, follows: 'n1', directives })),
   ]);
+  return shape === 'managed' ? { ...topology, managed: MANAGED_DEFAULT } : topology;
 };

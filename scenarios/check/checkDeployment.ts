@@ -144,6 +144,10 @@ export const checkDeployment = async (
   const deployment: Deployment = { files, place: options.place?.text ?? null, read: options.read };
   const load = (given: Deployment): Topology => loadDeployment(given, options);
   const topology = loaded ?? load(deployment);
+  if (topology.managed !== undefined)
+    throw new ConfigError(
+      said`check: the results for a managed service would only repeat its assumed delay; use run or up`,
+    );
   const table = new FaultTable(topology, plan);
   await table.run();
   const wantsFindings = options.findings !== false && table.unserved === null;

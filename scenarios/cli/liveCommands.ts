@@ -5,7 +5,7 @@ import { said } from '../../engine/core/said.ts';
 import { OMISSION_NAMES } from '../../sim/topology/topology.ts';
 import { say } from '../node/io/language.ts';
 import { INJECT_EXAMPLES, UP_EXAMPLES } from './helpExamples.ts';
-import { AS, CHART, FILE, PROFILE, collect } from './sharedFlags.ts';
+import { AS, CHART, FAILOVER_DELAY, FILE, PROFILE, collect } from './sharedFlags.ts';
 import type { InjectFlags } from './up/injectCommand.ts';
 import type { UpFlags } from './up/upFlags.ts';
 
@@ -15,7 +15,7 @@ export const addUp = (program: Command, finish: (status: number) => void, argv: 
     .command('up')
     .description(say`Serve a simulated deployment on real ports, for tests in any language`)
     .usage('[options] [target] [-- command...]')
-    .argument('[target]', say`standalone, replication, sentinel, cluster, a scenario or a deployment file`)
+    .argument('[target]', say`standalone, replication, sentinel, cluster, managed, a scenario or a deployment file`)
     .argument('[command...]', say`Run this command with REDIS_* variables and FAULTLINE_URL, and stop when it exits`)
     .option('--require <what>', say`Set the exit status from requirements: 'lost<=0%,rto<=10s'`)
     .option(
@@ -38,6 +38,7 @@ export const addUp = (program: Command, finish: (status: number) => void, argv: 
     .option(...PROFILE())
     .option(...CHART())
     .option(...AS())
+    .option(...FAILOVER_DELAY())
     .option('--env <name=value>', say`Set a variable for deployment files (repeatable)`, collect)
     .option('--save <file>', say`Save the run for \`npx faultline replay\``)
     .option('--html <file>', say`Write a self-contained HTML report of the run`)

@@ -45,6 +45,7 @@ import {
   CHANGE,
   CHART,
   ENV,
+  FAILOVER_DELAY,
   FILE,
   INSTANCES,
   MOCKS,
@@ -286,9 +287,10 @@ const addRun = (program: Command, finish: (status: number) => void): void => {
     .option(...WATCHDOG())
     .option(...WATCHDOG_MEMORY())
     .option(...AS())
+    .option(...FAILOVER_DELAY())
     .option(
       '--vary <what=a,b>',
-      say`Run once per value and compare the results: as=VERSION,VERSION, or env.NAME=a,b with --app`,
+      say`Run once per value and compare the results: as=VERSION,VERSION, failover-delay=TIME,TIME, or env.NAME=a,b with --app`,
     )
     .option('--inspect', say`Wait for a debugger and break on the first line of --app`)
     .option('--json', say`Print one JSON document to standard output`)

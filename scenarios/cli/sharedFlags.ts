@@ -38,6 +38,10 @@ export const AS = (): Flag => [
   '--as <version>',
   say`Run all servers as this version: redis-6.2, redis-7.0, redis-7.2, redis-7.4, redis-8.2, redis-8.8, valkey-8, valkey-8.1 or valkey-9 (default: from the images)`,
 ];
+export const FAILOVER_DELAY = (): Flag => [
+  '--failover-delay <time>',
+  say`Assume that the endpoint of a managed service moves after this long, such as 30s (default: 5s)`,
+];
 export const MOCKS = (): Flag => [
   '--mocks <file>',
   say`Load mocks for what --app needs and the simulation lacks; see docs/app-runtime.md`,

@@ -196,7 +196,6 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
   'is a Terraform file with no recognised Redis resource': "is Terraform's, and has no Redis that is known here",
   'a Redis cluster with {0} {0|primary|primaries} and {1} {1|replica|replicas} per primary':
     'a cluster of Redis with {0} primaries and {1} replicas for each',
-  'a Redis primary with {0} {0|replica|replicas} and three sentinels': 'a Redis with {0} replicas and three sentinels',
   'a standalone Redis server': 'a Redis alone',
   "is a managed service from {0}, whose failover logic is not public; you can simulate {1} instead: write it as a scenario's topology":
     'is a service of {0}, whose failover nobody outside knows; what can be simulated is {1}: write it as the topology of a scenario',

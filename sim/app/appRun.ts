@@ -56,7 +56,7 @@ export interface Outcome extends Fates {
   isStalled(wait: Wait): boolean;
 }
 
-export type AppDowntime = Pick<AppReport, 'outageMs' | 'isOutageUnmeasured' | 'outageSource'>;
+export type AppDowntime = Pick<AppReport, 'outageMs' | 'isOutageUnmeasured' | 'outageSource' | 'beyondDelayMs'>;
 
 export class AppRun {
   /** It stands for a client outside the simulation, whose refused connections and whose calls cannot be seen. */

@@ -105,11 +105,13 @@ type OfCluster =
 
 /** What a process could not do with its peer, or to which servers a proxy sends new connections. */
 type OfObstacle =
+  | { readonly kind: 'crashed'; readonly reason: string }
   | { readonly kind: 'routed'; readonly servers: readonly string[] }
   | (Peer &
       (
         | { readonly kind: 'orderRefused'; readonly command: string; readonly error: string }
         | { readonly kind: 'pingRefused'; readonly error: string }
+        | { readonly kind: 'voteDenied'; readonly reason: string }
         | { readonly kind: 'unfit'; readonly reason: 'down' | 'priority' | 'noInfo' | 'oldData' }
         | { readonly kind: 'connectionsKept'; readonly count: number }
         | { readonly kind: 'overflowed'; readonly bytes: number; readonly limitBytes: number }

@@ -49,6 +49,7 @@ export class NoteDecoder {
   /** An overflow does not name its replica, so it is reported when that replica is dropped. */
   obstacle(origin: Origin, obstacle: Obstacle): void {
     if (obstacle.kind === 'overflowed') return this.dataNodes.overflowed(origin.node, obstacle);
+    if (obstacle.kind === 'crashed') return this.emit(origin, [obstacle]);
     const { instance, ...rest } = obstacle;
     this.emit(origin, [{ ...rest, ...this.peerAt(instance) }]);
   }

@@ -7,6 +7,7 @@
 import { type RunOutcome, type Statement, statement } from '../outcome/outcome.ts';
 import { ownViolations } from '../outcome/violations.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
+import { instant } from '../text/wording.ts';
 import type { Course } from './course.ts';
 import { anomaliesOf } from './dataSteps.ts';
 import { type DowntimeAccount, downtimeAccountOf, sentenceOf, sentences } from './downtimeAccount.ts';
@@ -34,8 +35,10 @@ export const accountsOf = (
   const redundancy = isEndless ? undefined : unsyncedCause(course, outcome);
   const violations = ownViolations(report);
   const [violated] = [...anomaliesOf(violations), ...violations];
+  const [crash] = course.all('crashed');
   const lines: readonly (Phrase | undefined)[] = [
     ...(isEndless ? [downtime?.line, loss?.line] : [loss?.line, downtime?.line]),
+    crash && phrase('summary.crash', { node: crash.node, at: instant(crash.atMs), reason: crash.reason }),
     redundancy === null
       ? phrase('summary.noRedundancyCause')
       : redundancy && phrase('summary.redundancyCause', { cause: redundancy }),

@@ -99,6 +99,11 @@ export class Course {
     );
   }
 
+  /** The primary that a node replicated from until its last promotion; null if it has not been a replica. */
+  predecessorOf(node: string, atMs: number): string | null {
+    return this.all('role').findLast((one) => one.node === node && one.atMs <= atMs && !one.isPrimary)?.primary ?? null;
+  }
+
   isUp(node: string, atMs: number): boolean {
     return (this.stateAt(node, atMs)?.kind ?? 'ended') !== 'ended';
   }

@@ -31,6 +31,8 @@ const ROOT_WEIGHT = 93;
 
 /** A blocker that appears in the last part of an outage did not make it long. */
 const LASTING = 1 / 3;
+/** A phase with this share is the cause. */
+const MOSTLY = 3 / 4;
 
 export const sentenceOf = (step: Draft): Phrase => {
   const { title, reason } = stepPhrases(step);
@@ -61,6 +63,7 @@ export const downtimeAccountOf = (
   const blocked =
     (outage === undefined ? null : blockerOf(outage, lengthOf(longest), phases)) ??
     (isEndless ? strayWrites(course, group) : withoutFailover(course, longest, phases)) ??
+    (phases.some(({ name, ms }) => name === 'discarded' && ms > totalMs * MOSTLY) ? phrase('why.discarded') : null) ??
     (2 * known < totalMs ? rejections(course, group) : null);
   const cause = blocked ?? (time !== null && 2 * known >= totalMs ? phrase('why.phases', { phases: time }) : null);
   const trigger = triggerAt(course, longest.fromMs);
@@ -128,7 +131,7 @@ const withoutFailover = (course: Course, span: Span, phases: readonly Phase[]): 
     return null;
   if (course.dataNodes.length === 1) return phrase('why.noReplica');
   if (!course.isCluster && course.sentinels.length === 0)
-    return topology.operator === undefined ? phrase('why.noSentinels') : null;
+    return (topology.operator ?? topology.managed) === undefined ? phrase('why.noSentinels') : null;
   const ms = course.isCluster ? Math.max(...nodeTimeouts(topology).values()) : downAfterMsOf(topology);
   const setting = course.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
   return lengthMs > ms + LATE_MS ? null : phrase('why.tooShort', { setting, ms });

@@ -6,7 +6,7 @@
 import { sentinelFailovers } from '../report.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { phrase } from '../text/phrase.ts';
-import { listed } from '../text/wording.ts';
+import { duration, listed } from '../text/wording.ts';
 import type { Course } from './course.ts';
 import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
 import { replacementOf } from './nodeSteps.ts';
@@ -72,6 +72,7 @@ export const addFailoverSteps = (course: Course): void => {
 
 /** Needs the steps of promotions. */
 export const addStallSteps = (course: Course): void => {
+  for (const candidate of course.all('candidate')) addDenied(course, candidate);
   for (const episode of episodesOf(course)) addStall(course, episode);
   for (const tilt of course.all('tilt')) {
     const { node, atMs } = tilt;
@@ -341,6 +342,25 @@ const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void =>
 };
 
 /** A cluster has marked a primary as failed, and no replica takes over. */
+/** A cluster's replica that was denied a vote, and had to wait for its next attempt. */
+const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
+  const { node, other, atMs } = candidate;
+  const denial = course.all('voteDenied').find((one) => one.other === node && one.atMs >= atMs);
+  const next = course.all('candidate').find((one) => one.node === node && one.atMs > atMs);
+  if (denial === undefined || next?.other !== other || denial.atMs > atMs + STAGE_MS || next.atMs < atMs + STAGE_MS)
+    return;
+  if (course.stateAt(node, next.atMs) !== course.stateAt(node, atMs)) return;
+  const { node: voter, reason } = denial;
+  const facts: readonly StepFact[] = [
+    { is: 'candidate', node, other },
+    { is: 'deniedVote', node: voter, other: node, reason, atMs: denial.atMs },
+    { is: 'candidate', node, other, atMs: next.atMs },
+  ];
+  const values = { node, other, voter, reason, time: duration(next.atMs - atMs) };
+  const step = block(course, candidate, 'notElected.denied', values, facts, verdictBefore(course, candidate, node));
+  course.untilMs.set(step, next.atMs);
+};
+
 const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => {
   const { other, atMs } = verdict;
   const cause = confirmed(course, verdict);
@@ -349,7 +369,9 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
   const stale = course.all('tooOld').find(isOfReplica);
   const candidate = course.all('candidate').find(isOfReplica);
   const steps: Draft[] = [];
-  if (replicas.length === 0)
+  // A node that fails just after its promotion can be replaced by the other replicas of its predecessor.
+  const former = course.predecessorOf(other, atMs);
+  if (replicas.length === 0 && (former === null || course.replicasOf(former, atMs).length === 0))
     steps.push(block(course, { atMs, node: other }, 'noReplica', { other }, [{ is: 'noReplica', node: other }], cause));
   if (stale !== undefined) {
     const { node } = stale;
@@ -367,7 +389,8 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
       { is: 'candidate', node, other },
       { is: 'replica', node, of: other, atMs: later },
     ];
-    if (course.roleAt(node, later)?.primary === other)
+    const isTold = course.last(['notElected.denied'], candidate.atMs)?.atMs === candidate.atMs;
+    if (course.roleAt(node, later)?.primary === other && !isTold)
       steps.push(block(course, candidate, 'notElected.cluster', { node, other }, facts, cause));
   }
   for (const step of steps) course.untilMs.set(step, toMs);
@@ -375,7 +398,7 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
 
 /** A primary with replicas stays down, and there is nothing that could replace it. */
 const addUnwatched = (course: Course, { node, atMs }: EventOf<'ended'>): void => {
-  if (course.isCluster || course.report.operator !== undefined) return;
+  if (course.isCluster || (course.report.operator ?? course.report.managed) !== undefined) return;
   const wasPrimary = course.roleAt(node, justBefore(atMs))?.isPrimary === true;
   const isWatched = course.sentinels.some((sentinel) => course.isUp(sentinel, atMs));
   const staysDown = atMs + STAGE_MS < course.knownMs && course.stateAt(node, atMs + STAGE_MS)?.atMs === atMs;

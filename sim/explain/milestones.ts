@@ -42,6 +42,8 @@ const KEPT: ReadonlySet<DomainEvent['kind']> = new Set([
   ...(['noGoodReplica', 'timedOut', 'delayed', 'migrating', 'clusterDown', 'tooOld', 'ASK', 'MOVED'] as const),
   ...([
     'orderRefused',
+    'voteDenied',
+    'crashed',
     'unfit',
     'connectionsKept',
     'overflowed',

@@ -26,7 +26,7 @@ const FAILOVER_MS = 60_000;
 
 type Role = EventOf<'role'>;
 
-/** Processes that exited or that the platform ended, and what a Kubernetes operator did. */
+/** Processes that exited or that the platform ended, and what a Kubernetes operator or a managed service did. */
 export const addPlatformSteps = (course: Course): void => {
   for (const { atMs, kind, pod, phrase: action } of course.report.operator?.actions ?? []) {
     if (pod === null || (kind !== 'promote' && kind !== 'delete' && kind !== 'reset')) continue;
@@ -47,6 +47,7 @@ export const addPlatformSteps = (course: Course): void => {
       }),
     );
   }
+  addEndpointSteps(course);
   for (const milestone of course.all('ended')) {
     const { node, atMs, end } = milestone;
     if (end.why === undefined && (end.kind !== 'exit' || !course.dataNodes.includes(node))) continue;
@@ -54,13 +55,35 @@ export const addPlatformSteps = (course: Course): void => {
     const isRepeated = course.last([code], atMs, ({ about }) => about.includes(node)) !== undefined;
     const status = end.status ?? 0;
     const isNotable = !isRepeated && (code === 'ended' || status !== 0);
+    const { reason } =
+      course.all('crashed').find((one) => one.node === node && one.atMs <= atMs && atMs - one.atMs < ORDER_MS) ?? {};
+    const crash = reason === undefined ? [] : [{ is: 'crashed', node, reason } as const];
     course.add(
-      draft(milestone, code, isNotable ? WEIGHT.ended : WEIGHT.repeated, {
+      draft(milestone, reason === undefined ? code : 'exited.crashed', isNotable ? WEIGHT.ended : WEIGHT.repeated, {
         part: 'trigger',
         about: [node],
-        values: end.why === undefined ? { node, status } : { node, why: end.why },
-        facts: [end.why === undefined ? { is: 'exited', node, status } : { is: 'down', node }],
+        values:
+          end.why === undefined
+            ? { node, status, ...(reason === undefined ? {} : { reason }) }
+            : { node, why: end.why },
+        facts: [end.why === undefined ? { is: 'exited', node, status } : { is: 'down', node }, ...crash],
         causes: [course.latest(atMs, ({ planIndexes, about }) => planIndexes.length > 0 && about.includes(node))],
+      }),
+    );
+  }
+};
+
+const addEndpointSteps = (course: Course): void => {
+  for (const { fromMs, toMs, former, primary: node } of course.report.managed?.interruptions ?? []) {
+    if (toMs === null || node === null || node === former) continue;
+    // The service moves the endpoint when it has the reply to its promotion.
+    const { atMs: sinceMs = 0 } = course.roleAt(node, toMs) ?? {};
+    course.add(
+      draft({ atMs: toMs - sinceMs <= ORDER_MS ? sinceMs : toMs }, 'endpointMoved', WEIGHT.promoted, {
+        about: [node],
+        values: { node },
+        facts: [{ is: 'endpoint', node, atMs: toMs }],
+        causes: [course.triggerOf(former, fromMs)],
       }),
     );
   }
@@ -134,7 +157,7 @@ const promoted = (course: Course, role: Role, old: string | null): Draft => {
   const { node, atMs } = role;
   const isRecent = (step: Draft, withinMs: number): boolean => atMs - step.atMs <= withinMs;
   const order = course.last(
-    ['promote', 'operated', 'command'],
+    ['promote', 'operated', 'endpointMoved', 'command'],
     atMs,
     (step) => isRecent(step, ORDER_MS) && (step.about.includes(node) || step.about.includes(old ?? node)),
   );

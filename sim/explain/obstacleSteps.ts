@@ -4,7 +4,8 @@ import type { EventOf } from '../events/domainEvent.ts';
 import { groupBy } from '../groupBy.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
-import { amountText, duration, loopPhrase } from '../text/wording.ts';
+import { phrase } from '../text/phrase.ts';
+import { amountText, duration } from '../text/wording.ts';
 import { sizeModelIn, sizeTimesOf } from '../topology/size.ts';
 import type { Course } from './course.ts';
 import { type Draft, type StepFact, draft, justBefore } from './step.ts';
@@ -151,10 +152,12 @@ export const addUnsyncedSteps = (course: Course): void => {
   for (const loop of size?.loops ?? []) {
     const { node } = loop;
     const firstMs = size?.interruptions.find((one) => one.node === node)?.atMs ?? course.endMs;
+    const { during = 'service' } = size?.interruptions.findLast((one) => one.node === node) ?? {};
+    const attempts = phrase('size.attempts', { cause: phrase(`size.${loop.cause}`), attempts: loop.attempts });
     const needed = loop.cause === 'outputBuffer' ? bufferNeeded(course) : null;
     const step = draft({ atMs: course.endMs }, needed === null ? 'loop' : 'loop.buffer', WEIGHT.loop, {
       about: [node],
-      values: { node, loop: loopPhrase(loop), ...needed },
+      values: { node, work: phrase(`size.work.${during}`), loop: attempts, ...needed },
       facts: [{ is: 'unsynced', node }],
       causes: [
         failedSync(course, node, firstMs - LATE_MS) ?? course.triggerOf(node, firstMs) ?? lastTrigger(course, firstMs),

@@ -15,6 +15,7 @@ import { type Draft, justBefore, rejectionOf } from './step.ts';
 /** Where several apply, the first of them counts. */
 const PHASE_NAMES = [
   'discarded',
+  'endpoint',
   'promotion',
   'election',
   'detection',
@@ -53,7 +54,12 @@ const GAP_MS_MAX = 250;
 
 /** In the order in which they first occur. The group's downtime must have ended. */
 export const phasesOf = (course: Course, group: ClientGroup): readonly Phase[] => {
-  const known = [...failoverPeriods(course), ...serverPeriods(course), ...faultPeriods(course)];
+  const known = [
+    ...endpointPeriods(course),
+    ...failoverPeriods(course),
+    ...serverPeriods(course),
+    ...faultPeriods(course),
+  ];
   const discarded = group.discarded.map(({ fromMs, toMs }): Period => ({
     name: 'discarded',
     fromMs,
@@ -106,6 +112,14 @@ const split = (span: Span, periods: readonly Period[]): readonly Period[] => {
     return { name: isReconnecting ? 'client' : 'undetermined', ...period, fromMs, toMs };
   });
 };
+
+/** The waits of a managed service. One that its primary ended by returning in time is that primary's phase. */
+const endpointPeriods = ({ report: { managed } }: Course): readonly Period[] =>
+  (managed?.interruptions ?? []).flatMap(({ fromMs, toMs }): readonly Period[] => {
+    const dueMs = fromMs + (managed?.delayMs ?? 0);
+    const lateMs = (toMs ?? Infinity) - dueMs;
+    return lateMs < 0 ? [] : [{ name: 'endpoint', fromMs, toMs: dueMs + (lateMs < GAP_MS_MAX ? lateMs : 0) }];
+  });
 
 /** Follows each promotion back through its election to the fault. */
 const failoverPeriods = (course: Course): readonly Period[] =>
@@ -186,8 +200,12 @@ const detectionPeriods = (course: Course, old: string, electedMs: number): reado
 /** Primaries that were down, loading or rejecting writes. */
 const serverPeriods = (course: Course): readonly Period[] => {
   const replacedAt = (node: string, fromMs: number): number =>
-    course.steps.find((step) => isOneOf(step, ['promoted']) && step.about[1] === node && step.atMs >= fromMs)?.atMs ??
-    Infinity;
+    course.steps.find(
+      (step) =>
+        isOneOf(step, ['promoted']) &&
+        step.atMs >= fromMs &&
+        [node, course.predecessorOf(node, fromMs)].includes(step.about[1] ?? ''),
+    )?.atMs ?? Infinity;
   const downs = course.all('ended').flatMap(({ node, atMs: fromMs }): readonly Period[] => {
     const isReplaced = course.last(['promoted'], fromMs, ({ about }) => about.includes(node))?.about[1] === node;
     if (course.roleAt(node, justBefore(fromMs))?.isPrimary !== true || isReplaced) return [];

@@ -157,14 +157,14 @@ const addOutage = (course: Course, group: ClientGroup, { fromMs, toMs }: Span, i
   const promotion = course.last(['promoted'], atMs, isWithin);
   const needsReplica = promotion !== undefined || blockers.some(({ code }) => code === 'rejects.NOREPLICAS');
   const repair = course.last(
-    ['back', 'healed', 'resumed', 'over', 'point', 'demoted', 'fixSlots'],
+    ['back', 'healed', 'resumed', 'over', 'point', 'endpointMoved', 'demoted', 'fixSlots'],
     atMs,
     (step) => isWithin(step) && (step.code !== 'back.replica' || needsReplica),
   );
   // After an unhindered failover, only a DNS record still has to change.
   const isNeeded =
     promotion === undefined ||
-    repair?.code === 'point' ||
+    (repair !== undefined && isOneOf(repair, ['point', 'endpointMoved'])) ||
     (blockers.some((step) => step.atMs < promotion.atMs) && repair?.code !== 'over');
   const isRepaired = isNeeded && repair !== undefined && atMs - repair.atMs <= RECOVERY_MS;
   const route = course.last(['routed'], atMs, isWithin);

@@ -78,6 +78,9 @@ export type StepFact = { readonly atMs?: number } & (
   | { readonly is: 'waited'; readonly client: string; readonly operation: string; readonly replicas: number }
   | { readonly is: 'lockTaken'; readonly key: string; readonly client: string }
   | { readonly is: 'sameSlots' | 'overflowed' | 'trusts'; readonly node: string; readonly other: string }
+  | { readonly is: 'deniedVote'; readonly node: string; readonly other: string; readonly reason: string }
+  | { readonly is: 'crashed'; readonly node: string; readonly reason: string }
+  | { readonly is: 'endpoint'; readonly node: string }
   | { readonly is: 'noReplica' | 'noSentinel' | 'clusterDown'; readonly node: string }
   | { readonly is: 'migrating'; readonly node: string; readonly slot: number }
   | { readonly is: 'synced'; readonly node: string; readonly isFull: boolean }

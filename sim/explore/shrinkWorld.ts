@@ -100,7 +100,7 @@ export function* fewerNodes(shrinking: Shrinking): Attempts {
 const removable = ({ topology, workload }: ExpandedScenario): readonly (readonly string[])[] => {
   const { cluster, processes } = topology;
   // The hooks of an operator's pods, and the counts that it expects, refer to all of them.
-  if (topology.operator !== undefined) return [];
+  if (topology.operator !== undefined || topology.managed !== undefined) return [];
   const asksSentinels = [...workload.clients, ...workload.probes].some(
     ({ sentinel, sentinelOnce }) => (sentinel ?? sentinelOnce) !== undefined,
   );

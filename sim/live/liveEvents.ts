@@ -21,7 +21,8 @@ export const LIVE_EVENTS = {
   elected: 'a sentinel or a cluster replica won an election',
   aborted: 'a sentinel gave up a failover',
   promoted: 'a replica became a primary',
-  failover: 'every running sentinel or cluster node that can reach the promoted replica reports it as the primary',
+  failover:
+    'every running sentinel or cluster node that can reach the promoted replica reports it as the primary, or a managed endpoint leads to it',
   demoted: 'a primary became a replica',
   synced: 'a replica connected to its primary and finished syncing',
   untracked: 'the recording reached its limit',
@@ -104,7 +105,8 @@ export class LiveEvents {
   }
 
   private isKnown(view: NodeView, former: NodeView | null): boolean {
-    const { sentinels, observers } = this.world;
+    const { sentinels, observers, managed } = this.world;
+    if (managed !== null) return managed.primary === view;
     const { places, clusterWatch } = observers;
     const isAsked = ({ state, machine }: SimProcess): boolean =>
       state === 'running' && !machine.stack.isCutFrom(view.process.machine.stack);

@@ -103,7 +103,7 @@ const initPod = (
 };
 
 /** `primary`: undefined leaves the one that is there. */
-const withPrimary = (directives: Directives, primary: string | null | undefined): Directives => {
+export const withPrimary = (directives: Directives, primary: string | null | undefined): Directives => {
   if (primary === undefined) return directives;
   const server = primary === null ? null : parseServerName(primary);
   return [

@@ -87,6 +87,7 @@ export const APP_FIGURES: readonly AppFigure[] = [
   figure('outageMs', ({ outageMs, isOutageUnmeasured, answered, messages }) =>
     answered + (messages?.received ?? 0) === 0 ? null : isOutageUnmeasured === true ? UNKNOWN : outageMs,
   ),
+  figure('beyondDelayMs', ({ beyondDelayMs }) => beyondDelayMs),
   figure('longestCallMs', ({ calls }) => calls?.longestMs),
   figure('callsFailed', failedCalls),
   figure('callsNeverSettled', ({ calls }) => calls?.neverSettled),

@@ -19,7 +19,7 @@ import {
 import { type Partition, sideOf } from './partitions.ts';
 import type { AppReport } from '../report.ts';
 import { compareSeverity, downtimeSeverity, worstOf } from './severity.ts';
-import { LATE_MS, covers, endOf, lengthWithin, unionOf } from './spans.ts';
+import { LATE_MS, covers, endOf, lengthWithin, unionOf, without } from './spans.ts';
 
 /** What one availability probe, client or application saw. */
 export interface Service {
@@ -60,6 +60,8 @@ export interface AvailabilityEvidence {
   readonly targets: ReadonlySet<string>;
   /** When a loop that continues beyond the run ended a server that was serving. */
   readonly loopKillsMs?: readonly number[];
+  /** For a managed service: when its endpoint led to no working primary. */
+  readonly interruptions?: readonly Span[] | undefined;
   /** When the recovery phase began, and when it ended. */
   readonly repairMs: number;
   readonly endMs: number;
@@ -75,6 +77,7 @@ export const availabilityOf = ({
   partitions,
   targets,
   loopKillsMs = [],
+  interruptions,
   repairMs,
   endMs,
 }: AvailabilityEvidence): Availability => {
@@ -105,10 +108,13 @@ export const availabilityOf = ({
       .map((client) => group('client', client.name, [continued(client, zoneOf(client), partitions)])),
   ];
   const main = mainSide(builtIn, zones.length > 0 ? zones : builtIn);
-  const instances = apps.map((app) => ({
-    ...group('application', app.name, [app]),
-    ...(app.unmeasured === null ? {} : { downtime: notMeasured(app.unmeasured) }),
-  }));
+  const instances = apps.map((app): Placed => {
+    const own = group('application', app.name, [app]);
+    const of = (outages: readonly Span[]): Measurement<Downtime> =>
+      app.unmeasured === null ? measured(downtimeOf(outages, repairMs)) : notMeasured(app.unmeasured);
+    const beyond = interruptions && { beyondDelay: of(without(own.outages, interruptions)) };
+    return { ...own, downtime: of(own.outages), ...beyond };
+  });
   const isHit = ({ name, side }: Placed): boolean => targets.has(name) || (main !== undefined && side !== main);
   const groups = [
     ...builtIn.map((one) => finished(one, one.side !== main)),

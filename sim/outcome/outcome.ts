@@ -95,6 +95,8 @@ export interface ClientGroup {
   readonly outages: readonly Span[];
   /** The intervals within `outages` in which writes were acknowledged and later discarded. */
   readonly discarded: readonly Span[];
+  /** For an application of a managed service: its downtime while the endpoint led to a working primary. */
+  readonly beyondDelay?: Measurement<Downtime>;
 }
 
 /** The downtime of a run, overall and for each group of clients. */
@@ -136,6 +138,8 @@ export interface Scope {
   readonly chartAssumed?: 'chart' | 'version';
   /** The Kubernetes operator and the version whose source was modelled. Absent if there is none. */
   readonly operator?: string;
+  /** The assumed time after which the endpoint of a managed service moves. Absent for other deployments. */
+  readonly failoverDelayMs?: number;
   readonly machines: number;
   /**
    * In a run: how many of `machines` are containers whose host is not specified, if several are. A check counts their

@@ -76,6 +76,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
       loopKillsMs: (size === undefined || size.loops.length === 0 ? [] : size.interruptions)
         .filter(({ cause, during }) => during === 'service' && cause !== 'grace')
         .map(({ atMs }) => atMs),
+      interruptions: world.managed?.report().interruptions,
       repairMs: scenario.durationMs,
       endMs,
     }),
@@ -94,7 +95,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   const known =
     idle === undefined ? facts : { ...facts, availability: { ...facts.availability, downtime: notMeasured(idle) } };
   const unrestarted = [...world.views, ...world.sentinels]
-    .filter(({ process }) => world.restarts.isLeftDown(process))
+    .filter(({ process }) => world.managed === null && world.restarts.isLeftDown(process))
     .map(({ name }) => name);
   const isInteractive = scenario.workload.outside !== undefined;
   return { ...known, summary: summarise(known, events, { unrestarted, isInteractive }) };

@@ -61,6 +61,7 @@ export const summarise = (facts: Facts, events: Events, servers: Servers): reado
     line('faults', 'neutral', faultsOf(events)),
     dataLine(facts, events),
     downtimeLine(facts.availability),
+    ...beyondDelayLines(facts.availability),
     ...appLines(events),
     line(
       'redundancy',
@@ -87,6 +88,9 @@ export const summarise = (facts: Facts, events: Events, servers: Servers): reado
     ),
     ...(runOmissionsOf([scope]).omissions ?? []).map((omission) => line('scope', 'warning', omission.phrase)),
     ...[...speedPhrases(scope), ...unmodelledPhrases(scope)].map((message) => line('scope', 'neutral', message)),
+    ...(isInteractive && scope.failoverDelayMs !== undefined
+      ? [line('scope', 'neutral', phrase('summary.loopbackOnly'))]
+      : []),
   ];
 };
 
@@ -154,7 +158,8 @@ const dataLine = ({ data, restarted }: Facts, { ledger: { acknowledged } }: Even
           extent: extentPhrase(value),
         }),
   );
-  const told = restarted.length === 0 ? loss : phrase('loss.afterRestart', { loss, nodes: listed(restarted) });
+  const told =
+    restarted.length === 0 || !data.measured ? loss : phrase('loss.afterRestart', { loss, nodes: listed(restarted) });
   return line(
     'data',
     !data.measured ? 'warning' : data.value.extent === 'none' ? 'good' : 'bad',
@@ -175,7 +180,10 @@ export const groupName = ({ kind, name }: ClientGroup): Wording =>
   kind === 'zone' ? phrase('group.zone', { name }) : name;
 
 /** Groups that never recovered come first; groups with the same downtime are named together. */
-export const downtimeLine = ({ downtime, groups }: Availability): Line => {
+export const downtimeLine = (
+  { downtime, groups }: Availability,
+  code: 'summary.downtime' | 'summary.beyondDelay' = 'summary.downtime',
+): Line => {
   const sorted = [...groups].sort((left, right) =>
     compareSeverity(downtimeSeverity(right.downtime), downtimeSeverity(left.downtime)),
   );
@@ -201,8 +209,18 @@ export const downtimeLine = ({ downtime, groups }: Availability): Line => {
   return line(
     'downtime',
     rank > 1 ? 'bad' : rank === 1 || amount > 0 ? 'warning' : 'good',
-    phrase('summary.downtime', { downtime: shown }),
+    phrase(code, { downtime: shown }),
   );
+};
+
+/** What applications add to a managed service's failover. Why a downtime is not measured is said once. */
+const beyondDelayLines = (availability: Availability): readonly Line[] => {
+  const groups = availability.groups.flatMap(({ beyondDelay, ...group }) =>
+    beyondDelay?.measured === true ? [{ ...group, downtime: beyondDelay, discarded: [] }] : [],
+  );
+  return groups.length === 0
+    ? []
+    : [{ ...downtimeLine({ ...availability, groups }, 'summary.beyondDelay'), topic: 'applications' }];
 };
 
 const isSimilar = (left: ClientGroup, right: ClientGroup): boolean => {

@@ -9,7 +9,18 @@ import type { RunOmission, Scope } from './outcome.ts';
 /** `upgrades`: the versions that steps of the plan have introduced. */
 export const scopeOf = (
   {
-    topology: { processes, machines, chart, chartVersion, chartAssumed, operator, omissions = [], size, unplaced = [] },
+    topology: {
+      processes,
+      machines,
+      chart,
+      chartVersion,
+      chartAssumed,
+      operator,
+      managed,
+      omissions = [],
+      size,
+      unplaced = [],
+    },
     workload,
   }: Pick<ResolvedScenario, 'topology' | 'workload'>,
   upgrades: readonly string[] = [],
@@ -23,6 +34,7 @@ export const scopeOf = (
     ...(chartVersion === undefined ? {} : { chartVersion }),
     ...(chartAssumed === undefined ? {} : { chartAssumed }),
     ...(operator === undefined ? {} : { operator: operatorSoftware(operator) }),
+    ...(managed === undefined ? {} : { failoverDelayMs: managed.delayMs }),
     machines: new Set(used.map(({ name, host = name }) => host)).size,
     ...(containers < 2 ? {} : { containers }),
     zones: new Set(used.map(({ zone }) => zone)).size,

@@ -2,7 +2,9 @@
 import type { FinalState } from '../verify/check.ts';
 import type { Operation } from '../client/history.ts';
 import type { AppService } from '../outcome/availability.ts';
-import { type Ended, surroundingsOf } from '../outcome/evidence.ts';
+import { surroundingsOf } from '../outcome/appService.ts';
+import type { Ended } from '../outcome/evidence.ts';
+import { lengthWithin, unionOf, without } from '../outcome/spans.ts';
 import { stallsOf } from '../outcome/stalls.ts';
 import type { AppReport, LedgerReport } from '../report.ts';
 
@@ -13,7 +15,7 @@ export const appReports = (
   report: LedgerReport,
   services: readonly AppService[],
 ): readonly AppReport[] => {
-  const { observers, applications } = ended.world;
+  const { observers, applications, managed } = ended.world;
   const { apps, told } = applications;
   const { ledger } = observers;
   const survivors = new Set(apps.length === 0 ? [] : ledger.surviving(state).map(({ operation }) => operation));
@@ -25,7 +27,8 @@ export const appReports = (
     ...told.map((tell) => tell()),
     ...apps.map((app, index) => {
       const surroundings = surroundingsOf(ended, app);
-      const { unservedMs, source, unmeasured } = services[index] as AppService;
+      const { unservedMs, source, unmeasured, outages } = services[index] as AppService;
+      const beyond = managed && without(unionOf(outages), managed.report().interruptions);
       return app.report(
         {
           ledger: report,
@@ -37,6 +40,7 @@ export const appReports = (
         {
           outageMs: unservedMs,
           ...(unmeasured === null ? {} : { isOutageUnmeasured: true }),
+          ...(beyond && unmeasured === null && { beyondDelayMs: lengthWithin(beyond, 0, ended.endMs) }),
           ...(source && { outageSource: source }),
         },
       );

@@ -47,7 +47,8 @@ import { KIND } from '../time/kinds.ts';
 import { verdictsOf } from './verdicts.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { appService, endedOf } from '../outcome/evidence.ts';
+import { appService } from '../outcome/appService.ts';
+import { endedOf } from '../outcome/evidence.ts';
 import { appReports } from './appReports.ts';
 
 interface RunFacts {
@@ -150,7 +151,11 @@ const primariesFollowed = ({ views, observers: { places } }: World): ReadonlyMap
   new Map(views.map(({ name, primary }) => [name, primary === null ? null : (places.node(primary)?.name ?? primary)]));
 
 /** The reports of programs that only some runs have. */
-const otherPrograms = ({ reconciler }: World, apps: readonly AppReport[]): Pick<RunReport, 'operator' | 'apps'> => ({
+const otherPrograms = (
+  { reconciler, managed }: World,
+  apps: readonly AppReport[],
+): Pick<RunReport, 'operator' | 'managed' | 'apps'> => ({
+  ...(managed === null ? {} : { managed: managed.report() }),
   ...(reconciler === null ? {} : { operator: reconciler.report() }),
   ...(apps.length === 0 ? {} : { apps }),
 });

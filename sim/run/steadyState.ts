@@ -53,6 +53,7 @@ export const steadyState = (world: World): (() => boolean) => {
 const isPredictable = ({ scenario: { topology }, applications: { apps, told, outside } }: World): boolean =>
   apps.length + told.length + outside.length === 0 &&
   topology.size === undefined &&
+  topology.managed === undefined &&
   topology.tlsExpiresMs === undefined &&
   topology.processes.every((process) =>
     [maxmemoryOf(process), process.memoryBytesMax ?? 0].every((limit) => limit === 0 || limit >= MEMORY_BYTES_MIN),

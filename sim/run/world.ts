@@ -26,6 +26,8 @@ import { RestartPolicies } from '../machine/restartPolicy.ts';
 import { type Bugs, serverProgram } from '../machine/serverProgram.ts';
 import { hasExactExpiry } from './exactExpiry.ts';
 import { type NoteSink, type ProcessEnd, SimProcess } from '../machine/simProcess.ts';
+import { ManagedService } from '../operators/managedService.ts';
+import { MANAGED_NAME } from '../topology/managed.ts';
 import { Reconciler } from '../operators/reconciler.ts';
 import { unmanaged } from '../operators/unmanaged.ts';
 import { KUBERNETES_DELAYS } from '../topology/platform.ts';
@@ -80,6 +82,8 @@ export class World {
   readonly proxies: Proxies = new Proxies(this);
   /** The Kubernetes operator; null: the deployment has none. */
   readonly reconciler: Reconciler | null;
+  /** Null: the deployment is no managed service. */
+  readonly managed: ManagedService | null;
   readonly applications: Applications;
   /** Lines that the scenario expects something of. */
   readonly logged: Map<LogExpectation, number> = new Map();
@@ -160,6 +164,7 @@ export class World {
     if (this.sized !== null) this.addUser(this.sized.client);
     this.applications = new Applications(this, own);
     this.reconciler = this.addReconciler();
+    this.managed = this.addManagedService();
     this.plan = new PlanRunner(this.partsFor(hindrances), scenario.plan);
   }
 
@@ -336,9 +341,8 @@ export class World {
               configured: () => {
                 const { operator } = this.scenario.topology;
                 const given = this.pods.configured({ ...spec, ...process.revision });
-                return operator === undefined || (process.starts === 1 && !isSpare)
-                  ? given
-                  : unmanaged(operator, given);
+                if (process.starts === 1 && !isSpare) return given;
+                return operator === undefined ? (this.managed?.configured(given) ?? given) : unmanaged(operator, given);
               },
               served: (places) => this.pods.served(places),
               addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
@@ -450,6 +454,19 @@ export class World {
     );
     this.restarts.set(reconciler.process, 'always', null, KUBERNETES_DELAYS);
     return reconciler;
+  }
+
+  private addManagedService(): ManagedService | null {
+    const { managed, ...topology } = this.scenario.topology;
+    if (managed === undefined) return null;
+    return new ManagedService({
+      topology: { ...topology, managed },
+      names: this.network.names,
+      views: this.views,
+      primaryOf: ({ primary }) => (primary === null ? null : this.observers.places.node(primary)),
+      changedAt: () => this.plan.changedAt,
+      addProcess: (program) => this.addRestarted({ name: MANAGED_NAME, zone: 'operator', program }, 'always'),
+    });
   }
 
   /** Adds a client whose process has a restart policy. */

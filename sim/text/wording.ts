@@ -122,11 +122,13 @@ export const speedPhrases = ({ size }: Pick<Scope, 'size'>): readonly Phrase[] =
   return [phrase('size.speeds', Object.fromEntries(values) as Record<keyof typeof size.speeds, string>)];
 };
 
-/** A line for the model of a Kubernetes operator, and one for what is not modelled, if there is any. */
+/** A line for the model of a Kubernetes operator or a managed service, and one for what is not modelled, if there is any. */
 export const unmodelledPhrases = ({
   unmodelled = [],
   operator,
-}: Pick<Scope, 'unmodelled' | 'operator'>): readonly Phrase[] => [
+  failoverDelayMs,
+}: Pick<Scope, 'unmodelled' | 'operator' | 'failoverDelayMs'>): readonly Phrase[] => [
+  ...(failoverDelayMs === undefined ? [] : [phrase('summary.managed', { delay: duration(failoverDelayMs) })]),
   ...(operator === undefined
     ? []
     : [said`Operator: ${operator}, modelled from its source code, which was read but not run`]),

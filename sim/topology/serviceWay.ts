@@ -7,6 +7,7 @@ import { type Sentence, said } from '../../engine/core/said.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
 import type { ClientSpec, Locator } from '../scenario.ts';
 import { clusterPlaces } from './clusterSetup.ts';
+import { endpointPlace } from './managed.ts';
 import { sentinelServices } from './sentinelService.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from './topology.ts';
 import { portsOf, proxyPlace, serversBehind } from './proxies.ts';
@@ -14,7 +15,7 @@ import { portsOf, proxyPlace, serversBehind } from './proxies.ts';
 /** Names to list at most; further ones are counted. */
 const NAMES_SHOWN_MAX = 12;
 
-/** Through its proxy, by its sentinels, as a cluster, or directly to its primary. An error if several are possible. */
+/** Through its endpoint or proxy, by its sentinels, as a cluster, or directly to its primary. An error if several are possible. */
 export const serviceWay = (topology: Topology): Locator | ScenarioError => {
   const wrong = (why: Sentence): ScenarioError => new ScenarioError(said`${topology.name}: ${why}`);
   const spares = new Set(topology.machines.filter(({ pod }) => pod?.isSpare === true).map(({ name }) => name));
@@ -26,8 +27,8 @@ export const serviceWay = (topology: Topology): Locator | ScenarioError => {
   const password = passwordOf(primary);
   const login = password === null ? {} : { password };
   if (topology.cluster !== undefined) return { cluster: { nodes: clusterPlaces(topology) }, ...login };
-  const proxy = proxyPlace(topology);
-  if (proxy !== null && primaries.length === 1) return { server: proxy, ...login };
+  const front = endpointPlace(topology) ?? proxyPlace(topology);
+  if (front !== null && primaries.length === 1) return { server: front, ...login };
   const [service, ...others] = sentinelServices(topology);
   if (others.length > 0)
     return wrong(said`its sentinels monitor ${others.length + 1} primaries; pass each of these deployments separately`);
@@ -54,6 +55,7 @@ export const wrongWay = (topology: Topology, client: Pick<ClientSpec, 'name'> & 
     }
     return strangers(topology, 'sentinel', name, service.sentinels);
   }
+  if (server === endpointPlace(topology)) return wrongPassword(topology, client, topology.processes.map(placeOf));
   const proxy = proxyAt(topology, server);
   if (proxy !== undefined) return wrongPassword(topology, client, serversBehind(topology, proxy).map(placeOf));
   const places = cluster?.nodes ?? [server ?? ''];

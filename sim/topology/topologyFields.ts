@@ -21,6 +21,7 @@ import {
 import { type WrittenProcess, type WrittenTopology, topologyByHand } from './byHand.ts';
 import { DNS, DOCKER_DNS } from './dns.ts';
 import { KUBE_OPERATOR, operatedTopology } from './kubeOperatorFields.ts';
+import { MANAGED, checkManaged } from './managed.ts';
 import { LIMIT_BYTES_MAX } from './memorySizes.ts';
 import { MS_MAX, POD, PRE_STOP, PROBES, RESTART_DELAYS, SIDECAR } from './platformFields.ts';
 import { readPhrases } from './readPhrases.ts';
@@ -328,6 +329,7 @@ const FIELDS: Described<WrittenTopology> = {
   cluster: CLUSTER,
   size: SIZE,
   operator: KUBE_OPERATOR,
+  managed: MANAGED,
   distances: list('latencies between zones (default: 0.6 ms for pairs that are not listed)', DISTANCES_MAX, DISTANCE),
   dns: DNS,
   warnings: or([], list('assumptions made by an importer', WARNINGS_MAX, text('a line'))),
@@ -358,5 +360,5 @@ export const TOPOLOGY: ObjectField = object<WrittenTopology>(
   'Topology',
   'an inline deployment: the servers and their replication roles',
   FIELDS,
-  (written, place) => operatedTopology(topologyByHand(written, place), place),
+  (written, place) => operatedTopology(checkManaged(topologyByHand(written, place), place), place),
 );

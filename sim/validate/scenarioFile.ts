@@ -70,6 +70,8 @@ interface Topology {
   readonly size?: Size;
   /** A Kubernetes operator that manages the servers; they become its pods, with its probes and hooks. */
   readonly operator?: KubeOperator;
+  /** A managed service: one endpoint, which it moves to a replica when the primary is lost. */
+  readonly managed?: Managed;
   /** Latencies between zones (default: 0.6 ms for pairs that are not listed). */
   readonly distances?: readonly Distance[];
   /** How DNS behaves without a fault. */
@@ -628,6 +630,14 @@ interface KubeOperator {
   readonly primaryService?: string;
   /** Settings that it applies with CONFIG SET; a restarted server lacks them until the next pass. */
   readonly directives?: readonly (readonly string[])[];
+}
+
+/** A managed service: one endpoint, which it moves to a replica when the primary is lost. */
+interface Managed {
+  /** The DNS name that clients connect to. */
+  readonly endpoint?: string;
+  /** The assumed time from the loss of the primary until the endpoint moves. */
+  readonly delayMs?: number;
 }
 
 /** The latency between two zones. */

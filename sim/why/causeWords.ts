@@ -57,9 +57,13 @@ export const describeExperiment = (
   before: Observation,
   after: Observation,
 ): Statement => {
-  const labels = changes.map(({ label }, index): Wording => {
+  const labels = changes.map(({ label, fallback }, index): Wording => {
     const { places = [] } = located[index] ?? {};
-    return places.length === 0 ? label : said`${label} (${listed(places, PLACES_MAX)})`;
+    const notes = [
+      ...(places.length === 0 ? [] : [listed(places, PLACES_MAX)]),
+      ...(fallback === undefined ? [] : [said`default: ${fallback}`]),
+    ];
+    return notes.length === 0 ? label : said`${label} (${allOf(notes)})`;
   });
   const conditions = labels.reduce((others, label) => said`${others} and also ${label}`);
   const { text, phrase } = statement(
@@ -89,8 +93,13 @@ const nameOf = (harm: Harm): Phrase =>
 export const describeNothing = (
   { harm, isSteady, seeds, harmed, unconfirmed }: Finding,
   hasTried: boolean,
+  original: Observation,
 ): Statement => {
   const name = nameOf(harm);
+  if (!isSteady && amountOf(original, harm) === Infinity)
+    return statement(
+      said`Cause not determined for ${name}: it is endless with only ${harmed.length} of ${seeds.length} seeds, so any change could end it by chance.`,
+    );
   if (!isSteady)
     return statement(
       said`Cause not determined for ${name}: it occurs with only ${harmed.length} of ${seeds.length} seeds, so any change could remove it by chance.`,

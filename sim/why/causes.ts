@@ -10,7 +10,7 @@ import { describeCost, describeExperiment, describeNothing } from './causeWords.
 import type { Change, ChangeKind, Evidence } from './change.ts';
 import { changesOf } from './changes.ts';
 import { Lab, type Trials } from './lab.ts';
-import { type Harm, type Observation, amountOf, harmsIn, observe, worsened } from './observation.ts';
+import { type Harm, type Observation, amountOf, harmsIn, isClearlyLess, observe, worsened } from './observation.ts';
 import { type Finding, Search } from './search.ts';
 import { placesOf } from './settingPlaces.ts';
 
@@ -62,7 +62,7 @@ export interface Causes {
   readonly experiments: readonly Experiment[];
   /** The other changes that were run, and did not clearly help in all seeds. */
   readonly tried: readonly ChangeReport[];
-  /** The changes that could not be run, or that the budget had too few runs for. */
+  /** The changes that could not be run, that the budget had too few runs for, or that helped with a harm that few seeds have. */
   readonly undecided: readonly ChangeReport[];
   /** The number of runs, without the original. `runsMax` is the budget. */
   readonly runs: number;
@@ -136,8 +136,14 @@ export function* searchCauses(
     };
   });
   const rest = changes.filter((change) => confirmed.every(({ set }) => !set.includes(change)));
-  const isUndecided = (change: Change): boolean =>
-    (resultOf([change]) ?? null) === null || findings.some(({ unconfirmed }) => unconfirmed.flat().includes(change));
+  const isUndecided = (change: Change): boolean => {
+    const result = resultOf([change]) ?? null;
+    const mayHelp = ({ harm, isSteady, unconfirmed }: Finding): boolean =>
+      isSteady
+        ? unconfirmed.flat().includes(change)
+        : isClearlyLess(harm, amountOf(original, harm), amountOf(result ?? original, harm));
+    return result === null || findings.some(mayHelp);
+  };
   return {
     original,
     harms: findings.map((finding) => ({
@@ -147,7 +153,7 @@ export function* searchCauses(
       experiments: confirmed.flatMap(({ helped }, index) => (helped.includes(finding) ? [index] : [])),
       ...(finding.causes.length > 0
         ? {}
-        : { note: describeNothing(finding, rest.length === 0 || !rest.every(isUndecided)) }),
+        : { note: describeNothing(finding, rest.length === 0 || !rest.every(isUndecided), original) }),
     })),
     experiments,
     tried: rest.filter((change) => !isUndecided(change)).map(reportOf),

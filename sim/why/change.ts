@@ -32,6 +32,8 @@ export interface Change {
   readonly label: Wording;
   /** The lines that it removes or replaces, as far as they can be searched for in the deployment's files. */
   readonly lines?: readonly Words[];
+  /** The default that applies in place of a removed setting. */
+  readonly fallback?: string;
   /** What a fix gives up, whatever the run shows. */
   readonly cost?: Sentence;
   /** Set if that is all that it does. */

@@ -89,10 +89,12 @@ const removals = (key: string, processes: readonly ProcessSpec[]): readonly Chan
     const meant = same.map(({ process }) => process);
     const lines = isMixed ? [key.split(' ')] : (same[0]?.lines ?? []).map(publicWords);
     const isSecret = JSON.stringify(lines) !== JSON.stringify(same[0]?.lines);
+    const usual = same[0] === undefined || isSecret ? '' : (defaultOf(key, same[0].process) ?? '');
     return {
       id: idOf('no', key),
       kind: 'setting',
       label: said`without ${quoted(lines)} on ${namesOf(meant)}`,
+      ...(usual === '' ? {} : { fallback: quoted([usual.split(' ')]) }),
       // Without their values, the lines of other processes look the same.
       lines: isSecret && variants.length === VARIANTS_MAX ? [] : lines,
       isProtective: PROTECTIVE.test(key),
@@ -101,15 +103,23 @@ const removals = (key: string, processes: readonly ProcessSpec[]): readonly Chan
   });
 };
 
+const valueIn = (config: Config, name: string | undefined): string | undefined =>
+  [...config.present()].find(({ parameter }) => configName(parameter.name) === name)?.value;
+
+/** What applies without the directive; undefined if it has several kinds of lines, or no value. */
+const defaultOf = (key: string, { version }: ProcessSpec): string | undefined =>
+  SENTINEL_DEFAULTS[key] ?? valueIn(new Config(undefined, versionOf(version)), key);
+
 /** Whether the lines only repeat the default of the process's version. */
 const isDefault = (key: string, { process, lines }: Holder): boolean => {
   if (key.startsWith('sentinel ')) return lines.every((words) => words.at(-1) === SENTINEL_DEFAULTS[key]);
   const config = new Config(undefined, versionOf(process.version));
-  const valueOf = (): string | undefined =>
-    [...config.present()].find(({ parameter }) => configName(parameter.name) === key.split(' ')[0])?.value;
-  const before = valueOf();
+  const [name] = key.split(' ');
+  const before = valueIn(config, name);
   return (
-    before !== undefined && lines.every((words) => directiveProblem(config, words) === null) && valueOf() === before
+    before !== undefined &&
+    lines.every((words) => directiveProblem(config, words) === null) &&
+    valueIn(config, name) === before
   );
 };
 

@@ -1,5 +1,6 @@
 // Sets each key that it reads from standard input with Lettuce, and prints `ok` or the error.
 import io.lettuce.core.*;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisStringCommands;
 import io.lettuce.core.cluster.*;
 import io.lettuce.core.codec.StringCodec;
@@ -7,6 +8,8 @@ import io.lettuce.core.masterreplica.MasterReplica;
 import java.time.Duration;
 import java.util.*;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 class Writer {
   static final Duration LIMIT = Duration.ofSeconds(1);
@@ -37,12 +40,36 @@ class Writer {
     }
   }
 
+  /** As recommended, it replaces its connection after each error. */
+  static Consumer<String> endpoint(boolean isRecommended) {
+    var client = RedisClient.create(System.getenv("REDIS_URL"));
+    var current = new AtomicReference<StatefulRedisConnection<String, String>>(client.connect());
+    if (!isRecommended) return key -> current.get().sync().set(key, "1");
+    client.setOptions(ClientOptions.builder().socketOptions(SocketOptions.builder().connectTimeout(LIMIT).build()).build());
+    return key -> {
+      if (current.get() == null) current.set(client.connect());
+      try {
+        current.get().setTimeout(LIMIT);
+        current.get().sync().set(key, "1");
+      } catch (RedisException error) {
+        current.getAndSet(null).close();
+        throw error;
+      }
+    };
+  }
+
+  static Consumer<String> writer(boolean isRecommended) {
+    var isCluster = System.getenv("REDIS_NODES") != null;
+    if (!isCluster && System.getenv("REDIS_SENTINELS") == null) return endpoint(isRecommended);
+    var redis = isCluster ? cluster(isRecommended) : sentinel(isRecommended);
+    return key -> redis.set(key, "1");
+  }
+
   public static void main(String[] words) {
-    var isRecommended = words[0].equals("recommended");
-    var redis = System.getenv("REDIS_NODES") == null ? sentinel(isRecommended) : cluster(isRecommended);
+    var write = writer(words[0].equals("recommended"));
     for (var keys = new Scanner(System.in); keys.hasNextLine(); ) {
       try {
-        redis.set(keys.nextLine(), "1");
+        write.accept(keys.nextLine());
         System.out.println("ok");
       } catch (RedisException | CancellationException error) {
         System.out.println(error.toString().replace('\n', ' '));

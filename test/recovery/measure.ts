@@ -31,7 +31,11 @@ const WRITE_INTERVAL_MS = 50;
 /** Acknowledged writes before the fault, and after it. */
 const WRITES = 20;
 
+const HANDOVER = { do: 'command', with: { argv: ['FAILOVER'] } };
+
 const WRITERS: Readonly<Record<RecoveryCase['library'], readonly [string, ...string[]]>> = {
+  ioredis: [process.execPath, join(SOURCES, 'writer.mjs'), 'ioredis'],
+  'node-redis': [process.execPath, join(SOURCES, 'writer.mjs'), 'node-redis'],
   'redis-py': [join(PYTHON_BIN, 'python'), join(SOURCES, 'writer.py')],
   'go-redis': [join(BUILT, 'writer')],
   Lettuce: ['java', '-XX:TieredStopAtLevel=1', '-cp', [BUILT, join(BUILT, 'jars/*')].join(delimiter), 'Writer'],
@@ -97,7 +101,7 @@ const write = async ({ library, settings, fault, nodeTimeoutMs }: Trial, variabl
     const reply = await fetch(`${variables['FAULTLINE_URL']}/inject`, {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify({ do: fault, target: 'n1' }),
+      body: JSON.stringify({ target: 'n1', ...(fault === 'readonly' ? HANDOVER : { do: fault }) }),
     });
     const faultMs = performance.now();
     if (!reply.ok) throw new Error(await reply.text());
@@ -132,6 +136,6 @@ const underUp = async (one: Trial, seed: number): Promise<Measured> => {
 
 /** `seed` is that of the simulation. */
 export const measure = async (one: Trial, seed: number, report: (measured: Measured) => void): Promise<void> => {
-  if (one.world === 'up') report(await underUp(one, seed));
+  if (one.shape === 'managed' || one.world === 'up') report(await underUp(one, seed));
   else await withRealShape(one.shape, async (variables) => report(await write(one, variables)));
 };

@@ -1,5 +1,5 @@
 /**
- * `npm run recovery`: measures how soon redis-py, go-redis and Lettuce write again after a fault, and records it for
+ * `npm run recovery`: measures how soon client libraries write again after a fault, and records it for
  * `docs/clients.md`. Cases that `--only` excludes keep their record, and results with `--node-timeout` are only printed.
  * Needs the toolchains of `scenarios/examples`.
  */
@@ -31,7 +31,9 @@ const changed = nodeTimeout === undefined ? {} : { nodeTimeoutMs: parseCount(nod
 const waiting = RECOVERY_CASES.filter((one) => new RegExp(values.only).test(caseName(one)));
 // The slowest cases start first.
 waiting.sort(
-  (one, other) => Number(/defaults pause/.test(caseName(other))) - Number(/defaults pause/.test(caseName(one))),
+  (one, other) =>
+    Number(/defaults (?:pause|power|readonly)/.test(caseName(other))) -
+    Number(/defaults (?:pause|power|readonly)/.test(caseName(one))),
 );
 if (waiting.length === 0) throw new Error("--only matches no case; a name is 'redis-py sentinel defaults kill up'");
 

@@ -25,6 +25,12 @@ func main() {
 			ReadTimeout:                limit,
 			ClusterStateReloadInterval: limit,
 		})
+	} else if os.Getenv("REDIS_SENTINELS") == "" {
+		client = redis.NewClient(&redis.Options{
+			Addr:        os.Getenv("REDIS_HOST") + ":" + os.Getenv("REDIS_PORT"),
+			DialTimeout: limit,
+			ReadTimeout: limit,
+		})
 	} else {
 		client = redis.NewFailoverClient(&redis.FailoverOptions{
 			MasterName:    os.Getenv("REDIS_SENTINEL_NAME"),

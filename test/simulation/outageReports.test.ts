@@ -76,6 +76,15 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     never: /in sync again/,
     cause: /on a volume that is kept, writes return/,
   },
+  'elected-replica-stopped': {
+    says: [/denies its vote: can't vote about this master before .* The next attempt follows after 20\.\d s/],
+    never: /No replica can replace|primary down/,
+    cause: /cluster-node-timeout/,
+  },
+  'full-disk-crash': {
+    says: [/^n1 crashed at 68\.0 s: Replica was unable to write command to disk/m],
+    cause: /^Without `save 10 1` on n1, n2 \(default: `3600 1 300 100 60 10000`\)/,
+  },
   'long-load': { says: [/LOADING is a valid reply/, /loading 40\.5 s/], cause: /master-reboot-down-after-period/ },
   'sync-loop': {
     says: [
@@ -105,6 +114,15 @@ describe('the report', () => {
 });
 
 describe('the experiments', () => {
+  test('leave open what ends an outage that few seeds have', { timeout: 240_000 }, () => {
+    const text = readFileSync('test/simulation/outages/elected-replica-stopped.json', 'utf8');
+    const { report, causes } = searched(loaded(JSON.parse(text.replaceAll('"no"', '"yes"')) as object));
+    expect(causes.harms[0]?.note?.text).toMatch(/it is endless with only 1 of 5 seeds/);
+    expect(causes.undecided.map(({ id }) => id)).toContain('no-step-2');
+    // The elected replica is stopped before any node has received its claim.
+    expect(report.verdicts.find(({ name }) => name === 'newest-claim-stays')?.verdict).toBe('holds');
+  });
+
   test.each(shareOf(Object.entries(OUTAGES), 6))('on %s name the cause', { timeout: 240_000 }, (name, { cause }) => {
     const { causes } = searched(scenarioOf(name));
     expect(causes.experiments.slice(0, 3).map(({ text }) => text)).toContainEqual(expect.stringMatching(cause));

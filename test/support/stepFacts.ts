@@ -295,6 +295,18 @@ const CHECKS: Checks = {
     [...(report.clients ?? []), ...(report.apps ?? [])].some(
       ({ name, errors }) => clients.includes(name) && error in errors,
     ),
+  deniedVote: ({ node, other, reason }, { nodes }) =>
+    nodes.log.some(
+      (line) =>
+        line.node === node && line.text === `Failover auth denied to ${nodes.cluster(other)?.myself.name}: ${reason}`,
+    ),
+  crashed: ({ node, reason }, { nodes }) => nodes.log.some((line) => line.node === node && line.text === reason),
+  endpoint: ({ node }, { nodes }) =>
+    nodes.isAt(
+      node,
+      nodes.world.scenario.topology.managed?.endpoint ?? '',
+      nodes.server(node)?.config.number('port') ?? 0,
+    ),
   certificatesExpired: (_, { nodes }) => nodes.world.network.certificatesEndMicros === nodes.now,
   operated: ({ node }, { nodes }) =>
     nodes.world.reconciler

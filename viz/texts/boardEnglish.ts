@@ -213,6 +213,7 @@ export const boardEnglish = {
   'explore.pending': 'Outcome: not run yet',
   'room.upgrade': 'Upgrades',
   'room.size': 'Production-size data',
+  'room.managed': 'Managed services',
   'room.operator': 'Kubernetes operators',
   'tag.sentinel': 'Sentinel',
   'tag.cluster': 'Cluster',

@@ -215,6 +215,7 @@ export const boardKorean: Readonly<Record<keyof typeof boardEnglish, string>> = 
   'explore.pending': '결과: 아직 실행 전',
   'room.upgrade': '업그레이드',
   'room.size': '운영 규모의 데이터',
+  'room.managed': '관리형 서비스',
   'room.operator': '쿠버네티스 오퍼레이터',
   'tag.sentinel': '센티널',
   'tag.cluster': '클러스터',

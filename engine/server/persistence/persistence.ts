@@ -187,6 +187,7 @@ export class Persistence {
   abort(reason: string): void {
     if (this.hasFailed) return;
     this.parts.host.log('warning', reason);
+    this.parts.host.obstacle?.({ kind: 'crashed', reason });
     this.aof.writer.hasFailed = true;
     this.parts.host.exit(ABORTED);
   }

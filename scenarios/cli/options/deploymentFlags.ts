@@ -17,6 +17,7 @@ export interface DeploymentFlags extends SizeFlags {
   readonly env?: readonly string[];
   readonly as?: string;
   readonly chart?: string;
+  readonly failoverDelay?: string;
 }
 
 /** `files` stand alone; those of `-f` belong together, and change what was given before. Throws `ScenarioError`. */

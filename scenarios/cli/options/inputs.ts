@@ -25,6 +25,7 @@ import { type DeploymentFlags, choiceOf, deploymentFiles, deploymentWords, versi
 import { readerBeside, readerIn, readTextFile, remembering, shownPath } from '../../node/io/files.ts';
 import { NOTHING_OWN, type OwnModules, loadOwn } from '../../node/runner/ownModules.ts';
 import { ownFlags, ownFor, unjudged } from '../../node/runner/savedOwn.ts';
+import { withDelay } from './delayFlag.ts';
 import { type SizeFlags, sizeChoiceOf, sizeWords } from './sizeFlags.ts';
 import { applySize } from '../../../sim/importers/deployment/applySize.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
@@ -87,9 +88,21 @@ export const loadInputs = async (
   const inputs = [
     ...targets.map((target) => loadInput(target, given, flags)),
     ...(flags.file === undefined ? [] : [loadTogether(flags.file, given, flags)]),
-  ].map((input) => sized(input, flags));
+  ].map((input) => delayed(sized(input, flags), flags));
   for (const input of inputs) await checkInput(input);
   return inputs;
+};
+
+const delayed = (input: Input, { failoverDelay }: DeploymentFlags): Input => {
+  const { scenario, argument, seed, own = NOTHING_OWN } = input;
+  if (failoverDelay === undefined) return input;
+  if (seed !== null) throw new ConfigError(said`${argument} is a saved run, so its failover delay cannot be changed`);
+  const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...ownFlags(own)].join(' ');
+  return {
+    ...input,
+    scenario: withDelay(scenario, failoverDelay),
+    again: `${again} --failover-delay ${failoverDelay}`,
+  };
 };
 
 const sized = (input: Input, flags: SizeFlags): Input => {

@@ -8,7 +8,7 @@ const hasSetting = (experiments: Causes['experiments']): boolean =>
   experiments.some(({ changes }) => changes.some(({ kind }) => kind !== 'step'));
 
 /** For the head of the report. Its lines are not wrapped, so that there are few. */
-export const causeLines = ({ harms, experiments, runs }: Causes): readonly string[] =>
+export const causeLines = ({ harms, experiments, undecided, runs }: Causes): readonly string[] =>
   harms.length === 0
     ? [say`Experiments: none, since nothing was lost, unavailable or violated`]
     : [
@@ -19,7 +19,7 @@ export const causeLines = ({ harms, experiments, runs }: Causes): readonly strin
           ),
         ),
         ...harms.flatMap(({ note }) => (note === undefined ? [] : [indent(worded(note.phrase))])),
-        ...(experiments.length > 0 && !hasSetting(experiments)
+        ...(experiments.length > 0 && !hasSetting(experiments) && undecided.every(({ kind }) => kind === 'step')
           ? [indent(say`No setting that was tried clearly helps without doing other harm.`)]
           : []),
       ];
@@ -51,6 +51,12 @@ export const causeDetails = (
         ]),
     ...(undecided.length === 0
       ? []
-      : [wrap(style, say`Undecided, because they could not be run or the runs were used up: ${names(undecided)}`, 2)]),
+      : [
+          wrap(
+            style,
+            say`Undecided, because they could not be run, or not be confirmed on other seeds: ${names(undecided)}`,
+            2,
+          ),
+        ]),
   ].join('\n');
 };

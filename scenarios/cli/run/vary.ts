@@ -1,6 +1,7 @@
 /**
  * `--vary env.NAME=a,b,c`: the same run once for each value of an environment variable, and what the application made
  * of it side by side. `--vary as=redis-7.0,valkey-9`: once as each version, and what came of it.
+ * `--vary failover-delay=1s,30s`: the same for a managed service's delay.
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -8,6 +9,9 @@ import { runScenario } from '../../../sim/index.ts';
 import { FIGURES } from '../../../sim/outcome/figures.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import { REDACTED } from '../../../sim/importers/secrets/secretNames.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { withDelay } from '../options/delayFlag.ts';
+import { parseDnsTime } from '../options/dnsFlags.ts';
 import type { Input } from '../options/inputs.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
@@ -26,8 +30,8 @@ import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 export interface Variation {
   readonly name: string;
-  /** The servers' version, and no environment variable. */
-  readonly isVersion?: boolean;
+  /** Returns the input's scenario for a value. Absent if `name` is an environment variable. */
+  readonly apply?: (input: Input, value: string) => ResolvedScenario;
   readonly values: readonly string[];
 }
 
@@ -45,7 +49,7 @@ export interface VariedRow {
   readonly unanswered: number;
   readonly sentAgain: number;
   readonly outageMs: number;
-  /** When versions are compared: the metrics of the runs, by name. */
+  /** When versions or delays are compared: the metrics of the runs, by name. */
   readonly run?: Readonly<Record<string, number>>;
   /** When versions are compared: the settings that this version ignores. */
   readonly warnings?: readonly string[];
@@ -59,17 +63,26 @@ export interface VariedRow {
 const VALUES_MAX = 50;
 
 export const parseVariation = (text: string): Variation => {
-  const [, variable, list = ''] = /^(?:env\.([^=]+)|as)=(.*)$/s.exec(text) ?? [];
+  const [, variable, flag, list = ''] = /^(?:env\.([^=]+)|(as|failover-delay))=(.*)$/s.exec(text) ?? [];
   const values = [...new Set(list.split(','))];
   if (values.length < 2)
     throw new ConfigError(
-      said`--vary: expected env.NAME=value,value,… or as=VERSION,VERSION,…, got '${variable !== undefined && holdsSecret(variable, list, []) ? `env.${variable}=${REDACTED}` : text}'`,
+      said`--vary: expected env.NAME=value,value,…, as=VERSION,VERSION,… or failover-delay=TIME,TIME,…, got '${variable !== undefined && holdsSecret(variable, list, []) ? `env.${variable}=${REDACTED}` : text}'`,
     );
   if (values.length > VALUES_MAX)
     throw new ConfigError(said`--vary: at most ${VALUES_MAX} values are allowed, got ${values.length}`);
-  if (variable === undefined) for (const value of values) versionNamed('--vary', value);
-  return variable === undefined ? { name: 'as', values, isVersion: true } : { name: variable, values };
+  if (variable !== undefined) return { name: variable, values };
+  for (const value of values) {
+    if (flag === 'as') versionNamed('--vary', value);
+    else parseDnsTime(value, '--vary');
+  }
+  return flag === 'as'
+    ? { name: flag, values, apply: asVersion }
+    : { name: 'failover-delay', values, apply: ({ scenario }, value) => withDelay(scenario, value) };
 };
+
+const asVersion = ({ argument, scenario }: Input, value: string): ResolvedScenario =>
+  runAs(findScenario(argument) === null ? scenario : allowingLessHarm(scenario), versionNamed('--vary', value));
 
 /** Throws `ConfigError` for flags that would have no effect beside it. */
 export const variationFor = (text: string, { verify, trace, shard, csv, appLog }: RunOptions): Variation => {
@@ -83,7 +96,7 @@ export const variationFor = (text: string, { verify, trace, shard, csv, appLog }
 /** Rejects where a run ends in an error. */
 const vary = async (
   input: Input,
-  { name, values, isVersion = false }: Variation,
+  { name, values, apply }: Variation,
   seeds: readonly number[],
   progress: Progress,
 ): Promise<readonly VariedRow[]> => {
@@ -91,16 +104,15 @@ const vary = async (
   const { checks, workloads: others } = await loadOwn(modules);
   const compiled = apps.map(() => new CompiledModules());
   const rows: VariedRow[] = [];
-  const isSecret = !isVersion && values.some((value) => holdsSecret(name, value, [input.scenario.topology]));
-  const forVersions = findScenario(input.argument) === null ? input.scenario : allowingLessHarm(input.scenario);
+  const isSecret = apply === undefined && values.some((value) => holdsSecret(name, value, [input.scenario.topology]));
   for (const value of values) {
     const workloads = [
       ...others,
       ...apps.flatMap((app, index) =>
-        appWorkloads(isVersion ? app : { ...app, env: { ...app.env, [name]: value } }, compiled[index]),
+        appWorkloads(apply !== undefined ? app : { ...app, env: { ...app.env, [name]: value } }, compiled[index]),
       ),
     ];
-    const scenario = isVersion ? runAs(forVersions, versionNamed('--vary', value)) : input.scenario;
+    const scenario = apply?.(input, value) ?? input.scenario;
     const reports: RunReport[] = [];
     for (const seed of seeds) {
       reports.push(runScenario(scenario, seed, { checks, workloads, bugs: input.planted }));
@@ -108,7 +120,7 @@ const vary = async (
     }
     rows.push({
       ...rowOf(isSecret && value !== '' ? `[value ${rows.length + 1}]` : value, reports),
-      ...(isVersion ? { run: runFigures(reports), ...caveatsOf(scenario, reports) } : {}),
+      ...(apply !== undefined ? { run: runFigures(reports), ...caveatsOf(scenario, reports) } : {}),
     });
   }
   return rows;
@@ -227,7 +239,7 @@ export const varyInputs = async (
     readonly rows: readonly VariedRow[];
   }[] = [];
   for (const input of inputs) {
-    if (variation.isVersion !== true && (input.own?.apps ?? []).length === 0)
+    if (variation.apply === undefined && (input.own?.apps ?? []).length === 0)
       throw new ConfigError(
         said`--vary: varying an environment variable requires an application; specify one with --app`,
       );

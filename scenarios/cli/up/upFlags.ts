@@ -8,6 +8,7 @@ import { SHAPES, isShape, shapeTopology } from '../../authoring/shapes.ts';
 import { withVersions } from '../../authoring/topologies.ts';
 import type { UpOptions } from '../../node/live/upOptions.ts';
 import { type DeploymentFlags, versionChoice } from '../options/deploymentFlags.ts';
+import { withDelay } from '../options/delayFlag.ts';
 import { loadInput, loadTogether } from '../options/inputs.ts';
 import { parseSeed } from '../options/options.ts';
 import { parsePort } from '../view/viewCommand.ts';
@@ -61,6 +62,11 @@ export const parseUpFlags = (flags: UpFlags): UpOptions => {
 
 /** A scenario keeps its plan and its clients; a deployment has neither. Throws `ScenarioError` or `ConfigError`. */
 export const upScenario = (target: string | undefined, flags: UpFlags): ResolvedScenario => {
+  const scenario = scenarioAt(target, flags);
+  return flags.failoverDelay === undefined ? scenario : withDelay(scenario, flags.failoverDelay);
+};
+
+const scenarioAt = (target: string | undefined, flags: UpFlags): ResolvedScenario => {
   const { file } = flags;
   if ((target === undefined) === (file === undefined))
     throw new ConfigError(

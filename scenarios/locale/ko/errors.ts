@@ -381,8 +381,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '{0}: users must be a function': '{0}: users가 함수가 아닙니다',
   "{0}: modules['{1}']: only packages and built-in modules can be mocked, by name":
     "{0}: modules['{1}']: 패키지와 내장 모듈만 이름으로 대체할 수 있습니다",
-  "--vary: expected env.NAME=value,value,… or as=VERSION,VERSION,…, got '{0}'":
-    "--vary: '{0}'{:은} env.NAME=값,값,… 형식도 as=버전,버전,… 형식도 아닙니다",
+  "--vary: expected env.NAME=value,value,…, as=VERSION,VERSION,… or failover-delay=TIME,TIME,…, got '{0}'":
+    "--vary: '{0}'{:은} env.NAME=값,값,… 형식도 as=버전,버전,… 형식도 failover-delay=시간,시간,… 형식도 아닙니다",
   '--as: {0} is a saved run, so its versions cannot be changed':
     '--as: {0}{:은} 저장된 실행이므로 만들 때의 버전으로만 실행됩니다',
   '--vary: at most {0} values are allowed, got {1}': '--vary: 값 {1}개. {0}개까지만 가능합니다',

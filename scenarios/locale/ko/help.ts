@@ -46,8 +46,8 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Save the run for `npx faultline replay`': '`npx faultline replay`로 재생할 수 있게 실행 저장',
   'Write a self-contained HTML report of the run': '서버 없이 브라우저로 여는 실행 페이지 하나 만들기',
   'Load custom invariants and workloads from these modules': '사용자 검사와 워크로드가 있는 모듈',
-  'Run once per value and compare the results: as=VERSION,VERSION, or env.NAME=a,b with --app':
-    '값마다 한 번씩 실행해서 나란히 비교: as=버전,버전, 또는 --app과 함께 env.NAME=a,b',
+  'Run once per value and compare the results: as=VERSION,VERSION, failover-delay=TIME,TIME, or env.NAME=a,b with --app':
+    '값마다 한 번씩 실행해서 나란히 비교: as=버전,버전, failover-delay=시간,시간, 또는 --app과 함께 env.NAME=a,b',
   'Run all servers as this version: redis-6.2, redis-7.0, redis-7.2, redis-7.4, redis-8.2, redis-8.8, valkey-8, valkey-8.1 or valkey-9 (default: from the images)':
     '모든 서버를 이 버전으로 실행: redis-6.2, redis-7.0, redis-7.2, redis-7.4, redis-8.2, redis-8.8, valkey-8, valkey-8.1, valkey-9 (기본값: 이미지에 적힌 버전)',
   'Compare two versions': '두 버전을 나란히 비교',

@@ -110,16 +110,12 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
   'is a Terraform file with no recognised Redis resource': 'Terraform 파일이며, 여기서 아는 Redis가 없습니다',
   'a Redis cluster with {0} {0|primary|primaries} and {1} {1|replica|replicas} per primary':
     '프라이머리 {0}개와 저마다 복제본 {1}개로 된 Redis 클러스터',
-  'a Redis primary with {0} {0|replica|replicas} and three sentinels': '복제본 {0}개와 센티널 세 개를 둔 Redis',
   'a standalone Redis server': '단독 실행 Redis 서버',
   "is a managed service from {0}, whose failover logic is not public; you can simulate {1} instead: write it as a scenario's topology":
     '{0}의 관리형 서비스라 페일오버 방식이 공개되어 있지 않습니다. 시뮬레이션할 수 있는 것은 {1}입니다. 시나리오의 topology로 적으세요',
-  'a Redis primary with at least one replica and three sentinels': '복제본 하나 이상과 센티널 세 개를 둔 Redis',
   'a Redis primary with {0} {0|replica|replicas} and no automatic failover':
     '복제본 {0}개를 두고 자동 페일오버는 없는 Redis',
   'a deployment with the nodes that its variables specify': '변수가 지정하는 노드로 구성한 배포',
-  "{0}. The service's clients use one endpoint, and ask no sentinel":
-    '{0}. 이 서비스의 클라이언트는 엔드포인트 하나를 쓰며 센티널에 묻지 않습니다',
   'is a managed service from {0}, and no simulated deployment behaves like it: {1}':
     '{0}의 관리형 서비스이며, 이와 같이 동작하는 배포는 시뮬레이션할 수 없습니다. {1}',
   'it runs Redis Enterprise, which has another architecture': '아키텍처가 다른 Redis Enterprise를 실행합니다',

@@ -29,8 +29,8 @@ export const liveKorean: Readonly<Record<string, string>> = {
     '종료 상태: 주입하면 0, 대상이 없거나 거부되거나 시간이 초과되면 1, 잘못된 사용법이거나 배포가 없으면 2.',
   'Serve a simulated deployment on real ports, for tests in any language':
     '어떤 언어의 테스트든 쓸 수 있도록 시뮬레이션한 배포를 실제 포트에서 제공',
-  'standalone, replication, sentinel, cluster, a scenario or a deployment file':
-    'standalone, replication, sentinel, cluster, 시나리오 또는 배포 파일',
+  'standalone, replication, sentinel, cluster, managed, a scenario or a deployment file':
+    'standalone, replication, sentinel, cluster, managed, 시나리오 또는 배포 파일',
   'Run this command with REDIS_* variables and FAULTLINE_URL, and stop when it exits':
     'REDIS_* 변수와 FAULTLINE_URL을 주고 이 명령을 실행하며, 명령이 끝나면 중지',
   "Set the exit status from requirements: 'lost<=0%,rto<=10s'": "요구 사항으로 종료 상태 결정: 'lost<=0%,rto<=10s'",

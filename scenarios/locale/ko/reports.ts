@@ -392,8 +392,8 @@ export const reportsKorean: Readonly<Record<string, string>> = {
     '시도했지만 뚜렷한 효과가 없던 변경(--change에 쓰는 이름): {0}',
   'Also tried, without a clear gain or with other harm: {0} other {0|change|changes} (--verbose lists them)':
     '시도했지만 뚜렷한 효과가 없던 변경: {0}개(--verbose로 목록 표시)',
-  'Undecided, because they could not be run or the runs were used up: {0}':
-    '실행할 수 없었거나 실행 횟수를 다 써서 판정하지 못한 변경: {0}',
+  'Undecided, because they could not be run, or not be confirmed on other seeds: {0}':
+    '실행할 수 없었거나 다른 시드에서 확인할 수 없어 판정하지 못한 변경: {0}',
   'Changed: {0}': '변경: {0}',
   'writes continue instead of stopping for good': '쓰기가 영영 멈추지 않고 계속됩니다',
   'writes return after {0} instead of never': '영영 멈추던 쓰기가 {0} 뒤에 돌아옵니다',
@@ -488,4 +488,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
     '표준 입력이 끝나면(부모 프로세스가 종료될 때처럼) 멈춥니다',
   '--stop-on-eof: cannot be used with a command, which gets standard input':
     '--stop-on-eof: 표준 입력을 받는 명령과 함께 쓸 수 없습니다',
+  'Cause not determined for {0}: it is endless with only {1} of {2} seeds, so any change could end it by chance.':
+    '{0}의 원인은 밝히지 못했습니다. 시드 {2}개 가운데 {1}개에서만 끝나지 않으므로 어떤 변경이든 우연히 끝낼 수 있습니다.',
+  'default: {0}': '기본값: {0}',
 };

@@ -89,6 +89,8 @@ export class RealRunner {
       throw new ScenarioError(
         said`${operator.name}: a Kubernetes operator runs only in the simulation, not on real processes; use run without --world real`,
       );
+    if (job.scenario.topology.managed !== undefined)
+      throw new ScenarioError(said`a managed service runs only in the simulation; use run without --world real`);
     const why = job.network === 'proxies' ? null : whyNotReal(expandScenario(job.scenario, job.seed));
     if (why !== null) throw new ScenarioError(why);
     const names = runNames(process.pid, ++this.ordinal);

@@ -1,8 +1,9 @@
-/** The section of `docs/clients.md` about libraries in other languages, from the record of `npm run recovery`. */
+/** The sections of `docs/clients.md` about libraries in other languages and managed services, from the record of `npm run recovery`. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
+import { MANAGED_DEFAULT } from '../../../sim/topology/managed.ts';
 
 const LIBRARIES = ['redis-py', 'go-redis', 'Lettuce'] as const;
 const SHAPES = ['sentinel', 'cluster'] as const;
@@ -10,11 +11,15 @@ const SETTINGS = ['defaults', 'recommended'] as const;
 const FAULTS = ['kill', 'pause'] as const;
 const WORLDS = ['up', 'real'] as const;
 
+const ALL_LIBRARIES = ['ioredis', 'node-redis', 'redis-py', 'go-redis', 'Lettuce'] as const;
+/** What the old primary of a managed service does: it closes its connections, goes silent, or replies READONLY. */
+const MANAGED_FAULTS = ['kill', 'power', 'readonly'] as const;
+
 export interface RecoveryCase {
-  readonly library: (typeof LIBRARIES)[number];
-  readonly shape: (typeof SHAPES)[number];
+  readonly library: (typeof ALL_LIBRARIES)[number];
+  readonly shape: (typeof SHAPES)[number] | 'managed';
   readonly settings: (typeof SETTINGS)[number];
-  readonly fault: (typeof FAULTS)[number];
+  readonly fault: (typeof FAULTS)[number] | (typeof MANAGED_FAULTS)[number];
   readonly world: (typeof WORLDS)[number];
 }
 
@@ -30,9 +35,16 @@ const ROWS = SHAPES.flatMap((shape) =>
 );
 const COLUMNS = FAULTS.flatMap((fault) => WORLDS.map((world) => ({ fault, world })));
 
-export const RECOVERY_CASES: readonly RecoveryCase[] = ROWS.flatMap((row) =>
-  COLUMNS.map((column) => ({ ...row, ...column })),
+const MANAGED_ROWS = ALL_LIBRARIES.flatMap((library) =>
+  SETTINGS.map((settings) =>
+    MANAGED_FAULTS.map((fault): RecoveryCase => ({ library, shape: 'managed', settings, fault, world: 'up' })),
+  ),
 );
+
+export const RECOVERY_CASES: readonly RecoveryCase[] = [
+  ...ROWS.flatMap((row) => COLUMNS.map((column) => ({ ...row, ...column }))),
+  ...MANAGED_ROWS.flat(),
+];
 
 /** The key of a case in the record. */
 export const caseName = ({ library, shape, settings, fault, world }: RecoveryCase): string =>
@@ -47,11 +59,14 @@ export const readRecoveries = (): Recoveries =>
       .map((line) => JSON.parse(line) as [string, Recoveries[string]]),
   );
 
-const cellOf = (times: Recoveries[string] = []): string => {
+/** `lessMs` is subtracted from each time. */
+const cellOf = (times: Recoveries[string] = [], lessMs = 0): string => {
   const sorted = times.map((time) => time ?? Infinity).sort((one, other) => Number(one > other) - Number(one < other));
   const [median, worst] = [sorted[Math.floor(sorted.length / 2)], sorted.at(-1)].map((time) => {
     if (time === undefined) return 'not measured';
-    return time === Infinity ? `> ${msAsSeconds(RECOVERY_MS_MAX, 0)} s` : `${msAsSeconds(time, 1)} s`;
+    return time === Infinity
+      ? `> ${msAsSeconds(RECOVERY_MS_MAX - lessMs, 0)} s`
+      : `${msAsSeconds(Math.max(0, time - lessMs), 1)} s`;
   });
   if (times.length > 0 && times.length < 3) return `${worst} †`;
   return median === worst ? `${median}` : `${median} (${worst})`;
@@ -62,7 +77,12 @@ const rowOf = (recoveries: Recoveries, row: (typeof ROWS)[number]): string => {
   return `| ${[`${row.library}, ${row.shape}`, row.settings, ...cells].join(' | ')} |`;
 };
 
-/** The section as Markdown. */
+const managedRowOf = (recoveries: Recoveries, cases: readonly RecoveryCase[]): string => {
+  const cells = cases.map((one) => cellOf(recoveries[caseName(one)], MANAGED_DEFAULT.delayMs));
+  return `| ${[cases[0]?.library, cases[0]?.settings, ...cells].join(' | ')} |`;
+};
+
+/** The sections as Markdown. */
 export const recoverySection = (recoveries: Recoveries): string => `
 ## Python, Go and Java
 
@@ -93,4 +113,22 @@ after 22 s with the recommended settings (one run each: \`npm run recovery -- --
 \`npm run recovery\` measures the table, and \`npm run clients -- --page\` writes it here. One client sends a \`SET\` to one shard, waits for the result, and sends the next 50 ms later. The primary is
 killed, or paused and never resumed. \`down-after-milliseconds\` and \`cluster-node-timeout\` are 2 s. *Real* is Redis 7.0.15 on loopback, in the same shape.
 The machine had two AMD EPYC cores and a load average of 15 to 50, so differences of less than about 3 s are not significant. The load delays \`up\` more
-than real Redis.`;
+than real Redis.
+
+## Managed services
+
+The same writers ran under [\`up managed\`](managed.md). The table shows how long after the failover delay of 5 s the next write was acknowledged.
+
+| client | settings | old primary closes | goes silent | replies READONLY |
+|---|---|---|---|---|
+${MANAGED_ROWS.map((cases) => managedRowOf(recoveries, cases)).join('\n')}
+
+| library | recommended |
+|---|---|
+| ioredis | \`socketTimeout\` and \`connectTimeout\` of 1 s, and \`reconnectOnError\` for READONLY |
+| node-redis | \`socketTimeout\` and \`connectTimeout\` of 1 s, and a new client after each error |
+| redis-py | \`socket_timeout=1, socket_connect_timeout=1, retry_on_error=[ReadOnlyError]\` |
+| go-redis | \`DialTimeout\` and \`ReadTimeout\` of 1 s |
+| Lettuce | command and connect timeouts of 1 s, and a new connection after each error |
+
+DNS caching, which can add its whole TTL, and TCP keepalive, which can end a silent connection, are not part of these times.`;

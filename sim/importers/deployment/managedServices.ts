@@ -8,6 +8,7 @@
  */
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
+import { FAULTLINE } from '../../text/command.ts';
 import { placedError } from '../placed.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 
@@ -144,13 +145,12 @@ const nearest = ({ provider, shape }: Service, body: string): Sentence => {
   if (typeof shape !== 'function')
     return said`is a managed service from ${provider}, and no simulated deployment behaves like it: ${shape}`;
   const found = shape(argumentIn(body));
-  const advice = said`is a managed service from ${provider}, whose failover logic is not public; you can simulate ${deploymentLike(found)} instead: write it as a scenario's topology`;
-  return found.shards === 0 && found.replicas !== 0 && found.replicas !== null && found.failsOver === true
-    ? said`${advice}. The service's clients use one endpoint, and ask no sentinel`
-    : advice;
+  if (found.shards === 0 && found.replicas !== 0 && found.failsOver !== false)
+    return said`is a managed service from ${provider}, whose failover logic is not public; to test how your application recovers when its endpoint moves, use '${FAULTLINE} up managed' (docs/managed.md)`;
+  return said`is a managed service from ${provider}, whose failover logic is not public; you can simulate ${deploymentLike(found)} instead: write it as a scenario's topology`;
 };
 
-const deploymentLike = ({ shards, replicas, failsOver }: Shape): Sentence => {
+const deploymentLike = ({ shards, replicas }: Shape): Sentence => {
   const unknown = said`a deployment with the nodes that its variables specify`;
   if (shards === null || replicas === null) return unknown;
   if (shards > 0)
@@ -158,9 +158,7 @@ const deploymentLike = ({ shards, replicas, failsOver }: Shape): Sentence => {
       ? unknown
       : said`a Redis cluster with ${shards} {0|primary|primaries} and ${replicas} {1|replica|replicas} per primary`;
   if (replicas === 0) return said`a standalone Redis server`;
-  if (failsOver === null) return unknown;
-  if (replicas === 'some') return said`a Redis primary with at least one replica and three sentinels`;
-  return failsOver
-    ? said`a Redis primary with ${replicas} {0|replica|replicas} and three sentinels`
+  return replicas === 'some'
+    ? unknown
     : said`a Redis primary with ${replicas} {0|replica|replicas} and no automatic failover`;
 };

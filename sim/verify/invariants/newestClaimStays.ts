@@ -1,7 +1,7 @@
 /**
  * Invariant: a slot stays with the node that claimed it with the greatest configuration epoch. In the end no living
  * node has an owner for it whose epoch is smaller than that. Exceptions: a node ignores all claims for a slot that it
- * imports, and a replica that reused its votes to replace a dead primary keeps the slots with its outdated epoch
+ * imports; a claim may never have reached it, if the claimant is dead; and a replica that reused its votes to replace a dead primary keeps the slots with its outdated epoch
  * (`electionWins.ts`).
  *
  * Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
@@ -16,6 +16,8 @@ interface Claim {
   readonly view: ClusterView;
   readonly epoch: number;
   readonly event: CauseId;
+  /** The nodes that have accepted it. */
+  readonly accepted: Set<NodeView>;
 }
 
 export class NewestClaimStays implements Check {
@@ -33,8 +35,13 @@ export class NewestClaimStays implements Check {
   note(node: NodeView, note: Note, cause: CauseId): void {
     if (note.kind !== 'slots' || note.owner === null) return;
     const view = this.views.find((one) => one.node === node);
-    if (view === undefined || view.id !== note.owner) return;
-    const claim: Claim = { view, epoch: note.configEpoch, event: cause };
+    if (view === undefined) return;
+    if (view.id !== note.owner) {
+      for (const claim of new Set(note.slots.map((slot) => this.claims[slot])))
+        if (claim?.view.id === note.owner) claim.accepted.add(node);
+      return;
+    }
+    const claim: Claim = { view, epoch: note.configEpoch, event: cause, accepted: new Set() };
     for (const slot of note.slots) if (note.configEpoch > (this.claims[slot]?.epoch ?? 0)) this.claims[slot] = claim;
   }
 
@@ -55,6 +62,7 @@ export class NewestClaimStays implements Check {
         }
         if (claim === undefined || owner === null || owner.configEpoch >= claim.epoch || importing.includes(slot))
           continue;
+        if (!claim.view.isAlive && !claim.accepted.has(view.node)) continue;
         if (owner === view && view.reusedEpoch === view.configEpoch && !claim.view.isAlive) continue;
         violations.add(
           phrase('slots.newerClaim', {

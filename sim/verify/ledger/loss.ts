@@ -191,13 +191,14 @@ export class Loss {
     return null;
   }
 
-  /** The promoted node, if it got the write only after its acknowledgement and still had it when it went down. */
-  laterHolder({ node, event: promotedIn }: LossStep): NodeView | null {
-    const view = this.state.views.find(({ name }) => name === node);
-    if (view === undefined || this.write.holders.includes(view)) return null;
-    const hadIt = ({ event, what, fromId, fromOffset }: PositionChange): boolean =>
-      event < promotedIn && what.kind === 'ended' && this.isIn(fromId, fromOffset);
-    return this.changesOf(view).some(hadIt) ? view : null;
+  /** The nodes that got the write only after its acknowledgement, and had it when they went down or have it still. */
+  laterHolders(): readonly NodeView[] {
+    const hadIt = ({ what, fromId, fromOffset }: PositionChange): boolean =>
+      what.kind === 'ended' && this.isIn(fromId, fromOffset);
+    return this.state.views.filter(
+      (view) =>
+        !this.write.holders.includes(view) && (this.isIn(view.id, view.offset) || this.changesOf(view).some(hadIt)),
+    );
   }
 
   /** Whether the history up to there has the write where it was executed. */

@@ -72,11 +72,10 @@ const arrivedWrite = (write: WriteRecord, { id, offset, node, event, at, holders
 
 const explainHere = (loss: Loss, acknowledged: readonly LostCopy[]): Explanation => {
   const promotion = loss.promotion();
-  const holder = promotion === null ? null : loss.laterHolder(promotion);
-  const later = holder === null ? [] : [lostCopy(loss, holder)];
-  const copies = [...acknowledged, ...later.filter(({ fate }) => fate === 'died')];
   const leftOut = loss.leftOut();
-  const hasDied = copies.some(({ fate, step }) => fate === 'died' && step.node === loss.write.executedBy.name);
+  const hasDied = acknowledged.some(({ fate, step }) => fate === 'died' && step.node === loss.write.executedBy.name);
+  const later = loss.laterHolders().map((holder) => lostCopy(loss, holder));
+  const copies = [...acknowledged, ...later.filter(({ fate }) => fate === 'died' || (fate === 'kept' && hasDied))];
   const laterDiscard = hasDied ? loss.laterDiscard() : null;
   const chain = copies.map(({ step }) => step);
   if (leftOut !== null) chain.push(leftOut);

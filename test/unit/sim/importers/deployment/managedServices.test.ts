@@ -10,7 +10,7 @@ test.each<[string, string, string]>([
   [
     'replicas',
     'provider "aws" {}\n\nresource "aws_elasticache_replication_group" "cache" {\n  num_cache_clusters = 3\n  automatic_failover_enabled = true\n}\n',
-    `main.tf:3: aws_elasticache_replication_group.cache: is a managed service from AWS, ${WHY} a Redis primary with 2 replicas and three sentinels instead: ${HOW}. The service's clients use one endpoint, and ask no sentinel`,
+    `main.tf:3: aws_elasticache_replication_group.cache: is a managed service from AWS, whose failover logic is not public; to test how your application recovers when its endpoint moves, use 'npx --no -- faultline up managed' (docs/managed.md)`,
   ],
   [
     'a service that loses no writes',
@@ -37,21 +37,17 @@ test.each<[string, string, string]>([
 );
 
 const GROUP = 'aws_elasticache_replication_group';
-const SENTINELS = 'and three sentinels';
+const MANAGED = 'up managed';
 const UNKNOWN = 'a deployment with the nodes that its variables specify';
 
 test.each([
   [GROUP, '', 'a standalone Redis server'],
   [GROUP, 'num_cache_clusters = 2 # one each', 'a Redis primary with 1 replica and no automatic failover'],
-  [
-    GROUP,
-    'num_cache_clusters = var.n;automatic_failover_enabled = true',
-    `a Redis primary with at least one replica ${SENTINELS}`,
-  ],
-  [GROUP, 'number_cache_clusters = "2";multi_az_enabled = true', `a Redis primary with 1 replica ${SENTINELS}`],
+  [GROUP, 'num_cache_clusters = var.n;automatic_failover_enabled = true', MANAGED],
+  [GROUP, 'number_cache_clusters = "2";multi_az_enabled = true', MANAGED],
   [GROUP, 'num_cache_clusters = var.n', UNKNOWN],
   [GROUP, 'num_cache_clusters = 1 + var.replicas', UNKNOWN],
-  [GROUP, 'num_cache_clusters = 2;automatic_failover_enabled = var.ha', UNKNOWN],
+  [GROUP, 'num_cache_clusters = 2;automatic_failover_enabled = var.ha', MANAGED],
   [
     GROUP,
     'num_node_groups = 4;replicas_per_node_group = 1',
@@ -59,12 +55,12 @@ test.each([
   ],
   [GROUP, 'num_node_groups = local.shards;automatic_failover_enabled = true', UNKNOWN],
   ['google_redis_instance', '', 'a standalone Redis server'],
-  ['google_redis_instance', 'tier = "STANDARD_HA"', `a Redis primary with 1 replica ${SENTINELS}`],
-  ['google_redis_instance', 'tier = "STANDARD_HA";replica_count = 3', `a Redis primary with 3 replicas ${SENTINELS}`],
+  ['google_redis_instance', 'tier = "STANDARD_HA"', MANAGED],
+  ['google_redis_instance', 'tier = "STANDARD_HA";replica_count = 3', MANAGED],
   ['google_redis_instance', 'tier = "${var.tier}"', UNKNOWN],
   ['google_redis_cluster', 'shard_count = 3', 'a Redis cluster with 3 primaries and 0 replicas per primary'],
   ['azurerm_redis_cache', 'sku_name = "Basic"', 'a standalone Redis server'],
-  ['azurerm_redis_cache', 'sku_name = "Standard"', `a Redis primary with 1 replica ${SENTINELS}`],
+  ['azurerm_redis_cache', 'sku_name = "Standard"', MANAGED],
   [
     'azurerm_redis_cache',
     'sku_name = "Premium";shard_count = 3',
@@ -73,7 +69,7 @@ test.each([
 ])('%s with %s is like %s', (kind, lines, deployment) => {
   const text = `resource "${kind}" "a" {\r\n  ${lines.replaceAll(';', '\r\n  ')}\r\n}\r\n`;
   expect(refusalOf(() => importDeployment([{ file: 'main.tf', text }], noOtherFiles))).toContain(
-    `${WHY} ${deployment} instead`,
+    deployment === MANAGED ? MANAGED : `${WHY} ${deployment} instead`,
   );
 });
 

@@ -19,10 +19,12 @@ const hashOf = ({ run }: Pick<Sandbox, 'run'>): string => run.world.kernel.hash;
 const throughJson = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value)) as Value;
 const reopened = ({ script }: Sandbox): Sandbox => new Sandbox(readScript(throughJson(script)));
 
+const STARTED = SHAPES.filter((shape) => shape !== 'managed');
+
 const SPLIT_BRAIN: readonly Line[] = ['n1 SET kept 1', isolate('n1', 'cli1'), 'n1 SET mine hello', 6, HEAL, 15];
 
 describe('a setup', () => {
-  test.each(SHAPES)('%s is the deployment of that name', (shape) => {
+  test.each(STARTED)('%s is the deployment of that name', (shape) => {
     expect(topologyFor(STARTS[shape])).toEqual(shapeTopology(shape));
   });
 
@@ -116,7 +118,7 @@ describe('a session', () => {
 
   test('is the same from its link, after rewinding, as a scenario file and in a mirror', () => {
     fc.assert(
-      fc.property(fc.constantFrom(...SHAPES), lines, (shape, all) => {
+      fc.property(fc.constantFrom(...STARTED), lines, (shape, all) => {
         const sandbox = played(STARTS[shape]);
         const start = { scenario: sandbox.run.world.scenario, seed: 1 };
         const mirror = new Mirror(0, throughJson(start));

@@ -1,0 +1,54 @@
+/** The four things that the old primary of a managed service does to its clients. They are meant for `--app`. */
+import type { Expectations, PlanEntry, Scenario } from '../../../sim/scenario.ts';
+import { endpointPlace } from '../../../sim/topology/managed.ts';
+import { everythingHolds } from '../../authoring/expectations.ts';
+import { at, command, kill, power, threeClients } from '../../authoring/plan.ts';
+import { shapeTopology } from '../../authoring/shapes.ts';
+
+const TOPOLOGY = shapeTopology('managed');
+const FAULT = at(10_000);
+/** Longer than the timeouts and backoffs of a minute that client libraries have. */
+const DURATION_MS = 90_000;
+
+const failover = (
+  name: string,
+  teaches: string,
+  plan: readonly PlanEntry[],
+  lost: NonNullable<Expectations['lost']>,
+): Scenario => ({
+  name: `managed/${name}`,
+  teaches,
+  topology: TOPOLOGY,
+  workload: threeClients(endpointPlace(TOPOLOGY) ?? ''),
+  plan,
+  durationMs: DURATION_MS,
+  settlingMs: 30_000,
+  expects: { verdicts: everythingHolds, lost },
+});
+
+export const managedFailovers: readonly Scenario[] = [
+  failover(
+    'closes',
+    "A managed service's old primary closes its connections. A client recovers with its first reconnection after the endpoint has moved.",
+    [kill(FAULT, 'n1')],
+    { max: 5 },
+  ),
+  failover(
+    'silent',
+    "A managed service's old primary goes silent. A client without a timeout keeps waiting for it after the endpoint has moved.",
+    [power(FAULT, 'n1')],
+    { max: 5 },
+  ),
+  failover(
+    'readonly',
+    "A managed service's old primary becomes a replica and keeps its connections. A client gets READONLY until it reconnects.",
+    [command(FAULT, 'n1', 'FAILOVER')],
+    { max: 0 },
+  ),
+  failover(
+    'empty',
+    'All nodes of a managed service fail, and the primary comes back empty. Clients reconnect, and their data is gone.',
+    [kill(FAULT, 'n1'), kill(FAULT, 'n2')],
+    { min: 100 },
+  ),
+];

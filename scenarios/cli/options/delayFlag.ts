@@ -1,0 +1,15 @@
+/** `--failover-delay`: the time after which a managed service's endpoint moves. */
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { withFailoverDelay } from '../../../sim/topology/managed.ts';
+import { parseDnsTime } from './dnsFlags.ts';
+
+/** The run lasts as long after the move as before. Throws `ConfigError`. */
+export const withDelay = (scenario: ResolvedScenario, text: string): ResolvedScenario => {
+  const { topology, durationMs } = scenario;
+  const delayMs = parseDnsTime(text, '--failover-delay');
+  return {
+    ...scenario,
+    topology: withFailoverDelay(topology, delayMs),
+    durationMs: durationMs + Math.max(0, delayMs - (topology.managed?.delayMs ?? 0)),
+  };
+};

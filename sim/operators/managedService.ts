@@ -1,0 +1,190 @@
+/**
+ * The controller of a managed service. It models no failure detection: it sees the servers as they are, and waits for
+ * the stated delay.
+ *
+ *     serving --the endpoint's node is down, paused, partitioned, in FAILOVER or a replica--> interrupted
+ *     interrupted --that node is a working primary again--> serving
+ *     interrupted --the delay is over, and the most advanced reachable node is promoted--> serving
+ *
+ * If no node is reachable after the delay, it restarts the endpoint's node. While serving, it restarts nodes that have
+ * been down for the delay, and makes all others replicas of the endpoint's node.
+ *
+ * Always holds: the endpoint moves no sooner than the delay after an interruption began.
+ */
+import { type Host, assert, bytes, ms } from '../../engine/index.ts';
+import { said } from '../../engine/core/said.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { Operator } from '../client/operator.ts';
+import { withPrimary } from '../machine/entrypoint.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import type { Names } from '../net/names.ts';
+import type { EndpointInterruption, ManagedReport } from '../report.ts';
+import { MANAGED_NAME, type Managed } from '../topology/managed.ts';
+import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../topology/topology.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
+
+const LOOK_EVERY_MS = 100;
+/** A step is noticed within this time, also if it is a command that has to reach its server. */
+const NOTICED_MS = 110;
+
+/** What the service needs of its world. */
+export interface ManagedWorld {
+  readonly topology: Topology & { readonly managed: Managed };
+  readonly names: Names;
+  readonly views: readonly NodeView[];
+  /** The node that a replica replicates from. */
+  primaryOf(view: NodeView): NodeView | null;
+  /** When a step of the plan last began or ended, in simulated microseconds. */
+  changedAt(): number;
+  /** Creates the service's process with this program. */
+  addProcess(program: (host: Host) => void): SimProcess;
+}
+
+export class ManagedService {
+  private readonly world: ManagedWorld;
+  private readonly process: SimProcess;
+  private readonly operator: Operator = new Operator();
+  private readonly interruptions: EndpointInterruption[] = [];
+  /** The nodes that have not replied to an order yet. */
+  private readonly ordered: Set<NodeView> = new Set();
+  /** Since when a node has been down while the endpoint was served, in simulated ms. */
+  private readonly downSinceMs: Map<NodeView, number> = new Map();
+  private served: NodeView;
+
+  constructor(world: ManagedWorld) {
+    const first = world.topology.processes.find((spec) => directiveOf(spec, 'replicaof') === null);
+    const served = world.views.find(({ name }) => name === first?.name);
+    assert(served !== undefined, 'a managed service has a primary');
+    this.world = world;
+    this.served = served;
+    this.point(served);
+    this.process = world.addProcess((host) => {
+      this.operator.program(host);
+      this.ordered.clear();
+      this.wait(host, LOOK_EVERY_MS);
+    });
+  }
+
+  /** A node that restarts has the role that the service has given it. */
+  configured(spec: ProcessSpec): ProcessSpec {
+    const { name, process, port } = this.served;
+    const primary = spec.name === name ? null : `${process.machine.address}:${port}`;
+    return { ...spec, directives: withPrimary(spec.directives, primary) };
+  }
+
+  /** The node that the endpoint leads to. */
+  get primary(): NodeView {
+    return this.served;
+  }
+
+  report(): ManagedReport {
+    return { ...this.world.topology.managed, interruptions: [...this.interruptions] };
+  }
+
+  private get nowMs(): number {
+    return this.process.kernel.now / MICROS_PER_MS;
+  }
+
+  private get interruption(): EndpointInterruption | undefined {
+    const last = this.interruptions.at(-1);
+    return last?.toMs === null ? last : undefined;
+  }
+
+  private wait(host: Host, forMs: number): void {
+    host.setTimer(ms(forMs), () => {
+      this.look();
+      const leftMs = (this.interruption?.fromMs ?? Infinity) + this.world.topology.managed.delayMs - this.nowMs;
+      this.wait(host, leftMs > 0 ? Math.min(Math.ceil(leftMs), LOOK_EVERY_MS) : LOOK_EVERY_MS);
+    });
+  }
+
+  private look(): void {
+    const { served, nowMs, world } = this;
+    // A node that is being promoted may be the endpoint's own.
+    if (this.interruption !== undefined && this.ordered.size > 0) return;
+    const isHandingOver = served.process.server?.isHandingOver?.() === true;
+    if (this.isReachable(served) && served.role === 'primary' && !isHandingOver) {
+      this.serve(served, this.changedMs());
+      for (const view of world.views) if (view !== served) this.attach(view);
+      return;
+    }
+    if (this.interruption === undefined)
+      this.interruptions.push({ fromMs: this.changedMs(), toMs: null, former: served.name, primary: null });
+    this.downSinceMs.clear();
+    const dueMs = (this.interruption?.fromMs ?? Infinity) + world.topology.managed.delayMs;
+    if (nowMs >= dueMs && !(isHandingOver && this.isReachable(served))) this.replace();
+  }
+
+  /** The time of a change that this look has found: that of a recent step, or else now. */
+  private changedMs(): number {
+    const stepMs = this.world.changedAt() / MICROS_PER_MS;
+    const last = this.interruptions.at(-1);
+    const isCause = stepMs > (last?.toMs ?? last?.fromMs ?? 0) && this.nowMs - stepMs <= NOTICED_MS;
+    return isCause ? stepMs : this.nowMs;
+  }
+
+  private isReachable({ process, role }: NodeView): boolean {
+    return process.state === 'running' && role !== null && !process.machine.stack.isCutFrom(this.process.machine.stack);
+  }
+
+  private replace(): void {
+    const rank = (view: NodeView): number => 2 * view.offset + Number(view.role === 'primary');
+    const [best] = this.world.views
+      .filter((view) => this.isReachable(view))
+      .sort((left, right) => rank(right) - rank(left) || (left.name < right.name ? -1 : 1));
+    if (best === undefined) restart(this.served);
+    else this.order(best, ['NO', 'ONE'], () => this.serve(best, this.nowMs));
+  }
+
+  private serve(view: NodeView, atMs: number): void {
+    const { interruption } = this;
+    if (view !== this.served) this.point(view);
+    this.served = view;
+    if (interruption !== undefined)
+      this.interruptions.splice(-1, 1, { ...interruption, toMs: atMs, primary: view.name });
+  }
+
+  private point({ process }: NodeView): void {
+    const { names, topology } = this.world;
+    names.set(bytes(topology.managed.endpoint), [process.machine.address], names.ttlMicros ?? 0);
+  }
+
+  private attach(view: NodeView): void {
+    const { served, nowMs, world } = this;
+    if (view.process.state === 'dead') {
+      const sinceMs = this.downSinceMs.get(view) ?? nowMs;
+      this.downSinceMs.set(view, sinceMs);
+      if (nowMs >= sinceMs + world.topology.managed.delayMs) restart(view);
+      return;
+    }
+    this.downSinceMs.delete(view);
+    if (this.isReachable(view) && !this.ordered.has(view) && world.primaryOf(view) !== served)
+      this.order(view, [served.process.machine.address, String(served.port)]);
+  }
+
+  /** Sends REPLICAOF. */
+  private order(view: NodeView, words: readonly string[], obeyed?: () => void): void {
+    const { name, process, port } = view;
+    const spec = this.world.topology.processes.find((one) => one.name === name);
+    const server = { address: process.machine.address, port, password: spec === undefined ? null : passwordOf(spec) };
+    const what =
+      obeyed === undefined
+        ? said`${MANAGED_NAME} made ${name} a replica of ${this.served.name}`
+        : said`${MANAGED_NAME} promoted ${name}`;
+    process.orders.push({ at: this.process.kernel.now, what });
+    this.ordered.add(view);
+    this.operator.run(
+      server,
+      ['REPLICAOF', ...words].map((word) => bytes(word)),
+      (_reply, isRefused) => {
+        this.ordered.delete(view);
+        if (!isRefused) obeyed?.();
+      },
+    );
+  }
+}
+
+/** A fault that lasts keeps the node down. */
+const restart = ({ process }: NodeView): void => {
+  if (process.state === 'dead' && process.machine.isUp && !process.isStoppedByHand) process.start();
+};

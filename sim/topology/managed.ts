@@ -1,0 +1,66 @@
+/**
+ * A managed service, as its clients see it: one endpoint that leads to the primary. Providers do not publish how they
+ * detect a failure, so the time until the endpoint moves is an input.
+ */
+import { ConfigError } from '../../engine/core/errors.ts';
+import { said } from '../../engine/core/said.ts';
+import { type ObjectField, type Place, object, or } from '../schema/field.ts';
+import { name, whole } from '../schema/parameters.ts';
+import { type Topology, directiveOf } from './topology.ts';
+
+/** A managed service with one endpoint. It manages a primary and its replicas. */
+export interface Managed {
+  /** The DNS name that clients connect to. */
+  readonly endpoint: string;
+  /** The assumed time from the loss of the primary until the endpoint leads to another. */
+  readonly delayMs: number;
+}
+
+export const MANAGED_DEFAULT: Managed = { endpoint: 'primary-endpoint', delayMs: 5000 };
+
+/** The name of the service's process and machine. */
+export const MANAGED_NAME = 'managed-service';
+
+const FAILOVER_DELAY_MS_MAX = 600_000;
+
+/** The field `managed` of a topology. */
+export const MANAGED: ObjectField = object<Managed>(
+  'Managed',
+  'a managed service: one endpoint, which it moves to a replica when the primary is lost',
+  {
+    endpoint: or(MANAGED_DEFAULT.endpoint, name('the DNS name that clients connect to')),
+    delayMs: or(
+      MANAGED_DEFAULT.delayMs,
+      whole('ms', 'the assumed time from the loss of the primary until the endpoint moves', {
+        max: FAILOVER_DELAY_MS_MAX,
+      }),
+    ),
+  },
+);
+
+/** Reports what does not fit a managed service. */
+export const checkManaged = (topology: Topology, { wrong }: Place): Topology => {
+  const { managed, machines, processes, cluster, operator, proxies } = topology;
+  if (managed === undefined) return topology;
+  const primaries = processes.filter((one) => directiveOf(one, 'replicaof') === null);
+  const names = [...machines.map((one) => one.name), ...processes.flatMap((one) => [one.name, ...one.aliases])];
+  if (primaries.length !== 1 || new Set(processes.map(({ port }) => port)).size > 1)
+    wrong('managed', said`needs exactly one primary and its replicas, all on the same port, and no sentinels`);
+  else if ((cluster ?? operator ?? proxies) !== undefined)
+    wrong('managed', said`cannot be combined with a cluster, an operator or proxies`);
+  for (const taken of [managed.endpoint, MANAGED_NAME].filter((one) => names.includes(one)))
+    wrong('managed', said`'${taken}' is specified twice`);
+  return topology;
+};
+
+/** The `host:port` that clients connect to; null if the deployment is not managed. */
+export const endpointPlace = ({ managed, processes: [first] }: Topology): string | null =>
+  managed === undefined || first === undefined ? null : `${managed.endpoint}:${first.port}`;
+
+/** The topology with another delay. Throws `ConfigError` if it is not managed. */
+export const withFailoverDelay = (topology: Topology, delayMs: number): Topology => {
+  const { managed } = topology;
+  if (managed === undefined)
+    throw new ConfigError(said`${topology.name}: only a managed service has a failover delay; see docs/managed.md`);
+  return { ...topology, managed: { ...managed, delayMs } };
+};

@@ -1,0 +1,82 @@
+/** A managed service: its endpoint moves after the stated delay, and applications are measured beyond that. */
+import { describe, expect, test } from 'vitest';
+import { at, kill, partition, pause, power } from '../../scenarios/authoring/plan.ts';
+import { readScenario } from '../../scenarios/index.ts';
+import { withDelay } from '../../scenarios/cli/options/delayFlag.ts';
+import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
+import { loadApp } from '../../scenarios/node/app/js/loadApp.ts';
+import { type PlanEntry, runScenario } from '../../sim/index.ts';
+import { falseSteps } from '../support/stepFacts.ts';
+import { resolvedScenario } from './resolved.ts';
+
+const withPlan = (plan: readonly PlanEntry[]) => ({ ...resolvedScenario('managed/closes'), plan, durationMs: 50_000 });
+
+describe.each(['closes', 'silent', 'readonly', 'empty'])('managed/%s', (name) => {
+  test.each([2000, 30_000])('is interrupted for a delay of %i ms', (delayMs) => {
+    const scenario = withDelay(resolvedScenario(`managed/${name}`), `${delayMs}ms`);
+    const report = runScenario(scenario, 1);
+    const [{ fromMs, toMs, primary } = {}, ...others] = report.managed?.interruptions ?? [];
+    expect([report.failures, others, falseSteps(scenario, report)]).toEqual([[], [], []]);
+    expect([fromMs, primary]).toEqual([10_000, name === 'empty' ? 'n1' : 'n2']);
+    expect(toMs).toBeGreaterThanOrEqual(10_000 + delayMs);
+    expect(toMs).toBeLessThan(10_150 + delayMs);
+    expect(report.outcome?.summary.at(-1)?.text).toMatch(/is assumed, so these figures say nothing about a provider/);
+  });
+});
+
+test.each<[string, readonly PlanEntry[], readonly string[]]>([
+  ['a paused primary', [pause(at(10_000), 'n1', 20_000)], ['n2']],
+  ['a pause shorter than the delay', [pause(at(10_000), 'n1', 2000)], ['n1']],
+  ['a partitioned primary', [partition(at(10_000), [['n1', 'C1'], ['the others']], 20_000)], ['n2']],
+  ['partitioned clients', [partition(at(10_000), [['the clients'], ['the others']], 20_000)], []],
+  ['a killed replica', [kill(at(10_000), 'n2')], []],
+  ['two failovers', [kill(at(10_000), 'n1'), power(at(30_000), 'n2', 10_000)], ['n2', 'n1']],
+])('after %s, one primary and its replica are left', (_, plan, primaries) => {
+  const scenario = withPlan(plan);
+  const report = runScenario(scenario, 1);
+  expect(report.managed?.interruptions.map(({ primary }) => primary)).toEqual(primaries);
+  expect(report.nodes.filter(({ role }) => role === 'primary').map(({ name }) => name)).toEqual([
+    primaries.at(-1) ?? 'n1',
+  ]);
+  expect(report.verdicts.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+  expect(falseSteps(scenario, report)).toEqual([]);
+});
+
+test('writes that the replica had are not called unreplicated when both nodes fail', () => {
+  const { lostWrites } = runScenario(resolvedScenario('managed/empty'), 1).ledger;
+  expect(new Set(lostWrites.map(({ cause }) => cause))).toEqual(new Set(['held only by servers that went down']));
+});
+
+describe('an application', () => {
+  /** The report, and the longest gap between two acknowledgements by the program's own clock. */
+  const run = async (name: string, settings: string) => {
+    const app = await loadApp('test/support/endpointWriter.mjs', { watchdogMs: 0 });
+    const workloads = appWorkloads({ ...app, env: { SETTINGS: settings } });
+    const { apps = [], outcome } = runScenario(resolvedScenario(`managed/${name}`), 1, { workloads });
+    const line = outcome?.summary.find(({ text }) => text.startsWith('Downtime beyond'))?.text;
+    return { line, beyondMs: apps[0]?.beyondDelayMs ?? NaN, gapMs: Number(apps[0]?.output.at(-1)?.text) };
+  };
+
+  test.each([
+    ['closes', 'retryStrategy: () => 8000'],
+    ['silent', 'socketTimeout: 7000'],
+    ['readonly', 'reconnectOnError: () => true'],
+    ['empty', 'retryStrategy: () => 2000'],
+  ])('adds to managed/%s what it measures itself, with %s', async (name, settings) => {
+    const { beyondMs, gapMs } = await run(name, settings);
+    expect(Math.abs(gapMs - 5000 - beyondMs)).toBeLessThan(200);
+  });
+
+  test('that stays connected to the old primary never recovers', async () => {
+    expect((await run('readonly', '')).line).toMatch(/never/);
+  });
+});
+
+test.each([
+  [[{ name: 'a' }, { name: 'b' }], /needs exactly one primary/],
+  [[{ name: 'a' }, { name: 's', kind: 'sentinel' }], /no sentinels/],
+  [[{ name: 'primary-endpoint' }], /'primary-endpoint' is specified twice/],
+])('a managed topology with %j is rejected', (processes, message) => {
+  const scenario = { name: 'a', topology: { managed: {}, processes }, plan: [] };
+  expect(() => readScenario(scenario, 'a.json', () => '')).toThrow(message);
+});
