@@ -44,7 +44,7 @@ const SMOKE = [
  * These compare timeouts and failovers with real processes by the wall clock, so a busy machine or a split vote can fail them. They
  * mostly wait, and run on more workers than there are cores.
  */
-const REAL_TIME = named(
+const REAL_TIME_INTEROP = named(
   'interop',
   `
   ackOffset atomicMigration brokenStream chain clientsOnReal clusterAddresses clusterBus clusterChangeover clusterCli clusterCliRest clusterClients
@@ -53,6 +53,8 @@ const REAL_TIME = named(
   sentinelEvents sentinelFull sentinelGarbage sentinelMixed sentinelNodeRedis sentinelOvertaken sentinelReplies sentinelScripts
   sentinelSwap sentinelTiming serverReplication sharedSearch silentNames snapshotChannel startScripts swapInPlace valkeyCluster`,
 );
+const REAL_TIME_PROPERTY = named('property', 'outsideCounts');
+const REAL_TIME = [...REAL_TIME_INTEROP, ...REAL_TIME_PROPERTY];
 
 /** It loads a second, altered copy of the sources, which only Vitest's own module runner can do. */
 const REWORDED = 'test/compat/reworded.test.ts';
@@ -94,7 +96,7 @@ export default defineConfig({
     coverage: { include: ['{engine,sim,scenarios,viz}/**/*.ts'], reporter: ['text-summary', 'html'] },
     maxWorkers: 2,
     projects: [
-      project('quick', 0, { ...NATIVE, include: QUICK, exclude: NOT_QUICK }),
+      project('quick', 0, { ...NATIVE, include: QUICK, exclude: [...NOT_QUICK, ...REAL_TIME_PROPERTY] }),
       project('reworded', 0, { include: [REWORDED], isolate: true }),
       project('real-time-slow', 1, { ...NATIVE, include: REAL_TIME, retry: 2, maxWorkers: 8 }),
       project('interop-slow', 2, {

@@ -6,9 +6,11 @@ export type DataChange =
   | 'answersWhileEmptying'
   | 'answersWhileLoading'
   | 'blocksInScripts'
+  | 'capsEntriesRead'
   | 'claimsBeforeMoving'
   | 'claimsWhenReading'
   | 'closesBesideChild'
+  | 'combinesBits'
   | 'comparesEqual'
   | 'comparesValues'
   | 'coordinatesFailovers'
@@ -27,6 +29,7 @@ export type DataChange =
   | 'keepsFieldExpiry'
   | 'keepsPxat'
   | 'keepsSetWord'
+  | 'killsByAge'
   | 'knowsLibraries'
   | 'knowsProducers'
   | 'knowsShards'
@@ -39,6 +42,8 @@ export type DataChange =
   | 'readsAnywhere'
   | 'saysItsVersion'
   | 'saysPrimary'
+  | 'scansFieldsOnly'
+  | 'scansMembersOnly'
   | 'seesIdleConsumers'
   | 'selectsInTransactions'
   | 'setsExpiringFields'
@@ -83,6 +88,12 @@ export const DATA_CHANGES: Readonly<Record<DataChange, Change>> = {
     source: 'blpop.json',
     noticed: 'Scripts may call WAIT and blocking commands such as BLPOP, which return immediately.',
   },
+  capsEntriesRead: {
+    since: '8.8',
+    source: 'xgroupCommand',
+    noticed:
+      'XGROUP limits ENTRIESREAD to the number of entries that were added. Previously the lag could be negative.',
+  },
   claimsBeforeMoving: {
     since: '8.8',
     source: 'streamReplyWithRange',
@@ -101,6 +112,7 @@ export const DATA_CHANGES: Readonly<Record<DataChange, Change>> = {
     noticed:
       'Disconnected clients and replicas see the close immediately, even during a background save. Previously they saw it when the child exited.',
   },
+  combinesBits: { since: '8.2', source: 'bitopCommand', noticed: 'BITOP supports DIFF, DIFF1, ANDOR and ONE.' },
   comparesEqual: {
     since: null,
     valkey: 8.1,
@@ -206,6 +218,7 @@ export const DATA_CHANGES: Readonly<Record<DataChange, Change>> = {
     noticed:
       'SET with an expiry and no other option is replicated and written to the AOF with the word SET as the client wrote it. Previously it was in upper case.',
   },
+  killsByAge: { since: '7.4', valkey: 8, source: 'clientCommand', noticed: 'CLIENT KILL supports MAXAGE.' },
   knowsLibraries: {
     since: '7.2',
     source: 'clientSetinfoCommand',
@@ -272,8 +285,10 @@ export const DATA_CHANGES: Readonly<Record<DataChange, Change>> = {
     valkey: 8,
     source: 'sentinelCommand',
     noticed:
-      'Sentinels also accept SENTINEL PRIMARY, PRIMARIES, GET-PRIMARY-ADDR-BY-NAME and IS-PRIMARY-DOWN-BY-ADDR, and the setting primary-reboot-down-after-period.',
+      'Sentinels also accept SENTINEL PRIMARY, PRIMARIES, GET-PRIMARY-ADDR-BY-NAME and IS-PRIMARY-DOWN-BY-ADDR, and the setting primary-reboot-down-after-period. CLIENT LIST and KILL accept the type PRIMARY.',
   },
+  scansFieldsOnly: { since: '7.4', valkey: 8, source: 'scanGenericCommand', noticed: 'HSCAN supports NOVALUES.' },
+  scansMembersOnly: { since: null, valkey: 8, source: 'scanGenericCommand', noticed: 'ZSCAN supports NOSCORES.' },
   seesIdleConsumers: {
     since: '7.2',
     source: 'streamCreateConsumer',

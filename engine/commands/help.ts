@@ -102,6 +102,12 @@ const HELP: Readonly<Record<string, Help>> = {
     LATEST: 'Shows the last and the longest spike of each event.',
     'RESET [<event> ...]': 'Forgets recorded spikes.',
   },
+  module: {
+    LIST: 'Lists the loaded modules, of which there are none.',
+    'LOAD <path> [<arg> ...]': 'Is not supported.',
+    'LOADEX <path> [[CONFIG <name> <value>] ...] [ARGS ...]': 'Is not supported.',
+    'UNLOAD <name>': 'Is not supported.',
+  },
   memory: {
     DOCTOR: 'Assesses the use of memory in words.',
     'MALLOC-STATS': "Asks for the allocator's statistics.",

@@ -75,7 +75,7 @@ const encodeOther = (reply: OtherReply, version: RespVersion): Bytes => {
   if (reply instanceof PushReply) return encodeItems(version === 3 ? '>' : '*', reply.items, version);
   if (reply instanceof MapReply) return encodeMap(reply, version);
   if (reply instanceof DoubleReply) {
-    const text = reply.isShort ? shortDoubleText(reply.value) : doubleText(reply.value);
+    const text = reply.digits ?? (reply.isShort ? shortDoubleText(reply.value) : doubleText(reply.value));
     return (version === 3 ? `,${text}\r\n` : `$${text.length}\r\n${text}\r\n`) as Bytes;
   }
   if (reply instanceof BooleanReply) {

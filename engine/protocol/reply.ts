@@ -62,7 +62,10 @@ export class DoubleReply {
   readonly value: number;
   /** Whether to format the number with as few digits as possible. */
   readonly isShort: boolean;
-  constructor(value: number, isShort = false) {
+  /** The text to send, if it has more digits than `value`. */
+  readonly digits: string | undefined;
+  constructor(value: number, isShort = false, digits?: string) {
+    this.digits = digits;
     this.value = value;
     this.isShort = isShort;
   }

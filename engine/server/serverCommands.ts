@@ -21,6 +21,7 @@ import { directiveError } from './config/configFile.ts';
 import { dataCommands } from './dataCommands.ts';
 import { debugCommands } from './observe/debugCommands.ts';
 import type { MachineFigures } from './observe/machineInfo.ts';
+import { moduleCommands } from './moduleCommands.ts';
 import { observingCommands } from './observe/observingCommands.ts';
 import { persistenceCommands } from './persistence/persistenceCommands.ts';
 import type { ServerParts } from './serverParts.ts';
@@ -67,6 +68,7 @@ const ownFamilies = (
       forget,
     }),
     waitCommands(parts),
+    moduleCommands,
     ...observingCommands({ ...parts, commands }),
     pubsubCommands(pubsub, clusterMode?.publish ?? null),
     parts.scripting.commands,

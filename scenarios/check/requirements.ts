@@ -178,7 +178,8 @@ export const breachesOf = (requirements: Requirements, row: CheckRow): readonly 
 export const harmBreach = ({ harmsMax }: Requirements, name: HarmName, harms: Harms = {}): Phrase | null => {
   const [limit, count = null] = [harmsMax[name], harms[name]];
   if (limit === undefined || (count !== null && count <= limit)) return null;
-  return count === null ? phrase('require.harmUnknown', { name }) : phrase(`harm.${name}`, { count });
+  if (count !== null) return phrase(`harm.${name}`, { count });
+  return phrase(name in harms ? 'require.harmUncounted' : 'require.harmUnknown', { name });
 };
 
 const harmBreaches = (requirements: Requirements, { cell, app }: CheckRow): readonly Breach[] =>

@@ -18,7 +18,7 @@ export const checkClientPlaces = (scenario: ResolvedScenario): void => {
 /** The same for those who look for other problems too. */
 export const findClientPlaces = (
   {
-    topology: { machines, processes, proxies = [], distances = [] },
+    topology: { machines, processes, proxies = [], distances = [], managed },
     workload,
     plan,
   }: Pick<ResolvedScenario, 'topology' | 'workload' | 'plan'>,
@@ -34,6 +34,7 @@ export const findClientPlaces = (
     ...new Set([
       ...[...processes, ...proxies].flatMap(({ name, aliases }) => [name, ...aliases]),
       ...machines.map(({ name }) => name),
+      ...(managed === undefined ? [] : [managed.endpoint]),
       ...given,
     ]),
   ];

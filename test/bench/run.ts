@@ -10,6 +10,8 @@ import { eventQueueRate, kernelRate } from './eventQueue.ts';
 import { linearizabilityBench } from './linearizability.ts';
 import { liveBench } from './live.ts';
 import { memoryBench } from './memory.ts';
+import { pytestBench } from './pytest.ts';
+import { PYTEST, hasToolchain } from '../support/examples.ts';
 import { measure as rdbBench } from './rdb.ts';
 import { type ScenarioRow, appsBench, replicationBench, sentinelBench } from './scenario.ts';
 import type { BenchRow } from './server.ts';
@@ -65,6 +67,8 @@ const main = async (): Promise<void> => {
   const server = await serverBench();
   if (server === null) progress('server: skipped, redis-server is missing (apt-get install redis-server redis-tools)');
   else rows.push(...server, ...(await liveBench(progress)));
+  if (server !== null && hasToolchain(PYTEST)) rows.push(await pytestBench(progress));
+  else progress('pytest: skipped, redis-server or the plugin is missing (see .ci/run)');
   const memory = await memoryBench(progress);
   if (memory !== null) rows.push(memory);
   progress('snapshots: a million keys saved and loaded by both servers');

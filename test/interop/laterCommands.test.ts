@@ -69,6 +69,28 @@ const REDIS_ONLY: readonly string[] = [
 const NEWEST_ONLY: readonly string[] = ['what COMMAND says of them', 'XNACK'];
 
 const CONVERSATIONS: Readonly<Record<string, readonly Line[]>> = {
+  'scans without values': [
+    'HSET bare a 1 b 2',
+    'ZADD barez 1 a',
+    'SADD bares a',
+    ...['HSCAN bare', 'ZSCAN barez', 'SSCAN bares'].flatMap((scan) =>
+      ['NOVALUES', 'noscores MATCH a', 'COUNT 5 NOVALUES MATCH'].map((options) => `${scan} 0 ${options}`),
+    ),
+  ].map((line) => line.split(' ')),
+  'CLIENT KILL MAXAGE': ['100000', '0', 'x'].map((age) => ['CLIENT', 'KILL', 'MAXAGE', age]),
+  BITOP: [
+    'MSET b1 abcd b2 5xY b3 ~0q!z',
+    ...['DIFF', 'DIFF1', 'ANDOR', 'ONE', 'AND', 'XOR'].flatMap((name) =>
+      ['b1', 'b1 b2', 'b2 b1 b3', 'none b1 b2 b3'].flatMap((keys) => [`BITOP ${name} b0 ${keys}`, 'GET b0']),
+    ),
+  ].map((line) => line.split(' ')),
+  'more entries read than added': [
+    'XADD capped 1 f 1',
+    'XGROUP CREATE capped g $ ENTRIESREAD 7',
+    'XINFO GROUPS capped',
+    'XGROUP SETID capped g $ ENTRIESREAD 9',
+    'XINFO GROUPS capped',
+  ].map((line) => line.split(' ')),
   'CLIENT SETINFO': [
     ['CLIENT', 'SETINFO', 'lib-name', 'mine'],
     ['CLIENT', 'SETINFO', 'LIB-VER', '1.2.3'],

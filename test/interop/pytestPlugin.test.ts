@@ -25,6 +25,7 @@ if (hasToolchain(PYTEST)) {
       /-+ Faultline -+\n.*Data loss: 1 of 2 .*Cause of the loss: .*faultline view faultline-failures/s,
     );
     expect(replay).toContain('Data loss: 1 of 2');
+    expect(output).not.toContain('npx');
   });
 
   test('without Node.js it says so', async () => {

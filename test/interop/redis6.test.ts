@@ -296,7 +296,7 @@ const files = (): void => {
       );
       // The real server handles QUIT outside its table.
       expect(ours.filter((name) => !theirs.includes(name))).toEqual(['quit']);
-      expect(theirs.filter((name) => !ours.includes(name)).sort()).toEqual(['host:', 'module', 'post', 'stralgo']);
+      expect(theirs.filter((name) => !ours.includes(name)).sort()).toEqual(['host:', 'post', 'stralgo']);
     }));
 
   test('times to live are relative in the stream and absolute in the AOF', () =>

@@ -8,6 +8,7 @@ import { loadApp } from '../../scenarios/node/app/js/loadApp.ts';
 import { type AppReport, type PlanEntry, runScenario } from '../../sim/index.ts';
 import { APP_FIGURES, UNKNOWN, harmsOf } from '../../sim/outcome/appFigures.ts';
 import { scenario } from '../support/appRun.ts';
+import { resolvedScenario } from '../simulation/resolved.ts';
 import { countOf } from '../support/shares.ts';
 
 const FILE = fileURLToPath(new URL('../support/apps/ownCount.cjs', import.meta.url));
@@ -165,5 +166,25 @@ describe.each(['ioredis', 'redis'])('an outage that outlasts the run, with %s', 
       figure: UNKNOWN,
       downtime: { measured: false, reason: { phrase: { code: 'unmeasured.appGaveUp' } } },
     });
+  });
+});
+
+describe('a paused primary that is replaced', () => {
+  const run = async (pattern: string) => {
+    const app = await loadApp('test/support/apps/pausedPrimary.cjs', { env: { PATTERN: pattern } });
+    const report = runScenario(resolvedScenario('sentinel/primary-paused'), 1, { workloads: appWorkloads(app) });
+    const own = report.apps?.[0] ?? expect.fail('no report');
+    return { app: own, printed: Number(own.output.at(-1)?.text), data: report.outcome?.data };
+  };
+
+  test('loses the writes of the time that the program measures', async () => {
+    const { printed, data } = await run('writes');
+    expect(printed).toBeGreaterThan(10);
+    expect(data).toMatchObject({ value: { rpoMs: expect.closeTo(printed * 1000, -3) } });
+  });
+
+  test("fails none of a worker's calls, although BullMQ gives up its own wait", async () => {
+    const { app, printed } = await run('jobs');
+    expect([printed, failedCalls(app)]).toEqual([0, 0]);
   });
 });

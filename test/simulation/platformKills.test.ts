@@ -38,7 +38,7 @@ describe('a memory limit', () => {
       /was killed because it exceeded its memory limit of 36,000,000 bytes while creating a snapshot for a replica/,
     );
     expect(report.ledger.lostWrites.slice(0, 1).map(({ phrase }) => phrase && lossClass(phrase).code)).toEqual([
-      'cause.died',
+      'cause.allDied',
     ]);
   });
 

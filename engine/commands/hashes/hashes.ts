@@ -112,7 +112,7 @@ const hscan: Handler = (call, argv) => {
   const hash = readHash(call, argv[1] as Bytes);
   if (hash === undefined) return [bytes('0'), []];
   if (hash instanceof ErrorReply) return hash;
-  const options = readScanOptions(argv, 3, false);
+  const options = readScanOptions(call, argv, 'hscan');
   if (options instanceof ErrorReply) return options;
   const fields = hash.fields();
   const values = hash.values();
@@ -126,7 +126,7 @@ const hscan: Handler = (call, argv) => {
   const out: Bytes[] = [];
   for (const place of places) {
     const field = fields[place] as Bytes;
-    if (scanMatches(options, field)) out.push(field, values[place] as Bytes);
+    if (scanMatches(options, field)) out.push(field, ...(options.isBare ? [] : [values[place] as Bytes]));
   }
   return [bytes(String(next)), out];
 };

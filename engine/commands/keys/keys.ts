@@ -74,7 +74,7 @@ const keys: Handler = (call, argv) => {
 const scan: Handler = (call, argv) => {
   const cursor = readCursor(argv[1] as Bytes);
   if (cursor instanceof ErrorReply) return cursor;
-  const options = readScanOptions(argv, 2, true);
+  const options = readScanOptions(call, argv, 'scan');
   if (options instanceof ErrorReply) return options;
   const found: Entry[] = [];
   const next = scanDown(call.db.entries(), cursor, options.count, (entry) => found.push(entry));

@@ -6,6 +6,7 @@ import type { Bytes } from '../../core/bytes.ts';
 import { type ErrorReply, NOT_AN_INTEGER, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
 import { parseInt64 } from '../../core/integers.ts';
 import { isWord } from '../arguments.ts';
+import type { Call } from '../command.ts';
 import { globMatch } from '../glob.ts';
 
 const INVALID_CURSOR = error('ERR invalid cursor');
@@ -18,6 +19,8 @@ export interface ScanOptions {
   readonly count: number;
   readonly pattern: Bytes | null;
   readonly type: Bytes | null;
+  /** NOVALUES or NOSCORES. */
+  readonly isBare: boolean;
 }
 
 /**
@@ -35,28 +38,47 @@ export const readCursor = (argument: Bytes): number | ErrorReply => {
   return Number(negative && size > 0n ? CURSOR_MAX + 1n - size : size);
 };
 
-/** Reads MATCH, COUNT and, for SCAN, TYPE. */
-export const readScanOptions = (argv: readonly Bytes[], from: number, takesType: boolean): ScanOptions | ErrorReply => {
+/** The options that omit values, with the command that takes each and the change that brought it. */
+const BARE = [
+  { word: 'novalues', command: 'hscan', change: 'scansFieldsOnly' },
+  { word: 'noscores', command: 'zscan', change: 'scansMembersOnly' },
+] as const;
+
+/** Reads MATCH, COUNT, and the options of this command alone. */
+export const readScanOptions = (
+  { keyspace }: Call,
+  argv: readonly Bytes[],
+  command: 'scan' | 'sscan' | 'hscan' | 'zscan',
+): ScanOptions | ErrorReply => {
+  let isBare = false;
   let count = COUNT_DEFAULT;
   let pattern: Bytes | null = null;
   let type: Bytes | null = null;
-  for (let index = from; index < argv.length; index += 2) {
-    const value = argv[index + 1];
+  for (let index = command === 'scan' ? 2 : 3; index < argv.length; index++) {
+    const option = argv[index];
+    const bare = BARE.find(({ word, change }) => keyspace.version.behaviour[change] && isWord(option, word));
+    if (bare !== undefined) {
+      if (bare.command !== command)
+        return error(`ERR ${bare.word.toUpperCase()} option can only be used in ${bare.command.toUpperCase()}`);
+      isBare = true;
+      continue;
+    }
+    const value = argv[++index];
     if (value === undefined) return SYNTAX_ERROR;
-    if (isWord(argv[index], 'count')) {
+    if (isWord(option, 'count')) {
       const parsed = parseInt64(value);
       if (parsed === null) return NOT_AN_INTEGER;
       if (parsed < 1n) return SYNTAX_ERROR;
       count = Number(parsed);
-    } else if (isWord(argv[index], 'match')) {
+    } else if (isWord(option, 'match')) {
       pattern = value;
-    } else if (isWord(argv[index], 'type') && takesType) {
+    } else if (isWord(option, 'type') && command === 'scan') {
       type = value;
     } else {
       return SYNTAX_ERROR;
     }
   }
-  return { count, pattern, type };
+  return { count, pattern, type, isBare };
 };
 
 export const scanMatches = (options: ScanOptions, name: Bytes): boolean =>

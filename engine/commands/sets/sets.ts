@@ -85,7 +85,7 @@ const sscan: Handler = (call, argv): Reply => {
   const set = readSet(call, argv[1] as Bytes);
   if (set === undefined) return [bytes('0'), []];
   if (set instanceof ErrorReply) return set;
-  const options = readScanOptions(argv, 3, false);
+  const options = readScanOptions(call, argv, 'sscan');
   if (options instanceof ErrorReply) return options;
   const out: Bytes[] = [];
   const visit = (member: Bytes): void => {

@@ -85,7 +85,7 @@ const zscan: Handler = (call, argv) => {
   const set = readKind(call, argv[1] as Bytes, SortedSetValue);
   if (set === undefined) return [bytes('0'), []];
   if (set instanceof ErrorReply) return set;
-  const options = readScanOptions(argv, 3, false);
+  const options = readScanOptions(call, argv, 'zscan');
   if (options instanceof ErrorReply) return options;
   const show = call.keyspace.version.behaviour.showsShortScores
     ? shortDoubleText
@@ -94,7 +94,7 @@ const zscan: Handler = (call, argv) => {
       : doubleText;
   const out: Bytes[] = [];
   const next = set.scan(cursor, options.count, ({ member, score }: Scored) => {
-    if (scanMatches(options, member)) out.push(member, bytes(show(score)));
+    if (scanMatches(options, member)) out.push(member, ...(options.isBare ? [] : [bytes(show(score))]));
   });
   call.cost(out.length);
   return [bytes(String(next)), out];

@@ -59,6 +59,9 @@ const placeOf = (
 const noSuchGroup = (argv: readonly Bytes[]): ErrorReply =>
   noGroup(`No such consumer group '${cText(argv[3] as Bytes)}' for key name '${cText(argv[2] as Bytes)}'`);
 
+const entriesReadOf = ({ keyspace }: Call, { entriesRead }: Options, { entriesAdded }: Readonly<StreamValue>): Wide =>
+  keyspace.version.behaviour.capsEntriesRead && entriesRead > entriesAdded ? entriesAdded : entriesRead;
+
 const create: Handler = (call, argv) => {
   const options = readOptions(argv, true);
   if (options instanceof ErrorReply) return options;
@@ -70,7 +73,7 @@ const create: Handler = (call, argv) => {
   const lastId = placeOf(argv[4] as Bytes, target?.value, readId);
   if (lastId instanceof ErrorReply) return lastId;
   const stream = target === undefined ? new StreamValue() : target.value;
-  const group = new StreamGroup(argv[3] as Bytes, lastId, options.entriesRead);
+  const group = new StreamGroup(argv[3] as Bytes, lastId, entriesReadOf(call, options, stream));
   if (stream.groups.has(group.name)) return BUSY_GROUP;
   stream.groups.set(group.name, group);
   if (target === undefined) call.db.put(key, stream);
@@ -108,7 +111,7 @@ const setid: Handler = (call, argv) => {
   const lastId = placeOf(argv[4] as Bytes, found.value, readLooseId);
   if (lastId instanceof ErrorReply) return lastId;
   found.group.lastId = lastId;
-  found.group.entriesRead = options.entriesRead;
+  found.group.entriesRead = entriesReadOf(call, options, found.value);
   done(call, found, 'xgroup-setid');
   return OK;
 };

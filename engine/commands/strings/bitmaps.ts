@@ -137,19 +137,33 @@ const firstBit = (text: Bytes, { first, last }: BitRange, isSet: boolean): numbe
   return -1;
 };
 
-type BitOperation = (left: number, right: number) => number;
+/** The result for one byte: of the first source, and the bits that any, all, an odd number and several of the others have. */
+type BitOperation = (first: number, any: number, all: number, odd: number, several: number) => number;
 
 const OPERATIONS: Readonly<Record<string, BitOperation>> = {
-  and: (left, right) => left & right,
-  or: (left, right) => left | right,
-  xor: (left, right) => left ^ right,
-  not: (left) => ~left & 0xff,
+  and: (first, _any, all) => first & all,
+  or: (first, any) => first | any,
+  xor: (first, _any, _all, odd) => first ^ odd,
+  not: (first) => ~first,
 };
+
+const LATER_OPERATIONS: Readonly<Record<string, BitOperation>> = {
+  ...OPERATIONS,
+  diff: (first, any) => first & ~any,
+  diff1: (first, any) => ~first & any,
+  andor: (first, any) => first & any,
+  one: (first, any, _all, _odd, several) => (first ^ any) & ~several,
+};
+
+const NEED_TWO: readonly string[] = ['diff', 'diff1', 'andor'];
 
 const bitop = (call: Call, argv: readonly Bytes[]): Reply => {
   const name = lower(argv[1] as Bytes) as string;
-  const operation = Object.hasOwn(OPERATIONS, name) ? (OPERATIONS[name] as BitOperation) : null;
+  const known = call.keyspace.version.behaviour.combinesBits ? LATER_OPERATIONS : OPERATIONS;
+  const operation = Object.hasOwn(known, name) ? (known[name] as BitOperation) : null;
   if (operation === null) return SYNTAX_ERROR;
+  if (NEED_TWO.includes(name) && argv.length < 5)
+    return error(`ERR BITOP ${name.toUpperCase()} must be called with at least two source keys.`);
   if (name === 'not' && argv.length !== 4) return NOT_TAKES_ONE;
   const target = argv[2] as Bytes;
   const sources: Bytes[] = [];
@@ -169,11 +183,17 @@ const bitop = (call: Call, argv: readonly Bytes[]): Reply => {
     return 0;
   }
   const out = unpacked(sources[0] as Bytes, length);
-  if (name === 'not') for (let at = 0; at < length; at++) out[at] = operation(out[at] as number, 0);
-  for (const text of sources.slice(1)) {
-    for (let at = 0; at < length; at++) {
-      out[at] = operation(out[at] as number, at < text.length ? text.charCodeAt(at) : 0);
+  const others = sources.slice(1);
+  for (let at = 0; at < length; at++) {
+    let [any, all, odd, several] = [0, 0xff, 0, 0];
+    for (const text of others) {
+      const byte = at < text.length ? text.charCodeAt(at) : 0;
+      several |= any & byte;
+      any |= byte;
+      all &= byte;
+      odd ^= byte;
     }
+    out[at] = operation(out[at] as number, any, all, odd, several) & 0xff;
   }
   call.db.put(target, packed(out)).form = 'raw';
   call.db.notify('$', 'set', target);

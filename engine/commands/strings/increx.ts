@@ -5,6 +5,7 @@
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { INT64_MAX, INT64_MIN, narrow, parseInt64 } from '../../core/integers.ts';
 import {
+  DoubleReply,
   ErrorReply,
   NOT_AN_INTEGER,
   NOT_A_FLOAT,
@@ -131,6 +132,8 @@ const isBelow = (left: LongDouble, right: LongDouble): boolean => {
   return difference === null ? left.mantissa < 0n : difference.mantissa < 0n;
 };
 
+const asDouble = (text: Bytes): Reply => new DoubleReply(Number(text), false, text);
+
 const floatAdder = ({ by, lower, upper, saturates }: Readonly<Request>): Adder | ErrorReply => {
   const step = parseLongDouble(by ?? ONE);
   if (step === null) return error('ERR Increment is not a valid float');
@@ -159,7 +162,7 @@ const floatAdder = ({ by, lower, upper, saturates }: Readonly<Request>): Adder |
     const text = longDoubleText(after);
     return {
       text,
-      reply: [text, longDoubleText(addLongDouble(after, negated(before)) ?? LONG_DOUBLE_ZERO)],
+      reply: [asDouble(text), asDouble(longDoubleText(addLongDouble(after, negated(before)) ?? LONG_DOUBLE_ZERO))],
       isRefused,
     };
   };

@@ -1,6 +1,7 @@
 /** CLIENT and its subcommands. Source: networking.c of Redis 7.0. */
 import { type Bytes, EMPTY, bytes, detach, join, lower } from '../../core/bytes.ts';
-import { parseSafeInteger } from '../../core/integers.ts';
+import { parseInt64, parseSafeInteger } from '../../core/integers.ts';
+import { MS_PER_SECOND } from '../../core/units.ts';
 import { isWord } from '../../commands/arguments.ts';
 import type { Client } from '../../commands/client.ts';
 import { type Call, type CommandRow, NO_KEYS } from '../../commands/command.ts';
@@ -15,11 +16,12 @@ import { helpRow } from '../../commands/help.ts';
 type Drop = (client: Client, reason: string) => void;
 
 /** The client type of that name, or null. */
-const typeOf = (word: Bytes): Client['type'] | null => {
+const typeOf = ({ keyspace }: Call, word: Bytes): Client['type'] | null => {
   const name: string = lower(word);
   if (name === 'normal' || name === 'pubsub') return name;
   if (name === CLIENT_TYPE_REPLICA || name === CLIENT_TYPE_REPLICA_OLD) return 'replica';
-  return name === CLIENT_TYPE_PRIMARY ? 'primary' : null;
+  const isPrimary = name === CLIENT_TYPE_PRIMARY || (name === 'primary' && keyspace.version.behaviour.saysPrimary);
+  return isPrimary ? 'primary' : null;
 };
 
 const list = (state: ProcessState, call: Call, argv: readonly Bytes[]): Reply => {
@@ -27,7 +29,7 @@ const list = (state: ProcessState, call: Call, argv: readonly Bytes[]): Reply =>
   if (argv.length > 2) {
     const option = lower(argv[2] as Bytes);
     if (option === 'type' && argv.length === 4) {
-      const type = typeOf(argv[3] as Bytes);
+      const type = typeOf(call, argv[3] as Bytes);
       if (type === null) return error(`ERR Unknown client type '${argv[3] as Bytes}'`);
       chosen = chosen.filter((client) => client.type === type);
     } else if (option === 'id' && argv.length > 3) {
@@ -47,20 +49,28 @@ interface KillFilter {
   address?: Bytes;
   localAddress?: Bytes;
   user?: Bytes;
+  /** Only clients that connected up to this time. */
+  createdMsMax?: number;
   skipsMe: boolean;
 }
 
-const readKillFilter = (acl: Acl, argv: readonly Bytes[]): KillFilter | ErrorReply => {
+const readKillFilter = (acl: Acl, call: Call, argv: readonly Bytes[]): KillFilter | ErrorReply => {
   if (argv.length === 3) return { address: argv[2] as Bytes, skipsMe: false };
   const filter: KillFilter = { skipsMe: true };
   for (let index = 2; index < argv.length; index += 2) {
-    const problem = readKillOption(acl, filter, lower(argv[index] as Bytes), argv[index + 1]);
+    const problem = readKillOption(acl, call, filter, lower(argv[index] as Bytes), argv[index + 1]);
     if (problem !== null) return problem;
   }
   return filter;
 };
 
-const readKillOption = (acl: Acl, filter: KillFilter, option: string, value: Bytes | undefined): ErrorReply | null => {
+const readKillOption = (
+  acl: Acl,
+  call: Call,
+  filter: KillFilter,
+  option: string,
+  value: Bytes | undefined,
+): ErrorReply | null => {
   if (value === undefined) return SYNTAX_ERROR;
   switch (option) {
     case 'id': {
@@ -70,9 +80,17 @@ const readKillOption = (acl: Acl, filter: KillFilter, option: string, value: Byt
       return null;
     }
     case 'type': {
-      const type = typeOf(value);
+      const type = typeOf(call, value);
       if (type === null) return error(`ERR Unknown client type '${value}'`);
       filter.type = type;
+      return null;
+    }
+    case 'maxage': {
+      if (!call.keyspace.version.behaviour.killsByAge) return SYNTAX_ERROR;
+      const seconds = parseInt64(value);
+      if (seconds === null) return error('ERR maxage is not an integer or out of range');
+      if (seconds < 1n) return error('ERR maxage should be greater than 0');
+      filter.createdMsMax = call.nowMs - Number(seconds) * MS_PER_SECOND;
       return null;
     }
     case 'addr':
@@ -99,6 +117,7 @@ const readKillOption = (acl: Acl, filter: KillFilter, option: string, value: Byt
 const isMeant = (client: Client, filter: KillFilter, me: Client): boolean => {
   if (filter.skipsMe && client === me) return false;
   if (filter.id !== undefined && client.id !== filter.id) return false;
+  if (client.createdMs > (filter.createdMsMax ?? Infinity)) return false;
   if (filter.type !== undefined && client.type !== filter.type) return false;
   if (filter.address !== undefined && client.address !== filter.address) return false;
   if (filter.localAddress !== undefined && localAddress(client) !== filter.localAddress) return false;
@@ -107,7 +126,7 @@ const isMeant = (client: Client, filter: KillFilter, me: Client): boolean => {
 
 /** CLIENT KILL addr:port, or with filters. The calling client is disconnected only after its answer. */
 const kill = (acl: Acl, state: ProcessState, drop: Drop, call: Call, argv: readonly Bytes[]): Reply => {
-  const filter = readKillFilter(acl, argv);
+  const filter = readKillFilter(acl, call, argv);
   if (filter instanceof ErrorReply) return filter;
   const meant = [...state.clients.values()].filter((client) => isMeant(client, filter, call.client));
   for (const client of meant) {

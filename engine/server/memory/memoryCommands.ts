@@ -1,6 +1,6 @@
 /**
- * MEMORY. Sizes are estimates of what redis-server would need (`keyspace/memoryEstimate.ts`). There is no allocator to
- * report about.
+ * MEMORY. Sizes are estimates of what redis-server would need (`keyspace/memoryEstimate.ts`). There is no allocator, so
+ * nothing is fragmented.
  * Source: object.c of Redis 7.0 (memoryCommand), for behaviour.
  */
 import { bytes, lower, type Bytes } from '../../core/bytes.ts';
@@ -70,6 +70,11 @@ const stats = (use: MemoryUse): Reply => {
     [bytes('dataset.bytes'), figures.dataset],
     [bytes('dataset.percentage'), new DoubleReply(percent(figures.dataset, figures.total - figures.startup))],
     [bytes('peak.percentage'), new DoubleReply(percent(figures.total, figures.peak))],
+    ...['allocated', 'active', 'resident'].map((name) => [bytes(`allocator.${name}`), figures.total] as const),
+    ...['allocator-fragmentation', 'allocator-rss', 'rss-overhead', 'fragmentation'].flatMap((name) => [
+      [bytes(name === 'fragmentation' ? name : `${name}.ratio`), new DoubleReply(1)] as const,
+      [bytes(`${name}.bytes`), 0] as const,
+    ]),
   );
   return new MapReply(rows);
 };

@@ -174,7 +174,7 @@ export const scriptCommands = (
     row('flush', -2, (_call, argv) => flush(cache, argv)),
     row('load', 3, (_call, argv) => cache.add(argv[2] as Bytes), ['stale']),
     row('debug', 3, (_call, argv) =>
-      ['yes', 'sync', 'no'].includes(lower(argv[2] as Bytes)) ? NO_DEBUGGER : WRONG_DEBUG,
+      isWord(argv[2], 'no') ? OK : ['yes', 'sync'].includes(lower(argv[2] as Bytes)) ? NO_DEBUGGER : WRONG_DEBUG,
     ),
     helpRow('script', '5.0.0'),
   ];

@@ -3,12 +3,15 @@
 import json
 import shutil
 import subprocess
+import tempfile
 from pathlib import Path
 from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 REPOSITORY = Path(__file__).resolve().parents[3]
+# The simulator prints commands that begin with this. The wheel installs the command itself.
+NPX = b"npx --no -- faultline"
 
 
 def npm(*arguments: str) -> str:
@@ -24,5 +27,14 @@ class SimulatorHook(BuildHookInterface[Any]):
         npm(*(["run", "build"] if (REPOSITORY / "node_modules").exists() else ["ci"]))
         listing = json.loads(npm("pack", "--dry-run", "--json", "--ignore-scripts", "--foreground-scripts=false"))
         (package,) = listing.values() if isinstance(listing, dict) else listing
+        self._copies = tempfile.TemporaryDirectory()
         for path in (file["path"] for file in package["files"]):
-            build_data["force_include"][str(REPOSITORY / path)] = f"pytest_faultline/simulator/{path}"
+            source = REPOSITORY / path
+            if path.startswith("dist/lib/") and NPX in (content := source.read_bytes()):
+                source = Path(self._copies.name, path)
+                source.parent.mkdir(parents=True, exist_ok=True)
+                source.write_bytes(content.replace(NPX, b"faultline"))
+            build_data["force_include"][str(source)] = f"pytest_faultline/simulator/{path}"
+
+    def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:
+        self._copies.cleanup()

@@ -34,6 +34,7 @@ describe('scenarios', () => {
         ...resolved.workload.probes.map((probe) => probe.name),
         // What actions start.
         'redis-cli',
+        resolved.topology.managed?.endpoint,
       ]);
       for (const entry of resolved.plan) {
         const groups = entry.with?.['groups'];

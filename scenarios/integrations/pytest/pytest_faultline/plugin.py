@@ -83,5 +83,5 @@ def _saved_report(item: pytest.Item, deployment: Faultline) -> str:
         )
     except (FaultlineError, OSError) as error:
         return f"The run was not saved: {error}"
-    text = (replay.stdout or replay.stderr).replace("npx --no -- faultline", "faultline").strip()
+    text = (replay.stdout or replay.stderr).strip()
     return f"{text}\n\nThe run is saved. To see it in a browser: faultline view {shlex.quote(shown)}"
