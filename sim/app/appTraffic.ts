@@ -110,6 +110,7 @@ export interface AppActivity {
   readonly lastNode?: string | null;
   /** A shard that it has lost and not used since. */
   readonly gap?: Gap | undefined;
+  readonly endedGaps: Readonly<ShardGaps['ended']>;
 }
 
 export class AppTraffic implements Requests {
@@ -235,6 +236,7 @@ export class AppTraffic implements Requests {
       waitingSinceMs: oldest === Infinity ? null : inMs(oldest),
       isListening: this.hasSubscribed || pending.some((sent) => sent.isBlocking),
       gap: this.place.gaps?.open,
+      endedGaps: this.place.gaps?.ended ?? [],
       lastNode: this.lastNode,
     };
   }
@@ -315,7 +317,7 @@ export class AppTraffic implements Requests {
     this.lastServer = proxy ?? server;
     this.lastNode = server;
     if (sent.operation !== null && server !== null) this.writtenTo.add(server);
-    for (const { fromMicros } of gaps?.served(server ?? '') ?? []) this.late.push([fromMicros, now()]);
+    for (const { fromMicros } of gaps?.served(server ?? '', now()) ?? []) this.late.push([fromMicros, now()]);
     // The library discards the reply to a call that has timed out.
     if (sent.call?.hasFailed === true) return;
     intent.isAcknowledged = true;

@@ -68,12 +68,21 @@ const sourceOf = (ended: Ended, app: AppRun, outages: readonly Span[]): AppRepor
   return failure && { command: failure.command, server: failure.server };
 };
 
-/** A period after the deployment had recovered, in which nothing shows whether an outside client wanted anything. */
-const quietSpan = ({ world, partitions }: Ended, app: AppRun): Span | undefined => {
+/** Why the client may have wanted nothing in a period after the deployment had recovered; null if there is no such period. */
+const whyQuiet = ({ world, partitions }: Ended, app: AppRun): Phrase | null => {
+  if (!app.hasHiddenAttempts) return null;
   const known = [...app.skipped.map(inMs), ...partitions, ...world.probes.flatMap(({ write }) => spansOf(write))];
-  return (app.hasHiddenAttempts ? app.activity().silences : [])
-    .map(inMs)
-    .find((silence) => lengthWithin(without([silence], known), 0, Infinity) > QUIET_MS);
+  const isLong = (span: Span): boolean => lengthWithin(without([span], known), 0, Infinity) > QUIET_MS;
+  const times = (span: Span): Record<'since' | 'at', Phrase> => ({ since: instant(span.fromMs), at: instant(endOf(span)) });
+  const { silences, endedGaps, failures } = app.activity();
+  const silence = silences.map(inMs).find(isLong);
+  if (silence !== undefined) return phrase('unmeasured.appQuiet', { app: app.name, ...times(silence) });
+  for (const { server: node, fromMicros, toMicros } of endedGaps) {
+    const failure = failures.findLast(({ atMicros, command }) => command !== null && atMicros <= toMicros);
+    const unused = inMs([Math.max(fromMicros, failure?.atMicros ?? 0), toMicros]);
+    if (isLong(unused)) return phrase('unmeasured.shardQuiet', { app: app.name, node, ...times(unused) });
+  }
+  return null;
 };
 
 export const appService = (ended: Ended, app: AppRun): AppService => {
@@ -109,9 +118,8 @@ const whyUnmeasured = (ended: Ended, app: AppRun, { outages }: Service, stoppedM
   if (lastServedMs === null)
     return phrase(isListening ? 'unmeasured.appListens' : 'unmeasured.appIdle', { app: app.name });
   if (outages.at(-1)?.toMs === null) return null;
-  const quiet = quietSpan(ended, app);
-  if (quiet !== undefined)
-    return phrase('unmeasured.appQuiet', { app: app.name, since: instant(quiet.fromMs), at: instant(endOf(quiet)) });
+  const quiet = whyQuiet(ended, app);
+  if (quiet !== null) return quiet;
   if (gap !== undefined)
     return phrase('unmeasured.shardUnused', {
       app: app.name,

@@ -191,6 +191,8 @@ export const OUTCOME = {
   'unmeasured.appGaveUp': '{app} stopped sending commands at {at}, during an outage that began at {since}',
   'unmeasured.appQuiet': '{app} lost its server at {since}, and was either idle or refused until {at}',
   'unmeasured.appOnlyReads': '{app} completed no write after a failure at {at}',
+  'unmeasured.shardQuiet':
+    'no command of {app} reached the shard of {node} from {since} to {at}, so it may have been stuck or not have needed it',
   'unmeasured.shardUnused': '{app} completed no command on the slots of {node} after losing it at {at}',
   'unmeasured.untracked': 'commands after {at} were not tracked, because the recording had reached its limit',
   'unmeasured.untrackedWrites':

@@ -19,6 +19,7 @@ export interface Gap {
 }
 
 export class ShardGaps {
+  readonly ended: (Gap & { readonly toMicros: number })[] = [];
   private readonly shards: Shards;
   /** For each primary that has served the client, a slot that stands for its shard. */
   private readonly slots: Map<string, number> = new Map();
@@ -45,11 +46,14 @@ export class ShardGaps {
   }
 
   /** Returns the gaps that end with this reply. */
-  served(server: string): readonly Gap[] {
+  served(server: string, toMicros: number): readonly Gap[] {
     const slot = this.slots.has(server) ? null : this.shards.slotOf(server);
     if (slot !== null) this.slots.set(server, slot);
     const ended = [...this.gaps].filter(([lost]) => this.shards.ownerOf(lost) === server);
-    for (const [lost] of ended) this.gaps.delete(lost);
+    for (const [lost, gap] of ended) {
+      this.gaps.delete(lost);
+      this.ended.push({ ...gap, toMicros });
+    }
     return ended.map(([, gap]) => gap);
   }
 }

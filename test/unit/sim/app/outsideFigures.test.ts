@@ -1,22 +1,22 @@
 /** What is reported of an outside client: which lists are queues, and what counts as its downtime and its writes. */
 import { describe, expect, test } from 'vitest';
 import { bytes, encodeCommand } from '../../../../engine/index.ts';
-import { shapeTopology } from '../../../../scenarios/authoring/shapes.ts';
+import { type Shape, shapeTopology } from '../../../../scenarios/authoring/shapes.ts';
 import { assertPossible } from '../../../../sim/app/uses/jobs.ts';
 import { InteractiveRun, idleScenario, openScenario, runScenario } from '../../../../sim/index.ts';
 import { harmsOf } from '../../../../sim/outcome/appFigures.ts';
 
-const session = () => {
-  const run = new InteractiveRun(openScenario(idleScenario(shapeTopology('standalone')), {}), 1);
+const session = (shape: Shape = 'standalone') => {
+  const run = new InteractiveRun(openScenario(idleScenario(shapeTopology(shape)), {}), 1);
   run.warmUp();
   const pass = (ms: number) => run.advance(run.nowMicros + ms * 1000);
   const ignore = () => undefined;
   /** Each command has a connection of its own. */
-  const send = (...commands: readonly (string | readonly string[])[]) => {
+  const sendTo = (host: string, ...commands: readonly (string | readonly string[])[]) => {
     for (const command of commands) {
       const words = typeof command === 'string' ? command.split(' ') : command;
       const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
-      run.connect('outside', { host: 'n1', port: 6379 }, handlers, (link) =>
+      run.connect('outside', { host, port: 6379 }, handlers, (link) =>
         link.write(encodeCommand(words.map(bytes))),
       );
       pass(20);
@@ -27,7 +27,7 @@ const session = () => {
     const group = report.outcome?.availability.groups.find(({ kind }) => kind === 'application');
     return { app: report.apps?.[0] ?? expect.fail('no report'), downtime: group?.downtime };
   };
-  return { run, pass, send, finish };
+  return { run, pass, send: sendTo.bind(null, 'n1'), sendTo, finish };
 };
 
 const appAfter = (...commands: readonly (string | readonly string[])[]) => {
@@ -121,6 +121,22 @@ describe('downtime', () => {
     const { app, downtime } = finish();
     expect(downtime).toMatchObject({ value: { totalMs: expect.closeTo(600, -3) } });
     expect(replayed.apps).toEqual([app]);
+  });
+
+  test.each([
+    [4, { value: { recovery: 'recovered' } }],
+    [30, { reason: { phrase: { code: 'unmeasured.shardQuiet' } } }],
+  ])('of a client that uses only other shards for %i s', (seconds, expected) => {
+    const { run, sendTo, pass, finish } = session('cluster');
+    // Key b is on n1, and key c on n2.
+    sendTo('n1', 'SET b 1');
+    run.inject({ do: 'kill', target: 'n1', forMs: 500 });
+    for (let second = 0; second < seconds; second++) {
+      pass(1000);
+      sendTo('n2', 'SET c 1');
+    }
+    sendTo('n1', 'SET b 2');
+    expect(finish().downtime).toMatchObject(expected);
   });
 
   test('is not measured if the client may have been idle', () => {
