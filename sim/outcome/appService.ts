@@ -73,7 +73,10 @@ const whyQuiet = ({ world, partitions }: Ended, app: AppRun): Phrase | null => {
   if (!app.hasHiddenAttempts) return null;
   const known = [...app.skipped.map(inMs), ...partitions, ...world.probes.flatMap(({ write }) => spansOf(write))];
   const isLong = (span: Span): boolean => lengthWithin(without([span], known), 0, Infinity) > QUIET_MS;
-  const times = (span: Span): Record<'since' | 'at', Phrase> => ({ since: instant(span.fromMs), at: instant(endOf(span)) });
+  const times = (span: Span): Record<'since' | 'at', Phrase> => ({
+    since: instant(span.fromMs),
+    at: instant(endOf(span)),
+  });
   const { silences, endedGaps, failures } = app.activity();
   const silence = silences.map(inMs).find(isLong);
   if (silence !== undefined) return phrase('unmeasured.appQuiet', { app: app.name, ...times(silence) });

@@ -27,9 +27,9 @@ for await (const key of createInterface(process.stdin)) {
   try {
     client ??= library === 'ioredis' ? ioredis() : await nodeRedis();
     await client.set(key, '1');
-    console.log('ok');
+    process.stdout.write('ok\n');
   } catch (error) {
-    console.log(String(error));
+    process.stdout.write(`${error}\n`);
     if (library === 'ioredis' || !isRecommended) continue;
     if (client?.isOpen) client.destroy();
     client = null;

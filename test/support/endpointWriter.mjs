@@ -7,7 +7,7 @@ let [lastMs, longestMs] = [null, 0];
 
 const acknowledged = () => {
   const gapMs = Date.now() - (lastMs ?? Date.now());
-  if (gapMs > longestMs) console.log((longestMs = gapMs));
+  if (gapMs > longestMs) process.stdout.write(`${(longestMs = gapMs)}\n`);
   lastMs = Date.now();
 };
 

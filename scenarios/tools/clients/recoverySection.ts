@@ -112,12 +112,12 @@ after 22 s with the recommended settings (one run each: \`npm run recovery -- --
 
 \`npm run recovery\` measures the table, and \`npm run clients -- --page\` writes it here. One client sends a \`SET\` to one shard, waits for the result, and sends the next 50 ms later. The primary is
 killed, or paused and never resumed. \`down-after-milliseconds\` and \`cluster-node-timeout\` are 2 s. *Real* is Redis 7.0.15 on loopback, in the same shape.
-The machine had two AMD EPYC cores and a load average of 15 to 50, so differences of less than about 3 s are not significant. The load delays \`up\` more
-than real Redis.
+The machine had two AMD EPYC cores and was otherwise idle. Seven cases ran at a time, with a load average of up to 6. Runs of one case differ by up to 4 s.
 
 ## Managed services
 
-The same writers ran under [\`up managed\`](managed.md). The table shows how long after the failover delay of 5 s the next write was acknowledged.
+The same writers ran under [\`up managed\`](managed.md). The table shows how long after the failover delay of 5 s the next write was acknowledged. A client's
+timeout runs during the delay, so one of up to 5 s does not show.
 
 | client | settings | old primary closes | goes silent | replies READONLY |
 |---|---|---|---|---|

@@ -16,9 +16,7 @@ const session = (shape: Shape = 'standalone') => {
     for (const command of commands) {
       const words = typeof command === 'string' ? command.split(' ') : command;
       const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
-      run.connect('outside', { host, port: 6379 }, handlers, (link) =>
-        link.write(encodeCommand(words.map(bytes))),
-      );
+      run.connect('outside', { host, port: 6379 }, handlers, (link) => link.write(encodeCommand(words.map(bytes))));
       pass(20);
     }
   };

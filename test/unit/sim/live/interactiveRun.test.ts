@@ -172,7 +172,11 @@ describe('an interactive run', () => {
       if (returnsAfterSeconds !== null) dial(run, promoted)('SET', 'b', '2');
       return run.finish().outcome?.availability.groups.find(({ name }) => name === 'outside')?.downtime;
     };
-    expect(outageOf(7)).toMatchObject({ value: { totalMs: expect.closeTo(7000, -2.5) } });
+    expect(outageOf(4)).toMatchObject({ value: { totalMs: expect.closeTo(4000, -2.5) } });
+    expect(outageOf(7)).toMatchObject({
+      measured: false,
+      reason: { text: expect.stringContaining('not have needed') },
+    });
     expect(outageOf(null)).toMatchObject({ measured: false, reason: { text: expect.stringContaining('slots of n1') } });
   });
 
