@@ -84,9 +84,10 @@ export class Relay {
 
   private received(chunk: Buffer): void {
     if (this.connection === null) return;
-    const parts = this.translator.request(bytes(chunk.toString('latin1')));
+    // One string, which every decoder on the way shares. Each would make its own copy of a request in parts.
+    const requests = bytes(this.translator.request(bytes(chunk.toString('latin1'))).join(''));
     this.host.act(() => {
-      for (const part of parts) if (this.connection?.write(part) === false) this.isServerFull = true;
+      if (requests !== '' && this.connection?.write(requests) === false) this.isServerFull = true;
     });
     this.flow();
   }
