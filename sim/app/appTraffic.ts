@@ -45,6 +45,7 @@ import type { ChannelKind, Subscription } from './uses/messages.ts';
 import { isBullWait } from './uses/queues/bull.ts';
 import type { Uses } from './uses/uses.ts';
 import { type Wait, Waits } from './waits.ts';
+import { WorkKinds } from './workKinds.ts';
 import type { Gap, ShardGaps } from './outside/shardGaps.ts';
 
 const REDIRECTION = /^(?:MOVED|ASK) \d/;
@@ -93,6 +94,7 @@ export interface AppActivity {
   readonly late: readonly (readonly [from: number, to: number])[];
   readonly waits: readonly Wait[];
   readonly failures: readonly Failure[];
+  readonly kinds: Pick<WorkKinds, 'all' | 'refusals'>;
   /** From the loss of a server while it wanted nothing, to its next visible attempt; microseconds. */
   readonly silences: readonly (readonly [from: number, to: number])[];
   /** Of its own commands that succeeded; those of its client library do not count. */
@@ -123,6 +125,7 @@ export class AppTraffic implements Requests {
   /** By the local port. */
   private readonly connections = new Map<number, AppConnectionTraffic>();
   private readonly failures = new Failures();
+  private readonly kinds = new WorkKinds();
   private readonly retries: Retries;
   private readonly waits: Waits;
   private readonly late: [from: number, to: number][] = [];
@@ -229,6 +232,7 @@ export class AppTraffic implements Requests {
       idleSinceMs: isIdle ? inMs(Math.max(this.lastOverAt, calls.lastSettledAt)) : null,
       waits: this.waits.all,
       failures: this.failures.all,
+      kinds: this.kinds,
       silences: this.failures.silences,
       firstServedMs: inMs(this.firstServedAt),
       lastServedMs: inMs(this.lastServedAt),
@@ -306,13 +310,16 @@ export class AppTraffic implements Requests {
     this.answered++;
     if (error !== null) {
       this.errors.add(error);
-      if (!sent.isBlocking && this.isFailure(error, proxy === null ? server : null)) this.fails(sentAt, sent, server);
+      if (sent.isBlocking || !this.isFailure(error, proxy === null ? server : null)) return;
+      this.fails(sentAt, sent, server);
+      if (UNAVAILABLE.test(error) && sent.transaction !== 'queued') this.kinds.refused(unifiedName(name), now());
       return;
     }
     // A server that will refuse the EXEC still queues its commands.
     if (sent.transaction === 'queued') return;
     this.noteIfLate(sent);
     this.served(sentAt);
+    if (!sent.isBlocking) this.kinds.served(unifiedName(name), now());
     if (TAKING.test(name) && !sent.isBlocking) this.waits.took(sent.argv);
     this.lastServer = proxy ?? server;
     this.lastNode = server;

@@ -61,7 +61,7 @@ export const downtimeAccountOf = (
     (left, right) => lengthOf(right) - lengthOf(left),
   );
   const blocked =
-    (outage === undefined ? null : blockerOf(outage, lengthOf(longest), phases)) ??
+    (outage === undefined ? null : blockerOf(course, outage, lengthOf(longest), phases)) ??
     (isEndless ? strayWrites(course, group) : withoutFailover(course, longest, phases)) ??
     (phases.some(({ name, ms }) => name === 'discarded' && ms > totalMs * MOSTLY) ? phrase('why.discarded') : null) ??
     (2 * known < totalMs ? rejections(course, group) : null);
@@ -157,8 +157,9 @@ const phasesPhrase = (phases: readonly Phase[]): Phrase => {
   return { code: '{phases}', values: { phases: allOf(parts, 'list') } };
 };
 
-/** The deepest blocker. The proof that recovery was impossible says more than one that is only a symptom. */
-const blockerOf = (outage: Draft, totalMs: number, phases: readonly Phase[]): Phrase | null => {
+/** The deepest blocker, and of those the longest. The proof that recovery was impossible says more than one that is only a symptom. */
+const blockerOf = (course: Course, outage: Draft, totalMs: number, phases: readonly Phase[]): Phrase | null => {
+  const lengthOf = (step: Draft): number => Math.min(course.untilMs.get(step) ?? Infinity, outage.atMs) - step.atMs;
   const isLasting = ({ atMs, weight }: Draft): boolean =>
     weight >= ROOT_WEIGHT || !isOneOf(outage, ['served']) || outage.atMs - atMs >= totalMs * LASTING;
   // A missing quorum is minor while the primary is healthy, unless these clients cannot reach it either.
@@ -175,7 +176,7 @@ const blockerOf = (outage: Draft, totalMs: number, phases: readonly Phase[]): Ph
       const names = phases.map(({ name, detail = '' }) => (name === 'loading' ? 'LOADING' : detail));
       return error === undefined || phases.length === 0 || names.some((name) => name.includes(error));
     })
-    .sort((left, right) => right.weight - left.weight || left.atMs - right.atMs);
+    .sort((left, right) => right.weight - left.weight || lengthOf(right) - lengthOf(left));
   const { excuse } = outage.values;
   if (blocker !== undefined && (blocker.weight >= ROOT_WEIGHT || isOneOf(blocker, ['loop', 'expired'])))
     return sentenceOf(blocker);

@@ -341,7 +341,6 @@ const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void =>
   course.untilMs.set(step, toMs);
 };
 
-/** A cluster has marked a primary as failed, and no replica takes over. */
 /** A cluster's replica that was denied a vote, and had to wait for its next attempt. */
 const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
   const { node, other, atMs } = candidate;
@@ -361,18 +360,29 @@ const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
   course.untilMs.set(step, next.atMs);
 };
 
+/** A cluster has marked a primary as failed, and no replica takes over. */
 const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => {
   const { other, atMs } = verdict;
   const cause = confirmed(course, verdict);
   const replicas = course.replicasOf(other, atMs);
-  const isOfReplica = (one: DomainEvent): boolean => replicas.includes(one.node) && one.atMs >= atMs && one.atMs < toMs;
+  const isOfReplica = (one: DomainEvent): boolean =>
+    one.atMs >= atMs && one.atMs < toMs && course.replicasOf(other, one.atMs).includes(one.node);
   const stale = course.all('tooOld').find(isOfReplica);
   const candidate = course.all('candidate').find(isOfReplica);
   const steps: Draft[] = [];
   // A node that fails just after its promotion can be replaced by the other replicas of its predecessor.
   const former = course.predecessorOf(other, atMs);
-  if (replicas.length === 0 && (former === null || course.replicasOf(former, atMs).length === 0))
-    steps.push(block(course, { atMs, node: other }, 'noReplica', { other }, [{ is: 'noReplica', node: other }], cause));
+  if (replicas.length === 0 && (former === null || course.replicasOf(former, atMs).length === 0)) {
+    const none = block(
+      course,
+      { atMs, node: other },
+      'noReplica',
+      { other },
+      [{ is: 'noReplica', node: other }],
+      cause,
+    );
+    course.untilMs.set(none, course.all('role').find(isOfReplica)?.atMs ?? toMs);
+  }
   if (stale !== undefined) {
     const { node } = stale;
     const facts: readonly StepFact[] = [

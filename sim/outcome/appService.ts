@@ -21,6 +21,8 @@ const IDLE_MS = 5000;
 
 /** A client that is refused usually tries again within this time. */
 const QUIET_MS = 2000;
+/** Work is regular if it was done this often, over at least `LATE_MS`. */
+const REGULAR_COUNT = 5;
 
 export const surroundingsOf = ({ world, partitions, endMs }: Ended, app: AppRun): Surroundings => ({
   app: app.name,
@@ -32,11 +34,12 @@ export const surroundingsOf = ({ world, partitions, endMs }: Ended, app: AppRun)
 
 /** The periods in which an application was not served. Writes that were discarded later count as served. */
 const unservedOf = (ended: Ended, app: AppRun, failing: readonly Span[]): readonly Span[] => {
-  const { late, waits, firstServedMs, waitingSinceMs } = app.activity();
+  const { late, waits, kinds, firstServedMs, waitingSinceMs } = app.activity();
   const surroundings = surroundingsOf(ended, app);
   const spans = [
     ...failing,
     ...late.map(inMs),
+    ...kinds.refusals.map(({ fromMicros, toMicros }) => inMs([fromMicros, toMicros])),
     ...waits.flatMap((wait) => stallsOf(wait, surroundings)),
     ...(waitingSinceMs !== null && waitingSinceMs < ended.endMs - LATE_MS
       ? [{ fromMs: waitingSinceMs, toMs: null }]
@@ -88,6 +91,26 @@ const whyQuiet = ({ world, partitions }: Ended, app: AppRun): Phrase | null => {
   return null;
 };
 
+/** Why one kind of work has not recovered, whatever others did; null if nothing shows that. */
+const whyUnresumed = (app: AppRun, outages: readonly Span[]): Phrase | null => {
+  const { kinds, lastServedMs } = app.activity();
+  for (const { name, served, refused } of kinds.all) {
+    const values = { app: app.name, command: name.toUpperCase() };
+    if (refused !== null && refused.count > 1) {
+      const span = inMs([refused.fromMicros, refused.toMicros]);
+      return phrase('unmeasured.workRefused', { ...values, since: instant(span.fromMs), at: instant(endOf(span)) });
+    }
+    if (served === null || served.count < REGULAR_COUNT) continue;
+    const work = inMs([served.fromMicros, served.toMicros]);
+    const [lengthMs, lastMs] = [endOf(work) - work.fromMs, endOf(work)];
+    const dueMs = lastMs + (2 * lengthMs) / (served.count - 1);
+    const outage = outages.find((span) => lastMs < endOf(span) && span.fromMs <= dueMs);
+    if (lengthMs >= LATE_MS && outage !== undefined && (lastServedMs ?? 0) - endOf(outage) > QUIET_MS)
+      return phrase('unmeasured.workEnded', { ...values, at: instant(outage.fromMs) });
+  }
+  return null;
+};
+
 export const appService = (ended: Ended, app: AppRun): AppService => {
   const { outage, firstServedMs, idleSinceMs } = app.activity();
   const shards = attemptsOf(
@@ -121,8 +144,8 @@ const whyUnmeasured = (ended: Ended, app: AppRun, { outages }: Service, stoppedM
   if (lastServedMs === null)
     return phrase(isListening ? 'unmeasured.appListens' : 'unmeasured.appIdle', { app: app.name });
   if (outages.at(-1)?.toMs === null) return null;
-  const quiet = whyQuiet(ended, app);
-  if (quiet !== null) return quiet;
+  const doubt = whyQuiet(ended, app) ?? whyUnresumed(app, outages);
+  if (doubt !== null) return doubt;
   if (gap !== undefined)
     return phrase('unmeasured.shardUnused', {
       app: app.name,

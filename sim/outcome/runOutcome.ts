@@ -77,7 +77,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
         .filter(({ cause, during }) => during === 'service' && cause !== 'grace')
         .map(({ atMs }) => atMs),
       interruptions: world.managed?.report().interruptions,
-      repairMs: scenario.durationMs,
+      repairMs: world.repairs ? scenario.durationMs : Infinity,
       endMs,
     }),
     redundancy: world.nodeLog.redundancy(ended.firstStepMs, scenario.durationMs, [

@@ -99,6 +99,8 @@ export class World {
   private waiting: SimProcess[] = [];
   /** Why the cluster has not been created yet; null: it has, or there is none to create. */
   clusterWaitsFor: Phrase | null = null;
+  /** False if outside clients had ended every fault themselves when they ended the run. */
+  repairs = true;
 
   /**
    * `sink` gets the trace from the first record on; `own`: the user's checks and workloads, and where tapes of them are
@@ -234,6 +236,7 @@ export class World {
   /** Begins the recovery phase: faults end, and in an interactive run the plan and the outside clients stop. */
   settle(): void {
     const { outside } = this.applications;
+    this.repairs = outside.length === 0 || this.plan.active().includes(true);
     if (outside.length > 0) this.plan.cancel();
     for (const client of outside) client.leave();
     this.plan.settle();

@@ -128,7 +128,7 @@ export const OUTCOME = {
   'why.afterRun': 'The resync followed the run, when the stopped servers were started to read the data back.',
   'why.allPhases': 'Phases of all outages: {phases}.',
   'why.strayWrites': 'Clients keep writing to a node other than the current primary, so their writes are lost.',
-  'why.discarded': 'A node whose history was given up later kept accepting writes.',
+  'why.discarded': 'A primary kept accepting writes that it later discarded.',
   'why.noReplica': 'There is no replica to take over.',
   'why.noSentinels': 'There are no sentinels to promote a replica.',
   'why.tooShort': 'No failover begins, because the primary is back within {setting} ({ms}).',
@@ -186,6 +186,9 @@ export const OUTCOME = {
   'unmeasured.tooShort': 'the run was too short',
   'unmeasured.appIdle': 'no command from {app} ever succeeded',
   'unmeasured.appListens': '{app} only subscribes, and messages are not counted',
+  'unmeasured.workRefused':
+    '{command} of {app} was refused from {since} to its last attempt at {at}, and never succeeded again',
+  'unmeasured.workEnded': '{app} sent {command} regularly until the outage at {at}, and completed none after it',
   'unmeasured.appSilent': '{app} completed no command after the fault at {at}',
   'unmeasured.appStopped': '{app} completed no command after a failure at {at}',
   'unmeasured.appGaveUp': '{app} stopped sending commands at {at}, during an outage that began at {since}',

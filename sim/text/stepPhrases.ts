@@ -182,7 +182,7 @@ export const STEPS = {
   'story.unnoticed': 'The sentinels do not replace {other} while it loads its data.',
   'story.unnoticed.why': 'LOADING is a valid reply to their PING, unless master-reboot-down-after-period limits it.',
   'story.followsItself': '{node} is a replica of itself.',
-  'story.followsItself.why': 'Its replicaof names its own address, so it rejects writes and can never sync.',
+  'story.followsItself.why': 'It was told to replicate from its own address, so it rejects writes and can never sync.',
   'story.newId': '{node} starts with a new node ID.',
   'story.newId.why': 'It has lost its nodes.conf, so the cluster does not recognise it, and it owns no slots.',
   'story.newId.alone': '{node} starts with a new node ID.',

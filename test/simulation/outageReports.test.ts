@@ -44,6 +44,11 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     never: /n5 is back as a replica →/,
     cause: /^Without the step `kill`/,
   },
+  'replica-starts-first': {
+    says: [/Cause of the downtime: .* n5 does not try to replace n1\. .*cluster-replica-validity-factor/],
+    never: /none that is running/,
+    cause: /^Without the step `stop`/,
+  },
   'quorum-out-of-reach': {
     says: [/Cause of the downtime: The network splits\. The sentinels do not reach the quorum/],
     cause: /^With quorum 1 in place of 2/,

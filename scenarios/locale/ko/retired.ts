@@ -62,4 +62,6 @@ export const retiredKorean: Readonly<Record<string, string>> = {
     '클라이언트를 중지하고 서버의 데이터를 복사해 두세요. 변경을 적용하고, 클라이언트를 시작하기 전에 데이터를 복원하세요.',
   'The setting lasts until a server restarts. Deploying the changed files is not known to be safe: without these steps, {0}.':
     '이 설정은 서버가 다시 시작할 때까지만 유지됩니다. 바뀐 파일의 배포가 안전한지는 알 수 없습니다. 이 단계 없이 배포한 결과: {0}.',
+  'A primary that is unresponsive for {0} s is replaced, and none sooner.':
+    '프라이머리는 {0}초 동안 응답하지 않으면 교체되고, 그보다 일찍 교체되지는 않습니다.',
 };

@@ -178,7 +178,7 @@ export const stepsKorean: Readonly<Record<keyof typeof STEPS, string>> = {
   'story.unnoticed': '{other:이} 데이터를 로드하는 동안 센티널은 이 서버를 교체하지 않습니다.',
   'story.unnoticed.why': 'master-reboot-down-after-period로 제한하지 않으면 LOADING은 PING에 대한 유효한 응답입니다.',
   'story.followsItself': '{node:이} 자기 자신의 복제본입니다.',
-  'story.followsItself.why': 'replicaof가 자신의 주소를 가리키므로 쓰기를 거부하고 동기화도 할 수 없습니다.',
+  'story.followsItself.why': '자신의 주소에서 복제하라는 지시를 받았으므로 쓰기를 거부하고 동기화도 할 수 없습니다.',
   'story.newId': '{node:이} 새 노드 ID로 시작합니다.',
   'story.newId.why': 'nodes.conf를 잃었으므로 클러스터가 이 노드를 알아보지 못하고, 소유한 슬롯도 없습니다.',
   'story.newId.alone': '{node:이} 새 노드 ID로 시작합니다.',

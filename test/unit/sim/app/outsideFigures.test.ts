@@ -144,3 +144,50 @@ describe('downtime', () => {
     expect(finish().downtime).toMatchObject({ reason: { phrase: { code: 'unmeasured.appQuiet' } } });
   });
 });
+
+describe('work that succeeds does not hide', () => {
+  /** A producer writes to `host` and a consumer polls the endpoint, as far as `after` says, around a failover. */
+  const downtimeWith = (after: (send: ReturnType<typeof session>['sendTo'], atMs: number) => void) => {
+    const { run, pass, sendTo, finish } = session('replication');
+    const repeat = (count: number, act: (atMs: number) => void) => {
+      for (let index = 0; index < count; index++) {
+        act(index * 200);
+        pass(160);
+      }
+    };
+    repeat(10, () => sendTo('n1', 'RPUSH l a', 'LPOP l'));
+    run.inject({ do: 'command', target: 'n1', with: { argv: ['FAILOVER'] } });
+    pass(100);
+    sendTo('n1', 'RPUSH l a');
+    repeat(30, (atMs) => after(sendTo, atMs));
+    return finish().downtime;
+  };
+  const unmeasured = (text: string) => ({ measured: false, reason: { text: expect.stringContaining(text) } });
+
+  test('a producer that is refused to the end', () => {
+    const downtime = downtimeWith((send) => [send('n1', 'RPUSH l a'), send('n2', 'LPOP l')]);
+    expect(downtime).toMatchObject(unmeasured('RPUSH of outside was refused'));
+  });
+
+  test('a producer that is refused for a while', () => {
+    const downtime = downtimeWith((send, atMs) => [send(atMs < 4000 ? 'n1' : 'n2', 'RPUSH l a'), send('n2', 'LPOP l')]);
+    expect(downtime).toMatchObject({ value: { recovery: 'recovered', totalMs: expect.closeTo(4000, -3) } });
+  });
+
+  test.each([
+    ['RPUSH', 'LPOP l'],
+    ['LPOP', 'RPUSH l a'],
+  ])('the end of %s at the outage', (ended, other) =>
+    expect(downtimeWith((send) => send('n2', other))).toMatchObject(unmeasured(`sent ${ended} regularly`)),
+  );
+});
+
+test('an outage that outlasts a healed partition has recovered by itself', () => {
+  const { run, pass, send } = session('sentinel');
+  send('SET a 1');
+  run.inject({ do: 'partition', with: { groups: [['primary', 'outside']] } });
+  while (!run.events.all.some(({ type }) => type === 'failover')) pass(50);
+  run.inject({ do: 'heal' });
+  const zone = run.finish().outcome?.availability.groups.find(({ kind }) => kind !== 'application');
+  expect(zone?.downtime).toMatchObject({ value: { recovery: 'recovered' } });
+});
