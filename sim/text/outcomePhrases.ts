@@ -20,7 +20,7 @@ export const OUTCOME = {
   'app.callsNeverSettled': 'calls never completed',
   'app.commands': 'commands',
   'app.unanswered': '  with no reply',
-  'app.sentAgain': '  retried by the library',
+  'app.sentAgain': '  sent again',
   'app.executedTwice': '  executed twice',
   'app.writesAcknowledged': 'writes acknowledged',
   'app.writesLost': '  lost',

@@ -30,7 +30,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'app.callsNeverSettled': '끝나지 않은 호출',
   'app.commands': '명령',
   'app.unanswered': '  응답이 없음',
-  'app.sentAgain': '  라이브러리가 다시 보냄',
+  'app.sentAgain': '  다시 보냄',
   'app.executedTwice': '  두 번 실행됨',
   'app.writesAcknowledged': 'OK로 응답한 쓰기',
   'app.writesLost': '  유실',

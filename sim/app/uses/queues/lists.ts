@@ -24,9 +24,9 @@ interface List {
   isAwaited: boolean;
   /** Whether elements were removed without a pop. */
   isCut: boolean;
-  /** Whether elements were changed or inserted without a push. */
+  /** Whether elements were changed, rotated, or inserted without a push. */
   isEdited: boolean;
-  /** The elements that an application received without popping them. */
+  /** The elements that an application received without popping them, or removed by name. */
   readonly read: Set<Bytes>;
 }
 
@@ -102,10 +102,12 @@ export class ListQueues implements Follower {
 
   executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
     const [name, key = ''] = [nameOf(effect), effect[1]];
-    if (EDITS.has(name)) this.list(key).isEdited = true;
+    if (EDITS.has(name) || (MOVES.has(name) && effect[2] === key)) this.list(key).isEdited = true;
     const cut = CUTS.has(name) ? this.lists.get(key) : undefined;
     if (cut !== undefined) {
       cut.isCut = true;
+      for (const element of name === 'lrem' ? effect.slice(3) : [])
+        if (this.copies.has(`${key}\0${element}`)) cut.read.add(element);
       if (SCRIPT.test(command.name)) append(this.cuts, operation, key);
     }
     if (!(PUSHES.has(name) || POPS.has(name) || MOVES.has(name)) || this.isForeign(key)) return;
@@ -151,7 +153,7 @@ export class ListQueues implements Follower {
     // A script may hand out jobs in another form than they were queued in.
     for (const { list, isScripted, elements } of all)
       if (isScripted && elements?.length === 0 && filled.has(list)) doubtful.add(list);
-    // An element that was read and then removed may have run as a job, or only have been looked at.
+    // An element that was read and then removed may have run as a job, or have been looked at or cancelled.
     const popped = new Set(all.flatMap(({ list, elements }) => (elements ?? []).map((one) => `${list}\0${one}`)));
     for (const [key, { kind, isCut, isEdited, read }] of this.lists)
       if (kind === 'plain' && (isEdited || (isCut && [...read].some((one) => !popped.has(`${key}\0${one}`)))))

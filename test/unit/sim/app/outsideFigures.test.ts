@@ -57,6 +57,8 @@ describe('a list', () => {
   test.each([
     [['LRANGE l 0 9', 'LTRIM l 10 -1']],
     [['LINDEX l 0', 'LREM l 1 b']],
+    [['LREM l 1 b']],
+    [['LMOVE l l LEFT RIGHT']],
     [['LSET l 0 d']],
     [['LINSERT l BEFORE b d']],
     [[['EVAL', "local all = redis.call('LRANGE', 'l', 0, -1) redis.call('DEL', 'l') return all", '0']]],
