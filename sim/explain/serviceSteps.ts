@@ -163,6 +163,8 @@ const addOutage = (course: Course, group: ClientGroup, { fromMs, toMs }: Span, i
     (step) =>
       step.part === 'blocker' &&
       step.atMs <= atMs &&
+      // A server that has finished loading does not keep an outage from ending.
+      (toMs !== null || step.code !== 'rejects.LOADING' || (course.untilMs.get(step) ?? 0) >= atMs - RECOVERY_MS) &&
       (step.code === 'expired' ? toMs === null : (course.untilMs.get(step) ?? step.atMs) >= fromMs),
   );
   // A client notices a fault with its next write, or has sent one just before it.

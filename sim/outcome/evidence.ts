@@ -85,8 +85,9 @@ export const probedWrites = (ended: Ended): readonly ProbedWrite[] => {
  * destroyed are data loss only, unless a partition had isolated that primary: it did serve until it crashed.
  */
 const isGivenUp = (ended: Ended, write: ExecutedWrite | undefined, atMs: number): boolean => {
-  const primary = write === undefined ? null : primaryWithout(ended, write);
-  if (write === undefined || primary === null) return false;
+  if (write === undefined) return ended.world.observers.ledger.hasWritableReplicas;
+  const primary = primaryWithout(ended, write);
+  if (primary === null) return false;
   const [from, to] = [write.executedBy.process.machine.name, primary.process.machine.name];
   return (
     !ended.world.nodeLog.crashed.has(write.id) ||
@@ -103,7 +104,11 @@ export const witnessOf = (ended: Ended): Witness => {
     firstStepMs,
     endMs,
     shardOf: (key) => serving.of(key),
-    isDiscarded: (operation, atMs) => isGivenUp(ended, world.observers.ledger.write(operation), atMs),
+    isDiscarded: (operation, atMs) => {
+      const write = world.observers.ledger.write(operation);
+      // An application's command may have had nothing to write.
+      return (write !== undefined || operation.kind !== 'command') && isGivenUp(ended, write, atMs);
+    },
     isProbeDiscarded: (probe, value, atMs) => isGivenUp(ended, world.probeWrites.find(probe, value), atMs),
   };
 };

@@ -15,6 +15,7 @@ import { EqualOffsetEqualData } from '../verify/invariants/equalOffsetEqualData.
 import { EverysecWindow } from '../verify/invariants/everysecWindow.ts';
 import { HistoryPrefix } from '../verify/invariants/historyPrefix.ts';
 import { LoadsOwnPrefix } from '../verify/invariants/loadsOwnPrefix.ts';
+import { directiveOf } from '../topology/topology.ts';
 import { Ledger } from '../verify/ledger/ledger.ts';
 import type { Statements } from '../verify/statements.ts';
 import { HistoryTree } from '../verify/views/historyTree.ts';
@@ -126,7 +127,12 @@ export class Observers {
       clusterProcess: (id) => this.clusterWatch.processCalled(id),
       clusterName: (process) => this.clusterWatch.nameOf(process),
     });
-    this.ledger = new Ledger(history, this.tree, views);
+    this.ledger = new Ledger(
+      history,
+      this.tree,
+      views,
+      scenario.topology.processes.some((spec) => directiveOf(spec, 'replica-read-only')?.[0]?.toLowerCase() === 'no'),
+    );
     this.copies = new Copies(views, this.ledger.positions, this.tree);
     const equalData = new EqualOffsetEqualData();
     this.loads = new LoadsOwnPrefix(this.tree, equalData);

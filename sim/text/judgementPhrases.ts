@@ -35,7 +35,7 @@ export const EXCUSES = {
     '{first} sees {firstPrimary} as the primary of {name} and {second} sees {secondPrimary}, both with config epoch {epoch}: hello messages cannot resolve the tie',
   'stall.isReplica': '{node} is a replica, but the sentinels report it as the primary',
   'stall.fewSentinels':
-    '{left} of {all,} {all|sentinel|sentinels} {left|is|are} left, but {needed} {needed|is|are} required: {why}',
+    '{left} of {all,} {all|sentinel|sentinels} can vote, but {needed} {needed|is|are} required: {why}',
   'stall.tilt': '{node} is in TILT mode',
   'stall.noReplica': 'it has no replica',
   'stall.noneEligible': 'no replica can be promoted: {why}',

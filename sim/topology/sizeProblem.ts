@@ -37,7 +37,10 @@ export const sizeProblem = (topology: Topology): Said | null => {
 
 const memoryProblem = (node: ProcessSpec, dataBytes: number, hasStream: boolean): Said | null => {
   const { origin, memoryBytesMax = Infinity } = node;
-  const maxmemory = maxmemoryOf(node);
+  // A replica leaves eviction to its primary, so its own limit applies only once it is promoted.
+  const ignoresLimit =
+    directiveOf(node, 'replicaof') !== null && directiveOf(node, 'replica-ignore-maxmemory')?.[0] !== 'no';
+  const maxmemory = ignoresLimit ? 0 : maxmemoryOf(node);
   const data = amountText(dataBytes);
   if (maxmemory > 0 && dataBytes > maxmemory)
     return said`${origin}: ${data} of data do not fit into maxmemory ${amountText(maxmemory)}`;

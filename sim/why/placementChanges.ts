@@ -121,7 +121,7 @@ const zones = (topology: Topology): readonly Change[] => {
     {
       id: 'zones',
       kind: 'fix',
-      label: said`with the data nodes and sentinels spread evenly over ${ZONES} zones`,
+      label: said`with the servers spread evenly over ${ZONES} zones`,
       cost: costOfFix({ kind: 'place', machines: {}, zones: {} }),
       apply: editTopology((one) => ({
         ...one,

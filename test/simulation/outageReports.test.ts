@@ -22,13 +22,18 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     cause: /^Without the new `appendonly yes` on n1, no write is lost/,
   },
   'writable-replica': {
-    says: [/never executed by a primary, as happens on a writable replica/, /n1 discards at least 103/],
-    never: /writes on \?/,
+    says: [/never executed by a primary, as happens on a writable replica/, /never recovered, counting lost writes/],
+    never: /writes on \?|without explanation/,
     cause: /down-after-milliseconds.* no write is lost/,
   },
   'small-replica-evicts': {
     says: [/n2 is promoted to primary → n2 has lost 772 /, /writes rejected 2\.\d s \(OOM\)/],
     never: /n1 has lost/,
+    cause: /maxmemory/,
+  },
+  'small-replica-promoted': {
+    says: [/Recovery is blocked: n2 exceeds maxmemory/],
+    never: /LOADING/,
     cause: /maxmemory/,
   },
   'shared-sentinel-id': { says: [/do not reach the quorum/], cause: /^Without `sentinel myid/ },
@@ -65,7 +70,7 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     cause: /^With quorum 1 in place of 2/,
   },
   'sentinels-remembered': {
-    says: [/3 of 6 sentinels are left, but 4 are required: 3 known sentinels no longer exist/],
+    says: [/3 of 6 sentinels can vote, but 4 are required: 3 known sentinels no longer exist/],
     never: /will not retry/,
     cause: /^Without `sentinel known-sentinel .* writes return/,
   },

@@ -444,7 +444,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'stall.dividedEpoch':
     '{name}의 프라이머리를 {first:은} {firstPrimary:으로}, {second:은} {secondPrimary:으로} 앎, 설정 에포크가 둘 다 {epoch:이라} 헬로 메시지로는 어느 쪽도 바뀌지 않음',
   'stall.isReplica': '센티널은 {node:을} 프라이머리로 알지만 실제로는 복제본임',
-  'stall.fewSentinels': '센티널 {all,}개 중 {left}개만 남았고 {needed}개가 필요함: {why}',
+  'stall.fewSentinels': '센티널 {all,}개 중 {left}개만 투표할 수 있고 {needed}개가 필요함: {why}',
   'stall.tilt': '{node:이} TILT 상태임',
   'stall.noReplica': '복제본이 없음',
   'stall.noneEligible': '승격할 수 있는 복제본이 없음: {why}',

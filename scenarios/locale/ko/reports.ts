@@ -436,7 +436,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'The new name is in one more place.': '새 이름이 한 곳에 더 적힙니다.',
   'with a machine of its own for each of {0}': '{0} 각각에 전용 머신을 주면',
   'with {0} sentinels in place of {1}': '센티널을 {1}개 대신 {0}개 두면',
-  'with the data nodes and sentinels spread evenly over {0} zones': '데이터 노드와 센티널을 영역 {0}개에 고르게 나누면',
+  'with the servers spread evenly over {0} zones': '서버를 영역 {0}개에 고르게 나누면',
   'without the {0} probe of {1}': '{1}의 {0} 프로브를 빼면',
   'without the memory limit of {0}': '{0}의 메모리 한도를 없애면',
   'without the restart policy of {0}': '{0}의 재시작 정책을 없애면',

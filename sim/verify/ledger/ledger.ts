@@ -69,6 +69,8 @@ export class Ledger {
   readonly moves: KeyMoves;
   readonly evictions: Evictions;
   readonly commands: PlanCommands;
+  /** Whether a node has `replica-read-only no`. It then acknowledges writes that enter no history. */
+  readonly hasWritableReplicas: boolean;
   private readonly history: History;
   private readonly tree: HistoryTree;
   private readonly views: readonly NodeView[];
@@ -78,7 +80,8 @@ export class Ledger {
   private readonly repeated: WriteRecord[] = [];
   private readonly groups: (readonly NodeView[])[] = [];
 
-  constructor(history: History, tree: HistoryTree, views: readonly NodeView[]) {
+  constructor(history: History, tree: HistoryTree, views: readonly NodeView[], hasWritableReplicas = false) {
+    this.hasWritableReplicas = hasWritableReplicas;
     this.history = history;
     this.tree = tree;
     this.views = views;
@@ -253,7 +256,7 @@ export class Ledger {
     const write = this.write(operation);
     const explanation: Explanation =
       write === undefined
-        ? { permitted: false, cause: phrase('cause.neverExecuted'), chain: [] }
+        ? { permitted: this.hasWritableReplicas, cause: phrase('cause.neverExecuted'), chain: [] }
         : doubted(this.explain(write, removal, state), write, doubts);
     return {
       client: operation.client,

@@ -81,7 +81,7 @@ describe('with sentinels', () => {
   test('too few of them are left', () => {
     const report = run(sentinelChaos, [stop('s1'), stop('s2'), stop('n1', 9000)]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('1 of 3 sentinels is left, but 2 are required: s1 was stopped manually');
+    expect(stall(report)?.detail).toContain('1 of 3 sentinels can vote, but 2 are required: s1 was stopped manually');
   });
 
   test('nobody can be promoted', () => {
