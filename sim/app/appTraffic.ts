@@ -131,8 +131,7 @@ export class AppTraffic implements Requests {
   private readonly retries: Retries;
   private readonly waits: Waits;
   private readonly late: [from: number, to: number][] = [];
-  /** The sources of scripts by their hash, and the reverse. */
-  private readonly scripts = new Map<string, Bytes>();
+  /** The hashes of the scripts whose sources it has sent. */
   private readonly hashes = new Map<Bytes, string>();
   /** No command has failed, but a connection broke, and there is no other yet. */
   private isBroken = false;
@@ -206,7 +205,7 @@ export class AppTraffic implements Requests {
     return this.retries.executedTwice(survives);
   }
 
-  /** The present wait of a subscription that has a connection. */
+  /** The present wait of a subscription, or else its last one. */
   waitOf(subscription: Subscription): Wait | undefined {
     return this.waits.of(subscription);
   }
@@ -271,7 +270,7 @@ export class AppTraffic implements Requests {
       text,
       transaction,
       connection,
-      script: hash === null ? null : (this.scripts.get(hash) ?? null),
+      script: hash === null ? null : (uses.scripts.get(hash) ?? null),
       call,
       askedAt: call?.atMicros ?? askedAt ?? now(),
       sentAt: now(),
@@ -424,7 +423,7 @@ export class AppTraffic implements Requests {
     if (source === undefined) return null;
     const hash = this.hashes.get(source) ?? toHex(sha1(source));
     this.hashes.set(source, hash);
-    this.scripts.set(hash, source);
+    this.place.uses.scripts.set(hash, source);
     return isLoad ? null : hash;
   }
 

@@ -41,6 +41,7 @@ export class Waits {
   private readonly open: Map<object, Wait & { readonly subject: string; readonly resumed: Wait | undefined }> =
     new Map();
   private readonly past: Wait[] = [];
+  private readonly latest: WeakMap<object, Wait> = new WeakMap();
   /** By their subject: waits that ended without a reply and were not resumed, oldest first. */
   private readonly broken: Map<string, Wait[]> = new Map();
 
@@ -58,7 +59,7 @@ export class Waits {
   }
 
   of(waiter: object): Wait | undefined {
-    return this.open.get(waiter);
+    return this.open.get(waiter) ?? this.latest.get(waiter);
   }
 
   /** `subject`: what it waits for, in terms that stay the same when it is repeated. */
@@ -84,6 +85,7 @@ export class Waits {
     const wait = this.open.get(waiter);
     if (wait === undefined) return;
     this.open.delete(waiter);
+    if (wait.command === null) this.latest.set(waiter, wait);
     wait.toMs = this.now() / MICROS_PER_MS;
     if (isBroken || wait.toMs - wait.fromMs > KEPT_MS_MIN) this.past.push(wait);
     if (!isBroken) return;

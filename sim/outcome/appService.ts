@@ -57,6 +57,8 @@ const unservedOf = (ended: Ended, app: AppRun, failing: readonly Span[]): readon
   const outages = unionOf(spans);
   // Other work that succeeds does not end the outage of regular work.
   const stopped = kinds.all
+    // Work that also pauses without an outage, as that under a contended lock does, is not overdue.
+    .filter(({ paused }) => paused.every(({ served }) => outageAfter(served, outages) !== undefined))
     .flatMap(({ paused }) => paused)
     .flatMap(({ served, untilMicros }) => {
       const outage = outageAfter(served, outages);

@@ -35,7 +35,7 @@ export const appReports = (
           survives: (operation) => survivors.has(operation),
           precedes,
           endAt: state.now,
-          isStalled: (wait) => stallsOf(wait, surroundings).some(({ toMs }) => toMs === null),
+          isStalled: (wait) => stallsOf(wait, surroundings).some(({ toMs }) => toMs === wait.toMs),
         },
         {
           outageMs: unservedMs,

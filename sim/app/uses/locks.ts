@@ -67,8 +67,12 @@ export class Locks implements Follower {
       for (const key of argv) this.release(command, key, true);
   }
 
-  executed({ name, argv, script, connection }: Command, effect: readonly Bytes[], operation: Operation): void {
+  executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
+    const { name, argv, script, connection } = command;
     const [written, key, value] = [nameOf(effect), effect[1] as Bytes, effect[2] ?? null];
+    // Only its effect shows that a function, or a script that also writes, is a release.
+    if ((written === 'del' || written === 'unlink') && name !== 'set')
+      for (const deleted of effect.slice(1)) this.release(command, deleted, true);
     if (!['set', 'setnx', 'pexpireat'].includes(written) || this.isIgnored(key)) return;
     const options = effect.map((word, index) => (index > 2 ? word.toLowerCase() : ''));
     const expiry =

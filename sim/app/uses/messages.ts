@@ -59,7 +59,7 @@ export class Messages implements Follower {
     received.set(`${channel}\0${payload}`, (received.get(`${channel}\0${payload}`) ?? 0) + 1);
   }
 
-  /** `isBroken`: whether the connection of a subscription leads to a server that no longer has it. */
+  /** `isBroken`: whether the last connection of a subscription led nowhere when it was closed, or does now. */
   report(by: string, { endAt }: Fates, isBroken: (subscription: Subscription) => boolean): AppMessagesReport | null {
     const all = [...this.published.values()];
     const own = this.subscriptions.filter((one) => one.by === by);
@@ -74,7 +74,7 @@ export class Messages implements Follower {
       received: own.flatMap(({ received }) => [...received.values()]).reduce((sum, count) => sum + count, 0),
       missed: own.reduce((sum, one) => sum + missedBy(one, all, endAt), 0),
       ...(own.some(isUnseen) && { isMissedUnmeasured: true }),
-      disconnected: own.filter((one) => one.untilAt === null && (!one.isConnected || isBroken(one))).length,
+      disconnected: own.filter((one) => (one.untilAt === null && !one.isConnected) || isBroken(one)).length,
     };
   }
 }

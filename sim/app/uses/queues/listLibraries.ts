@@ -26,12 +26,17 @@ const envelopeOf = (element: string): Envelope | null => {
   }
 };
 
-/** Each publication has a new envelope, so only the header identifies the task. */
+/** Each publication of a task has a new envelope, so only the header identifies it. Kombu alone sends no such header. */
 const celery: ListLibrary = (list, element) => {
   const envelope = envelopeOf(element);
   if (envelope?.properties?.delivery_tag === undefined) return null;
   const { id, task, retries = 0, redelivered } = envelope.headers ?? {};
-  if (typeof id !== 'string' || typeof task !== 'string') return list.includes('.pidbox') ? { is: 'internal' } : null;
+  if (typeof id !== 'string' || typeof task !== 'string') {
+    const tag = JSON.stringify(envelope.properties.delivery_tag);
+    return list.includes('.pidbox')
+      ? { is: 'internal' }
+      : { is: 'task', id: tag, isRetry: false, isRestored: redelivered === true };
+  }
   return { is: 'task', id: `${id} ${Number(retries)}`, isRetry: Number(retries) > 0, isRestored: redelivered === true };
 };
 

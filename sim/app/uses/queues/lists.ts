@@ -83,6 +83,8 @@ export class ListQueues implements Follower {
   private readonly jobs: Job[] = [];
   /** By list and element. */
   private readonly copies: Map<string, Copy[]> = new Map();
+  /** The last operation that deleted each list. */
+  private readonly deletions: Map<string, Operation> = new Map();
   private readonly pops: Map<Operation, Pop[]> = new Map();
   /** The lists that a script has cut. */
   private readonly cuts: Map<Operation, string[]> = new Map();
@@ -106,6 +108,7 @@ export class ListQueues implements Follower {
     const cut = CUTS.has(name) ? this.lists.get(key) : undefined;
     if (cut !== undefined) {
       cut.isCut = true;
+      if (name === 'del' || name === 'unlink') this.deletions.set(key, operation);
       for (const element of name === 'lrem' ? effect.slice(3) : [])
         if (this.copies.has(`${key}\0${element}`)) cut.read.add(element);
       if (SCRIPT.test(command.name)) append(this.cuts, operation, key);
@@ -188,6 +191,8 @@ export class ListQueues implements Follower {
   private pushed(command: Command, key: string, element: Bytes, operation: Operation): void {
     const message = messageOf(key, element);
     if (message !== null) this.list(key).kind = message.is === 'internal' ? 'internal' : 'ofLibrary';
+    // A list that is replaced as a whole holds a state or a signal, as that of a lock does.
+    if (message === null && this.deletions.get(key) === operation) this.list(key).kind = 'internal';
     const job = this.created.next(command.intent, operation, () => this.jobOf(command, key, element, message));
     append(this.copies, `${key}\0${element}`, {
       job,

@@ -1,4 +1,5 @@
 /** What is reported of an outside client: which lists are queues, and what counts as its downtime and its writes. */
+import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { bytes, encodeCommand } from '../../../../engine/index.ts';
 import { type Shape, shapeTopology } from '../../../../scenarios/authoring/shapes.ts';
@@ -6,17 +7,17 @@ import { assertPossible } from '../../../../sim/app/uses/jobs.ts';
 import { InteractiveRun, idleScenario, openScenario, runScenario } from '../../../../sim/index.ts';
 import { harmsOf } from '../../../../sim/outcome/appFigures.ts';
 
-const session = (shape: Shape = 'standalone') => {
-  const run = new InteractiveRun(openScenario(idleScenario(shapeTopology(shape)), {}), 1);
+const session = (shape: Shape = 'standalone', clients = ['outside']) => {
+  const run = new InteractiveRun(openScenario(idleScenario(shapeTopology(shape)), { clients }), 1);
   run.warmUp();
   const pass = (ms: number) => run.advance(run.nowMicros + ms * 1000);
   const ignore = () => undefined;
   /** Each command has a connection of its own. */
-  const sendTo = (host: string, ...commands: readonly (string | readonly string[])[]) => {
+  const sendAs = (client: string, host: string, ...commands: readonly (string | readonly string[])[]) => {
     for (const command of commands) {
       const words = typeof command === 'string' ? command.split(' ') : command;
       const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
-      run.connect('outside', { host, port: 6379 }, handlers, (link) => link.write(encodeCommand(words.map(bytes))));
+      run.connect(client, { host, port: 6379 }, handlers, (link) => link.write(encodeCommand(words.map(bytes))));
       pass(20);
     }
   };
@@ -25,7 +26,8 @@ const session = (shape: Shape = 'standalone') => {
     const group = report.outcome?.availability.groups.find(({ kind }) => kind === 'application');
     return { app: report.apps?.[0] ?? expect.fail('no report'), downtime: group?.downtime };
   };
-  return { run, pass, send: sendTo.bind(null, 'n1'), sendTo, finish };
+  const sendTo = sendAs.bind(null, 'outside');
+  return { run, pass, send: sendTo.bind(null, 'n1'), sendTo, sendAs, finish };
 };
 
 const appAfter = (...commands: readonly (string | readonly string[])[]) => {
@@ -71,9 +73,14 @@ describe('a list', () => {
     expect(appAfter('RPUSH l a b c', 'BLPOP l 1', command).jobs).toMatchObject({ added: 3, run: 1 }),
   );
 
-  test('is not measured if a Celery worker has put a task back', () => {
+  test('is no queue if a script replaces it as a whole', () => {
+    const signal = ['EVAL', "redis.call('DEL', 'l') redis.call('LPUSH', 'l', 1)", '0'];
+    expect(harmsOf([appAfter('BLPOP l 0.01', signal, signal, signal)])).toEqual({ duplicates: 0 });
+  });
+
+  test.each([{ id: '1', task: 't' }, {}])('is not measured if Celery or Kombu has put a task back: %j', (own) => {
     const envelope = (headers: object) =>
-      JSON.stringify({ body: '', headers: { id: '1', task: 't', ...headers }, properties: { delivery_tag: 'x' } });
+      JSON.stringify({ body: '', headers: { ...own, ...headers }, properties: { delivery_tag: 'x' } });
     const take = 'BRPOP celery 1';
     const app = appAfter(
       ['LPUSH', 'celery', envelope({})],
@@ -92,6 +99,28 @@ test.each([
 ])('missed messages are counted only if an application published them: %j', (commands, missed) =>
   expect(harmsOf([appAfter(...commands)])['missed-messages']).toBe(missed),
 );
+
+test('a script that releases a lock may also write', () => {
+  const source = "if redis.call('GET', 'lock') == ARGV[1] then redis.call('SET', 'k', 1) redis.call('DEL', 'lock') end";
+  const turn = (token: string) => [`SET lock ${token} NX PX 9000`, ['EVAL', source, '0', token]];
+  expect(appAfter(...turn('a'), ...turn('b')).locks).toEqual({ acquired: 2, conflicts: 0, conflictMs: 0 });
+});
+
+test('a script that another application has loaded is understood', () => {
+  const { send, sendAs, finish } = session('standalone', ['outside', 'other']);
+  const source = "return redis.call('SET', 'lock', ARGV[1], 'NX', 'PX', 9000)";
+  sendAs('other', 'n1', ['SCRIPT', 'LOAD', source]);
+  send(['EVALSHA', createHash('sha1').update(source).digest('hex'), '0', 'a']);
+  expect(finish().app.locks).toMatchObject({ acquired: 1 });
+});
+
+test('a subscription that is closed while its server is gone was never restored', () => {
+  const { run, send, pass, finish } = session();
+  send('SUBSCRIBE news');
+  run.inject({ do: 'power', target: 'n1' });
+  pass(3000);
+  expect(finish().app.messages?.disconnected).toBe(1);
+});
 
 test('more runs than jobs and repetitions are impossible', () => {
   const totals = { added: 10, run: 11, runTwice: 0, lost: 0 };
@@ -157,6 +186,16 @@ describe('downtime', () => {
     repeat(30, 'GET a');
     repeat(5, 'SET a 2', 'GET a');
     expect(finish().downtime).toMatchObject({ value: { totalMs: expect.closeTo(6000, -3) } });
+  });
+
+  test('does not last until work that also pauses without an outage', () => {
+    const { run, send, pass, finish } = session();
+    for (let tick = 0; tick < 90; tick++) {
+      if (tick === 50) run.inject({ do: 'kill', target: 'n1', forMs: 500 });
+      send('GET a', ...(tick % 40 < 10 ? ['SET a 1'] : []));
+      pass(180);
+    }
+    expect(finish().downtime).toMatchObject({ value: { totalMs: expect.closeTo(600, -3) } });
   });
 
   test('does not last until regular work that is not due yet', () => {
