@@ -11,6 +11,7 @@ import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { downAfterMsOf } from '../topology/topology.ts';
 import { type Course, isOneOf } from './course.ts';
 import { type Phase, phasesOf, rounded } from './phases.ts';
+import { RECOVERY_MS } from './serviceSteps.ts';
 import { type Draft, justBefore, rejectionOf } from './step.ts';
 import { stepPhrases } from './stepWords.ts';
 
@@ -179,6 +180,13 @@ const blockerOf = (course: Course, outage: Draft, totalMs: number, phases: reado
         part === 'blocker' && (weight >= BLOCKER_WEIGHT_MIN || (code === 'noQuorum' && isUnreachable)),
     )
     .filter(isLasting)
+    // What has ended does not explain why an outage never does.
+    .filter(
+      (step) =>
+        step.weight >= ROOT_WEIGHT ||
+        isOneOf(outage, ['served']) ||
+        (course.untilMs.get(step) ?? Infinity) >= outage.atMs - RECOVERY_MS,
+    )
     // A server that these clients do not use may reject others.
     .filter((step) => {
       const error = rejectionOf(step);
@@ -192,5 +200,8 @@ const blockerOf = (course: Course, outage: Draft, totalMs: number, phases: reado
   // Sentinels wait after any attempt, whatever made it fail.
   const isWaiting = blocker !== undefined && JSON.stringify(excuse ?? '').includes('stall.triedBefore');
   if (excuse !== undefined && !isWaiting) return phrase('why.blocked', { why: excuse as Wording });
-  return blocker === undefined ? null : sentenceOf(blocker);
+  if (blocker === undefined) return null;
+  // Sentinels in TILT mode confirm nothing.
+  const tilt = blocker.code === 'noQuorum' ? outage.causes.find(({ code }) => code === 'tilt') : undefined;
+  return tilt === undefined ? sentenceOf(blocker) : (sentences([sentenceOf(tilt), sentenceOf(blocker)]) as Phrase);
 };

@@ -7,7 +7,7 @@ import { sentinelFailovers } from '../report.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { phrase } from '../text/phrase.ts';
 import { duration, listed } from '../text/wording.ts';
-import type { Course } from './course.ts';
+import { type Course, isOneOf } from './course.ts';
 import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
 import { replacementOf } from './nodeSteps.ts';
 import { type Draft, type StepFact, type StepValue, draft, justBefore } from './step.ts';
@@ -76,7 +76,7 @@ export const addStallSteps = (course: Course): void => {
   for (const episode of episodesOf(course)) addStall(course, episode);
   for (const tilt of course.all('tilt')) {
     const { node, atMs } = tilt;
-    const step = block(course, tilt, 'tilt', { node }, [{ is: 'tilted', node }], course.triggerOf(node, atMs));
+    const step = block(course, tilt, 'tilt', { node }, [{ is: 'tilted', node }], stallOf(course, tilt));
     course.untilMs.set(step, atMs + TILT_MS);
   }
   for (const end of course.all('ended')) addUnwatched(course, end);
@@ -97,6 +97,16 @@ export const addStallSteps = (course: Course): void => {
       }),
     );
   }
+};
+
+/** A sentinel stands still while it waits for DNS, so that stalls it as a fault of its own does. */
+const stallOf = (course: Course, { node, atMs }: DomainEvent): Draft | undefined => {
+  const current = course.triggersAt(atMs);
+  return (
+    current.find(({ about }) => about.includes(node)) ??
+    current.find((step) => isOneOf(step, ['slowNames', 'silentNames'])) ??
+    course.latest(atMs, ({ part, about }) => part === 'trigger' && about.includes(node))
+  );
 };
 
 /** How long a sentinel stays in TILT mode. */

@@ -27,7 +27,7 @@ const OUTAGES_MAX = 6;
 /** The chain of the outcome has room for this many losses. */
 const LOSSES_MAX = 2;
 /** Clients find a repaired deployment within this time. */
-const RECOVERY_MS = 15_000;
+export const RECOVERY_MS = 15_000;
 /** They say only that there was no reply. */
 const SILENCES: readonly string[] = ['timeout', 'disconnected'];
 

@@ -124,6 +124,8 @@ export const sizeFacts = (size: SizeOutcome): Wording => {
   return facts.length === 0 ? phrase('size.noWork') : allOf(facts);
 };
 
+const UNTARGETED: readonly string[] = ['world', 'the name server'];
+
 /** Equal steps that follow each other are named once. */
 const faultsOf = ({ strikes }: Events): Phrase => {
   const done = strikes
@@ -141,7 +143,8 @@ const faultsOf = ({ strikes }: Events): Phrase => {
           .map((side) => side.split(' '))
           .sort((left, right) => left.length - right.length)[0] ?? [],
     );
-    if (targets.every((name) => name === 'world')) return phrase('summary.untargeted', { what, at: instant(atMs) });
+    if (same.every(({ resolved }) => UNTARGETED.includes(resolved)))
+      return phrase('summary.untargeted', { what, at: instant(atMs) });
     return phrase('summary.step', { what, targets: listed([...new Set(targets)]), at: instant(atMs) });
   });
   return steps.length === 0 ? phrase('summary.noFaults') : phrase('summary.faults', { steps: listed(steps, 2) });

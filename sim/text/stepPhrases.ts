@@ -206,7 +206,7 @@ export const STEPS = {
   'story.delayed': '{node} may not start a failover of {other} yet.',
   'story.delayed.why': 'It waits twice the failover-timeout after its last attempt or vote.',
   'story.tilt': '{node} enters TILT mode.',
-  'story.tilt.why': 'It has noticed a jump in time, and takes no action until it leaves that mode.',
+  'story.tilt.why': 'It has stalled or its clock has jumped, so it takes no action for 30 s.',
   'story.noSentinel': 'Nothing replaces {other} automatically.',
   'story.noSentinel.why': 'No sentinel is running, and replicas do not promote themselves.',
   'story.noSentinel.yet': 'Nothing replaces {other} for now.',

@@ -36,6 +36,16 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     never: /LOADING/,
     cause: /maxmemory/,
   },
+  'majority-returns-late': {
+    says: [/Cause of the downtime: .* n4 does not try to replace n3\. .*cluster-replica-validity-factor/],
+    never: /Cause of the downtime: .*No majority/,
+    cause: /cluster-replica-validity-factor/,
+  },
+  'slow-dns-tilt': {
+    says: [/Cause of the downtime: .* enters TILT mode\. .*quorum/, /DNS slows down → s\d enters TILT/],
+    never: /the, name, server/,
+    cause: /Without the step/,
+  },
   'shared-sentinel-id': { says: [/do not reach the quorum/], cause: /^Without `sentinel myid/ },
   'renamed-config': {
     says: [/n2 rejects the order of s1 .* CONFIG .* rename-command/],
