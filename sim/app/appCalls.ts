@@ -126,13 +126,16 @@ export class AppCalls {
     return this.announcesRetries && (this.seen.has(name) || this.seen.has(''));
   }
 
-  /** Null if they were not measured: some commands came from a client library that is not known. */
-  report(): AppCallsReport | null {
+  /**
+   * Null if they were not measured: some commands came from a client library that is not known.
+   * `noScript`: the calls that got NOSCRIPT, after which the source was never sent.
+   */
+  report(noScript = 0): AppCallsReport | null {
     if (this.asked === 0 || (this.hasUnseen && this.announcesRetries)) return null;
     const now = this.now();
     return {
       asked: this.asked,
-      errors: this.errors.report(),
+      errors: { ...this.errors.report(), ...(noScript > 0 && { NOSCRIPT: noScript }) },
       neverSettled: [...this.open].filter(({ atMicros, isBlocking }) => !isBlocking && now - atMicros >= OPEN_MICROS)
         .length,
       longestMs: Math.floor(this.longestMicros / MICROS_PER_MS),

@@ -181,7 +181,7 @@ export class AppRun {
   report(outcome: Outcome, downtime: AppDowntime): AppReport {
     const { ledger, survives, isStalled } = outcome;
     const { name } = this.app;
-    const calls = this.calls.report();
+    const calls = this.calls.report(this.traffic.scripts.unanswered(this.recorder.now()));
     const executedTwice = this.traffic.executedTwice(survives);
     const uses = this.uses.report(name, outcome, (subscription) => {
       const wait = this.traffic.waitOf(subscription);

@@ -33,14 +33,13 @@ import {
   unifiedName,
 } from './appCommands.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { toHex } from '../../engine/core/bytes.ts';
 import { hashText } from '../../engine/core/hash.ts';
-import { sha1 } from '../../engine/core/sha1.ts';
 import type { AppCalls, Call } from './appCalls.ts';
 import { AppConnectionTraffic } from './appConnection.ts';
 import { type Command, itemsOf, nameOf } from './command.ts';
 import { type Failure, Failures } from './failures.ts';
 import { Retries } from './retries.ts';
+import { Scripts } from './scripts.ts';
 import type { ChannelKind, Subscription } from './uses/messages.ts';
 import { isBullWait } from './uses/queues/bull.ts';
 import type { Uses } from './uses/uses.ts';
@@ -121,6 +120,7 @@ export class AppTraffic implements Requests {
   isTracking = true;
   hasSubscribed = false;
   commands = 0;
+  readonly scripts: Scripts;
   private readonly place: AppPlace;
   private readonly outage = new Outage();
   private readonly errors = new ErrorCounts();
@@ -131,8 +131,6 @@ export class AppTraffic implements Requests {
   private readonly retries: Retries;
   private readonly waits: Waits;
   private readonly late: [from: number, to: number][] = [];
-  /** The hashes of the scripts whose sources it has sent. */
-  private readonly hashes = new Map<Bytes, string>();
   /** No command has failed, but a connection broke, and there is no other yet. */
   private isBroken = false;
   private isOfCluster = false;
@@ -153,6 +151,7 @@ export class AppTraffic implements Requests {
 
   constructor(place: AppPlace) {
     this.place = place;
+    this.scripts = new Scripts(place.uses.scripts);
     this.retries = new Retries(place.calls);
     this.waits = new Waits(() => place.now());
   }
@@ -251,7 +250,7 @@ export class AppTraffic implements Requests {
     const name = nameOf(argv);
     const unified = unifiedName(name);
     if (isListening(name) && connection.isData) this.hasSubscribed = true;
-    const hash = this.hashOf(name, argv);
+    const hash = this.scripts.hashOf(name, argv);
     const own = hash === null ? argv : [unified, hash, ...argv.slice(2)];
     const isQueued = transaction === 'queued';
     const blocks = !isQueued && isBlocking(name, argv);
@@ -270,7 +269,7 @@ export class AppTraffic implements Requests {
       text,
       transaction,
       connection,
-      script: hash === null ? null : (uses.scripts.get(hash) ?? null),
+      script: this.scripts.sourceOf(hash),
       call,
       askedAt: call?.atMicros ?? askedAt ?? now(),
       sentAt: now(),
@@ -317,6 +316,8 @@ export class AppTraffic implements Requests {
     this.answered++;
     if (error !== null) {
       this.errors.add(error);
+      if (error.startsWith('NOSCRIPT') && this.scripts.refused(sent.argv, now()))
+        this.kinds.refused(unifiedName(name), server, now());
       if (sent.isBlocking || !this.isFailure(error, proxy === null ? server : null)) return;
       this.fails(sentAt, sent, server);
       // A refused command of a transaction is the reason for its EXECABORT.
@@ -413,18 +414,6 @@ export class AppTraffic implements Requests {
     if (this.place.gaps === null) return !ORDINARY_ERROR.test(error);
     // A write to a replica that was never its primary is the client's own choice.
     return UNAVAILABLE.test(error) && (!error.startsWith('READONLY') || server === null || this.writtenTo.has(server));
-  }
-
-  /** The hash of the script that a command runs; null if it runs none. Learns the sources that are sent. */
-  private hashOf(name: string, argv: readonly Bytes[]): string | null {
-    if (name.startsWith('evalsha')) return (argv[1] ?? '').toLowerCase();
-    const isLoad = name === 'script' && argv[1]?.toLowerCase() === 'load';
-    const source = isLoad ? argv[2] : name.startsWith('eval') ? argv[1] : undefined;
-    if (source === undefined) return null;
-    const hash = this.hashes.get(source) ?? toHex(sha1(source));
-    this.hashes.set(source, hash);
-    this.place.uses.scripts.set(hash, source);
-    return isLoad ? null : hash;
   }
 
   /** The wait of a command ends now. A blocking one is due at its timeout. */

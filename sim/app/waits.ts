@@ -13,6 +13,8 @@ export interface Route {
 }
 
 export interface Wait {
+  /** What it waits for, beginning with the name of its command. */
+  readonly subject: string;
   readonly route: Route;
   readonly fromMs: number;
   /** Null: it still waits. */
@@ -38,8 +40,7 @@ const KEPT_MS_MIN = 500;
 export class Waits {
   private readonly now: () => number;
   /** By the command or the subscription. */
-  private readonly open: Map<object, Wait & { readonly subject: string; readonly resumed: Wait | undefined }> =
-    new Map();
+  private readonly open: Map<object, Wait & { readonly resumed: Wait | undefined }> = new Map();
   private readonly past: Wait[] = [];
   private readonly latest: WeakMap<object, Wait> = new WeakMap();
   /** By their subject: waits that ended without a reply and were not resumed, oldest first. */

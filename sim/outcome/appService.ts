@@ -103,10 +103,7 @@ const sourceOf = (ended: Ended, app: AppRun, { outages, discarded }: Service): A
     return isFirst && 2 * lengthOf(stalls, longest) > lengthOf([longest], longest);
   });
   if (wait !== undefined && wait.route.server !== null)
-    return {
-      command: commandText(wait.command?.name ?? 'subscribe', wait.command?.keys[0]),
-      server: wait.route.server,
-    };
+    return { command: commandText(wait.subject.split(' ')[0] ?? '', wait.command?.keys[0]), server: wait.route.server };
   if (isDiscardedFirst) return undefined;
   const failure = failures.find(({ atMicros }) => Math.abs(atMicros / MICROS_PER_MS - longest.fromMs) < LATE_MS);
   return failure && { command: failure.command, server: failure.server };
@@ -136,7 +133,7 @@ const whyQuiet = ({ world, partitions }: Ended, app: AppRun): Phrase | null => {
 const whyUnresumed = (app: AppRun, outages: readonly Span[]): Phrase | null => {
   const { kinds, lastServedMs } = app.activity();
   for (const { name, served, refused } of kinds.all) {
-    const values = { app: app.name, command: name.toUpperCase() };
+    const values = { app: app.name, command: name === 'eval' ? 'EVAL/EVALSHA' : name.toUpperCase() };
     if (refused !== null && refused.count > 1) {
       const span = inMs([refused.fromMicros, refused.toMicros]);
       return phrase('unmeasured.workRefused', { ...values, since: instant(span.fromMs), at: instant(endOf(span)) });

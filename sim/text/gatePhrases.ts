@@ -47,7 +47,8 @@ export const GATE = {
   'gate.sharedPlacement': '{placement} (containers share a Docker host)',
   'gate.apps': 'Applications, in their worst runs: {harms}.',
   'gate.appHarm': '{harm} ({fault})',
-  'require.harmUnknown': '{name} was not measured, because no application uses this in a recognised way',
+  'require.harmUnknown':
+    '{name} was not measured, because nothing that was observed of an application shows it (docs/app-runtime.md)',
   'require.harmUncounted': '{name} was not measured, because the commands of an application do not show it',
   'gate.twins':
     'Faults that differ only in interchangeable components (same role, configuration and placement) were run once: {run} run, {count} inferred.',

@@ -13,7 +13,7 @@ import { Streams } from './streams.ts';
 export class Uses implements Follower {
   readonly messages: Messages = new Messages();
   readonly locks: Locks;
-  /** The sources of scripts by their hash. One application may run a script that another has loaded. */
+  /** The sources of scripts by their hash. */
   readonly scripts: Map<string, Bytes> = new Map();
   private readonly bull: BullQueues = new BullQueues();
   private readonly lists: ListQueues = new ListQueues((key) => this.bull.owns(key));

@@ -114,6 +114,26 @@ test('a script that another application has loaded is understood', () => {
   expect(finish().app.locks).toMatchObject({ acquired: 1 });
 });
 
+test('a script that is never loaded again is work that is refused', () => {
+  const { send, pass, finish } = session();
+  for (let time = 0; time < 10; time++) {
+    send('GET a', `EVALSHA ${'0'.repeat(40)} 0`);
+    pass(300);
+  }
+  expect(finish().downtime).toMatchObject({
+    reason: { text: expect.stringContaining('EVALSHA of outside was refused') },
+  });
+});
+
+test('an outage names the command that subscribed', () => {
+  const { run, send, pass, finish } = session();
+  send('SET a 1', 'PSUBSCRIBE news.*');
+  run.inject({ do: 'pause', target: 'n1', forMs: 3000 });
+  pass(4000);
+  send('SET a 2');
+  expect(finish().app.outageSource?.command).toBe('PSUBSCRIBE');
+});
+
 test('a subscription that is closed while its server is gone was never restored', () => {
   const { run, send, pass, finish } = session();
   send('SUBSCRIBE news');
