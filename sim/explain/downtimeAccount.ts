@@ -62,8 +62,10 @@ export const downtimeAccountOf = (
     (left, right) => lengthOf(right) - lengthOf(left),
   );
   const blocked =
-    (outage === undefined ? null : blockerOf(course, outage, lengthOf(longest), phases)) ??
-    (isEndless ? strayWrites(course, group) : withoutFailover(course, longest, phases)) ??
+    (outage === undefined ? null : blockerOf(course, outage, longest, phases)) ??
+    (isEndless
+      ? (strayWrites(course, group) ?? fixedAddress(course, group))
+      : withoutFailover(course, longest, phases)) ??
     (phases.some(({ name, ms }) => name === 'discarded' && ms > totalMs * MOSTLY) ? phrase('why.discarded') : null) ??
     (2 * known < totalMs ? rejections(course, group) : null);
   const cause = blocked ?? (time !== null && 2 * known >= totalMs ? phrase('why.phases', { phases: time }) : null);
@@ -109,6 +111,20 @@ const strayWrites = ({ scenario, report }: Course, { discarded }: ClientGroup): 
   const hasLost = report.ledger.lost > 0 || (report.apps ?? []).some(({ writes }) => (writes?.lost ?? 0) > 0);
   const hasBegun = discarded.some((span) => span.fromMs < scenario.durationMs);
   return isLasting && hasLost && hasBegun ? phrase('why.strayWrites') : null;
+};
+
+/** All of the clients know only one node, which is down while another is the primary. */
+const fixedAddress = (course: Course, { members }: ClientGroup): Phrase | null => {
+  const { clients, probes } = course.scenario.workload;
+  const hosts = [...clients, ...probes]
+    .filter(({ name }) => members.includes(name))
+    .map(({ server }) => server?.split(':')[0]);
+  const [node] = hosts;
+  const [other] = course.primariesAt(course.endMs);
+  if (course.isCluster || node === undefined || other === undefined || hosts.some((host) => host !== node)) return null;
+  return course.dataNodes.includes(node) && !course.isUp(node, course.endMs)
+    ? phrase('why.fixedAddress', { node, other })
+    : null;
 };
 
 const rejections = ({ report }: Course, { members }: ClientGroup): Phrase | null => {
@@ -168,7 +184,9 @@ const phasesPhrase = (phases: readonly Phase[]): Phrase => {
 };
 
 /** The deepest blocker, and of those the longest. The proof that recovery was impossible says more than one that is only a symptom. */
-const blockerOf = (course: Course, outage: Draft, totalMs: number, phases: readonly Phase[]): Phrase | null => {
+const blockerOf = (course: Course, outage: Draft, span: Span, phases: readonly Phase[]): Phrase | null => {
+  const totalMs = endOf(span) - span.fromMs;
+  const firstFaultMs = Math.min(...course.steps.filter(({ part }) => part === 'trigger').map(({ atMs }) => atMs));
   const lengthOf = (step: Draft): number => Math.min(course.untilMs.get(step) ?? Infinity, outage.atMs) - step.atMs;
   const isLasting = ({ atMs, weight }: Draft): boolean =>
     weight >= ROOT_WEIGHT || !isOneOf(outage, ['served']) || outage.atMs - atMs >= totalMs * LASTING;
@@ -180,6 +198,8 @@ const blockerOf = (course: Course, outage: Draft, totalMs: number, phases: reado
         part === 'blocker' && (weight >= BLOCKER_WEIGHT_MIN || (code === 'noQuorum' && isUnreachable)),
     )
     .filter(isLasting)
+    // What followed a fault does not explain an outage that began without one.
+    .filter(({ atMs }) => span.fromMs > firstFaultMs - LATE_MS || atMs < firstFaultMs)
     // What has ended does not explain why an outage never does.
     .filter(
       (step) =>

@@ -128,6 +128,7 @@ export const OUTCOME = {
   'why.afterRun': 'The resync followed the run, when the stopped servers were started to read the data back.',
   'why.allPhases': 'Phases of all outages: {phases}.',
   'why.strayWrites': 'Clients keep writing to a node other than the current primary, so their writes are lost.',
+  'why.fixedAddress': 'The primary is now {other}, but the clients connect only to {node}, which is down.',
   'why.discarded': 'A primary kept accepting writes that it later discarded.',
   'why.noReplica': 'There is no replica to take over.',
   'why.noSentinels': 'There are no sentinels to promote a replica.',

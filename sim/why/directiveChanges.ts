@@ -6,9 +6,9 @@
 import {
   Config,
   HARMLESS_SETTINGS,
-  SENTINEL_DIRECTIVE,
   configName,
   directiveProblem,
+  sentinelConfig,
   versionOf,
 } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -21,7 +21,7 @@ import { type Change, type Words, dataNodesIn, editLines, editProcesses, namesOf
 /** They say what the deployment is. Without them it would be another one. */
 const DEFINING: readonly string[] = [
   ...['port', 'tls-port', 'dir', 'replicaof', 'cluster-enabled', 'sentinel monitor', 'sentinel myid'],
-  ...[`sentinel ${SENTINEL_DIRECTIVE.knownReplica}`, 'sentinel resolve-hostnames'],
+  'sentinel resolve-hostnames',
 ];
 /** Without effect in a simulation. */
 const INERT: ReadonlySet<string> = new Set([
@@ -114,13 +114,16 @@ const valueIn = (config: Config, name: string | undefined): string | undefined =
   [...config.present()].find(({ parameter }) => configName(parameter.name) === name)?.value;
 
 /** What applies without the directive; undefined if it has several kinds of lines, or no value. */
-const defaultOf = (key: string, { version }: ProcessSpec): string | undefined =>
-  SENTINEL_DEFAULTS[key] ?? valueIn(new Config(undefined, versionOf(version)), key);
+const defaultOf = (key: string, process: ProcessSpec): string | undefined =>
+  SENTINEL_DEFAULTS[key] ?? valueIn(defaultsOf(process), key);
+
+const defaultsOf = ({ kind, version }: ProcessSpec): Config =>
+  kind === 'sentinel' ? sentinelConfig([], version) : new Config(undefined, versionOf(version));
 
 /** Whether the lines only repeat the default of the process's version. */
 const isDefault = (key: string, { process, lines }: Holder): boolean => {
   if (key.startsWith('sentinel ')) return lines.every((words) => words.at(-1) === SENTINEL_DEFAULTS[key]);
-  const config = new Config(undefined, versionOf(process.version));
+  const config = defaultsOf(process);
   const [name] = key.split(' ');
   const before = valueIn(config, name);
   return (

@@ -46,6 +46,13 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     never: /the, name, server/,
     cause: /Without the step/,
   },
+  'fixed-address': { says: [/the clients connect only to n1, which is down/], cause: /^Without the step `stop`/ },
+  'promoted-then-restarted': {
+    says: [/Each lost write was replicated, then discarded/],
+    never: /later became a replica/,
+    cause: /appendonly|Without the step/,
+  },
+  'protected-sentinels': { says: [/do not reach the quorum/], cause: /^Without `protected-mode yes`/ },
   'shared-sentinel-id': { says: [/do not reach the quorum/], cause: /^Without `sentinel myid/ },
   'renamed-config': {
     says: [/n2 rejects the order of s1 .* CONFIG .* rename-command/],
@@ -138,6 +145,13 @@ const scenarioOf = (name: string) =>
   loaded(JSON.parse(readFileSync(`test/simulation/outages/${name}.json`, 'utf8')) as object);
 
 describe('the report', () => {
+  test('does not blame a later fault for an outage from the start', () => {
+    const scenario = scenarioOf('protected-from-start');
+    const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, runScenario(scenario, 1));
+    expect(text).toMatch(/^Downtime: from 0\.0 s onwards/m);
+    expect(text).not.toMatch(/Cause of the downtime: .*quorum/);
+  });
+
   test.each(Object.entries(OUTAGES))('of %s is true, and tells the mechanism', (name, { says, never }) => {
     const scenario = scenarioOf(name);
     const report = runScenario(scenario, 1);
@@ -151,6 +165,11 @@ describe('the report', () => {
 });
 
 describe('the experiments', () => {
+  test('name a stale known-replica line', { timeout: 240_000 }, () => {
+    const { causes } = searched(scenarioOf('stale-known-replica'));
+    expect(causes.experiments[0]?.text).toMatch(/^Without `sentinel known-replica/);
+  });
+
   test('leave open what ends an outage that few seeds have', { timeout: 240_000 }, () => {
     const text = readFileSync('test/simulation/outages/elected-replica-stopped.json', 'utf8');
     const { report, causes } = searched(loaded(JSON.parse(text.replaceAll('"no"', '"yes"')) as object));

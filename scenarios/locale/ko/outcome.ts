@@ -124,6 +124,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'why.longest': '중단 {count}번 가운데 가장 긴 것: {why}',
   'why.allPhases': '모든 중단의 단계: {phases}.',
   'why.strayWrites': '클라이언트가 현재 프라이머리가 아닌 노드에 계속 쓰므로 그 쓰기는 유실됩니다.',
+  'why.fixedAddress': '이제 프라이머리는 {other}인데, 클라이언트는 멈춘 {node}에만 연결합니다.',
   'why.discarded': '프라이머리가 나중에 버리게 될 쓰기를 계속 받았습니다.',
   'why.noReplica': '대신할 복제본이 없습니다.',
   'why.noSentinels': '복제본을 승격할 센티널이 없습니다.',

@@ -74,6 +74,8 @@ const byCopies = (
     return phrase(promotion === null ? 'cause.onlyOnReplicas' : 'cause.notChosen');
   }
   if (own?.fate !== 'discarded') return phrase('cause.notServing');
+  const isServing = (node: string): boolean => loss.state.serving.primaries.some(({ name }) => name === node);
+  if (others.some(({ fate, step }) => fate === 'died' && isServing(step.node))) return phrase('cause.discarded');
   return phrase(loss.hasPrimaryDied && others.length === 0 ? 'cause.diedBack' : 'cause.isolated');
 };
 
