@@ -22,7 +22,11 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     cause: /^Without the new `appendonly yes` on n1, no write is lost/,
   },
   'writable-replica': {
-    says: [/never executed by a primary, as happens on a writable replica/, /never recovered, counting lost writes/],
+    says: [
+      /never executed by a primary, as happens on a writable replica/,
+      /n1 discards at least 103/,
+      /never recovered, counting lost writes/,
+    ],
     never: /writes on \?|without explanation/,
     cause: /down-after-milliseconds.* no write is lost/,
   },
