@@ -70,7 +70,7 @@ export class Locks implements Follower {
   executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
     const { name, argv, script, connection } = command;
     const [written, key, value] = [nameOf(effect), effect[1] as Bytes, effect[2] ?? null];
-    // Only its effect shows that a function, or a script that also writes, is a release.
+    // Only its effect shows that a function, or a script that also writes, is a release. SET deletes only an expired key.
     if ((written === 'del' || written === 'unlink') && name !== 'set')
       for (const deleted of effect.slice(1)) this.release(command, deleted, true);
     if (!['set', 'setnx', 'pexpireat'].includes(written) || this.isIgnored(key)) return;
