@@ -25,6 +25,7 @@ const SCENARIOS = shareOf(
   ],
   3,
 );
+const STEPS_MAX = 60;
 const CROWDED = ['lost-majority', 'split-brain', 'which-replica'];
 const LESSONS = shareOf([...new Set([...CROWDED, ...lessons.map(({ name }) => name)])], CROWDED.length);
 
@@ -47,7 +48,8 @@ describeInChromium('labels', () => {
   /** At each step of the remote, until `last` is on the page. */
   const problemsUntil = async (last: string): Promise<readonly string[]> => {
     const found = [...(await labelProblemsAtAllSizes(page))];
-    while ((await page.locator(last).count()) === 0) {
+    for (let steps = 0; (await page.locator(last).count()) === 0; steps++) {
+      expect(steps, `steps before ${last} at ${page.url()}`).toBeLessThan(STEPS_MAX);
       await page.keyboard.press('PageDown');
       found.push(...(await labelProblemsAtAllSizes(page)));
     }

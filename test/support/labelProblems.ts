@@ -83,6 +83,17 @@ const FIND = `(selector) => {
 export const labelProblems = (page: Page, selector: string = 'body'): Promise<readonly string[]> =>
   page.evaluate<string[]>(`(${FIND})(${JSON.stringify(selector)})`);
 
+const FRAME_WAIT_MS = 10_000;
+
+/** `evaluate` has no timeout of its own. A screenshot forces a frame, and fails if the browser cannot make one. */
+const awaitFrames = async (page: Page): Promise<void> => {
+  const hasDrawn = await page.evaluate<boolean>(`new Promise((done) => {
+    requestAnimationFrame(() => requestAnimationFrame(() => done(true)));
+    setTimeout(done, ${FRAME_WAIT_MS}, false);
+  })`);
+  if (!hasDrawn) await page.screenshot();
+};
+
 /** The same at each of `VIEWPORTS`, each line prefixed with the size. The page keeps its size. */
 export const labelProblemsAtAllSizes = async (page: Page, selector: string = 'body'): Promise<readonly string[]> => {
   const before = page.viewportSize();
@@ -90,7 +101,7 @@ export const labelProblemsAtAllSizes = async (page: Page, selector: string = 'bo
   for (const size of VIEWPORTS) {
     await page.setViewportSize(size);
     // Pictures are redrawn in the frame after a resize.
-    await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+    await awaitFrames(page);
     found.push(...(await labelProblems(page, selector)).map((problem) => `${size.width}×${size.height} ${problem}`));
   }
   if (before !== null) await page.setViewportSize(before);
