@@ -71,7 +71,8 @@ export const downtimeAccountOf = (
   const cause = blocked ?? (time !== null && 2 * known >= totalMs ? phrase('why.phases', { phases: time }) : null);
   const trigger = triggerAt(course, longest.fromMs);
   const count = group.outages.length;
-  const why = [...(trigger === undefined ? [] : [faultSentence(trigger)]), ...(blocked === null ? [] : [blocked])];
+  const forced = forcedFailover(course, group, longest, trigger);
+  const why = [trigger && faultSentence(trigger), forced && sentenceOf(forced), blocked].flatMap((one) => one ?? []);
   const parts = [
     ...(cause === null || why.length === 0
       ? []
@@ -90,6 +91,16 @@ export const downtimeAccountOf = (
 /** The title of a partition does not say whom it separates. */
 const faultSentence = (trigger: Draft): Phrase =>
   stepPhrases(trigger)[trigger.code.startsWith('partition') ? 'reason' : 'title'];
+
+/** A forced failover after another fault, which replaced a primary that was still accepting these clients' writes. */
+const forcedFailover = (course: Course, { discarded }: ClientGroup, span: Span, trigger?: Draft): Draft | undefined =>
+  course.steps.find(
+    (step) =>
+      isOneOf(step, ['forced']) &&
+      covers(span, step.atMs) &&
+      discarded.some((lost) => covers(lost, step.atMs)) &&
+      !(trigger !== undefined && isOneOf(trigger, ['command']) && step.causes.includes(trigger)),
+  );
 
 /** Names the group if clients that were cut off had a longer downtime, which reports show first. */
 const phasesSentence = (

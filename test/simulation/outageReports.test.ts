@@ -45,6 +45,10 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     never: /Cause of the downtime: .*No majority/,
     cause: /cluster-replica-validity-factor/,
   },
+  'forced-on-minority': {
+    says: [/Cause of the downtime: n3 cannot reach n1 and n2\. s3 starts a forced failover of n1\./],
+    cause: /SENTINEL FAILOVER/,
+  },
   'slow-dns-tilt': {
     says: [/Cause of the downtime: .* enters TILT mode\. .*quorum/, /DNS slows down → s\d enters TILT/],
     never: /the, name, server/,
