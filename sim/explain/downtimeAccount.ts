@@ -72,7 +72,11 @@ export const downtimeAccountOf = (
   const trigger = triggerAt(course, longest.fromMs);
   const count = group.outages.length;
   const forced = forcedFailover(course, group, longest, trigger);
-  const why = [trigger && faultSentence(trigger), forced && sentenceOf(forced), blocked].flatMap((one) => one ?? []);
+  const why = [
+    ...(trigger === undefined ? [] : [faultSentence(trigger), ...laterFault(course, longest, trigger)]),
+    ...(forced === undefined ? [] : [sentenceOf(forced)]),
+    ...(blocked === null ? [] : [blocked]),
+  ];
   const parts = [
     ...(cause === null || why.length === 0
       ? []
@@ -91,6 +95,16 @@ export const downtimeAccountOf = (
 /** The title of a partition does not say whom it separates. */
 const faultSentence = (trigger: Draft): Phrase =>
   stepPhrases(trigger)[trigger.code.startsWith('partition') ? 'reason' : 'title'];
+
+/** If the outage's first suspicion of a primary is due to another fault than the one that began it, that fault. */
+const laterFault = (course: Course, span: Span, trigger: Draft): readonly Phrase[] => {
+  const [suspicion] = course.steps
+    .filter((step) => isOneOf(step, ['suspected']) && covers(span, step.atMs))
+    .sort((left, right) => left.atMs - right.atMs);
+  const fault = suspicion?.causes.findLast((step) => step.atMs > trigger.atMs && hitsPrimary(course, step));
+  if (suspicion === undefined || fault === undefined || fault.code === 'exited') return [];
+  return [faultSentence(fault), ...(suspicion.code === 'suspected.unfit' ? [sentenceOf(suspicion)] : [])];
+};
 
 /** A forced failover after another fault, which replaced a primary that was still accepting these clients' writes. */
 const forcedFailover = (course: Course, { discarded }: ClientGroup, span: Span, trigger?: Draft): Draft | undefined =>

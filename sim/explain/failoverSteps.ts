@@ -351,15 +351,22 @@ const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void =>
   course.untilMs.set(step, toMs);
 };
 
+const withoutNumbers = (reason: unknown): string => String(reason).replaceAll(/\d+/g, '');
+
 /** A cluster's replica that was denied a vote, and had to wait for its next attempt. */
 const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
   const { node, other, atMs } = candidate;
   const denial = course.all('voteDenied').find((one) => one.other === node && one.atMs >= atMs);
   const next = course.all('candidate').find((one) => one.node === node && one.atMs > atMs);
-  if (denial === undefined || next?.other !== other || denial.atMs > atMs + STAGE_MS || next.atMs < atMs + STAGE_MS)
-    return;
-  if (course.stateAt(node, next.atMs) !== course.stateAt(node, atMs)) return;
+  const untilMs = next?.atMs ?? course.endMs;
+  if (denial === undefined || denial.atMs > atMs + STAGE_MS) return;
+  if (course.stateAt(node, untilMs) !== course.stateAt(node, atMs)) return;
   const { node: voter, reason } = denial;
+  // A denial that is repeated blocks for as long as all of them.
+  for (const step of course.steps)
+    if (step.code === 'notElected.denied' && step.about[0] === node && course.untilMs.get(step) === atMs)
+      if (withoutNumbers(step.values['reason']) === withoutNumbers(reason)) course.untilMs.set(step, untilMs);
+  if (next?.other !== other || next.atMs < atMs + STAGE_MS) return;
   const facts: readonly StepFact[] = [
     { is: 'candidate', node, other },
     { is: 'deniedVote', node: voter, other: node, reason, atMs: denial.atMs },
@@ -377,7 +384,9 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
   const replicas = course.replicasOf(other, atMs);
   const isOfReplica = (one: DomainEvent): boolean =>
     one.atMs >= atMs && one.atMs < toMs && course.replicasOf(other, one.atMs).includes(one.node);
-  const stale = course.all('tooOld').find(isOfReplica);
+  const triesLater = ({ node, atMs: sinceMs }: DomainEvent): boolean =>
+    course.all('candidate').some((one) => one.node === node && one.atMs > sinceMs && one.atMs < toMs);
+  const stale = course.all('tooOld').find((one) => isOfReplica(one) && !triesLater(one));
   const candidate = course.all('candidate').find(isOfReplica);
   const steps: Draft[] = [];
   // A node that fails just after its promotion can be replaced by the other replicas of its predecessor.

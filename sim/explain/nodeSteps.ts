@@ -180,7 +180,8 @@ const promoted = (course: Course, role: Role, old: string | null): Draft => {
         old === null ? undefined : course.triggersAt(atMs).find((step) => step !== order && step.about.includes(old)),
       ]
     : [election ?? course.triggerOf(old ?? node, atMs)];
-  const { isEmpty = false, atMs: sinceMs = 0 } = course.roleAt(node, justBefore(atMs)) ?? {};
+  const before = course.roleAt(node, justBefore(atMs));
+  const { isEmpty = false, atMs: sinceMs = 0 } = before ?? {};
   const hasSynced = course.all('synced').some((one) => one.node === node && one.atMs >= sinceMs && one.atMs <= atMs);
   const { code, facts } =
     isEmpty && !hasSynced && !course.isCluster
@@ -188,13 +189,29 @@ const promoted = (course: Course, role: Role, old: string | null): Draft => {
       : old === null
         ? { code: 'promoted.alone' as const, facts: [] }
         : succession(course, role, old);
-  return draft(role, code, WEIGHT.promoted, {
+  const isMoved = code === 'promoted' && !hasSynced && before !== null && hasLeftShard(course, before);
+  const move = isMoved
+    ? course.last(['moveReplica', 'command'], sinceMs, ({ about }) => about.includes(node))
+    : undefined;
+  return draft(role, isMoved ? 'promoted.moved' : code, WEIGHT.promoted, {
     about: old === null ? [node] : [node, old],
     values: old === null ? { node } : { node, other: old },
     tone: code.startsWith('promoted.rival') ? 'outage' : 'plain',
     facts: [roleFact(role), { is: 'replica', node, of: old, atMs: justBefore(atMs) }, ...facts],
-    causes,
+    causes: [...causes, move],
   });
+};
+
+/** Whether a cluster's replica has changed from one primary to another that never had a role in the same shard. */
+const hasLeftShard = (course: Course, { node, atMs, primary, change }: Role): boolean => {
+  const former = course.roleAt(node, justBefore(atMs))?.primary ?? null;
+  const hasFollowed = (one: string, other: string): boolean =>
+    course.all('role').some((role) => role.node === one && role.primary === other && role.atMs < atMs);
+  if (!course.isCluster || change !== 'unchanged' || former === null || primary === null || former === primary)
+    return false;
+  const isOfShard = (other: string): boolean =>
+    other === primary || hasFollowed(primary, other) || hasFollowed(other, primary);
+  return !isOfShard(former) && !course.dataNodes.some((other) => hasFollowed(node, other) && isOfShard(other));
 };
 
 /** The old primary may be down, paused, or unaware. One that steps down immediately is no rival. */

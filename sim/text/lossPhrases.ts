@@ -51,6 +51,7 @@ export const LOSS_STEPS = {
   'step.emptied': 'it flushed its data to load a snapshot that never fully arrived',
   'step.laterDiscarded': 'its data, which by then included the write, was replaced (full sync)',
   'step.promoted': 'promoted at offset {at}; the write ends at {end}',
+  'step.promotedApart': 'promoted with the data of another replication history',
   'step.promotedBefore': 'promoted before {node} accepted the write',
   'step.slotDropped': '{node} deleted the keys in the slot',
   'step.moved': '{node} migrated the key to {taker}',

@@ -84,9 +84,8 @@ export const OUTCOME = {
   'loss.afterRestart': '{loss} (no server was serving, so {nodes} had to be started to read the data back)',
   'extent.none': 'nothing',
   'extent.recent': 'the last {time} of writes on {node}',
-  'extent.isolated': 'everything that {clients} wrote to the isolated {node} for {time}',
-  'extent.isolatedThroughout':
-    'everything that {clients} wrote to the isolated {node} for {time}, throughout the partition',
+  'extent.isolated': 'everything that {clients} wrote to {node} for {time} of the partition',
+  'extent.isolatedThroughout': 'everything that {clients} wrote to {node} for {time}, throughout the partition',
   'extent.snapshot': 'everything since the last RDB snapshot (up to {time} of writes at this rate)',
   'extent.evicted': 'keys that {node} evicted because its memory was full',
   'extent.scattered': 'part of what was written over {time}',

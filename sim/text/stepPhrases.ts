@@ -224,6 +224,8 @@ export const STEPS = {
   'story.promoted.alone.why': 'Until now it was a replica without a primary.',
   'story.promoted.empty': '{node} is promoted to primary, with no data.',
   'story.promoted.empty.why': 'It started empty, and has not synced since.',
+  'story.promoted.moved': '{node} is promoted before its first sync with {other}.',
+  'story.promoted.moved.why': 'It was moved from another primary, and has none of the data of {other}.',
   'story.promoted.stale': 'The sentinels choose {node} to replace {other}.',
   'story.promoted.stale.why': 'It already acts as a primary, and does not replicate from {other}.',
   'story.promoted.paused': '{node} is promoted to primary.',

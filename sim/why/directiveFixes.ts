@@ -111,7 +111,7 @@ const dataFixes = (topology: Topology): readonly Change[] => {
             'repl-diskless-sync-delay',
             0,
             5,
-            ({ tells }) => tells(/^rejects\.NOREPLICAS/) && tells(/^fullSync/),
+            ({ tells }) => (tells(/^rejects\.NOREPLICAS/) && tells(/^fullSync/)) || tells(/^promoted\.moved/),
             APART,
           ),
           ...set('repl-timeout', Math.max(600, numberOf('repl-timeout', 60)), 60, syncsBadly),

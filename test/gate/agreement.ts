@@ -108,7 +108,7 @@ const describesLoss = (text: string, loss: Loss): boolean => {
   return (
     hasSpan(/the last ([\d.]+) s of writes/) ||
     (loss.kind === 'discarded'
-      ? hasSpan(/to the isolated \S+ for ([\d.]+) s/)
+      ? hasSpan(/wrote to \S+ for ([\d.]+) s/)
       : msIn(text, /last RDB snapshot \(up to ([\d.]+) s/) >= loss.spanMs - WRITE_MS)
   );
 };

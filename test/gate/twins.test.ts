@@ -207,7 +207,7 @@ const TWINS: readonly Twins[] = [
     'an isolated primary that accepts writes',
     'main/partition-with',
     'rpo<=5s',
-    /not bounded in time, at worst everything that C1 wrote to the isolated main/,
+    /not bounded in time, at worst everything that C1 wrote to main for/,
     { ...WATCHED, needsReplica: true },
     { needsReplica: false },
   ),

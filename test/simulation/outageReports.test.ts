@@ -49,6 +49,21 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     says: [/Cause of the downtime: n3 cannot reach n1 and n2\. s3 starts a forced failover of n1\./],
     cause: /SENTINEL FAILOVER/,
   },
+  'stale-epoch-denied': {
+    says: [/Cause of the downtime: .* denies its vote: slot 0 epoch \(\d+\) > reqEpoch/],
+    never: /does not try to replace/,
+    cause: /BUMPEPOCH/,
+  },
+  'moved-before-sync': { says: [/is promoted before its first sync with n1/], cause: /repl-diskless-sync-delay/ },
+  'roles-swapped-by-hand': {
+    says: [/Cause of the downtime: .* sends REPLICAOF to n1\. .* reports itself as a replica/],
+    cause: /follow/,
+  },
+  'link-cut-then-power': {
+    says: [/Cause of the downtime: n1 cannot reach n4\. n1 loses power\./],
+    never: /isolated n1/,
+    cause: /power/,
+  },
   'slow-dns-tilt': {
     says: [/Cause of the downtime: .* enters TILT mode\. .*quorum/, /DNS slows down → s\d enters TILT/],
     never: /the, name, server/,

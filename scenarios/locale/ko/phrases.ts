@@ -61,6 +61,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'step.emptied': '끝까지 받지 못한 스냅샷을 위해 자기 데이터를 지움',
   'step.laterDiscarded': '나중에 받은 이 쓰기와 함께 데이터가 교체됨(full-sync)',
   'step.promoted': '오프셋 {at}에서 승격됨, 이 쓰기는 {end}에서 끝남',
+  'step.promotedApart': '다른 복제 이력의 데이터를 가진 채 승격됨',
   'step.promotedBefore': '{node:이} 이 쓰기를 받기 전에 이미 승격됨',
   'step.slotDropped': '{node:이} 그 슬롯의 키를 삭제함',
   'step.moved': '{node:이} 키를 {taker}에 넘김',

@@ -333,6 +333,8 @@ export const stepsKorean: Readonly<Record<keyof typeof STEPS, string>> = {
   'story.how.failed': '실패하거나 응답을 기다립니다',
   'story.how.discarded': '실패하거나, 기다리거나, OK를 받고도 나중에 버려집니다',
   'story.how.error': '{how}. 가장 많이 받은 오류는 {error}입니다',
+  'story.promoted.moved': '{node:이} {other:과} 처음 동기화하기 전에 승격됩니다.',
+  'story.promoted.moved.why': '다른 프라이머리에서 옮겨 왔고 {other}의 데이터가 전혀 없습니다.',
   'story.promoted.stale': '센티널이 {other:을} 대신할 노드로 {node:을} 고릅니다.',
   'story.promoted.stale.why': '이미 프라이머리로 동작하고 있으며 {other}에서 복제하지 않습니다.',
   'story.routed.only': '{node:이} 새 연결을 {servers}에만 보냅니다.',

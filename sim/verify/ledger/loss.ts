@@ -93,7 +93,9 @@ export class Loss {
         return stepOf(
           view,
           change,
-          phrase('step.promoted', { at: change.fromOffset, end: write.offset }),
+          this.isBehind(change)
+            ? phrase('step.promoted', { at: change.fromOffset, end: write.offset })
+            : phrase('step.promotedApart'),
           'rule.asynchronous',
         );
       return view === write.executedBy || !this.hasFailovers
@@ -199,6 +201,12 @@ export class Loss {
       (view) =>
         !this.write.holders.includes(view) && (this.isIn(view.id, view.offset) || this.changesOf(view).some(hadIt)),
     );
+  }
+
+  /** Whether the node was at an earlier place of the write's own history. Offsets of different histories do not compare. */
+  private isBehind({ fromId, fromOffset }: PositionChange): boolean {
+    const { id, offset } = this.write;
+    return fromId === null || fromOffset === 0 || this.evidence.tree.contains(id, offset, fromId, fromOffset);
   }
 
   /** Whether the history up to there has the write where it was executed. */
