@@ -1,6 +1,6 @@
 /**
  * Every test file is in exactly one project. `npm test` runs `quick` and `reworded`; `npm run test:slow` runs the projects whose names end
- * in `-slow`, in the order of `groupOrder`. Only `real-time-slow` retries.
+ * in `-slow`, in the order of `groupOrder`. Only `real-time-slow` and the test of labels retry.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -3,7 +3,7 @@
  * (npm run build) and chromium.
  */
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { lessons } from '../../scenarios/index.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { VIEWPORTS, labelProblems, labelProblemsAtAllSizes } from '../support/labelProblems.ts';
@@ -37,7 +37,11 @@ describeInChromium('labels', () => {
   beforeAll(async () => {
     server = await servePage();
     browser = await launchChromium();
+  });
+
+  beforeEach(async () => {
     page = await browser.newPage({ reducedMotion: 'reduce' });
+    return () => page.close();
   });
 
   afterAll(async () => {
@@ -65,7 +69,8 @@ describeInChromium('labels', () => {
     expect(await labelProblems(page)).toEqual(['clipped: cut off', 'clipped: outside', 'overlap: first | second']);
   });
 
-  describe.each(['en', 'ko'])('in %s', (language) => {
+  // Rarely, a page of a busy Chromium stops responding after its window was resized. A wrong label fails every attempt.
+  describe.each(['en', 'ko'])('in %s', { retry: 2 }, (language) => {
     const open = async (query: string, ready: string): Promise<void> => {
       await page.goto(`${server.address}?lang=${language}&${query}`);
       await page.waitForSelector(ready);

@@ -105,5 +105,6 @@ export const labelProblemsAtAllSizes = async (page: Page, selector: string = 'bo
     found.push(...(await labelProblems(page, selector)).map((problem) => `${size.width}×${size.height} ${problem}`));
   }
   if (before !== null) await page.setViewportSize(before);
+  await awaitFrames(page);
   return found;
 };
