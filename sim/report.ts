@@ -4,7 +4,7 @@ import type { Causes } from './why/causes.ts';
 import type { RunExplanation } from './explain/step.ts';
 import type { NodeHistory, RunOutcome } from './outcome/outcome.ts';
 import type { Phrase, Wording } from './text/phrase.ts';
-import type { PlanEntry, Verdict } from './scenario.ts';
+import type { PlanEntry, Timers, Verdict } from './scenario.ts';
 
 /**
  * One step in the explanation of a lost write: what happened to one copy, and the rule under which that is expected.
@@ -440,6 +440,8 @@ export interface RunReport {
   readonly causes?: Causes;
   /** A hash of all events. The same scenario and seed give the same hash. */
   readonly traceHash: string;
+  /** The scenario's `timers`. A report without this field had `aligned` ones. */
+  readonly timers?: Timers;
   /** The simulated length of the run. */
   readonly virtualMs: number;
   /** The real time that the run took, or 0 if it was not timed. */

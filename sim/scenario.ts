@@ -374,8 +374,16 @@ export interface Scenario {
   readonly restartsIfDown?: boolean;
   /** What the servers' clocks show at the start, in seconds since the Unix epoch. Default: 1700000000. */
   readonly startUnixSeconds?: number;
+  /** Default: `spread`. */
+  readonly timers?: Timers;
   readonly expects: Expectations;
 }
+
+/**
+ * `spread`: each cluster node's timer has a random phase, and a restarted sentinel asks for INFO at once. `aligned`: all
+ * timers first fire 100 ms after the start, as in files and links that do not record this setting.
+ */
+export type Timers = 'spread' | 'aligned';
 
 /** A scenario whose topology has been loaded. This is the input of a run and what a saved run stores. */
 export interface ResolvedScenario extends Scenario {

@@ -77,18 +77,17 @@ export class Cluster {
   }
 
   /** The data are loaded: from now on the node talks to others, and its timer runs. */
-  start(): void {
+  start(firstTickMs?: number): void {
     adoptLoadedSlots(this.state);
     this.save();
     noteEpochs(this.state);
     noteMovedSlots(this.state);
     this.followPrimary();
     this.backlog.open();
-    // Simulated nodes start in the same instant. Where an election follows a timeout without a random delay, timers in
-    // phase would split votes far more often than on real machines.
     const { host, random } = this.services;
-    if (this.state.behaviour.electsBestAtOnce) host.setTimer(ms(1 + random.below(TICK_MS)), this.tickAndSchedule);
-    else this.schedule();
+    // Where an election follows a timeout without a random delay, timers in phase would split most votes.
+    const delayMs = firstTickMs ?? (this.state.behaviour.electsBestAtOnce ? 1 + random.below(TICK_MS) : TICK_MS);
+    host.setTimer(ms(delayMs), this.tickAndSchedule);
   }
 
   /** Before `start` nobody is heard. */
@@ -160,13 +159,9 @@ export class Cluster {
     myself.neverFailsOver = settings.flag('cluster-replica-no-failover');
   }
 
-  private readonly schedule = (): void => {
-    this.services.host.setTimer(TICK_MS, this.tickAndSchedule);
-  };
-
   private readonly tickAndSchedule = (): void => {
     this.tick();
-    this.schedule();
+    this.services.host.setTimer(TICK_MS, this.tickAndSchedule);
   };
 
   private tick(): void {

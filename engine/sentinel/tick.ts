@@ -13,15 +13,13 @@ import { TICK_HZ } from './periods.ts';
 import { reconnect, sendPeriodicCommands } from './periodicCommands.ts';
 import type { Sentinel } from './sentinel.ts';
 
-export const startTicking = (sentinel: Sentinel): void => {
+export const startTicking = (sentinel: Sentinel, firstTickMs: number = 1): void => {
   const due = (): void => {
     tick(sentinel);
-    schedule(TICK_HZ + sentinel.services.random.below(TICK_HZ));
-  };
-  const schedule = (hz: number): void => {
+    const hz = TICK_HZ + sentinel.services.random.below(TICK_HZ);
     sentinel.host.setTimer(ms(Math.floor(MS_PER_SECOND / hz)), due);
   };
-  schedule(TICK_HZ);
+  sentinel.host.setTimer(ms(firstTickMs), due);
 };
 
 const tick = (sentinel: Sentinel): void => {

@@ -20,9 +20,8 @@ export class Cron {
     this.machine = machine;
   }
 
-  schedule(): void {
-    const { host, config } = this.parts;
-    host.setTimer(ms(Math.floor(MS_PER_SECOND / config.number('hz'))), () => {
+  schedule(delayMs: number = Math.floor(MS_PER_SECOND / this.parts.config.number('hz'))): void {
+    this.parts.host.setTimer(ms(delayMs), () => {
       if (!this.parts.state.isCronPaused && !this.parts.dispatch.suspension.isActive) this.run();
       this.schedule();
     });

@@ -59,6 +59,8 @@ export interface SentinelOptions {
   readonly configFile: Bytes;
   /** The absolute path of the data directory, for `dir`. Default: the configured directory. */
   readonly dataDirectory?: Bytes;
+  /** When it first connects to its primaries, in ms after the start. Default: 1. */
+  readonly firstTickMs?: number | undefined;
   /** Called when the sockets are open. */
   readonly listens?: () => void;
   /** Called when the sockets are open, and whenever the process title may have changed. */
@@ -201,7 +203,7 @@ class SentinelServer implements ServerHandle {
         followTitle(this.config, this.listening, this.options.titled);
         logStart(this.host, this.config, 'sentinel');
         if (!prepareSentinel(this.sentinel)) return;
-        startTicking(this.sentinel);
+        startTicking(this.sentinel, this.options.firstTickMs);
         this.scheduleCron();
       }),
     );

@@ -63,6 +63,8 @@ export interface ServerOptions {
   readonly keepsDigest?: boolean;
   /** False: the digest covers only which keys expire, not when. Default: true. */
   readonly hasExactExpiry?: boolean;
+  /** When its timer first fires, in ms after it is ready. Default: after one period. */
+  readonly firstTickMs?: number | undefined;
   /**
    * The path of the configuration file in the host's file system, for INFO and CONFIG REWRITE. Empty if there is none.
    */
@@ -489,9 +491,9 @@ class Server implements DataServerHandle {
     this.replicaSide.primaryAfterLoading = null;
     if (primary === null) this.host.note({ kind: 'role', role: 'primary', primary: null, because: [] });
     else this.replicaSide.follow(primary, continues, Math.max(0, database));
-    this.clusterMode?.cluster.start();
+    this.clusterMode?.cluster.start(this.options.firstTickMs);
     this.listening.logReady();
-    this.cron.schedule();
+    this.cron.schedule(this.options.firstTickMs);
   }
 
   private snapshotPosition(): SnapshotPosition {

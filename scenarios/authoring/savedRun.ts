@@ -7,11 +7,13 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
 import { withoutSurplus } from '../../sim/fault/checkEntry.ts';
-import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import type { PlanEntry, ResolvedScenario, Timers } from '../../sim/scenario.ts';
+import { timersOf, withRecordedTimers } from '../../sim/machine/timers.ts';
 import { validateSaved } from '../../sim/validate/validateScenario.ts';
 import { ANYTHING, TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
 import { readAs } from '../../sim/schema/readField.ts';
 import { readingFile } from '../../sim/schema/problems.ts';
+import { text } from '../../sim/schema/parameters.ts';
 import { orNull } from '../../sim/schema/field.ts';
 
 /** Version of the format; raised when an older file could no longer be read. */
@@ -67,6 +69,8 @@ export interface SavedRun extends SavedExtras {
    * kill, where it had no effect.
    */
   readonly killsLast?: true;
+  /** The timers that it ran with. A file without this field ran with `aligned` ones. */
+  readonly timers?: Timers;
   /** The seed of the run. */
   readonly seed: number;
   /** The trace hash that a replay must produce. Empty if the run ended in an error. */
@@ -85,6 +89,7 @@ export const saveRun = (
   faultline: SAVED_RUN_VERSION,
   seed,
   traceHash,
+  timers: timersOf(scenario),
   ...(Array.isArray(scenario.plan) && scenario.plan.some(isLastingKill) ? { killsLast: true } : {}),
   ...(failure === undefined
     ? {}
@@ -106,7 +111,7 @@ const isLastingKill = ({ do: name, forMs, mayMiss }: PlanEntry): boolean =>
 /** Serialises a saved run for writing to a file. The JSON is indented, except for recordings. */
 export const savedRunText = (saved: SavedRun): string => {
   const tapes: string[] = [];
-  const text = JSON.stringify(
+  const json = JSON.stringify(
     saved,
     (name, value: unknown) => {
       if (!RECORDINGS.includes(name) || !Array.isArray(value)) return value;
@@ -115,7 +120,7 @@ export const savedRunText = (saved: SavedRun): string => {
     },
     2,
   );
-  return text
+  return json
     .split(JSON.stringify(TAPE))
     .reduce((before, after, index) => `${before}${tapes[index - 1] ?? ''}${after}`);
 };
@@ -139,6 +144,7 @@ const SAVED_RUN = record(
   { faultline: count(SAVED_RUN_VERSION, SAVED_RUN_VERSION), seed: count(), traceHash: TEXT, scenario: ANYTHING },
   {
     killsLast: ANYTHING,
+    timers: text('', ['spread', 'aligned']),
     failure: record({ check: TEXT, cause: TEXT }, { code: TEXT }),
     planted: listOf(TEXT, PLANTED_MAX),
     own: record(
@@ -166,7 +172,7 @@ export const readSavedRun = (value: unknown, origin: string): SavedRun =>
         said`was saved by a newer version of Faultline (format ${version}; this version reads format ${SAVED_RUN_VERSION}): upgrade Faultline`,
       );
     const saved = readAs<SavedRun>(SAVED_RUN, value, '');
-    const scenario = validateSaved(saved.scenario, 'scenario');
+    const scenario = withRecordedTimers(validateSaved(saved.scenario, 'scenario'), saved.timers);
     const { topology, plan } = scenario;
     if ('file' in topology)
       throw new ScenarioError(said`scenario.topology: must be inline in a saved run, not a file reference`);

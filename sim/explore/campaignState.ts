@@ -97,6 +97,7 @@ export const tallyFrom = (counts: Readonly<Record<string, number>>): Map<number,
 export const setupDigest = (setup: CampaignSetup, more: readonly string[]): string => {
   const {
     teaches: _teaches,
+    timers: _timers,
     topology: { name: _name, warnings: _warnings, notes: _notes, phrases: _phrases, ...topology },
     ...scenario
   } = setup.scenario;

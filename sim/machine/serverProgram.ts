@@ -26,9 +26,11 @@ import { runEntrypoint } from './entrypoint.ts';
 import type { Container } from '../topology/nodeAddresses.ts';
 import { type ProcessSpec, VERSION_DEFAULT, configFileOf } from '../topology/topology.ts';
 import { CONFIG_FILE, configText, keepingAt, prepareConfigFile, writeAtStart } from './configFile.ts';
+import { firstTickMsOf } from './timers.ts';
+import type { Timers } from '../scenario.ts';
 import { limitMemory } from './memoryLimit.ts';
 import type { SimProcess } from './simProcess.ts';
-import type { BinaryRun } from '../startup/binaryRun.ts';
+import type { BinaryRun, ServerStart } from '../startup/binaryRun.ts';
 import { ScriptedStart, type ScriptPlatform } from '../startup/scriptedStart.ts';
 
 /** Bugs of the engine that a test can switch on, by name. */
@@ -53,6 +55,7 @@ export interface Platform extends Pick<Container, 'addressOf' | 'served'> {
   /** False: the nodes of this run may differ in the expiry times of their keys. */
   readonly hasExactExpiry?: boolean;
   readonly binaries?: BinaryRun | null;
+  readonly timers?: Timers;
 }
 
 /** Throws `ConfigError` for directives that a configuration file cannot have. */
@@ -67,7 +70,8 @@ export const serverProgram = (
     const process = self();
     const spec =
       process.version === null ? platform.configured() : { ...platform.configured(), version: process.version };
-    const common = { bugs, hasExactExpiry: platform.hasExactExpiry ?? true, binaries: platform.binaries ?? null };
+    const { hasExactExpiry = true, binaries = null, timers = 'spread' } = platform;
+    const common = { bugs, hasExactExpiry, binaries, timers };
     const isFirst = process.starts === 1 && !platform.isAdded;
     const script = spec.entrypoint?.script;
     if (script !== undefined) {
@@ -148,6 +152,7 @@ interface RunWide {
   readonly bugs: Bugs;
   readonly hasExactExpiry: boolean;
   readonly binaries: BinaryRun | null;
+  readonly timers: Timers;
 }
 
 /** What is known about the directives of one start. */
@@ -178,9 +183,10 @@ const run = (
     process.startsWithAof =
       directives.findLast(({ name }) => name === 'appendonly')?.values[0]?.toLowerCase() === 'yes';
     if (process.startsWithAof) process.aofLayout.started(spec.version ?? VERSION_DEFAULT, process.startedAt);
-    const real = { host, spec, process, text, path: file, directives, isChecked: isGiven && isChecked };
+    const firstTickMs = firstTickMsOf(process, spec, directives, common.timers);
+    const real = { host, spec, process, text, path: file, directives, firstTickMs, isChecked: isGiven && isChecked };
     if (common.binaries?.start(real) === true) return;
-    const server = start(host, spec, directives, file, common);
+    const server = start(real, common);
     process.onTerminate(() => server.shutdown('SIGTERM'));
     // A sentinel has no slots, and never needs more memory than at its start.
     if (!('heldBytes' in server)) return;
@@ -206,18 +212,16 @@ const refusal = ({ origin, version = VERSION_DEFAULT }: ProcessSpec, error: Conf
       );
 
 const start = (
-  host: Host,
-  { kind, version = VERSION_DEFAULT }: ProcessSpec,
-  directives: readonly Directive[],
-  configFile: Bytes | null,
+  { host, spec: { kind, version = VERSION_DEFAULT }, directives, path: configFile, firstTickMs }: ServerStart,
   { bugs, hasExactExpiry }: RunWide,
 ): ServerHandle | DataServerHandle =>
   kind === 'sentinel'
-    ? startSentinel(host, directives, { configFile: configFile ?? SENTINEL_FILE, bugs, version })
+    ? startSentinel(host, directives, { configFile: configFile ?? SENTINEL_FILE, bugs, version, firstTickMs })
     : startServer(host, [UNPROTECTED, ...directives], {
         version,
         keepsDigest: true,
         hasExactExpiry,
+        firstTickMs,
         bugs,
         clusterBugs: bugs,
         scripting: createLuaEngine,

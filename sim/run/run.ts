@@ -19,6 +19,7 @@ import type { OwnParts } from './own.ts';
 import type { AppLine, RunReport } from '../report.ts';
 import { reportOf } from './runReport.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
+import { timersOf } from '../machine/timers.ts';
 import { TraceWriter } from '../trace/traceWriter.ts';
 import type { TraceSink } from '../trace/traceEvent.ts';
 import { World } from './world.ts';
@@ -190,6 +191,7 @@ const sinkOf = (
     : new TraceWriter(writeTrace, seed, {
         scenario: scenario.name,
         plan: scenario.plan,
+        timers: timersOf(scenario),
         ...(realServers === undefined ? {} : { hasBinaries: true }),
       });
 };

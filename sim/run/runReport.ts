@@ -43,6 +43,7 @@ import type {
   VerdictReport,
 } from '../report.ts';
 import type { Expectations, ExpandedScenario, LogExpectation } from '../scenario.ts';
+import { timersOf } from '../machine/timers.ts';
 import { KIND } from '../time/kinds.ts';
 import { verdictsOf } from './verdicts.ts';
 import type { World } from './world.ts';
@@ -116,6 +117,7 @@ export const reportOf = (
     seed,
     ok: failures.length === 0,
     traceHash: kernel.hash,
+    timers: timersOf(scenario),
     outcome,
     virtualMs: Math.floor(kernel.now / MICROS_PER_MS),
     wallMs: 0,

@@ -42,6 +42,7 @@ import { SizedRun, runSizeOf } from './sizedRun.ts';
 import type { RunOptions } from './run.ts';
 import { nameServer } from './serverNames.ts';
 import type { ExpandedScenario, LogExpectation, ResolvedScenario } from '../scenario.ts';
+import { timersOf } from '../machine/timers.ts';
 import { Kernel } from '../time/kernel.ts';
 import { isAddress } from '../topology/addresses.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
@@ -344,6 +345,7 @@ export class World {
           : serverProgram(spec, bugs, () => process, {
               isAdded: isSpare,
               binaries: this.binaries,
+              timers: timersOf(this.scenario),
               hasExactExpiry: hasExactExpiry(this.scenario),
               configured: () => {
                 const { operator } = this.scenario.topology;

@@ -15,6 +15,8 @@ export interface ServerStart {
   readonly text: Bytes;
   readonly path: Bytes | null;
   readonly directives: readonly Directive[];
+  /** When its timer is to fire first, in ms after the start. Undefined: as the server does by itself. */
+  readonly firstTickMs: number | undefined;
   /** Whether the directives are the topology's own, so that an error in them ends the run. */
   readonly isChecked: boolean;
 }

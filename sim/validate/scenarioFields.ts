@@ -48,5 +48,9 @@ export const SCENARIO: ObjectField = object<WrittenScenario>('Scenario', 'a scen
   startUnixSeconds: whole('s', "the Unix time on the servers' clocks at the start (default: 1700000000)", {
     max: 0xffff_ffff,
   }),
+  timers: text(
+    "'spread' (default) gives each cluster node's timer a random phase; 'aligned' repeats runs that were saved without this field",
+    ['spread', 'aligned'],
+  ),
   expects: EXPECTS,
 });

@@ -48,6 +48,8 @@ export interface ScenarioFile {
   readonly restartsIfDown?: boolean;
   /** The Unix time on the servers' clocks at the start (default: 1700000000). */
   readonly startUnixSeconds?: number;
+  /** 'spread' (default) gives each cluster node's timer a random phase; 'aligned' repeats runs that were saved without this field. */
+  readonly timers?: 'spread' | 'aligned';
   /** The expected results; safety invariants must hold even if they are not listed. */
   readonly expects?: Expectations;
 }

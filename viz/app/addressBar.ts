@@ -99,6 +99,7 @@ export class AddressBar {
     return {
       source: source.kind === 'named' ? { scenario: source.scenario } : { run: await this.savedRoot(root) },
       seed: root.view.report.seed,
+      isAligned: root.view.report.timers === 'aligned',
       forks,
       shown: branches.indexOf(current),
       traceHash: current.view.report.traceHash,
@@ -132,7 +133,7 @@ export class AddressBar {
     if (location.href !== this.written) await this.start();
   }
 
-  private async openLink({ source, seed, forks, shown, traceHash, view }: Link): Promise<void> {
+  private async openLink({ source, seed, isAligned = false, forks, shown, traceHash, view }: Link): Promise<void> {
     const { session, forking, stage } = this.parts;
     const { player } = stage;
     const running = (virtualMs: number): void => stage.running(virtualMs);
@@ -140,7 +141,7 @@ export class AddressBar {
     stage.show(
       await session.open(
         'scenario' in source
-          ? { kind: 'named', scenario: source.scenario, seed }
+          ? { kind: 'named', scenario: source.scenario, seed, isAligned }
           : { kind: 'text', name: 'link', text: source.run, seed },
         running,
       ),

@@ -3,7 +3,7 @@
  * come to. What is short and speaks for itself stands in the query; what is long (a scenario of one's own, the forks)
  * is compressed and stands in the fragment, which no server ever sees.
  *
- *   ?scenario=sentinel/primary-killed&seed=1&shown=2&hash=…&mode=real&from=0&to=105000000&now=20000000&row=17&hide=bus&hideWord=PING#forks=…
+ *   ?scenario=sentinel/primary-killed&seed=1&shown=2&hash=…&timers=spread&mode=real&from=0&to=105000000&now=20000000&row=17&hide=bus&hideWord=PING#forks=…
  *   ?seed=1&…#run=…&lesson=…
  *
  * Always holds: a link from a stranger opens nothing but a bounded simulation. Lengths are bounded here, before and
@@ -58,6 +58,8 @@ export interface Link {
   /** The name of one of ours, or a saved run as text. */
   readonly source: { readonly scenario: string } | { readonly run: string };
   readonly seed: number;
+  /** Set if the scenario that it names ran with aligned timers, as in links with a hash but without `timers`. */
+  readonly isAligned?: boolean;
   readonly forks: readonly LinkFork[];
   /** The run that is shown: 0 is the root. */
   readonly shown: number;
@@ -72,6 +74,7 @@ const OWN: readonly string[] = [
   'seed',
   'shown',
   'hash',
+  'timers',
   'mode',
   'from',
   'to',
@@ -131,6 +134,7 @@ export const addressOf = async (link: Link, base: string): Promise<string> => {
     address.searchParams.set('shown', String(shown));
   }
   if (traceHash !== null) address.searchParams.set('hash', traceHash);
+  if ('scenario' in source) address.searchParams.set('timers', link.isAligned === true ? 'aligned' : 'spread');
   if (view !== null) {
     const {
       isDetailed,
@@ -182,7 +186,9 @@ export const linkIn = async (href: string): Promise<Link | null> => {
   const forks = readForks(fragment.get('forks') === null ? '[]' : await unpack(fragment.get('forks') as string));
   const traceHash = searchParams.get('hash');
   if (traceHash !== null && !HASH.test(traceHash)) throw new ScenarioError(said`the link has an invalid hash`);
+  const timers = searchParams.get('timers') ?? (traceHash === null ? 'spread' : 'aligned');
   return {
+    ...(packed === null && timers === 'aligned' && { isAligned: true }),
     source: packed === null ? { scenario: scenario ?? '' } : { run: await unpack(packed) },
     seed: integerIn(searchParams, 'seed', Number.MAX_SAFE_INTEGER) ?? 1,
     forks,

@@ -13,7 +13,7 @@ import type { RunStoreClient } from '../worker/runStoreClient.ts';
 
 /** What a root was opened from. */
 export type Opened =
-  | { readonly kind: 'named'; readonly scenario: string; readonly seed: number }
+  | { readonly kind: 'named'; readonly scenario: string; readonly seed: number; readonly isAligned?: boolean }
   | { readonly kind: 'text'; readonly name: string; readonly text: string; readonly seed: number };
 
 export interface Branch {
@@ -122,7 +122,11 @@ export class Session {
 
   private run(opened: Opened, onProgress?: Progress): Promise<Questions['open']['answer']> {
     return opened.kind === 'named'
-      ? this.client.ask('open', { scenario: opened.scenario, seed: opened.seed }, onProgress)
+      ? this.client.ask(
+          'open',
+          { scenario: opened.scenario, seed: opened.seed, isAligned: opened.isAligned === true },
+          onProgress,
+        )
       : this.client.ask('openText', { text: opened.text, name: opened.name, seed: opened.seed }, onProgress);
   }
 }

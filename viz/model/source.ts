@@ -15,6 +15,7 @@ import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenario
 import { needsBinaries } from '../../scenarios/authoring/savedRun.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { withRecordedTimers } from '../../sim/machine/timers.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { redactSecrets } from '../../sim/importers/secrets/placeholders.ts';
 import type { ReadText } from '../../sim/topology/topology.ts';
@@ -47,7 +48,7 @@ export const readSource = (text: string, name: string, seed: number, readText: R
   const trace = readTraceHeader(text, name);
   if (trace !== null)
     return {
-      scenario: trace.hasBinaries ? null : planned(trace.scenario, trace.plan, name, readText),
+      scenario: trace.hasBinaries ? null : planned(trace, name, readText),
       seed: trace.seed,
       traceHash: null,
       trace,
@@ -97,7 +98,7 @@ const fromSavedRun = (value: unknown, name: string): Source => {
 /** Null: it is no report. */
 const fromReport = (value: unknown, name: string, readText: ReadText): Source | null => {
   if (typeof value !== 'object' || value === null || !('ledger' in value) || !('traceHash' in value)) return null;
-  const { scenario, seed, traceHash, plan } = value as { readonly [name: string]: unknown };
+  const { scenario, seed, traceHash, plan, timers } = value as { readonly [name: string]: unknown };
   if (
     typeof scenario !== 'string' ||
     typeof traceHash !== 'string' ||
@@ -108,7 +109,7 @@ const fromReport = (value: unknown, name: string, readText: ReadText): Source | 
     throw new ScenarioError(said`${name}: the report is missing its scenario, seed or hash`);
   }
   if ((value as RunReport).outcome?.scope?.hasBinaries === true) throw new ScenarioError(needsBinaries(name));
-  const found = planned(scenario, plan, name, readText);
+  const found = planned({ scenario, plan, timers }, name, readText);
   if (found === null)
     throw new ScenarioError(
       said`${name}: the report's scenario '${scenario.slice(0, 80)}' is not bundled with the web UI; open a saved run, which includes its scenario`,
@@ -117,9 +118,13 @@ const fromReport = (value: unknown, name: string, readText: ReadText): Source | 
 };
 
 /** Our scenario of that name with that plan; null when there is none. */
-const planned = (scenario: string, plan: unknown, name: string, readText: ReadText): ResolvedScenario | null => {
+const planned = (
+  { scenario, plan, timers }: Pick<TraceFile, 'scenario' | 'plan' | 'timers'>,
+  name: string,
+  readText: ReadText,
+): ResolvedScenario | null => {
   const known = findScenario(scenario);
   if (known === null) return null;
-  const resolved = resolve(known, readText);
+  const resolved = withRecordedTimers(resolve(known, readText), timers);
   return { ...resolved, plan: validateScenario({ ...resolved, plan }, name).plan };
 };

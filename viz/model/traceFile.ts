@@ -22,6 +22,7 @@ export interface TraceFile {
   readonly scenario: string;
   /** As the header says it; not validated yet. */
   readonly plan: unknown;
+  readonly timers?: unknown;
   readonly text: string;
   /** Whether real servers ran, so that the page cannot repeat the run. */
   readonly hasBinaries: boolean;
@@ -41,7 +42,7 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
       said`${name}: trace version ${String(header['version'])} is not supported; the web UI reads version ${TRACE_VERSION}`,
     );
   }
-  const { seed, scenario, plan, hasBinaries, run = null } = header;
+  const { seed, scenario, plan, timers, hasBinaries, run = null } = header;
   if (typeof seed !== 'number' || !Number.isSafeInteger(seed) || seed < 0)
     throw new ScenarioError(said`${name}: line 1: missing seed`);
   return {
@@ -49,6 +50,7 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
     seed,
     scenario: typeof scenario === 'string' ? scenario : '',
     plan,
+    timers,
     text,
     hasBinaries: hasBinaries === true,
     run: run as TraceFile['run'],

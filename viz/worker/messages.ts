@@ -24,7 +24,10 @@ export interface Questions {
   };
   /** Runs a scenario of ours without keeping anything but the report. */
   readonly report: { readonly ask: { readonly scenario: string; readonly seed: number }; readonly answer: RunReport };
-  readonly open: { readonly ask: { readonly scenario: string; readonly seed: number }; readonly answer: RunView };
+  readonly open: {
+    readonly ask: { readonly scenario: string; readonly seed: number; readonly isAligned?: boolean };
+    readonly answer: RunView;
+  };
   /** What `source.ts` reads, as text; `seed` for what names none. */
   readonly openText: {
     readonly ask: { readonly text: string; readonly name: string; readonly seed: number };

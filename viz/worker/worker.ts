@@ -80,9 +80,11 @@ const handlers: Handlers = {
 };
 
 const longHandlers: LongHandlers = {
-  open: ({ scenario, seed }) => {
+  open: ({ scenario, seed, isAligned }) => {
     const source = named(scenario);
-    return source instanceof Promise ? source.then((read) => runStore.open(read, seed)) : runStore.open(source, seed);
+    const open = (read: ResolvedScenario): Opening =>
+      runStore.open(isAligned === true ? { ...read, timers: 'aligned' } : read, seed);
+    return source instanceof Promise ? source.then(open) : open(source);
   },
   openText: async ({ text, name, seed }) => runStore.openSource((await files()).openedSource(text, name, seed)),
   fork: ({ parent, change }) => runStore.fork(parent, change),

@@ -86,6 +86,8 @@ export interface Comparison {
 /** Where the scenario does not say otherwise. */
 const TOLERANCE: Margins = { percent: 20, ms: 500, points: 1 };
 
+export const marginsOf = ({ slowMs: _, ...stated }: Tolerance): Margins => ({ ...TOLERANCE, ...stated });
+
 const hasDowntime = ({ downtimeMs }: Figures): boolean => downtimeMs !== undefined;
 
 const FIGURES: readonly {
@@ -109,8 +111,8 @@ const FIGURES: readonly {
 
 /** The first column is what the others are held against. */
 export const compareWorlds = (scenario: string, columns: readonly Column[], stated: Tolerance = {}): Comparison => {
-  const { slowMs, ...margins } = stated;
-  const tolerance = { ...TOLERANCE, ...margins };
+  const { slowMs } = stated;
+  const tolerance = marginsOf(stated);
   const slowRuns = slowMs === undefined ? undefined : slowRunsOf(columns, slowMs);
   const fast = columns.map(({ world, runs }) => ({
     world,
@@ -258,7 +260,8 @@ const spreadOf = (values: readonly number[]): Spread | null => {
   return min === undefined || max === undefined ? null : { runs: values.length, min, median: medianOf(values), max };
 };
 
-const medianOf = (values: readonly number[]): number => {
+/** `values` are sorted. */
+export const medianOf = (values: readonly number[]): number => {
   const middle = (values.length - 1) / 2;
   return ((values[Math.floor(middle)] ?? 0) + (values[Math.ceil(middle)] ?? 0)) / 2;
 };

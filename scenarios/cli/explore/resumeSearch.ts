@@ -7,7 +7,7 @@
  *   stores no scenario (version 1)          continues with today's scenario and a warning, if its seeds and plans fit
  *   otherwise                               is refused
  *
- * Always holds: a state that continues keeps all its counts, seeds and failures.
+ * Always holds: a state that continues keeps all its counts, seeds and failures, and its timers.
  */
 import { existsSync } from 'node:fs';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
@@ -23,7 +23,8 @@ import {
 } from '../../../sim/explore/campaignState.ts';
 import { scenarioOf } from '../../../sim/explore/candidate.ts';
 import { readingFile } from '../../../sim/schema/problems.ts';
-import { saveRun } from '../../index.ts';
+import { timersOf, withRecordedTimers } from '../../../sim/machine/timers.ts';
+import { type SavedRun, saveRun } from '../../index.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { say, shown } from '../../node/io/language.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
@@ -119,13 +120,13 @@ export const searchStarts = async (
 };
 
 const resumed = async (
-  input: Input,
+  given: Input,
   search: Search,
   sources: SearchSources,
   file: string,
   campaigns: readonly SavedCampaign[],
 ): Promise<SearchStart> => {
-  const { name } = input.scenario;
+  const { name } = given.scenario;
   const place = campaigns.findIndex(({ scenario }) => scenario === name);
   const saved = campaigns[place];
   if (saved === undefined) {
@@ -133,6 +134,8 @@ const resumed = async (
     throw new ConfigError(said`--resume: ${file} was saved for ${known === '' ? '(none)' : known}, not for ${name}`);
   }
   const { scenario: _name, digest, sources: before, run, ...progress } = saved;
+  const scenario = withRecordedTimers(given.scenario, (run as Partial<SavedRun> | undefined)?.timers);
+  const input = timersOf(scenario) === timersOf(given.scenario) ? given : { ...given, scenario, isStored: true };
   const setup = setupOf(input.scenario, search);
   let start = startOf(input, search, sources, progress);
   if (!isOfSetup(digest, setup, decisiveFlags(search))) {
@@ -142,8 +145,8 @@ const resumed = async (
       start = startOf(input, search, sources, { ...progress, unverifiedRuns: runs });
     } else {
       checkSources(before, sources, file, name);
-      const { scenario } = readingFile(file, () => readRunInOrder(run, `campaigns[${place}].run`));
-      start = startOf(await withStored(input, scenario, file), search, sources, progress);
+      const stored = readingFile(file, () => readRunInOrder(run, `campaigns[${place}].run`));
+      start = startOf(await withStored(input, stored.scenario, file), search, sources, progress);
       tell(
         say`--resume: this build reads ${input.argument} differently; continuing with the scenario stored in ${file}`,
       );

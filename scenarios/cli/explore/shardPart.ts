@@ -8,6 +8,7 @@
 import { type CampaignState, setupDigest } from '../../../sim/explore/campaignState.ts';
 import type { CampaignSetup } from '../../../sim/explore/campaign.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import { withRecordedTimers } from '../../../sim/machine/timers.ts';
 import { type SavedRun, readSavedRun, saveRun } from '../../index.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import type { Search } from '../options/exploreOptions.ts';
@@ -77,10 +78,8 @@ export const readShardPart = (value: unknown, origin: string): ShardPart =>
       },
       { isStored: flag('') },
     );
-    return {
-      ...part,
-      shrunk: readAs(listOf(orNull(made('', readShrunk)), part.state.groups.length), part.shrunk, 'shard.shrunk'),
-    };
+    const shrunk = made('', (item, path) => readShrunk(item, path, part.run));
+    return { ...part, shrunk: readAs(listOf(orNull(shrunk), part.state.groups.length), part.shrunk, 'shard.shrunk') };
   });
 
 /** A saved run within another file. Throws `ScenarioError`. */
@@ -96,9 +95,12 @@ const SHRUNK = classLike({
   scenario: { plan: [] },
 });
 
-const readShrunk = (value: unknown, path: string): ShrunkFailure => {
+const readShrunk = (value: unknown, path: string, { timers }: SavedRun): ShrunkFailure => {
   const shrunk = readAs<ShrunkFailure>(SHRUNK, value, path);
-  const { scenario } = readSavedRun(saveRun(shrunk.scenario, shrunk.seed, shrunk.traceHash), path);
+  const { scenario } = readSavedRun(
+    saveRun(withRecordedTimers(shrunk.scenario, timers), shrunk.seed, shrunk.traceHash),
+    path,
+  );
   return { ...shrunk, scenario: inOrderOf(shrunk.scenario, scenario as ExpandedScenario) };
 };
 

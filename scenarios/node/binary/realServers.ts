@@ -89,6 +89,8 @@ class RealServers implements BinaryRun {
         );
       },
     });
+    // A real server's timer fires as soon as it has started.
+    if (start.firstTickMs !== undefined) host.block(ms(start.firstTickMs));
     host.onTurnEnd(() => guest.run());
     process.onTerminate(() => guest.terminate());
     process.whenEnded((end) => {

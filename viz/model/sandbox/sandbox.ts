@@ -9,6 +9,7 @@ import { said } from '../../../engine/core/said.ts';
 import { mapCommand, passwordsOf } from '../../../sim/importers/secrets/passwordPlaces.ts';
 import { Placeholders } from '../../../sim/importers/secrets/placeholders.ts';
 import { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
+import { withRecordedTimers } from '../../../sim/machine/timers.ts';
 import { idleScenario, openScenario } from '../../../sim/live/openScenario.ts';
 import { entryOf } from '../../../sim/live/steps.ts';
 import { Problems } from '../../../sim/schema/problems.ts';
@@ -16,7 +17,7 @@ import { Consoles } from './consoles.ts';
 import { Frames } from './frame.ts';
 import { BoardRecording } from './liveBoard.ts';
 import { type Deed, END_MICROS, MOVES_MAX, type Move, SEED, START_MICROS, type Script, checkTyped } from './script.ts';
-import { CONSOLES, type Setup } from './setup.ts';
+import { CONSOLES } from './setup.ts';
 import { topologyFor } from './topology.ts';
 
 /** A move takes this long, so that its reply and its first effects show even while time is paused. */
@@ -30,11 +31,11 @@ interface Parts {
   made: number;
 }
 
-const begin = (setup: Setup): Parts => {
-  const scenario = openScenario(
-    { ...idleScenario(topologyFor(setup)), name: 'sandbox' },
-    { clients: CONSOLES, isScripted: true },
-  );
+const begin = ({ setup, timers }: Script): Parts => {
+  const scenario = openScenario(withRecordedTimers({ ...idleScenario(topologyFor(setup)), name: 'sandbox' }, timers), {
+    clients: CONSOLES,
+    isScripted: true,
+  });
   const recording = new BoardRecording(scenario);
   const run = new InteractiveRun(scenario, SEED, { sink: recording });
   const consoles = new Consoles(run);
@@ -42,17 +43,18 @@ const begin = (setup: Setup): Parts => {
 };
 
 export class Sandbox {
-  private readonly setup: Setup;
+  private readonly opened: Script;
   private readonly placeholders: Placeholders;
   private moves: readonly Move[];
   private parts: Parts;
 
   /** Throws `ScenarioError` if a step is impossible. */
-  constructor({ setup, moves, now }: Script) {
-    this.setup = setup;
+  constructor(script: Script) {
+    const { moves, now } = script;
+    this.opened = script;
     this.moves = moves;
     this.placeholders = new Placeholders(new Map(), passwordsOf(moves));
-    this.parts = begin(setup);
+    this.parts = begin(script);
     const { world } = this.run;
     const problems = new Problems();
     for (const [index, move] of moves.entries())
@@ -70,12 +72,12 @@ export class Sandbox {
   }
 
   get script(): Script {
-    return { setup: this.setup, moves: this.moves, now: this.run.nowMicros };
+    return { ...this.opened, moves: this.moves, now: this.run.nowMicros };
   }
 
   goTo(micros: number): void {
     const until = Math.min(END_MICROS, Math.max(START_MICROS, Math.round(micros)));
-    if (until < this.run.nowMicros) this.parts = begin(this.setup);
+    if (until < this.run.nowMicros) this.parts = begin(this.opened);
     for (let move = this.moves[this.parts.made]; move !== undefined && move.at < until;) {
       this.run.advance(move.at);
       this.make(move);
@@ -94,7 +96,7 @@ export class Sandbox {
       'step' in deed
         ? { at, step: deed.step }
         : { at, ...deed, argv: mapCommand(deed.argv, (password) => this.placeholders.for(password)) };
-    if (!('step' in move)) checkTyped(move, this.setup, 'command');
+    if (!('step' in move)) checkTyped(move, this.opened.setup, 'command');
     this.make(move);
     this.moves = [...this.moves.slice(0, made), move];
     this.goTo(at + MOVE_MICROS);

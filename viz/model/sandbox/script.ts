@@ -8,6 +8,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { Step } from '../../../sim/live/steps.ts';
 import { ANYTHING, TEXT, count, listOf, record } from '../../../sim/schema/stored.ts';
+import { text } from '../../../sim/schema/parameters.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { CONSOLES, type Count, PERSISTENCES, type Setup, boundsOf, serversOf } from './setup.ts';
 
@@ -29,6 +30,8 @@ export interface Script {
   readonly moves: readonly Move[];
   /** The simulated time that is shown, in microseconds. */
   readonly now: number;
+  /** Absent in links that ran with aligned timers. */
+  readonly timers?: 'spread';
 }
 
 export const SEED = 1;
@@ -38,10 +41,13 @@ export const END_MICROS = 600_000_000;
 export const MOVES_MAX = 500;
 const COMMAND_LENGTH_MAX = 2000;
 
-export const newScript = (setup: Setup): Script => ({ setup, moves: [], now: START_MICROS });
+export const newScript = (setup: Setup): Script => ({ setup, moves: [], now: START_MICROS, timers: 'spread' });
 
 const TIME = count(START_MICROS, END_MICROS);
-const SCRIPT = record({ setup: ANYTHING, moves: listOf(ANYTHING, MOVES_MAX), now: TIME });
+const SCRIPT = record(
+  { setup: ANYTHING, moves: listOf(ANYTHING, MOVES_MAX), now: TIME },
+  { timers: text('', ['spread']) },
+);
 const STEP = record({ at: TIME, step: ANYTHING });
 const TYPED = record({ at: TIME, client: TEXT, node: TEXT, argv: listOf(ANYTHING, COMMAND_LENGTH_MAX) });
 
@@ -82,7 +88,7 @@ export const readScript = (value: unknown): Script => {
     if (!('step' in move)) checkTyped(move, setup, place);
     return move;
   });
-  return { setup, moves, now: script.now };
+  return { ...script, setup, moves };
 };
 
 /** The same session on another deployment. Moves lose the servers that it lacks, or are dropped with them. */

@@ -34,7 +34,7 @@ describe('findings', () => {
       'sentinel: { enabled: true }\nauth: { password: secret }\nreplica: { persistence: { enabled: false } }\n',
     );
     const volume = suspect(topology, 'no-volume');
-    const outcome = runFaultCase({ ...volume.proof.scenario, durationMs: 180_000 }, 1);
+    const outcome = runFaultCase({ ...volume.proof.scenario, durationMs: 240_000 }, 1);
     expect(outcome.before.lost).toBe(outcome.before.acknowledged);
     // A fifth of all writes is not reached: clients went on for long.
     expect(outcome.lost / outcome.acknowledged).toBeLessThan(0.2);

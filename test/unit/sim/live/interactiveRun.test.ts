@@ -172,8 +172,8 @@ describe('an interactive run', () => {
       if (returnsAfterSeconds !== null) dial(run, promoted)('SET', 'b', '2');
       return run.finish().outcome?.availability.groups.find(({ name }) => name === 'outside')?.downtime;
     };
-    expect(outageOf(4)).toMatchObject({ value: { totalMs: expect.closeTo(4000, -2.5) } });
-    expect(outageOf(7)).toMatchObject({
+    expect(outageOf(4.5)).toMatchObject({ value: { totalMs: expect.closeTo(4500, -2.5) } });
+    expect(outageOf(7.5)).toMatchObject({
       measured: false,
       reason: { text: expect.stringContaining('not have needed') },
     });
