@@ -47,6 +47,7 @@ export class Locks implements Follower {
   /** By key: those that were not released and may not have been given up. */
   private readonly open: Map<Bytes, Hold[]> = new Map();
   private readonly grants: Map<Operation, Grant[]> = new Map();
+  private readonly freed: WeakMap<Operation, Hold> = new WeakMap();
   private readonly timeOf: TimeOf;
   private readonly isIgnored: (key: Bytes) => boolean;
 
@@ -72,7 +73,11 @@ export class Locks implements Follower {
     const [written, key, value] = [nameOf(effect), effect[1] as Bytes, effect[2] ?? null];
     // Only its effect shows that a function, or a script that also writes, is a release. SET deletes only an expired key.
     if ((written === 'del' || written === 'unlink') && name !== 'set')
-      for (const deleted of effect.slice(1)) this.release(command, deleted, true);
+      for (const deleted of effect.slice(1)) {
+        const last = this.holds.get(deleted)?.at(-1);
+        if (last !== undefined) this.freed.set(operation, last);
+        this.release(command, deleted, true);
+      }
     if (!['set', 'setnx', 'pexpireat'].includes(written) || this.isIgnored(key)) return;
     const options = effect.map((word, index) => (index > 2 ? word.toLowerCase() : ''));
     const expiry =
@@ -115,6 +120,11 @@ export class Locks implements Follower {
       }
     }
     if (operation !== null) this.grants.delete(operation);
+  }
+
+  /** The token of the lock that an operation deleted; null if it deleted none. */
+  tokenFreedBy(operation: Operation): Bytes | null {
+    return this.freed.get(operation)?.token ?? null;
   }
 
   /** A process that has exited holds nothing. `at`: when it was last known to run. */

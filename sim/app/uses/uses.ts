@@ -16,7 +16,10 @@ export class Uses implements Follower {
   /** The sources of scripts by their hash. */
   readonly scripts: Map<string, Bytes> = new Map();
   private readonly bull: BullQueues = new BullQueues();
-  private readonly lists: ListQueues = new ListQueues((key) => this.bull.owns(key));
+  private readonly lists: ListQueues = new ListQueues(
+    (key) => this.bull.owns(key),
+    (operation) => this.locks.tokenFreedBy(operation),
+  );
   private readonly streams: Streams = new Streams();
   private readonly all: readonly Follower[];
 

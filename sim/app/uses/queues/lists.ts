@@ -4,7 +4,7 @@
  *
  * Always holds: a list is a queue only if a known library fills it, a blocking command waits on it, or it is popped at
  * the end opposite its pushes. A job that a library queued again is the same job. Equal elements that the application
- * queued separately are different jobs.
+ * queued separately are different jobs. A list that only signals the release of a lock is no queue.
  */
 import type { Bytes, Reply } from '../../../../engine/index.ts';
 import type { Operation } from '../../../client/history.ts';
@@ -28,6 +28,8 @@ interface List {
   isEdited: boolean;
   /** The elements that an application received without popping them, or removed by name. */
   readonly read: Set<Bytes>;
+  /** `isLiteral`: the element is one character, or appears in the source of its script. */
+  readonly pushes: { readonly element: Bytes; readonly operation: Operation; readonly isLiteral: boolean }[];
 }
 
 /** One execution of the command that queued a job. */
@@ -78,6 +80,7 @@ const isQueue = ({ kind, isAwaited, pushedAt, poppedAt }: List): boolean =>
 
 export class ListQueues implements Follower {
   private readonly isForeign: (key: string) => boolean;
+  private readonly tokenFreedBy: (operation: Operation) => Bytes | null;
   private readonly lists: Map<string, List> = new Map();
   private readonly created: Creations<Job> = new Creations();
   private readonly jobs: Job[] = [];
@@ -94,7 +97,8 @@ export class ListQueues implements Follower {
   private readonly received: Set<string> = new Set();
 
   /** `isForeign`: the key belongs to another kind of queue. */
-  constructor(isForeign: (key: string) => boolean) {
+  constructor(isForeign: (key: string) => boolean, tokenFreedBy: (operation: Operation) => Bytes | null) {
+    this.tokenFreedBy = tokenFreedBy;
     this.isForeign = isForeign;
   }
 
@@ -161,7 +165,7 @@ export class ListQueues implements Follower {
     for (const [key, { kind, isCut, isEdited, read }] of this.lists)
       if (kind === 'plain' && (isEdited || (isCut && [...read].some((one) => !popped.has(`${key}\0${one}`)))))
         doubtful.add(key);
-    const queues = [...this.lists].filter(([, list]) => isQueue(list));
+    const queues = [...this.lists].filter(([, list]) => isQueue(list) && !this.isSignal(list));
     const known = new Set(queues.map(([key]) => key).filter((key) => !doubtful.has(key)));
     const pops = all.filter(({ list }) => known.has(list));
     return {
@@ -171,6 +175,16 @@ export class ListQueues implements Follower {
       unmeasured: (by) => queues.filter(([key, { users }]) => doubtful.has(key) && users.has(by)).map(([key]) => key),
       vanished: (by, missed) => vanished(by, pops, missed, filled, fates),
     };
+  }
+
+  /** The release of a lock pushes onto it, and its elements are one constant or the tokens of that lock. */
+  private isSignal({ kind, pushes }: List): boolean {
+    const isConstant = pushes.every(({ element, isLiteral }) => isLiteral && element === pushes[0]?.element);
+    return (
+      kind === 'plain' &&
+      pushes.some(({ operation }) => this.tokenFreedBy(operation) !== null) &&
+      (isConstant || pushes.every(({ element, operation }) => element === this.tokenFreedBy(operation)))
+    );
   }
 
   private list(key: string): List {
@@ -183,6 +197,7 @@ export class ListQueues implements Follower {
       isCut: false,
       isEdited: false,
       read: new Set(),
+      pushes: [],
     };
     this.lists.set(key, list);
     return list;
@@ -193,6 +208,8 @@ export class ListQueues implements Follower {
     if (message !== null) this.list(key).kind = message.is === 'internal' ? 'internal' : 'ofLibrary';
     // A list that is replaced as a whole holds a state or a signal, as that of a lock does.
     if (message === null && this.deletions.get(key) === operation) this.list(key).kind = 'internal';
+    const isLiteral = element.length <= 1 || command.script?.includes(element) === true;
+    this.list(key).pushes.push({ element, operation, isLiteral });
     const job = this.created.next(command.intent, operation, () => this.jobOf(command, key, element, message));
     append(this.copies, `${key}\0${element}`, {
       job,

@@ -78,6 +78,18 @@ describe('a list', () => {
     expect(harmsOf([appAfter('BLPOP l 0.01', signal, signal, signal)])).toEqual({ duplicates: 0 });
   });
 
+  test.each([
+    ["redis.call('LPUSH', 'l', 1) redis.call('LTRIM', 'l', 0, 0)", undefined],
+    ["redis.call('DEL', 'l') redis.call('LPUSH', 'l', 'free')", undefined],
+    ["redis.call('LPUSH', 'l', ARGV[1])", undefined],
+    ["redis.call('LPUSH', 'l', 'job of ' .. ARGV[1])", 2],
+  ])('that the release of a lock fills is a queue only if its elements carry something: %s', (push, added) => {
+    const release = `${push} redis.call('DEL', 'lock')`;
+    const turn = (token: string) => [`SET lock ${token} NX`, 'BLPOP l 1', ['EVAL', release, '0', token]];
+    const app = appAfter(...turn('first'), ...turn('second'));
+    expect([app.jobs?.added, app.unmeasuredQueues, app.locks?.acquired]).toEqual([added, undefined, 2]);
+  });
+
   test.each([{ id: '1', task: 't' }, {}])('is not measured if Celery or Kombu has put a task back: %j', (own) => {
     const envelope = (headers: object) =>
       JSON.stringify({ body: '', headers: { ...own, ...headers }, properties: { delivery_tag: 'x' } });
