@@ -90,7 +90,8 @@ export const APP_FIGURES: readonly AppFigure[] = [
   figure('outageMs', ({ outageMs, isOutageUnmeasured, answered, messages }) =>
     answered + (messages?.received ?? 0) === 0 ? null : isOutageUnmeasured === true ? UNKNOWN : outageMs,
   ),
-  figure('beyondDelayMs', ({ beyondDelayMs }) => beyondDelayMs),
+  // An outage that never ends is infinite, which is null in JSON.
+  figure('beyondDelayMs', ({ beyondDelayMs: ms }) => (ms === undefined || Number.isFinite(ms) ? ms : UNKNOWN)),
   figure('longestCallMs', ({ calls }) => calls?.longestMs),
   figure('callsFailed', failedCalls),
   figure('callsNeverSettled', ({ calls }) => calls?.neverSettled),

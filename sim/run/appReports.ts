@@ -29,6 +29,8 @@ export const appReports = (
       const surroundings = surroundingsOf(ended, app);
       const { unservedMs, source, unmeasured, outages } = services[index] as AppService;
       const beyond = managed && without(unionOf(outages), managed.report().interruptions);
+      const beyondDelayMs =
+        beyond && (beyond.some(({ toMs }) => toMs === null) ? Infinity : lengthWithin(beyond, 0, surroundings.endMs));
       return app.report(
         {
           ledger: report,
@@ -40,7 +42,7 @@ export const appReports = (
         {
           outageMs: unservedMs,
           ...(unmeasured === null ? {} : { isOutageUnmeasured: true }),
-          ...(beyond && unmeasured === null && { beyondDelayMs: lengthWithin(beyond, 0, surroundings.endMs) }),
+          ...(beyondDelayMs !== undefined && unmeasured === null && { beyondDelayMs }),
           ...(source && { outageSource: source }),
         },
       );

@@ -6,6 +6,7 @@ import { withDelay } from '../../scenarios/cli/options/delayFlag.ts';
 import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
 import { loadApp } from '../../scenarios/node/app/js/loadApp.ts';
 import { type PlanEntry, runScenario } from '../../sim/index.ts';
+import { APP_FIGURES, UNKNOWN } from '../../sim/outcome/appFigures.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 import { resolvedScenario } from './resolved.ts';
 
@@ -54,7 +55,8 @@ describe('an application', () => {
     const workloads = appWorkloads({ ...app, env: { SETTINGS: settings } });
     const { apps = [], outcome } = runScenario(resolvedScenario(`managed/${name}`), 1, { workloads });
     const line = outcome?.summary.find(({ text }) => text.startsWith('Downtime beyond'))?.text;
-    return { line, beyondMs: apps[0]?.beyondDelayMs ?? NaN, gapMs: Number(apps[0]?.output.at(-1)?.text) };
+    const row = APP_FIGURES.find(({ key }) => key === 'beyondDelayMs')?.of(apps[0] ?? expect.fail('no report'));
+    return { line, row, beyondMs: apps[0]?.beyondDelayMs ?? NaN, gapMs: Number(apps[0]?.output.at(-1)?.text) };
   };
 
   test.each([
@@ -68,7 +70,7 @@ describe('an application', () => {
   });
 
   test('that stays connected to the old primary never recovers', async () => {
-    expect((await run('readonly', '')).line).toMatch(/never/);
+    expect(await run('readonly', '')).toMatchObject({ line: expect.stringMatching(/never/), row: UNKNOWN });
   });
 });
 
