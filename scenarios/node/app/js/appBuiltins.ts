@@ -97,7 +97,7 @@ const osOf = (hostname: string): Readonly<Record<string, unknown>> => ({
   arch: () => 'x64',
   machine: () => 'x86_64',
   endianness: () => 'LE',
-  cpus: () => [{ model: '', speed: 0, times: {} }],
+  cpus: () => [{ model: '', speed: 0, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } }],
   availableParallelism: () => 1,
   loadavg: () => [0, 0, 0],
   totalmem: () => 2 ** 30,

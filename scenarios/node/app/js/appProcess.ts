@@ -23,6 +23,7 @@ import { AppTimers } from './appTimers.ts';
 import { shownPath } from '../../io/files.ts';
 import { isOurs, ownFrames } from './ownErrors.ts';
 import { notHere, standInFor } from './notHere.ts';
+import { processFacts } from './processFacts.ts';
 import { type Origin, Realm } from './realm.ts';
 import type { Sources } from './sources.ts';
 import { NO_STAND_INS, type StandIns, standInsOf } from './standIns.ts';
@@ -228,7 +229,7 @@ export class AppProcess {
     };
     const output = (fd: number): object =>
       Object.assign(new EventEmitter(), { write, end: write, writable: true, isTTY: false, fd, _isStdio: true });
-    Object.assign(this.process, {
+    Object.assign(this.process, processFacts(), {
       env: destinations?.watchedEnv(env) ?? env,
       argv: ['node', spec.file],
       execArgv: [],
@@ -247,7 +248,6 @@ export class AppProcess {
       cwd: () => process.cwd(),
       uptime,
       emitWarning: (warning: unknown) => void this.say(`Warning: ${String(warning)}`),
-      memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
       hrtime: Object.assign((since?: readonly [number, number]) => this.hrtime(since), {
         bigint: () => BigInt(host.monotonicMicros()) * BigInt(NANOS_PER_MICRO),
       }),

@@ -1,0 +1,59 @@
+/**
+ * The members of `process` that describe resources, the user and the build of Node. They are the same in every run: code
+ * takes no simulated time, so it uses no CPU.
+ */
+
+const RESOURCES = [
+  'userCPUTime',
+  'systemCPUTime',
+  'maxRSS',
+  'sharedMemorySize',
+  'unsharedDataSize',
+  'unsharedStackSize',
+  'minorPageFault',
+  'majorPageFault',
+  'swappedOut',
+  'fsRead',
+  'fsWrite',
+  'ipcSent',
+  'ipcReceived',
+  'signalsCount',
+  'voluntaryContextSwitches',
+  'involuntaryContextSwitches',
+] as const;
+
+/** As `os.freemem()`. */
+const AVAILABLE_BYTES = 2 ** 29;
+
+export const processFacts = (): Readonly<Record<string, unknown>> => {
+  const cpuUsage = (): object => ({ user: 0, system: 0 });
+  const root = (): number => 0;
+  let mask = 0o022;
+  return {
+    cpuUsage,
+    threadCpuUsage: cpuUsage,
+    resourceUsage: () => Object.fromEntries(RESOURCES.map((name) => [name, 0])),
+    memoryUsage: Object.assign(() => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }), {
+      rss: () => 0,
+    }),
+    availableMemory: () => AVAILABLE_BYTES,
+    constrainedMemory: () => 0,
+    getActiveResourcesInfo: () => [],
+    getuid: root,
+    geteuid: root,
+    getgid: root,
+    getegid: root,
+    getgroups: () => [0],
+    umask: (next?: number | string) => {
+      const previous = mask;
+      mask = typeof next === 'string' ? Number.parseInt(next, 8) : (next ?? mask);
+      return previous;
+    },
+    argv0: 'node',
+    config: { target_defaults: {}, variables: {} },
+    features: { inspector: false, debug: false, ipv6: true, tls: true },
+    allowedNodeEnvironmentFlags: new Set(),
+    hasUncaughtExceptionCaptureCallback: () => false,
+    setSourceMapsEnabled: () => {},
+  };
+};
