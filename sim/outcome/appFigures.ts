@@ -114,7 +114,9 @@ export const APP_FIGURES: readonly AppFigure[] = [
   figure('entriesProcessed', ({ streams }) => streams?.processed),
   figure('entriesProcessedTwice', ({ streams }) => streams?.processedTwice),
   figure('entriesPending', ({ streams }) => streams?.pending),
-  figure('messagesPublished', ({ messages }) => messages?.published),
+  figure('messagesPublished', ({ messages }) =>
+    messages?.isMissedUnmeasured === true ? UNKNOWN : messages?.published,
+  ),
   figure('messagesReceived', ({ messages }) => messages?.received),
   figure('messagesMissed', missedMessages),
   figure('subscribersDisconnected', ({ messages }) => messages?.disconnected),

@@ -5,6 +5,7 @@
 import { type Bytes, globMatch } from '../../../engine/index.ts';
 import type { AppMessagesReport } from '../../report.ts';
 import { type Command, type Fates, type Follower, IN_FLIGHT_MICROS, type Intent } from '../command.ts';
+import { scriptChannels } from './scriptChannels.ts';
 
 /** `''` for a channel, `p` for a pattern, `s` for a shard channel. */
 export type ChannelKind = string;
@@ -34,9 +35,25 @@ export class Messages implements Follower {
   /** Those on which an application has tried to publish. */
   private readonly channels: Set<Bytes> = new Set();
   private readonly subscriptions: Subscription[] = [];
+  /** The channels on which scripts may have published, with null for any, and the applications that ran them. */
+  private readonly scripted: Set<Bytes | null> = new Set();
+  private readonly scriptUsers: Set<string> = new Set();
+  /** Those of the functions that were loaded. */
+  private readonly ofFunctions: Set<Bytes | null> = new Set();
+  /** Sources without a PUBLISH, so that each is searched once. */
+  private readonly silent: Set<Bytes> = new Set();
 
-  sent({ name, argv: [, channel] }: Command): void {
-    if ((name === 'publish' || name === 'spublish') && channel !== undefined) this.channels.add(channel);
+  sent({ by, name, argv, script }: Command): void {
+    const [, first] = argv;
+    if ((name === 'publish' || name === 'spublish') && first !== undefined) this.channels.add(first);
+    if (name === 'function' && first?.toLowerCase() === 'load')
+      for (const channel of scriptChannels(argv.at(-1) as Bytes, null)) this.ofFunctions.add(channel);
+    const ofScript = script === null || this.silent.has(script) ? [] : scriptChannels(script, argv);
+    if (script !== null && ofScript.length === 0) this.silent.add(script);
+    for (const channel of name.startsWith('fcall') ? this.ofFunctions : ofScript) {
+      this.scripted.add(channel);
+      this.scriptUsers.add(by);
+    }
   }
 
   answered({ by, name, argv: [, channel, payload], sentAt, intent }: Command): void {
@@ -64,16 +81,17 @@ export class Messages implements Follower {
     const all = [...this.published.values()];
     const own = this.subscriptions.filter((one) => one.by === by);
     const published = all.filter((one) => one.by === by).length;
-    if (published + own.length === 0) return null;
+    if (published + own.length === 0 && !this.scriptUsers.has(by)) return null;
     // Messages that a server or a script publishes are seen only if they arrive.
-    const isUnseen = ({ channel, received }: Subscription): boolean =>
+    const isUnseen = ({ kind, channel, received }: Subscription): boolean =>
       channel.startsWith('__key') ||
+      [...this.scripted].some((one) => one === null || (kind === 'p' ? globMatch(channel, one) : one === channel)) ||
       [...received.keys()].some((key) => !this.channels.has(key.slice(0, key.indexOf('\0')) as Bytes));
     return {
       published,
       received: own.flatMap(({ received }) => [...received.values()]).reduce((sum, count) => sum + count, 0),
       missed: own.reduce((sum, one) => sum + missedBy(one, all, endAt), 0),
-      ...(own.some(isUnseen) && { isMissedUnmeasured: true }),
+      ...((this.scriptUsers.has(by) || own.some(isUnseen)) && { isMissedUnmeasured: true }),
       disconnected: own.filter((one) => (one.untilAt === null && !one.isConnected) || isBroken(one)).length,
     };
   }

@@ -5,7 +5,7 @@ import { bytes, encodeCommand } from '../../../../engine/index.ts';
 import { type Shape, shapeTopology } from '../../../../scenarios/authoring/shapes.ts';
 import { assertPossible } from '../../../../sim/app/uses/jobs.ts';
 import { InteractiveRun, idleScenario, openScenario, runScenario } from '../../../../sim/index.ts';
-import { harmsOf } from '../../../../sim/outcome/appFigures.ts';
+import { APP_FIGURES, UNKNOWN, harmsOf } from '../../../../sim/outcome/appFigures.ts';
 
 const session = (shape: Shape = 'standalone', clients = ['outside']) => {
   const run = new InteractiveRun(openScenario(idleScenario(shapeTopology(shape)), { clients }), 1);
@@ -24,7 +24,7 @@ const session = (shape: Shape = 'standalone', clients = ['outside']) => {
   const finish = () => {
     const report = run.finish();
     const group = report.outcome?.availability.groups.find(({ kind }) => kind === 'application');
-    return { app: report.apps?.[0] ?? expect.fail('no report'), downtime: group?.downtime };
+    return { app: report.apps?.[0] ?? expect.fail('no report'), apps: report.apps ?? [], downtime: group?.downtime };
   };
   const sendTo = sendAs.bind(null, 'outside');
   return { run, pass, send: sendTo.bind(null, 'n1'), sendTo, sendAs, finish };
@@ -111,6 +111,22 @@ test.each([
 ])('missed messages are counted only if an application published them: %j', (commands, missed) =>
   expect(harmsOf([appAfter(...commands)])['missed-messages']).toBe(missed),
 );
+
+test.each([
+  [["redis.call('PUBLISH', 'news', 1)", '0'], null],
+  [["redis.call('PUBLISH', KEYS[1], 1)", '1', 'news'], null],
+  [["redis.call('publish', 'ne' .. ARGV[1], 1)", '0', 'ws'], null],
+  [["redis.call('PUBLISH', ARGV[1], 1)", '1', 'news', 'other'], 0],
+])('messages of a script are not measured although none arrives: %j', (words, missed) => {
+  const { run, sendAs, pass, finish } = session('standalone', ['outside', 'other']);
+  sendAs('outside', 'n1', 'PSUBSCRIBE n*');
+  run.inject({ do: 'kill', target: 'n1', forMs: 500 });
+  pass(1000);
+  sendAs('other', 'n1', ['EVAL', ...words]);
+  const { app, apps } = finish();
+  expect(harmsOf([app])['missed-messages']).toBe(missed);
+  expect(APP_FIGURES.find(({ key }) => key === 'messagesPublished')?.of(apps[1] ?? app)).toBe(UNKNOWN);
+});
 
 test('a script that releases a lock may also write', () => {
   const source = "if redis.call('GET', 'lock') == ARGV[1] then redis.call('SET', 'k', 1) redis.call('DEL', 'lock') end";
