@@ -29,6 +29,13 @@ export interface Retry {
   readonly sinceAt: number;
 }
 
+/** The oldest call that was made since this time, or else the oldest of all. */
+const oldestOf = (calls: Iterable<Call>, sinceAt: number): Call | undefined => {
+  for (const call of calls) if (call.atMicros >= sinceAt) return call;
+  const [first] = calls;
+  return first;
+};
+
 export class AppCalls {
   /** Retries that have not appeared on a connection yet, oldest first. */
   readonly retries: Set<Retry> = new Set();
@@ -107,12 +114,13 @@ export class AppCalls {
 
   /**
    * A command appears on a connection for the first time. Returns when the application asked for it, or null if no call
-   * explains it. Unless its call is `known`, that is assumed to be the oldest unsent one.
+   * explains it. Unless its call is `known`, that is assumed to be the oldest unsent one. `usedAt`: when the connection
+   * last carried a command. Calls that were unsent by then wait for another connection.
    */
-  claim(name: string, isBlocking: boolean, known: Call | null = null): number | null {
+  claim(name: string, isBlocking: boolean, known: Call | null = null, usedAt = 0): number | null {
     if (!this.seen.has(name) && !this.seen.has('')) this.hasUnseen = true;
     for (const calls of [this.unsent.get(name), this.unsent.get('')]) {
-      const [first] = known === null ? (calls ?? []) : [known];
+      const first = known ?? oldestOf(calls ?? [], calls === this.unsent.get('') ? 0 : usedAt);
       if (first === undefined) continue;
       calls?.delete(first);
       first.isBlocking = isBlocking;

@@ -71,6 +71,8 @@ export const blockMicrosOf = (name: string, argv: readonly string[]): number => 
 /** Whoever waited longer was not served meanwhile, even if an answer came in the end. As long as probes wait. */
 export const LATE_MICROS = 1_000_000;
 
+export const isScriptLoad = (name: string, argv: readonly string[]): boolean =>
+  name === 'script' && argv[1]?.toLowerCase() === 'load';
 export const isListening = (name: string): boolean => LISTENING.has(name);
 export const isOfLibrary = (name: string): boolean =>
   OF_LIBRARIES.has(name) || LISTENING.has(name) || name.endsWith('unsubscribe');

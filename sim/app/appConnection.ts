@@ -22,6 +22,10 @@ export class AppConnectionTraffic {
   server: string | null = null;
   /** The proxy through which it leads there; null if there is none. */
   proxy: string | null = null;
+  openedAt = 0;
+  lostAt: number | null = null;
+  /** When it last carried a command of the application, and the time before that one. */
+  usedAt: readonly [last: number, before: number] = [0, 0];
   /** Its subscriptions at a data node, by their kind and channel. */
   readonly subscriptions: Map<string, Subscription> = new Map();
   private readonly traffic: AppTraffic;
@@ -108,6 +112,7 @@ export class AppConnectionTraffic {
   /** `isLost`: it was not the application that ended it. */
   ended(isLost: boolean): void {
     const isBroken = isLost && !this.isLeft;
+    if (this.isPaired) this.lostAt = this.unanswered.get(this.answered + 1)?.sentAt ?? null;
     for (const sent of this.unanswered.values()) if (!sent.isOver) this.traffic.lost(sent, this, isBroken);
     for (const subscription of this.subscriptions.values()) this.traffic.disconnected(subscription, isBroken);
     this.subscriptions.clear();

@@ -30,6 +30,7 @@ import {
   isListening,
   isBlocking,
   isOfLibrary,
+  isScriptLoad,
   unifiedName,
 } from './appCommands.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -165,6 +166,7 @@ export class AppTraffic implements Requests {
     this.place.history.requests.set(localAddress, this);
     this.failures.attempted(this.place.now());
     this.connections.set(localPort, connection);
+    connection.openedAt = this.place.now();
     connection.server = this.place.serverAt(bytes(`${remoteAddress}:${remotePort}`));
   }
 
@@ -261,7 +263,10 @@ export class AppTraffic implements Requests {
     const call = calls.written(unified);
     if (call !== null && isBullWait(name, argv)) call.isInternal = true;
     this.failures.attempted(now());
-    const askedAt = text === '' || isQueued || repeated !== null ? null : calls.claim(unified, blocks, call);
+    const isAsked = (text !== '' || isScriptLoad(name, argv)) && !isQueued && repeated === null;
+    if (isAsked && connection.usedAt[0] < now()) connection.usedAt = [now(), connection.usedAt[0]];
+    const claimedAt = isAsked ? calls.claim(unified, blocks, call, connection.usedAt[1]) : null;
+    const calledAt = call?.atMicros ?? claimedAt;
     const sent: Sent = {
       by,
       name,
@@ -271,7 +276,8 @@ export class AppTraffic implements Requests {
       connection,
       script: this.scripts.sourceOf(hash),
       call,
-      askedAt: call?.atMicros ?? askedAt ?? now(),
+      askedAt: Math.min(calledAt ?? now(), hash === null ? Infinity : this.scripts.begunAt(hash, text, now())),
+      isAskSeen: calledAt !== null,
       sentAt: now(),
       intent: repeated ?? { isAcknowledged: false, operations: [] },
       isRetry: repeated !== null,
@@ -297,6 +303,8 @@ export class AppTraffic implements Requests {
     const { now, gaps } = this.place;
     const error = reply instanceof ErrorReply ? reply.text : null;
     this.over(sent, error === null ? 'ok' : 'failed');
+    if (error === null ? isScriptLoad(name, sent.argv) : error.startsWith('NOSCRIPT'))
+      this.scripts.continues(sent, now());
     if (text === '') {
       // In a cluster any node answers, whoever has the slots that the application wants.
       if (name === 'cluster') this.isOfCluster = true;
@@ -391,7 +399,9 @@ export class AppTraffic implements Requests {
   }
 
   /** A connection to a data node broke: what the application wants from now on has to wait. */
-  broke({ server }: AppConnectionTraffic): void {
+  broke(connection: AppConnectionTraffic): void {
+    const { server } = connection;
+    connection.lostAt ??= this.place.now();
     this.place.gaps?.lost(server ?? '', this.place.now());
     this.isBroken = true;
     this.fails(this.place.now(), null, server);

@@ -19,8 +19,15 @@ export interface Command {
   /** When the application called its library, as far as that is known, and when the command was sent; microseconds. */
   readonly askedAt: number;
   readonly sentAt: number;
-  /** Identifies its connection, and names the data node that this leads to if it is known. */
-  readonly connection: { readonly server: string | null };
+  /** Whether its call was observed. Otherwise it may have waited unseen for a connection. */
+  readonly isAskSeen: boolean;
+  readonly connection: {
+    /** The data node that it leads to; null if that is not known. */
+    readonly server: string | null;
+    readonly openedAt: number;
+    /** Since when it served nothing, if it broke or was closed without its replies. */
+    readonly lostAt: number | null;
+  };
   /** The source of its script; null if it runs none, or if the source was never sent. */
   readonly script: Bytes | null;
   readonly intent: Intent;

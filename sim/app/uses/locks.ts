@@ -1,7 +1,8 @@
 /**
  * Locks as their holders see them: held from the reply that grants one until the holder asks to release it. Where no
  * lock is ever released, they are leases and are held until they expire. Elsewhere a missing release may have been
- * dropped by the library or skipped after an error, so that hold ends at an unknown time before its expiry.
+ * dropped by the library or skipped after an error, so that hold ends at an unknown time before its expiry. A release
+ * whose call is not observed, and that follows a reconnection, was asked for at an unknown time since the connection was lost.
  *
  * A lock is a key that is set only if it is absent, by SET NX, SETNX or a script, and that is released again or has a
  * name that says so. The name keeps apart keys that only remember something, as for deduplication.
@@ -25,6 +26,8 @@ interface Hold {
   confirmedAt: number;
   expiresAt: number;
   releasedAt: number | null;
+  /** The earliest time of its release, if that may have waited unseen. */
+  releasedSinceAt?: number;
 }
 
 /** What a write does to a key, once the application learns that it did. */
@@ -149,13 +152,15 @@ export class Locks implements Follower {
     const isCertain = (hold: Hold): boolean =>
       isReleased(hold) || (areLeases && hold.grantedAt - hold.command.askedAt <= LATE_MICROS);
     const most = overlapsOf(locks, by, latestEnd);
-    const least = overlapsOf(locks, by, (hold) => (isCertain(hold) ? latestEnd(hold) : hold.confirmedAt));
+    const least = overlapsOf(locks, by, (hold) =>
+      isCertain(hold) ? (hold.releasedSinceAt ?? latestEnd(hold)) : hold.confirmedAt,
+    );
     const isExact = least.conflicts === most.conflicts && least.conflictMs === most.conflictMs;
     return { acquired, ...most, ...(isExact ? {} : { atLeast: least }) };
   }
 
   /** Without a token, it is the application's last hold on this connection, or else its last one. */
-  private release({ by, argv, connection, askedAt }: Command, key: Bytes, needsToken: boolean): void {
+  private release({ by, argv, connection, askedAt, isAskSeen }: Command, key: Bytes, needsToken: boolean): void {
     const own = (this.open.get(key) ?? []).filter(
       (hold) => hold.command.by === by && (!needsToken || argv.includes(hold.token)),
     );
@@ -164,6 +169,9 @@ export class Locks implements Follower {
     const hold = own.findLast((one) => one.command.connection === connection) ?? earlier.at(-1) ?? own.at(-1);
     if (hold === undefined) return;
     hold.releasedAt = Math.max(hold.grantedAt, askedAt);
+    const { lostAt } = hold.command.connection;
+    if (!isAskSeen && lostAt !== null && askedAt - connection.openedAt <= LATE_MICROS)
+      hold.releasedSinceAt = Math.min(hold.releasedAt, Math.max(hold.confirmedAt, lostAt));
     this.keepOpen(key, (one) => one !== hold);
   }
 

@@ -51,3 +51,12 @@ test('calls that fail in a row or wait for long are downtime; ordinary errors an
     [5 * SECOND, 7 * SECOND],
   ]);
 });
+
+test('a connection that is in use does not claim the call that waits for another one', () => {
+  let now = 1;
+  const calls = new AppCalls(() => now);
+  calls.begin('evalsha');
+  now = 9;
+  calls.begin('evalsha');
+  expect([calls.claim('eval', false, null, 5), calls.claim('eval', false, null, 0)]).toEqual([9, 1]);
+});

@@ -1,7 +1,7 @@
 /** What is reported of an outside client: which lists are queues, and what counts as its downtime and its writes. */
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { bytes, encodeCommand } from '../../../../engine/index.ts';
+import { type Bytes, bytes, encodeCommand } from '../../../../engine/index.ts';
 import { type Shape, shapeTopology } from '../../../../scenarios/authoring/shapes.ts';
 import { assertPossible } from '../../../../sim/app/uses/jobs.ts';
 import { InteractiveRun, idleScenario, openScenario, runScenario } from '../../../../sim/index.ts';
@@ -27,7 +27,18 @@ const session = (shape: Shape = 'standalone', clients = ['outside']) => {
     return { app: report.apps?.[0] ?? expect.fail('no report'), apps: report.apps ?? [], downtime: group?.downtime };
   };
   const sendTo = sendAs.bind(null, 'outside');
-  return { run, pass, send: sendTo.bind(null, 'n1'), sendTo, sendAs, finish };
+  /** A connection that stays open. Returns what sends a command on it. */
+  const connect = (host: string) => {
+    let write: (chunk: Bytes) => unknown = ignore;
+    const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
+    run.connect('outside', { host, port: 6379 }, handlers, (link) => (write = (chunk) => link.write(chunk)));
+    pass(20);
+    return (...words: readonly string[]) => {
+      write(encodeCommand(words.map(bytes)));
+      pass(20);
+    };
+  };
+  return { run, pass, connect, send: sendTo.bind(null, 'n1'), sendTo, sendAs, finish };
 };
 
 const appAfter = (...commands: readonly (string | readonly string[])[]) => {
@@ -132,6 +143,47 @@ test('a script that releases a lock may also write', () => {
   const source = "if redis.call('GET', 'lock') == ARGV[1] then redis.call('SET', 'k', 1) redis.call('DEL', 'lock') end";
   const turn = (token: string) => [`SET lock ${token} NX PX 9000`, ['EVAL', source, '0', token]];
   expect(appAfter(...turn('a'), ...turn('b')).locks).toEqual({ acquired: 2, conflicts: 0, conflictMs: 0 });
+});
+
+describe('the release of a lock', () => {
+  const source = "if redis.call('GET', 'lock') == ARGV[1] then redis.call('DEL', 'lock') end";
+  const release = ['EVALSHA', createHash('sha1').update(source).digest('hex'), '0', 'a'];
+
+  test('begins with the EVALSHA that gets NOSCRIPT', () => {
+    const [load, other] = [['SCRIPT', 'LOAD', source], 'SET lock b NX PX 1'];
+    const { send, pass, finish } = session();
+    send('SET lock a NX PX 100', release);
+    pass(200);
+    send(other, load, release);
+    expect(finish().app.locks).toEqual({ acquired: 2, conflicts: 0, conflictMs: 0 });
+  });
+
+  test('begins with the SCRIPT LOAD that it waits for', () => {
+    const { run, send, connect, pass, finish } = session();
+    const [holder, other] = [connect('n1'), connect('n1')];
+    send('SET lock a NX PX 100');
+    run.inject({ do: 'pause', target: 'n1', forMs: 1000 });
+    other('SET', 'lock', 'b', 'NX');
+    holder('SCRIPT', 'LOAD', source);
+    pass(1000);
+    holder(...release);
+    expect(finish().app.locks).toEqual({ acquired: 2, conflicts: 0, conflictMs: 0 });
+  });
+
+  test.each([
+    [0, null],
+    [1500, 1],
+  ])('that is sent %i ms after a reconnection may have waited for it only if that is soon', (ms, conflicts) => {
+    const { run, send, connect, pass, finish } = session();
+    send('SET lock a NX PX 9000');
+    run.inject({ do: 'kill', target: 'n1', forMs: 500 });
+    pass(1000);
+    send('SET lock b NX PX 9000');
+    const holder = connect('n1');
+    pass(ms);
+    holder('EVAL', source, '0', 'a');
+    expect(harmsOf([finish().app])['lock-conflicts']).toBe(conflicts);
+  });
 });
 
 test('a script that another application has loaded is understood', () => {
