@@ -42,7 +42,7 @@ export const appReports = (
         {
           outageMs: unservedMs,
           ...(unmeasured === null ? {} : { isOutageUnmeasured: true }),
-          ...(beyondDelayMs !== undefined && unmeasured === null && { beyondDelayMs }),
+          ...(beyondDelayMs !== null && unmeasured === null && { beyondDelayMs }),
           ...(source && { outageSource: source }),
         },
       );
