@@ -173,7 +173,17 @@ const withoutFailover = (course: Course, span: Span, phases: readonly Phase[]): 
   const isStall = phases.some(({ name, ms }) => (name === 'fault' || name === 'restart') && 2 * ms >= lengthMs);
   const trigger = triggerAt(course, span.fromMs);
   const isSuspected = course.all('suspected').some(({ atMs }) => covers(span, atMs));
-  if (!isStall || isSuspected || lengthMs < LATE_MS || trigger === undefined || !hitsPrimary(course, trigger))
+  const isTried = (course.report.failovers ?? []).some(
+    ({ atMs }) => atMs >= span.fromMs - LATE_MS && atMs < endOf(span),
+  );
+  if (
+    !isStall ||
+    isSuspected ||
+    isTried ||
+    lengthMs < LATE_MS ||
+    trigger === undefined ||
+    !hitsPrimary(course, trigger)
+  )
     return null;
   // A failover is no remedy for a primary that is only cut off from a proxy or a client.
   const cut = trigger.facts.find((fact) => fact.is === 'cut');
@@ -217,6 +227,10 @@ const blockerOf = (course: Course, outage: Draft, span: Span, phases: readonly P
     weight >= ROOT_WEIGHT || !isOneOf(outage, ['served']) || outage.atMs - atMs >= totalMs * LASTING;
   // A missing quorum is minor while the primary is healthy, unless these clients cannot reach it either.
   const isUnreachable = phases.some(({ name, ms }) => name === 'fault' && 2 * ms >= totalMs);
+  // An error that takes most of the time matters more than how sentinels react to it.
+  const rejected = phases.find(({ name, ms }) => name === 'rejected' && 2 * ms >= totalMs)?.detail;
+  const weightOf = (step: Draft): number =>
+    rejected !== undefined && rejectionOf(step) === rejected ? ROOT_WEIGHT - 1 : step.weight;
   const [blocker] = outage.causes
     .filter(
       ({ part, weight, code }) =>
@@ -232,13 +246,14 @@ const blockerOf = (course: Course, outage: Draft, span: Span, phases: readonly P
         isOneOf(outage, ['served']) ||
         (course.untilMs.get(step) ?? Infinity) >= outage.atMs - RECOVERY_MS,
     )
+    .filter((step) => rejected === undefined || !isOneOf(step, ['pingRefused']))
     // A server that these clients do not use may reject others.
     .filter((step) => {
       const error = rejectionOf(step);
       const names = phases.map(({ name, detail = '' }) => (name === 'loading' ? 'LOADING' : detail));
       return error === undefined || phases.length === 0 || names.some((name) => name.includes(error));
     })
-    .sort((left, right) => right.weight - left.weight || lengthOf(right) - lengthOf(left));
+    .sort((left, right) => weightOf(right) - weightOf(left) || lengthOf(right) - lengthOf(left));
   const { excuse } = outage.values;
   if (blocker !== undefined && (blocker.weight >= ROOT_WEIGHT || isOneOf(blocker, ['loop', 'expired'])))
     return sentenceOf(blocker);

@@ -357,7 +357,7 @@ const withoutNumbers = (reason: unknown): string => String(reason).replaceAll(/\
 const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
   const { node, other, atMs } = candidate;
   const denial = course.all('voteDenied').find((one) => one.other === node && one.atMs >= atMs);
-  const next = course.all('candidate').find((one) => one.node === node && one.atMs > atMs);
+  const next = course.all('candidate').find((one) => one.node === node && one.atMs > atMs && one.atMs <= course.endMs);
   const untilMs = next?.atMs ?? course.endMs;
   if (denial === undefined || denial.atMs > atMs + STAGE_MS) return;
   if (course.stateAt(node, untilMs) !== course.stateAt(node, atMs)) return;

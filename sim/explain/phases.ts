@@ -233,12 +233,17 @@ const serverPeriods = (course: Course): readonly Period[] => {
   });
   const refusals = course.steps.flatMap((step): readonly Period[] => {
     const error = rejectionOf(step) ?? '';
-    const isOfPrimary = course.roleAt(step.about[0] ?? '', step.atMs)?.isPrimary === true;
+    if (error === '') return [];
+    const [node = ''] = step.about;
+    const lastMs = course.untilMs.get(step) ?? step.atMs;
+    const fromMs =
+      error === 'READONLY' || course.roleAt(node, step.atMs)?.isPrimary === true
+        ? step.atMs
+        : course.all('role').find((one) => one.node === node && one.isPrimary && one.atMs > step.atMs)?.atMs;
     // Refusals are reported once a second.
-    const toMs = (course.untilMs.get(step) ?? step.atMs) + LATE_MS;
-    return error === 'READONLY' || (error !== '' && isOfPrimary)
-      ? [{ name: 'rejected', fromMs: step.atMs, toMs, detail: error }]
-      : [];
+    return fromMs === undefined || fromMs > lastMs
+      ? []
+      : [{ name: 'rejected', fromMs, toMs: lastMs + LATE_MS, detail: error }];
   });
   return [...downs, ...refusals, ...memoryPeriods(course)].filter(({ fromMs, toMs }) => fromMs < toMs);
 };

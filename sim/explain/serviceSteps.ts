@@ -175,7 +175,11 @@ const addOutage = (course: Course, group: ClientGroup, { fromMs, toMs }: Span, i
   const repair = course.last(
     ['back', 'healed', 'resumed', 'over', 'point', 'endpointMoved', 'demoted', 'fixSlots'],
     atMs,
-    (step) => isWithin(step) && (step.code !== 'back.replica' || needsReplica),
+    (step) =>
+      isWithin(step) &&
+      (step.code !== 'back.replica' || needsReplica) &&
+      // A slow sync takes its time, whenever the fault ends.
+      !(step.code === 'over' && step.causes.some(({ code }) => code === 'slowDisk')),
   );
   // After an unhindered failover, only a DNS record still has to change.
   const isNeeded =

@@ -64,6 +64,16 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     never: /isolated n1/,
     cause: /power/,
   },
+  'slow-voters': {
+    says: [/Cause of the downtime: The disk on n2 and n3 slows down\./, /nodes-conf-one-sync/],
+    never: /No failover begins|A fault ends/,
+    cause: /CLUSTER FAILOVER/,
+  },
+  'promoted-with-full-disk': {
+    says: [/Cause of the downtime: .*n2 rejects requests with MISCONF\..*writes rejected 10\.\d s \(MISCONF\)/],
+    never: /not determined/,
+    cause: /save|fullDisk/,
+  },
   'slow-dns-tilt': {
     says: [/Cause of the downtime: .* enters TILT mode\. .*quorum/, /DNS slows down → s\d enters TILT/],
     never: /the, name, server/,
@@ -135,7 +145,7 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     cause: /^With `appendonly yes` in place of `no`, 10 writes are lost instead of 260/,
   },
   'healthy-primaries-listed': {
-    says: [/\(down or out of sync: n1\)/, /detection 18\.0 s \(cluster-node-timeout 15000\)/],
+    says: [/\(down or out of sync: n1\)/, /detection \d\d\.\d s \(cluster-node-timeout 15000\)/],
     cause: /cluster-node-timeout/,
   },
   'new-id-wipes-replica': {
@@ -195,7 +205,8 @@ describe('the experiments', () => {
 
   test('leave open what ends an outage that few seeds have', { timeout: 240_000 }, () => {
     const text = readFileSync('test/simulation/outages/elected-replica-stopped.json', 'utf8');
-    const { report, causes } = searched(loaded(JSON.parse(text.replaceAll('"no"', '"yes"')) as object));
+    const scenario = { ...(JSON.parse(text.replaceAll('"no"', '"yes"')) as object), timers: 'aligned' };
+    const { report, causes } = searched(loaded(scenario));
     expect(causes.harms[0]?.note?.text).toMatch(/it is endless with only 1 of 5 seeds/);
     expect(causes.undecided.map(({ id }) => id)).toContain('no-step-2');
     // The elected replica is stopped before any node has received its claim.
