@@ -28,6 +28,7 @@ export type ClusterChange =
   | 'retriesLostElection'
   | 'scalesElectionDelay'
   | 'setsManualTimeout'
+  | 'survivesFailedSave'
   | 'throttlesReconnects'
   | 'votesOnceSettled'
   | 'votesWithoutPause';
@@ -207,6 +208,12 @@ export const CLUSTER_CHANGES: Readonly<Record<ClusterChange, Change>> = {
     valkey: 8.1,
     source: 'clusterCommandSpecial',
     noticed: 'cluster-manual-failover-timeout sets how long CLUSTER FAILOVER may take. Previously it was always 5 s.',
+  },
+  survivesFailedSave: {
+    since: null,
+    valkey: 9,
+    source: 'valkey 3372',
+    noticed: 'With `cluster-config-save-behavior best-effort`, a node that cannot save `nodes.conf` does not exit.',
   },
   throttlesReconnects: {
     since: null,

@@ -14,6 +14,7 @@ export type Redis7Change =
   | 'knowsHostnames'
   | 'noticesReboots'
   | 'protectsWhenBound'
+  | 'readsSeveralSavePoints'
   | 'refusesStalePing'
   | 'replicatesAbsoluteExpiry'
   | 'resumesAfterRestart'
@@ -77,6 +78,12 @@ export const REDIS_7_CHANGES: Readonly<Record<Redis7Change, Change>> = {
     since: '7.0',
     source: 'clientAcceptHandler',
     noticed: 'Protected mode applies even if bind is set. Previously any bind directive turned it off.',
+  },
+  readsSeveralSavePoints: {
+    since: '7.0',
+    source: 'loadServerConfigFromString',
+    noticed:
+      'One `save` line can have several save points, or one in quotes. Redis 6.2 silently ignores such a line and drops the default save points, so it may never save.',
   },
   refusesStalePing: {
     since: '7.0',

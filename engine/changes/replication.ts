@@ -1,9 +1,15 @@
 /** Changes since Redis 7.0 to synchronisation, persistence and atomic slot migration. */
 import type { Change } from './change.ts';
 
-export type ReplicationChange = 'hasDualChannel' | 'migratesSlots';
+export type ReplicationChange = 'checksFormatFirst' | 'hasDualChannel' | 'migratesSlots' | 'storesBeforeEmptying';
 
 export const REPLICATION_CHANGES: Readonly<Record<ReplicationChange, Change>> = {
+  checksFormatFirst: {
+    since: null,
+    valkey: 9,
+    source: 'valkey 2600',
+    noticed: 'A replica that cannot read the format of a snapshot keeps its old data. Previously it was left empty.',
+  },
   hasDualChannel: {
     since: null,
     valkey: 8,
@@ -17,5 +23,12 @@ export const REPLICATION_CHANGES: Readonly<Record<ReplicationChange, Change>> = 
     source: 'cluster_migrateslots.c',
     noticed:
       'CLUSTER MIGRATESLOTS moves slots atomically. Clients see a short pause of writes and then MOVED, never ASK or TRYAGAIN. A migration that fails leaves the slots with their source.',
+  },
+  storesBeforeEmptying: {
+    since: '8.2',
+    valkey: 8,
+    source: 'redis 13495; valkey 926',
+    noticed:
+      'A replica that cannot sync a received snapshot to its disk keeps its old data. Previously it was left empty.',
   },
 };

@@ -148,6 +148,12 @@ export const UNMODELLED: Readonly<Record<string, Unmodelled>> = {
     noticed: '`nodes.conf` is overwritten in place, so a power loss can corrupt it. The engine replaces it atomically.',
     when: ['cluster', 'step tornWrites', 'power loss'],
   },
+  'nodes-conf-one-sync': {
+    versions: ['redis-6.2', 'redis-7.0'],
+    source: 'redis 10924',
+    noticed: 'Saving `nodes.conf` takes one fsync. The engine takes two, so a slow disk stalls a node twice as long.',
+    when: ['cluster', 'step slowDisk'],
+  },
   // Replication and persistence.
   'blocked-command-checks': {
     versions: SINCE_7_2,
@@ -167,18 +173,6 @@ export const UNMODELLED: Readonly<Record<string, Unmodelled>> = {
     source: 'redis 14575',
     noticed: 'A diskless full sync can skip compression, so it takes longer on a narrow link.',
     when: ['full sync', 'step bandwidth'],
-  },
-  'flush-after-rename': {
-    versions: VALKEY,
-    source: 'valkey 926',
-    noticed: 'A replica that cannot store a received snapshot keeps its old data. In the engine it is left empty.',
-    when: ['full sync', 'step fullDisk'],
-  },
-  'flush-after-version-check': {
-    versions: VALKEY_9,
-    source: 'valkey 2600',
-    noticed: 'A replica that cannot read the format of a snapshot keeps its old data. In the engine it is left empty.',
-    when: ['full sync', 'mixed versions'],
   },
   'snapshot-as-aof-base': {
     versions: VALKEY_9,

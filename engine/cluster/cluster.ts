@@ -115,7 +115,8 @@ export class Cluster {
       state.mustHandleManualFailover = false;
     } else if (state.mustHandleFailover) handleReplicaFailover(state);
     if (state.mustUpdate) this.health.update(state);
-    if (state.mustSave) this.save(state.mustSync);
+    if (state.mustSave && this.isSaveOptional) this.saveOrWarn(state.mustSync);
+    else if (state.mustSave) this.save(state.mustSync);
     if (state.mustAnnounce) broadcastPong(state, 'all');
     state.mustAnnounce = false;
     noteMovedSlots(state);
@@ -125,22 +126,44 @@ export class Cluster {
    * A failed save ends the process: its promises could not be kept. Without `isDurable` a power loss may bring the file
    * before back, as redis-server has it for what gossip will tell again.
    */
-  save(isDurable = true): void {
+  private save(isDurable = true): void {
+    const { host } = this.services;
+    const problem = this.write(isDurable);
+    if (problem === null) return;
+    host.log('warning', `Fatal: can't update cluster config file: ${problem}`);
+    // What was said in this turn rests on what could not be saved: it must not leave.
+    for (const { link, inboundLink } of this.state.nodes.values()) {
+      link?.abandon();
+      inboundLink?.abandon();
+    }
+    host.exit(1);
+  }
+
+  /** Writes `nodes.conf`. Returns null, or why it could not. */
+  write(isDurable: boolean): string | null {
     const { host, settings } = this.services;
     this.state.mustSave = false;
     if (isDurable) this.state.mustSync = false;
     try {
       replaceFile(host, settings.text('cluster-config-file'), nodesConfText(this.state), isDurable);
+      return null;
     } catch (failure) {
       if (!(failure instanceof HostFileError)) throw failure;
-      host.log('warning', `Fatal: can't update cluster config file: ${failure.message}`);
-      // What was said in this turn rests on what could not be saved: it must not leave.
-      for (const { link, inboundLink } of this.state.nodes.values()) {
-        link?.abandon();
-        inboundLink?.abandon();
-      }
-      host.exit(1);
+      return failure.message;
     }
+  }
+
+  private get isSaveOptional(): boolean {
+    const { settings } = this.services;
+    return this.state.behaviour.survivesFailedSave && settings.text('cluster-config-save-behavior') === 'best-effort';
+  }
+
+  private saveOrWarn(isDurable: boolean): void {
+    if (this.write(isDurable) === null) return;
+    this.services.host.log(
+      'warning',
+      'Cluster config updated even though writing the cluster config file to disk failed.',
+    );
   }
 
   /** What is announced of us changed, or may have. */

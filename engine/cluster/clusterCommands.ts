@@ -85,8 +85,8 @@ export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] 
     row('bumpepoch', 2, '3.0.0', CHANGES, bump),
     row('reset', -2, '3.0.0', ['admin', 'noscript', 'stale'], (state, argv, call) => reset(state, argv, call.keyspace)),
     row('saveconfig', 2, '3.0.0', CHANGES, () => {
-      cluster?.save();
-      return OK;
+      const problem = cluster?.write(true) ?? null;
+      return problem === null ? OK : error(`ERR error saving the cluster node config: ${problem}`);
     }),
     ...sessionRows(cluster !== null),
   ];

@@ -177,18 +177,20 @@ export class AofWriter {
     const policy = settings.text('appendfsync') as string as LoggedNote['policy'];
     if (this.bufferBytes === 0) {
       // The last write may still need its sync, even if nothing was written since.
-      if (policy === 'everysec' && this.pendingSyncs === 0 && this.isSyncDue) this.syncByPolicy(file, policy);
+      if (policy === 'everysec' && this.pendingSyncs === 0) this.syncByPolicy(file, policy, this.ticks());
       return;
     }
     if (policy === 'everysec' && !force && this.pendingSyncs > 0 && this.postpone()) return;
     this.postponedSince = 0;
+    // Redis reads its clock before the write, which can block for long.
+    const now = this.ticks();
     if (!this.write(file, policy)) {
       if (policy === 'always') {
         this.fail("Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
       }
       return;
     }
-    this.syncByPolicy(file, policy);
+    this.syncByPolicy(file, policy, now);
   }
 
   /** Writes and syncs everything before it returns, whatever `appendfsync` says. Errors are only logged. */
@@ -336,7 +338,7 @@ export class AofWriter {
     assert(file.size() === this.incrementBytes, 'after a failed write the buffer must continue where the file ends');
   }
 
-  private syncByPolicy(file: File, policy: LoggedNote['policy']): void {
+  private syncByPolicy(file: File, policy: LoggedNote['policy'], now: number): void {
     if (this.isSuspended) return;
     if (policy === 'always') {
       try {
@@ -347,7 +349,7 @@ export class AofWriter {
             'Exiting...',
         );
       }
-    } else if (policy === 'everysec' && this.isSyncDue) {
+    } else if (policy === 'everysec' && now - this.lastSync >= this.ticksPerSecond) {
       if (this.pendingSyncs === 0) {
         this.syncedBytes = this.incrementBytes;
         this.pendingSyncs++;
@@ -355,7 +357,7 @@ export class AofWriter {
           this.pendingSyncs--;
         });
       }
-      this.lastSync = this.ticks();
+      this.lastSync = now;
     }
   }
 
@@ -444,10 +446,6 @@ export class AofWriter {
   /** `no-appendfsync-on-rewrite`: no syncs while a child writes to the disk. */
   private get isSuspended(): boolean {
     return this.options.hasChild() && this.settings.flag('no-appendfsync-on-rewrite');
-  }
-
-  private get isSyncDue(): boolean {
-    return this.ticks() - this.lastSync >= this.ticksPerSecond;
   }
 
   private ticks(): number {

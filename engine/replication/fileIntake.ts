@@ -9,9 +9,18 @@ import { HostFileError, type Timer } from '../host.ts';
 import type { Bytes } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
 import { replOffset } from '../core/units.ts';
-import { FLUSHING, type IntakeParts, LOADING, type SnapshotIntake, exitForDamage } from './snapshotIntake.ts';
+import {
+  FLUSHING,
+  type IntakeParts,
+  LOADING,
+  type SnapshotIntake,
+  exitForDamage,
+  refusesFormat,
+} from './snapshotIntake.ts';
 import { SnapshotTransfer } from './snapshotTransfer.ts';
 import { removeSyncFile } from './syncFile.ts';
+
+const UNWANTED = 'Removing the RDB file obtained from the master. This replica has persistence disabled';
 
 export class FileIntake implements SnapshotIntake {
   hasAll = false;
@@ -87,19 +96,25 @@ export class FileIntake implements SnapshotIntake {
     services.stopSaving('a file');
     const problem = this.transfer.finish(path);
     if (problem !== null) {
-      this.endWithoutData(problem);
+      if (!settings.version.behaviour.storesBeforeEmptying) this.emptyInVain();
+      host.log('warning', problem);
+      owner.failed('the snapshot cannot be kept');
       return;
     }
     host.note({ kind: 'saved', id, offset: replOffset(offset) });
+    owner.discardHistory();
+    if (refusesFormat(this.parts, this.transfer.framing.signature)) {
+      removeSyncFile(services, UNWANTED);
+      return;
+    }
     this.hasAll = true;
     connection.pause();
-    owner.discardHistory();
     host.log('notice', FLUSHING);
     services.empty(owner.progress, () => this.loadFile(path, rest));
   }
 
   /** The disk has refused the whole snapshot its place. Redis looks for that only when it has removed its old data. */
-  private endWithoutData(problem: string): void {
+  private emptyInVain(): void {
     const {
       services: { host, keyspace, settings },
       owner,
@@ -109,8 +124,6 @@ export class FileIntake implements SnapshotIntake {
     keyspace.flush(-1, settings.flag('replica-lazy-flush'));
     owner.emptied();
     host.log('notice', LOADING);
-    host.log('warning', problem);
-    owner.failed('the snapshot cannot be kept');
   }
 
   private loadFile(path: Bytes, rest: Bytes): void {
@@ -126,9 +139,8 @@ export class FileIntake implements SnapshotIntake {
           return;
         }
         this.hasAll = false;
-        const unwanted = 'Removing the RDB file obtained from the master. This replica has persistence disabled';
         if (result.ok) {
-          removeSyncFile(services, unwanted);
+          removeSyncFile(services, UNWANTED);
           connection.resume();
           owner.loaded(result.auxiliary, rest);
           return;
@@ -136,7 +148,7 @@ export class FileIntake implements SnapshotIntake {
         host.log('warning', `Failed trying to load the MASTER synchronization DB from disk: ${result.reason}`);
         owner.emptied();
         owner.failed('snapshot cannot be loaded');
-        removeSyncFile(services, unwanted);
+        removeSyncFile(services, UNWANTED);
       },
     );
   }

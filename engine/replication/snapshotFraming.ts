@@ -3,6 +3,7 @@
  * snapshot, and after `$EOF:` the mark again. Source: replication.c of Redis 7.0 (readSyncBulkPayload).
  */
 import { type Bytes, EMPTY } from '../core/bytes.ts';
+import { SIGNATURE_BYTES } from '../persistence/rdbFormat.ts';
 
 export const MARK_LENGTH = 40;
 const HEADER_BYTES_MAX = 64;
@@ -17,6 +18,8 @@ export type FramingResult =
   | { readonly state: 'broken'; readonly reason: string };
 
 export class SnapshotFraming {
+  /** The first bytes of the snapshot, which name its format, as far as they have arrived. */
+  signature: Bytes = EMPTY;
   /** Gets everything after the header. That includes the mark, which is recognised only when it is complete. */
   private readonly append: (part: Bytes) => void;
   private header: Bytes | null = EMPTY;
@@ -56,6 +59,7 @@ export class SnapshotFraming {
       this.header = null;
       input = text.slice(end + 2) as Bytes;
     }
+    this.signature = (this.signature + input.slice(0, SIGNATURE_BYTES - this.signature.length)) as Bytes;
     return this.mark === null ? this.receiveSized(input) : this.receiveMarked(input, this.mark);
   }
 

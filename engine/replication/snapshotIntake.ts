@@ -5,6 +5,7 @@
  */
 import type { Connection } from '../host.ts';
 import type { Bytes } from '../core/bytes.ts';
+import { snapshotProblem } from '../versions.ts';
 import type { ReplicationServices } from './services.ts';
 
 /** What the log says when the old data go, and when the new ones are read. */
@@ -49,4 +50,14 @@ export const exitForDamage = ({ host }: ReplicationServices, reason: string): vo
   host.log('warning', reason);
   host.log('warning', 'Terminating server after rdb file reading failure.');
   host.exit(1);
+};
+
+/** Ends the attempt before the old data go, if this version looks at the format first and cannot read it. */
+export const refusesFormat = ({ services: { host, settings }, owner }: IntakeParts, signature: Bytes): boolean => {
+  const problem = settings.version.behaviour.checksFormatFirst ? snapshotProblem(settings.version, signature) : null;
+  if (problem === null) return false;
+  host.log('warning', problem);
+  host.log('notice', 'MASTER <-> REPLICA sync: RDB version or signature incompatible, old data preserved');
+  owner.failed('snapshot cannot be loaded');
+  return true;
 };

@@ -16,12 +16,20 @@ import { type Bytes, EMPTY } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
 import { mark } from '../core/marks.ts';
 import type { Keyspace } from '../keyspace/keyspace.ts';
-import { RdbEndError, RdbError, logDamage } from '../persistence/rdbError.ts';
+import { RdbEndError, RdbError, RdbHeaderError, logDamage } from '../persistence/rdbError.ts';
+import { SIGNATURE_BYTES } from '../persistence/rdbFormat.ts';
 import { type RdbContents, logLoaded } from '../persistence/rdbReader.ts';
 import { RdbStreamReader, type StreamSlice } from '../persistence/rdbStreamReader.ts';
 import type { BlockingRead, ReplicationServices } from './services.ts';
 import { MARK_LENGTH, SnapshotFraming } from './snapshotFraming.ts';
-import { FLUSHING, type IntakeParts, LOADING, type SnapshotIntake, exitForDamage } from './snapshotIntake.ts';
+import {
+  FLUSHING,
+  type IntakeParts,
+  LOADING,
+  type SnapshotIntake,
+  exitForDamage,
+  refusesFormat,
+} from './snapshotIntake.ts';
 
 /** Whether the next snapshot is to be read from the socket. */
 export const loadsFromSocket = ({ settings, keyspace }: ReplicationServices): boolean => {
@@ -73,7 +81,13 @@ export class SocketIntake implements SnapshotIntake {
       this.fail(result.reason);
       return;
     }
-    if (!this.isLoading && this.framing.announced !== null) this.begin(this.framing.announced);
+    if (!this.isLoading && this.framing.announced !== null) {
+      const { signature } = this.framing;
+      const isKnown = signature.length === SIGNATURE_BYTES || result.state === 'done';
+      if (!isKnown && this.parts.services.settings.version.behaviour.checksFormatFirst) return;
+      if (refusesFormat(this.parts, signature)) return;
+      this.begin(this.framing.announced);
+    }
     if (result.state === 'done') {
       this.hasAll = true;
       this.rest = result.rest;
@@ -138,8 +152,8 @@ export class SocketIntake implements SnapshotIntake {
     } catch (failure) {
       if (!(failure instanceof RdbError)) throw failure;
       logDamage(services.host, failure);
-      // If the snapshot ends too early, the connection failed.
-      if (failure instanceof RdbEndError) this.fail(failure.message);
+      // If the snapshot ends too early, the connection failed. Another format is no damage either.
+      if (failure instanceof RdbEndError || failure instanceof RdbHeaderError) this.fail(failure.message);
       else this.stopForDamage(failure.message);
       return;
     }

@@ -75,7 +75,8 @@ export const OUTCOME = {
   'summary.unrestarted': 'Still down: {nodes}, for lack of a restart policy (set "restart", or add a "start" step)',
   'summary.redundancy': 'Redundancy: {state}',
   'summary.scope': 'Scope: {scope}',
-  'summary.unmodelled': 'Server behaviour not modelled (docs/versions.md): {names}',
+  'summary.unmodelled':
+    'Server behaviour not modelled (docs/versions.md): {names}. --binary runs the real server instead',
   'summary.scopeOmitting': 'Scope: {scope}; not modelled: {names}',
 
   'loss.none': 'none of {acknowledged,} acknowledged {acknowledged|write|writes}',

@@ -2,7 +2,7 @@
  * The running configuration: every directive with its value, checked when it is set.
  * Source: config.c of Redis 7.0 (configSetCommand, loadServerConfigFromString, and the functions that apply a change).
  */
-import { type Bytes, bytes, lower } from '../../core/bytes.ts';
+import { type Bytes, EMPTY, bytes, lower } from '../../core/bytes.ts';
 import { ConfigError, InvariantError } from '../../core/errors.ts';
 import type { Settings } from '../../commands/settings.ts';
 import { configAlias, configName } from '../../protocol/wireNames.ts';
@@ -150,6 +150,10 @@ export class Config implements Settings {
       if (isWrong) throw directiveError(directive, 'wrong number of arguments');
       let value: Bytes = directive.values.join(' ') as Bytes;
       if (name === 'save') {
+        if (!this.version.behaviour.readsSeveralSavePoints && value !== '' && directive.values.length !== 2) {
+          if (saveWasSet) continue;
+          value = EMPTY;
+        }
         // Several `save` lines are joined; an empty one removes those before it.
         if (saveWasSet && value !== '' && this.text('save') !== '') value = `${this.text('save')} ${value}` as Bytes;
         saveWasSet = true;

@@ -102,7 +102,6 @@ export const UNMODELLED_SETTINGS: Readonly<Record<string, string>> = {
   'cluster-announce-client-port': 'The port that clients are redirected to.',
   'cluster-announce-client-tls-port': 'The port that TLS clients are redirected to.',
   'cluster-blacklist-ttl': 'How long gossip cannot add a forgotten node again. The engine uses 60 seconds.',
-  'cluster-config-save-behavior': 'With `best-effort`, a node that cannot save `nodes.conf` does not exit.',
   'cluster-databases': 'The number of databases in a cluster. The engine has one.',
   'cluster-message-gossip-perc': 'The percentage of nodes that each message gossips about. The engine uses 10.',
   'cluster-ping-interval': 'How often nodes ping each other. The engine uses half the node timeout.',

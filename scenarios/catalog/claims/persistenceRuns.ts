@@ -25,7 +25,7 @@ export const loadsSnapshot: Scenario = {
   name: 'claims/loads-snapshot',
   teaches: 'A snapshot stores each key once, so its load time depends only on the size of the dataset.',
   topology: loneNode([
-    ['save', '3600 1'],
+    ['save', '3600', '1'],
     ['appendonly', 'no'],
   ]),
   plan: [command(at(30_000), 'redis-main', 'SAVE'), kill(at(30_200), 'redis-main')],

@@ -32,7 +32,7 @@ export const powerLossSnapshots: Scenario = {
   teaches:
     'With only RDB save points, a power loss loses everything since the last snapshot: minutes of writes, not seconds.',
   topology: loneNode([
-    ['save', '15 1'],
+    ['save', '15', '1'],
     ['appendonly', 'no'],
   ]),
   expects: {

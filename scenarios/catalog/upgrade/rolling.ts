@@ -54,7 +54,7 @@ export const failoverTooEarly: Scenario = {
   },
 };
 
-const alone = topologyOf('one node with snapshots', [{ name: 'n1', directives: [['save', '5 1']] }]);
+const alone = topologyOf('one node with snapshots', [{ name: 'n1', directives: [['save', '5', '1']] }]);
 
 export const backAgain: Scenario = {
   name: 'upgrade/back-again',

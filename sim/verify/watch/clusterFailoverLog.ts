@@ -12,6 +12,8 @@ import { becauseOf } from '../causes/explain.ts';
 
 const UNFINISHED = 'unfinished';
 const SERVES = 'serves';
+/** A real server's slots are seen a little after its promotion. */
+const SLOTS_FOLLOW_MS = 1000;
 
 /** What a node's own view knows beyond its events. */
 type Member = Pick<ClusterView, 'id' | 'ownsSlots' | 'reusedEpoch'>;
@@ -30,6 +32,7 @@ interface Attempt {
   votes: ClusterFailoverReport['votes'];
   slots: readonly number[];
   switchedMs: number | null;
+  isElected: boolean;
   outcome: string;
   /** It won with the votes of an earlier election; and when it gave the slots back. */
   reusesVotes: boolean;
@@ -63,7 +66,9 @@ export class ClusterFailoverLog {
       case 'candidate':
         return this.began(event, event.isManual);
       case 'elected':
-        return event.isForced ? this.began(event, true) : this.elected(event);
+        return this.elected(event);
+      case 'role':
+        return this.promoted(event);
       case 'slotsAssigned':
         return this.took(event);
       case 'ended':
@@ -117,6 +122,7 @@ export class ClusterFailoverLog {
       votes: null,
       slots: [],
       switchedMs: null,
+      isElected: false,
       outcome: UNFINISHED,
       reusesVotes: false,
       steppedDownMs: null,
@@ -125,23 +131,36 @@ export class ClusterFailoverLog {
 
   private elected(event: EventOf<'elected'>): void {
     const isRepeated = (this.memberNamed(event.node)?.reusedEpoch ?? null) !== null;
+    if (event.isForced) this.began(event, true);
     // No election has begun. Only an operator starts a failover of a primary that has not failed.
-    if (isRepeated) this.began(event, this.failed.get(event.address)?.has(event.node) !== true);
+    else if (isRepeated) this.began(event, this.failed.get(event.address)?.has(event.node) !== true);
     const attempt = this.open(event.node);
     if (attempt === undefined) return;
+    attempt.isElected = true;
+    if (event.isForced) return;
     attempt.votes = { given: event.votes, needed: event.quorum, primaries: event.known };
     attempt.reusesVotes = isRepeated;
   }
 
-  /** The replica that takes over the slots has succeeded; other replicas of the same primary were too late. */
+  /** In a shard without slots, the promotion is all that happens. */
+  private promoted({ node, change, atMs }: EventOf<'role'>): void {
+    const attempt = this.open(node);
+    if (change === 'promoted' && attempt?.isElected === true) this.succeeded(attempt, [], atMs);
+  }
+
   private took({ node, owner, slots, isByCommand, atMs }: EventOf<'slotsAssigned'>): void {
     const last = this.attempts.findLast(({ replica }) => replica === node);
     if (last === undefined) return;
     const member = this.memberNamed(node);
     if (last.reusesVotes && last.outcome === SERVES && owner === last.primary && member?.ownsSlots === false)
       last.steppedDownMs ??= atMs;
-    const attempt = owner === member?.id && !isByCommand ? this.open(node) : undefined;
-    if (attempt === undefined) return;
+    const wasPromoted = last.slots.length === 0 && last.switchedMs !== null && atMs - last.switchedMs < SLOTS_FOLLOW_MS;
+    if (owner === member?.id && !isByCommand && (wasPromoted || last.outcome === UNFINISHED))
+      this.succeeded(last, slots, atMs);
+  }
+
+  /** Other replicas of the same primary were too late. */
+  private succeeded(attempt: Attempt, slots: readonly number[], atMs: number): void {
     Object.assign(attempt, { slots, switchedMs: atMs, outcome: SERVES });
     for (const other of this.attempts) {
       if (other.primary === attempt.primary && other.outcome === UNFINISHED) other.outcome = 'overtaken';

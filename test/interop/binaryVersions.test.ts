@@ -1,0 +1,137 @@
+/** Differences between versions that lose data or end a server: each is run on the engine and on the real binaries. */
+import { describe, expect, test } from 'vitest';
+import type { VersionName } from '../../engine/index.ts';
+import { runScenario } from '../../scenarios/api/runScenario.ts';
+import { at, command, fullDisk, kill, slowDisk, start, threeClients } from '../../scenarios/authoring/plan.ts';
+import { topologyOf } from '../../scenarios/authoring/topologies.ts';
+import { threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
+import type { RunReport } from '../../sim/report.ts';
+import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import type { Topology } from '../../sim/topology/topology.ts';
+import { requireTool } from '../support/requireTool.ts';
+import { requireVersions, serverOf } from '../support/versionPrograms.ts';
+
+const PROMPT = ['repl-diskless-sync-delay', '0'];
+
+/** What `read` finds on the engine, and on the binaries. */
+const onBoth = <Found>(
+  topology: Topology,
+  versions: readonly VersionName[],
+  plan: readonly PlanEntry[],
+  read: (report: RunReport, log: string) => Found,
+  more: Partial<ResolvedScenario> = {},
+): Found[] => {
+  const processes = topology.processes.map((one, index) => ({ ...one, version: versions[index] ?? versions[0]! }));
+  const scenario: ResolvedScenario = {
+    name: 'versions',
+    teaches: '',
+    topology: { ...topology, processes },
+    workload: { clients: [], probes: [] },
+    plan,
+    durationMs: 20_000,
+    settlingMs: 1000,
+    expects: { verdicts: {} },
+    ...more,
+  };
+  const binary = [...new Set(versions)].map((version) => `${version}=${serverOf(version)}`);
+  return [{}, { binary }].map((options) => {
+    const lines: string[] = [];
+    return read(
+      runScenario(scenario, 1, { ...options, onServerLine: (_, line) => lines.push(line) }),
+      lines.join('\n'),
+    );
+  });
+};
+
+const lastReply = ({ strikes }: RunReport) => strikes.at(-1)?.outcome;
+const twice = (text: string) => [expect.stringContaining(text), expect.stringContaining(text)];
+
+const differences = (): void => {
+  const apart = (directives: string[][] = []) =>
+    topologyOf('two', [
+      { name: 'n1', directives: [PROMPT] },
+      { name: 'n2', directives },
+    ]);
+  const resync = (...faults: PlanEntry[]) => [
+    command(at(1000), 'n2', 'SET', 'old', 'data'),
+    ...faults,
+    command(at(2000), 'n2', 'REPLICAOF', 'n1', '6379'),
+    command(at(6000), 'n2', 'STRLEN', 'old'),
+  ];
+
+  test.each([
+    ['redis-7.0', '0'],
+    ['redis-7.4', '0'],
+    ['redis-8.8', '4'],
+    ['valkey-8', '4'],
+    ['valkey-9', '4'],
+  ] as const)('%s cannot sync a received snapshot, and has %s bytes left', (version, length) => {
+    const failing = { when: at(1500), do: 'ioError', target: 'n2', with: { on: 'sync', times: 1000 } };
+    expect(onBoth(apart(), [version], resync(failing), lastReply)).toEqual(twice(length));
+  });
+
+  test.each([
+    ['redis-7.0', 'disabled', '0'],
+    ['redis-7.0', 'swapdb', '4'],
+    ['valkey-8', 'disabled', '0'],
+    ['valkey-9', 'disabled', '4'],
+    ['valkey-9', 'flush-before-load', '4'],
+  ] as const)(
+    '%s with repl-diskless-load %s cannot read a snapshot, and has %s bytes left',
+    (version, load, length) => {
+      const topology = apart([['repl-diskless-load', load]]);
+      expect(onBoth(topology, ['redis-8.8', version], resync(), lastReply)).toEqual(twice(length));
+    },
+  );
+
+  test.each([
+    ['sync', true],
+    ['best-effort', false],
+  ])('with cluster-config-save-behavior %s and a full disk, a node exits: %s', (behaviour, exits) => {
+    const topology = threeAndThree({ directives: [['cluster-config-save-behavior', behaviour]] });
+    const plan = [fullDisk(at(8000), 'n2', 11_000), kill(at(9000), 'n1')];
+    const found = onBoth(topology, ['valkey-9'], plan, (_, log) => log.includes("Fatal: can't update cluster config"));
+    expect(found).toEqual([exits, exits]);
+  });
+
+  test('CLUSTER SAVECONFIG on a full disk is an error', () => {
+    const plan = [fullDisk(at(9000), 'n2', 200), command(at(9050), 'n2', 'CLUSTER', 'SAVECONFIG')];
+    expect(onBoth(threeAndThree(), ['redis-7.4'], plan, lastReply)).toEqual(twice('error saving the cluster node'));
+  });
+
+  test.each([
+    ['redis-6.2', ['2', '1'], '4'],
+    ['redis-6.2', ['2 1'], '0'],
+    ['redis-6.2', ['2', '1', '300', '10'], '0'],
+    ['redis-7.0', ['2', '1', '300', '10'], '4'],
+  ] as const)('%s with save %j has %s bytes after a crash', (version, points, length) => {
+    const topology = topologyOf('one', [{ name: 'n1', directives: [['save', ...points]] }]);
+    const plan = [
+      command(at(1000), 'n1', 'SET', 'old', 'data'),
+      kill(at(6000), 'n1'),
+      start(at(7000), 'n1'),
+      command(at(8000), 'n1', 'STRLEN', 'old'),
+    ];
+    expect(onBoth(topology, [version], plan, lastReply)).toEqual(twice(length));
+  });
+
+  test.each(['redis-7.0', 'valkey-9'] as const)('%s syncs again at once after a write that blocked', (version) => {
+    const topology = topologyOf('one', [{ name: 'n1', directives: [['appendonly', 'yes']] }]);
+    const blocked = (_: RunReport, log: string) => log.match(/fsync is taking too long/g)?.length;
+    const more = { workload: threeClients('n1:6379'), durationMs: 30_000 };
+    expect(onBoth(topology, [version], [slowDisk(at(2000), 'n1', 4000, 24_000)], blocked, more)).toEqual([6, 6]);
+  });
+
+  test('the failover of a shard without slots counts as one', () => {
+    const topology = threeAndThree();
+    const plan = [command(at(8000), 'n1', 'CLUSTER', 'DELSLOTSRANGE', '0', '5460'), kill(at(9000), 'n1')];
+    const everywhere = ['n2', 'n3', 'n4', 'n5', 'n6'].map((node) =>
+      command(at(8000), node, 'CLUSTER', 'DELSLOTSRANGE', '0', '5460'),
+    );
+    const found = onBoth(topology, ['valkey-9'], [...everywhere, ...plan], ({ failovers }) => failovers);
+    const served = [expect.objectContaining({ replica: 'n5', outcome: 'serves', slots: [] })];
+    expect(found).toEqual([served, served]);
+  });
+};
+
+requireTool('gcc', () => requireVersions(() => describe('the engine and the binaries', differences)));
