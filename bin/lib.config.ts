@@ -24,6 +24,8 @@ const ENTRIES: Readonly<Record<string, string>> = {
   snapshotChild: 'engine/node/snapshotChild',
   realMain: 'scenarios/node/real/realMain',
   fidelityMain: 'scenarios/tools/fidelity/fidelityMain',
+  sweepMain: 'scenarios/tools/sweep/sweepMain',
+  sweepWorker: 'scenarios/tools/sweep/sweepWorker',
   seedWorker: 'scenarios/node/runner/seedWorker',
   samplerWorker: 'scenarios/node/app/watchdog/samplerWorker',
   silenceWorker: 'scenarios/node/live/silenceWorker',

@@ -16,12 +16,12 @@ const PROMPT = ['repl-diskless-sync-delay', '0'];
 /** What `read` finds on the engine, and on the binaries. */
 const onBoth = <Found>(
   topology: Topology,
-  versions: readonly VersionName[],
+  versions: readonly [VersionName, ...VersionName[]],
   plan: readonly PlanEntry[],
   read: (report: RunReport, log: string) => Found,
   more: Partial<ResolvedScenario> = {},
 ): Found[] => {
-  const processes = topology.processes.map((one, index) => ({ ...one, version: versions[index] ?? versions[0]! }));
+  const processes = topology.processes.map((one, index) => ({ ...one, version: versions[index] ?? versions[0] }));
   const scenario: ResolvedScenario = {
     name: 'versions',
     teaches: '',

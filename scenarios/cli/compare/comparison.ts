@@ -86,7 +86,10 @@ export interface Comparison {
 /** Where the scenario does not say otherwise. */
 const TOLERANCE: Margins = { percent: 20, ms: 500, points: 1 };
 
-export const marginsOf = ({ slowMs: _, ...stated }: Tolerance): Margins => ({ ...TOLERANCE, ...stated });
+export const marginsOf = (stated: Tolerance): Margins => {
+  const { percent, ms, points } = { ...TOLERANCE, ...stated };
+  return { percent, ms, points };
+};
 
 const hasDowntime = ({ downtimeMs }: Figures): boolean => downtimeMs !== undefined;
 

@@ -1,10 +1,9 @@
-/** What makes the worlds differ within the tolerance: written by hand, printed on `docs/fidelity.md`. */
+/** What makes the worlds differ within the tolerance: written by hand, printed on `docs/fidelity-real-time.md`. */
 
 export const LIMITS: readonly string[] = [
   'Sudden link latency: a real kernel treats the delay as packet loss, retransmits and shrinks its congestion window, so data written in the meantime waits for another round trip. In `replication/stale-replica-reads`, real reads are 2.6 to 3.8 s stale and simulated reads are 2 s stale. The verdicts are the same. The simulated network models retransmission, receive windows and bandwidth, but not the congestion window.',
   'Power loss: the simulated disk keeps a random part of the unsynced data, while a real file system usually keeps nothing newer than its last writeback. The simulation therefore loses less, within the one second that everysec allows. Both results are within the tolerance.',
   'Timer phase and granularity: Sentinel pings once a second, counted from its start. Simulated processes all start at the same instant, so the pings always have the same phase when a fault is injected on a whole second. Real processes start up to half a second earlier, and detect an unresponsive primary up to 0.3 s sooner. Measured downtime changes in one-second steps, because an availability probe waits that long for an unresponsive machine, so a small shift in phase can change it by a second.',
   "Start-up time: Faultline's own server on TCP takes about half a second to start. This shows after a reboot in `persistence/*`: 5.5 s of downtime, compared with 5.2 s for redis-server.",
-  'Split votes: in Redis clusters the simulation splits votes more often than real servers (`cluster/three-primaries-at-once`), probably because its timers are in phase. As Valkey 9, whose elections have no random delay, each node starts its timer at a random phase.',
   'Machine load: in real runs every frame passes through the network switch, so a round trip takes several milliseconds, compared with half a millisecond in the simulation.',
 ];
