@@ -46,6 +46,8 @@ interface Period {
   readonly fromMs: number;
   readonly toMs: number;
   readonly detail?: string;
+  /** The detail does not account for a phase that is shorter, because others have taken most of its time. */
+  readonly detailMsMin?: number;
 }
 
 /** Clients find a repaired deployment within this time, unless something else is wrong. */
@@ -84,7 +86,7 @@ const lengthOf = (periods: readonly Period[]): number =>
 
 /** The details of the pieces of one phase, if they account for most of it. */
 const detailOf = (pieces: readonly Period[]): string => {
-  const known = pieces.filter(({ detail }) => detail !== undefined);
+  const known = pieces.filter(({ detail, detailMsMin = 0 }) => detail !== undefined && lengthOf(pieces) >= detailMsMin);
   return 3 * lengthOf(known) < 2 * lengthOf(pieces) ? '' : [...new Set(known.map(({ detail }) => detail))].join(', ');
 };
 
@@ -188,7 +190,12 @@ const detectionPeriods = (course: Course, old: string, electedMs: number): reado
     electedMs - verdict.atMs >= retryMs &&
     course.all('delayed').some((one) => isOfOld(one) && one.atMs >= verdict.atMs);
   return [
-    { name: 'detection', fromMs, toMs: verdict.atMs, ...(isTimeout ? { detail: setting } : {}) },
+    {
+      name: 'detection',
+      fromMs,
+      toMs: verdict.atMs,
+      ...(isTimeout ? { detail: setting, detailMsMin: timeoutMs / 2 } : {}),
+    },
     {
       name: 'election',
       fromMs: verdict.atMs,

@@ -16,7 +16,7 @@ import { type Partition, separates } from './partitions.ts';
 import { lossSeverity, worstOf } from './severity.ts';
 import { LATE_MS } from './spans.ts';
 import { listed } from '../text/wording.ts';
-import { MS_PER_SECOND } from '../../engine/core/units.ts';
+import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 
 /** An acknowledged write. */
 export interface AcknowledgedWrite {
@@ -24,7 +24,7 @@ export interface AcknowledgedWrite {
   readonly sentMs: number;
   readonly acknowledgedMs: number;
   /** The server that executed it, and the replication ID of that time; null if none did. */
-  readonly executed: { readonly executedBy: NodeView; readonly id: string } | null;
+  readonly executed: { readonly executedBy: NodeView; readonly id: string; readonly executedAt?: number } | null;
   /** The primary that serves its key at the end; null if none does. */
   readonly shard: NodeView | null;
   /** Null if it survived, or if its fate is unknown. */
@@ -133,7 +133,7 @@ const lossOf = (
   const first = episode[0] as AcknowledgedWrite;
   const last = episode.reduce((latest, write) => (write.acknowledgedMs > latest.acknowledgedMs ? write : latest));
   const server = last.executed?.executedBy;
-  const spanMs = Math.max(1, Math.ceil(last.acknowledgedMs - first.sentMs));
+  const spanMs = Math.max(1, Math.ceil(last.acknowledgedMs - earliestOf(episode)));
   const known = {
     writes: episode.length,
     losses: 1,
@@ -201,7 +201,8 @@ const windowMs = (
     ...shard.filter(({ lost, executed }) => lost === null && executed?.id === first.executed?.id),
     ...probed.filter(({ id, isLost }) => !isLost && id === first.executed?.id),
   ].filter(({ sentMs }) => sentMs <= first.sentMs);
-  const fromMs = kept.length === 0 ? first.sentMs : kept.reduce((latest, { sentMs }) => Math.max(latest, sentMs), 0);
+  const fromMs =
+    kept.length === 0 ? earliestOf(episode) : kept.reduce((latest, { sentMs }) => Math.max(latest, sentMs), 0);
   const lostProbes = probed.filter(({ id, isLost }) => isLost && id === last.executed?.id);
   const lastMs = lostProbes.reduce(
     (latest, { acknowledgedMs }) => Math.max(latest, acknowledgedMs),
@@ -225,6 +226,15 @@ const windowMs = (
     Math.ceil((crashMs - lastMs <= Math.max(pauseMs, PROBE_PERIOD_MS) ? Math.max(crashMs, lastMs) : dueMs) - fromMs),
   );
 };
+
+/** A write that had to wait for its server, as during a failover, begins when it is executed. */
+const startOf = ({ sentMs, executed }: AcknowledgedWrite): number => {
+  const executedMs = (executed?.executedAt ?? 0) / MICROS_PER_MS;
+  return executedMs - sentMs > PROBE_PERIOD_MS ? executedMs : sentMs;
+};
+
+const earliestOf = (episode: readonly AcknowledgedWrite[]): number =>
+  episode.reduce((earliest, write) => Math.min(earliest, startOf(write)), Infinity);
 
 const causeOf = (lost: LostWrite | null): string | null =>
   lost?.phrase === undefined ? null : lossClass(lost.phrase).code;

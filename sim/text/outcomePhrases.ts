@@ -72,7 +72,8 @@ export const OUTCOME = {
   'summary.violated': 'Violated: {check}: {detail}',
   'summary.crash': '{node} crashed at {at}: {reason}',
   'summary.stillDown': 'Still down: {nodes}',
-  'summary.unrestarted': 'Still down: {nodes}, for lack of a restart policy (set "restart", or add a "start" step)',
+  'summary.unrestarted':
+    'Still down: {nodes}, for lack of a restart policy (set "restart", or add a "start" step, after "boot" if the power is off)',
   'summary.redundancy': 'Redundancy: {state}',
   'summary.scope': 'Scope: {scope}',
   'summary.unmodelled':
@@ -104,7 +105,7 @@ export const OUTCOME = {
   'redundancy.none': 'none, there are no replicas',
   'redundancy.kept': 'all replicas stayed in sync',
   'redundancy.restored': 'all replicas were in sync again at {at}',
-  'redundancy.afterRepair': 'all replicas were in sync again at {at}, after the faults had ended',
+  'redundancy.afterRepair': 'all replicas were in sync again at {at}, in the recovery phase',
   'redundancy.degraded': 'never restored, {inSync} of {replicas} {replicas|replica|replicas} in sync at the end',
   'redundancy.missing': '{counted} (down or out of sync: {nodes})',
 

@@ -39,6 +39,7 @@ const syncsBadly: Fits = ({ has, tells, report }) =>
 
 export const directiveFixes = (topology: Topology): readonly Change[] => [
   ...passwordFixes(topology),
+  ...peerPasswordFixes(sentinelsIn(topology)),
   ...renameFixes(topology),
   ...sentinelFixes(sentinelsIn(topology)),
   ...dataFixes(topology),
@@ -214,6 +215,23 @@ const passwordFixes = (topology: Topology): readonly Change[] => {
       'auth-pass',
       directives.find(isMonitor)?.[2] ?? '',
     ]),
+  ];
+};
+
+/** Sentinels that share a password send it to each other. They do that by themselves only with `requirepass`. */
+const peerPasswordFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => {
+  const [password = null, ...others] = new Set(sentinels.map(passwordOf));
+  const start = ['sentinel', 'sentinel-pass'];
+  const meant = sentinels.filter((one) => (lineOf(one, start) ?? directiveOf(one, 'requirepass'))?.at(-1) !== password);
+  if (password === null || others.length > 0 || meant.length === 0) return [];
+  return [
+    {
+      id: 'sentinel-pass',
+      kind: 'fix',
+      label: said`with the password of the sentinels as ${quoted([start])} on ${namesOf(meant)}`,
+      cost: costOfFix({ kind: 'masterauth' }),
+      apply: editProcesses(meant, (one) => withDirective(one, start, [password])),
+    },
   ];
 };
 

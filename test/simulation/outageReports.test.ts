@@ -74,6 +74,7 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     never: /not determined/,
     cause: /save|fullDisk/,
   },
+  'sentinels-without-peer-password': { says: [/does not find 2 sentinels that agree/], cause: /sentinel-pass/ },
   'slow-dns-tilt': {
     says: [/Cause of the downtime: .* enters TILT mode\. .*quorum/, /DNS slows down → s\d enters TILT/],
     never: /the, name, server/,
@@ -308,4 +309,11 @@ test('a client that stops during an outage neither recovers nor stays down', () 
   expect(text).toMatch(/stray was not served from 10\.\d s until it stopped at 18\.0 s/);
   expect(text).toMatch(/Downtime ends for steady after/);
   expect(text).not.toMatch(/never recovered|never ends/);
+});
+
+test('the loss of a new primary does not begin before its promotion', () => {
+  const written = JSON.parse(readFileSync('test/simulation/outages/successor-stopped.json', 'utf8')) as object;
+  const { outcome, failovers = [] } = runScenario(loaded(written), 1);
+  const primaryMs = 20_000 - (failovers[0]?.switchedMs ?? NaN);
+  expect(outcome?.data).toMatchObject({ value: { rpoMs: expect.closeTo(primaryMs - 150, -2.5) } });
 });

@@ -61,7 +61,8 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'summary.loopbackOnly': '테스트하지 않음: DNS 캐시와 TCP keepalive. 엔드포인트가 127.0.0.1의 포트이기 때문입니다',
   'summary.apps': '애플리케이션: {harms}',
   'summary.cause': '원인: {cause}',
-  'summary.unrestarted': '재시작 정책이 없어 계속 멈춰 있음: {nodes}("restart"를 지정하거나 "start" 단계를 추가할 것)',
+  'summary.unrestarted':
+    '재시작 정책이 없어 계속 멈춰 있음: {nodes}("restart"를 지정하거나 "start" 단계를 추가할 것, 전원이 꺼졌으면 먼저 "boot")',
   'summary.redundancy': '이중화: {state}',
   'summary.scope': '전제: {scope}',
   'summary.unmodelled': '모델링하지 않은 서버 동작(docs/versions.md): {names}. --binary를 쓰면 실제 서버를 실행합니다',
@@ -92,7 +93,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'redundancy.none': '복제본이 없음',
   'redundancy.kept': '모든 복제본이 동기화를 유지함',
   'redundancy.restored': '{at}에 모든 복제본이 다시 동기화됨',
-  'redundancy.afterRepair': '장애가 끝난 뒤 {at}에 모든 복제본이 다시 동기화됨',
+  'redundancy.afterRepair': '복구 단계인 {at}에 모든 복제본이 다시 동기화됨',
   'redundancy.degraded': '회복되지 않음, 마지막에 복제본 {replicas}개 중 {inSync}개만 동기화됨',
   'redundancy.missing': '{counted}(중지되었거나 동기화되지 않음: {nodes})',
 

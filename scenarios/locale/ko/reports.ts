@@ -431,6 +431,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'with quorum {0} in place of {1}': '쿼럼을 {1} 대신 {0:으로} 하면',
   'A primary that has restarted and loads for longer is replaced.':
     '재시작한 뒤 이보다 오래 로드하는 프라이머리는 교체됩니다.',
+  'with the password of the sentinels as {0} on {1}': '{1}의 {0} 설정에 센티널의 비밀번호를 쓰면',
   'with the password of the data nodes as {0} on {1}': '{1}의 {0} 설정에 데이터 노드의 비밀번호를 쓰면',
   'with {0} for {1} on {2}': '{2}에 {1}에 대한 {0} 설정을 두면',
   'The new name is in one more place.': '새 이름이 한 곳에 더 적힙니다.',
