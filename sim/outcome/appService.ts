@@ -2,7 +2,7 @@
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
 import { commandText } from '../app/failures.ts';
-import { type Streak, isRegular } from '../app/workKinds.ts';
+import { type Streak, type WorkKind, isRegular } from '../app/workKinds.ts';
 import type { AppReport } from '../report.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { instant } from '../text/wording.ts';
@@ -23,7 +23,7 @@ import {
   unionOf,
   without,
 } from './spans.ts';
-import { type Surroundings, stallsOf } from './stalls.ts';
+import { type Surroundings, isLeftFreely, stallsOf } from './stalls.ts';
 
 /** An application whose last write is more recent than this is still writing. */
 const WRITING_MS = 5000;
@@ -49,12 +49,18 @@ const unservedOf = (ended: Ended, app: AppRun, failing: readonly Span[]): readon
     ...failing,
     ...late.map(inMs),
     ...[...kinds.refusals].map(({ fromMicros, toMicros }) => inMs([fromMicros, toMicros])),
-    ...waits.flatMap((wait) => stallsOf(wait, surroundings)),
+    ...waits.filter((wait) => !isLeftFreely(wait, surroundings)).flatMap((wait) => stallsOf(wait, surroundings)),
     ...(waitingSinceMs !== null && waitingSinceMs < ended.endMs - LATE_MS
       ? [{ fromMs: waitingSinceMs, toMs: null }]
       : []),
   ];
-  const outages = unionOf(spans);
+  const proven = unionOf(spans);
+  // A library may close all its connections after a failure on one of them.
+  const left = waits
+    .filter((wait) => isLeftFreely(wait, surroundings))
+    .flatMap((wait) => stallsOf(wait, surroundings))
+    .filter(({ fromMs }) => proven.some((span) => span.fromMs <= fromMs + LATE_MS && fromMs <= endOf(span) + LATE_MS));
+  const outages = unionOf([...proven, ...left]);
   // Other work that succeeds does not end the outage of regular work.
   const stopped = kinds.all
     // Work that also pauses without an outage, as that under a contended lock does, is not overdue.
@@ -63,9 +69,9 @@ const unservedOf = (ended: Ended, app: AppRun, failing: readonly Span[]): readon
     .flatMap(({ served, untilMicros }) => {
       const outage = outageAfter(served, outages);
       const toMs = untilMicros / MICROS_PER_MS;
-      return outage === undefined || toMs <= endOf(outage) + dueWithinMs(served)
-        ? []
-        : [{ fromMs: outage.fromMs, toMs }];
+      if (outage === undefined || toMs <= endOf(outage) + Math.max(dueWithinMs(served), LATE_MS)) return [];
+      const isReplaced = kinds.all.some((other) => standsIn(other, outage, toMs - dueWithinMs(served)));
+      return isReplaced ? [] : [{ fromMs: outage.fromMs, toMs }];
     });
   return without(
     after(unionOf([...outages, ...stopped]), Math.min(ended.firstStepMs, firstServedMs ?? 0)),
@@ -76,6 +82,16 @@ const unservedOf = (ended: Ended, app: AppRun, failing: readonly Span[]): readon
 /** Regular work is overdue after two of its usual intervals. */
 const dueWithinMs = ({ fromMicros, toMicros, count }: Streak): number =>
   (2 * (toMicros - fromMicros)) / (count - 1) / MICROS_PER_MS;
+
+/** Work that begins after an outage and lasts until overdue work goes on takes its place, as when a cache is refilled. */
+const standsIn = ({ served, paused }: WorkKind, outage: Span, untilMs: number): boolean => {
+  const streaks = [...paused.map((one) => one.served), ...(served === null ? [] : [served])];
+  const index = streaks.findIndex(({ fromMicros }) => fromMicros / MICROS_PER_MS > outage.fromMs);
+  const [before, next] = [streaks[index - 1], streaks[index]];
+  if (next === undefined || (before !== undefined && outageAfter(before, [outage]) !== undefined)) return false;
+  const span = inMs([next.fromMicros, next.toMicros]);
+  return next.count > 2 && span.fromMs <= endOf(outage) + LATE_MS && endOf(span) >= untilMs;
+};
 
 /** The outage at which regular work stopped. */
 const outageAfter = (work: Streak, outages: readonly Span[]): Span | undefined => {
@@ -138,7 +154,8 @@ const whyUnresumed = (app: AppRun, outages: readonly Span[]): Phrase | null => {
       const span = inMs([refused.fromMicros, refused.toMicros]);
       return phrase('unmeasured.workRefused', { ...values, since: instant(span.fromMs), at: instant(endOf(span)) });
     }
-    const outage = served !== null && isRegular(served) ? outageAfter(served, outages) : undefined;
+    const later = outages.filter(({ fromMs }) => fromMs * MICROS_PER_MS > (served?.fromMicros ?? 0));
+    const outage = served !== null && isRegular(served) ? outageAfter(served, later) : undefined;
     if (outage !== undefined && (lastServedMs ?? 0) - endOf(outage) > QUIET_MS)
       return phrase('unmeasured.workEnded', { ...values, at: instant(outage.fromMs) });
   }

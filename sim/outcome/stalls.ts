@@ -14,30 +14,41 @@ export interface Surroundings {
   readonly endMs: number;
 }
 
-export const stallsOf = (wait: Wait, { app, nodes, partitions, machineOf, endMs }: Surroundings): readonly Span[] => {
-  const { route, toMs, resumedMs, command, isAbandoned = false, isInterrupted = false } = wait;
+/** When the server of a wait could not be reached, also outside the wait. */
+const faultsOf = ({ route, fromMs: sinceMs }: Wait, { app, nodes, partitions, machineOf }: Surroundings): Span[] => {
   const hops = [route.proxy, route.server].filter((name) => name !== null);
   const machines = [app, ...hops.map(machineOf)];
-  const during = (fromMs: number, untilMs: number | null): readonly Span[] => {
-    const span = { fromMs: Math.max(fromMs, wait.fromMs), toMs: Math.min(untilMs ?? Infinity, toMs ?? Infinity) };
-    return span.toMs - span.fromMs > LATE_MS ? [{ ...span, toMs: span.toMs === Infinity ? null : span.toMs }] : [];
-  };
-  const unreachable = [
+  return [
     ...nodes
       .filter(({ name }) => hops.includes(name))
       .flatMap(({ states }) =>
         states.flatMap(({ state, fromMs }, index) => {
-          if (state === 'paused') return during(fromMs, states[index + 1]?.fromMs ?? null);
+          if (state === 'paused') return [{ fromMs, toMs: states[index + 1]?.fromMs ?? null }];
           // A connection does not come back with its server.
-          return state === 'down' && fromMs > wait.fromMs ? during(fromMs, null) : [];
+          return state === 'down' && fromMs > sinceMs ? [{ fromMs, toMs: null }] : [];
         }),
       ),
-    ...partitions
-      .filter((partition) =>
-        machines.slice(1).some((machine, index) => separates(partition, machines[index] ?? app, machine)),
-      )
-      .flatMap((partition) => during(partition.fromMs, endOf(partition))),
+    ...partitions.filter((partition) =>
+      machines.slice(1).some((machine, index) => separates(partition, machines[index] ?? app, machine)),
+    ),
   ];
+};
+
+/** The application itself closed a blocking command on a reachable server, as its own timeout does. */
+export const isLeftFreely = (wait: Wait, surroundings: Surroundings): boolean =>
+  wait.command !== null &&
+  wait.isInterrupted === false &&
+  faultsOf(wait, surroundings).every(
+    (fault) => fault.fromMs >= (wait.resumedMs ?? Infinity) || endOf(fault) <= wait.fromMs,
+  );
+
+export const stallsOf = (wait: Wait, surroundings: Surroundings): readonly Span[] => {
+  const { toMs, resumedMs, command, isAbandoned = false, isInterrupted = false } = wait;
+  const { endMs } = surroundings;
+  const unreachable = faultsOf(wait, surroundings).flatMap((fault) => {
+    const span = { fromMs: Math.max(fault.fromMs, wait.fromMs), toMs: Math.min(endOf(fault), toMs ?? Infinity) };
+    return span.toMs - span.fromMs > LATE_MS ? [{ ...span, toMs: span.toMs === Infinity ? null : span.toMs }] : [];
+  });
   // Giving up is not recovering.
   const isStuck = unreachable.some((span) => span.toMs === toMs) || (isInterrupted && endMs - (toMs ?? 0) > LATE_MS);
   const isWanted = resumedMs !== undefined && (resumedMs !== null || command === null || (isAbandoned && isStuck));

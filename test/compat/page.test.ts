@@ -99,3 +99,13 @@ describe('the page of earlier builds', () => {
     }
   });
 });
+
+test.each([
+  ['', undefined],
+  ['&hash=0123456789abcdef', true],
+  ['&hash=0123456789abcdef&timers=spread', undefined],
+  ['&timers=aligned', true],
+])('a link that ends in "%s" has aligned timers: %s', async (rest, isAligned) => {
+  const link = await linkIn(`http://page/?scenario=cluster/primary-killed&seed=1${rest}`);
+  expect(link?.isAligned).toBe(isAligned);
+});

@@ -7,11 +7,12 @@ import { assertPossible } from '../../../../sim/app/uses/jobs.ts';
 import { InteractiveRun, idleScenario, openScenario, runScenario } from '../../../../sim/index.ts';
 import { APP_FIGURES, UNKNOWN, harmsOf } from '../../../../sim/outcome/appFigures.ts';
 
+const ignore = () => undefined;
+
 const session = (shape: Shape = 'standalone', clients = ['outside']) => {
   const run = new InteractiveRun(openScenario(idleScenario(shapeTopology(shape)), { clients }), 1);
   run.warmUp();
   const pass = (ms: number) => run.advance(run.nowMicros + ms * 1000);
-  const ignore = () => undefined;
   /** Each command has a connection of its own. */
   const sendAs = (client: string, host: string, ...commands: readonly (string | readonly string[])[]) => {
     for (const command of commands) {
@@ -146,8 +147,8 @@ test('a script that releases a lock may also write', () => {
 });
 
 describe('the release of a lock', () => {
-  const source = "if redis.call('GET', 'lock') == ARGV[1] then redis.call('DEL', 'lock') end";
-  const release = ['EVALSHA', createHash('sha1').update(source).digest('hex'), '0', 'a'];
+  const source = "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end";
+  const release = ['EVALSHA', createHash('sha1').update(source).digest('hex'), '1', 'lock', 'a'];
 
   test('begins with the EVALSHA that gets NOSCRIPT', () => {
     const [load, other] = [['SCRIPT', 'LOAD', source], 'SET lock b NX PX 1'];
@@ -175,13 +176,13 @@ describe('the release of a lock', () => {
     [1500, 1],
   ])('that is sent %i ms after a reconnection may have waited for it only if that is soon', (ms, conflicts) => {
     const { run, send, connect, pass, finish } = session();
-    send('SET lock a NX PX 9000');
+    connect('n1')('SET', 'lock', 'a', 'NX', 'PX', '9000');
     run.inject({ do: 'kill', target: 'n1', forMs: 500 });
     pass(1000);
     send('SET lock b NX PX 9000');
     const holder = connect('n1');
     pass(ms);
-    holder('EVAL', source, '0', 'a');
+    holder('EVAL', source, '1', 'lock', 'a');
     expect(harmsOf([finish().app])['lock-conflicts']).toBe(conflicts);
   });
 });
@@ -413,7 +414,6 @@ test.each([
   [['SET a 1', 'BRPOP l 2', 'BRPOP l 2', 'BRPOP l 2', 'GET a']],
 ])('%j on one connection is no downtime', (commands) => {
   const { run, pass, send, finish } = session();
-  const ignore = () => undefined;
   const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
   run.connect('outside', { host: 'n1', port: 6379 }, handlers, (link) => {
     for (const command of commands) link.write(encodeCommand(command.split(' ').map(bytes)));
@@ -442,7 +442,6 @@ test('a worker whose every new wait is refused has one outage', () => {
 
 test('a WATCH that succeeds does not hide the transactions that are refused', () => {
   const { run, pass, finish } = session('replication');
-  const ignore = () => undefined;
   const transfer = (host: string) => {
     run.connect('outside', { host, port: 6379 }, { onData: ignore, onWritable: ignore, onClose: ignore }, (link) => {
       for (const command of ['WATCH a', 'MULTI', 'INCR a', 'EXEC', 'UNWATCH', 'GET a'])
@@ -455,4 +454,39 @@ test('a WATCH that succeeds does not hide the transactions that are refused', ()
   pass(1200);
   for (let count = 0; count < 25; count++) transfer(count < 20 ? 'n1' : 'n2');
   expect(finish().downtime).toMatchObject({ value: { recovery: 'recovered', totalMs: expect.closeTo(4000, -3) } });
+});
+
+test('a client that ends its own wait on a reachable server has no downtime', () => {
+  const { run, send, pass, finish } = session();
+  send('SET a 1');
+  for (let count = 0; count < 3; count++) {
+    const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
+    let close: () => void = ignore;
+    run.connect('outside', { host: 'n1', port: 6379 }, handlers, (link) => {
+      link.write(encodeCommand(['BRPOP', 'jobs', '1'].map(bytes)));
+      close = () => link.close();
+    });
+    pass(900);
+    close();
+    pass(1500);
+  }
+  send('SET a 2');
+  expect(finish().app.outageMs).toBe(0);
+});
+
+test('work that takes the place of regular work after an outage ends the outage', () => {
+  const { run, send, pass, finish } = session();
+  const repeat = (command: string) => {
+    for (let count = 0; count < 30; count++) {
+      send(command);
+      pass(100);
+    }
+  };
+  repeat('EXPIRE session 60');
+  run.inject({ do: 'kill', target: 'n1', forMs: 1000 });
+  pass(1200);
+  repeat('SET session 1');
+  repeat('EXPIRE session 60');
+  const { downtime } = finish();
+  expect(downtime).toMatchObject({ value: { totalMs: expect.closeTo(1200, -2.7) } });
 });

@@ -3,7 +3,6 @@ import { readSavedRun, saveRun } from '../../../../scenarios/authoring/savedRun.
 import { loadInput } from '../../../../scenarios/cli/options/inputs.ts';
 import { runScenario } from '../../../../sim/index.ts';
 import type { Timers } from '../../../../sim/scenario.ts';
-import { linkIn } from '../../../../viz/app/link.ts';
 
 const scenario = { ...loadInput('cluster/primary-killed').scenario, durationMs: 30_000, settlingMs: 1000 };
 const hashOf = (timers: Timers) => runScenario({ ...scenario, timers }, 1).traceHash;
@@ -14,14 +13,4 @@ test('a saved run replays with the timers that it records, and an older one with
   const replayed = (saved: object) => runScenario(readSavedRun(saved, 'run.json').scenario, 1).traceHash;
   expect(spread).not.toBe(aligned);
   expect([replayed({ ...older, timers }), replayed(older)]).toEqual([spread, aligned]);
-});
-
-test.each([
-  ['', undefined],
-  ['&hash=0123456789abcdef', true],
-  ['&hash=0123456789abcdef&timers=spread', undefined],
-  ['&timers=aligned', true],
-])('a link that ends in "%s" has aligned timers: %s', async (rest, isAligned) => {
-  const link = await linkIn(`http://page/?scenario=cluster/primary-killed&seed=1${rest}`);
-  expect(link?.isAligned).toBe(isAligned);
 });
