@@ -62,6 +62,7 @@ export const phasesOf = (course: Course, group: ClientGroup): readonly Phase[] =
     ...failoverPeriods(course),
     ...serverPeriods(course),
     ...faultPeriods(course),
+    ...pausePeriods(course),
   ];
   const discarded = group.discarded.map(({ fromMs, toMs }): Period => ({
     name: 'discarded',
@@ -293,6 +294,23 @@ const faultPeriods = (course: Course): readonly Period[] =>
     const toMs = Math.min(course.untilMs.get(step) ?? fromMs, promotion?.atMs ?? Infinity);
     return toMs > fromMs ? [{ name: 'fault', fromMs, toMs, detail: String(step.values['what'] ?? code) }] : [];
   });
+
+/** CLIENT PAUSE on a primary. CLIENT UNPAUSE may end it sooner. */
+const pausePeriods = (course: Course): readonly Period[] => {
+  const commands = course.steps.filter((step) => isOneOf(step, ['command']));
+  const textOf = ({ values }: Draft): string => String(values['command']);
+  return commands.flatMap((step): readonly Period[] => {
+    const { about, atMs: fromMs } = step;
+    const ms = /^client pause (\d+)/i.exec(textOf(step))?.[1];
+    if (ms === undefined || !course.primariesAt(fromMs).some((node) => about.includes(node))) return [];
+    const end = commands.find(
+      (one) => one.atMs >= fromMs && one.about[0] === about[0] && /^client unpause/i.test(textOf(one)),
+    );
+    return [
+      { name: 'fault', fromMs, toMs: Math.min(fromMs + Number(ms), end?.atMs ?? Infinity), detail: 'CLIENT PAUSE' },
+    ];
+  });
+};
 
 /** The short time after the last repair, and the time in which other clients were served. */
 const clientPeriods = (

@@ -151,7 +151,7 @@ const lossOf = (
   const savesMs = model === null ? 0 : Math.ceil(2 * sizeTimesOf(model, 1, true).saveMs);
   if (snapshotMs !== null) return { ...known, extent: 'snapshot', rpoMs: Math.max(snapshotMs + savesMs, spanMs) };
   if (episode.every(({ lost }) => causeOf(lost) === 'cause.evicted'))
-    return { ...known, extent: 'evicted', rpoMs: null };
+    return { ...known, node: evictorOf(last) ?? known.node, extent: 'evicted', rpoMs: null };
   if (
     episode.some(isFlushed) ||
     shard.every(({ lost, acknowledgedMs }) => lost !== null || acknowledgedMs > last.acknowledgedMs)
@@ -238,6 +238,10 @@ const earliestOf = (episode: readonly AcknowledgedWrite[]): number =>
 
 const causeOf = (lost: LostWrite | null): string | null =>
   lost?.phrase === undefined ? null : lossClass(lost.phrase).code;
+
+/** After a failover, that is not the node that executed the write. */
+const evictorOf = ({ lost }: AcknowledgedWrite): string | undefined =>
+  lost?.chain.find((step) => step.phrase?.code === 'step.evicted')?.phrase?.values['node'] as string | undefined;
 
 const isFlushed = ({ lost }: AcknowledgedWrite): boolean =>
   causeOf(lost) === 'cause.removed' && /^flush/i.test(String(lost?.phrase?.values['command']));

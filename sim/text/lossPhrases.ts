@@ -83,7 +83,8 @@ export const LOSS_RULES = {
     'a disk write failed: this write was acknowledged and stayed in memory, and later ones were rejected (MISCONF)',
   'rule.noSync': 'appendfsync no: the kernel flushes on its own schedule, after 30 to 35 seconds',
   'rule.syncSuspended': 'no-appendfsync-on-rewrite: there is no fsync while a child process is writing',
-  'rule.aofStopped': 'after a full sync the AOF is rewritten; until that finishes, the disk still has the old file',
+  'rule.aofStopped':
+    'the AOF was stopped, by CONFIG SET or until its rewrite after a full sync, so the disk still had the old file',
   'rule.diskLied': 'the disk reported an fsync that it did not perform',
   'rule.syncFailed': 'an fsync failed: the kernel dropped those pages, and no later fsync covers them',
   'rule.diskDamaged': 'the disk corrupted the file',

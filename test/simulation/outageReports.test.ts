@@ -75,6 +75,13 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     cause: /save|fullDisk/,
   },
   'sentinels-without-peer-password': { says: [/does not find 2 sentinels that agree/], cause: /sentinel-pass/ },
+  'aof-switched-off': {
+    says: [/Cause of the loss: Each lost write was in a snapshot that was ignored/],
+    never: /not on disk|after a full sync/,
+    cause: /appendonly/,
+  },
+  'successor-evicts': { says: [/keys that n5 evicted/], cause: /maxmemory/ },
+  'writes-paused': { says: [/Phases: fault in effect [45]\.\d s \(CLIENT PAUSE\)/], cause: /CLIENT PAUSE/ },
   'slow-dns-tilt': {
     says: [/Cause of the downtime: .* enters TILT mode\. .*quorum/, /DNS slows down → s\d enters TILT/],
     never: /the, name, server/,

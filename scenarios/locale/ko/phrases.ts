@@ -89,7 +89,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
     '디스크가 쓰기를 거부함: 이 쓰기는 OK로 응답한 뒤 메모리에 남았고, 다음 쓰기부터 MISCONF로 거절됨',
   'rule.noSync': 'appendfsync no: 커널이 30~35초 뒤에 알아서 디스크에 씀',
   'rule.syncSuspended': 'no-appendfsync-on-rewrite: 자식 프로세스가 쓰는 동안에는 동기화하지 않음',
-  'rule.aofStopped': '전체 동기화 뒤에는 AOF를 새로 만들고, 다 만들 때까지 디스크에는 이전 파일이 있음',
+  'rule.aofStopped': 'CONFIG SET 때문에, 또는 전체 동기화 뒤 다시 쓸 때까지 AOF가 멈춰 디스크에는 이전 파일이 있었음',
   'rule.diskLied': '디스크가 하지 않은 동기화를 했다고 알렸음',
   'rule.syncFailed': '동기화가 실패했음: 커널이 그 페이지를 포기해서 이후의 동기화에도 들어가지 않음',
   'rule.diskDamaged': '디스크가 파일을 손상시킴',

@@ -186,10 +186,19 @@ class CopySearch {
     if (process.startsWithAof === false) return this.leftToSnapshot(end, what, 'rule.aofNotRead');
     if (this.isBeforeStart(process.aofLayout.ignoredAt, end, true))
       return this.is('died', end, what, 'rule.aofOfOtherVersion');
+    if (aof.isStopped && !this.hasResynced(end)) return this.leftToSnapshot(end, what, 'rule.aofStopped');
     if (how === 'power') return this.leftToAof(end, what, aof, true);
     return this.isBeforeStart(process.machine.powerLosses, end)
       ? this.leftToAof(end, phrase('step.powerAfter', { end: what }), aof, true)
       : this.leftToAof(end, what, aof, false);
+  }
+
+  /** Whether the process that ends here got its data by a full sync, which stops the AOF for a while. */
+  private hasResynced(end: PositionChange): boolean {
+    const own = this.loss.changesOf(this.holder).filter(({ event }) => event < end.event);
+    return own
+      .slice(own.findLastIndex(({ what }) => what.kind === 'ended') + 1)
+      .some(({ what }) => what.kind === 'history' && what.reason === 'full-sync');
   }
 
   /** Whether one of these times is between the end of the process and its next start; `orAtStart`: inclusive. */
