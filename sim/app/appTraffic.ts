@@ -324,8 +324,8 @@ export class AppTraffic implements Requests {
     this.answered++;
     if (error !== null) {
       this.errors.add(error);
-      if (error.startsWith('NOSCRIPT') && this.scripts.refused(sent.argv, now()))
-        this.kinds.refused(unifiedName(name), server, now());
+      const missingSince = error.startsWith('NOSCRIPT') ? this.scripts.refused(sent.argv, now()) : null;
+      if (missingSince !== null) this.kinds.lacked(this.scripts.hashOf(name, sent.argv) ?? '', missingSince, now());
       if (sent.isBlocking || !this.isFailure(error, proxy === null ? server : null)) return;
       this.fails(sentAt, sent, server);
       // A refused command of a transaction is the reason for its EXECABORT.
@@ -340,6 +340,7 @@ export class AppTraffic implements Requests {
     // A library sends UNWATCH and DISCARD to clean up after a failure.
     if (!sent.isBlocking && name !== 'unwatch' && name !== 'discard')
       this.kinds.served(unifiedName(name), server, now());
+    if (name.startsWith('eval')) this.kinds.found(this.scripts.hashOf(name, sent.argv) ?? '', now());
     if (TAKING.test(name) && !sent.isBlocking) this.waits.took(sent.argv);
     this.lastServer = proxy ?? server;
     this.lastNode = server;

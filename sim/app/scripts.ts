@@ -60,13 +60,13 @@ export class Scripts {
     return Math.min(refusedAt, load?.askedAt ?? Infinity);
   }
 
-  /** A server has replied NOSCRIPT to this EVALSHA. Returns whether the application has long failed to send the source. */
-  refused(argv: readonly Bytes[], nowMicros: number): boolean {
+  /** A server has replied NOSCRIPT to this EVALSHA. Returns since when the application has failed to send the source, if that is long. */
+  refused(argv: readonly Bytes[], nowMicros: number): number | null {
     const hash = (argv[1] ?? '').toLowerCase();
     const missing = this.missing.get(hash) ?? { sinceMicros: nowMicros, count: 0 };
     missing.count++;
     this.missing.set(hash, missing);
-    return nowMicros - missing.sinceMicros > LATE_MICROS;
+    return nowMicros - missing.sinceMicros > LATE_MICROS ? missing.sinceMicros : null;
   }
 
   /** The NOSCRIPT replies that the application never answered with the source. */

@@ -46,8 +46,27 @@ export class WorkKinds {
   private readonly byName: Map<string, WorkKind> = new Map();
   private readonly refusing: Map<string, Refusing> = new Map();
 
+  /** By their hash: scripts that the server lacks. Other scripts that succeed do not end their refusals. */
+  private readonly lacking: Map<string, Streak> = new Map();
+
   get all(): readonly WorkKind[] {
-    return [...this.byName.values()];
+    const scripts = [...this.lacking.values()].map((refused) => ({ name: 'eval', served: null, paused: [], refused }));
+    return [...this.byName.values(), ...scripts];
+  }
+
+  /** A script has got NOSCRIPT since `sinceMicros`, and the application has not sent its source. */
+  lacked(hash: string, sinceMicros: number, nowMicros: number): void {
+    const last = this.lacking.get(hash);
+    const streak = extended(last ?? { fromMicros: sinceMicros, toMicros: sinceMicros, count: 1 }, nowMicros);
+    this.lacking.set(hash, streak);
+    if (streak.count > 1) this.refusals.add(streak);
+  }
+
+  /** A script has run. */
+  found(hash: string, nowMicros: number): void {
+    const last = this.lacking.get(hash);
+    if (last !== undefined) extended(last, nowMicros);
+    this.lacking.delete(hash);
   }
 
   served(name: string, server: string | null, nowMicros: number): void {

@@ -71,6 +71,9 @@ const READS: ReadonlySet<string> = new Set(['lrange', 'lindex']);
 const SCRIPT = /^(?:eval|fcall)/;
 const BLOCKING = /^b(?:[lr]pop|lmove|lmpop|rpoplpush)$/;
 
+/** A Unix time in seconds or ms. A list that is named after one holds scheduled jobs, which move to another list. */
+const DUE_TIME = /\b1\d{9}(?:\d{3})?\b/;
+
 const endOf = (word: string): End => (/^l/i.test(word) ? 'left' : 'right');
 
 const isQueue = ({ kind, isAwaited, pushedAt, poppedAt }: List): boolean =>
@@ -163,7 +166,10 @@ export class ListQueues implements Follower {
     // An element that was read and then removed may have run as a job, or have been looked at or cancelled.
     const popped = new Set(all.flatMap(({ list, elements }) => (elements ?? []).map((one) => `${list}\0${one}`)));
     for (const [key, { kind, isCut, isEdited, read }] of this.lists)
-      if (kind === 'plain' && (isEdited || (isCut && [...read].some((one) => !popped.has(`${key}\0${one}`)))))
+      if (
+        kind === 'plain' &&
+        (isEdited || DUE_TIME.test(key) || (isCut && [...read].some((one) => !popped.has(`${key}\0${one}`))))
+      )
         doubtful.add(key);
     const queues = [...this.lists].filter(([, list]) => isQueue(list) && !this.isSignal(list));
     const known = new Set(queues.map(([key]) => key).filter((key) => !doubtful.has(key)));
@@ -172,7 +178,10 @@ export class ListQueues implements Follower {
       jobs: this.jobs.filter(({ queue }) => known.has(queue)),
       deliveries: deliveries.filter(({ job }) => known.has(job.queue)),
       consumed: new Set(queues.filter(([, list]) => list.isAwaited || list.poppedAt.size > 0).map(([key]) => key)),
-      unmeasured: (by) => queues.filter(([key, { users }]) => doubtful.has(key) && users.has(by)).map(([key]) => key),
+      unmeasured: (by) => {
+        const own = queues.filter(([key, { users }]) => doubtful.has(key) && users.has(by));
+        return [...new Set(own.map(([key]) => key.replace(DUE_TIME, '*')))];
+      },
       vanished: (by, missed) => vanished(by, pops, missed, filled, fates),
     };
   }

@@ -490,3 +490,22 @@ test('work that takes the place of regular work after an outage ends the outage'
   const { downtime } = finish();
   expect(downtime).toMatchObject({ value: { totalMs: expect.closeTo(1200, -2.7) } });
 });
+
+test('lists that are named after a time hold scheduled jobs, which are not measured', () => {
+  const app = appAfter(
+    'RPUSH due:1700000020 a',
+    'RPUSH due:1700000021 b',
+    'LPOP due:1700000020',
+    'LPOP due:1700000021',
+  );
+  expect([app.jobs, app.unmeasuredQueues]).toEqual([undefined, ['due:*']]);
+});
+
+test('a script that succeeds does not end the refusals of one that the server lacks', () => {
+  const { send, pass, finish } = session();
+  for (let count = 0; count < 30; count++) {
+    send(`EVALSHA ${'a'.repeat(40)} 0`, ['EVAL', 'return 1', '0']);
+    pass(100);
+  }
+  expect(finish().downtime).toMatchObject({ reason: { text: expect.stringContaining('never succeeded again') } });
+});
