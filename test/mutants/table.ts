@@ -172,6 +172,8 @@ export const MUTANTS: readonly Mutant[] = [
     scenario: named(cluster, 'cluster/siblings', {
       topology: siblings,
       workload: clusterClients(siblings),
+      // Siblings hardly ever stand in the same epoch unless their timers are in phase.
+      timers: 'aligned',
       plan: { generate: 'chaos', kinds: ['kill', 'power', 'clog', 'lossy'] },
     }),
   },

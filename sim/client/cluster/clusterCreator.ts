@@ -134,7 +134,22 @@ class ClusterCreator {
       phrase('creation.knowsAll', { count: this.clients.length }),
       () => words('CLUSTER', 'INFO'),
       (reply) => typeof reply === 'string' && reply.includes(all),
-      () => this.replicate(),
+      () => (this.creation.meetsAll === true ? this.announce(0) : this.replicate()),
+    );
+  }
+
+  /** A node ignores the slots of one that it does not know yet, and may not hear from it again for several timeouts. */
+  private announce(met: number): void {
+    const { nodes, parts } = this.creation;
+    if (met === nodes.length) return this.replicate();
+    const { port } = parseServerName(nodes[met] ?? '');
+    const address = this.clients[met]?.remoteAddress ?? null;
+    this.askAll(
+      (index) =>
+        address === null || index === met || parts[index]?.kind !== 'primary'
+          ? null
+          : words('CLUSTER', 'MEET', address, port),
+      () => this.announce(met + 1),
     );
   }
 
