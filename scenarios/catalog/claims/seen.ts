@@ -4,6 +4,7 @@
  */
 import type { Note } from '../../../engine/core/notes.ts';
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
+import { lengthWithin } from '../../../sim/outcome/spans.ts';
 import { commandText } from '../../../sim/schema/commandWords.ts';
 import { INSTANCE_WORD } from '../../../sim/wireWords.ts';
 import type { NodeReport, Operation, ResolvedScenario, RunReport, Topology, TraceRecord } from '../../../sim/index.ts';
@@ -118,7 +119,11 @@ export const processAt = ({ topology }: SeenRun, place: string | null): string =
 
 /** For how long nothing could be written from this zone, in ms. */
 export const outageOf = ({ report }: SeenRun, zone: string): number =>
-  report.zones.find((one) => one.zone === zone)?.writeMs ?? 0;
+  lengthWithin(
+    report.outcome?.availability.groups.find(({ name }) => name === zone)?.outages ?? [],
+    0,
+    report.virtualMs,
+  );
 
 /** Failovers that came to a new primary whom clients were told of. */
 export const switches = ({ report }: SeenRun): number =>
