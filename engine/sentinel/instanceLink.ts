@@ -14,6 +14,8 @@ export class InstanceLink {
   isDisconnected = true;
   /** The name is being resolved; after that the missing connections are opened. */
   isOpening = false;
+  /** The last SUBSCRIBE got an error. */
+  isSubscribeRefused = false;
   /** Number of commands without a reply so far. */
   pendingCommands = 0;
   commands: CommandConnection | null = null;

@@ -32,10 +32,14 @@ export const reconnect = (sentinel: Sentinel, instance: Instance): void => {
   // with a PING on its way, not a missing link.
   link.isOpening = address.ip !== EMPTY;
   if (link.isOpening && link.commands === null && link.activePingMs === 0) link.activePingMs = now;
+  let isAfterTick = false;
   sentinel.resolve(instance, () => {
     link.isOpening = false;
     open(sentinel, instance);
+    // The link will be closed again before the next tick.
+    if (isAfterTick && link.isSubscribeRefused) sendPeriodicCommands(sentinel, instance);
   });
+  isAfterTick = true;
 };
 
 const open = (sentinel: Sentinel, instance: Instance): void => {
@@ -72,7 +76,8 @@ const openPubsub = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplic
   connection.subscribe([subscribe, HELLO_CHANNEL], (reply) => {
     link.pubsubActivityMs = sentinel.nowMs;
     // The node refuses SUBSCRIBE, for example because it wants a password.
-    if (reply instanceof ErrorReply) link.closePubsub();
+    link.isSubscribeRefused = reply instanceof ErrorReply;
+    if (link.isSubscribeRefused) link.closePubsub();
     else heard(sentinel, reply);
   });
 };

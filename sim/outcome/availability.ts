@@ -45,6 +45,8 @@ export interface ClientService extends ZonedService {
   readonly resolutionMs: number;
   /** Whether a replica refused one of its writes. */
   readonly hasMetReplica: boolean;
+  /** Whether it has a fixed address that no availability probe uses. */
+  readonly hasOwnAddress?: boolean;
 }
 
 export interface AppService extends Service {
@@ -212,9 +214,13 @@ const mainSide = (groups: readonly Placed[], voters: readonly Placed[]): string 
   return sides.sort((left, right) => right.size - left.size || compareSeverity(left.severity, right.severity))[0]?.side;
 };
 
+/** It ends on a replica, so the recovery of the probes says nothing about it. */
+const isStranded = ({ hasMetReplica, hasOwnAddress = false, outages }: ClientService): boolean =>
+  hasMetReplica && hasOwnAddress && outages.at(-1)?.toMs === null;
+
 /** Whether the client saw what the probes of its zone saw, as far as it can measure. */
 const isLike = (client: ClientService, zone: Placed | undefined): boolean => {
-  if (zone === undefined) return false;
+  if (zone === undefined || isStranded(client)) return false;
   const { outages, fromMs, toMs, resolutionMs } = client;
   const ownMs = lengthWithin(outages, fromMs, toMs);
   // A proxy can send one client to a replica and the probes to the primary.
@@ -230,11 +236,9 @@ const isLike = (client: ClientService, zone: Placed | undefined): boolean => {
  * with the zone's. That of a client which a partition has cut off from its zone is known to last until the partition
  * ends.
  */
-const continued = (
-  { name, outages, discarded, toMs }: ClientService,
-  zone: Placed | undefined,
-  partitions: readonly Partition[],
-): Service => {
+const continued = (client: ClientService, zone: Placed | undefined, partitions: readonly Partition[]): Service => {
+  const { name, outages, discarded, toMs } = client;
+  if (zone !== undefined && isStranded(client)) return { name, outages, discarded };
   const isolating =
     zone === undefined
       ? partitions.find((partition) => covers(partition, toMs) && sideOf(partition, name) >= 0)

@@ -142,6 +142,7 @@ const clientServices = (witness: Witness): readonly ClientService[] => {
         fromMs,
         toMs,
         hasMetReplica: 'READONLY' in (history.clients.get(client)?.errors.report() ?? {}),
+        hasOwnAddress: spec?.server !== undefined && workload.probes.every(({ server }) => server !== spec.server),
         resolutionMs: (toMs - fromMs) / Math.min(...shards.map(({ length }) => length)),
         ...serviceOf(
           witness,

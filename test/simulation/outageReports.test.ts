@@ -82,6 +82,11 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
   },
   'successor-evicts': { says: [/keys that n5 evicted/], cause: /maxmemory/ },
   'writes-paused': { says: [/Phases: fault in effect [45]\.\d s \(CLIENT PAUSE\)/], cause: /CLIENT PAUSE/ },
+  'hello-channel-denied': {
+    says: [/do not reach the quorum|does not find 2/],
+    never: /no sentinel lists/,
+    cause: /user|auth/,
+  },
   'slow-dns-tilt': {
     says: [/Cause of the downtime: .* enters TILT mode\. .*quorum/, /DNS slows down → s\d enters TILT/],
     never: /the, name, server/,
@@ -323,4 +328,11 @@ test('the loss of a new primary does not begin before its promotion', () => {
   const { outcome, failovers = [] } = runScenario(loaded(written), 1);
   const primaryMs = 20_000 - (failovers[0]?.switchedMs ?? NaN);
   expect(outcome?.data).toMatchObject({ value: { rpoMs: expect.closeTo(primaryMs - 150, -2.5) } });
+});
+
+test('a client that ends on a replica does not recover with the availability probes', () => {
+  const written = JSON.parse(readFileSync('test/simulation/outages/fixed-address-on-replica.json', 'utf8')) as object;
+  expect(runScenario(loaded(written), 1).outcome?.availability.downtime).toMatchObject({
+    value: { recovery: 'never' },
+  });
 });
