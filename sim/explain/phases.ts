@@ -3,6 +3,7 @@
  *
  * Always holds: the phases add up to the downtime. Time that no step accounts for is `undetermined`.
  */
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { DomainEvent } from '../events/domainEvent.ts';
 import { groupBy } from '../groupBy.ts';
 import { worstGroup } from '../outcome/availability.ts';
@@ -295,20 +296,22 @@ const faultPeriods = (course: Course): readonly Period[] =>
     return toMs > fromMs ? [{ name: 'fault', fromMs, toMs, detail: String(step.values['what'] ?? code) }] : [];
   });
 
-/** CLIENT PAUSE on a primary. CLIENT UNPAUSE may end it sooner. */
+/** DEBUG SLEEP or CLIENT PAUSE on a primary, until that is replaced. CLIENT UNPAUSE may end a pause sooner. */
 const pausePeriods = (course: Course): readonly Period[] => {
-  const commands = course.steps.filter((step) => isOneOf(step, ['command']));
-  const textOf = ({ values }: Draft): string => String(values['command']);
-  return commands.flatMap((step): readonly Period[] => {
+  const textOf = ({ values }: Draft): string => String(values['command']).toUpperCase();
+  return course.steps.flatMap((step): readonly Period[] => {
     const { about, atMs: fromMs } = step;
-    const ms = /^client pause (\d+)/i.exec(textOf(step))?.[1];
-    if (ms === undefined || !course.primariesAt(fromMs).some((node) => about.includes(node))) return [];
-    const end = commands.find(
-      (one) => one.atMs >= fromMs && one.about[0] === about[0] && /^client unpause/i.test(textOf(one)),
-    );
-    return [
-      { name: 'fault', fromMs, toMs: Math.min(fromMs + Number(ms), end?.atMs ?? Infinity), detail: 'CLIENT PAUSE' },
-    ];
+    const [, detail, amount] = /^(DEBUG SLEEP|CLIENT PAUSE) ([\d.]+)/.exec(textOf(step)) ?? [];
+    const node = course.primariesAt(fromMs).find((one) => about.includes(one));
+    if (detail === undefined || node === undefined || !isOneOf(step, ['command'])) return [];
+    const isSleep = detail === 'DEBUG SLEEP';
+    const ends = (one: Draft): boolean =>
+      isOneOf(one, ['promoted'])
+        ? one.about[1] === node
+        : !isSleep && one.about.includes(node) && textOf(one) === 'CLIENT UNPAUSE';
+    const endMs = course.steps.find((one) => one.atMs >= fromMs && ends(one))?.atMs ?? Infinity;
+    const toMs = Math.min(fromMs + Number(amount) * (isSleep ? MS_PER_SECOND : 1), endMs);
+    return [{ name: 'fault', fromMs, toMs, detail }];
   });
 };
 

@@ -186,7 +186,11 @@ export const appService = (ended: Ended, app: AppRun): AppService => {
     ...service,
     unmeasured,
     source: unmeasured === null ? sourceOf(ended, app, service) : undefined,
-    unservedMs: lengthWithin(unmeasured === null ? unserved : unservedOf(ended, app, failing), 0, ended.endMs),
+    unservedMs: lengthWithin(
+      unmeasured === null ? unserved : unservedOf(ended, app, failing),
+      0,
+      surroundingsOf(ended, app).endMs,
+    ),
   };
 };
 

@@ -64,9 +64,15 @@ const discardedSeries = (attempts: readonly Attempt[]): readonly (Span & { reado
   return series;
 };
 
-/** From the first to the last of each series of discarded writes. Idle time ends a series. */
+/** From the first to the last of each series of discarded writes. Idle time ends a series, and a long wait is no part of it. */
 export const discardedSpans = (attempts: readonly Attempt[]): readonly Span[] =>
-  discardedSeries(attempts).map(({ fromMs, toMs }) => ({ fromMs, toMs }));
+  discardedSeries(
+    attempts.map((one) =>
+      one.discardedMs !== undefined && one.discardedMs - one.sentMs > LATE_MS
+        ? { ...one, sentMs: one.discardedMs }
+        : one,
+    ),
+  ).map(({ fromMs, toMs }) => ({ fromMs, toMs }));
 
 /** The same, but up to the next success or failure, if the client keeps its pace. */
 export const discardedOutages = (attempts: readonly Attempt[]): readonly Span[] =>

@@ -1,5 +1,6 @@
 /** Replicas that remove their data before the new ones are there, and are promoted without any. */
 import { describe, expect, test } from 'vitest';
+import type { VersionName } from '../../engine/index.ts';
 import { at, client, command, partition, point, promote } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { type PlanEntry, type RunReport, runScenario } from '../../sim/index.ts';
@@ -11,7 +12,11 @@ const PARTED = [['n1'], ['n2']];
  * The replica is cut off, and asks for everything at 22 s; then something happens to the snapshot, and the replica is
  * all that is left.
  */
-const promotedWithout = (directives: readonly (readonly string[])[], ...plan: readonly PlanEntry[]): RunReport => {
+const promotedWithout = (
+  version: VersionName,
+  directives: readonly (readonly string[])[],
+  ...plan: readonly PlanEntry[]
+): RunReport => {
   const topology = topologyOf('emptied', [{ name: 'n1' }, { name: 'n2', follows: 'n1' }]);
   const common = [
     ['save', ''],
@@ -21,7 +26,7 @@ const promotedWithout = (directives: readonly (readonly string[])[], ...plan: re
   ];
   const processes = topology.processes.map((process) => ({
     ...process,
-    version: 'redis-8.8' as const,
+    version,
     directives: [...process.directives, ...common, ...(process.name === 'n2' ? directives : [])],
   }));
   return runScenario(
@@ -69,7 +74,9 @@ describe('what a replica has removed', () => {
       with: { from: 'n1', to: 'n2', bytesPerSecond: 1000 },
       forMs: 60_000,
     };
-    expectAllLost(promotedWithout([['repl-diskless-load', 'flushdb']], slow, partition(at(33_000), PARTED, 60_000)));
+    expectAllLost(
+      promotedWithout('redis-8.8', [['repl-diskless-load', 'flushdb']], slow, partition(at(33_000), PARTED, 60_000)),
+    );
   });
 
   test('for a snapshot that the disk refuses at the end is lost too', () => {
@@ -80,6 +87,6 @@ describe('what a replica has removed', () => {
       with: { on: 'sync', times: 1000 },
       forMs: 60_000,
     };
-    expectAllLost(promotedWithout([], refused));
+    expectAllLost(promotedWithout('redis-7.4', [], refused));
   });
 });

@@ -102,9 +102,10 @@ export class Locks implements Follower {
   answered(command: Command, _reply: Reply, operation: Operation | null, now: number): void {
     for (const { key, token, isConditional, expiresAt } of (operation === null ? [] : this.grants.get(operation)) ??
       []) {
-      const own = this.open
-        .get(key)
-        ?.findLast((hold) => hold.command.by === command.by && (token === null || token === hold.token));
+      // Without its token, an extension says nothing about a hold that has expired.
+      const isMeant = (hold: Hold): boolean =>
+        token === null ? command.argv.includes(hold.token) || now < hold.expiresAt : token === hold.token;
+      const own = this.open.get(key)?.findLast((hold) => hold.command.by === command.by && isMeant(hold));
       // A script that extends a lock sets it again with the same token.
       const isExtension = own !== undefined && (!isConditional || (command.script !== null && now < own.expiresAt));
       if (isExtension) Object.assign(own, { confirmedAt: now, expiresAt: expiresAt ?? Infinity });

@@ -509,3 +509,13 @@ test('a script that succeeds does not end the refusals of one that the server la
   }
   expect(finish().downtime).toMatchObject({ reason: { text: expect.stringContaining('never succeeded again') } });
 });
+
+test('the extension of a later hold does not revive one that has expired', () => {
+  const { send, pass, finish } = session();
+  send('SET lock forgotten NX PX 100');
+  pass(200);
+  send('SET lock a NX PX 1000', 'DEL lock', 'SET lock other PX 500', 'PEXPIRE lock 900');
+  pass(1000);
+  send('SET lock b NX PX 1000', 'DEL lock');
+  expect(finish().app.locks).toMatchObject({ acquired: 3, conflicts: 0 });
+});

@@ -8,7 +8,7 @@ const words = (...some: string[]) => some.map(bytes);
 test('NOSCRIPT is a failure until the source of that script is sent', () => {
   const scripts = new Scripts(new Map());
   const call = words('EVALSHA', scripts.hashOf('eval', words('EVAL', 'return 1', '0')) ?? '', '0');
-  expect([0, 1, 2 * SECOND].map((at) => scripts.refused(call, at))).toEqual([false, false, true]);
+  expect([0, 1, 2 * SECOND].map((at) => scripts.refused(call, at))).toEqual([null, null, 0]);
   scripts.hashOf('script', words('SCRIPT', 'LOAD', 'return 2'));
   expect(scripts.unanswered(3 * SECOND)).toBe(3);
   scripts.hashOf('script', words('SCRIPT', 'LOAD', 'return 1'));
