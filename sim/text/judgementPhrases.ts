@@ -24,7 +24,7 @@ export const EXCUSES = {
   'stall.slotsOf': 'no node serves the slots of {node}: {why}',
   'stall.noFailover': '{node} cannot be elected: cluster-replica-no-failover is yes',
   'stall.oldData':
-    '{node} started after its primary had gone down: its data is too old for it to be elected (cluster-replica-validity-factor)',
+    '{node} has not synced with its primary since it started, so it cannot be elected (cluster-replica-validity-factor)',
   'stall.unclaimed':
     'no node claims slot {slot}: {node} was told to assign it to {taker}, which had already lost it to a newer epoch; redis-cli --cluster fix is needed',
   'stall.importing':

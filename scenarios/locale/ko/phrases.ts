@@ -435,7 +435,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'stall.slotsOf': '{node}의 슬롯을 가진 노드가 없음: {why}',
   'stall.noFailover': '{node:은} 선출될 수 없음: cluster-replica-no-failover가 yes임',
   'stall.oldData':
-    '{node:은} 프라이머리가 이미 사라진 뒤에 시작됨: 데이터가 너무 오래되어 선출될 수 없음 (cluster-replica-validity-factor)',
+    '{node:은} 시작한 뒤 프라이머리와 동기화한 적이 없어 선출될 수 없음 (cluster-replica-validity-factor)',
   'stall.unclaimed':
     '슬롯 {slot:을} 자기 것이라고 하는 노드가 없음: {node:이} 넘기라는 명령을 받았을 때 {taker:은} 이미 더 새로운 에포크에 밀려 그 슬롯을 잃은 뒤였음. redis-cli --cluster fix가 필요함',
   'stall.importing':
