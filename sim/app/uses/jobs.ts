@@ -46,7 +46,7 @@ export const jobsReport = (
   const runs = runsOf([...bull.deliveries, ...lists.deliveries]);
   const delivered = new Set(runs.map(({ job }) => job));
   const isKept = ({ intents }: Job): boolean => intents.some(({ operations }) => operations.some(survives));
-  const missed = jobs.filter((job) => !delivered.has(job));
+  const missed = jobs.filter((job) => !delivered.has(job) && bull.removed?.has(job) !== true);
   const countsOf = (name: string): AppJobsReport => {
     const count = (is: Run['is']): number => runs.filter((run) => run.by === name && run.is === is).length;
     const queued = jobs.filter((job) => job.by === name && !job.isRetry);

@@ -143,7 +143,7 @@ export class Locks implements Follower {
   report(by: string, { endAt }: Fates): AppLocksReport | null {
     const isReleased = ({ releasedAt }: Hold): boolean => releasedAt !== null;
     const locks = [...this.holds]
-      .filter(([key, holds]) => LOCK_NAME.test(key) || holds.some(isReleased))
+      .filter(([key, holds]) => !this.isIgnored(key) && (LOCK_NAME.test(key) || holds.some(isReleased)))
       .map(([, holds]) => holds);
     const acquired = locks.flat().filter(({ command }) => command.by === by).length;
     if (acquired === 0) return null;

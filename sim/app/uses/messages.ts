@@ -18,6 +18,8 @@ export interface Subscription {
   /** When the application last ended it; null while it wants messages. */
   untilAt: number | null;
   isConnected: boolean;
+  /** When it was last confirmed. What was published before that cannot be on its way. */
+  confirmedAt: number;
   /** How often it received each message, by channel and payload. */
   readonly received: Map<string, number>;
 }
@@ -66,8 +68,17 @@ export class Messages implements Follower {
     const known = this.subscriptions.find(
       (one) => one.by === by && one.kind === kind && one.channel === channel && !one.isConnected,
     );
-    if (known !== undefined) return Object.assign(known, { isConnected: true, untilAt: null });
-    const fresh = { by, kind, channel, sinceAt: now, untilAt: null, isConnected: true, received: new Map() };
+    if (known !== undefined) return Object.assign(known, { isConnected: true, untilAt: null, confirmedAt: now });
+    const fresh = {
+      by,
+      kind,
+      channel,
+      sinceAt: now,
+      confirmedAt: now,
+      untilAt: null,
+      isConnected: true,
+      received: new Map(),
+    };
     this.subscriptions.push(fresh);
     return fresh;
   }
@@ -98,14 +109,14 @@ export class Messages implements Follower {
 }
 
 const missedBy = (subscription: Subscription, published: readonly Published[], endAt: number): number => {
-  const { kind, channel, sinceAt, untilAt } = subscription;
+  const { kind, channel, sinceAt, confirmedAt, untilAt } = subscription;
   const left = new Map(subscription.received);
   const isDue = (one: Published): boolean =>
     (kind === 'p'
       ? one.kind === '' && globMatch(channel, one.channel)
       : one.kind === kind && one.channel === channel) &&
     one.sentAt >= sinceAt &&
-    one.sentAt < (untilAt ?? endAt) - IN_FLIGHT_MICROS;
+    one.sentAt < Math.max(confirmedAt, (untilAt ?? endAt) - IN_FLIGHT_MICROS);
   return published.filter(isDue).filter((one) => {
     const key = `${one.channel}\0${one.payload}`;
     const count = left.get(key) ?? 0;

@@ -18,6 +18,9 @@ export class BullQueues implements Follower, QueueRecords {
   private readonly created: Creations<Job> = new Creations();
   /** By their timestamp, each with the key of its hash. IDs are reused after a loss. */
   private readonly hashes: Map<string, { readonly key: string; readonly job: Job }[]> = new Map();
+  /** The jobs whose hash a script has deleted. One that no application had received was cancelled. */
+  readonly removed: Set<Job> = new Set();
+  private readonly latest: Map<string, Job> = new Map();
   private readonly prefixes: Set<string> = new Set();
 
   /** Whether a key belongs to one of the queues, whose lists, streams and locks are its own business. */
@@ -27,7 +30,10 @@ export class BullQueues implements Follower, QueueRecords {
   }
 
   executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
-    if (command.script === null || !HASH_WRITES.has(nameOf(effect))) return;
+    if (command.script === null) return;
+    if (nameOf(effect) === 'del')
+      for (const job of effect.slice(1).flatMap((key) => this.latest.get(key) ?? [])) this.removed.add(job);
+    if (!HASH_WRITES.has(nameOf(effect))) return;
     const [, key = '', ...fields] = effect;
     const values = fieldsOf(fields);
     const timestamp = values.get('timestamp');
@@ -42,6 +48,7 @@ export class BullQueues implements Follower, QueueRecords {
       return this.jobs.at(-1) as Job;
     });
     append(this.hashes, timestamp, { key, job });
+    this.latest.set(key, job);
   }
 
   answered({ by, script }: Command, reply: Reply): void {

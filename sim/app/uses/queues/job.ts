@@ -26,6 +26,8 @@ export interface QueueRecords {
   readonly deliveries: readonly Delivery[];
   /** Queues from which an application has tried to take jobs. */
   readonly consumed: ReadonlySet<string>;
+  /** Jobs that an application has deleted. */
+  readonly removed?: ReadonlySet<Job>;
 }
 
 export const newJob = ({ by, intent, sentAt }: Command, queue: string, isRetry: boolean = false): Job => ({

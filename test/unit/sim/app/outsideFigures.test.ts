@@ -519,3 +519,26 @@ test('the extension of a later hold does not revive one that has expired', () =>
   send('SET lock b NX PX 1000', 'DEL lock');
   expect(finish().app.locks).toMatchObject({ acquired: 3, conflicts: 0 });
 });
+
+test('messages that were published before a subscription returned are missed, although it ends at once', () => {
+  const { run, send, connect, pass, finish } = session();
+  connect('n1')('SUBSCRIBE', 'news');
+  run.inject({ do: 'kill', target: 'n1', forMs: 200 });
+  pass(500);
+  send('PUBLISH news a', 'PUBLISH news b');
+  const again = connect('n1');
+  again('SUBSCRIBE', 'news');
+  again('UNSUBSCRIBE', 'news');
+  expect(finish().app.messages).toMatchObject({ published: 2, missed: 2 });
+});
+
+test('a Bull job that is removed is not lost, and its deduplication key is no lock', () => {
+  const { run, send, pass, finish } = session();
+  const add = `redis.call('SET', 'bull:q:de:x', '1', 'NX')
+    redis.call('HSET', 'bull:q:1', 'name', 'n', 'data', '{}', 'opts', '{}', 'timestamp', '5')`;
+  send(['EVAL', add, '1', 'bull:q:id'], ['EVAL', "redis.call('DEL', 'bull:q:1', KEYS[1])", '1', 'bull:q:de:x', '1']);
+  run.inject({ do: 'kill', target: 'n1', forMs: 200 });
+  pass(500);
+  const { jobs, locks } = finish().app;
+  expect([jobs, locks]).toEqual([expect.objectContaining({ added: 1, lost: 0 }), undefined]);
+});
