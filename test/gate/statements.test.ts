@@ -241,7 +241,7 @@ describe('--fix with --require', () => {
   test('shortens the failover, with the longest timeout that will do', async () => {
     const file = composeFile({ ...SENTINEL, kind: 'cluster', downAfterMs: 15_000 });
     const { fixed, requirementSearch } = await check(file, { only: 'node1/power', require: 'rto<=12s', fix: true });
-    expect(requirementSearch?.added.map(({ text }) => text.split('.')[0])).toEqual(['cluster-node-timeout 6000']);
+    expect(requirementSearch?.added.map(({ text }) => text.split('.')[0])).toEqual(['cluster-node-timeout 4000']);
     expect(fixed?.required?.ok).toBe(true);
   });
 

@@ -74,7 +74,9 @@ const forLoss = (
 const forDowntime = ({ outageMsMax }: Requirements, topology: Topology): readonly Remedy[] => {
   const isCluster = topology.cluster !== undefined;
   const nowMs = isCluster ? nodeTimeoutMsOf(topology) : downAfterMsOf(topology);
-  const timeouts = (outageMsMax === null ? [] : [outageMsMax - ELECTION_MS, outageMsMax / 2, TIMEOUT_MS_MIN])
+  const timeouts = (
+    outageMsMax === null ? [] : [outageMsMax - ELECTION_MS, outageMsMax / 2, outageMsMax / 3, TIMEOUT_MS_MIN]
+  )
     .map((ms) => Math.max(TIMEOUT_MS_MIN, Math.floor(ms / MS_PER_SECOND) * MS_PER_SECOND))
     .filter((ms) => ms < nowMs && (isCluster || sentinelsOf(topology).length > 0))
     .sort((left, right) => right - left);
