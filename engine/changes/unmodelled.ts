@@ -88,6 +88,13 @@ export const UNMODELLED: Readonly<Record<string, Unmodelled>> = {
       'The directory is not synced after a full sync replaces the snapshot, so a power loss can bring back the old one.',
     when: ['full sync', 'power loss'],
   },
+  'unsynced-save': {
+    versions: REDIS_6,
+    source: 'redis 10737',
+    noticed:
+      'The directory is not synced after a save, so a power loss soon afterwards can bring back the older snapshot.',
+    when: ['setting save', 'power loss'],
+  },
   'stale-slot-owner': {
     versions: REDIS_6,
     source: 'redis 12344',
