@@ -59,6 +59,8 @@ const TAKING = /pop|lmove|^xread/;
 
 /** A command on a connection. */
 export interface Sent extends Command {
+  /** That of its script; null if it runs none. */
+  readonly hash: string | null;
   /** The whole command, by which a retry is recognised; '' for housekeeping. */
   readonly text: string;
   /** Of an EXEC, the commands of its transaction; `queued` for those, and for MULTI. */
@@ -274,6 +276,7 @@ export class AppTraffic implements Requests {
       text,
       transaction,
       connection,
+      hash,
       script: this.scripts.sourceOf(hash),
       call,
       askedAt: Math.min(calledAt ?? now(), hash === null ? Infinity : this.scripts.begunAt(hash, text, now())),
@@ -325,7 +328,7 @@ export class AppTraffic implements Requests {
     if (error !== null) {
       this.errors.add(error);
       const missingSince = error.startsWith('NOSCRIPT') ? this.scripts.refused(sent.argv, now()) : null;
-      if (missingSince !== null) this.kinds.lacked(this.scripts.hashOf(name, sent.argv) ?? '', missingSince, now());
+      if (missingSince !== null && sent.hash !== null) this.kinds.lacked(sent.hash, missingSince, now());
       if (sent.isBlocking || !this.isFailure(error, proxy === null ? server : null)) return;
       this.fails(sentAt, sent, server);
       // A refused command of a transaction is the reason for its EXECABORT.
@@ -340,7 +343,7 @@ export class AppTraffic implements Requests {
     // A library sends UNWATCH and DISCARD to clean up after a failure.
     if (!sent.isBlocking && name !== 'unwatch' && name !== 'discard')
       this.kinds.served(unifiedName(name), server, now());
-    if (name.startsWith('eval')) this.kinds.found(this.scripts.hashOf(name, sent.argv) ?? '', now());
+    if (sent.hash !== null) this.kinds.found(sent.hash, now());
     if (TAKING.test(name) && !sent.isBlocking) this.waits.took(sent.argv);
     this.lastServer = proxy ?? server;
     this.lastNode = server;
