@@ -1,7 +1,8 @@
 /**
  * Full synchronisation through a file: the snapshot is written to our dump file and loaded from there. Meanwhile
  * requests are refused and the connection is paused. If the disk fails, this attempt ends and the next one starts from
- * scratch, without the old data where all of the snapshot had arrived; if the file is damaged, the process exits.
+ * scratch. Where all of the snapshot had arrived, older versions have lost their old data by then. If the file is
+ * damaged, the process exits.
  * Source: replication.c of Redis 7.0 (readSyncBulkPayload).
  */
 import { ballastBytes } from '../core/ballast.ts';

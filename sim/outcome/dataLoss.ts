@@ -178,7 +178,7 @@ const lossOf = (
 export const LAG_EXCESS_SECONDS = 2;
 const MAX_LAG_DEFAULT = 10;
 
-/** The timers of a run's servers begin together, so seeds do not show how late this limit can act. */
+/** Outside a cluster the timers of a run's servers begin together, so seeds do not show how late this limit can act. */
 const allowedBy = (spec: ProcessSpec | undefined, rpoMs: number): Pick<DataLoss, 'allowedMs'> => {
   if (spec === undefined || Number(directiveOf(spec, 'min-replicas-to-write')?.[0] ?? 0) === 0) return {};
   const lag = Number(directiveOf(spec, 'min-replicas-max-lag')?.[0] ?? MAX_LAG_DEFAULT);

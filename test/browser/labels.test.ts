@@ -69,7 +69,7 @@ describeInChromium('labels', () => {
     expect(await labelProblems(page)).toEqual(['clipped: cut off', 'clipped: outside', 'overlap: first | second']);
   });
 
-  // Rarely, a page of a busy Chromium stops responding after its window was resized. A wrong label fails every attempt.
+  // Rarely, a page stops responding on a busy machine, for a reason that is not known. A wrong label fails every attempt.
   describe.each(['en', 'ko'])('in %s', { retry: 2 }, (language) => {
     const open = async (query: string, ready: string): Promise<void> => {
       await page.goto(`${server.address}?lang=${language}&${query}`);
