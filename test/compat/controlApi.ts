@@ -36,6 +36,7 @@ const REQUESTS: readonly string[] = [
   'POST /heal {"target":"n1"}',
   'GET /recording?run=0&after=0',
   'GET /report',
+  'GET /saved',
   'POST /reset',
 ];
 

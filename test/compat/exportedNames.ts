@@ -89,12 +89,18 @@ const exportsOf = (file: string): Names => {
         .map((one) => one.trim())
         .filter((one) => one !== '')) {
         const [, type, own = '', other = own] = /^(type )?(\w+)(?: as (\w+))?$/.exec(item) ?? [];
-        const found = names.get(own);
+        const found = names.get(own) ?? importedIn(file, text, own);
         if (found === undefined) throw new Error(`${file}: ${item} is declared nowhere`);
         exported.set(other, onlyTypes === undefined && type === undefined ? found : { ...found, isValue: false });
       }
   }
   return exported;
+};
+
+/** A name that the file imports, and exports again. */
+const importedIn = (file: string, text: string, name: string): Exported | undefined => {
+  const source = new RegExp(`^import [^;]*\\b${name}\\b[^;]* from '([^']+)';`, 'm').exec(text)?.[1];
+  return source === undefined ? undefined : exportsOf(declarationsOf(join(dirname(file), source))).get(name);
 };
 
 const fieldsIn = (text: string): readonly string[] => {

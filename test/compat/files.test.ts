@@ -18,13 +18,14 @@ import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { readSavedRun } from '../../scenarios/index.ts';
 import type { CampaignFile } from '../../sim/explore/campaignState.ts';
 import { failureClasses, runScenario, sameFailure, validateScenario } from '../../sim/index.ts';
+import type { LogReport } from '../../sim/logs/logReport.ts';
 import { readSource } from '../../viz/model/source.ts';
 import { RunStore } from '../../viz/model/runStore.ts';
 import { finished } from '../support/finished.ts';
 import { type KeptRoutes, brokenRoutes } from './controlApi.ts';
 import { type Deployed, deployedIn } from './deployments.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
-import { type Flags, flagsOf, namesNow } from './names.ts';
+import { type Flags, flagsOf, namesNow, printedBy } from './names.ts';
 import type { Line } from './shape.ts';
 
 /**
@@ -47,7 +48,11 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
       .map((name) => `${folder}/${name}`);
 
   test.each(filesIn('scenarios'))('%s says what it said', (file) => {
-    expect(validateScenario(read(file), file)).toMatchObject(read<object>(file));
+    const { topology, ...rest } = read<{ topology: { machines?: unknown } }>(file);
+    // A topology without machines is the short form, which is expanded.
+    expect(validateScenario(read(file), file)).toMatchObject(
+      topology.machines === undefined ? rest : read<object>(file),
+    );
   });
 
   // Those of `failures/own` need modules, which a file alone never loads: installed.test.ts.
@@ -71,16 +76,42 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
           report.apps?.map(({ writes, silentFromMs }) => (writes?.acknowledged ?? 0) > 0 && silentFromMs === undefined),
         ).toEqual([true, true]);
       // The writes of `apps/outside.mjs`.
-      if (file === 'runs/up.json') expect(report.apps?.map(({ writes }) => writes?.acknowledged)).toEqual([20]);
+      if (file === 'runs/up.json' || file === 'runs/managed.json')
+        expect(report.apps?.map(({ writes }) => writes?.acknowledged)).toEqual([20]);
     },
   );
 
-  test.each([...filesIn('reports'), ...filesIn('runs')])('the page opens %s', (file) => {
-    const { scenario, seed } = readSource(textOf(file), file, 99, readerIn(null));
-    const { plan, seed: saved } = read<{ readonly plan?: unknown; readonly seed: number }>(file);
-    expect(seed).toBe(saved);
-    if (plan !== undefined) expect(scenario?.plan).toEqual(plan);
-  });
+  // The web UI has never run binaries.
+  test.each([...filesIn('reports'), ...filesIn('runs')].filter((file) => file !== 'runs/binary.json'))(
+    'the page opens %s',
+    (file) => {
+      const { scenario, seed } = readSource(textOf(file), file, 99, readerIn(null));
+      const { plan, seed: saved } = read<{ readonly plan?: unknown; readonly seed: number }>(file);
+      expect(seed).toBe(saved);
+      if (plan !== undefined) expect(scenario?.plan).toEqual(plan);
+    },
+  );
+
+  if (has('explained/why.json'))
+    test('the commands of --why still repeat their experiments', async () => {
+      const changes = new Set(textOf('explained/why.json').match(/(?<=--change '?)[\w=,-]+/g));
+      expect([...changes]).toContain('appendonly=yes');
+      for (const change of changes) {
+        const words = ['run', join(directory, 'scenarios/wiped.json'), '--change', change, '--json'];
+        expect(JSON.parse(await printedBy(() => runProgram(words))), change).toMatchObject({ ledger: { lost: 0 } });
+      }
+    });
+
+  if (has('explained/report.json'))
+    test('explain finds the incidents that it found, and its scenario still fails over', async () => {
+      const incidentsIn = (json: string): readonly object[] =>
+        (JSON.parse(json) as LogReport).incidents.map(({ kind, node, successor }) => ({ kind, node, successor }));
+      const printed = await printedBy(() => runProgram(['explain', join(directory, 'logs'), '--json']));
+      expect(incidentsIn(printed)).toEqual(incidentsIn(textOf('explained/report.json')));
+      const file = 'explained/outage.json';
+      const { scenario, seed } = readSource(textOf(file), file, 1, readerIn(null));
+      expect(runScenario(scenario ?? expect.unreachable(), seed)).toMatchObject({ ok: true, failovers: [{}] });
+    });
 
   for (const file of filesIn('checks')) {
     test(`the page opens ${file}`, () => expect(readCheckDocument(textOf(file))).toMatchObject(read<object>(file)));

@@ -1,7 +1,7 @@
 /**
  * Makes the newest generation of the corpus with this build, from what is written by hand in its folder (README.md):
  *
- *     npm run build && npx tsc -b test && node build/test/compat/make.js v3
+ *     npm run build && npx tsc -b test && node build/test/compat/make.js v4
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -35,6 +35,7 @@ const COMMANDS = [
   'init',
   'up',
   'inject',
+  'explain',
 ];
 /** What is made anew; everything else in a generation's folder is written by hand. */
 const MADE = [
@@ -43,73 +44,63 @@ const MADE = [
   'campaigns',
   'reports',
   'traces',
-  'shards',
   'checks',
   'baselines',
   'lessons',
+  'logs',
+  'explained',
   'programs/names',
 ];
 
-const PLANTED = '--inject-bug writeNotPropagated,partialSyncFromAnyHistory --no-mutate --no-shrink';
-const DROPPING = '--inject-bug acknowledgedWriteDropped --no-shrink';
+const BINARY = '--binary redis-server';
 
 /** By the names of their states in `campaigns`. Each runs twice, so that its second round has a mutated plan. */
 const SEARCHES: Readonly<Record<string, string>> = {
   pair: 'explore scenarios/pair.json --seed 8 --objective outage --no-shrink',
-  valkey: `explore deployments/valkey.compose.yaml ${DROPPING}`,
-  'asks-sentinel': `explore deployments/asks-sentinel.yaml ${DROPPING}`,
-  helm: 'explore deployments/shop.values.yaml --chart bitnami/redis --as redis-7.4 --no-shrink',
-  sized: 'explore scenarios/sized.json --data 1GB --write-rate 1MB/s --no-shrink',
 };
 
 /** Each writes the files that it names. */
 const MAKERS: readonly string[] = [
-  'run scenarios/sized.json --save runs/sized.json --quiet',
-  'check scenarios/guarded.compose.yaml --show copy/kill --within 10s --save runs/cell.json --quiet',
-  'up replication --save runs/up.json --quiet -- node apps/outside.mjs',
+  `run scenarios/failover.json ${BINARY} --save runs/binary.json --server-logs logs --quiet`,
+  'run scenarios/wiped.json --change appendonly=yes --save runs/changed.json --quiet',
+  'up managed --failover-delay 1s --save runs/managed.json --quiet -- node apps/outside.mjs',
+  'explain logs --scenario explained/outage.json --quiet',
   'run scenarios/short.json --trace traces/short.jsonl --quiet',
   'explore scenarios/pair.json --seed 9 --seeds 1 --out failures --quiet',
   ...Object.entries(SEARCHES).flatMap(([name, line]) =>
     [1, 3].map((seeds) => `${line} --seeds ${seeds} --resume campaigns/${name}.json --out unkept --quiet`),
   ),
-  `explore deployments/valkey.compose.yaml ${DROPPING} --shard 2/2 --seeds 4 --resume campaigns/shard.json --out unkept --quiet`,
-  // It stops within a round, whose results the state keeps.
-  `explore deployments/valkey.compose.yaml ${DROPPING} --stop-at-first --seeds 3 --resume campaigns/stopped.json --out unkept --quiet`,
 ];
 
-/** By the names of their files in `shards`. Each is run as two shards, which are then merged. */
-const SHARDED: Readonly<Record<string, string>> = {
-  run: 'run scenarios/pair.json --seed 7 --seeds 4',
-  explore: `explore scenarios/pair.json ${PLANTED} --seeds 4 --out failures/planted`,
+/** By the names of the files that keep what they print. */
+const PRINTED: Readonly<Record<string, string>> = {
+  'explained/why.json': 'run scenarios/wiped.json --why --workers 1 --json',
+  'explained/report.json': 'explain logs --json',
 };
 
 /** By the names of their files in `baselines`, to which their configuration files refer. */
 const GATES: Readonly<Record<string, string>> = {
   project: 'check --config project/faultline.yaml --only primary/kill --workers 1',
-  helm: 'check --config project/helm/faultline.yaml --only redis-node-1/kill --no-findings --workers 1',
 };
 
 /** By the names of their documents in `checks`. */
 const CHECKS: Readonly<Record<string, string>> = {
-  fixed: 'check scenarios/guarded.compose.yaml --only cache --seeds 1 --fix',
-  sized:
-    'check deployments/valkey.compose.yaml --data 200MB --write-rate 1MB/s --headroom --only replica/kill --within 10s --seeds 1 --no-findings',
+  cache: 'check project/compose.yaml --cache --only primary/kill --within 10s --seeds 1',
 };
 
 /** What they print and write is recorded, and so is how they end. */
 const LINES: readonly string[] = [
-  'run scenarios/sized.json --json',
-  'run scenarios/short.json --data 1GB --keys 1M --speeds disk=125MB/s --seeds 2 --workers 1 --json',
-  'replay runs/up.json --json',
-  'up replication --require lost<=0% --html up.html --quiet -- node apps/outside.mjs',
+  `replay runs/binary.json ${BINARY} --json`,
+  'replay runs/changed.json --json',
+  'replay runs/managed.json --json',
+  'run explained/outage.json --json',
+  'run managed/closes --failover-delay 2s --quiet',
+  ...Object.values(PRINTED),
+  'explain logs --scenario outage.json --html logs.html --quiet',
   ...Object.entries(SEARCHES).map(
-    ([name, line]) => `${line} --seeds 5 --resume campaigns/${name}.json --workers 1 --quiet`,
+    ([name, line]) => `${line} --seeds 4 --resume campaigns/${name}.json --workers 1 --quiet`,
   ),
-  `explore deployments/valkey.compose.yaml ${DROPPING} --shard 2/2 --seeds 6 --resume campaigns/shard.json --workers 1 --json`,
-  `explore deployments/valkey.compose.yaml ${DROPPING} --seeds 3 --resume campaigns/stopped.json --workers 1 --quiet`,
   ...Object.values(GATES).map((line) => `${line} --json`),
-  'check deployments/shop.values.yaml --no-config --baseline baselines/helm.json --only redis-node-1/kill --within 10s --seeds 1 --no-findings --workers 1 --sarif check.sarif --markdown check.md --junit check.xml --github --quiet',
-  'init deployments/valkey.compose.yaml --no-workflow',
 ];
 
 /** The worst runs of a search, which it saves only if their plans were mutated. */
@@ -181,23 +172,15 @@ const make = async (generation: string): Promise<void> => {
     mkdirSync(join(directory, name), { recursive: true });
   }
   for (const line of MAKERS) faultline(line);
-  writeFileSync(join(directory, 'reports/shipped.json'), faultline('run persistence/power-loss-always --json'));
-  for (const [name, line] of Object.entries(SHARDED)) {
-    for (const index of [1, 2])
-      writeFileSync(join(directory, `shards/${name}-${index}.json`), faultline(`${line} --shard ${index}/2 --json`));
-    writeFileSync(
-      join(directory, `shards/${name}-merged.json`),
-      faultline(`merge shards/${name}-1.json shards/${name}-2.json --out failures/planted --json`),
-    );
-  }
+  for (const [file, line] of Object.entries(PRINTED)) writeFileSync(join(directory, file), faultline(line));
   for (const name of readdirSync(join(directory, 'failures'), { recursive: true, encoding: 'utf8' }))
     if (NOTABLE.test(name)) rmSync(join(directory, 'failures', name));
-  rmSync(join(directory, 'unkept'), { recursive: true });
+  rmSync(join(directory, 'unkept'), { recursive: true, force: true });
   for (const [name, line] of Object.entries(GATES))
     writeFileSync(join(directory, `baselines/${name}.json`), faultline(`${line} --no-baseline --json`));
   for (const [name, line] of Object.entries(CHECKS))
     writeFileSync(join(directory, `checks/${name}.json`), checkDocumentOf(directory, line));
-  const { file, address } = await makeLesson(join(directory, 'runs/up.json'));
+  const { file, address } = await makeLesson(join(directory, 'runs/managed.json'));
   writeFileSync(join(directory, 'lessons/custom.lesson.json'), file);
   writeFileSync(join(directory, 'lessons/custom.link.txt'), `${address}\n`);
   write('lines.json', recorded(directory, LINES));
@@ -207,7 +190,7 @@ const make = async (generation: string): Promise<void> => {
   );
   write('names.json', namesNow());
   write('deployments.json', deployedIn(directory));
-  write('links.json', await makeLinks(join(directory, 'runs/sized.json')));
+  write('links.json', await makeLinks(join(directory, 'runs/changed.json')));
   write('sandbox.json', await makeSandboxLinks());
   write('routes.json', makeRoutes());
   for (const [name, specifier, declarations] of [
@@ -226,5 +209,5 @@ const make = async (generation: string): Promise<void> => {
 };
 
 const [generation] = process.argv.slice(2);
-if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v3');
+if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v4');
 await make(generation);

@@ -42,7 +42,7 @@ export const flagsOf = async (command: string): Promise<Flags> => {
 };
 
 /** What `run` writes to standard output; that it then throws, as commander does behind a help text, is no matter. */
-const printedBy = async (run: () => Promise<unknown>): Promise<string> => {
+export const printedBy = async (run: () => Promise<unknown>): Promise<string> => {
   const { write } = process.stdout;
   const printed: string[] = [];
   process.stdout.write = (chunk: string | Uint8Array): boolean => {

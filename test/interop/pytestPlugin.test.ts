@@ -1,8 +1,9 @@
 /** The pytest plugin, from its wheel, in a folder without Node.js packages. */
 import { join } from 'node:path';
 import { tmpdir } from 'node:os';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
+import { CORPUS, GENERATIONS } from '../compat/generations.ts';
 import { PYTEST, PYTHON_BIN, hasToolchain, runInCopy } from '../support/examples.ts';
 
 const parent = mkdtempSync(join(tmpdir(), 'faultline-pytest-'));
@@ -28,6 +29,14 @@ if (hasToolchain(PYTEST)) {
     expect(output).not.toContain('npx');
   });
 
+  test.each(GENERATIONS.filter((name) => existsSync(join(CORPUS, name, 'python'))))(
+    'the tests of %s pass',
+    async (name) => {
+      const result = await runInCopy(join(CORPUS, name, 'python'), ['pytest', '-q'], {}, parent);
+      expect(result).toMatchObject({ status: 0, output: expect.stringMatching(/\d+ passed/) });
+    },
+  );
+
   test('without Node.js it says so', async () => {
     const { status, output } = await run('pytest -q -k mistakes', { PATH: PYTHON_BIN });
     expect(status).toBe(1);
@@ -37,4 +46,4 @@ if (hasToolchain(PYTEST)) {
   test('a wrong target is an error of the test', async () => {
     expect((await run('pytest -q -k mistakes -o faultline=sentinal')).output).toMatch(/did you mean sentinel/);
   });
-} else test.skip('needs the plugin: see install_examples in .ci/run', () => {});
+} else test.skip('needs the plugin: see install_python in .ci/run', () => {});
