@@ -126,7 +126,8 @@ export class NetStack {
   ): SimSocket | NetError {
     const remote = address === 'localhost' ? LOOPBACK : address;
     if (!isAddress(remote) || port < 1 || port > 65535) return 'badAddress';
-    const local = isLoopback(remote) ? remote : this.address;
+    // As on Linux, every connection within 127.0.0.0/8 comes from 127.0.0.1.
+    const local = remote.startsWith('127.') ? LOOPBACK : isLoopback(remote) ? remote : this.address;
     if (options.bind !== null && !ANY_ADDRESSES.includes(options.bind) && !this.has(options.bind)) return 'badAddress';
     const id = this.network.nextConnectionId();
     const socket = new SimSocket(id, this, owner, options.bind ?? local, this.ephemeralPort(), remote, port);
