@@ -1,53 +1,6 @@
 #!/usr/bin/env node
-/**
- * The `faultline` command: runs the program and turns what it answers or throws into an exit status. Wrong usage and
- * unreadable input are a line for each problem and status 2; an error of our own is one line with how to report it, and
- * status 1; no stack is shown unless FAULTLINE_DEBUG is 1. An error in the user's own modules keeps the part of its
- * stack that is theirs.
- */
-import { CommanderError } from 'commander';
-import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
-import { type Sentence, said } from '../../engine/core/said.ts';
-
-const HELP_CODES: readonly string[] = ['commander.helpDisplayed', 'commander.version', 'commander.help'];
-
-const SERVER_HELP: readonly string[] = ['-h', '--help'];
-
-const oneLine = (text: string): string => text.replace(/^error: /, '').replace(/\s*\n\s*/g, ' ');
-
-const fail = async (message: Sentence, status: number): Promise<number> => {
-  const { worded } = await import('../node/io/language.ts');
-  process.stderr.write(`faultline: ${oneLine(worded(message))}\n`);
-  return status;
-};
-
-const statusOf = async (error: unknown): Promise<number> => {
-  if (error instanceof CommanderError) {
-    // Bare `faultline` prints the help as an answer to wrong usage.
-    if (HELP_CODES.includes(error.code)) return error.exitCode === 0 ? 0 : 2;
-    return fail((await import('./usageErrors.ts')).usageSentence(oneLine(error.message)), 2);
-  }
-  const frames = (await import('../node/app/js/ownErrors.ts')).ownFrames(error);
-  const place = frames.map((frame) => `    at ${frame}\n`).join('');
-  if (error instanceof ConfigError || error instanceof ScenarioError) {
-    const problems =
-      error instanceof ScenarioError ? (await import('../../sim/schema/problems.ts')).problemsOf(error) : [error.said];
-    for (const problem of problems) await fail(problem, 2);
-    process.stderr.write(place);
-    return 2;
-  }
-  if (frames.length > 0 && error instanceof Error) {
-    const status = await fail(said`error in your code: ${`${error.name}: ${error.message}`}`, 1);
-    process.stderr.write(place);
-    return status;
-  }
-  if (process.env['FAULTLINE_DEBUG'] === '1' && error instanceof Error) process.stderr.write(`${error.stack ?? ''}\n`);
-  const what = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  return fail(
-    said`internal error: ${what} (please report it, with this command line; set FAULTLINE_DEBUG=1 for a stack trace)`,
-    1,
-  );
-};
+/** The `faultline` command as a process. */
+import { runCommandLine } from './commandLine.ts';
 
 // A reader that went away (`faultline list | head -1`) is no error of ours.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -55,27 +8,6 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   throw error;
 });
 
-/**
- * A server starts without loading what the other commands need: that takes several times as long as all the rest of its
- * start.
- */
-const command = async (given: readonly string[]): Promise<number> => {
-  const argv =
-    given[0] === 'server' ? given : await (await import('../node/io/language.ts')).settleLanguage(given, process.env);
-  if (argv[0] !== 'server') return (await import('./program.ts')).runProgram(argv);
-  if (SERVER_HELP.includes(argv[1] ?? '')) {
-    const { settleLanguage, worded } = await import('../node/io/language.ts');
-    if (argv === given) await settleLanguage(argv, process.env);
-    process.stdout.write((await import('../../engine/node/commandLine.ts')).helpText(worded));
-    return 0;
-  }
-  (await import('../../engine/node/serverMain.ts')).runServer(argv.slice(1), 'faultline server');
-  // It runs on after this returns; a wrong configuration has set the status already.
-  return Number(process.exitCode ?? 0);
-};
-
-void command(process.argv.slice(2))
-  .catch(statusOf)
-  .then((status) => {
-    process.exitCode = status;
-  });
+void runCommandLine(process.argv.slice(2)).then((status) => {
+  process.exitCode = status;
+});

@@ -1,6 +1,6 @@
 /**
  * `redis-cli` and `valkey-cli` in a script: one connection, and the output that they print when it is not a terminal.
- * `test/interop/startScripts.test.ts` compares it with the real programs.
+ * `test/realtime/startScripts.test.ts` compares it with the real programs.
  *
  * Source: the behaviour of redis-cli 6.2 to 8.8 and valkey-cli 9.
  */
@@ -80,7 +80,8 @@ const formatted = (reply: Reply, indent: string = ''): string => {
   return members.length === 0 ? '(empty array)' : members.join(`\n${indent}`);
 };
 
-const shown = (reply: Reply, argv: readonly string[], options: Call['options']): string => {
+/** What redis-cli prints for the reply to `argv`, by default as it does to a pipe. */
+export const printedReply = (reply: Reply, argv: readonly string[], options: Call['options'] = new Map()): string => {
   if (VERBATIM.test(argv.join(' '))) return raw(reply);
   return `${options.has('--csv') ? csv(reply) : options.has('--no-raw') ? formatted(reply) : raw(reply)}\n`;
 };
@@ -146,7 +147,7 @@ function* converse(
       if (failure !== null && version === 'redis-6.2') return { status: 1, output, errors };
     } else if (failure !== null && options.has('-c') && /^(?:MOVED|ASK) /.test(failure)) return null;
     else if (failure !== null && options.has('-e')) return { status: 1, output, errors: `${errors}${failure}\n` };
-    else output += shown(reply, argv, options);
+    else output += printedReply(reply, argv, options);
   }
   return { status: 0, output, errors };
 }

@@ -17,7 +17,7 @@ import { Sentinel } from './notes/sentinel.ts';
 import type { Contents } from './notes/storage.ts';
 
 /** Valkey may load its own Lua engine as a module. */
-const OWN_MODULES = ['libvalkeylua.so'];
+export const OWN_MODULES: readonly string[] = ['libvalkeylua.so'];
 const VERSION_LINE = /^(Redis|Valkey) version=([\d.]+)/;
 const STARTUP_LINES_KEPT = 2;
 

@@ -1,0 +1,43 @@
+/** The jobs of `seedPool.ts`, as each of its workers does them. */
+import { verifyScenario } from '../../../sim/index.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { runFaultCase } from '../../check/caseRun.ts';
+import { campaignRun } from './campaignRun.ts';
+import { runExploreJob } from './exploreJob.ts';
+import type { LoadedOwn } from './ownModules.ts';
+import { runnerOf } from './runWith.ts';
+import type { SeedSetup, SeedTasks } from './seedPool.ts';
+import { runSeed } from './seedResult.ts';
+import { observeTrial } from './trials.ts';
+import { describeDifference } from './verify.ts';
+
+export type SeedTask = SeedTasks[keyof SeedTasks];
+
+/** `own`: the modules of `setup`, loaded. */
+export const runSeedJob = (
+  { scenarios, planted, own: modules }: SeedSetup,
+  own: LoadedOwn,
+  job: SeedTask['job'],
+): SeedTask['result'] | Promise<SeedTask['result']> => {
+  const { parts } = own;
+  if (job.kind === 'check')
+    return runFaultCase(job.scenario, job.seed, job.hasApps ? parts : { ...parts, workloads: [] }, job.endsEarly);
+  const runner = runnerOf(own, planted);
+  if (job.kind === 'trial') return observeTrial(runner.run, job);
+  const scenario = scenarios[job.scenario] as ResolvedScenario;
+  switch (job.kind) {
+    case 'report':
+      return runSeed(scenario, job.seed, parts, planted);
+    case 'campaign':
+      return campaignRun(
+        job.seed,
+        () => runner.run(scenario, job.seed),
+        () => {
+          const verified = job.verify ? verifyScenario(scenario, job.seed, planted, parts) : null;
+          return verified === null || verified.equal ? [] : [describeDifference(verified, modules.apps)];
+        },
+      );
+    default:
+      return runExploreJob(runner, scenario, job);
+  }
+};
