@@ -55,12 +55,21 @@ const stateOf = ({ from }) => {
   return hash.digest('hex');
 };
 
-/** @type {(command: readonly string[]) => Promise<void>} */
+/** Resolves with the command's warnings, which it also prints. @type {(command: readonly string[]) => Promise<string>} */
 const run = (command) =>
   new Promise((resolve, reject) => {
-    spawn(process.execPath, command, { cwd: ROOT, env: ENVIRONMENT, stdio: ['ignore', 'ignore', 'inherit'] })
+    const child = spawn(process.execPath, command, {
+      cwd: ROOT,
+      env: ENVIRONMENT,
+      stdio: ['ignore', 'ignore', 'pipe'],
+    });
+    let warnings = '';
+    child.stderr.on('data', (chunk) => (warnings += chunk)).pipe(process.stderr);
+    child
       .on('error', reject)
-      .on('exit', (status) => (status === 0 ? resolve() : reject(new Error(`failed: node ${command.join(' ')}`))));
+      .on('close', (status) =>
+        status === 0 ? resolve(warnings) : reject(new Error(`failed: node ${command.join(' ')}`)),
+      );
   });
 
 /** @type {(name: string) => Promise<void>} */
@@ -71,8 +80,9 @@ const make = async (name) => {
   const state = stateOf(part);
   if (existsSync(record) && readFileSync(record, 'utf8') === state) return;
   rmSync(record, { force: true });
-  await run(part.command);
+  const warnings = await run(part.command);
   mkdirSync(RECORDS, { recursive: true });
+  writeFileSync(`${record}.warnings`, warnings);
   writeFileSync(record, state);
 };
 

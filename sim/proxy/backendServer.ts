@@ -7,7 +7,7 @@
  * The interval counts from the end of the previous check.
  * DOWN leaves established sessions alone, unless `on-marked-down` is set.
  *
- * Source: HAProxy 2.6 configuration manual, "check", "inter", "rise" and "fall"; `test/interop/haproxy.test.ts`.
+ * Source: HAProxy 2.6 configuration manual, "check", "inter", "rise" and "fall"; `test/realtime/haproxy.test.ts`.
  */
 import { type Bytes, type Host, bytes, ms } from '../../engine/index.ts';
 import { HealthCheck } from './healthCheck.ts';

@@ -4,7 +4,7 @@
  * Always holds: `done` is called once. A reply that lacks the expected text fails the check only when the time is up or
  * the server closes the connection, so a replica fails `expect string role:master` by timeout.
  *
- * Source: HAProxy 2.6 configuration manual, "tcp-check expect" and "timeout check"; `test/interop/haproxy.test.ts`.
+ * Source: HAProxy 2.6 configuration manual, "tcp-check expect" and "timeout check"; `test/realtime/haproxy.test.ts`.
  */
 import { type Bytes, type Connection, type Host, type Timer, bytes, ms } from '../../engine/index.ts';
 import { type CheckStep, type Section, type ServerConfig, stepsOf } from './proxyConfig.ts';

@@ -10,6 +10,7 @@ import { eventQueueRate, kernelRate } from './eventQueue.ts';
 import { linearizabilityBench } from './linearizability.ts';
 import { liveBench } from './live.ts';
 import { memoryBench } from './memory.ts';
+import { pageBench } from './page.ts';
 import { pytestBench } from './pytest.ts';
 import { PYTEST, hasToolchain } from '../support/examples.ts';
 import { measure as rdbBench } from './rdb.ts';
@@ -72,7 +73,9 @@ const main = async (): Promise<void> => {
   if (server !== null && !missingTools.includes('gcc')) rows.push(...binariesBench(progress));
   else progress('real binaries: skipped, redis-server or gcc is missing');
   if (server !== null && hasToolchain(PYTEST)) rows.push(await pytestBench(progress));
-  else progress('pytest: skipped, redis-server or the plugin is missing (see .ci/run)');
+  else progress('pytest: skipped, redis-server or the plugin is missing (see .ci/install)');
+  if (missingTools.includes('chromium')) progress('web UI: skipped, chromium is missing');
+  else rows.push(...(await pageBench(progress)));
   const memory = await memoryBench(progress);
   if (memory !== null) rows.push(memory);
   progress('snapshots: a million keys saved and loaded by both servers');

@@ -9,7 +9,7 @@ import { violations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { choose, openPanel, showEveryLane } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
-import { nightlyTest, shareOf } from '../support/shares.ts';
+import { longTest, shareOf } from '../support/shares.ts';
 
 /** Short, with a failover and a few losses. */
 const RUN = 'scenario=lessons/manual-failover&seed=1';
@@ -106,7 +106,7 @@ describeInChromium('for everybody', () => {
     90_000,
   );
 
-  nightlyTest(
+  longTest(
     'axe finds nothing grave in a lesson, neither at its question nor at its end',
     async () => {
       const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme: 'dark' });

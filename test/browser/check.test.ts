@@ -13,7 +13,7 @@ import { violations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { servePage } from '../support/pageServer.ts';
 import { COMMAND } from '../support/programs.ts';
-import { nightlyTest } from '../support/shares.ts';
+import { longTest } from '../support/shares.ts';
 
 const FILE = fileURLToPath(new URL('../../scenarios/seeds/sentinel.compose.yaml', import.meta.url));
 
@@ -41,7 +41,7 @@ const faultline = (...argv: readonly string[]): string => {
 };
 
 describeInChromium('the report of a check', () => {
-  nightlyTest('each cell opens its worst run, which is the one that the command line shows', async () => {
+  longTest('each cell opens its worst run, which is the one that the command line shows', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
     const browser = await launchChromium();
     try {
@@ -134,7 +134,7 @@ describeInChromium('the report of a check', () => {
     }
   }, 240_000);
 
-  nightlyTest(
+  longTest(
     'a size that is typed in is checked, and its headroom is plotted',
     async () => {
       const server = await servePage();

@@ -12,7 +12,7 @@ import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { choose } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
-import { nightlyTest } from '../support/shares.ts';
+import { longTest } from '../support/shares.ts';
 
 const COMPOSE = 'services:\n  redis:\n    image: redis:7.0\n    restart: always\n';
 
@@ -129,7 +129,7 @@ describeInChromium('the ways in', () => {
     expect(await page.textContent('[data-name=n2] .datum')).toBe('set:C1: 9 items');
   });
 
-  nightlyTest('answers are shuffled, and the sentinels show their suspicion and its tally', async () => {
+  longTest('answers are shuffled, and the sentinels show their suspicion and its tally', async () => {
     const orders = new Set<string>();
     // The same order twelve times has a probability of 1 in 360 million.
     for (let load = 0; load < 12 && orders.size < 2; load++) {
@@ -149,7 +149,7 @@ describeInChromium('the ways in', () => {
     ]);
   });
 
-  nightlyTest(
+  longTest(
     'Explore starts with a few cards, finds Kubernetes, and shows the outcome that the run then has',
     async () => {
       await page.goto(server.address);
@@ -189,7 +189,7 @@ describeInChromium('the ways in', () => {
     expect(await first.locator('button').allTextContents()).toEqual(['● all slots', '■ down', '■ down']);
   });
 
-  nightlyTest(
+  longTest(
     'the results of a check link their evidence, export corrected files, and survive a change of language',
     async () => {
       await page.goto(server.address);

@@ -1,13 +1,13 @@
 /**
  * The same bundle run in a real browser comes to the same trace hashes as on Node: no engine's floating point, sorting,
- * hashing or text handling leaks into a run. Some of each room; `determinismOfAll.test.ts` has the others. Needs
- * `dist/page` (npm run build) and chromium.
+ * hashing or text handling leaks into a run.
  */
 import { expect, test } from 'vitest';
+import { scenarios } from '../../scenarios/index.ts';
 import { useHashPage } from '../support/hashInPage.ts';
 import { hashOnNode } from '../support/hashOnNode.ts';
 import { describeInChromium } from '../support/inChromium.ts';
-import { shareOf } from '../support/shares.ts';
+import { shareOf, longTest, sampleOf } from '../support/shares.ts';
 
 const MAIN_JOB = 'replication/primary-power-loss';
 const SOME: readonly string[] = [
@@ -20,18 +20,28 @@ const SOME: readonly string[] = [
   'cluster/resharding',
 ];
 
+// One crash during a slot move per victim is enough: the others differ only in timing. Lessons have their own test,
+// and incidents and claims use the same code as the other scenarios.
+const ALL = scenarios
+  .map(({ name }) => name)
+  .filter((name) => !/resharding-crash-\w+-(?!keys)|^(?:lessons|incidents|claims)\/|hundred-nodes/.test(name));
+
+const CASES = [
+  ...shareOf([2, 3, 4, 5, 6, 7, 8, 9, 10]).map((seed) => [MAIN_JOB, seed] as const),
+  ...SOME.map((name) => [name, 2] as const),
+  ...sampleOf(ALL, 5).map((name) => [name, 1] as const),
+  ...shareOf(ALL.filter((name) => name.endsWith('/chaos'))).map((name) => [name, 3] as const),
+];
+
 describeInChromium('in the browser', () => {
   const { page, errors, hashes } = useHashPage();
-
-  test.each(shareOf([1, 2, 3, 4]))('the main job with seed %i has the same trace hash as on Node', async (seed) => {
-    const { inPage, onNode } = await hashes(MAIN_JOB, seed);
+  const expectSameHash = async (name: string, seed: number): Promise<void> => {
+    const { inPage, onNode } = await hashes(name, seed);
     expect(inPage).toBe(onNode);
-  });
+  };
 
-  test.each(SOME)('%s has the same trace hash as on Node', async (name) => {
-    const { inPage, onNode } = await hashes(name, 2);
-    expect(inPage).toBe(onNode);
-  });
+  test.each(CASES)('%s with seed %i has the same trace hash as on Node', expectSameHash);
+  longTest('a hundred nodes have the same trace hash as on Node', () => expectSameHash('cluster/hundred-nodes', 1));
 
   test('the form runs by keyboard and shows the report, on a phone too', async () => {
     await page().setViewportSize({ width: 375, height: 700 });

@@ -69,8 +69,7 @@ describeInChromium('labels', () => {
     expect(await labelProblems(page)).toEqual(['clipped: cut off', 'clipped: outside', 'overlap: first | second']);
   });
 
-  // Rarely, a page stops responding on a busy machine, for a reason that is not known. A wrong label fails every attempt.
-  describe.each(shareOf(['ko', 'en']))('in %s', { retry: 2 }, (language) => {
+  describe.each(shareOf(['ko', 'en']))('in %s', (language) => {
     const open = async (query: string, ready: string): Promise<void> => {
       await page.goto(`${server.address}?lang=${language}&${query}`);
       await page.waitForSelector(ready);

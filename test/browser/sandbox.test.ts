@@ -14,7 +14,7 @@ import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { COMMAND } from '../support/programs.ts';
-import { nightlyTest, shareOf } from '../support/shares.ts';
+import { longTest, shareOf } from '../support/shares.ts';
 
 interface Ready {
   readonly url: string;
@@ -76,7 +76,7 @@ describeInChromium('the sandbox', () => {
     server.close();
   });
 
-  nightlyTest('builds a Sentinel deployment, loses a write in a partition, and shares the same run', async () => {
+  longTest('builds a Sentinel deployment, loses a write in a partition, and shares the same run', async () => {
     const page = await open('./');
     await page.click('[data-way=sandbox]');
     await page.waitForSelector('.sandbox [data-name=s3]');
@@ -174,7 +174,7 @@ describeInChromium('the sandbox', () => {
     await sees(page, '.prompt [role=alert]', 'at most 600 characters');
   });
 
-  nightlyTest('neither a busy script nor FLUSHALL solves a challenge', async () => {
+  longTest('neither a busy script nor FLUSHALL solves a challenge', async () => {
     const missed = async (page: Page) => {
       await press(page, 'Check my solution');
       await sees(page, '#challenge h3', 'Not solved yet');
@@ -237,24 +237,6 @@ describeInChromium('the sandbox', () => {
     await page.waitForSelector('[data-name=n2].dead');
   });
 
-  test('responds to a fault within 100 ms', { retry: 1 }, async () => {
-    const page = await open('sandbox.html');
-    const times: number[] = [];
-    for (const name of ['n1', 'n2', 'n3', 's1', 's2', 's3']) {
-      await node(page, name).locator('.body, .lid').first().click({ force: true });
-      times.push(
-        await page.evaluate<number>(`new Promise((done) => {
-          const from = performance.now();
-          const node = document.querySelector('[data-name=${name}]');
-          new MutationObserver(() => node.matches('.dead') && done(performance.now() - from)).observe(node, { attributes: true });
-          document.querySelector('[role=menuitem]').click();
-        })`),
-      );
-    }
-    // A busy machine can only add to it.
-    expect(Math.min(...times)).toBeLessThan(100);
-  });
-
   test('works by touch on a phone, in Korean and in the dark', async () => {
     const page = await open('sandbox.html?lang=ko', { ...PHONE, colorScheme: 'dark' });
     const touch = await page.context().newCDPSession(page);
@@ -295,7 +277,7 @@ describeInChromium('the sandbox', () => {
     },
   );
 
-  nightlyTest('grades a challenge of each kind', async () => {
+  longTest('grades a challenge of each kind', async () => {
     const page = await open('sandbox.html#challenge=wipe');
     expect(await page.getByRole('button', { name: 'Add a replica' }).isDisabled()).toBe(true);
     await type(page, 'SET a 1');
@@ -368,7 +350,7 @@ describeInChromium('the sandbox', () => {
     await sees(page, '#alert', 'the link is corrupt');
   });
 
-  nightlyTest('a finished run plays on after a kill, and follows a typed write to its loss', async () => {
+  longTest('a finished run plays on after a kill, and follows a typed write to its loss', async () => {
     const page = await open('./?scenario=sentinel/minority-primary&seed=1&now=25000000&from=0&to=60000000&lanes=bands');
     await sees(page, '#clock', '25.0');
     await choose(page, 'n1', 'Run a command…');

@@ -55,7 +55,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     );
   });
 
-  // Those of `failures/own` need modules, which a file alone never loads: installed.test.ts.
+  // Those of `failures/own` need modules, which a file alone never loads: lines.test.ts.
   test.each([...filesIn('runs'), ...filesIn('failures'), ...filesIn('failures/planted')])(
     '%s is judged as it was',
     (file) => {
@@ -122,7 +122,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
       expect(readConfig(join(directory, file)).values).toEqual(parse(textOf(file))));
   }
 
-  // installed.test.ts compares checks with them.
+  // lines.test.ts compares checks with them.
   for (const file of filesIn('baselines')) {
     test(`${file} opens as a baseline`, () => {
       const { faults, findings, inputs } = read<{ faults: CheckRow[]; findings: Finding[]; inputs: object }>(file);
@@ -141,7 +141,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     });
   }
 
-  // No further runs: installed.test.ts makes those. Another digest stands for an importer that has changed since.
+  // No further runs: lines.test.ts makes those. Another digest stands for an importer that has changed since.
   test.each(
     read<readonly Line[]>('lines.json')
       .filter(({ line }) => line.includes('--resume'))

@@ -3,18 +3,18 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkDisagreements } from './agreement.ts';
 import { observedCheck } from './observedRuns.ts';
-import { shareOf } from '../support/shares.ts';
+import { nightlyCases } from '../support/shares.ts';
 
 const SEEDS = 'scenarios/seeds';
 
 const LARGEST = ['kubernetes.values.yaml', 'cluster.compose.yaml', 'five-pods.values.yaml'];
 const others = readdirSync(SEEDS).filter((name) => name.endsWith('.yaml') && !LARGEST.includes(name));
 
-test.each(shareOf([...others, ...LARGEST], others.length))(
-  'the oracle confirms each row and the summary of %s',
-  async (name) => {
-    const observed = await observedCheck({ file: name, text: readFileSync(`${SEEDS}/${name}`, 'utf8') }, {});
-    expect(observed.truths.size).toBe(observed.report.outcome.coverage.all);
-    expect(checkDisagreements(observed)).toEqual([]);
-  },
-);
+const expectConfirmed = async (name: string): Promise<void> => {
+  const observed = await observedCheck({ file: name, text: readFileSync(`${SEEDS}/${name}`, 'utf8') }, {});
+  expect(observed.truths.size).toBe(observed.report.outcome.coverage.all);
+  expect(checkDisagreements(observed)).toEqual([]);
+};
+
+test.each(others)('the oracle confirms each row and the summary of %s', expectConfirmed);
+nightlyCases(LARGEST, 'the oracle confirms each row and the summary of %s', expectConfirmed);

@@ -1,7 +1,7 @@
 /** A report never contradicts itself: its opening, summary, table, findings and rollouts agree about each event. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type NodeCheckOptions, checkDeployment } from '../../scenarios/api/libraryCheck.ts';
+import type { NodeCheckOptions } from '../../scenarios/api/libraryCheck.ts';
 import type { DeploymentCheck } from '../../scenarios/check/checkDeployment.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { isEmptying } from '../../scenarios/check/races.ts';
@@ -9,10 +9,14 @@ import { isSurvived } from '../../scenarios/check/table.ts';
 import { compareSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { deploymentNumber } from '../races/deployments.ts';
-import { nightlyCases, shareOf } from '../support/shares.ts';
+import { checkDeployment } from '../support/inProcess.ts';
+import { shareOf, countOf } from '../support/shares.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
 
 const LONG_MS = 3_600_000;
+
+/** Outside the nightly run, the larger deployments get one seed and only the faults that replace a server. */
+const NARROWED = countOf<NodeCheckOptions>({}, { only: '/replace', seeds: 1 });
 
 /** The findings whose fix replaces the primary. */
 const OF_PRIMARY = ['restarts-empty', 'no-volume', 'no-restart-policy', 'min-replicas-unset', 'memory-limit-kills'];
@@ -93,8 +97,7 @@ describe('all parts of a report agree', () => {
     LONG_MS,
   );
 
-  nightlyCases(
-    ['replication', 'standalone', 'sentinel'] as const,
+  test.each(shareOf(['replication', 'standalone', 'sentinel'] as const))(
     'generated %s deployments with a size',
     (kind) =>
       fc.assert(
@@ -104,7 +107,10 @@ describe('all parts of a report agree', () => {
           fc.constantFrom('1MB/s', '20MB/s'),
           async (settings, limit, writeRate) => {
             const file = limited(composeFile({ ...settings, needsReplica: false }), limit);
-            expectKept(settings, await expectConsistent(file, { size: { data: '2GB', writeRate }, seeds: 1 }));
+            expectKept(
+              settings,
+              await expectConsistent(file, { size: { data: '2GB', writeRate }, seeds: 1, ...NARROWED }),
+            );
           },
         ),
         sampled(`consistency ${kind} with a size`, 4, 1),
@@ -112,10 +118,9 @@ describe('all parts of a report agree', () => {
     LONG_MS,
   );
 
-  nightlyCases(
-    [4, 0, 2, 6, 8, 10],
+  test.each(shareOf([4, 0, 2, 6, 8, 10]))(
     'generated Kubernetes deployment %i',
-    async (number) => void (await expectConsistent(deploymentNumber(number).file, { seeds: 2 })),
+    async (number) => void (await expectConsistent(deploymentNumber(number).file, { seeds: 2, ...NARROWED })),
     LONG_MS,
   );
 });

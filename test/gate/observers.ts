@@ -161,9 +161,10 @@ const write = (session: Session, writer: string, { writes }: Observations): void
   }
 };
 
-const poll = (session: Session, { polls }: Observations): void => {
+/** A connection to each data server. */
+const serversOf = (session: Session): readonly { readonly name: string; readonly send: Send }[] => {
   const { processes, machines } = session.context.scenario.topology;
-  const servers = processes
+  return processes
     .filter(({ kind }) => kind === 'redis')
     .map(({ name, machine, port, directives }) => {
       // A new pod has another address. A plan may point the name of any other server elsewhere.
@@ -176,6 +177,10 @@ const poll = (session: Session, { polls }: Observations): void => {
         }),
       };
     });
+};
+
+const poll = (session: Session, { polls }: Observations): void => {
+  const servers = serversOf(session);
   const next = (): void => {
     if (session.now() >= session.endMs - TIMEOUT_MS) return;
     const replies: Poll = { atMs: session.now(), servers: {} };
@@ -201,5 +206,12 @@ const readBack = (session: Session, { writes, reads }: Observations): void => {
     session.sender()(['MGET', ...keys], ({ reply }) => {
       if (Array.isArray(reply)) read[shard] = keys.filter((_, index) => reply[index] !== null);
     });
+    // A cluster that is down refuses MGET, but its servers still list their keys. A shard that all of them lack is gone.
+    const servers = session.shards.length > 1 ? serversOf(session) : [];
+    let lacking = 0;
+    for (const { send } of servers)
+      send(['KEYS', `{${shard}}*`], ({ reply }) => {
+        if (Array.isArray(reply) && reply.length === 0 && ++lacking === servers.length) read[shard] ??= [];
+      });
   }
 };

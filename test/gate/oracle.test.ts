@@ -14,7 +14,6 @@ import { findScenario, resolve } from '../../scenarios/index.ts';
 import { type DeploymentFile, type RunReport, type Scenario, type Topology, runScenario } from '../../sim/index.ts';
 import type { RunOutcome } from '../../sim/outcome/outcome.ts';
 import { programs } from '../support/appRun.ts';
-import { faultline } from '../support/programs.ts';
 import {
   LOSS_TOLERANCE_MS,
   checkDisagreements,
@@ -27,6 +26,7 @@ import { type Settings, anySettings, composeFile, sampled } from './deployments.
 import { observedCheck, witnessedCommand } from './observedRuns.ts';
 import { noObservations, observers } from './observers.ts';
 import { type Truth, stepsOf, truthOf, withWriters } from './oracle.ts';
+import { faultline } from '../support/inProcess.ts';
 
 const KINDS: readonly Settings['kind'][] = ['standalone', 'replication', 'sentinel', 'cluster'];
 /** Long enough for a second election. */
@@ -95,7 +95,7 @@ describe.each(KINDS)('check of a generated %s deployment', (kind) => {
           fc.pre(!verdicts.includes(null) && !(cell.name.startsWith('docker-host') && text.startsWith('rto')));
           const isOk = verdicts.every(Boolean);
           expect(observed.ok).toBe(isOk);
-          const { status, out } = faultline(
+          const { status, out } = await faultline(
             'check',
             scratch.write(file.file, file.text),
             '--only',
@@ -157,7 +157,7 @@ describe('npm start', () => {
 
   test('prints a summary that the oracle confirms', async () => {
     const { status, out, truth } = await witnessedCommand(scratch, words, scenario, faultMs);
-    const plain = faultline(...words);
+    const plain = await faultline(...words);
     expect(runTextDisagreements(plain.out, truth)).toEqual([]);
     expect(/^Data loss: .*\nDowntime: .*$/m.exec(plain.out)?.[0], 'the witness changes nothing').toSatisfy(
       (lines: string) => out.includes(lines),

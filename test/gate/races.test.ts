@@ -1,7 +1,6 @@
 /** Races are looked for on purpose. `npm run races` compares all generated deployments; this is a sample. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { checkDeployment } from '../../scenarios/api/libraryCheck.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { scenarioCalled } from '../../scenarios/check/caseScenario.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
@@ -10,7 +9,8 @@ import { shownNameOf } from '../../scenarios/check/table.ts';
 import { deploymentNumber } from '../races/deployments.ts';
 import { answersFor, ratesOf } from '../races/oracle.ts';
 import { composeFile } from './deployments.ts';
-import { nightlyTest, shareOf } from '../support/shares.ts';
+import { checkDeployment } from '../support/inProcess.ts';
+import { shareOf } from '../support/shares.ts';
 
 const ORDINAL = readFileSync(new URL('cases/ordinal-primary.yaml', import.meta.url), 'utf8');
 
@@ -35,7 +35,7 @@ describe('a primary that returns empty at about the time of its failover', () =>
     expect(runFaultCase(again, row.seed, {}, true).outcome.data).toEqual(row.outcome.data);
   });
 
-  nightlyTest('is no race if its data is on a volume, and a requirement says on how many runs it rests', async () => {
+  test('is no race if its data is on a volume, and a requirement says on how many runs it rests', async () => {
     const file = composeFile({ kind: 'sentinel', persistence: 'always', hasVolumes: true, restart: 'always' });
     const { report, required } = await checkDeployment([file], {
       only: 'main/replace',
@@ -73,7 +73,7 @@ test.each(
   expect(byDefault.losesAll || !plain.losesAll).toBe(true);
 });
 
-nightlyTest('a requirement on a race about the failover gets the seeds that show a permanent outage', async () => {
+test('a requirement on a race about the failover gets the seeds that show a permanent outage', async () => {
   const options = { only: 'mem/rolling-update', findings: false, require: 'rto<=20s' };
   const { report, required } = await checkDeployment([deploymentNumber(42).file], options);
   expect(report.faults).toMatchObject([{ runs: 12, recovered: expect.toSatisfy((count: number) => count >= 3) }]);

@@ -1,14 +1,13 @@
 /** Fixes as they are applied to a running deployment: which are safe, by which steps, and which are written. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { type NodeCheckOptions, checkDeployment } from '../../scenarios/api/libraryCheck.ts';
+import type { NodeCheckOptions } from '../../scenarios/api/libraryCheck.ts';
 import { readSeed } from '../simulation/resolved.ts';
-import { COMMAND } from '../support/programs.ts';
+import { checkDeployment, faultlineAt } from '../support/inProcess.ts';
 import { composeFile } from './deployments.ts';
-import { nightlyTest } from '../support/shares.ts';
 
 const caseText = (file: string): string => readFileSync(new URL(`cases/${file}`, import.meta.url), 'utf8');
 const AOF = caseText('fix-aof.compose.yaml');
@@ -29,7 +28,7 @@ describe('rollouts', () => {
     expect(fixed?.rollout.steps[0]).toMatch(/^First deploy the fixes for restarts-empty alone/);
   });
 
-  nightlyTest('a chart that disables CONFIG cannot enable the AOF at run time', async () => {
+  test('a chart that disables CONFIG cannot enable the AOF at run time', async () => {
     const values = 'architecture: standalone\ncommonConfiguration: |-\n  appendonly no\n  save 900 1\n';
     const { fixOf } = await check('values.yaml', `${values}master:\n  disableCommands: [FLUSHALL, CONFIG]\n`);
     expect(fixOf('restarts-empty').rollout).toMatchObject({
@@ -53,7 +52,7 @@ describe('rollouts', () => {
     ]);
   });
 
-  nightlyTest('with a single replica, the unbounded loss is a finding too, and its fix adds a replica', async () => {
+  test('with a single replica, the unbounded loss is a finding too, and its fix adds a replica', async () => {
     const { file, text } = composeFile({
       kind: 'sentinel',
       persistence: 'everysec',
@@ -91,7 +90,7 @@ describe('rollouts', () => {
     expect(asked.fixed?.rollout.safety).toBe('migration');
   });
 
-  nightlyTest("a chart's sentinels need a migration, and what they bring up is part of their fix", async () => {
+  test("a chart's sentinels need a migration, and what they bring up is part of their fix", async () => {
     const { findings, fixOf } = await check('values.yaml', caseText('fix-sentinels.values.yaml'));
     expect(findings.map(({ id }) => id)).toEqual(['no-sentinels']);
     const { rollout, folded = [], diff } = fixOf('no-sentinels');
@@ -103,34 +102,27 @@ describe('rollouts', () => {
     expect(diff).toContain('+  downAfterMilliseconds: 5000');
   });
 
-  nightlyTest(
-    'a new volume starts empty: sentinels allow a staged rollout, and without them a migration is needed',
-    async () => {
-      const staged = await check('compose.yaml', readSeed('sentinel.compose.yaml'), { fix: true });
-      expect(staged.fixOf('no-volume').rollout).toMatchObject({
-        safety: 'steps',
-        hazard: 'acknowledged writes are lost: the whole dataset',
-        steps: expect.arrayContaining([expect.stringContaining('SENTINEL FAILOVER mymain')]),
-      });
-      expect(staged.fixed?.included).toEqual(['slow-dns-blocks-failover', 'no-volume', 'min-replicas-unset']);
-      const plain = await check('compose.yaml', readSeed('replication.compose.yaml'), { fix: true });
-      // Even a restart policy replaces the container, and with it the data.
-      for (const id of ['no-volume', 'no-restart-policy'])
-        expect(plain.fixOf(id).rollout?.safety, id).toBe('migration');
-      expect(plain.fixed).toBeNull();
-    },
-  );
+  test('a new volume starts empty: sentinels allow a staged rollout, and without them a migration is needed', async () => {
+    const staged = await check('compose.yaml', readSeed('sentinel.compose.yaml'), { fix: true });
+    expect(staged.fixOf('no-volume').rollout).toMatchObject({
+      safety: 'steps',
+      hazard: 'acknowledged writes are lost: the whole dataset',
+      steps: expect.arrayContaining([expect.stringContaining('SENTINEL FAILOVER mymain')]),
+    });
+    expect(staged.fixed?.included).toEqual(['slow-dns-blocks-failover', 'no-volume', 'min-replicas-unset']);
+    const plain = await check('compose.yaml', readSeed('replication.compose.yaml'), { fix: true });
+    // Even a restart policy replaces the container, and with it the data.
+    for (const id of ['no-volume', 'no-restart-policy']) expect(plain.fixOf(id).rollout?.safety, id).toBe('migration');
+    expect(plain.fixed).toBeNull();
+  });
 
-  nightlyTest(
-    'a cluster that restarts empty is a finding, fixed once in the command that its nodes share',
-    async () => {
-      const { fixOf } = await check('compose.yaml', caseText('cluster-in-memory.compose.yaml'), { only: 'n1/kill' });
-      expect(fixOf('restarts-empty').rollout?.safety).toBe('steps');
-      expect(fixOf('restarts-empty').diff?.match(/appendonly/g)).toHaveLength(1);
-    },
-  );
+  test('a cluster that restarts empty is a finding, fixed once in the command that its nodes share', async () => {
+    const { fixOf } = await check('compose.yaml', caseText('cluster-in-memory.compose.yaml'), { only: 'n1/kill' });
+    expect(fixOf('restarts-empty').rollout?.safety).toBe('steps');
+    expect(fixOf('restarts-empty').diff?.match(/appendonly/g)).toHaveLength(1);
+  });
 
-  nightlyTest('a primary without masterauth gets its own password, which no output shows', async () => {
+  test('a primary without masterauth gets its own password, which no output shows', async () => {
     const text = caseText('no-masterauth.compose.yaml').replaceAll('example', 's3cret-Value');
     const { findings, fixOf, fixed } = await check('compose.yaml', text, { only: 'main/kill', fix: true });
     expect(fixOf('primary-cannot-rejoin').rollout).toMatchObject({ safety: 'direct', hazard: null });
@@ -152,7 +144,7 @@ describe('the patch', () => {
   afterAll(() => rmSync(root, { recursive: true }));
 
   /** Runs `--fix` in a folder of a new repository. */
-  const fix = (file: string, bytes: Uint8Array | string, from = '.') => {
+  const fix = async (file: string, bytes: Uint8Array | string, from = '.') => {
     const repository = mkdtempSync(join(root, 'case-'));
     const cwd = join(repository, from);
     const path = join(cwd, file);
@@ -160,7 +152,7 @@ describe('the patch', () => {
     execFileSync('git', ['init', '--quiet'], { cwd: repository });
     writeFileSync(path, bytes);
     const words = ['check', file, '--only', '/kill', '--within', '5s', '--fix', '--workers', '1'];
-    const { stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words], { cwd, encoding: 'utf8' });
+    const { out: stdout, errors: stderr } = await faultlineAt({ cwd }, ...words);
     return { cwd, path, stdout, stderr };
   };
   const withAof = (text: string): string => text.replace('example', 'example --appendonly yes');
@@ -170,8 +162,8 @@ describe('the patch', () => {
     ['no final newline, in a subfolder of the repository', 'compose.yaml', AOF.trimEnd(), 'deploy'],
     ['a space and Korean in its path', 'my 설정/compose.yaml', AOF, '.'],
     ['a path that leaves the current folder', '../deploy/compose.yaml', AOF, 'app'],
-  ])('applies, by the printed command, to a file with %s', (_what, file, text, from) => {
-    const { cwd, path, stdout } = fix(file, text, from);
+  ])('applies, by the printed command, to a file with %s', async (_what, file, text, from) => {
+    const { cwd, path, stdout } = await fix(file, text, from);
     execFileSync('sh', ['-c', /Apply to your files: (.*)/.exec(stdout)?.[1] ?? expect.fail(stdout)], {
       cwd,
       stdio: 'pipe',
@@ -182,33 +174,30 @@ describe('the patch', () => {
     );
   });
 
-  test('is not written for a UTF-16 file, which gets a fixed copy', () => {
-    const { cwd, stderr } = fix('compose.yaml', Buffer.from(`\uFEFF${AOF}`, 'utf16le'));
+  test('is not written for a UTF-16 file, which gets a fixed copy', async () => {
+    const { cwd, stderr } = await fix('compose.yaml', Buffer.from(`\uFEFF${AOF}`, 'utf16le'));
     expect(stderr).toContain('a patch cannot change compose.yaml; use compose.mended.yaml instead');
     expect(readdirSync(cwd).sort()).toEqual(['.git', 'compose.mended.yaml', 'compose.yaml']);
   });
 });
 
-nightlyTest(
-  'a rollout says what it assumes, and an old image gets the directive under the name that it knows',
-  async () => {
-    const { file, text } = composeFile({
-      kind: 'sentinel',
-      persistence: 'always',
-      hasVolumes: true,
-      restart: 'always',
-      replicas: 2,
-    });
-    const old = { file, text: text.replaceAll('redis:7.2', 'redis:4.0') };
-    const { findings } = await checkDeployment([old], { only: 'main/partition-with', seeds: 1 });
-    const { mend } = findings.find(({ id }) => id === 'min-replicas-unset') ?? expect.fail('no finding');
-    expect(mend).toMatchObject({ verified: true, change: 'min-slaves-to-write 1' });
-    expect(mend?.rollout?.conditions).toEqual([
-      expect.stringContaining('ROLE shows main as the primary'),
-      expect.stringContaining('older than the simulated Redis 6.2'),
-    ]);
-  },
-);
+test('a rollout says what it assumes, and an old image gets the directive under the name that it knows', async () => {
+  const { file, text } = composeFile({
+    kind: 'sentinel',
+    persistence: 'always',
+    hasVolumes: true,
+    restart: 'always',
+    replicas: 2,
+  });
+  const old = { file, text: text.replaceAll('redis:7.2', 'redis:4.0') };
+  const { findings } = await checkDeployment([old], { only: 'main/partition-with', seeds: 1 });
+  const { mend } = findings.find(({ id }) => id === 'min-replicas-unset') ?? expect.fail('no finding');
+  expect(mend).toMatchObject({ verified: true, change: 'min-slaves-to-write 1' });
+  expect(mend?.rollout?.conditions).toEqual([
+    expect.stringContaining('ROLE shows main as the primary'),
+    expect.stringContaining('older than the simulated Redis 6.2'),
+  ]);
+});
 
 test('a deployment that rejects every write is reported with the error', async () => {
   const text = 'services: { main: { image: "redis:7.2", command: --min-replicas-to-write 1 } }';

@@ -1,7 +1,6 @@
 /** The default check against its oracle: the same check with every fault run in full, with all twelve seeds. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { checkDeployment } from '../../scenarios/api/libraryCheck.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { caseScenario, withinOf } from '../../scenarios/check/caseScenario.ts';
 import { type DeploymentCheck, loadDeployment } from '../../scenarios/check/checkDeployment.ts';
@@ -9,7 +8,8 @@ import { singleFailures } from '../../scenarios/check/failures.ts';
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
 import { type DeploymentFile, runScenario } from '../../sim/index.ts';
 import { readSeed } from '../simulation/resolved.ts';
-import { nightlyCases, shareOf } from '../support/shares.ts';
+import { checkDeployment } from '../support/inProcess.ts';
+import { nightlyCases, shareOf, countOf } from '../support/shares.ts';
 import { anySettings, composeFile, sampled } from './deployments.ts';
 
 const LONG_MS = 1_800_000;
@@ -29,19 +29,17 @@ const expectAgreement = async (file: DeploymentFile, only = ''): Promise<void> =
 };
 
 describe('the default has the verdicts and findings of --seeds 12', () => {
-  const samples = ['standalone', 'replication', 'sentinel', 'cluster'].map((name) => `${name}.compose.yaml`);
-  test.each(shareOf([...samples, 'kubernetes.values.yaml', 'five-pods.values.yaml']))(
-    '%s',
-    (file) => expectAgreement(sample(file)),
-    LONG_MS,
+  const samples = ['replication', 'sentinel', 'cluster'].map((name) => `${name}.compose.yaml`);
+  test('the whole table of a single server', () => expectAgreement(sample('standalone.compose.yaml')));
+  nightlyCases([...samples, 'kubernetes.values.yaml', 'five-pods.values.yaml'], 'the whole table of %s', (file) =>
+    expectAgreement(sample(file)),
   );
 
-  nightlyCases(
-    ['standalone', 'replication', 'sentinel', 'cluster'] as const,
+  test.each(shareOf(['standalone', 'replication', 'sentinel', 'cluster'] as const))(
     'generated %s deployments',
     (kind) =>
       fc.assert(
-        fc.asyncProperty(anySettings(kind), (settings) => expectAgreement(composeFile(settings))),
+        fc.asyncProperty(anySettings(kind), (settings) => expectAgreement(composeFile(settings), countOf('', '/kill'))),
         sampled(`shortcuts ${kind}`, 3, 1),
       ),
     LONG_MS,

@@ -1,15 +1,15 @@
 /** Statements of `check` that were once false, and the search for settings that meet a requirement. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { type NodeCheckOptions, checkDeployment } from '../../scenarios/api/libraryCheck.ts';
+import type { NodeCheckOptions } from '../../scenarios/api/libraryCheck.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { findingOf, suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
 import { slowDns } from '../../scenarios/check/findings/slowDns.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { shownVerdict } from '../../scenarios/check/rowLabels.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
-import { nightlyCases, nightlyTest } from '../support/shares.ts';
 import { type Settings, composeFile } from './deployments.ts';
+import { checkDeployment } from '../support/inProcess.ts';
 
 const caseFile = (file: string): DeploymentFile => ({
   file,
@@ -112,7 +112,7 @@ describe('the table', () => {
     expect(faults.map(({ availability }) => availability)).toEqual([expected]);
   });
 
-  nightlyTest('data that a server is still loading is not lost', async () => {
+  test('data that a server is still loading is not lost', async () => {
     const file = composeFile({ kind: 'replication', persistence: 'everysec', hasVolumes: true, restart: 'always' });
     const text = file.text.replace(/^( +)restart:/gm, '$1mem_limit: 8g\n$&').replaceAll('--save "" ', '');
     const size = { data: '6GB', writeRate: '20MB/s' };
@@ -180,7 +180,7 @@ describe('findings and rollouts', () => {
   });
 
   // Without the row, the rollout's own runs must find the race.
-  nightlyCases(['rolling', 'mem-1/kill'], 'a rolling update that loses data is no direct rollout: %s', async (only) => {
+  test.each(['rolling', 'mem-1/kill'])('a rolling update that loses data is no direct rollout: %s', async (only) => {
     const { file, text } = caseFile('ordinal-primary.yaml');
     const { finding } = await check({ file, text: text.replace('periodSeconds: 10', 'periodSeconds: 4') }, { only });
     expect(finding('min-replicas-unset').mend?.rollout).toMatchObject({
@@ -193,7 +193,7 @@ describe('findings and rollouts', () => {
     });
   });
 
-  nightlyTest('pods that hand over lose their data only together, and the finding names that fault', async () => {
+  test('pods that hand over lose their data only together, and the finding names that fault', async () => {
     const options = { only: '0/replace', seeds: 1, findings: false };
     const { topology, report } = await check(caseFile('no-volume.values.yaml'), options);
     expect(report.faults).toMatchObject([{ verdict: 'recovers' }]);
@@ -206,7 +206,7 @@ describe('findings and rollouts', () => {
     );
   });
 
-  nightlyTest('the fix of one finding names the faults that it makes worse', async () => {
+  test('the fix of one finding names the faults that it makes worse', async () => {
     const id = 'min-replicas-unset';
     const { finding } = await check(composeFile(SENTINEL), { only: 'main/re', finding: id });
     expect(finding(id).mend?.compared).toBe(2);
@@ -235,7 +235,7 @@ describe('findings and rollouts', () => {
 });
 
 describe('--fix with --require', () => {
-  nightlyTest('adds the lowest min-replicas-max-lag, and says that even it allows more than 2 s', async () => {
+  test('adds the lowest min-replicas-max-lag, and says that even it allows more than 2 s', async () => {
     const settings = { ...SENTINEL, persistence: 'always', needsReplica: true } as const;
     const options = { only: 'main/partition-with', require: 'rpo<=2s', fix: true, seeds: 1 };
     const { fixed, requirementSearch } = await check(composeFile(settings), options);
@@ -246,7 +246,7 @@ describe('--fix with --require', () => {
     expect(fixed?.required).toMatchObject({ ok: false, reasons: [{ text: expect.stringContaining('up to 3 s') }] });
   });
 
-  nightlyTest('adds min-replicas-max-lag, with its cost', async () => {
+  test('adds min-replicas-max-lag, with its cost', async () => {
     const options = { only: '0/partition-with', require: 'rpo<=3s', fix: true };
     const { fixed, requirementSearch } = await check(caseFile('gate.values.yaml'), options);
     expect(requirementSearch).toMatchObject({
@@ -263,7 +263,7 @@ describe('--fix with --require', () => {
     expect(again.required?.ok).toBe(true);
   });
 
-  nightlyTest('shortens the failover, with the longest timeout that will do', async () => {
+  test('shortens the failover, with the longest timeout that will do', async () => {
     const file = composeFile({ ...SENTINEL, kind: 'cluster', downAfterMs: 15_000 });
     const { fixed, requirementSearch } = await check(file, { only: 'node1/power', require: 'rto<=12s', fix: true });
     expect(requirementSearch?.added.map(({ text }) => text.split('.')[0])).toEqual(['cluster-node-timeout 4000']);

@@ -9,9 +9,8 @@ import { describe, expect, test } from 'vitest';
 import { type Exploration, app, expectHolds, explore } from '../../scenarios/api/library.ts';
 import type { ResolvedScenario } from '../../sim/index.ts';
 import { programs, scenario as oneServer } from '../support/appRun.ts';
-import { faultline } from '../support/programs.ts';
 import { type Settings, composeFile } from './deployments.ts';
-import { sampleOf } from '../support/shares.ts';
+import { faultline } from '../support/inProcess.ts';
 
 const CASES = 'test/gate/cases';
 const scratch = programs();
@@ -275,19 +274,20 @@ const TWINS: readonly Twins[] = [
   },
 ];
 
-const run = (words: readonly string[]): { readonly status: number | null; readonly text: string } => {
-  const { status, out, errors } = faultline(...words);
+const run = async (words: readonly string[]): Promise<{ readonly status: number | null; readonly text: string }> => {
+  const { status, out, errors } = await faultline(...words);
   return { status, text: `${out}${errors}`.replaceAll(/\s+/g, ' ') };
 };
 
-describe.each(sampleOf(TWINS, 2))('$name', ({ bad, reason, repaired, status = 1 }) => {
-  test('fails the gate', () => expect(run(bad)).toEqual({ status, text: expect.stringMatching(reason) as string }));
-  test('passes once it is repaired', () =>
-    expect(run(repaired)).toEqual({ status: 0, text: expect.not.stringMatching(reason) as string }));
+describe.each(TWINS)('$name', ({ bad, reason, repaired, status = 1 }) => {
+  test('fails the gate', async () =>
+    expect(await run(bad)).toEqual({ status, text: expect.stringMatching(reason) as string }));
+  test('passes once it is repaired', async () =>
+    expect(await run(repaired)).toEqual({ status: 0, text: expect.not.stringMatching(reason) as string }));
 });
 
-test('a client that never recovers is named beside the verdict of a scenario without expectations', () => {
-  expect(faultline('run', `${CASES}/client-never-recovers.json`).out).toMatch(/^C2 never recovered\./m);
+test('a client that never recovers is named beside the verdict of a scenario without expectations', async () => {
+  expect((await faultline('run', `${CASES}/client-never-recovers.json`)).out).toMatch(/^C2 never recovered\./m);
 });
 
 test('expectHolds throws for an application that crashes at every start, and not for its twin', async () => {
@@ -298,10 +298,10 @@ test('expectHolds throws for an application that crashes at every start, and not
   expect(() => expectHolds(repaired)).not.toThrow();
 });
 
-test('JUnit fails the requirement and the fault that breaks it', () => {
+test('JUnit fails the requirement and the fault that breaks it', async () => {
   const file = `${directory}/junit.xml`;
   expect(
-    run(check(compose({ ...DURABLE, hasVolumes: false }), 'main/replace', 'rpo<=1s', '--junit', file)).status,
+    (await run(check(compose({ ...DURABLE, hasVolumes: false }), 'main/replace', 'rpo<=1s', '--junit', file))).status,
   ).toBe(1);
   expect(
     [...readFileSync(file, 'utf8').matchAll(/<testcase [^>]*\bname="([^"]+)"[^>]*>\s*<failure/g)].map(

@@ -29,4 +29,4 @@ if (hasToolchain(PYTEST)) {
     expect(output).toContain('1 passed');
     expect(output).toContain('Injected: kill (n1)');
   });
-} else test.skip('needs pytest: see install_examples in .ci/run', () => {});
+} else test.skip('needs pytest: see .ci/install', () => {});

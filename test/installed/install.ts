@@ -4,8 +4,8 @@
  * TypeScript) are linked to ours. What runs in the tests besides is the installed package too:
  * `test/support/programs.ts` looks where it is.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -21,8 +21,6 @@ declare module 'vitest' {
     readonly tarball: string;
     /** The git URL of the sources. */
     readonly repository: string;
-    /** What the bundlers printed in a build from scratch. */
-    readonly buildWarnings: string;
   }
 }
 
@@ -75,7 +73,7 @@ const install = (name: string, source: string): string => {
     join(project, 'package.json'),
     JSON.stringify({ name: 'somebody-else', private: true, type: 'module' }),
   );
-  run(project, 'npm', 'install', '--save-dev', '--no-audit', '--no-fund', source);
+  run(project, 'npm', 'install', '--save-dev', '--allow-git=root', '--no-audit', '--no-fund', source);
   for (const owned of OWN_PACKAGES) {
     const link = join(project, 'node_modules', owned);
     mkdirSync(dirname(link), { recursive: true });
@@ -84,14 +82,7 @@ const install = (name: string, source: string): string => {
   return project;
 };
 
-/** Builds `dist` from scratch, as `npm ci` does, and returns what that prints. */
-const build = (): string => {
-  rmSync(join(ROOT, 'dist/.built'), { recursive: true, force: true });
-  return spawnSync(process.execPath, ['bin/build.js'], { cwd: ROOT, encoding: 'utf8' }).stderr;
-};
-
 export const setup = (project: TestProject): void => {
-  project.provide('buildWarnings', build());
   run(ROOT, 'npm', 'pack', '--pack-destination', directory);
   const tarball = readdirSync(directory).find((file) => file.endsWith('.tgz'));
   if (tarball === undefined) throw new Error('npm pack made no package');

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, inject, onTestFinished, test, vi } from 'vitest';
 import { blocksOf, guides, missingPiece } from '../support/manualPages.ts';
 import { ROOT } from '../support/sources.ts';
-import { shareOf } from '../support/shares.ts';
+import { shareOf, nightlyCases } from '../support/shares.ts';
 
 const TUTORIAL = 'docs/guides/tutorial.md';
 /** What the pages assume that the reader's project has. */
@@ -77,12 +77,11 @@ const follow = async (page: string, source: string): Promise<void> => {
   }
 };
 
-const FIRST = ['README.md', TUTORIAL, 'docs/guides/pytest.md', 'docs/guides/explain.md', 'docs/guides/binaries.md'];
+const OTHERS = guides().filter((page) => page !== TUTORIAL);
 
-test.each(shareOf([...new Set([...FIRST, ...guides()])], FIRST.length))(
-  '%s works with the tarball',
-  { timeout: 600_000 },
-  (page) => follow(page, inject('tarball')),
+test.each(['README.md', TUTORIAL, ...shareOf(OTHERS, 3)])('%s works with the tarball', { timeout: 600_000 }, (page) =>
+  follow(page, inject('tarball')),
 );
 
-test('the tutorial works with a git URL', { timeout: 900_000 }, () => follow(TUTORIAL, inject('repository')));
+// Every run installs from a git URL, and compares the result with the tarball: `package.test.ts`.
+nightlyCases([TUTORIAL], '%s works with a git URL', (page) => follow(page, inject('repository')));

@@ -40,7 +40,8 @@ describe('the installed package', () => {
   });
 
   test('is built without warnings', () => {
-    expect(inject('buildWarnings')).toBe('');
+    for (const part of ['lib', 'types', 'page', 'single'])
+      expect(readFileSync(`dist/.built/${part}.warnings`, 'utf8'), part).toBe('');
   });
 
   test('is the same from the tarball and from git', () => {

@@ -9,7 +9,7 @@ import { describe, expect, it } from 'vitest';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { count, fields, until } from './serverState.ts';
+import { count, fields, until } from '../support/serverState.ts';
 
 type Step = (server: ServerProcess) => Promise<string> | string;
 

@@ -10,9 +10,9 @@ import type { Reply } from '../../engine/protocol/reply.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import type { VersionedKind } from '../support/versionPrograms.ts';
-import type { Words } from './randomCommands.ts';
-import { areExpiredGone } from './serverState.ts';
-import { StreamTap } from './streamTap.ts';
+import type { Words } from '../support/randomCommands.ts';
+import { areExpiredGone } from '../support/serverState.ts';
+import { StreamTap } from '../support/streamTap.ts';
 
 export const CLIENTS = 2;
 const WAITERS = 3;

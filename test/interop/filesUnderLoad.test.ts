@@ -10,9 +10,9 @@ import { describe, expect, it } from 'vitest';
 import { type ServerKind, type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
-import { Load } from './load.ts';
-import { runsOf } from './randomCommands.ts';
-import { count, digest, fields, until, untilNothingRunsOut } from './serverState.ts';
+import { Load } from '../support/load.ts';
+import { runsOf } from '../support/randomCommands.ts';
+import { count, digest, fields, until, untilNothingRunsOut } from '../support/serverState.ts';
 
 /** Snapshots and rewrites in the course of one load. */
 const ROUNDS = runsOf(4);

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Step, converse } from '../support/conversation.ts';
 import { type ServerKind, type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { field, until } from './serverState.ts';
+import { field, until } from '../support/serverState.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 const EXEC: readonly Step[] = [

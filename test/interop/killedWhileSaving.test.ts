@@ -11,7 +11,7 @@ import { encodeCommand, parseConfigText, startServer } from '../../engine/index.
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { makeWorld, SECOND } from '../unit/sim/echo.ts';
-import { until } from './serverState.ts';
+import { until } from '../support/serverState.ts';
 
 const PORT = 7000;
 const KILLED_AFTER_MS = 300;

@@ -8,7 +8,7 @@ import { type Step, converse } from '../support/conversation.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { count, field, until } from './serverState.ts';
+import { count, field, until } from '../support/serverState.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 let servers: Readonly<Record<ServerKind, ServerProcess>>;

@@ -9,7 +9,7 @@ import { ErrorReply } from '../../engine/protocol/reply.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireVersions } from '../support/versionPrograms.ts';
-import { until } from './serverState.ts';
+import { until } from '../support/serverState.ts';
 
 const OPTIONS: readonly string[] = [
   '--enable-protected-configs',

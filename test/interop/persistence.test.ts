@@ -7,7 +7,7 @@ import { encodeCommand } from '../../engine/protocol/encode.ts';
 import { type ServerKind, type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { count, fields, until, untilLinked } from './serverState.ts';
+import { count, fields, until, untilLinked } from '../support/serverState.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 

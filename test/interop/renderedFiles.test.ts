@@ -29,10 +29,10 @@ const folderWith = (files: Texts): string => {
 
 type Run = (folder: string, words: readonly string[]) => string;
 
-/** Registers the tests if `.ci/run` has installed the program, and one skipped test if not. */
+/** Registers the tests if `.ci/install` has installed the program, and one skipped test if not. */
 const requireProgram = (name: string, tests: (run: Run) => void): void => {
   const program = resolve('build/tools/bin', name);
-  if (!existsSync(program)) it.skip(`needs ${name}: .ci/run gets it`, () => {});
+  if (!existsSync(program)) it.skip(`needs ${name}: .ci/install gets it`, () => {});
   else
     tests((cwd, words) => execFileSync(program, words, { cwd, encoding: 'utf8', env: { HOME: root }, stdio: 'pipe' }));
 };

@@ -13,7 +13,7 @@ import {
   withServers,
 } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { StreamTap } from './streamTap.ts';
+import { StreamTap } from '../support/streamTap.ts';
 
 type Conversation = readonly (readonly string[])[];
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];

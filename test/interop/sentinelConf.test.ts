@@ -11,7 +11,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { NAME } from '../support/sentinelDeployment.ts';
 import { type SentinelRun, runSentinel } from '../support/sentinelRuns.ts';
 import { BOTH_KINDS, type Side, WireClient, withSides } from '../support/sentinelSides.ts';
-import { nightlyTest } from '../support/shares.ts';
+import { longTest } from '../support/shares.ts';
 
 const TEST_MS = 90_000;
 const MONITOR = `sentinel monitor ${NAME} 127.0.0.1 1 1`;
@@ -206,7 +206,7 @@ describe("a sentinel's configuration file beside redis-sentinel 7.0", () =>
 
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    nightlyTest(
+    longTest(
       'both refuse the same lines with the same words',
       async () => {
         const outcomes = await Promise.all(

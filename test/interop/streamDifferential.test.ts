@@ -25,8 +25,8 @@ import {
   anyWatch,
   anyWrite,
   runsOf,
-} from './randomCommands.ts';
-import { until } from './serverState.ts';
+} from '../support/randomCommands.ts';
+import { until } from '../support/serverState.ts';
 
 const RUNS = runsOf(countOf(36, 12));
 const RUN_MS_MAX = 1000;

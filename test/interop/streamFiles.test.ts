@@ -24,7 +24,7 @@ import { type ServerProcess, startServerProcess } from '../support/redisServer.t
 import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
 import { STREAM_KEYS, streamSequences } from './streamArbitraries.ts';
-import { until } from './serverState.ts';
+import { until } from '../support/serverState.ts';
 
 /** Named where something fails. */
 const STREAMS = 60;

@@ -1,6 +1,6 @@
 /**
  * The table of versions (`engine/versions.ts`) beside servers of these versions: what they call themselves, their
- * defaults, how their snapshots begin, and who can follow whom. `.ci/run` puts the servers into `build/servers`.
+ * defaults, how their snapshots begin, and who can follow whom. `.ci/install` puts the servers into `build/servers`.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -7,7 +7,7 @@ import { encodeReply } from '../../engine/protocol/encode.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
 import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
-import { count, until, untilInStep } from './serverState.ts';
+import { count, until, untilInStep } from '../support/serverState.ts';
 
 const DIRECTIVES: readonly string[] = ['--repl-diskless-sync-delay', '0', '--enable-debug-command', 'local'];
 

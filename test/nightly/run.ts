@@ -1,13 +1,13 @@
 /**
- * `npm run nightly [-- --budget 60 --state DIRECTORY --no-tests --no-real]`. It first runs every test with all cases of its sweeps,
+ * `npm run nightly [-- --budget 60 --state DIRECTORY --only-tests --no-tests --no-real]`. It first runs every test with all cases of its sweeps,
  * compares generated fault plans with real servers of every version (which needs root), and compares the default check with
  * `--seeds 30` (`test/races`). Then it searches the
- * chaos scenarios for `--budget` minutes: as every version, with every client library, and with random settings. Each search keeps its state, and the
- * next night resumes it. The exit status is 1 if a test fails, if a plan differs, or if a search finds a violation that no earlier night found.
+ * chaos scenarios for `--budget` minutes: as every version, with every client library, and with random settings. Every part keeps its state, and the
+ * next start resumes it. The exit status is 1 if a test fails, if a plan differs, or if a search finds a violation that no earlier night found.
  */
-import { spawnSync } from 'node:child_process';
+import { spawnSync, execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve as absolute } from 'node:path';
+import { join, relative, resolve as absolute } from 'node:path';
 import { VERSION_NAMES } from '../../engine/versions.ts';
 import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
@@ -43,6 +43,7 @@ const NIGHTS: readonly Night[] = [
 const { values } = flagsOf({
   options: {
     'no-tests': { type: 'boolean', default: false },
+    'only-tests': { type: 'boolean', default: false },
     'no-real': { type: 'boolean', default: false },
     budget: { type: 'string', default: '60' },
     state: { type: 'string', default: 'faultline-nightly' },
@@ -56,13 +57,26 @@ const known = new Set<string>(
   existsSync(knownFile) ? (JSON.parse(readFileSync(knownFile, 'utf8')) as readonly string[]) : [],
 );
 
-const passes = (...flags: readonly string[]): boolean =>
-  spawnSync('npx', ['vitest', 'run', ...flags], {
-    stdio: 'inherit',
-    env: { ...process.env, FAULTLINE_TESTS: 'nightly' },
-  }).status === 0;
+/** The results of tests and checks belong to one commit, so another one starts again. */
+const commit = spawnSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).stdout.trim();
+
+/** Runs the test files that have not passed yet. */
+const passes = (...flags: readonly string[]): boolean => {
+  const results = join(directory, `tests-${commit}.tsv`);
+  const lines = existsSync(results) ? readFileSync(results, 'utf8').split('\n') : [];
+  const listed = execFileSync('npx', ['vitest', 'list', '--filesOnly', '--json', ...flags], { encoding: 'utf8' });
+  const files = (JSON.parse(listed) as readonly { readonly file: string }[])
+    .map(({ file }) => relative('.', file))
+    .filter((file) => !lines.includes(`done\t${file}`));
+  const env = { ...process.env, FAULTLINE_TESTS: 'nightly', FAULTLINE_RESULTS: results };
+  return (
+    files.length === 0 ||
+    spawnSync('npx', ['vitest', 'run', ...flags, ...files], { stdio: 'inherit', env }).status === 0
+  );
+};
 const testsPass =
   values['no-tests'] || [passes(), passes('--config', 'test/installed/vitest.config.ts')].every(Boolean);
+if (values['only-tests']) process.exit(testsPass ? 0 : 1);
 
 /** Each night compares new plans. Its number is the count of days since 1970. */
 const compareWithRealServers = (): boolean => {
@@ -80,9 +94,7 @@ const compareWithRealServers = (): boolean => {
 };
 const realServersAgree = values['no-real'] || compareWithRealServers();
 
-/** Its answers belong to one commit, so another one starts again. */
 const compareChecks = (): boolean => {
-  const commit = spawnSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).stdout.trim();
   const words = ['build/test/races/run.js', '--state', join(directory, `races-${commit}.jsonl`)];
   return spawnSync(process.execPath, words, { stdio: 'inherit' }).status === 0;
 };

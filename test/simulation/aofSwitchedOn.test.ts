@@ -1,4 +1,4 @@
-/** A server that restarts with `appendonly yes` ignores its snapshot. `test/interop/rolloutSteps.test.ts` shows it on real Redis. */
+/** A server that restarts with `appendonly yes` ignores its snapshot. `test/realtime/rolloutSteps.test.ts` shows it on real Redis. */
 import { expect, test } from 'vitest';
 import { resolve } from '../../scenarios/index.ts';
 import { runScenario, validateScenario } from '../../sim/index.ts';

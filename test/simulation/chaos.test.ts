@@ -1,13 +1,18 @@
 /**
- * Chaos over a few seeds of each deployment: nothing is violated, every stall is excused; and a bug that only liveness
+ * Chaos over a few seeds of each deployment: nothing is violated, every stall is excused, every story is true; and a bug that only liveness
  * shows is caught.
  */
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
 import { shareOf } from '../support/shares.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { expectTrueStory } from './trueStory.ts';
 
 const SEEDS = shareOf([1, 2, 3]);
+const PLANS = shareOf(
+  Array.from({ length: 50 }, (_, index) => index + 1),
+  3,
+);
 
 /** Found by earlier searches: each was a fault of a check, or of what explains losses. */
 const FOUND: readonly (readonly [string, number, string])[] = [
@@ -18,15 +23,12 @@ const FOUND: readonly (readonly [string, number, string])[] = [
   ['cluster/chaos', 373, 'gossip carries the times of a clock that is wrong'],
 ];
 
-test.each(['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'])('%s', (name) => {
-  for (const seed of SEEDS) {
+describe.each(['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'])('%s', (name) => {
+  test.each(PLANS)('seed %i', (seed) => {
     const report = runScenario(resolvedScenario(name), seed);
-    expect({ replay: report.replay, failures: report.failures, problems: safetyProblems(report) }).toEqual({
-      replay: report.replay,
-      failures: [],
-      problems: [],
-    });
-  }
+    expect([...report.failures, ...safetyProblems(report)], report.replay).toEqual([]);
+    expectTrueStory(resolvedScenario(name), report);
+  });
 });
 
 test.each(

@@ -9,9 +9,10 @@ import { at, kill } from '../../scenarios/authoring/plan.ts';
 import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
-import { nightlyTest, shareOf } from '../support/shares.ts';
+import { longTest, shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { expectTrueStory } from './trueStory.ts';
 
 const SEEDS = shareOf([1, 2, 3]);
 
@@ -22,11 +23,12 @@ const run = rememberedRuns();
 /** Those about slots that move are in `reshardingScenarios.test.ts`. */
 testEveryScenario(/^cluster\/(?!chaos|hundred-nodes|resharding|adding-|removing-)/, SEEDS, run);
 
-nightlyTest('a hundred nodes replace a dead primary', () => {
+longTest('a hundred nodes replace a dead primary', () => {
   const name = 'cluster/hundred-nodes';
   const report = run(name, 1);
   expect([...report.failures, ...safetyProblems(report)], report.replay).toEqual([]);
   expect(report.nodes).toHaveLength(100);
+  expectTrueStory(resolvedScenario(name), report);
 });
 
 /** What nodes noted in the run of a scenario. */

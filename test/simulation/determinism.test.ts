@@ -3,9 +3,10 @@
  * alone.
  */
 import { describe, expect, test } from 'vitest';
+import { scenarios } from '../../scenarios/index.ts';
 import { type RunReport, type TraceRecord, runScenario, verifyScenario } from '../../sim/index.ts';
 import { runInSteps } from '../../sim/run/run.ts';
-import { shareOf } from '../support/shares.ts';
+import { shareOf, sampleOf } from '../support/shares.ts';
 import { listedScenario, resolvedScenario } from './resolved.ts';
 
 const SEED = 7;
@@ -23,7 +24,7 @@ const IN_EVERY_WAY: readonly string[] = [
   'sentinel/chaos',
 ];
 
-/** Every kind of deployment and of client; `.ci/run` verifies these and all others by `run --verify`. */
+/** Every kind of deployment and of client. */
 const REPEATED: readonly string[] = shareOf(
   [
     'replication/primary-power-loss',
@@ -67,6 +68,13 @@ describe.each(REPEATED)('%s', (name) => {
     expect(runScenario(scenario, OTHER_SEED).traceHash).not.toBe(report.traceHash);
   });
 });
+
+test.each(
+  sampleOf(
+    scenarios.map(({ name }) => name).filter((name) => /^(?:incidents|lessons|claims)\//.test(name)),
+    20,
+  ),
+)('%s is verified', (name) => expect(verifyScenario(resolvedScenario(name), SEED)).toMatchObject({ equal: true }));
 
 describe('the trace', () => {
   const scenario = resolvedScenario('replication/primary-power-loss');

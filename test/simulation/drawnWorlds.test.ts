@@ -5,8 +5,10 @@ import { describe, expect, test } from 'vitest';
 import { runTwice } from '../determinism/twice.ts';
 import { shareOf } from '../support/shares.ts';
 
-/** Among them all four kinds of deployments. */
-const SEEDS: readonly number[] = shareOf([1, 2, 3, 4, 5, 6, 7, 8], 4);
+const SEEDS: readonly number[] = shareOf(
+  Array.from({ length: 60 }, (_, index) => index + 1),
+  15,
+);
 
 describe('drawn worlds', () => {
   const seen = SEEDS.map((seed) => runTwice(seed));

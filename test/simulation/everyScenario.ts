@@ -1,8 +1,9 @@
-/** What the tests of a room share: its scenarios are all run, and the reports are there for whoever looks further. */
+/** What the tests of a family share: each scenario runs once per seed, for all checkers and for any further test. */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { expectTrueStory } from './trueStory.ts';
 
 export type RunByName = (name: string, seed: number) => RunReport;
 
@@ -21,7 +22,7 @@ export const rememberedRuns = (): RunByName => {
 const endsWithoutService = (name: string): boolean =>
   resolvedScenario(name).expects.verdicts['service-restored'] === 'violated';
 
-/** A test for each scenario whose name is meant: what it expects comes out, and nothing is violated beside. */
+/** A test for each scenario whose name is meant: what it expects comes out, nothing else is violated, and its story is true. */
 export const testEveryScenario = (isMeant: RegExp, seeds: readonly number[], run: RunByName): void => {
   test.each(scenarios.map(({ name }) => name).filter((name) => isMeant.test(name)))('%s is as expected', (name) => {
     for (const seed of seeds) {
@@ -32,6 +33,7 @@ export const testEveryScenario = (isMeant: RegExp, seeds: readonly number[], run
         problems: [],
       });
       expect(report.ledger).toMatchObject(endsWithoutService(name) ? { bugs: 0 } : { bugs: 0, unknown: 0 });
+      expectTrueStory(resolvedScenario(name), report);
     }
   });
 };

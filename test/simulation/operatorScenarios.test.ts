@@ -1,10 +1,11 @@
 /** The scenarios with a Kubernetes operator. */
 import { expect, test } from 'vitest';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { shareOf } from '../support/shares.ts';
 
 const run = rememberedRuns();
 
-testEveryScenario(/^operator\//, [1, 2], run);
+testEveryScenario(/^operator\//, shareOf([1, 2, 3], 2), run);
 
 test('the loss of the dataset is attributed to the promotion', () => {
   const { outcome, ledger } = run('operator/promotes-empty-pod', 1);

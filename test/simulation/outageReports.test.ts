@@ -5,7 +5,7 @@ import { runReportText } from '../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../scenarios/cli/output/tables.ts';
 import { runScenario } from '../../sim/index.ts';
 import { loaded, searched } from '../gate/causes/search.ts';
-import { nightlyTest, shareOf, skipUnlessNightly } from '../support/shares.ts';
+import { shareOf, skipUnlessDue, nightlyCases } from '../support/shares.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 
 interface Outage {
@@ -226,7 +226,7 @@ describe('the report', () => {
   });
 
   test.for(Object.entries(OUTAGES))('of %s is true, and tells the mechanism', ([name, { says, never }], context) => {
-    if (name === 'script-outlasts-detection') skipUnlessNightly(context);
+    if (name === 'script-outlasts-detection') skipUnlessDue(context);
     const scenario = scenarioOf(name);
     const report = runScenario(scenario, 1);
     const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, report);
@@ -538,11 +538,15 @@ test('writes that only the old primary had were not replicated, although it flus
   expect([...new Set(causes)]).toEqual([expect.stringMatching(/already been replaced/)]);
 });
 
-nightlyTest('an earlier loss of everything is no gain, although snapshots are configured', () => {
-  const { causes } = searched(scenarioOf('one-sided-masterauth'));
-  expect(causes.experiments.map(({ text }) => text).join()).not.toMatch(/449 writes are lost instead/);
-  expect(causes.tried.length).toBeGreaterThan(0);
-});
+nightlyCases(
+  ['one-sided-masterauth'],
+  'an earlier loss of everything is no gain, although snapshots are configured: %s',
+  (name) => {
+    const { causes } = searched(scenarioOf(name));
+    expect(causes.experiments.map(({ text }) => text).join()).not.toMatch(/449 writes are lost instead/);
+    expect(causes.tried.length).toBeGreaterThan(0);
+  },
+);
 
 test('a loss since the last snapshot has no bound while saves fail', () => {
   const { outcome } = runScenario(scenarioOf('snapshots-fail'), 1);

@@ -9,9 +9,9 @@ import { clusterRow } from '../../scenarios/catalog/quorum/clusterTable.ts';
 import { quorumCells } from '../../scenarios/catalog/quorum/cells.ts';
 import { runCell } from '../../scenarios/catalog/quorum/cellRun.ts';
 import { quorumReport, quorumRow } from '../../scenarios/catalog/quorum/table.ts';
-import { shareOf } from '../support/shares.ts';
 
-test.each(shareOf([3, 4]))('every cell of up to %i sentinels is as counting says', (sentinelsMax) => {
+test('every cell of up to five sentinels is as counting says', () => {
+  const sentinelsMax = 5;
   const rows = quorumCells(sentinelsMax).map((cell) =>
     quorumRow(
       cell,
@@ -33,15 +33,10 @@ test('a run of a cell is a function of its seed', () => {
   expect(runCell(cell, 7)).toEqual(runCell(cell, 7));
 });
 
-test.each(shareOf([1, 3]))(
-  'every cell of a cluster of up to three primaries that loses up to %i is as counting says',
-  (failedMax) => {
-    const rows = clusterCells(3)
-      .filter(({ failed }) => failed <= failedMax)
-      .map((cell) => clusterRow(cell, [runClusterCell(cell, 1)]));
-    expect(rows.flatMap(({ differs, ...row }) => differs.map(({ what }) => `${JSON.stringify(row)}: ${what}`))).toEqual(
-      [],
-    );
-    expect(new Set(rows.map(({ state }) => state))).toEqual(new Set(['all', 'part', 'nothing']));
-  },
-);
+test('every cell of a cluster of up to three primaries is as counting says', () => {
+  const rows = clusterCells(3).map((cell) => clusterRow(cell, [runClusterCell(cell, 1)]));
+  expect(rows.flatMap(({ differs, ...row }) => differs.map(({ what }) => `${JSON.stringify(row)}: ${what}`))).toEqual(
+    [],
+  );
+  expect(new Set(rows.map(({ state }) => state))).toEqual(new Set(['all', 'part', 'nothing']));
+});

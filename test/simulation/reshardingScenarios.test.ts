@@ -19,9 +19,8 @@ const SEEDS = shareOf([1, 2, 3]);
 const [FIRST = 1] = SEEDS;
 const run = rememberedRuns();
 testEveryScenario(/^cluster\/(?:resharding$|adding-|removing-)/, SEEDS, run);
-/** What becomes of a slot whose source dies is the most that can go wrong. */
-for (const crashes of shareOf([/^cluster\/resharding-crash-source/, /^cluster\/resharding-crash/]))
-  testEveryScenario(crashes, SEEDS, run);
+for (const victim of shareOf(['source', 'target', 'mover']))
+  testEveryScenario(new RegExp(`^cluster/resharding-crash-${victim}`), SEEDS, run);
 
 test.each(['cluster/resharding', 'cluster/adding-a-node', 'cluster/removing-a-node'])(
   '%s moves keys, and none is lost',

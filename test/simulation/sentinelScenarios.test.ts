@@ -18,7 +18,7 @@ import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { listedScenario, safetyProblems } from './resolved.ts';
 
-const SEEDS = shareOf([1, 2]);
+const SEEDS = shareOf([1, 2, 3]);
 
 type Change = (scenario: ExpandedScenario) => ResolvedScenario;
 

@@ -8,7 +8,7 @@ import { findHeadroom } from '../../scenarios/check/headroom.ts';
 import { Runs } from '../../scenarios/check/runs.ts';
 import { checkDeployment } from '../../scenarios/index.ts';
 import type { WrittenSize } from '../../sim/topology/sizeFields.ts';
-import { nightlyTest } from '../support/shares.ts';
+import { longTest } from '../support/shares.ts';
 
 const MB = 1024 * 1024;
 const SPEEDS = { save: '100MB/s', load: '100MB/s', flush: '1GB/s' };
@@ -109,7 +109,7 @@ test.each<[string, string, Partial<WrittenSize>, RegExp]>([
   expect([isBad(outcome), outcome.problems]).toEqual([false, []]);
 });
 
-nightlyTest('a result near its limit is marginal, and the fix needs no restart', async () => {
+longTest('a result near its limit is marginal, and the fix needs no restart', async () => {
   // A sync takes 10.5 s, in which 105 MB are written.
   const check = (limit: number) =>
     checkDeployment([{ file: 'compose.yaml', text: compose(`--client-output-buffer-limit replica ${limit}mb 0 0`) }], {
@@ -129,7 +129,7 @@ nightlyTest('a result near its limit is marginal, and the fix needs no restart',
   );
 });
 
-nightlyTest('the headroom is where the writes of one sync fill the output buffer', async () => {
+longTest('the headroom is where the writes of one sync fill the output buffer', async () => {
   const text = compose('--client-output-buffer-limit replica 100mb 0 0');
   const size = { data: '200MB', writeRate: '40MB/s', speeds: { ...SPEEDS, write: '400MB/s' } };
   const topology = loadDeployment({ files: [{ file: 'compose.yaml', text }], place: null }, { size });

@@ -1,6 +1,5 @@
 /** Users' start scripts in whole runs: they run at every start, with the replies and the files of that moment. */
 import { describe, expect, test } from 'vitest';
-import { checkDeployment } from '../../scenarios/api/libraryCheck.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { caseScenario, wholeScenario } from '../../scenarios/check/caseScenario.ts';
 import { faultCaseNamed } from '../../scenarios/check/failures.ts';
@@ -18,6 +17,7 @@ import {
 } from '../../sim/index.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
 import { validateTopology } from '../../sim/topology/validateTopology.ts';
+import { checkDeployment } from '../support/inProcess.ts';
 import { MARKER, leakIn } from '../support/marker.ts';
 import { ASKS_SENTINEL, SENTINEL_LINES, scriptedPods } from '../support/scriptedPods.ts';
 import { withSparePods } from '../../sim/topology/sparePods.ts';

@@ -1,6 +1,6 @@
 /**
  * How soon a full synchronisation that failed is tried again: at the primary's next cron, as between real servers
- * (`test/interop/replicaLinks.test.ts`).
+ * (`test/binary/replicaLinks.test.ts`).
  */
 import { expect, test } from 'vitest';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';

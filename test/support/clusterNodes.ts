@@ -2,9 +2,7 @@
  * Nodes of a cluster as processes, for tests: real ones and ours. Their ports leave room for the bus, which stands
  * 10000 above.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { machine } from './machine/testMachine.ts';
 import { type ServerProcess, eventually, freePort, isFree, startServerProcess } from './redisServer.ts';
 import type { VersionedKind } from './versionPrograms.ts';
 
@@ -127,10 +125,10 @@ export const lineOf = (by: ClusterProcess, node: ClusterProcess): string =>
  * afterwards.
  */
 export const withDirectory = async (use: (directory: string) => Promise<void>): Promise<void> => {
-  const directory = mkdtempSync(join(tmpdir(), 'faultline-node-'));
+  const directory = machine().files.temporary('node');
   try {
     await use(directory);
   } finally {
-    rmSync(directory, { recursive: true, force: true });
+    machine().files.remove(directory);
   }
 };

@@ -18,7 +18,7 @@ export const EXAMPLES: readonly Example[] = [
   { folder: 'junit', command: ['mvn', '-q', 'test'] },
 ];
 
-/** The virtual environment that `.ci/run` creates. Another pytest may lack redis-py, Celery, RQ and the plugin. */
+/** The virtual environment that `.ci/install` creates. Another pytest may lack redis-py, Celery, RQ and the plugin. */
 export const PYTHON_BIN: string = join(packageRoot(), 'build/pytest/bin');
 const PATH = process.env['PATH'] ?? '';
 

@@ -1,26 +1,27 @@
 /** Raw sockets to a server, for tests that compare with it: a client, and a replica that only listens to the stream. */
-import { type Socket, connect } from 'node:net';
+import { once } from 'node:events';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { encodeCommand } from '../../engine/protocol/encode.ts';
 import type { Reply } from '../../engine/protocol/reply.ts';
 import { ReplyDecoder } from '../../engine/protocol/replyDecoder.ts';
 import { RequestDecoder } from '../../engine/protocol/requestDecoder.ts';
+import { type Wire, machine } from './machine/testMachine.ts';
 
-const open = (port: number): Promise<Socket> =>
-  new Promise((resolve, reject) => {
-    const socket = connect(port, '127.0.0.1', () => resolve(socket));
-    socket.once('error', reject);
-    socket.setNoDelay(true);
-    socket.setEncoding('latin1');
-  });
+/** A connection whose data is Latin-1 text. */
+export const openWire = async (port: number): Promise<Wire> => {
+  const socket = machine().connect(port).setEncoding('latin1');
+  await once(socket, 'connect');
+  // A server that is killed resets its connections.
+  return socket.on('error', () => {});
+};
 
 /** A client connection: commands go out at once, replies come back in order. */
 export class RawClient {
-  private readonly socket: Socket;
+  private readonly socket: Wire;
   private readonly decoder = new ReplyDecoder();
   private readonly waiting: ((reply: Reply) => void)[] = [];
 
-  private constructor(socket: Socket) {
+  private constructor(socket: Wire) {
     this.socket = socket;
     socket.on('data', (chunk: string) => {
       this.decoder.push(chunk as Bytes);
@@ -31,7 +32,7 @@ export class RawClient {
   }
 
   static async open(port: number): Promise<RawClient> {
-    return new RawClient(await open(port));
+    return new RawClient(await openWire(port));
   }
 
   run(...words: readonly string[]): Promise<Reply> {
@@ -51,12 +52,12 @@ export class RawClient {
  * about.
  */
 export class RawEvents {
-  private readonly socket: Socket;
+  private readonly socket: Wire;
   private readonly decoder = new ReplyDecoder();
   private events: string[] = [];
   private arrived: () => void = () => {};
 
-  private constructor(socket: Socket) {
+  private constructor(socket: Wire) {
     this.socket = socket;
     socket.on('data', (chunk: string) => {
       this.decoder.push(chunk as Bytes);
@@ -71,7 +72,7 @@ export class RawEvents {
   }
 
   static async open(port: number): Promise<RawEvents> {
-    const events = new RawEvents(await open(port));
+    const events = new RawEvents(await openWire(port));
     await events.takeUntil(SUBSCRIBED);
     return events;
   }
@@ -96,14 +97,14 @@ const SUBSCRIBED = 'subscribed';
 
 /** What a replica is sent after its snapshot, command by command. */
 export class RawStream {
-  private readonly socket: Socket;
+  private readonly socket: Wire;
   private readonly decoder = new RequestDecoder();
   private text = '';
   private online = false;
   private commands: (readonly Bytes[])[] = [];
   private arrived: () => void = () => {};
 
-  private constructor(socket: Socket) {
+  private constructor(socket: Wire) {
     this.socket = socket;
     socket.on('data', (chunk: string) => this.take(chunk));
     socket.write('PSYNC ? -1\r\n');
@@ -111,7 +112,7 @@ export class RawStream {
 
   /** Resolves once the snapshot is through. The server is to have `repl-diskless-sync no`. */
   static async open(port: number): Promise<RawStream> {
-    const stream = new RawStream(await open(port));
+    const stream = new RawStream(await openWire(port));
     while (!stream.online) await stream.nextArrival();
     return stream;
   }

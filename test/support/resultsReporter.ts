@@ -1,34 +1,37 @@
-/** Names every test that passed only after a retry. For `.ci/run` it also appends each result to the file `FAULTLINE_RESULTS`. */
+/**
+ * Appends the results of each test file to the file `FAULTLINE_RESULTS`, as soon as it has ended. A line is a kind, a tab
+ * and a subject: `passed`, `failed` or `skipped` for a test, `took` with the seconds of a file, and `done` for a file
+ * without a failure.
+ */
 import { appendFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';
 
 const ERROR_LENGTH_MAX = 600;
 
-const line = (outcome: string, name: string, errors: readonly { readonly message?: string }[] = []): string =>
-  `${outcome}\t${[name, ...errors.slice(0, 1).map(({ message = '' }) => message.slice(0, ERROR_LENGTH_MAX))].join(': ').replace(/\s+/g, ' ')}\n`;
+const line = (kind: string, name: string, errors: readonly { readonly message?: string }[] = []): string =>
+  `${kind}\t${[name, ...errors.slice(0, 1).map(({ message = '' }) => message.slice(0, ERROR_LENGTH_MAX))].join(': ').replace(/\s+/g, ' ')}\n`;
 
-const linesOf = (module: TestModule): readonly string[] => [
-  ...[module, ...module.children.allSuites()]
-    .filter((suite) => suite.errors().length > 0)
-    .map((suite) => line('failed', module.relativeModuleId, suite.errors())),
-  ...[...module.children.allTests()].flatMap((test) => {
-    const result = test.result();
-    const { state, errors } = result;
-    const reason = result.state === 'skipped' && result.note !== undefined ? ` (${result.note})` : '';
-    const name = `${module.relativeModuleId}: ${test.fullName}${reason}`;
-    const retries = test.diagnostic()?.retryCount ?? 0;
-    return [
-      line(state === 'pending' ? 'failed' : state, name, state === 'failed' ? errors : []),
-      ...(retries === 0 ? [] : [line('retried', `${name} (${retries}×)`, errors)]),
-    ];
-  }),
-];
+const linesOf = (module: TestModule): readonly string[] => {
+  const file = module.relativeModuleId;
+  const { duration, collectDuration } = module.diagnostic();
+  return [
+    ...[module, ...module.children.allSuites()]
+      .filter((suite) => suite.errors().length > 0)
+      .map((suite) => line('failed', file, suite.errors())),
+    ...[...module.children.allTests()].map((test) => {
+      const result = test.result();
+      const { state, errors } = result;
+      const reason = result.state === 'skipped' && result.note !== undefined ? ` (${result.note})` : '';
+      return line(state === 'pending' ? 'failed' : state, `${file}: ${test.fullName}${reason}`, errors);
+    }),
+    line('took', `${((duration + collectDuration) / 1000).toFixed(1)} s ${file}`),
+    ...(module.ok() ? [line('done', file)] : []),
+  ];
+};
 
 export const resultsReporter: Reporter = {
-  onTestRunEnd: (modules) => {
-    const lines = modules.flatMap(linesOf);
+  onTestModuleEnd: (module) => {
     const file = process.env['FAULTLINE_RESULTS'];
-    if (file === undefined) process.stdout.write(lines.filter((one) => one.startsWith('retried')).join(''));
-    else appendFileSync(file, lines.join(''));
+    if (file !== undefined) appendFileSync(file, linesOf(module).join(''));
   },
 };

@@ -3,9 +3,9 @@
  * says, one step for each PSYNC. Behind the last step PSYNC is not answered any more, so that what an attempt has left
  * can be looked at.
  */
-import { type Server, type Socket, createServer } from 'node:net';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { RequestDecoder } from '../../engine/protocol/requestDecoder.ts';
+import { type Wire, machine, sleep } from './machine/testMachine.ts';
 
 /**
  * `whole`: the snapshot, as it should be. `half`: half of it, then the connection goes. `damaged`: a byte in its middle
@@ -18,7 +18,7 @@ export interface ScriptedPrimary {
   readonly port: number;
   /** What was asked by PSYNC, or just SYNC, in order. */
   readonly requests: readonly string[];
-  /** Steps whose bytes are out. Before that nobody may hold this process up: it is what sends them. */
+  /** Steps whose bytes are out. */
   readonly stepsDone: number;
   close(): void;
 }
@@ -34,12 +34,12 @@ export const startScriptedPrimary = async (
   script: readonly ScriptedStep[],
 ): Promise<ScriptedPrimary> => {
   const requests: string[] = [];
-  const sockets = new Set<Socket>();
+  const sockets = new Set<Wire>();
   let stepsDone = 0;
   const done = (): void => {
     stepsDone++;
   };
-  const synchronise = (socket: Socket, request: string): void => {
+  const synchronise = (socket: Wire, request: string): void => {
     const step = script[requests.length];
     requests.push(request);
     if (step === undefined) return;
@@ -50,10 +50,10 @@ export const startScriptedPrimary = async (
     socket.write(`${request === OLD ? '' : `+FULLRESYNC ${id()} 1000\r\n`}$EOF:${MARK}\r\n`);
     if (step === 'half') {
       socket.write(snapshot.subarray(0, snapshot.length >> 1), () =>
-        setTimeout(() => {
+        sleep(100).then(() => {
           socket.destroy();
           done();
-        }, 100),
+        }),
       );
       return;
     }
@@ -67,7 +67,7 @@ export const startScriptedPrimary = async (
     socket.write(bytes);
     socket.write(step === 'wrongMark' ? 'x'.repeat(MARK.length) : MARK, done);
   };
-  const server: Server = createServer((socket) => {
+  const server = await machine().listen((socket) => {
     sockets.add(socket);
     const decoder = new RequestDecoder();
     socket.setEncoding('latin1');
@@ -84,14 +84,8 @@ export const startScriptedPrimary = async (
       }
     });
   });
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(0, '127.0.0.1', resolve);
-  });
-  const address = server.address();
-  if (address === null || typeof address === 'string') throw new Error('no port');
   return {
-    port: address.port,
+    port: server.port,
     requests,
     get stepsDone() {
       return stepsDone;

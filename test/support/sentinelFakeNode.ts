@@ -1,9 +1,9 @@
-/** A node on real TCP that answers a sentinel as the test says, and keeps what it was asked. */
-import { type Server, type Socket, createServer } from 'node:net';
+/** A node that answers a sentinel as the test says, and keeps what it was asked. */
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import { OK, PONG, type Reply } from '../../engine/protocol/reply.ts';
 import { RequestDecoder } from '../../engine/protocol/requestDecoder.ts';
+import { type Wire, machine } from './machine/testMachine.ts';
 
 export class SentinelFakeNode {
   /** Null: it does not answer PING at all. */
@@ -11,35 +11,24 @@ export class SentinelFakeNode {
   /** The lines of INFO behind the run ID. */
   info: readonly string[] = ['role:master', 'connected_slaves:0'];
   readonly asked: string[] = [];
-  private readonly sockets: Set<Socket> = new Set();
-  private readonly server: Server;
+  private readonly sockets: Set<Wire> = new Set();
+  port = 0;
+  private close = (): void => {};
 
-  private constructor() {
-    this.server = createServer((socket) => this.accept(socket));
-  }
-
-  static start(): Promise<SentinelFakeNode> {
+  static async start(): Promise<SentinelFakeNode> {
     const node = new SentinelFakeNode();
-    return new Promise((resolve, reject) => {
-      node.server.once('error', reject);
-      node.server.listen(0, '127.0.0.1', () => resolve(node));
-    });
-  }
-
-  get port(): number {
-    const address = this.server.address();
-    return typeof address === 'object' && address !== null ? address.port : 0;
+    return Object.assign(node, await machine().listen((socket) => node.accept(socket)));
   }
 
   stop(): void {
-    this.server.close();
+    this.close();
     for (const socket of this.sockets) socket.destroy();
   }
 
-  private accept(socket: Socket): void {
+  private accept(socket: Wire): void {
     this.sockets.add(socket);
     const decoder = new RequestDecoder();
-    socket.setEncoding('latin1').setNoDelay(true);
+    socket.setEncoding('latin1');
     socket.on('error', () => {});
     socket.on('close', () => this.sockets.delete(socket));
     socket.on('data', (chunk: string) => {

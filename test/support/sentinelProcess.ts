@@ -1,16 +1,15 @@
 /**
- * Sentinels as processes, for tests: a real redis-sentinel, or ours from dist, each with a configuration file of its
+ * Sentinels on the test's machine: a real redis-sentinel, or ours, each with a configuration file of its
  * own that it rewrites, and everything that it publishes recorded with the time of its arrival.
  */
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { type Socket, createConnection } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { ReplyDecoder } from '../../engine/protocol/replyDecoder.ts';
+import { type Wire, machine } from './machine/testMachine.ts';
 import { eventually, freePort } from './redisServer.ts';
-import { type VersionedKind, programOf } from './versionPrograms.ts';
+import { type VersionedKind } from './versionPrograms.ts';
+
+const LOG_FILE = 'sentinel.log';
 
 /** One message on the channel of an event. */
 export interface RecordedEvent {
@@ -47,19 +46,12 @@ export const startSentinelProcess = async (
   password: string | null = null,
 ): Promise<SentinelProcess> => {
   const port = await freePort();
-  const directory = mkdtempSync(join(tmpdir(), `faultline-sentinel-${kind.replace(' ', '-')}-`));
+  const directory = machine().files.temporary(`sentinel-${kind}`);
   const file = join(directory, 'sentinel.conf');
-  writeFileSync(
-    file,
-    [
-      `port ${port}`,
-      'bind 127.0.0.1',
-      `dir ${directory}`,
-      `logfile ${join(directory, 'sentinel.log')}`,
-      ...lines,
-      '',
-    ].join('\n'),
-  );
+  const place = machine()
+    .placeDirectives(directory, join(directory, LOG_FILE))
+    .map((words) => words.join(' '));
+  machine().files.write(file, [`port ${port}`, 'bind 127.0.0.1', ...place, ...lines, ''].join('\n'));
   return run(kind, port, directory, file, password);
 };
 
@@ -70,26 +62,21 @@ const run = async (
   file: string,
   password: string | null,
 ): Promise<SentinelProcess> => {
-  const program = programOf(kind, 'sentinel');
-  const child = spawn(program.file, [...program.words, file, '--sentinel'], {
-    stdio: ['ignore', 'ignore', program.words.length === 0 ? 'ignore' : 'inherit'],
-    cwd: directory,
-    env: program.environment,
-  });
-  const log = (): string =>
-    existsSync(join(directory, 'sentinel.log')) ? readFileSync(join(directory, 'sentinel.log'), 'latin1') : '';
+  const on = machine();
+  const logFile = join(directory, LOG_FILE);
+  const started = on.start({ kind, role: 'sentinel', directory, logFile, words: [file, '--sentinel'] });
+  const log = (): string => (on.files.exists(logFile) ? on.files.read(logFile) : '');
+  const cli = (...words: readonly string[]): string => on.cli(port, words);
   const recorder = new Recorder();
   try {
     await eventually(
-      () => child.exitCode ?? 'running',
-      () => {
-        if (child.exitCode !== null) throw new Error(`exited with status ${child.exitCode}\n${log()}`);
-        return canConnect(port);
-      },
+      () => started.how() !== null || cli('PING').startsWith('PONG'),
+      (isSettled) => isSettled,
     );
+    if (started.how() !== null) throw new Error(`exited with status ${started.how()}\n${log()}`);
     await recorder.open(port, password);
   } catch (error) {
-    child.kill('SIGKILL');
+    started.signal('SIGKILL');
     throw error;
   }
   return {
@@ -98,53 +85,29 @@ const run = async (
     file,
     events: recorder.events,
     log,
-    pid: child.pid ?? 0,
-    cli: (...words) =>
-      execFileSync('redis-cli', ['-p', String(port), ...words], { encoding: 'latin1', stdio: 'pipe' }).replace(
-        /\n$/,
-        '',
-      ),
-    configuration: () => readFileSync(file, 'latin1'),
-    isRunning: () => child.exitCode === null && child.signalCode === null,
-    stop: (signal = 'SIGKILL') => {
+    pid: started.pid,
+    cli,
+    configuration: () => on.files.read(file),
+    isRunning: () => started.how() === null,
+    stop: async (signal) => {
       recorder.close();
-      return ended(child, signal);
+      await started.stop(signal);
     },
     restart: (other) => run(other, port, directory, file, password),
-    remove: () => rmSync(directory, { recursive: true, force: true }),
+    remove: () => on.files.remove(directory),
   };
 };
-
-const canConnect = (port: number): boolean => {
-  try {
-    return execFileSync('redis-cli', ['-p', String(port), 'PING'], { encoding: 'latin1', stdio: 'pipe' }).startsWith(
-      'PONG',
-    );
-  } catch {
-    return false;
-  }
-};
-
-const ended = (child: ChildProcess, signal: NodeJS.Signals): Promise<void> =>
-  new Promise((resolve) => {
-    if (child.exitCode !== null || child.signalCode !== null) resolve();
-    else {
-      child.once('exit', () => resolve());
-      child.kill(signal);
-    }
-  });
 
 /** Listens to every channel of a sentinel. */
 class Recorder {
   readonly events: RecordedEvent[] = [];
-  private socket: Socket | null = null;
+  private socket: Wire | null = null;
 
   open(port: number, password: string | null): Promise<void> {
     const decoder = new ReplyDecoder();
     return new Promise((resolve, reject) => {
-      const socket = createConnection(port, '127.0.0.1', () => {
-        socket.write(`${password === null ? '' : `AUTH ${password}\r\n`}PSUBSCRIBE *\r\n`);
-      });
+      const socket = machine().connect(port);
+      socket.write(`${password === null ? '' : `AUTH ${password}\r\n`}PSUBSCRIBE *\r\n`);
       this.socket = socket;
       socket.setEncoding('latin1');
       socket.once('error', reject);
@@ -154,7 +117,7 @@ class Recorder {
           if (!Array.isArray(reply)) continue;
           if (reply[0] === 'psubscribe') resolve();
           if (reply[0] === 'pmessage') {
-            this.events.push({ atMs: Date.now(), event: String(reply[2]), text: String(reply[3]) });
+            this.events.push({ atMs: machine().nowMs(), event: String(reply[2]), text: String(reply[3]) });
           }
         }
       });

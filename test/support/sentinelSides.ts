@@ -6,9 +6,10 @@
  * Always holds: the two sides share nothing, so neither sentinel hears from the other what it should have understood
  * itself.
  */
-import { type Socket, connect } from 'node:net';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { encodeCommand } from '../../engine/protocol/encode.ts';
+import { type Wire } from './machine/testMachine.ts';
+import { openWire } from './rawClient.ts';
 import { type ServerKind, type ServerProcess, eventually, startServerProcess } from './redisServer.ts';
 import { NAME, fields } from './sentinelDeployment.ts';
 import { type SentinelProcess, startSentinelProcess } from './sentinelProcess.ts';
@@ -39,24 +40,19 @@ export interface SidesPlan {
 
 /** A connection whose answers are kept as they came over the wire. */
 export class WireClient {
-  private readonly socket: Socket;
+  private readonly socket: Wire;
   private text = '';
   private asked = 0;
   private arrived: () => void = () => {};
 
-  private constructor(socket: Socket) {
+  private constructor(socket: Wire) {
     this.socket = socket;
-    socket.setEncoding('latin1').setNoDelay(true);
     socket.on('data', (chunk: string) => this.take(chunk));
     socket.on('close', () => this.take('<closed>'));
-    socket.on('error', () => {});
   }
 
-  static open(port: number): Promise<WireClient> {
-    return new Promise((resolve, reject) => {
-      const socket = connect(port, '127.0.0.1', () => resolve(new WireClient(socket)));
-      socket.once('error', reject);
-    });
+  static async open(port: number): Promise<WireClient> {
+    return new WireClient(await openWire(port));
   }
 
   /** All that arrives until a PING behind the command is answered; what had arrived before included. */

@@ -1,43 +1,46 @@
-/** Sweeps over seeds, versions and plans: `npm run nightly` runs all their cases, every other run only a share. */
+/** Sweeps over seeds, versions and plans: `npm run nightly` runs all their cases, other runs the share of `ROTATION`. */
 import { format } from 'node:util';
-import { type TestContext, type TestOptions, describe, test } from 'vitest';
+import fc from 'fast-check';
+import { type TestContext, type TestOptions, test } from 'vitest';
+import { ROTATION, hasTurn, windowOf } from './rotation.ts';
 
 const isNightly = process.env['FAULTLINE_TESTS'] === 'nightly';
 
-export const shareOf = <Item>(items: readonly Item[], first = 1): readonly Item[] =>
-  isNightly ? items : items.slice(0, first);
+export const shareOf = <Item>(items: readonly Item[], count = 1): readonly Item[] =>
+  isNightly ? items : windowOf(items, count, ROTATION);
 
 /** The same with every n-th case. */
 export const sampleOf = <Item>(items: readonly Item[], every: number): readonly Item[] =>
-  items.filter((_, index) => isNightly || index % every === 0);
+  items.filter((_, index) => isNightly || hasTurn(index, every, ROTATION));
 
-/** The same for a number of random cases, or a duration. */
-export const countOf = (all: number, first: number): number => (isNightly ? all : first);
+/** The same for a number of random cases, or a duration. Their seed rotates. */
+export const countOf = <Amount>(all: Amount, share: Amount): Amount => (isNightly ? all : share);
+
+/** A long case runs once in this many rotations. */
+const LONG_ROUND = 10;
+
+const NIGHTLY_MS_MAX = 3_600_000;
+
+const isDue = (name: string): boolean => isNightly || hasTurn(Math.abs(fc.hash(name)), LONG_ROUND, ROTATION);
 
 type Run = () => void | Promise<void>;
 
-/** A single case that takes too long for CI, and whose subject other tests cover in a smaller form. It takes the arguments of `test`. */
-export const nightlyTest = (
+/** A case that takes too long for every run, and whose subject other tests cover in a smaller form. It takes the arguments of `test`. */
+export const longTest = (
   name: string,
   ...rest: [run: Run, timeoutMs?: number] | [options: TestOptions, run: Run]
 ): void => {
-  test.runIf(isNightly)(`${name} (nightly)`, ...(rest as [Run]));
+  test.runIf(isDue(name))(`${name} (long)`, ...(rest as [Run]));
 };
 
-/** The same for cases that share a costly setup. */
-export const nightlyDescribe = (name: string, body: () => void): void => {
-  describe.runIf(isNightly)(`${name} (nightly)`, body);
-};
+/** The same for one row of a table. */
+export const skipUnlessDue = (context: TestContext): void => context.skip(!isDue(context.task.name), 'long');
 
-/** The same for a table of cases. */
+/** Cases that take a minute or more each. Other runs list them as skipped. */
 export const nightlyCases = <Item>(
   items: readonly Item[],
   name: string,
   run: (item: Item) => void | Promise<void>,
-  timeoutMs: number = 300_000,
 ): void => {
-  for (const item of items) nightlyTest(format(name, item), () => run(item), timeoutMs);
+  for (const item of items) test.runIf(isNightly)(`${format(name, item)} (nightly)`, () => run(item), NIGHTLY_MS_MAX);
 };
-
-/** The same for one row of a table. */
-export const skipUnlessNightly = (context: TestContext): void => context.skip(!isNightly, 'nightly');

@@ -3,11 +3,9 @@ import type { TestProject } from 'vitest/node';
 import { missingTools, toInstall } from './tools.ts';
 
 export const setup = ({ vitest }: TestProject): void => {
-  const isWhole = vitest.projects.some(({ name }) => name.endsWith('-slow'));
+  const isWhole = vitest.projects.some(({ name }) => name !== 'quick');
   const skipped = [
-    ...(isWhole
-      ? []
-      : ['most tests of the command, the browser and real Redis, and the longer simulations (npm run test:slow)']),
+    ...(isWhole ? [] : ['real Redis, browsers, oracles and most whole runs (npm run test:slow)']),
     ...(missingTools.length === 0 || process.env['CI'] !== undefined
       ? []
       : [`what needs ${missingTools.join(', ')}, not installed here (${toInstall(missingTools)})`]),

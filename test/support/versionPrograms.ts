@@ -1,5 +1,5 @@
 /**
- * How a server or sentinel of a kind is started: a real one, or ours, also as another version. `.ci/run` puts the real
+ * How a server or sentinel of a kind is started: a real one, or ours, also as another version. `.ci/install` puts the real
  * ones into `build/servers`.
  */
 import { existsSync } from 'node:fs';
@@ -12,6 +12,11 @@ import { requireRedis } from './requireRedis.ts';
 /** `redis` is redis-server 7.0; `faultline` is ours as it is unless told otherwise. */
 export type ServerKind = 'redis' | 'faultline';
 export type VersionedKind = ServerKind | `real ${VersionName}` | `our ${VersionName}`;
+
+export const parseKind = (kind: VersionedKind): { readonly isReal: boolean; readonly version: VersionName } => {
+  const [whose, version = 'redis-7.0'] = kind.split(' ') as [string, VersionName?];
+  return { isReal: whose === 'redis' || whose === 'real', version };
+};
 
 export const serverOf = (version: VersionName): string =>
   version === 'redis-7.0'
@@ -39,14 +44,12 @@ interface Program {
 }
 
 export const programOf = (kind: VersionedKind, role: 'server' | 'sentinel'): Program => {
-  const [whose, version] = kind.split(' ') as [string, VersionName | undefined];
-  if (whose === 'redis' || whose === 'real') {
-    return { file: serverOf(version ?? 'redis-7.0'), words: [], environment: process.env };
-  }
+  const { isReal, version } = parseKind(kind);
+  if (isReal) return { file: serverOf(version), words: [], environment: process.env };
   return {
     file: process.execPath,
     words: [role === 'server' ? SERVER : SENTINEL],
-    environment: version === undefined ? process.env : { ...process.env, FAULTLINE_VERSION: version },
+    environment: kind === 'faultline' ? process.env : { ...process.env, FAULTLINE_VERSION: version },
   };
 };
 
@@ -55,5 +58,5 @@ export const requireVersions = (tests: () => void): void =>
   requireRedis(() => {
     const missing = REAL_VERSIONS.filter((name) => name !== 'redis-7.0' && !existsSync(serverOf(name)));
     if (missing.length === 0) tests();
-    else it.skip(`needs ${missing.join(' and ')}: .ci/run gets them`, () => {});
+    else it.skip(`needs ${missing.join(' and ')}: .ci/install gets them`, () => {});
   });

@@ -3,7 +3,7 @@
  * every reconnect, blocking. If the answer takes more than two seconds, each lookup renews TILT mode, in which a sentinel
  * starts no failover. Whether it does depends on the host's resolver, which no deployment file shows.
  *
- * Source: `sentinelReconnectInstance` and `sentinelCheckTiltCondition` in Redis; `test/interop/silentNames.test.ts`.
+ * Source: `sentinelReconnectInstance` and `sentinelCheckTiltCondition` in Redis; `test/realtime/silentNames.test.ts`.
  */
 import { said } from '../../../engine/core/said.ts';
 import { duration } from '../../../sim/text/wording.ts';

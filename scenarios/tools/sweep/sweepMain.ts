@@ -48,7 +48,7 @@ type States = Readonly<Record<Side, SweepState>>;
 const VERSIONS: readonly VersionName[] = ['redis-6.2', 'redis-7.0', 'redis-7.4', 'redis-8.8', 'valkey-9'];
 const SIDES: readonly Side[] = ['engine', 'binary'];
 
-/** Where `.ci/run` installs it. */
+/** Where `.ci/install` installs it. */
 const pathOf = (version: VersionName): string =>
   version === 'redis-7.0' ? 'redis-server' : `build/servers/${version}/bin/${version.split('-')[0]}-server`;
 

@@ -1,7 +1,7 @@
 /**
  * Decides histories of unique values without a search, in the time that sorting takes. Workloads write unique values,
  * so this covers all registers and sets, and all but a few queues with unanswered pops.
- * `test/property/linearizability.test.ts` compares the answers with those of trying every order.
+ * `test/simulation/linearizability.test.ts` compares the answers with those of trying every order.
  */
 import type { Call } from '../../client/call.ts';
 import { decideQueue } from './fifoQueue.ts';

@@ -2,17 +2,17 @@
 import { expect, test } from 'vitest';
 import { runScenario } from '../../../sim/index.ts';
 import { amountOf, harmsIn, isClearlyLess, observe } from '../../../sim/why/observation.ts';
-import { countOf, shareOf } from '../../support/shares.ts';
+import { shareOf, sampleOf } from '../../support/shares.ts';
 import { falseSteps } from '../../support/stepFacts.ts';
 import { DEFECTS } from './defects.ts';
 import { HARMLESS, withDefect } from './healthy.ts';
 import { LATER_DEFECTS } from './laterDefects.ts';
 import { loaded, searched } from './search.ts';
 
-/** Outside the nightly run, every fourth defect with one seed. */
-const CASES = [...DEFECTS, ...LATER_DEFECTS]
-  .filter((_, index) => index % countOf(1, 5) === 0)
-  .flatMap((defect) => shareOf([1, 2, 3]).map((seed) => [defect.name, seed, defect] as const));
+/** Outside the nightly run, every fifth defect with one seed. */
+const CASES = sampleOf([...DEFECTS, ...LATER_DEFECTS], 5).flatMap((defect) =>
+  shareOf([1, 2, 3]).map((seed) => [defect.name, seed, defect] as const),
+);
 
 test('there are at least 30 defects', () => expect(DEFECTS.length + LATER_DEFECTS.length).toBeGreaterThanOrEqual(30));
 

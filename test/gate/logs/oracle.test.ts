@@ -7,7 +7,7 @@ import { unsupportedIn } from '../../../scenarios/node/binary/unsupported.ts';
 import { type ResolvedScenario, expandScenario } from '../../../sim/index.ts';
 import { resolvedScenario } from '../../simulation/resolved.ts';
 import { requireTool } from '../../support/requireTool.ts';
-import { countOf, skipUnlessNightly } from '../../support/shares.ts';
+import { skipUnlessDue, sampleOf } from '../../support/shares.ts';
 import { requireVersions } from '../../support/versionPrograms.ts';
 import { DEFECTS } from '../causes/defects.ts';
 import { withDefect } from '../causes/healthy.ts';
@@ -46,12 +46,13 @@ const versionFor = (scenario: ResolvedScenario, index: number): VersionName => {
 };
 
 /** Outside the nightly run, every thirteenth. */
-const CASES = [
-  ...scenarios.map(({ name }) => [name, resolvedScenario(name)] as const),
-  ...[...DEFECTS, ...LATER_DEFECTS].map((defect) => [defect.name, loaded(withDefect(defect, 1))] as const),
-]
-  .map(([name, scenario], index) => [name, versionFor(scenario, index), scenario] as const)
-  .filter(([, , scenario], index) => index % countOf(1, 13) === 0 && isRunnable(scenario));
+const CASES = sampleOf(
+  [
+    ...scenarios.map(({ name }) => [name, resolvedScenario(name)] as const),
+    ...[...DEFECTS, ...LATER_DEFECTS].map((defect) => [defect.name, loaded(withDefect(defect, 1))] as const),
+  ].map(([name, scenario], index) => [name, versionFor(scenario, index), scenario] as const),
+  13,
+).filter(([, , scenario]) => isRunnable(scenario));
 
 /** Its replica is refused hundreds of times a second. */
 const SLOW = 'the old primary has no masterauth';
@@ -60,7 +61,7 @@ const oracle = (): void => {
   const causes: boolean[] = [];
 
   test.for(CASES)('%s on %s', { timeout: 900_000 }, ([name, version, scenario], context) => {
-    if (name === SLOW) skipUnlessNightly(context);
+    if (name === SLOW) skipUnlessDue(context);
     const run = recorded({ ...scenario, topology: withVersions(scenario.topology, version) }, 1, version);
     const judged = (damage: Damage, seed: string, collect: (typeof COLLECTORS)[string]): Judge | null => {
       const { lines, skews } = linesOf(run, damage, seed);

@@ -1,7 +1,7 @@
 /**
  * `repl-diskless-load` on real servers in a virtual world: where the snapshot goes, what clients see meanwhile, and
  * what is left when the link goes in the middle. The figures are those of redis-server 7.0.15
- * (`test/interop/disklessLoad.test.ts`).
+ * (`test/binary/disklessLoad.test.ts`).
  */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';

@@ -1,5 +1,5 @@
 /**
- * Addresses of a Redis, and when jobs that were given out together are over; `test/interop/sharedSearch.test.ts` has
+ * Addresses of a Redis, and when jobs that were given out together are over; `test/realtime/sharedSearch.test.ts` has
  * the whole.
  */
 import { describe, expect, test } from 'vitest';

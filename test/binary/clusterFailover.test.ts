@@ -1,0 +1,102 @@
+/**
+ * Failover in clusters of real nodes and ours together: our replica for a real primary and the reverse, with votes of
+ * both kinds, and a handover.
+ */
+import { describe, expect } from 'vitest';
+import { type ClusterProcess, untilServing, withNodes, follow, lineOf, makeCluster } from '../support/clusterNodes.ts';
+import { simulatedTest } from '../support/machine/simulatedTest.ts';
+import { type ServerKind, eventually } from '../support/redisServer.ts';
+import { requireRedis } from '../support/requireRedis.ts';
+
+const TIMEOUT: readonly string[] = ['--cluster-node-timeout', '2000'];
+const OTHER: Readonly<Record<ServerKind, ServerKind>> = { redis: 'faultline', faultline: 'redis' };
+
+/** Three primaries in the order of the nodes, then a replica of each; every replica has its data. */
+const create = async (nodes: readonly ClusterProcess[]): Promise<void> => {
+  await makeCluster(nodes.slice(0, 3));
+  for (const [index, replica] of nodes.slice(3).entries()) await follow(replica, nodes[index] as ClusterProcess);
+  await untilServing(nodes, nodes.length);
+};
+
+const slotsOf = (line: string): string => line.split(' ').slice(8).join(' ');
+
+requireRedis(() =>
+  describe('failover in mixed clusters', () => {
+    for (const kind of ['redis', 'faultline'] as const) {
+      simulatedTest(
+        `a ${OTHER[kind]} replica takes over from a ${kind} primary, with votes of both kinds`,
+        async () => {
+          const kinds: readonly ServerKind[] = [kind, 'redis', 'faultline', OTHER[kind], 'redis', 'faultline'];
+          await withNodes(
+            kinds,
+            async (nodes) => {
+              await create(nodes);
+              const [old, second, third, heir] = nodes as unknown as readonly [
+                ClusterProcess,
+                ClusterProcess,
+                ClusterProcess,
+                ClusterProcess,
+              ];
+              const slots = slotsOf(lineOf(second, old));
+              await old.stop();
+              for (const voter of [second, third]) {
+                await eventually(
+                  () => lineOf(voter, heir),
+                  (line) => slotsOf(line) === slots && /^[^ ]+ [^ ]+ master/.test(line),
+                  30_000,
+                );
+                await eventually(
+                  () => voter.cli('CLUSTER', 'INFO'),
+                  (text) => text.includes('cluster_state:ok'),
+                );
+              }
+              expect(lineOf(second, old)).toMatch(/ master,fail /);
+              // A majority of three is two: both of the others, one of each kind, have voted.
+              const granted = [second, third].map((voter) => /Failover auth granted to /.test(voter.log()));
+              expect(granted).toEqual([true, true]);
+            },
+            TIMEOUT,
+          );
+        },
+      );
+
+      simulatedTest(
+        `CLUSTER FAILOVER hands a ${kind} primary's slots to a ${OTHER[kind]} replica without losing a write`,
+        async () => {
+          const kinds: readonly ServerKind[] = [kind, 'redis', 'faultline', OTHER[kind]];
+          await withNodes(
+            kinds,
+            async (nodes) => {
+              await create(nodes);
+              const [old, second, , heir] = nodes as unknown as readonly [
+                ClusterProcess,
+                ClusterProcess,
+                ClusterProcess,
+                ClusterProcess,
+              ];
+              const slots = slotsOf(lineOf(second, old));
+              // {b} is in slot 3300.
+              expect(old.cli('SET', '{b}:key', 'value')).toBe('OK');
+              expect(heir.cli('CLUSTER', 'FAILOVER')).toBe('OK');
+              await eventually(
+                () => lineOf(second, heir),
+                (line) => slotsOf(line) === slots,
+              );
+              await eventually(
+                () => lineOf(second, old),
+                (line) => line.includes('slave'),
+              );
+              await eventually(
+                () => old.cli('INFO', 'replication'),
+                (text) => text.includes('master_link_status:up'),
+              );
+              expect(second.cli('GET', '{b}:key')).toContain(`MOVED 3300 127.0.0.1:${heir.port}`);
+              expect(heir.cli('GET', '{b}:key')).toBe('value');
+            },
+            TIMEOUT,
+          );
+        },
+      );
+    }
+  }),
+);

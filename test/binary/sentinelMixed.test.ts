@@ -1,0 +1,98 @@
+/** Failover by real sentinels and ours, over real servers and ours, in every mix: all agree, and one leads. */
+import { describe, expect } from 'vitest';
+import { simulatedTest } from '../support/machine/simulatedTest.ts';
+import type { ServerProcess } from '../support/redisServer.ts';
+import { eventually } from '../support/redisServer.ts';
+import { requireRedis } from '../support/requireRedis.ts';
+import { Deployment, type DeploymentPlan, NAME } from '../support/sentinelDeployment.ts';
+import { type VersionedKind, requireVersions, supplied } from '../support/versionPrograms.ts';
+import { shareOf } from '../support/shares.ts';
+
+interface Mix {
+  readonly what: string;
+  readonly servers: readonly VersionedKind[];
+  readonly sentinels: readonly VersionedKind[];
+}
+
+const mixesOf = (real: VersionedKind, ours: VersionedKind): readonly Mix[] => [
+  { what: 'our sentinels over real servers', servers: [real, real, real], sentinels: [ours, ours, ours] },
+  { what: 'real sentinels over our servers', servers: [ours, ours, ours], sentinels: [real, real, real] },
+  {
+    what: 'two real sentinels and ours over mixed servers',
+    servers: [real, ours, real],
+    sentinels: [real, real, ours],
+  },
+];
+
+/** A sentinel that shall lead asks first: the others find the primary down a little later. */
+const led = (deployment: Deployment): readonly string[] =>
+  deployment.sentinels
+    .filter((sentinel) => sentinel.events.some(({ event }) => event === '+elected-leader'))
+    .map(({ kind }) => kind);
+
+const killPrimary = async (deployment: Deployment): Promise<ServerProcess> => {
+  const old = deployment.servers[0] as ServerProcess;
+  await old.stop();
+  return deployment.server(await deployment.switched(old.port));
+};
+
+const failOver = ({ what, servers, sentinels }: Mix): void => {
+  simulatedTest(`${what} fail over a killed primary`, async () => {
+    await Deployment.with({ servers, sentinels, quorum: 2 }, async (deployment) => {
+      const primary = await killPrimary(deployment);
+      expect(led(deployment)).toHaveLength(1);
+      await eventually(
+        () => primary.cli('INFO', 'replication'),
+        (text) => text.includes('role:master') && text.includes('connected_slaves:1'),
+      );
+      await eventually(
+        () => deployment.sentinels.map((sentinel) => sentinel.cli('SENTINEL', 'CKQUORUM', NAME)),
+        (answers) => answers.every((answer) => answer.startsWith('OK 3 usable Sentinels')),
+      );
+    });
+  });
+};
+
+requireVersions(() =>
+  describe.each(shareOf(supplied(['valkey-9', 'redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'redis-6.2'])))(
+    'sentinels of both kinds of %s',
+    (version) => {
+      const mixes = mixesOf(`real ${version}`, `our ${version}`);
+      // Valkey 8 and Redis 6.2 fail over like their neighbours: both kinds together are enough.
+      (version === 'valkey-8' || version === 'redis-6.2' ? mixes.slice(-1) : mixes).forEach(failOver);
+    },
+  ),
+);
+
+requireRedis(() =>
+  describe('sentinels of both kinds', () => {
+    mixesOf('redis', 'faultline').forEach(failOver);
+
+    for (const leader of ['redis', 'faultline'] as const) {
+      simulatedTest(
+        `two real sentinels and ours agree when ${leader === 'redis' ? 'a real one' : 'ours'} leads`,
+        async () => {
+          const plan: DeploymentPlan = {
+            servers: ['redis', 'redis', 'faultline'],
+            sentinels: ['redis', 'redis', 'faultline'],
+            quorum: 1,
+          };
+          await Deployment.with(plan, async (deployment) => {
+            // With quorum 1 whoever finds the primary down first leads; the others still vote.
+            for (const sentinel of deployment.sentinels) {
+              sentinel.cli(
+                'SENTINEL',
+                'SET',
+                NAME,
+                'down-after-milliseconds',
+                sentinel.kind === leader ? '1000' : '8000',
+              );
+            }
+            await killPrimary(deployment);
+            expect(led(deployment)).toEqual([leader]);
+          });
+        },
+      );
+    }
+  }),
+);

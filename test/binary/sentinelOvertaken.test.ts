@@ -1,0 +1,77 @@
+/**
+ * A sentinel whose failover is still open while the others fail over once more, back to the old primary:
+ * `incidents/redis-7145`, on real servers. Real sentinels make two nodes follow each other; ours do the same, and with
+ * `end-overtaken-failovers` they do not.
+ */
+import { describe, expect } from 'vitest';
+import { simulatedTest } from '../support/machine/simulatedTest.ts';
+import { sleep } from '../support/machine/testMachine.ts';
+import { type ServerKind, type ServerProcess, eventually } from '../support/redisServer.ts';
+import { requireRedis } from '../support/requireRedis.ts';
+import { Deployment, NAME } from '../support/sentinelDeployment.ts';
+
+const SECOND_MS = 1000;
+
+const roleOf = (server: ServerProcess): string => server.cli('ROLE').split('\n')[0] ?? '';
+
+/** The roles of both nodes that have been the primary, after each has stood still for a while. */
+const failInTurn = async (sentinels: ServerKind, lines: readonly string[]): Promise<readonly string[]> => {
+  let roles: readonly string[] = [];
+  const kinds: readonly ServerKind[] = [sentinels, sentinels, sentinels];
+  await Deployment.with(
+    { servers: ['redis', 'redis', 'redis'], sentinels: kinds, quorum: 2, failoverTimeoutMs: 60_000, lines },
+    async (deployment) => {
+      const [first, second, third] = deployment.servers as [ServerProcess, ServerProcess, ServerProcess];
+      second.cli('CONFIG', 'SET', 'replica-priority', '10');
+      third.cli('CONFIG', 'SET', 'replica-priority', '200');
+      // Its next primary has no password, and refuses this one: the first failover does not end.
+      third.cli('CONFIG', 'SET', 'masterauth', 'nobody knows it');
+      await eventually(
+        () => deployment.sentinels.map((sentinel) => sentinel.cli('SENTINEL', 'REPLICAS', NAME)),
+        (answers) => answers.every((text) => /^slave-priority\n10$/m.test(text) && /^slave-priority\n200$/m.test(text)),
+        20 * SECOND_MS,
+      );
+
+      first.signal('SIGSTOP');
+      await eventually(
+        () => deployment.sentinels.filter((sentinel) => deployment.primaryPort(sentinel) === second.port).length,
+        (count) => count >= 2,
+      );
+      first.signal('SIGCONT');
+      await eventually(
+        () => first.cli('INFO', 'replication'),
+        (text) => text.includes(`master_port:${second.port}`) && text.includes('master_link_status:up'),
+        30 * SECOND_MS,
+      );
+
+      second.signal('SIGSTOP');
+      await eventually(
+        () => deployment.sentinels.filter((sentinel) => deployment.primaryPort(sentinel) === first.port).length,
+        (count) => count >= 2,
+      );
+      // The sentinel that led the first failover hears of the second one.
+      await sleep(3 * SECOND_MS);
+      third.cli('CONFIG', 'SET', 'masterauth', '');
+      second.signal('SIGCONT');
+      await sleep(15 * SECOND_MS);
+      roles = [roleOf(first), roleOf(second)];
+    },
+  );
+  return roles;
+};
+
+requireRedis(() =>
+  describe('a failover that others have overtaken', () => {
+    simulatedTest('leaves two nodes that follow each other', async () => {
+      expect(await failInTurn('redis', [])).toEqual(['slave', 'slave']);
+    });
+
+    simulatedTest('does the same with our sentinels', async () => {
+      expect(await failInTurn('faultline', [])).toEqual(['slave', 'slave']);
+    });
+
+    simulatedTest('ends with end-overtaken-failovers', async () => {
+      expect(await failInTurn('faultline', ['sentinel end-overtaken-failovers yes'])).toEqual(['master', 'slave']);
+    });
+  }),
+);

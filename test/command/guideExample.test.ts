@@ -1,0 +1,34 @@
+/**
+ * The worker of docs/guides/applications.md in a user's project: its test fails as the page says, and passes with the setting that it
+ * names.
+ */
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { outsideProject } from '../support/outsideProject.ts';
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const PAGE = readFileSync(join(ROOT, 'docs/guides/applications.md'), 'utf8');
+
+const example = (name: string): string => {
+  const [, text] = new RegExp(`<!-- example: ${name} -->\\n\`\`\`ts\\n([\\s\\S]*?)\`\`\``).exec(PAGE) ?? [];
+  if (text === undefined) throw new Error(`the page has no ${name}`);
+  return text;
+};
+
+test('an order is shipped twice, until ioredis looks for failovers', () => {
+  const project = outsideProject();
+  for (const name of ['ioredis', 'vite'])
+    symlinkSync(join(ROOT, 'node_modules', name), join(project.directory, 'node_modules', name), 'dir');
+  const failing = example('worker.test.ts');
+  const fixed = failing.replace('import.meta.url)', "import.meta.url), { env: { DETECT: 'yes' } }");
+  writeFileSync(join(project.directory, 'worker.ts'), example('worker.ts'));
+  const tried = (text: string): string => {
+    writeFileSync(join(project.directory, 'worker.test.ts'), text);
+    const { out, errors } = project.type('node node_modules/vitest/vitest.mjs run');
+    return out + errors;
+  };
+  expect(tried(failing)).toContain('property: an order was shipped twice');
+  expect(tried(fixed)).toContain('1 passed');
+}, 120_000);

@@ -1,0 +1,79 @@
+/** Runs with an application that are saved, found by a search, made smaller, and told not to be the same twice. */
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
+import type { RunReport } from '../../sim/index.ts';
+import { type OutsideProject, type Said, outsideProject } from '../support/outsideProject.ts';
+import { scenario } from '../support/appRun.ts';
+
+/** Says PING to redis by hand, and what it is told. */
+const APP = `
+const socket = require('net').connect({ host: 'redis', port: 6379 });
+socket.on('data', (data) => console.log(String(data).trim()));
+socket.on('error', () => {});
+setInterval(() => socket.write('INCR visits\\r\\n'), 500);`;
+
+let project: OutsideProject;
+beforeAll(() => {
+  project = outsideProject();
+  write(
+    'small.json',
+    JSON.stringify({ ...scenario, plan: [{ when: { atMs: 2000 }, do: 'pause', target: 'redis', forMs: 500 }] }),
+  );
+  write('app.cjs', APP);
+  write(
+    'few.mjs',
+    'export const property = ({ apps = [] }) => (apps.some(({ answered }) => answered > 1) ? "it visits" : null);',
+  );
+});
+afterAll(() => rmSync(project.directory, { recursive: true }));
+
+const write = (name: string, text: string): void => writeFileSync(join(project.directory, name), text);
+const faultline = (words: string): Said => project.type(`node_modules/.bin/faultline ${words}`);
+
+test('a saved run is played without the program, event for event', () => {
+  const report = JSON.parse(faultline('run small.json --app app.cjs --save saved.json --json').out) as RunReport;
+  expect(report.apps?.[0]?.output.map(({ text }) => text)).toContain(':9');
+  rmSync(join(project.directory, 'app.cjs'));
+  const again = JSON.parse(faultline('replay saved.json --json').out) as RunReport & {
+    readonly replayed: { readonly hashAsSaved: boolean };
+  };
+  write('app.cjs', APP);
+  expect(again.replayed.hashAsSaved).toBe(true);
+  expect(again.apps).toEqual(report.apps);
+});
+
+test('a search runs the program, and what it finds is made smaller with it', () => {
+  const found = JSON.parse(
+    faultline('explore small.json --seeds 1 --no-mutate --no-shrink --app app.cjs --property few.mjs --json').out,
+  ) as ExploreReport;
+  const failed = found.failed.find(({ check }) => check === 'property');
+  expect(failed?.replay).toBe(`npx --no -- faultline replay ${failed?.file} --property few.mjs`);
+  expect(project.type(failed?.replay ?? '').out).toContain('\nreproduces the saved failure: property (it visits)');
+  const { status, errors } = faultline(`shrink ${failed?.file} --property few.mjs`);
+  expect({ status, errors }).toEqual({
+    status: 2,
+    errors: expect.stringContaining('specify the application with --app app.cjs') as string,
+  });
+  const shrunk = JSON.parse(
+    faultline(`shrink ${failed?.file} --property few.mjs --app app.cjs --json --quiet`).out,
+  ) as { readonly entries: number; readonly test: string };
+  expect(shrunk.entries).toBe(0);
+  expect(readFileSync(join(project.directory, shrunk.test), 'utf8')).toContain(
+    "app(new URL('../app.cjs', import.meta.url)",
+  );
+});
+
+test('a program that is not the same twice is told by the line that did something else', () => {
+  write(
+    'chance.cjs',
+    `const { generateKeySync } = require('crypto');\n${APP}\nfunction secret() {\n  socket.write('SET key ' + generateKeySync('hmac', { length: 64 }).export().toString('hex') + '\\r\\n');\n}\nsetTimeout(secret, 700);`,
+  );
+  const { status, out } = faultline('run small.json --app chance.cjs --verify --quiet');
+  expect(status).toBe(1);
+  expect(out).toMatch(
+    /not deterministic: chance behaved differently in two runs\. At 0\.70\d s: first \["write",0,"SET key /,
+  );
+  expect(out).toMatch(/at secret \(chance\.cjs:8:\d+\)/);
+});

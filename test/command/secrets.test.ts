@@ -1,0 +1,214 @@
+/**
+ * A marker is planted as the password, and everything that the commands and the library write is decoded and searched
+ * for it.
+ */
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeEach, expect, test } from 'vitest';
+import { app, deployment, expectHolds, explore } from '../../scenarios/api/library.ts';
+import { readScenario } from '../../scenarios/index.ts';
+import { type RunReport, type WorkloadFactory, noOtherFiles } from '../../sim/index.ts';
+import { typeLine } from '../support/inProcess.ts';
+import { MARKER, leakIn } from '../support/marker.ts';
+import { type Said } from '../support/programs.ts';
+
+const APP = resolve('test/support/apps/indiscreet.cjs');
+const PASSWORD = `${MARKER}!`;
+const root = mkdtempSync(join(tmpdir(), 'faultline-secrets-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const compose = (password: string): string => `services:
+  redis:
+    image: redis:7.0
+    command: redis-server --appendonly yes --requirepass ${password}
+  worker:
+    image: shop
+    environment:
+      REDIS_URL: redis://:${password}@redis:6379
+      REDIS_PASSWORD: '${password}'
+      PAYMENT_KEY: pay-${MARKER}
+`;
+/** It always fails: no failover can happen. */
+const FAILING = {
+  name: 'short',
+  plan: [{ when: { atMs: 1000 }, do: 'pause', target: 'redis', forMs: 100 }],
+  durationMs: 2000,
+  settlingMs: 1000,
+  expects: { lost: { min: 1 } },
+};
+
+let directory = '';
+let printed: string[] = [];
+beforeEach(() => {
+  directory = mkdtempSync(join(root, 'case-'));
+  printed = [];
+  mkdirSync(join(directory, 'out'));
+  const files = {
+    'compose.yaml': compose(PASSWORD),
+    'variable.yaml': compose('${REDIS_PASSWORD}'),
+    'login.txt': PASSWORD,
+    'short.json': JSON.stringify({ ...FAILING, topology: { file: 'compose.yaml' } }),
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+});
+
+/** Runs a command line in a shell, as it is printed. */
+const typed = async (line: string, env: Readonly<Record<string, string>> = {}): Promise<Said> => {
+  const said = await typeLine(line, { cwd: directory, env });
+  printed.push(said.out, said.errors);
+  return said;
+};
+const reportOf = async (line: string, env: Readonly<Record<string, string>> = {}): Promise<RunReport> => {
+  const { out, errors } = await typed(`${line} --json`, env);
+  expect(out, errors).not.toBe('');
+  return JSON.parse(out) as RunReport;
+};
+const linesOf = ({ apps = [] }: RunReport): readonly string[] =>
+  apps.flatMap(({ output }) => output.map(({ text }) => text));
+
+/** Returns the names of the files that were searched. */
+const expectNoLeak = (): readonly string[] => {
+  const files = readdirSync(join(directory, 'out'), { recursive: true, withFileTypes: true }).filter((entry) =>
+    entry.isFile(),
+  );
+  for (const { parentPath, name } of files)
+    expect(leakIn(readFileSync(join(parentPath, name), 'utf8'), name.endsWith('.html') ? 1 : 2), name).toBeNull();
+  expect(leakIn(printed.join('\n'))).toBeNull();
+  return files.map(({ name }) => name);
+};
+
+test('run: a password from --env is in no output, and both the again line and the saved run give the same hash', async () => {
+  const report = await reportOf(
+    `npx faultline run variable.yaml --app worker=${APP} --env 'REDIS_PASSWORD=${PASSWORD}' --save out/run.json --html out/run.html`,
+  );
+  expect(linesOf(report)).toContain('redis returned what was stored');
+  expect(report.replay).toContain('--env REDIS_PASSWORD ');
+  expect((await reportOf(report.replay ?? '', { REDIS_PASSWORD: PASSWORD })).traceHash).toBe(report.traceHash);
+  expect(await typed(report.replay ?? '')).toMatchObject({
+    status: 2,
+    errors: expect.stringContaining('is not set in the environment') as unknown,
+  });
+  expect(await reportOf('npx faultline replay out/run.json')).toMatchObject({
+    traceHash: report.traceHash,
+    replayed: { hashAsSaved: true },
+  });
+  expect(expectNoLeak()).toHaveLength(2);
+});
+
+test.each([
+  ['a separate file', 'LOGIN_FILE=$PWD/login.txt'],
+  ['a variable of any name', `'LOGIN=${PASSWORD}'`],
+])('an application connects with the password from %s', async (_, variable) => {
+  const report = await reportOf(
+    `npx faultline run short.json --app ${APP} --env ${variable} --trace out/trace.jsonl --save out/run.json`,
+  );
+  expect(linesOf(report)).toContain('redis returned what was stored');
+  // The saved run does not have the real password any more.
+  expect(
+    linesOf(await reportOf(`npx faultline run out/run.json --app ${APP} --env LOGIN_FILE=$PWD/login.txt`)),
+  ).toContain('redis returned what was stored');
+  expect(expectNoLeak()).toHaveLength(2);
+});
+
+test('a wrong password fails, and is as secret as the right one', async () => {
+  const report = await reportOf(
+    `npx faultline run short.json --app ${APP} --env 'REDIS_URL=redis://:wrong${MARKER}@redis' --trace out/trace.jsonl --save out/run.json`,
+  );
+  expect(report.apps?.[0]?.writes?.acknowledged).toBe(0);
+  expect(readFileSync(join(directory, 'out/trace.jsonl'), 'utf8')).toContain('WRONGPASS');
+  expectNoLeak();
+});
+
+test('--vary does not show passwords', async () => {
+  const { rows } = JSON.parse(
+    (await typed(`npx faultline run short.json --app ${APP} --vary 'env.LOGIN=${PASSWORD},wrong' --json`)).out,
+  ) as { rows: { value: string; answered: number }[] };
+  expect(rows.map(({ value, answered }) => [value, answered > 0])).toEqual([
+    ['[value 1]', true],
+    ['[value 2]', false],
+  ]);
+  expectNoLeak();
+});
+
+test('a password that is also a host name changes nothing else', async () => {
+  writeFileSync(join(directory, 'compose.yaml'), compose('redis'));
+  const lines = linesOf(await reportOf(`npx faultline run short.json --app ${APP} --env LOGIN=redis`));
+  expect(lines[0]).toBe('password=[redacted] {"password":"[redacted]"} redis://:redacted-1@redis:6379 none');
+  expect(lines).toContain('redis returned what was stored');
+});
+
+test('explore, merge, shrink and new write no password', async () => {
+  const own = `--app ${APP} --env 'LOGIN=${PASSWORD}' --env PAYMENT_KEY=pay-${MARKER}`;
+  const search = `npx faultline explore short.json --seeds 2 --no-mutate --workers 1 --out out/found ${own}`;
+  expect((await typed(`${search} --resume out/state.json --junit out/junit.xml --github`)).status).toBe(1);
+  for (const shard of [1, 2]) await typed(`${search} --no-shrink --shard ${shard}/2 --json > out/shard${shard}.json`);
+  expect(
+    (await typed(`npx faultline merge out/shard1.json out/shard2.json --workers 1 --out out/merged ${own}`)).status,
+  ).toBe(1);
+  expect((await typed(`npx faultline shrink short.json --runs 5 --json --out out/shrunk ${own}`)).status).toBe(1);
+  expect((await typed('npx faultline new mine compose.yaml && mv mine.json out')).status).toBe(0);
+  const generated = expectNoLeak().find((name) => name.endsWith('.test.ts')) ?? '';
+  expect(readFileSync(join(directory, 'out/found', generated), 'utf8')).toContain(
+    "env: { LOGIN: 'redacted-1', PAYMENT_KEY: 'redacted-2' }",
+  );
+});
+
+test('check: only the fixed file has the password', async () => {
+  const check = 'npx faultline check compose.yaml --only redis/kill --seeds 1 --within 5s --workers 1';
+  writeFileSync(join(directory, 'compose.yaml'), compose(PASSWORD).replace('--appendonly yes', '--save ""'));
+  expect((await typed(`${check} --verbose --fix --html out/check.html --junit out/junit.xml`)).out).toContain(
+    '--requirepass [redacted]',
+  );
+  expect((await typed(`${check} --json`)).out).toContain('--requirepass [redacted]');
+  expect(readFileSync(join(directory, 'compose.mended.yaml'), 'utf8')).toContain(`--requirepass ${PASSWORD}`);
+  expect(expectNoLeak()).toHaveLength(2);
+});
+
+test('check: a password from --env is only named, and the application connects with it', async () => {
+  writeFileSync(join(directory, 'word.yaml'), compose('${WORD}'));
+  const check = `npx faultline check word.yaml --env 'WORD=${PASSWORD}' --only redis/kill --seeds 1 --within 5s --workers 1 --no-findings --json`;
+  expect((await typed(check)).out).toContain('--env WORD ');
+  const {
+    faults: [row],
+  } = JSON.parse((await typed(`${check} --app worker=${APP}`)).out) as { faults: { replay: string }[] };
+  expect(linesOf(await reportOf(`${row?.replay ?? ''} --save out/run.json`, { WORD: PASSWORD }))).toContain(
+    'redis returned what was stored',
+  );
+  expect(expectNoLeak()).toHaveLength(1);
+});
+
+test('the library saves and throws no password, and a custom workload logs in with the real one', async () => {
+  const scenario = readScenario(
+    { ...FAILING, topology: JSON.parse(JSON.stringify(deployment(join(directory, 'compose.yaml')))) as unknown },
+    'short',
+    noOtherFiles,
+  );
+  const found = await explore({
+    scenario,
+    seeds: 1,
+    saveTo: join(directory, 'out'),
+    workloads: [app(pathToFileURL(APP), { env: { LOGIN: PASSWORD } })],
+  });
+  expect(() => expectHolds(found)).toThrow(/--env LOGIN\b(?!=)/);
+  printed.push(JSON.stringify(found));
+  expect(expectNoLeak()).toHaveLength(1);
+
+  const outcomes: string[] = [];
+  const loggingIn =
+    (password: string): WorkloadFactory =>
+    ({ connect }) => ({
+      name: 'own',
+      zone: 'zone-a',
+      program: (host) =>
+        connect(host, { to: { server: 'redis:6379', password } }).add(
+          'set',
+          'member',
+          ({ outcome }) => void outcomes.push(outcome),
+        ),
+    });
+  for (const password of [PASSWORD, 'wrong'])
+    await explore({ scenario, seeds: 1, saveTo: null, workloads: [loggingIn(password)] });
+  expect(outcomes.map((outcome) => outcome === 'ok')).toEqual([true, false]);
+});

@@ -1,0 +1,86 @@
+/** Command lines of earlier builds end as they did, and print and write what they did. Each runs in a copy of its folder. */
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { FAULTLINE } from '../../sim/text/command.ts';
+import { faultlineAt } from '../support/inProcess.ts';
+import { outsideProject } from '../support/outsideProject.ts';
+import type { Said } from '../support/programs.ts';
+import { CORPUS, GENERATIONS } from './generations.ts';
+import { type Line, brokenIn, judgedIn, shapeOf } from './shape.ts';
+
+interface Sharded {
+  readonly shard: { readonly build: string };
+}
+
+/** Fields of a merged report that hold prose or wall-clock time. */
+const WORDED: ReadonlySet<string> = new Set(['detail', 'cause', 'detailPhrase', 'means', 'wallMs']);
+
+/** What a command says on standard error without anything being wrong. */
+const NOTICES = /^faultline: (?:checking |--resume: an earlier release made ).*\n|^\d+ of \d+ [a-z ]+\n/gm;
+
+const { directory: project } = outsideProject();
+for (const generation of GENERATIONS) cpSync(join(CORPUS, generation), join(project, generation), { recursive: true });
+afterAll(() => rmSync(project, { recursive: true }));
+
+const faultline = (generation: string, line: string): Promise<Said> =>
+  faultlineAt({ cwd: join(project, generation), env: { NO_COLOR: '1' } }, ...line.split(' '));
+
+describe.each(GENERATIONS)('for %s', (generation) => {
+  const folder = join(CORPUS, generation);
+  const lines = JSON.parse(readFileSync(join(folder, 'lines.json'), 'utf8')) as readonly Line[];
+
+  test.each(lines)('$line', async ({ line, status, shape, judged, files }) => {
+    const said = await faultline(generation, line);
+    expect(said.errors.replace(NOTICES, '')).toEqual(status === 2 ? expect.stringMatching(/^faultline: .+\n$/) : '');
+    expect(said.status).toBe(status);
+    const document: unknown = shape === null ? null : JSON.parse(said.out);
+    if (shape !== null) expect(brokenIn(shapeOf(document), shape)).toEqual([]);
+    expect(judgedIn(document)).toEqual(
+      judged.map((one) => ({ ...one, checks: expect.arrayContaining([...one.checks]) as unknown })),
+    );
+    if (line.startsWith('replay failures/') && shape !== null)
+      expect(document).toMatchObject({ replayed: { failsAsSaved: true } });
+    // It went on with the rounds that the state has, and did not begin anew.
+    if (line.includes('--resume') && shape !== null)
+      expect((document as { readonly rounds: number }).rounds).toBeGreaterThan(1);
+    if (shape?.['baseline'] !== undefined)
+      expect(document).toMatchObject({ baseline: { compared: 1, regressions: [] } });
+    expect(files.filter((name) => !existsSync(join(project, generation, name)))).toEqual([]);
+  });
+
+  // `merge` refuses the shards of another build, whose seeds may be other runs. So they get the name of this build.
+  for (const command of existsSync(join(folder, 'shards')) ? ['run', 'explore'] : []) {
+    test(`shards of ${command} merge to the same report`, async () => {
+      const read = (name: string): Sharded =>
+        JSON.parse(readFileSync(join(folder, `shards/${command}-${name}.json`), 'utf8')) as Sharded;
+      const { build } = (
+        JSON.parse(
+          (await faultline(generation, 'run scenarios/short.json --seeds 2 --shard 1/2 --workers 1 --json')).out,
+        ) as Sharded
+      ).shard;
+      const files = ['1', '2'].map((name) => {
+        const [report, file] = [read(name), `${command}-${name}.json`];
+        writeFileSync(
+          join(project, generation, file),
+          JSON.stringify({ ...report, shard: { ...report.shard, build } }),
+        );
+        return file;
+      });
+      const { status, out, errors } = await faultline(
+        generation,
+        `merge ${files.join(' ')} --out failures/planted --workers 1 --json`,
+      );
+      expect({ status, errors }).toEqual({ status: 1, errors: '' });
+      expect(brokenIn(shapeOf(JSON.parse(out)), shapeOf(read('merged')))).toEqual([]);
+      expect(JSON.parse(out)).toMatchObject(
+        JSON.parse(
+          JSON.stringify(read('merged'), (name, value: unknown) => (WORDED.has(name) ? undefined : value)).replaceAll(
+            'npx faultline',
+            FAULTLINE,
+          ),
+        ) as object,
+      );
+    });
+  }
+});

@@ -1,0 +1,40 @@
+/** Each example of `scenarios/examples` passes alone, under `faultline up sentinel`, and unchanged on real Redis. */
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { packageRoot } from '../../engine/node/packageRoot.ts';
+import { EXAMPLES, hasToolchain, runInCopy } from '../support/examples.ts';
+import { COMMAND } from '../support/programs.ts';
+import { withRealShape } from '../support/realShapes.ts';
+import { requireRedis } from '../support/requireRedis.ts';
+import { longTest } from '../support/shares.ts';
+
+describe.each(EXAMPLES)('the example $folder', (example) => {
+  const { folder, command } = example;
+  const source = join(packageRoot(), 'scenarios/examples', folder);
+  if (!hasToolchain(example)) {
+    it.skip(`needs ${command[0]}: see .ci/install`, () => {});
+    return;
+  }
+
+  it('starts its own deployment', async () => {
+    const { status, output } = await runInCopy(source, command);
+    expect(status, output).toBe(0);
+  });
+
+  it('passes under faultline up, which counts both of its writes', async () => {
+    const { status, output } = await runInCopy(source, [process.execPath, COMMAND, 'up', 'sentinel', '--', ...command]);
+    expect(status, output).toBe(0);
+    expect(output).toContain('Injected: kill (n1)');
+    expect(output).toContain('Data loss: none of 2 acknowledged writes');
+  });
+
+  requireRedis(() => {
+    longTest('passes on real Redis', () =>
+      withRealShape('sentinel', async (variables, injected) => {
+        const { status, output } = await runInCopy(source, command, variables);
+        expect(status, output).toBe(0);
+        expect(injected).toEqual(['kill']);
+      }),
+    );
+  });
+});

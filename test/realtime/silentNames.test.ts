@@ -1,0 +1,202 @@
+/**
+ * Servers and sentinels whose name server is silent: they stand still while they look a name up, and a
+ * sentinel does not fail over while the name of its primary is denied slowly. Each is started with a
+ * `resolv.conf` of its own, in a mount namespace, which takes root on Linux.
+ */
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type RemoteInfo, type Socket, createSocket } from 'node:dgram';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { SENTINEL, SERVER } from '../support/programs.ts';
+import { RawClient } from '../support/rawClient.ts';
+import { type ServerKind, freePort, hasRedis } from '../support/redisServer.ts';
+import { responseTo } from './nameResponse.ts';
+import { field, until } from '../support/serverState.ts';
+
+const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
+const DNS_PORT = 53;
+const NAME = 'primary.test';
+/** glibc asks twice, and waits a second each time. */
+const RESOLVER = 'nameserver 127.0.0.1\noptions timeout:1 attempts:2\n';
+const STILL_MS = 1500;
+/** The name of a container, which the name server knows until it stops. */
+const CONTAINER = 'container.test';
+/** Many times what the failover takes with a quick denial. */
+const FAILOVER_MS = 15_000;
+
+const canMount =
+  process.platform === 'linux' &&
+  process.getuid?.() === 0 &&
+  spawnSync('unshare', ['--mount', 'true'], { stdio: 'ignore' }).status === 0;
+
+const directory = mkdtempSync(join(tmpdir(), 'faultline-names-'));
+const programs: ChildProcess[] = [];
+let names: Socket;
+
+/** Starts a program that sees `file` in the place of `target`. */
+const launchSeeing = (file: string, target: string, words: readonly string[]): ChildProcess => {
+  const program = spawn(
+    'unshare',
+    ['--mount', 'sh', '-c', `mount --bind "$0" ${target} && exec "$@"`, file, ...words],
+    { stdio: 'ignore' },
+  );
+  programs.push(program);
+  return program;
+};
+
+const launchWith = (settings: string, ...words: readonly string[]): ChildProcess => {
+  const resolver = join(directory, `resolv-${programs.length}.conf`);
+  writeFileSync(resolver, settings);
+  return launchSeeing(resolver, '/etc/resolv.conf', words);
+};
+
+const launch = (...words: readonly string[]): ChildProcess => launchWith(RESOLVER, ...words);
+
+const connected = (port: number): Promise<RawClient> =>
+  until(
+    () => RawClient.open(port).catch(() => null),
+    (client) => client !== null,
+  ) as Promise<RawClient>;
+
+/** How long PING waits on one connection while another one asks for this. */
+const standstill = async (port: number, ...command: readonly string[]): Promise<number> => {
+  const [asking, other] = [await connected(port), await connected(port)];
+  await other.run('PING');
+  const answered = asking.run(...command);
+  // So that the command is there first.
+  await new Promise((resolve) => setTimeout(resolve, 100));
+  const from = performance.now();
+  await other.run('PING');
+  const waited = performance.now() - from;
+  await answered;
+  for (const client of [asking, other]) client.close();
+  return waited;
+};
+
+describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-server, and root on Linux)', () => {
+  beforeAll(async () => {
+    names = createSocket('udp4');
+    await new Promise<void>((resolve, reject) => {
+      names.once('error', reject);
+      names.bind(DNS_PORT, '127.0.0.1', resolve);
+    });
+  });
+
+  afterAll(() => {
+    for (const program of programs) program.kill('SIGKILL');
+    names.close();
+    rmSync(directory, { recursive: true });
+  });
+
+  it.each(KINDS)('stops a server that is told to follow a name: %s', async (kind) => {
+    const port = await freePort();
+    const options = ['--port', String(port), '--bind', '127.0.0.1', '--dir', directory, '--save', ''];
+    launch(...(kind === 'redis' ? ['redis-server'] : [process.execPath, SERVER]), ...options);
+    expect(await standstill(port, 'REPLICAOF', NAME, '7001')).toBeGreaterThan(STILL_MS);
+  });
+
+  it.each(KINDS)('stops a sentinel that is told to watch a name: %s', async (kind) => {
+    const port = await freePort();
+    const file = join(directory, `${kind}.conf`);
+    writeFileSync(file, `port ${port}\nbind 127.0.0.1\nsentinel resolve-hostnames yes\n`);
+    launch(...(kind === 'redis' ? ['redis-server', file, '--sentinel'] : [process.execPath, SENTINEL, file]));
+    expect(await standstill(port, 'SENTINEL', 'MONITOR', 'mymain', NAME, '7001', '1')).toBeGreaterThan(STILL_MS);
+  });
+
+  it.each(KINDS)(
+    'a sentinel votes on its primary by name, after the name has got another address: %s',
+    async (kind) => {
+      const [primary, port] = [await freePort(), await freePort()];
+      const [hosts, file] = [join(directory, `hosts-${port}`), join(directory, `${port}.conf`)];
+      launch('redis-server', '--bind', '127.0.0.1', '--dir', directory, '--save', '', '--port', String(primary));
+      (await connected(primary)).close();
+      writeFileSync(hosts, `127.0.0.1 ${NAME}\n`);
+      writeFileSync(
+        file,
+        `port ${port}\nbind 127.0.0.1\nsentinel resolve-hostnames yes\nsentinel monitor m ${NAME} ${primary} 2\n`,
+      );
+      const words = kind === 'redis' ? ['redis-server', file, '--sentinel'] : [process.execPath, SENTINEL, file];
+      const program = launchSeeing(hosts, '/etc/hosts', words);
+      onTestFinished(() => void program.kill('SIGKILL'));
+      const sentinel = await connected(port);
+      await until(
+        async () => String(await sentinel.run('SENTINEL', 'MASTER', 'm')),
+        (text) => text.includes('flags,master,'),
+      );
+      // Its links stay up, so it only resolves this address and never connects to it.
+      writeFileSync(hosts, `127.0.0.2 ${NAME}\n`);
+      const candidate = 'a'.repeat(40);
+      const ask = async (name: string, epoch: number): Promise<string> =>
+        String(
+          await sentinel.run('SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', name, String(primary), String(epoch), candidate),
+        );
+      // Ours resolves the name in the background, for the next question.
+      for (const epoch of [1, 2, 3]) {
+        expect(await ask(NAME, epoch)).toBe(`0,${candidate},${epoch}`);
+        await new Promise((resolve) => setTimeout(resolve, 200));
+      }
+      expect(await ask('127.0.0.3', 4)).toBe('0,*,0');
+      sentinel.close();
+    },
+  );
+
+  it.each(KINDS.flatMap((kind) => [[kind, 0, 'master', '0'] as const, [kind, 3000, 'slave', '1'] as const]))(
+    'a sentinel (%s) whose primary is denied after %i ms leaves its replica a %s',
+    async (kind, denialMs, role, tilt) => {
+      let exists = true;
+      let isServing = true;
+      const respond = (query: Buffer, { port, address }: RemoteInfo): void => {
+        if (!query.includes('container')) return;
+        const response = responseTo(query, exists);
+        setTimeout(() => isServing && names.send(response, port, address), exists ? 0 : denialMs);
+      };
+      names.on('message', respond);
+      const before = programs.length;
+      onTestFinished(() => {
+        isServing = false;
+        names.off('message', respond);
+        for (const program of programs.slice(before)) program.kill('SIGKILL');
+      });
+      const [primary, replica, port] = [await freePort(), await freePort(), await freePort()];
+      const server = [
+        'redis-server',
+        '--bind',
+        '127.0.0.1',
+        '--dir',
+        directory,
+        '--save',
+        '',
+        '--repl-diskless-sync-delay',
+        '0',
+      ];
+      const container = launch(...server, '--port', String(primary));
+      launch(...server, '--port', String(replica), '--replicaof', '127.0.0.1', String(primary));
+      (await connected(replica)).close();
+      await until(
+        () => field({ port: replica }, 'master_link_status'),
+        (status) => status === 'up',
+      );
+      const file = join(directory, `${port}.conf`);
+      writeFileSync(
+        file,
+        `port ${port}\nbind 127.0.0.1\nsentinel resolve-hostnames yes\nsentinel monitor m ${CONTAINER} ${primary} 1\nsentinel down-after-milliseconds m 3000\n`,
+      );
+      launchWith(
+        'nameserver 127.0.0.1\n',
+        ...(kind === 'redis' ? ['redis-server', file, '--sentinel'] : [process.execPath, SENTINEL, file]),
+      );
+      const sentinel = await connected(port);
+      await until(
+        async () => String(await sentinel.run('SENTINEL', 'REPLICAS', 'm')),
+        (text) => text.includes('master-link-status,ok'),
+      );
+      sentinel.close();
+      exists = false;
+      container.kill('SIGKILL');
+      await new Promise((resolve) => setTimeout(resolve, FAILOVER_MS));
+      expect([await field({ port: replica }, 'role'), await field({ port }, 'sentinel_tilt')]).toEqual([role, tilt]);
+    },
+  );
+});

@@ -1,0 +1,36 @@
+/** What `check` makes of a deployment with a Kubernetes operator. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { faultCaseNamed, operatorFailures } from '../../../../scenarios/check/failures.ts';
+import { changeOf } from '../../../../scenarios/check/findings/change.ts';
+import { checkDeployment } from '../../../../scenarios/index.ts';
+import { failover, load } from '../../../unit/sim/operators/operatedRun.ts';
+import { longTest } from '../../../support/shares.ts';
+
+const text = readFileSync('test/gate/cases/operator.yaml', 'utf8');
+
+longTest("an operator's rolling update needs no manual recovery, and nothing is omitted", async () => {
+  const options = { only: 'rfr-shop/rolling', seeds: 1, findings: false, require: 'rto<=15s' };
+  const { ok, report } = await checkDeployment([{ file: 'operator.yaml', text }], options);
+  expect([ok, report.faults.map(({ availability }) => availability)]).toEqual([true, ['recovers']]);
+  expect(report.outcome.scope).toMatchObject({ omissions: [], operator: expect.stringContaining('632aa3da') });
+});
+
+test('the operator is down alone, and while the primary fails; each fault is found by its name', () => {
+  const topology = load(text);
+  const faultCases = operatorFailures(topology);
+  expect(faultCases.map(({ name }) => name.replace('redis-operator/power', ''))).toEqual([
+    '',
+    ' + rfr-shop-0/kill',
+    ' + rfr-shop-0/replace',
+    ' + rfr-shop-0/power',
+  ]);
+  expect(faultCases.map(({ name }) => faultCaseNamed(topology, name))).toEqual(faultCases);
+});
+
+test('settings that the operator applies replace no pod', () => {
+  const after = failover(
+    'redis: { customConfig: ["appendonly yes"] }, sentinel: { customConfig: ["down-after-milliseconds 900"] }',
+  );
+  expect(changeOf(load(failover('')), load(after)).changed).toEqual([]);
+});

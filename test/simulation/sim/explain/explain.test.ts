@@ -1,0 +1,166 @@
+/** The explanations of runs whose causes are known. `test/simulation/stories.test.ts` checks those of all scenarios. */
+import { describe, expect, test } from 'vitest';
+import { at, kill, partition } from '../../../../scenarios/authoring/plan.ts';
+import { operationText } from '../../../../sim/explain/operationText.ts';
+import type { ExplanationStep } from '../../../../sim/explain/step.ts';
+import { type RunReport, runScenario } from '../../../../sim/index.ts';
+import { resolvedScenario, withPlan } from '../../resolved.ts';
+import { rememberedRuns } from '../../everyScenario.ts';
+import { falseSteps } from '../../../support/stepFacts.ts';
+
+const run = rememberedRuns();
+
+const whyOf = ({ explanation }: RunReport): readonly ExplanationStep[] =>
+  explanation?.why.flatMap((index) => explanation.steps[index] ?? []) ?? [];
+
+const textsOf = ({ explanation }: RunReport): string => explanation?.steps.map(({ text }) => text).join('\n') ?? '';
+
+const CHAINS: Readonly<Record<string, string>> = {
+  'lessons/split-brain': 'partition agreed elected promoted.rival.two healed demoted discarded',
+  'cluster/minority-partition': 'partition failed elected.cluster promoted.rival.slots healed demoted discarded',
+  'sentinel/two-sentinels': 'power suspected agreed.alone notElected back.primary discarded',
+  'sentinel/primary-paused': 'command.slow suspected agreed elected promoted.rival.two served',
+  'sentinel/manual-failover-under-load': 'command forced promoted.rival.two demoted discarded',
+  'sentinel/lock-held-twice': 'clog lockTaken power agreed elected promoted lockHeld',
+  'lessons/quorum-and-majority': 'kill kill suspected noQuorum back.primary served',
+};
+
+describe.each(Object.entries(CHAINS))('%s', (name, chain) => {
+  test('has the chain that an operator would give', () => {
+    expect(
+      whyOf(run(name, 1))
+        .map(({ code }) => code)
+        .join(' '),
+    ).toBe(chain);
+  });
+
+  test('asserts only what the nodes show', () => {
+    expect(falseSteps(resolvedScenario(name), run(name, 1))).toEqual([]);
+  });
+});
+
+test('a lost election has its numbers, and no primary is called new', () => {
+  const texts = textsOf(run('sentinel/two-sentinels', 1));
+  expect(texts).toContain('n2-sentinel has 1 vote and needs 2 of the 2 sentinels that it knows');
+  expect(texts).not.toMatch(/new primary|promoted/);
+});
+
+test('a forced failover is not explained by votes', () => {
+  expect(textsOf(run('sentinel/manual-failover-under-load', 1))).not.toMatch(/of 3 votes/);
+});
+
+test('operations are shown as Redis commands', () => {
+  expect(['setAdd set:C1 C1:7', '12: set mine hello', 'acquire lock:0 C1:1'].map(operationText)).toEqual([
+    'SADD set:C1 C1:7',
+    'SET mine hello',
+    'acquire lock:0 C1:1',
+  ]);
+});
+
+describe('the check of facts', () => {
+  const name = 'lessons/split-brain';
+  const altered = (code: string, change: (step: ExplanationStep) => Partial<ExplanationStep>): readonly string[] => {
+    const report = run(name, 1);
+    const { steps = [], why = [] } = report.explanation ?? {};
+    const [step] = steps.filter((one) => one.code === code);
+    if (step === undefined) throw new Error(`no step is ${code}`);
+    return falseSteps(resolvedScenario(name), {
+      ...report,
+      explanation: { steps: [{ ...step, ...change(step) }], why },
+    });
+  };
+
+  test('rejects a sentence that comes too early', () => {
+    expect(altered('promoted.rival.two', ({ atMs }) => ({ atMs: atMs - 1 }))).not.toEqual([]);
+  });
+
+  test('rejects a wrong count', () => {
+    const facts = ({ facts: all }: ExplanationStep): ExplanationStep['facts'] =>
+      all.map((fact) => ({ ...fact, writes: 1 }));
+    expect(
+      altered('discarded', (step) => ({ facts: facts(step), values: { ...step.values, writes: 1 } })),
+    ).toHaveLength(1);
+  });
+
+  test('rejects a name that no fact has', () => {
+    expect(altered('agreed', ({ values }) => ({ values: { ...values, other: 'n9' } }))).toEqual([
+      expect.stringContaining('No fact has n9'),
+    ]);
+  });
+});
+
+describe('a run with little to measure', () => {
+  const failover = withPlan('lessons/two-sentinels', [kill(at(8000), 'n1')], 16_000, 2000);
+
+  test('without clients and probes, tells the failover and claims nothing about data or downtime', () => {
+    const scenario = { ...failover, workload: { clients: [], probes: [] } };
+    const report = runScenario(scenario, 1);
+    expect(whyOf(report).map(({ code }) => code)).toEqual(['kill', 'suspected', 'agreed.alone', 'elected', 'promoted']);
+    expect(report.explanation?.steps.at(-1)?.text).toMatch(/Data loss: not measured.*Downtime: not measured/);
+    expect(falseSteps(scenario, report)).toEqual([]);
+  });
+
+  test('with a single write, follows that write until it is discarded', () => {
+    const split = resolvedScenario('lessons/split-brain');
+    const client = { name: 'C1', zone: 'zone-a', kind: 'setAdd', server: 'n1:6379', timeoutMs: 1000 } as const;
+    const clients = [{ ...client, operationsPerSecond: 1, fromMs: 16_000, untilMs: 17_000 }];
+    const plan = [
+      partition(
+        at(10_000),
+        [
+          ['n1', 'C1'],
+          ['n2', 'n3', 's1', 's2', 's3'],
+        ],
+        10_000,
+      ),
+    ];
+    const scenario = { ...split, plan, workload: { clients, probes: [] } };
+    const report = runScenario(scenario, 1);
+    expect(report.ledger).toMatchObject({ acknowledged: 1, lost: 1 });
+    expect(textsOf(report)).toMatch(/SADD \S+ \S+ is acknowledged, but will be lost/);
+    expect(whyOf(report).at(-1)?.text).toContain('n1 discards 1 acknowledged write.');
+    expect(falseSteps(scenario, report)).toEqual([]);
+  });
+});
+
+describe('the end of a step', () => {
+  const repair = (atMs: number, target?: string) =>
+    ({ when: at(atMs), do: 'repair', ...(target && { target }) }) as const;
+  const cut = partition(at(10_000), [['n1'], ['the others']]);
+
+  test.each([
+    ['n2', 20_000],
+    [undefined, 12_000],
+  ])('with a repair of %s, a partition heals at %i', (target, atMs) => {
+    const scenario = withPlan('lessons/split-brain', [cut, repair(12_000, target)], 20_000, 20_000);
+    const report = runScenario(scenario, 1);
+    expect(report.explanation?.steps.find(({ code }) => code === 'healed')?.atMs).toBe(atMs);
+    expect(falseSteps(scenario, report)).toEqual([]);
+  });
+
+  test('a finished slot migration has no part in a later outage', () => {
+    const move = { when: at(10_000), do: 'moveSlots', target: 'n1', with: { to: 'n2', slots: 5 } } as const;
+    const report = runScenario(withPlan('cluster/primary-killed', [move, kill(at(20_000), 'n3')], 40_000, 10_000), 1);
+    expect(whyOf(report).map(({ code }) => code)).toContain('kill');
+    expect(whyOf(report).map(({ code }) => code)).not.toContain('moveSlots');
+  });
+});
+
+test('without probes, an outage that lasts until the clients stop is not called endless', () => {
+  const base = withPlan(
+    'replication/primary-power-loss',
+    [{ when: at(10_000), do: 'power', target: 'the primary', forMs: 6000 }],
+    15_000,
+    20_000,
+  );
+  const report = runScenario({ ...base, workload: { ...base.workload, probes: [] } }, 1);
+  expect(report.outcome?.availability.downtime.measured).toBe(false);
+});
+
+test('an outage that ends before an operator acts did not wait for one', () => {
+  const plan = [kill(at(10_000), 'n1'), { when: at(39_000), do: 'fixSlots', target: 'n2' } as const];
+  const report = runScenario(withPlan('cluster/primary-killed', plan, 40_000, 10_000), 1);
+  const text = report.outcome?.summary.map((line) => line.text).join(' ');
+  expect(text).toContain('detection');
+  expect(text).not.toContain('operator');
+});

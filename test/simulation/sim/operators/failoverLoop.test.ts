@@ -1,0 +1,80 @@
+/** spotahome's operator, judged by the state of the servers after its passes. */
+import { describe, expect, test } from 'vitest';
+import { did, failover, roles, run, step } from '../../../unit/sim/operators/operatedRun.ts';
+
+const SHOP = failover('redis: { replicas: 2 }');
+
+describe('the operator of a RedisFailover', () => {
+  test('leaves a healthy deployment alone, and names the version that was read', () => {
+    const report = run(SHOP, [], 80);
+    expect(report.operator?.actions).toEqual([]);
+    expect(report.outcome?.summary.map(({ text }) => text)).toContainEqual(
+      expect.stringMatching(/^Operator: spotahome.*632aa3da.*read but not run$/),
+    );
+  });
+
+  test('updates one pod per pass, each once the other is in sync, and the primary last', () => {
+    const report = run(SHOP, [step(20, 'rollingUpdate', 'rfr-a-0')], 220);
+    expect(did(report, 'delete', 'attach')).toEqual([
+      'deleted rfr-a-1 to update it',
+      'made rfr-a-1 a replica of rfr-a-0',
+      'deleted rfr-a-0, the primary, to update it',
+      'made rfr-a-0 a replica of rfr-a-1',
+    ]);
+    const deletedMs = report.operator?.actions.findLast(({ kind }) => kind === 'delete')?.atMs ?? 0;
+    const states = report.nodeHistories?.[1]?.states ?? [];
+    expect(states.findLast(({ fromMs }) => fromMs <= deletedMs + 100)?.state).toBe('replica');
+    expect(report.strikes[0]?.outcome).toMatch(/^2 pods replaced/);
+    expect(roles(report)).toEqual({ 'rfr-a-0': 'rfr-a-1', 'rfr-a-1': 'primary' });
+    expect(report.ledger.lostWrites.filter(({ acknowledgedMs }) => acknowledgedMs < deletedMs)).toEqual([]);
+  });
+
+  test('gives each new pod of an update the start time of the step', () => {
+    const report = run(SHOP, [step(20, 'rollingUpdate', 'rfr-a-0', { with: { startMs: 100_000 } })], 400);
+    expect(Number(/^2 pods replaced after ([\d.]+) s/.exec(report.strikes[0]?.outcome ?? '')?.[1])).toBeGreaterThan(
+      200,
+    );
+  });
+
+  test('sets up new sentinels, which clients do not ask until then', () => {
+    const report = run(SHOP, [step(20, 'rollingUpdate', 'rfs-a-0'), step(230, 'power', 'rfr-a-0')], 260);
+    expect(did(report, 'monitor')).toEqual([2, 1, 0].map((index) => `pointed rfs-a-${index}-new at rfr-a-0`));
+    expect(roles(report)['rfr-a-1']).toBe('primary');
+    expect(report.unavailableMs).toBeLessThan(10_000);
+  });
+
+  test('attaches no new pod while it is down, and does after its restart and the lease', () => {
+    const plan = [step(20, 'kill', 'redis-operator', { forMs: 60_000 }), step(21, 'deletePod', 'rfr-a-1')];
+    expect(roles(run(SHOP, plan, 79))['rfr-a-1']).toBe('127.0.0.1:6379');
+    const report = run(SHOP, plan, 110);
+    expect(roles(report)['rfr-a-1']).toBe('rfr-a-0');
+    expect(Math.floor((report.operator?.actions[0]?.atMs ?? 0) / 1000)).toBe(95);
+  });
+
+  test('promotes the oldest pod after all have restarted, and the causes of the losses name it', () => {
+    const plan = [step(20, 'deletePod', 'rfr-a-1'), step(22, 'kill', 'rfr-a-0')];
+    const report = run(SHOP, [step(16, 'pause', 'redis-operator', { forMs: 14_000 }), ...plan], 70);
+    expect(did(report, 'promote')).toEqual([
+      'promoted rfr-a-0, the oldest reachable pod, because all servers had restarted',
+    ]);
+    expect(report.ledger.bugs).toBe(0);
+    expect(report.ledger.lostWrites[0]?.cause).toContain('redis-operator promoted rfr-a-0');
+  });
+
+  test('does nothing while an evicted pod is terminating on a lost node', () => {
+    const text = failover(
+      'redis: { replicas: 2 }, sentinel: { tolerations: [{ operator: Exists, tolerationSeconds: 0 }] }',
+    );
+    const report = run(text, [step(20, 'power', 'rfs-a-2'), step(100, 'deletePod', 'rfr-a-1')], 170);
+    expect(did(report, 'wait').at(-1)).toBe('waits: rfs-a-2 is terminating');
+    expect(did(report, 'attach')).toEqual([]);
+  });
+
+  test('applies customConfig again only at its next pass', () => {
+    const text = failover('redis: { replicas: 2, customConfig: ["maxmemory 1gb"] }');
+    const get = { with: { argv: ['CONFIG', 'GET', 'maxmemory'] } };
+    const plan = [5, 11, 60].map((seconds) => step(seconds, 'command', 'rfr-a-1', get));
+    const { strikes } = run(text, [...plan, step(10, 'kill', 'rfr-a-1')], 70);
+    expect(strikes.slice(0, 3).map(({ outcome }) => outcome.split(' ')[1])).toEqual(['1073741824', '0', '1073741824']);
+  });
+});

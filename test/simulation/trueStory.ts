@@ -1,0 +1,61 @@
+/** What must hold for the story of any run. */
+import { expect } from 'vitest';
+import { scenarios } from '../../scenarios/index.ts';
+import { korean } from '../../scenarios/locale/ko/index.ts';
+import { stepPhrases } from '../../sim/explain/stepWords.ts';
+import { CHAIN_MAX, whyOf } from '../../sim/explain/why.ts';
+import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
+import { downtimeMsOf } from '../../sim/outcome/figures.ts';
+import { inWords } from '../../sim/text/phrase.ts';
+import { sampleOf } from '../support/shares.ts';
+import { falseSteps } from '../support/stepFacts.ts';
+
+/** Checking the facts repeats the run. Outside the nightly run, that is done for every fifth fixed plan. */
+export const REPEATED: readonly string[] = sampleOf(scenarios, 5).map(({ name }) => name);
+
+/** What a scenario's headline says must be a step of its story. */
+const CLAUSES: readonly (readonly [clause: RegExp, code: RegExp])[] = [
+  [/HAProxy/, /^(?:routed|connectionsKept)/],
+  [/operator promotes/, /^operated/],
+  [/WAIT.*\blost\b/, /^doomed\.waited/],
+  [/hold the lock/, /^lockTaken/],
+  [/(?:is|then) demoted/, /^demoted/],
+  [/stops accepting writes/, /^(?:clusterDown|rejects)/],
+  [/flushes its data/, /^(?:flushed|discarded\.emptied)/],
+  [/retries forever|never gets its data/, /^(?:unsynced|loop)/],
+  [/overflows? .*full sync/, /^overflowed/],
+  [/\bTILT\b/, /^tilt/],
+  [/restart(?:s|ed) empty|comes back empty/, /^(?:back|promoted)\.empty/],
+];
+
+/** The story is in order, whole in both languages, adds up to the outcome, and each sentence is true at its instant. */
+export const expectTrueStory = (scenario: ResolvedScenario, report: RunReport): void => {
+  const { seed } = report;
+  const { steps = [], why = [], accounts = {} } = report.explanation ?? {};
+  if (!Array.isArray(scenario.plan) || REPEATED.includes(scenario.name))
+    expect(falseSteps(scenario, report)).toEqual([]);
+  expect(steps.map(({ atMs }) => atMs)).toEqual(steps.map(({ atMs }) => atMs).sort((left, right) => left - right));
+  for (const [index, step] of steps.entries()) {
+    const { title, reason } = stepPhrases(step);
+    expect(`${step.text} ${inWords(title, korean)} ${inWords(reason, korean)}`).not.toMatch(
+      /\{[a-z]\w*[,:|}]|undefined|NaN|Infinity|\[object|story\.|setAdd/,
+    );
+    expect(whyOf(steps, index).length).toBeLessThanOrEqual(CHAIN_MAX);
+  }
+  const { loss, downtime } = accounts;
+  expect((loss?.shares ?? []).reduce((sum, { writes }) => sum + writes, 0)).toBe(report.ledger.lost);
+  if (downtime !== undefined && downtime.phases.length > 0) {
+    expect(downtime.phases.reduce((sum, { ms }) => sum + ms, 0)).toBe(downtimeMsOf(report));
+    expect(downtime.phases.filter(({ ms }) => ms <= 0)).toEqual([]);
+  }
+  for (const [clause, code] of CLAUSES.filter(
+    ([one]) => Array.isArray(scenario.plan) && seed === 1 && one.test(scenario.teaches),
+  ))
+    expect(
+      steps.map((step) => step.code),
+      `${scenario.teaches} ${clause}`,
+    ).toContainEqual(expect.stringMatching(code));
+  // Harm that a plan caused is traced back to that plan.
+  const isHarmed = report.ledger.lost > 0 || steps.some(({ code }) => /^(?:served|stuck)\b/.test(code));
+  if (isHarmed) expect(why.map((index) => steps[index]?.part)).toContain('trigger');
+};

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { buildBeliefs } from '../../../../viz/model/beliefs.ts';
+import { RunStore } from '../../../../viz/model/runStore.ts';
+import { resolvedScenario } from '../../resolved.ts';
+import { finished } from '../../../support/finished.ts';
+import { played } from '../../../unit/viz/model/played.ts';
+
+test('before a failover all believe in the old primary, after it in the new one', () => {
+  const { recording, scenario } = played('sentinel/primary-killed');
+  const { topology } = scenario;
+  const addressOf = (name: string): string | null => {
+    const process = topology.processes.find((one) => one.name === name);
+    const machine = topology.machines.find((one) => one.name === process?.machine);
+    return process === undefined || machine === undefined ? null : `${machine.address}:${process.port}`;
+  };
+  const beliefs = buildBeliefs(recording, 0, addressOf);
+  const at = (believer: string, time: number): string | null | undefined =>
+    beliefs.find((belief) => belief.believer === believer)?.spans.find(({ from, to }) => from <= time && time < to)
+      ?.primary;
+  const old = addressOf('redis-main');
+  for (const believer of ['redis-sentinel-1', 'redis-sentinel-2', 'redis-sentinel-3', 'C1']) {
+    expect(at(believer, 15_000_000), believer).toBe(old);
+    expect(at(believer, 39_000_000), believer).not.toBe(old);
+  }
+  expect(at('redis-main', 25_000_000)).toBeUndefined();
+  for (const { spans } of beliefs) {
+    for (let index = 1; index < spans.length; index++) {
+      expect(spans[index]?.from).toBeGreaterThanOrEqual(spans[index - 1]?.to as number);
+    }
+  }
+});
+
+test('whoever is dead believes nothing: without power, and in a cluster too', () => {
+  const runStore = new RunStore();
+  for (const [name, dead, from, to] of [
+    ['replication/primary-power-loss', 'redis-main', 20, 40],
+    ['cluster/primary-killed', 'n1 (slot 0)', 20, 60],
+  ] as const) {
+    const { beliefs } = finished(runStore.open(resolvedScenario(name), 1));
+    const spans = beliefs.find(({ believer }) => believer === dead)?.spans ?? [];
+    expect(
+      spans.some((span) => span.from < from * 1e6),
+      name,
+    ).toBe(true);
+    expect(
+      spans.filter((span) => span.to > from * 1e6 && span.from < to * 1e6),
+      name,
+    ).toEqual([]);
+  }
+});
+
+test('a lost write leads to what doomed it, and to where its last copy went', () => {
+  const runStore = new RunStore();
+  const {
+    id,
+    operations: {
+      losses: [loss],
+    },
+  } = finished(runStore.open(resolvedScenario('replication/primary-power-loss'), 1));
+  if (loss === undefined) throw new Error('no writes were lost');
+  expect(runStore.record(id, loss.row).effects.slice(0, 2)).toEqual([loss.doomedRow, loss.lostRow]);
+});

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { buildFaults } from '../../../../viz/model/faults.ts';
+import { buildLanes } from '../../../../viz/model/lanes.ts';
+import { type Played } from '../../../../viz/model/play.ts';
+import { played } from '../../../unit/viz/model/played.ts';
+
+const faultsOf = ({ recording, report, scenario }: Played): ReturnType<typeof buildFaults> =>
+  buildFaults(recording, report, buildLanes(recording, scenario));
+
+test('a partition is a span with its sides, a kill an instant', () => {
+  const cut = played('sentinel/minority-primary');
+  const partition = faultsOf(cut).find(({ kind }) => kind === 'partition');
+  expect(partition?.groups.length).toBe(2);
+  expect(partition?.to).toBeGreaterThan(partition?.from as number);
+  expect(partition?.names).toContain('n1');
+
+  const killed = played('sentinel/primary-killed');
+  const [kill, start] = faultsOf(killed);
+  expect(kill).toMatchObject({
+    kind: 'kill',
+    names: ['redis-main'],
+    isAction: false,
+    from: 20_000_000,
+    to: 20_000_000,
+  });
+  expect(start).toMatchObject({ kind: 'start', isAction: true });
+});
+
+test('a machine is without power until somebody boots it, whatever the plan still has open', () => {
+  const [power] = faultsOf(played('replication/primary-power-loss')).filter(({ kind }) => kind === 'power');
+  expect(power).toMatchObject({ names: ['redis-main'], from: 20_000_000 });
+  expect(power?.to).toBeGreaterThanOrEqual(40_000_000);
+  expect(power?.to).toBeLessThan(40_100_000);
+});

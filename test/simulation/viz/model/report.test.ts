@@ -1,0 +1,77 @@
+/**
+ * What runs really say is said in Korean: details of verdicts, causes of losses, outcomes of strikes, failures, labels
+ * of marks, every record and why it came. Names, commands and what a server answers stay as they are.
+ */
+import { describe, expect, test } from 'vitest';
+import { type Wording, inWords, phrase } from '../../../../sim/text/phrase.ts';
+import type { RunReport } from '../../../../sim/report.ts';
+import { decisionsOf, describe as described, why } from '../../../../viz/model/story/why.ts';
+import { buildMoments } from '../../../../viz/model/moments.ts';
+import { phrasesKorean } from '../../../../scenarios/locale/ko/phrases.ts';
+import { SENTENCES } from '../../../../viz/texts/sentences.ts';
+import { played } from '../../../unit/viz/model/played.ts';
+
+/** Runs that say a great deal: sentinels, a cluster, losses, disks, checks of consistency. */
+const RUNS: readonly string[] = [
+  'lessons/split-brain',
+  'lessons/lost-majority',
+  'lessons/wait-is-not-consensus',
+  'sentinel/queue-loses-jobs',
+  'cluster/removing-a-node',
+];
+/** What is Redis's own word in every language. */
+const OWN_WORDS: readonly RegExp[] = [/^OK$/, /^ERR /, /^[+-]/, /^[\w-]+$/];
+
+interface Said {
+  readonly english: string;
+  readonly said: Wording;
+}
+
+/** All that a report says, and the phrases that stand beside it. */
+const saidIn = ({ verdicts, ledger, strikes, failures, failurePhrases = [] }: RunReport): readonly Said[] => [
+  ...verdicts.map((one) => ({ english: one.detail, said: one.phrase ?? one.detail })),
+  ...ledger.lostWrites.map((one) => ({ english: one.cause, said: one.phrase ?? one.cause })),
+  ...strikes.map((one) => ({ english: one.outcome, said: one.phrase ?? one.outcome })),
+  ...failures.map((english, index) => ({ english, said: failurePhrases[index] ?? english })),
+];
+
+describe.each(RUNS)('%s', (name) => {
+  const run = played(name);
+  const { recording, report } = run;
+
+  test('its report is said in Korean', () => {
+    const marks = buildMoments(recording, report).map((one) => ({ english: one.label, said: one.phrase ?? one.label }));
+    const all = [...saidIn(report), ...marks];
+    expect(all.filter(({ english, said }) => inWords(said).trim() !== english)).toEqual([]);
+    const korean = all.map(({ said }) => inWords(said, phrasesKorean));
+    expect(
+      [...new Set(korean)].filter((said) => !/[가-힣]/.test(said) && !OWN_WORDS.some((own) => own.test(said))),
+    ).toEqual([]);
+  });
+
+  test('each of its records is said in Korean, and why it came', () => {
+    const ko = SENTENCES.ko;
+    const decisions = decisionsOf(recording);
+    const mute = new Set<string>();
+    for (let row = 0; row < recording.count; row += row < 2000 ? 1 : 7) {
+      const said = described(recording, row, ko);
+      if (!/[가-힣]/.test(said)) mute.add(said);
+    }
+    for (const [row] of recording.detailed())
+      for (const line of why(recording, decisions, row, ko)) if (!/[가-힣]/.test(line)) mute.add(line);
+    expect([...mute]).toEqual([]);
+  });
+});
+
+test('phrases in phrases are said too, and the words of others stay as they are', () => {
+  const found = phrase('found.none', { what: phrase('compared.votes') });
+  const failure = phrase('failure.unexpected', {
+    check: 'one-vote-per-epoch',
+    verdict: phrase('verdict.not exercised'),
+    expected: phrase('verdict.holds'),
+    detail: found,
+  });
+  expect(inWords(failure)).toBe('one-vote-per-epoch: not exercised, expected holds (no votes)');
+  expect(inWords(failure, phrasesKorean)).toBe('one-vote-per-epoch: 시험되지 않음, 예상은 성립(투표 없음)');
+  expect(inWords(phrase('strike.failed', { why: 'ERR no such node' }), phrasesKorean)).toBe('실패: ERR no such node');
+});

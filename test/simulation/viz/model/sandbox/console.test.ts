@@ -1,0 +1,68 @@
+import { describe, expect, test } from 'vitest';
+import { categoriesOf, completionsOf } from '../../../../../viz/model/console/commandWords.ts';
+import type { ConsoleChange } from '../../../../../viz/model/console/consoleFork.ts';
+import { Board } from '../../../../../viz/model/story/boardState.ts';
+import { RunStore } from '../../../../../viz/model/runStore.ts';
+import { resolvedScenario } from '../../../resolved.ts';
+import { finished } from '../../../../support/finished.ts';
+
+describe('a command that is typed into a finished run', () => {
+  const runStore = new RunStore();
+  const root = finished(runStore.open(resolvedScenario('sentinel/minority-primary'), 1));
+  const type = (parent: number, node: string, seconds: number, line: string) => {
+    const change: ConsoleChange = { kind: 'console', node, at: seconds * 1e6, argv: line.split(' ') };
+    const view = finished(runStore.fork(parent, change));
+    return { view, ...runStore.consoleResult(view.id, change) };
+  };
+
+  test('is acknowledged by the isolated primary, and is one more lost write', () => {
+    const { view, reply, fate } = type(root.id, 'n1', 25, 'SET mine hello');
+    expect([reply, view.report.ledger.lost]).toEqual(['OK', root.report.ledger.lost + 1]);
+    expect(view.report.outcome?.availability.downtime).toMatchObject({ measured: true });
+    expect(view.board.outageMs).toBeCloseTo(root.board.outageMs, -2);
+    expect(view.operations.losses[fate as number]?.write.operation).toBe('1: set mine hello');
+    expect(new Board(view).stateAt(25.1e6).clients).toContainEqual(
+      expect.objectContaining({ name: 'cli-n1', told: 'lost' }),
+    );
+    const held = [25.1e6, view.endAt].map((at) => runStore.ask(view.id, at, 'n1', [['GET', 'mine']])[0]);
+    expect(held).toEqual(['"hello"', '(nil)']);
+    expect(type(view.id, 'n1', 26, 'APPEND mine !').reply).toBe('(integer) 6');
+  });
+
+  test('survives if it was written before the partition', () => {
+    const { view, fate } = type(root.id, 'n1', 5, 'SET mine hello');
+    expect([fate, ...runStore.ask(view.id, view.endAt, 'n1', [['GET', 'mine']])]).toEqual(['kept', '"hello"']);
+  });
+
+  test('is refused by a replica, after the clients have stopped, and for an unknown node', () => {
+    expect(type(root.id, 'n2', 5, 'SET a 1')).toMatchObject({
+      reply: expect.stringContaining('READONLY'),
+      fate: 'none',
+    });
+    expect(() => type(root.id, 'n1', 5000, 'SET a 1')).toThrow('choose an earlier time');
+    expect(() => type(root.id, 'n99', 5, 'SET a 1')).toThrow('n99');
+  });
+});
+
+test.each([
+  ['GET a', []],
+  ['ROLE', []],
+  ['config get save', []],
+  ['SENTINEL GET-MASTER-ADDR-BY-NAME x', []],
+  ['CLUSTER NODES', []],
+  ['nonsense', []],
+  ['set a 1', ['write']],
+  ['EVAL x 0', ['write']],
+  ['CONFIG SET save 1', ['control']],
+  ['SENTINEL FAILOVER x', ['control']],
+  ['DEBUG SLEEP 1', ['control']],
+])('%s changes %j', (line, categories) => {
+  expect(categoriesOf(line.split(' '))).toEqual(categories);
+});
+
+test('completion offers the commands and subcommands of that kind of server', () => {
+  expect(completionsOf('s', false)[0]).toBe('SET ');
+  expect(completionsOf('cluster no', false)).toEqual(['CLUSTER NODES ']);
+  expect(completionsOf('se', true)).toEqual(['SENTINEL ']);
+  expect(completionsOf('SET a', false)).toEqual([]);
+});

@@ -1,0 +1,202 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { SHAPES, shapeTopology } from '../../../../../scenarios/authoring/shapes.ts';
+import { readScenario } from '../../../../../scenarios/index.ts';
+import { readerIn } from '../../../../../scenarios/node/io/files.ts';
+import { type RecordingPart, incrementAfter } from '../../../../../sim/live/increments.ts';
+import { runScenario } from '../../../../../sim/index.ts';
+import { ask } from '../../../../../sim/run/visit.ts';
+import { Mirror } from '../../../../../viz/model/sandbox/mirror.ts';
+import { Sandbox } from '../../../../../viz/model/sandbox/sandbox.ts';
+import { END_MICROS, MOVES_MAX, newScript, onSetup, readScript } from '../../../../../viz/model/sandbox/script.ts';
+import { STARTS, serversOf } from '../../../../../viz/model/sandbox/setup.ts';
+import { topologyFor } from '../../../../../viz/model/sandbox/topology.ts';
+import { Board } from '../../../../../viz/model/story/boardState.ts';
+import { HEAL, type Line, isolate, kill, playOn, played, restart } from '../../../../unit/viz/model/sandbox/playing.ts';
+
+const last = (sandbox: Sandbox) => sandbox.frames.scene().exchanges.at(-1);
+const hashOf = ({ run }: Pick<Sandbox, 'run'>): string => run.world.kernel.hash;
+const throughJson = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value)) as Value;
+const reopened = ({ script }: Sandbox): Sandbox => new Sandbox(readScript(throughJson(script)));
+
+const STARTED = SHAPES.filter((shape) => shape !== 'managed');
+
+const SPLIT_BRAIN: readonly Line[] = ['n1 SET kept 1', isolate('n1', 'cli1'), 'n1 SET mine hello', 6, HEAL, 15];
+
+describe('a setup', () => {
+  test.each(STARTED)('%s is the deployment of that name', (shape) => {
+    expect(topologyFor(STARTS[shape])).toEqual(shapeTopology(shape));
+  });
+
+  test.each([
+    { ...STARTS.cluster, primaries: 4, replicas: 2 },
+    { ...STARTS.cluster, replicas: 0 },
+    { ...STARTS.sentinel, replicas: 4, sentinels: 5, persistence: 'always' as const },
+    { ...STARTS.sentinel, replicas: 0, sentinels: 1 },
+  ])('is healthy when the session starts: %j', (setup) => {
+    const { isHealthy, servers } = played(setup).run.state();
+    expect([isHealthy, servers.map(({ name }) => name).sort()]).toEqual([true, [...serversOf(setup)].sort()]);
+  });
+
+  test('reaches the servers', () => {
+    const setup = { ...STARTS.sentinel, minReplicas: 1, maxLagSeconds: 3, quorum: 3, timeoutMs: 700 };
+    const asked = ['n2 CONFIG GET min-replicas-max-lag', 's2 SENTINEL MASTER mymain'];
+    const [node, sentinel] = played(setup, ...asked).frames.scene().exchanges;
+    expect(node?.reply).toContain('"3"');
+    expect(sentinel?.reply).toMatch(/"down-after-milliseconds"\s+\d+\) "700"[^]*"quorum"\s+\d+\) "3"/);
+    for (const persistence of ['none', 'always'] as const) {
+      const sandbox = played({ ...STARTS.standalone, persistence }, 'n1 SET a 1', 1, restart('n1'), 1, 'n1 GET a');
+      expect(last(sandbox)?.reply).toBe(persistence === 'none' ? '(nil)' : '"1"');
+    }
+  });
+
+  test('can change under a session, which loses only what it did to removed servers', () => {
+    const { script } = played(STARTS.sentinel, 'n3 PING', kill('s3'), isolate('n1', 'n3'), isolate('s3'), 'n1 PING');
+    const changed = onSetup(script, { ...STARTS.sentinel, replicas: 1, sentinels: 2 });
+    expect(changed.moves).toMatchObject([{ step: isolate('n1') }, { node: 'n1' }]);
+    expect(new Sandbox(changed).run.state().servers).toHaveLength(4);
+  });
+});
+
+describe('a console', () => {
+  test('follows a write from its OK to its loss, as the report does', () => {
+    const sandbox = played(STARTS.sentinel, ...SPLIT_BRAIN.slice(0, 3));
+    const copies = () => sandbox.frames.scene().exchanges.map((exchange) => exchange.copies);
+    const [kept, mine] = [
+      { holders: ['n1', 'n2', 'n3'], rival: null },
+      { holders: ['n1'], rival: null },
+    ];
+    expect([last(sandbox)?.reply, copies()]).toMatchObject(['OK', [kept, mine]]);
+    playOn(sandbox, 6);
+    const promoted = sandbox.run.events.all.find(({ type }) => type === 'promoted')?.node;
+    expect(copies()).toMatchObject([kept, { ...mine, rival: promoted }]);
+    playOn(sandbox, HEAL, 15);
+    expect(copies()).toMatchObject([kept, { holders: [], unknown: [] }]);
+    expect(sandbox.run.finish().ledger.lostWrites.map(({ operation }) => operation)).toEqual(['2: set mine hello']);
+  });
+
+  test('calls no write safe while two primaries disagree', () => {
+    const sandbox = played(STARTS.sentinel, 'n2 REPLICAOF NO ONE', 0.1, 'n2 SET b 2', 0.1, 'n1 SET c 3', 0.1);
+    expect(sandbox.frames.scene().exchanges.map(({ copies }) => copies?.rival)).toEqual([undefined, 'n1', 'n2']);
+  });
+
+  test('does not call a write lost that a primary promoted by hand has', () => {
+    const moves = ['n1 SET a 1', 0.1, kill('n1'), 'n2 REPLICAOF NO ONE', 0.1, { do: 'repair' }, 10] as const;
+    expect(played(STARTS.replication, ...moves).run.finish().ledger).toMatchObject({ acknowledged: 1, lost: 0 });
+  });
+
+  test('does not call a write lost while a disk may have it', () => {
+    const sandbox = played({ ...STARTS.standalone, persistence: 'always' }, 'n1 SET a 1', 0.1, kill('n1'));
+    expect(last(sandbox)?.copies).toMatchObject({ holders: [], unknown: ['n1'] });
+    expect(reopened(sandbox).run.finish().explanation?.accounts?.downtime?.cause?.text).toMatch(/No data node is left/);
+    expect(last(playOn(sandbox, { do: 'repair' }, 1))?.copies).toMatchObject({ holders: ['n1'] });
+  });
+
+  test('keeps its connection, follows MOVED, and receives messages', () => {
+    expect(last(played(STARTS.standalone, 'n1 MULTI', 'n1 INCR a', 'n1 EXEC'))?.reply).toBe('1) (integer) 1');
+    expect(last(played(STARTS.cluster, 'n1 SET a 1'))).toMatchObject({ reply: 'OK', redirects: ['n3'] });
+    const { exchanges } = played(STARTS.replication, 'n2 SUBSCRIBE c', 'cli2 n1 PUBLISH c hi').frames.scene();
+    expect(exchanges[0]?.reply).toMatch(/"subscribe"[^]*"message"[^]*"hi"/);
+  });
+
+  test('says what became of commands without a reply', () => {
+    expect(last(played(STARTS.standalone, kill('n1'), 'n1 PING'))).toMatchObject({ problem: 'refused', sentAt: null });
+    const paused = played(STARTS.standalone, { do: 'pause', target: 'n1' }, 'n1 SET a 1', 'n1 GET a', 1);
+    expect(last(paused)?.state).toBe('waiting');
+    expect(last(playOn(paused, { do: 'repair' }, 1))).toMatchObject({ reply: '"1"', copies: null });
+    expect(last(playOn(paused, 'n1 BLPOP q 0', 1, 'n1'))?.state).toBe('closed');
+    expect(last(playOn(paused, 'n1 SYNC', 1, 'n1', 'n1 PING'))?.reply).toBe('PONG');
+  });
+
+  test('keeps passwords out of the script', () => {
+    const lines = ['n1 CONFIG SET requirepass hunter2', 'cli2 n1 AUTH wrong-one', 'cli2 n1 AUTH hunter2'];
+    const sandbox = played(STARTS.standalone, ...lines);
+    expect(JSON.stringify([sandbox.script, sandbox.run.recording()])).not.toMatch(/hunter2|wrong-one/);
+    for (const one of [sandbox, reopened(sandbox)])
+      expect(one.frames.scene().exchanges.map(({ state }) => state)).toEqual(['ok', 'error', 'ok']);
+  });
+});
+
+describe('a session', () => {
+  const lines = fc.array(
+    fc.oneof(
+      fc.constantFrom<Line>(kill('n1'), restart('n1'), isolate('n1', 'cli1'), HEAL, { do: 'repair' }),
+      fc.constantFrom<Line>({ do: 'pause', target: 'n1' }, 'n1 INCR {b}1', 'n1 SADD {b}2 x', 'cli2 n1 GET {b}1', 'n1'),
+      fc.double({ min: 0.001, max: 4, noNaN: true }),
+    ),
+    { minLength: 6, maxLength: 14 },
+  );
+
+  test('is the same from its link, after rewinding, as a scenario file and in a mirror', () => {
+    fc.assert(
+      fc.property(fc.constantFrom(...STARTED), lines, (shape, all) => {
+        const sandbox = played(STARTS[shape]);
+        const start = { scenario: sandbox.run.world.scenario, seed: 1 };
+        const mirror = new Mirror(0, throughJson(start));
+        for (const line of all) {
+          const increment = incrementAfter(playOn(sandbox, line).run, mirror.run.nowMicros);
+          expect(mirror.follow(throughJson<RecordingPart>({ run: 0, start: null, increment }))).toBe('current');
+        }
+        const [hash, { now }, { exchanges }] = [hashOf(sandbox), sandbox.script, sandbox.frames.scene()];
+        expect([hashOf(reopened(sandbox)), hashOf(mirror)]).toEqual([hash, hash]);
+        sandbox.goTo((15e6 + now) / 2);
+        sandbox.goTo(now);
+        expect([hashOf(sandbox), sandbox.frames.scene().exchanges]).toEqual([hash, exchanges]);
+        const file = readScenario(throughJson(sandbox.run.recording()), 'sandbox.json', readerIn(null));
+        expect(runScenario(file, 1).traceHash).toBe(sandbox.run.finish().traceHash);
+      }),
+      { seed: 7, numRuns: 6 },
+    );
+  });
+
+  test.each([1, 3, 5, 6])('shows what the nodes say themselves after %i moves', (count) => {
+    const sandbox = played(STARTS.sentinel, ...SPLIT_BRAIN.slice(0, count));
+    const { board, exchanges } = sandbox.frames.scene();
+    const drawn = new Board(board).stateAt(sandbox.run.nowMicros).servers.filter(({ kind }) => kind === 'data');
+    for (const { name, state, holding } of drawn) {
+      const [role, keys] = ask(sandbox.run.world, name, [['ROLE'], ['KEYS', '*']]).replies as unknown as string[][];
+      const held = exchanges.filter(({ copies }) => copies?.holders.includes(name)).map(({ argv }) => argv[1]);
+      expect([state === 'primary', holding?.count, held]).toEqual([role?.[0] === 'master', keys?.length, keys?.sort()]);
+    }
+  });
+
+  test('replaces later moves with a new one, but not with an invalid one', () => {
+    const sandbox = played(STARTS.replication, 1, kill('n2'), 1);
+    sandbox.goTo(15.5e6);
+    expect(() => sandbox.act({ step: kill('n9') })).toThrow(/n9/);
+    expect(sandbox.script.moves).toHaveLength(1);
+    const { servers } = playOn(sandbox, kill('n3'), 3).run.state();
+    expect(servers.map(({ state }) => state)).toEqual(['running', 'running', 'down']);
+  });
+
+  const SCRIPT = newScript(STARTS.sentinel);
+  const TYPED = { at: 16e6, client: 'cli1', node: 'n1', argv: ['PING'] };
+
+  test.each([
+    [null, /link/],
+    [{ ...SCRIPT, now: END_MICROS + 1 }, /link\.now/],
+    [{ ...SCRIPT, setup: { ...STARTS.sentinel, replicas: 1e6 } }, /link\.setup\.replicas/],
+    [{ ...SCRIPT, setup: { ...STARTS.cluster, sentinels: 3 } }, /link\.setup\.sentinels/],
+    [{ ...SCRIPT, setup: { ...STARTS.sentinel, persistence: 'always\nloadmodule x' } }, /link\.setup\.persistence/],
+    [{ ...SCRIPT, moves: Array.from({ length: MOVES_MAX + 1 }, () => TYPED) }, /link\.moves/],
+    [{ ...SCRIPT, moves: [TYPED, TYPED] }, /link\.moves\[1\]\.at/],
+    [{ ...SCRIPT, moves: [{ ...TYPED, node: 'example.com' }] }, /link\.moves\[0\]\.node/],
+    [{ ...SCRIPT, moves: [{ ...TYPED, client: 'P1' }] }, /link\.moves\[0\]\.client/],
+    [{ ...SCRIPT, moves: [{ ...TYPED, argv: [{}] }] }, /link\.moves\[0\]\.argv/],
+    [{ ...SCRIPT, moves: [{ ...TYPED, argv: ['x'.repeat(3000)] }] }, /exceeds/],
+    [{ ...SCRIPT, moves: [{ at: 500e6, step: kill('n9') }] }, /moves\[0\].*n9/],
+    [{ ...SCRIPT, moves: [{ at: 500e6, step: { do: 'partition', with: { groups: 1 } } }] }, /groups/],
+  ])('is not opened from a bad link (%#)', (script, message) => {
+    expect(() => new Sandbox(readScript(script))).toThrow(message);
+  });
+});
+
+test('a write to a replica that was promoted by hand is not lost to a failover', () => {
+  const { ledger } = played(STARTS.sentinel, 'n2 REPLICAOF NO ONE', 'n2 SET a 1', 25).run.finish();
+  expect(ledger.lostWrites.map(({ phrase }) => phrase?.code)).toEqual(['cause.isolated']);
+});
+
+test('the time in which nobody types is not the downtime of a console', () => {
+  const { apps } = played(STARTS.sentinel, ...SPLIT_BRAIN, 15, 'n1 KEYS *', 1).run.finish();
+  expect(apps?.find(({ name }) => name === 'cli1')?.isOutageUnmeasured).toBe(true);
+});

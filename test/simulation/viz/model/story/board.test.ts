@@ -1,0 +1,188 @@
+/**
+ * What the whiteboard and the bands are drawn from: one split brain and one cluster, held against what is known of
+ * them.
+ */
+import { describe, expect, test } from 'vitest';
+import { lockConflictOf } from '../../../../../sim/explain/dataSteps.ts';
+import { buildBands } from '../../../../../viz/model/story/bands.ts';
+import { Board, type BoardServer, type BoardState } from '../../../../../viz/model/story/boardState.ts';
+import { FLIGHT_KINDS } from '../../../../../viz/model/story/flights.ts';
+import { TOLD_COLUMNS } from '../../../../../viz/model/story/told.ts';
+import { FATES } from '../../../../../viz/model/operations.ts';
+import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
+import { resolvedScenario } from '../../../resolved.ts';
+import { finished } from '../../../../support/finished.ts';
+
+const runStore = new RunStore();
+const opened = (name: string): RunView => finished(runStore.open(resolvedScenario(name), 1));
+const split = opened('sentinel/minority-primary');
+const cluster = opened('cluster/primary-killed');
+
+const seconds = (at: number): number => at * 1e6;
+const server = ({ servers }: BoardState, name: string): BoardServer | undefined =>
+  servers.find((one) => one.name === name);
+
+describe('how things stand at a time', () => {
+  const board = new Board(split);
+
+  test('before the cut there is one primary, whom all hold to be it, and clients are told OK', () => {
+    const state = board.stateAt(seconds(14));
+    expect(state.cuts).toEqual([]);
+    expect(state.servers.filter((one) => one.state === 'primary').map(({ name }) => name)).toEqual(['n1']);
+    expect(new Set(state.servers.map(({ holds }) => holds))).toEqual(new Set(['n1']));
+    expect(state.clients.map(({ told, server: asked }) => [told, asked])).toEqual(
+      Array.from({ length: 5 }, () => ['acknowledged', 'n1']),
+    );
+  });
+
+  test('behind it there are two, and the clients of the old one are told OK for what is lost', () => {
+    const state = board.stateAt(seconds(40));
+    expect(state.cuts).toHaveLength(1);
+    expect(state.servers.filter((one) => one.state === 'primary').map(({ name }) => name)).toEqual(['n1', 'n5']);
+    expect(server(state, 'n2')?.holds).toBe('n1');
+    expect(server(state, 'n3')?.holds).toBe('n5');
+    expect(state.clients.filter(({ told }) => told === 'lost').map(({ name }) => name)).toEqual(['C1', 'C2']);
+    expect(board.stateAt(seconds(40), true).clients.map(({ told }) => told)).not.toContain('lost');
+  });
+
+  test('a timeout runs down at the sentinels before they act', () => {
+    const left = board
+      .stateAt(seconds(16))
+      .servers.flatMap(({ kind, timeLeft }) => (kind === 'sentinel' && timeLeft !== null ? [timeLeft] : []));
+    const later = board
+      .stateAt(seconds(17))
+      .servers.flatMap(({ kind, timeLeft }) => (kind === 'sentinel' && timeLeft !== null ? [timeLeft] : []));
+    expect(left.length).toBeGreaterThan(2);
+    expect(Math.max(...later)).toBeLessThan(Math.max(...left));
+    expect(Math.min(...later)).toBeGreaterThan(0);
+  });
+
+  test('no timeout is drawn at a sentinel that still reaches its primary', () => {
+    const state = board.stateAt(seconds(17));
+    const later = board.stateAt(seconds(40));
+    const beside = state.servers.filter(({ kind, name }) => kind === 'sentinel' && server(later, name)?.holds === 'n1');
+    expect(beside.length).toBeGreaterThan(0);
+    expect(beside.filter(({ timeLeft }) => timeLeft !== null)).toEqual([]);
+  });
+
+  test('in a cluster it is known which slots each node holds to be its own, and the dead hold nothing', () => {
+    const state = new Board(cluster).stateAt(seconds(40));
+    expect(server(state, 'n1')).toMatchObject({ state: 'dead', holds: null });
+    expect(server(state, 'n5')).toMatchObject({ state: 'primary', slots: '0-5460' });
+    expect(server(state, 'n4')?.slots).toBe('');
+  });
+});
+
+describe('the run in a few bands', () => {
+  test('who says the same all along stands in one, and losses are seen', () => {
+    const bands = buildBands(split);
+    expect(bands.map(({ kind, names }) => [kind, names.length])).toEqual([
+      ['clients', 2],
+      ['clients', 3],
+      ['nodes', 1],
+      ['nodes', 3],
+      ['nodes', 1],
+      ['beliefs', 2],
+      ['beliefs', 3],
+    ]);
+    const [cut] = bands;
+    expect(cut?.spans.map(({ what }) => what)).toEqual(['acknowledged', 'lost', 'down', 'acknowledged']);
+  });
+
+  test.each([split, cluster, opened('cluster/minority-partition')])(
+    'the downtime in the row of each group is that of the outcome: $report.scenario',
+    (run) => {
+      const rows = buildBands(run).filter(({ kind }) => kind === 'clients');
+      const groups = run.report.outcome?.availability.groups ?? [];
+      expect(rows).toHaveLength(groups.length);
+      for (const [index, { members, downtime }] of groups.entries()) {
+        const { names = [], spans = [] } = rows[index] ?? {};
+        const drawn = spans
+          .filter(({ what }) => what !== 'acknowledged')
+          .reduce((sum, { from, to }) => sum + to - from, 0);
+        expect(members).toEqual(expect.arrayContaining([...names]));
+        expect(downtime).toMatchObject({ value: { totalMs: expect.closeTo(drawn / 1000, -2.5) as number } });
+      }
+    },
+  );
+
+  test('a client that waits for a reply is not shown as served', () => {
+    const told = new Board(split).stateAt(seconds(15.6)).clients.map((client) => `${client.name} ${client.told}`);
+    expect(told.sort()).toEqual(['C1 lost', 'C2 lost', 'C3 unknown', 'C4 unknown', 'C5 unknown']);
+  });
+
+  test('a client that stops after a lost write is not shown as losing more', () => {
+    const strip = new Uint8Array(TOLD_COLUMNS);
+    strip[TOLD_COLUMNS / 4] = strip[TOLD_COLUMNS / 2 - 1] = FATES.indexOf('lost') + 1;
+    const [row] = buildBands({ ...split, report: {}, board: { ...split.board, told: [{ client: 'C1', strip }] } });
+    expect(row?.spans.filter(({ what }) => what === 'lost')).toEqual([
+      { what: 'lost', from: split.endAt / 4, to: split.endAt / 2 },
+    ]);
+  });
+
+  test('an application that can react no more is told nothing from then on', () => {
+    const bands = buildBands({
+      ...split,
+      report: {},
+      board: { ...split.board, apps: [{ name: 'C3', silentFrom: seconds(50) }] },
+    });
+    expect(bands.find(({ names }) => names.includes('C3'))).toMatchObject({ names: ['C3'] });
+    expect(bands.find(({ names }) => names.includes('C3'))?.spans.at(-1)).toEqual({
+      what: 'silent',
+      from: seconds(50),
+      to: split.endAt,
+    });
+  });
+
+  test('whoever dies does not share a band with one that lives on, before a lesson has told more either', () => {
+    const beliefs = buildBands(cluster, seconds(22)).filter(({ kind }) => kind === 'beliefs');
+    expect(beliefs.find(({ names }) => names.includes('n1 (slot 0)'))).toMatchObject({
+      names: ['n1 (slot 0)'],
+      spans: [{ from: expect.any(Number) as number, to: seconds(20) }],
+    });
+  });
+
+  test('each follows itself without a gap, to the end', () => {
+    for (const { spans } of [...buildBands(split), ...buildBands(cluster)].filter(({ kind }) => kind !== 'beliefs')) {
+      spans.slice(1).forEach(({ from }, place) => expect(from).toBeCloseTo(spans[place]?.to ?? NaN, 0));
+      expect(spans[0]?.from).toBe(0);
+    }
+  });
+});
+
+test('an outage is that of clients whose writes last: the side that loses them only seemed to be served', () => {
+  expect(split.report.unavailableMs).toBe(0);
+  expect(split.board.outageMs).toBeGreaterThan(3000);
+  expect(cluster.report.outcome?.availability.downtime).toEqual({
+    measured: true,
+    value: { recovery: 'recovered', totalMs: cluster.board.outageMs },
+  });
+});
+
+test('messages on the whiteboard are few, in the order of their arrival, and of every kind that there is', () => {
+  const times = split.board.flights.map(({ at }) => at);
+  expect(times.length).toBeGreaterThan(100);
+  expect(times.length).toBeLessThan(20_000);
+  expect(times).toEqual(times.toSorted((one, other) => one - other));
+  // Replies are left out of a busy run.
+  expect(new Set([...split.board.flights.map(({ kind }) => kind), 'reply'])).toEqual(new Set(FLIGHT_KINDS));
+});
+
+test('among many writes, the first that is lost is followed to its erasure', () => {
+  const [write] = split.board.lost;
+  const states = (at: number) =>
+    new Board(split, write)
+      .stateAt(seconds(at))
+      .servers.flatMap(({ name, card }) => card?.data.map(({ state }) => `${name} ${state}`) ?? []);
+  expect(split.board.flights.filter(({ text }) => text === write?.command).map(({ to }) => to)).toEqual(['n1', 'n2']);
+  expect([states(14), states(40), states(130)]).toEqual([[], ['n1 held', 'n2 held'], ['n1 erased', 'n2 erased']]);
+});
+
+test('a lock is shown at both its holders for as long as the checker found them', () => {
+  const run = opened('sentinel/lock-held-twice');
+  const { atMs = 0, forMs = 0, clients } = lockConflictOf(run.report.verdicts) ?? {};
+  const holders = (ms: number) =>
+    new Board(run).stateAt(ms * 1000).clients.flatMap(({ name, lock }) => (lock ? [name] : []));
+  expect(holders(atMs + forMs / 2).sort()).toEqual(clients?.toSorted());
+  expect(holders(atMs + forMs + 5).length).toBeLessThan(2);
+});

@@ -1,0 +1,138 @@
+/**
+ * The command and `checkDeployment` on the test's own thread. A new process or worker spends three quarters of a short
+ * check on compiling the simulator, which this thread has done already. What depends on a process or on threads, such
+ * as the user's modules, a budget or `--workers 2`, still gets them.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { EventEmitter } from 'node:events';
+import { vi } from 'vitest';
+import { builtProgram } from '../../engine/node/packageRoot.ts';
+import { checkDeployment as checkOnWorkers } from '../../scenarios/api/libraryCheck.ts';
+import { runCommandLine } from '../../scenarios/cli/commandLine.ts';
+import { speak } from '../../scenarios/node/io/language.ts';
+import { type PoolOptions, WorkerPool } from '../../scenarios/node/io/workerPool.ts';
+import { loadOwn } from '../../scenarios/node/runner/ownModules.ts';
+import { type SeedTask, runSeedJob } from '../../scenarios/node/runner/seedJobs.ts';
+import type { SeedSetup } from '../../scenarios/node/runner/seedPool.ts';
+import { COMMAND, type Said } from './programs.ts';
+
+export interface Place {
+  readonly cwd?: string;
+  /** Beside the variables of this process. */
+  readonly env?: Readonly<Record<string, string>>;
+  readonly input?: string;
+}
+
+const NEEDS_PROCESS =
+  /^(?:up|view|worker|server)\b|(?:^| )(?:-|--(?:app|module|property|budget|world|workers [2-9]))(?: |$)/;
+/** The command and its arguments, without a pipe, a redirection or a second command. */
+const PLAIN_LINE = /^(?:npx (?:--no -- )?)?faultline ((?:'[^']*'|[^'|&;<>`\n])*)$/;
+
+/** Stands in for a thread of `seedWorker.ts`. Jobs and results are copied, as messages are. */
+class SameThread extends EventEmitter {
+  private readonly setup: SeedSetup;
+
+  constructor(setup: unknown) {
+    super();
+    this.setup = structuredClone(setup) as SeedSetup;
+  }
+
+  postMessage(job: SeedTask['job']): void {
+    setImmediate(async () => {
+      try {
+        const result = await runSeedJob(this.setup, await loadOwn(this.setup.own), structuredClone(job));
+        this.emit('message', structuredClone(result));
+      } catch (error) {
+        this.emit('error', error);
+      }
+    });
+  }
+
+  terminate(): void {}
+}
+
+interface Pool {
+  readonly options: PoolOptions;
+  start(): unknown;
+}
+
+let last: Promise<unknown> = Promise.resolve();
+
+/** Calls take turns, because they share the process's directory, variables and output. */
+const onThisThread = <Result>(use: () => Promise<Result>): Promise<Result> => {
+  const result = last.then(async () => {
+    const pool = WorkerPool.prototype as unknown as Pool;
+    const { start } = pool;
+    pool.start = function (this: Pool): unknown {
+      const { program, setup } = this.options;
+      return program === builtProgram('seedWorker') ? new SameThread(setup) : start.call(this);
+    };
+    return use().finally(() => (pool.start = start));
+  });
+  last = result.catch(() => {});
+  return result;
+};
+
+export const checkDeployment: typeof checkOnWorkers = (...given) => onThisThread(() => checkOnWorkers(...given));
+
+const spawned = (program: string, words: readonly string[], { cwd, env, input }: Place): Said => {
+  const options = { cwd, input, env: { ...process.env, ...env }, maxBuffer: Infinity };
+  const { status, stdout, stderr } = spawnSync(program, words, { ...options, encoding: 'utf8' });
+  return { status, out: stdout, errors: stderr };
+};
+
+const captured = async (words: readonly string[], { cwd = '.', env = {} }: Place): Promise<Said> => {
+  const said = { out: '', errors: '' };
+  const [directory, variables] = [process.cwd(), process.env];
+  const spies = (['out', 'errors'] as const).map((name) =>
+    vi.spyOn(name === 'out' ? process.stdout : process.stderr, 'write').mockImplementation((text) => {
+      said[name] += String(text);
+      return true;
+    }),
+  );
+  process.chdir(cwd);
+  process.env = { ...variables, ...env };
+  try {
+    // Not awaited directly: the command would find this file in the stack of an error, and print it as the user's code.
+    const status = await new Promise<number>((resolve) => {
+      void Promise.resolve(words)
+        .then(runCommandLine)
+        .then((result) => resolve(result));
+    });
+    return { status, ...said };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+    process.chdir(directory);
+    process.env = variables;
+    await speak('en');
+  }
+};
+
+export const faultlineAt = async (place: Place, ...words: readonly string[]): Promise<Said> =>
+  NEEDS_PROCESS.test(words.join(' '))
+    ? spawned(process.execPath, [COMMAND, ...words], place)
+    : onThisThread(() => captured(words, place));
+
+export const faultline = (...words: readonly string[]): Promise<Said> => faultlineAt({}, ...words);
+
+/** The document that it prints. */
+export const faultlineJson = async (...words: readonly string[]): Promise<Record<string, unknown>> =>
+  JSON.parse((await faultline(...words)).out) as Record<string, unknown>;
+
+/** Runs a line as it is printed. A real shell reads it, so its quoting is tested too. */
+export const typeLine = async (line: string, place: Place = {}): Promise<Said> => {
+  const [, rest] = PLAIN_LINE.exec(line) ?? [];
+  if (rest === undefined)
+    return spawned(
+      'sh',
+      ['-c', line.replace(/npx (?:--no -- )?faultline/, `'${process.execPath}' '${COMMAND}'`)],
+      place,
+    );
+  const options = { cwd: place.cwd, env: { ...process.env, ...place.env }, encoding: 'utf8' } as const;
+  return faultlineAt(
+    place,
+    ...execFileSync('sh', ['-c', `printf '%s\\0' ${rest}`], options)
+      .split('\0')
+      .slice(0, -1),
+  );
+};

@@ -1,0 +1,57 @@
+/** A run of a million events, for the web UI. */
+import type { Page } from 'playwright-core';
+import type { RunView } from '../../viz/model/runStore.ts';
+import { resolvedScenario } from '../simulation/resolved.ts';
+
+/** What the page offers to tests; `viz/main.ts` declares the same for itself. */
+export interface PageGlobals {
+  readonly faultline: { readonly current: RunView | null };
+}
+
+const OPENING_MS_MAX = 240_000;
+const CLIENTS = 12;
+const SECONDS = 260;
+
+/** A long day of three nodes and three sentinels: a primary fails again and again while a dozen clients write. */
+const longScenario = (): string => {
+  const base = resolvedScenario('sentinel/primary-killed');
+  const { clients } = base.workload;
+  return JSON.stringify({
+    ...base,
+    name: 'a-million-events',
+    durationMs: SECONDS * 1000,
+    settlingMs: 5000,
+    expects: { verdicts: {} },
+    plan: Array.from({ length: 6 }, (_, index) => ({
+      when: { atMs: 20_000 + index * 40_000 },
+      do: 'pause',
+      target: 'the primary',
+      forMs: 12_000,
+    })),
+    workload: {
+      ...base.workload,
+      clients: Array.from({ length: CLIENTS }, (_, index) => ({
+        ...clients[index % clients.length],
+        name: `C${index + 1}`,
+        operationsPerSecond: 50,
+      })),
+    },
+  });
+};
+
+/** Gives it to the page, which begins to run it. */
+export const handOverLongRun = (page: Page): Promise<void> =>
+  page.setInputFiles('input[type=file]', {
+    name: 'long.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(longScenario()),
+  });
+
+/** Resolves with the number of its events, once the page shows it. */
+export const openLongRun = async (page: Page): Promise<number> => {
+  await handOverLongRun(page);
+  await page.waitForFunction(() => (globalThis as unknown as PageGlobals).faultline.current !== null, null, {
+    timeout: OPENING_MS_MAX,
+  });
+  return page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current?.records ?? 0);
+};

@@ -1,0 +1,52 @@
+/**
+ * A link between two servers that a test can cut, or disturb: bytes pass as they are, on demand others come between, or
+ * both ends are reset.
+ */
+import { type Wire, machine } from './machine/testMachine.ts';
+
+export class TcpProxy {
+  port = 0;
+  private stopListening = (): void => {};
+  private readonly sockets: Set<Wire> = new Set();
+  private readonly callers: Set<Wire> = new Set();
+
+  static async open(targetPort: number): Promise<TcpProxy> {
+    const proxy = new TcpProxy();
+    const { port, close } = await machine().listen((near) => proxy.join(near, machine().connect(targetPort)));
+    return Object.assign(proxy, { port, stopListening: close });
+  }
+
+  /** Cuts every connection that passes here, in the middle of whatever they carry; new ones may come. */
+  cut(): number {
+    const cut = this.sockets.size / 2;
+    for (const socket of this.sockets) socket.resetAndDestroy();
+    return cut;
+  }
+
+  /** Sends `text` to whoever called, as if the server behind had said it. */
+  say(text: string): void {
+    for (const caller of this.callers) caller.write(text, 'latin1');
+  }
+
+  close(): void {
+    this.cut();
+    this.stopListening();
+  }
+
+  private join(near: Wire, far: Wire): void {
+    this.callers.add(near);
+    near.on('close', () => this.callers.delete(near));
+    for (const [from, to] of [
+      [near, far],
+      [far, near],
+    ] as const) {
+      this.sockets.add(from);
+      from.pipe(to);
+      from.on('error', () => to.destroy());
+      from.on('close', () => {
+        this.sockets.delete(from);
+        to.destroy();
+      });
+    }
+  }
+}
