@@ -4,7 +4,7 @@
  * Always holds: a server ends when its pipes are closed, and the launcher when this process ends, however that happens.
  */
 import { execFileSync, spawn } from 'node:child_process';
-import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { ConfigError, said } from '../../../engine/index.ts';
@@ -32,6 +32,8 @@ const openPipe = (path: string): readonly [number, number] => {
   const both = openSync(path, constants.O_RDWR);
   const ends = [openSync(path, constants.O_RDONLY), openSync(path, constants.O_WRONLY)] as const;
   closeSync(both);
+  // Not left to `rmSync`: after a `stat` of a pipe, Node.js does not resolve the symbolic link of the next module.
+  unlinkSync(path);
   return ends;
 };
 
