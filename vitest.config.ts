@@ -53,7 +53,7 @@ export default defineConfig({
         maxWorkers: 3,
       }),
       // It loads a second, altered copy of the sources, which only Vitest's own module runner can do.
-      project('reworded', 2, { include: ['test/compat/reworded/*.test.ts'], isolate: true }),
+      project('reworded', 2, { include: ['test/compat/reworded/*.test.ts'], isolate: true, maxWorkers: 3 }),
     ],
   },
 });

@@ -1,6 +1,7 @@
 /**
  * The claims: all statements of the notes, in their words; verdicts that follow from what was seen; and a page that
- * says what runs show. That every claim comes out as recorded, and that the whole page does, is a step of `.ci/run`.
+ * says what runs show. That every claim comes out as recorded, and that the whole page does, is checked in
+ * `test/command/claims.test.ts`.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
