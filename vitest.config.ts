@@ -49,11 +49,9 @@ export default defineConfig({
       project('simulated', 2, {
         ...NATIVE,
         include: ['test/{simulation,binary,gate,command}/**/*.test.ts', 'test/{compat,browser}/*.test.ts'],
-        // One of them is usually waiting for a browser.
-        maxWorkers: 3,
       }),
       // It loads a second, altered copy of the sources, which only Vitest's own module runner can do.
-      project('reworded', 2, { include: ['test/compat/reworded/*.test.ts'], isolate: true, maxWorkers: 3 }),
+      project('reworded', 2, { include: ['test/compat/reworded/*.test.ts'], isolate: true }),
     ],
   },
 });

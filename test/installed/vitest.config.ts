@@ -9,7 +9,7 @@ export default defineConfig({
     include: ['test/installed/*.test.ts'],
     globalSetup: './test/installed/install.ts',
     reporters: ['default', resultsReporter],
-    maxWorkers: 3,
+    maxWorkers: 2,
     testTimeout: 180_000,
     hookTimeout: 60_000,
   },

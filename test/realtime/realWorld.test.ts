@@ -19,6 +19,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { PRIMARY_NAME } from '../../scenarios/authoring/topologies.ts';
 import type { Comparison } from '../../scenarios/cli/compare/comparison.ts';
 import type { RealReport } from '../../scenarios/node/real/realReport.ts';
 import type { NetworkKind } from '../../scenarios/node/real/net/worldNetwork.ts';
@@ -131,16 +132,18 @@ const sentinels = watched({
   placement: 'apart',
   downAfterMs: 1000,
   failoverTimeoutMs: 6000,
+  // Three candidates can split the vote, and the next election would come after the run. This one only votes.
+  directivesOf: { s3: [['sentinel', 'down-after-milliseconds', PRIMARY_NAME, '60000']] },
 });
 const cluster = threeAndThree({ nodeTimeoutMs: 2000 });
 const server = 'redis-main:6379';
 
 const scenarios: readonly Scenario[] = [
   // Replicas are known by the second INFO, ten seconds after the first.
-  scenario('sentinel', [kill(at(11_500), 'the primary')], {
+  scenario('sentinel', [kill(at(13_000), 'the primary')], {
     topology: sentinels,
     workload: clientsOf(sentinels),
-    durationMs: 15_500,
+    durationMs: 17_000,
     settlingMs: 3500,
   }),
   scenario('cluster', [kill(at(7000), 'n1')], {
