@@ -190,7 +190,11 @@ describe('who must live', () => {
           : [entry],
       ),
     );
-    for (const report of changed(name, another)) expect(switched(report)).toEqual([]);
+    for (const report of changed(name, another)) {
+      // A pod that returns restores the majority.
+      const backMs = report.strikes.find(({ entry }) => entry.do === 'boot')?.atMs ?? Infinity;
+      expect(switched(report).filter(({ atMs }) => atMs < backMs)).toEqual([]);
+    }
   });
 });
 

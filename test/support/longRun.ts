@@ -1,7 +1,9 @@
 /** A run of a million events, for the web UI. */
 import type { Page } from 'playwright-core';
+import { findScenario, resolve } from '../../scenarios/index.ts';
+import { readerIn } from '../../scenarios/node/io/files.ts';
+import type { Scenario } from '../../sim/index.ts';
 import type { RunView } from '../../viz/model/runStore.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
 
 /** What the page offers to tests; `viz/main.ts` declares the same for itself. */
 export interface PageGlobals {
@@ -14,7 +16,7 @@ const SECONDS = 260;
 
 /** A long day of three nodes and three sentinels: a primary fails again and again while a dozen clients write. */
 const longScenario = (): string => {
-  const base = resolvedScenario('sentinel/primary-killed');
+  const base = resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null));
   const { clients } = base.workload;
   return JSON.stringify({
     ...base,

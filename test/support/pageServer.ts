@@ -3,9 +3,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { type IncomingMessage, type Server, type ServerResponse, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { packageRoot } from '../../engine/node/packageRoot.ts';
 
-const PAGE_ROOT = fileURLToPath(new URL('../../dist/page', import.meta.url));
+const PAGE_ROOT = join(packageRoot(), 'dist/page');
 
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
