@@ -46,6 +46,8 @@ const filesIn = (path) =>
     : readdirSync(join(ROOT, path), { recursive: true, withFileTypes: true })
         .filter((entry) => entry.isFile())
         .map((entry) => join(entry.parentPath, entry.name).slice(ROOT.length))
+        // Python's tools leave these beside the pytest plugin.
+        .filter((file) => !/__pycache__|\.\w+_cache/.test(file))
         .sort();
 
 /** Changes with any source. @type {(part: Part) => string} */
