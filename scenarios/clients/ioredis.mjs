@@ -8,12 +8,14 @@ const places = (REDIS_SENTINELS ?? REDIS_NODES).split(',').map((place) => {
   return { host, port: Number(port) };
 });
 
-const connect = (chosen) => {
+const connect = (chosen, nodes = places) => {
   const redis =
-    REDIS_NODES === undefined ? new Redis({ sentinels: places, name, ...chosen }) : new Cluster(places, chosen);
+    REDIS_NODES === undefined ? new Redis({ sentinels: places, name, ...chosen }) : new Cluster(nodes, chosen);
   // Without a listener it prints each of them.
   return redis.on('error', () => {});
 };
 
 const redis = connect(settings);
-measure({ write: (order) => redis.rpush(KEY, order), read: () => connect({}).lrange(KEY, 0, -1) });
+// A new Cluster connects only when all of its names resolve, and that of a killed container does not.
+const knownNodes = () => redis.nodes?.().map(({ options: { host, port } }) => ({ host, port }));
+measure({ write: (order) => redis.rpush(KEY, order), read: () => connect({}, knownNodes()).lrange(KEY, 0, -1) });
