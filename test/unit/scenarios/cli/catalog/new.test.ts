@@ -2,20 +2,28 @@
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
 import { newCommand } from '../../../../../scenarios/cli/catalog/newCommand.ts';
 import { readScenario } from '../../../../../scenarios/index.ts';
 import { runScenario } from '../../../../../sim/index.ts';
 
 let directory = '';
+let printed = '';
 beforeAll(() => {
+  vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
+    printed += String(text);
+    return true;
+  });
   directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
   mkdirSync(join(directory, 'deploy'));
   for (const file of ['sentinel.compose.yaml', 'replication.compose.yaml'])
     copyFileSync(`scenarios/seeds/${file}`, join(directory, 'deploy', file));
 });
-afterAll(() => rmSync(directory, { recursive: true }));
+afterAll(() => {
+  vi.restoreAllMocks();
+  rmSync(directory, { recursive: true });
+});
 
 const runs = (path: string): void => {
   const scenario = readScenario(JSON.parse(readFileSync(path, 'utf8')), path, readerIn(join(path, '..')));
@@ -25,6 +33,7 @@ const runs = (path: string): void => {
 test('without a deployment', () => {
   const path = join(directory, 'mine.json');
   expect(newCommand(join(directory, 'mine'))).toBe(0);
+  expect(printed).toContain(`faultline run ${path}`);
   runs(path);
   const text = readFileSync(path, 'utf8');
   expect(JSON.parse(text)).toMatchObject({
