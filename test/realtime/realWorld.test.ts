@@ -19,7 +19,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { PRIMARY_NAME } from '../../scenarios/authoring/topologies.ts';
+import { PRIMARY_NAME, topologyOf } from '../../scenarios/authoring/topologies.ts';
 import type { Comparison } from '../../scenarios/cli/compare/comparison.ts';
 import type { RealReport } from '../../scenarios/node/real/realReport.ts';
 import type { NetworkKind } from '../../scenarios/node/real/net/worldNetwork.ts';
@@ -170,28 +170,31 @@ const scenarios: readonly Scenario[] = [
   ),
 ];
 
+/** No sync waits for other replicas, so each ends seconds before the next step or the end of the run. */
+const withoutSyncDelay = topologyOf('links', [
+  { name: 'redis-main', directives: [['repl-diskless-sync-delay', '0']] },
+  { name: 'redis-replica-1', follows: 'redis-main' },
+  { name: 'redis-replica-2', follows: 'redis-main' },
+]);
+
 /** What links and names can suffer besides, of which nothing may be left undone in either network. */
 const links: Scenario = scenario(
   'links',
   [
-    { when: at(6500), do: 'reset', with: { from: 'redis-main', to: 'redis-replica-1' } },
+    { when: at(3000), do: 'reset', with: { from: 'redis-main', to: 'redis-replica-1' } },
     {
-      when: at(7000),
+      when: at(3500),
       do: 'bandwidth',
-      with: { from: 'redis-main', to: 'redis-replica-1', bytesPerSecond: 20_000 },
-      forMs: 1000,
+      with: { from: 'redis-main', to: 'redis-replica-1', bytesPerSecond: 1000 },
+      forMs: 1500,
     },
-    { when: at(7000), do: 'wrongName', with: { name: 'redis-main' }, forMs: 1000 },
-    { when: at(7500), do: 'silentNames', forMs: 500 },
-    newAddress(at(8000), 'redis-replica-2', '10.0.0.77', 1000),
-    startProcess(at(9500), 'redis-replica-2'),
+    { when: at(3500), do: 'wrongName', with: { name: 'redis-main' }, forMs: 1000 },
+    { when: at(4000), do: 'silentNames', forMs: 500 },
+    // The narrow link still holds writes for the other replica.
+    newAddress(at(4500), 'redis-replica-2', '10.0.0.77', 1000),
+    startProcess(at(6500), 'redis-replica-2'),
   ],
-  {
-    topology: { file: 'replication.compose.yaml' },
-    workload: threeClients(server),
-    durationMs: 10_500,
-    settlingMs: 4500,
-  },
+  { topology: withoutSyncDelay, workload: threeClients(server), durationMs: 7500, settlingMs: 4500 },
 );
 
 /** What real runs have left whose process is gone; what others are at just now is theirs. */

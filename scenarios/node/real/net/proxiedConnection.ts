@@ -70,8 +70,9 @@ export class ProxiedConnection {
     this.closed();
   }
 
-  /** That machine, at one end or at both, knows of this connection no more; the other end is not told. */
+  /** If that machine is at one end or at both, it forgets this connection; the other end is not told. */
   lose(machine: string): void {
+    if (this.from.machine !== machine && this.to.machine !== machine) return;
     this.forth.clear();
     this.back.clear();
     if (this.from.machine === machine) {

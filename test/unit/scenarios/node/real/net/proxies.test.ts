@@ -338,6 +338,22 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     expect(await errorOf(call(b().address, client))).toBe('ECONNREFUSED');
   });
 
+  test('a machine that loses power takes nothing from a connection between two others', async () => {
+    await begin();
+    const socket = call(b().address, client);
+    socket.write('one');
+    await answer(socket);
+    const heal = rules.add(['C1'], ['m2'], { isCut: true });
+    const asked = vi.spyOn(rules, 'between');
+    socket.write('held');
+    await vi.waitUntil(() => asked.mock.calls.some(([from]) => from === 'C1'));
+    asked.mockRestore();
+    await network.removeMachine(a());
+    heal();
+    socket.write(', then the rest');
+    expect(await answer(socket)).toMatch(/^echo held/);
+  });
+
   test('servers are bound to their machine, announce its face, and get addresses for names', () => {
     network.names.add('main', a().address);
     const own = ownAddress(block, 2);
