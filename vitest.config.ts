@@ -4,6 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { type TestProjectInlineConfiguration, defineConfig } from 'vitest/config';
+import { LongestFirst } from './test/support/longestFirst.ts';
 import { resultsReporter } from './test/support/resultsReporter.ts';
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
@@ -42,6 +43,7 @@ export default defineConfig({
     reporters: ['default', resultsReporter],
     coverage: { include: ['{engine,sim,scenarios,viz}/**/*.ts'], reporter: ['text-summary', 'html'] },
     maxWorkers: 2,
+    sequence: { sequencer: LongestFirst },
     projects: [
       project('quick', 0, { ...NATIVE, include: ['test/{unit,property,golden,smoke}/**/*.test.ts', 'test/*.test.ts'] }),
       // These mostly wait, so they get more workers than there are cores.

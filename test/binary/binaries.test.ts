@@ -267,7 +267,9 @@ const commands = (): void => {
 
   test('a saved run records the binary, never starts it, and says when another replays it', async () => {
     const saved = file('saved.json');
-    expect((await faultline('run', name, '--binary', binary, '--save', saved, '--verify')).out).toContain('verified');
+    writeFileSync(file('pair.json'), JSON.stringify(pair([pause(at(2000), 'n1', 500)])));
+    const { out } = await faultline('run', file('pair.json'), '--binary', binary, '--save', saved, '--verify');
+    expect(out).toContain('verified');
     expect((await faultlineJson('replay', saved, '--binary', binary, '--json'))['replayed']).toMatchObject({
       hashAsSaved: true,
     });
@@ -289,11 +291,11 @@ const commands = (): void => {
 
   test('check runs its faults on it', async () => {
     const check = ['check', 'scenarios/seeds/sentinel.compose.yaml', '--only', 'redis-main/kill', '--no-findings'];
-    const { out } = await faultline(...check, '--binary', binary);
-    expect(out).toContain('Redis 7.0.15');
-    expect((await faultline(...check, '--binary', binary, '--quiet')).out).toBe(
-      (await faultline(...check, '--quiet')).out,
-    );
+    const real = await faultlineJson(...check, '--binary', binary, '--json');
+    const engine = await faultlineJson(...check, '--json');
+    expect(real).toHaveProperty('outcome.scope.versions', ['Redis 7.0.15']);
+    for (const report of [real, engine])
+      expect(report['faults']).toMatchObject([{ cell: 'redis-main/kill', verdict: 'recovers', problems: [] }]);
   });
 
   test('a FAIL verdict, which a server logs without numbers, gets no invented reason', async () => {
@@ -302,12 +304,6 @@ const commands = (): void => {
       ' ',
     );
     expect(out).toContain('(FAIL). It has as many reports');
-  });
-
-  test('the report says why a sentinel marks a primary as down, and does not compare data', async () => {
-    const { out } = await faultline('run', 'sentinel/primary-killed', '--binary', binary, '--verbose');
-    expect(out.replaceAll(/\s+/g, ' ')).toMatch(/\(SDOWN\)\. It has had no valid reply/);
-    expect(out).not.toMatch(/same dataset/);
   });
 
   longTest('explore finds a failure on it, and shrinks it to a file that replays', async () => {
@@ -347,9 +343,12 @@ const commands = (): void => {
     expect(stderr).toContain('install gcc');
   });
 
-  test.each([[[]], [['--binary', binary]]])('--server-logs writes the log of each server, with %j', async (flags) => {
+  test.each([[[]], [['--binary', binary]]])('with %j, each server has a log, and SDOWN a reason', async (flags) => {
     const logs = mkdtempSync(file('logs-'));
-    await faultline('run', 'sentinel/primary-killed', '--server-logs', logs, ...flags);
+    const { out } = await faultline('run', 'sentinel/primary-killed', '--server-logs', logs, '--verbose', ...flags);
+    expect(out.replaceAll(/\s+/g, ' ')).toMatch(/\(SDOWN\)\. It has had no valid reply/);
+    // The data of a binary cannot be compared.
+    if (flags.length > 0) expect(out).not.toMatch(/same dataset/);
     expect(readdirSync(logs)).toHaveLength(6);
     expect(readFileSync(join(logs, 'redis-sentinel-1.log'), 'utf8')).toMatch(
       /^\d+:X 14 Nov 2023 22:1\d:\d\d\.\d{3} # \+switch-master /m,

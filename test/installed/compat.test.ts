@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { beforeAll, expect, inject, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { CORPUS, GENERATIONS } from '../compat/generations.ts';
 
@@ -37,10 +37,10 @@ beforeAll(() => {
     cpSync(join(CORPUS, generation), join(project, generation), { recursive: true });
 });
 
-const run = (generation: string, ...words: readonly string[]): Promise<Said> =>
+const run = (folder: string, ...words: readonly string[]): Promise<Said> =>
   new Promise((resolve) => {
     const child = spawn(process.execPath, words, {
-      cwd: join(project, generation),
+      cwd: join(project, folder),
       env: { ...process.env, NO_COLOR: '1' },
     });
     const said = { out: '', errors: '' };
@@ -55,53 +55,44 @@ const run = (generation: string, ...words: readonly string[]): Promise<Said> =>
 
 const FINE = { status: 0, errors: '' };
 
-describe.each(GENERATIONS)('for %s', (generation) => {
-  const folder = join(CORPUS, generation);
-  test.concurrent.each(readdirSync(join(folder, 'programs')).filter((name) => name.endsWith('.mjs')))(
-    'programs/%s',
-    async (name) => {
-      expect(
-        await run(generation, ...(name === 'browser.mjs' ? ['--conditions=browser'] : []), `programs/${name}`),
-      ).toMatchObject(FINE);
-    },
+/** The files of all generations in this folder that end so, by their path in the project. */
+const filesIn = (folder: string, ending: string): readonly string[] =>
+  GENERATIONS.flatMap((generation) =>
+    readdirSync(join(CORPUS, generation, folder))
+      .filter((name) => name.endsWith(ending))
+      .map((name) => `${generation}/${folder}/${name}`),
   );
 
-  test.concurrent('strict TypeScript, compiled and run', async () => {
-    const names = readdirSync(join(folder, 'programs/names')).map((name) => `programs/names/${name}`);
-    const tests = readdirSync(join(folder, 'failures'))
-      .filter((name) => name.endsWith('.test.ts'))
-      .map((name) => `failures/${name}`);
-    const sources = ['programs/typed.ts', ...names.filter((name) => !name.endsWith('/browser.ts'))];
-    const inBrowser = ['--customConditions', 'browser', 'programs/names/browser.ts'];
-    for (const words of [
-      ['--module', 'nodenext', '--rootDir', '.', '--outDir', 'compiled', ...sources],
-      ['--module', 'esnext', '--moduleResolution', 'bundler', '--noEmit', ...sources, ...tests],
-      ['--module', 'esnext', '--moduleResolution', 'bundler', '--rootDir', '.', '--outDir', 'compiled', ...inBrowser],
-    ])
-      expect(await run(generation, TSC, ...STRICT, ...words)).toEqual({ ...FINE, out: '' });
-    const imports = sources.map((source) => `await import('./compiled/${source.replace(/\.ts$/, '.js')}')`).join(';');
-    expect(await run(generation, '--input-type=module', '-e', imports)).toEqual({ ...FINE, out: '' });
-    expect(await run(generation, '--conditions=browser', 'compiled/programs/names/browser.js')).toEqual({
-      ...FINE,
-      out: '',
-    });
-  });
+const REGRESSION_TESTS = filesIn('failures', '.test.ts');
 
-  test.concurrent('regression tests that a search wrote fail for as long as the bug is there', async () => {
-    const tests = readdirSync(join(folder, 'failures'))
-      .filter((name) => name.endsWith('.test.ts'))
-      .map((name) => name.replace('.test.ts', ''));
-    const { status, out } = await run(
-      generation,
-      VITEST,
-      'run',
-      '--dir',
-      'failures',
-      '--exclude',
-      '**/{own,planted}/**',
-    );
-    expect(status).toBe(1);
-    expect(out).toContain(`${tests.length} failed (${tests.length})`);
-    for (const name of tests) expect(out).toContain(`${name}.test.ts`);
-  });
+const isForBrowsers = (path: string): boolean => /\/browser\.\w+$/.test(path);
+
+/** Runs a program in the folder of its generation. */
+const runProgram = (path: string, folder = ''): Promise<Said> =>
+  run(path.split('/')[0] ?? '', ...(isForBrowsers(path) ? ['--conditions=browser'] : []), join(project, folder, path));
+
+test.concurrent.each(filesIn('programs', '.mjs'))('%s', async (path) => {
+  expect(await runProgram(path)).toMatchObject(FINE);
+});
+
+test.concurrent('strict TypeScript, compiled and run', async () => {
+  const all = [...filesIn('programs', 'typed.ts'), ...filesIn('programs/names', '.ts')];
+  const sources = all.filter((path) => !isForBrowsers(path));
+  const bundled = ['--module', 'esnext', '--moduleResolution', 'bundler'];
+  const emitted = ['--rootDir', '.', '--outDir', 'compiled'];
+  for (const words of [
+    ['--module', 'nodenext', ...emitted, ...sources],
+    [...bundled, '--noEmit', ...sources, ...REGRESSION_TESTS],
+    [...bundled, ...emitted, '--customConditions', 'browser', ...all.filter(isForBrowsers)],
+  ])
+    expect(await run('.', TSC, ...STRICT, ...words)).toEqual({ ...FINE, out: '' });
+  for (const path of all)
+    expect(await runProgram(path.replace(/\.ts$/, '.js'), 'compiled'), path).toEqual({ ...FINE, out: '' });
+});
+
+test.concurrent('regression tests that a search wrote fail for as long as the bug is there', async () => {
+  const { status, out } = await run('.', VITEST, 'run', ...REGRESSION_TESTS);
+  expect(status).toBe(1);
+  expect(out).toContain(`${REGRESSION_TESTS.length} failed (${REGRESSION_TESTS.length})`);
+  for (const path of REGRESSION_TESTS) expect(out).toContain(path);
 });

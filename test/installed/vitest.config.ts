@@ -1,6 +1,7 @@
 /** `npm run test:installed`: the package as a user has it. Needs redis-server and chromium. */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { LongestFirst } from '../support/longestFirst.ts';
 import { resultsReporter } from '../support/resultsReporter.ts';
 
 export default defineConfig({
@@ -10,6 +11,7 @@ export default defineConfig({
     globalSetup: './test/installed/install.ts',
     reporters: ['default', resultsReporter],
     maxWorkers: 2,
+    sequence: { sequencer: LongestFirst },
     testTimeout: 180_000,
     hookTimeout: 60_000,
   },

@@ -21,8 +21,6 @@ const NAME = 'primary.test';
 /** glibc asks twice, and waits a second each time. */
 const RESOLVER = 'nameserver 127.0.0.1\noptions timeout:1 attempts:2\n';
 const STILL_MS = 1500;
-/** The name of a container, which the name server knows until it stops. */
-const CONTAINER = 'container.test';
 /** Many times what the failover takes with a quick denial. */
 const FAILOVER_MS = 15_000;
 
@@ -142,22 +140,24 @@ describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-serve
     },
   );
 
-  it.each(KINDS.flatMap((kind) => [[kind, 0, 'master', '0'] as const, [kind, 3000, 'slave', '1'] as const]))(
+  it.concurrent.for(KINDS.flatMap((kind) => [[kind, 0, 'master', '0'] as const, [kind, 3000, 'slave', '1'] as const]))(
     'a sentinel (%s) whose primary is denied after %i ms leaves its replica a %s',
-    async (kind, denialMs, role, tilt) => {
+    async ([kind, denialMs, role, tilt], context) => {
+      // The name server knows this container until it stops.
+      const host = `${kind}-${role}`;
       let exists = true;
       let isServing = true;
       const respond = (query: Buffer, { port, address }: RemoteInfo): void => {
-        if (!query.includes('container')) return;
+        if (!query.includes(host)) return;
         const response = responseTo(query, exists);
         setTimeout(() => isServing && names.send(response, port, address), exists ? 0 : denialMs);
       };
       names.on('message', respond);
-      const before = programs.length;
-      onTestFinished(() => {
+      const own: ChildProcess[] = [];
+      context.onTestFinished(() => {
         isServing = false;
         names.off('message', respond);
-        for (const program of programs.slice(before)) program.kill('SIGKILL');
+        for (const program of own) program.kill('SIGKILL');
       });
       const [primary, replica, port] = [await freePort(), await freePort(), await freePort()];
       const server = [
@@ -172,7 +172,8 @@ describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-serve
         '0',
       ];
       const container = launch(...server, '--port', String(primary));
-      launch(...server, '--port', String(replica), '--replicaof', '127.0.0.1', String(primary));
+      const follows = ['--replicaof', '127.0.0.1', String(primary), '--dbfilename', `${host}.rdb`];
+      own.push(container, launch(...server, '--port', String(replica), ...follows));
       (await connected(replica)).close();
       await until(
         () => field({ port: replica }, 'master_link_status'),
@@ -181,12 +182,10 @@ describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-serve
       const file = join(directory, `${port}.conf`);
       writeFileSync(
         file,
-        `port ${port}\nbind 127.0.0.1\nsentinel resolve-hostnames yes\nsentinel monitor m ${CONTAINER} ${primary} 1\nsentinel down-after-milliseconds m 3000\n`,
+        `port ${port}\nbind 127.0.0.1\nsentinel resolve-hostnames yes\nsentinel monitor m ${host}.test ${primary} 1\nsentinel down-after-milliseconds m 3000\n`,
       );
-      launchWith(
-        'nameserver 127.0.0.1\n',
-        ...(kind === 'redis' ? ['redis-server', file, '--sentinel'] : [process.execPath, SENTINEL, file]),
-      );
+      const words = kind === 'redis' ? ['redis-server', file, '--sentinel'] : [process.execPath, SENTINEL, file];
+      own.push(launchWith('nameserver 127.0.0.1\n', ...words));
       const sentinel = await connected(port);
       await until(
         async () => String(await sentinel.run('SENTINEL', 'REPLICAS', 'm')),

@@ -161,7 +161,7 @@ describe('findings', () => {
     if (again === null) return;
     const outcomes = run(again.scenario);
     expect(outcomes.flatMap(({ problems }) => problems)).toEqual([]);
-    expect(verificationOf(suspect, run(suspect.proof.scenario), outcomes)).toMatchObject({ verified: true });
+    expect(verificationOf(suspect, shown, outcomes)).toMatchObject({ verified: true });
   });
 
   test('a long failover-timeout is not blamed for an outage that min-replicas-to-write makes', () => {
