@@ -6,8 +6,22 @@ const refuse = (message: string): never => {
   process.exit(2);
 };
 
-/** As `parseArgs`; does not come back where the command line is wrong. */
+const usageOf = ({ options = {} }: ParseArgsConfig): string =>
+  [
+    'Options (CONTRIBUTING.md explains them):',
+    ...Object.entries(options).map(([name, { type, default: usual }]) =>
+      type === 'boolean'
+        ? `  --${name}`
+        : `  --${name} VALUE${usual === undefined ? '' : ` (default: ${String(usual)})`}`,
+    ),
+  ].join('\n');
+
+/** As `parseArgs`; does not come back where the command line is wrong, or asks for help. */
 export const flagsOf = <Config extends ParseArgsConfig>(config: Config): ReturnType<typeof parseArgs<Config>> => {
+  if (process.argv.includes('--help')) {
+    process.stdout.write(`${usageOf(config)}\n`);
+    process.exit(0);
+  }
   try {
     return parseArgs(config);
   } catch (error) {

@@ -1,7 +1,7 @@
 /**
  * Appends the results of each test file to the file `FAULTLINE_RESULTS`, as soon as it has ended. A line is a kind, a tab
  * and a subject: `passed`, `failed` or `skipped` for a test, `took` with the seconds of a file, and `done` for a file
- * without a failure.
+ * without a failure. At the end, it prints what the skipped tests need.
  */
 import { appendFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';
@@ -33,5 +33,9 @@ export const resultsReporter: Reporter = {
   onTestModuleEnd: (module) => {
     const file = process.env['FAULTLINE_RESULTS'];
     if (file !== undefined) appendFileSync(file, linesOf(module).join(''));
+  },
+  onTestRunEnd: (modules) => {
+    const skipped = modules.flatMap((module) => [...module.children.allTests('skipped')].map(({ name }) => name));
+    for (const name of new Set(skipped)) if (name.startsWith('needs ')) process.stdout.write(`Skipped: what ${name}\n`);
   },
 };

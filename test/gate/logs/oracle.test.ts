@@ -7,7 +7,7 @@ import { unsupportedIn } from '../../../scenarios/node/binary/unsupported.ts';
 import { type ResolvedScenario, expandScenario } from '../../../sim/index.ts';
 import { resolvedScenario } from '../../simulation/resolved.ts';
 import { requireTool } from '../../support/requireTool.ts';
-import { skipUnlessDue, sampleOf } from '../../support/shares.ts';
+import { sampleOf, skipUnlessDue, skipUnlessNightly } from '../../support/shares.ts';
 import { requireVersions } from '../../support/versionPrograms.ts';
 import { DEFECTS } from '../causes/defects.ts';
 import { withDefect } from '../causes/healthy.ts';
@@ -62,6 +62,7 @@ const oracle = (): void => {
 
   test.for(CASES)('%s on %s', { timeout: 900_000 }, ([name, version, scenario], context) => {
     if (name === SLOW) skipUnlessDue(context);
+    if (name === 'cluster/hundred-nodes') skipUnlessNightly(context);
     const run = recorded({ ...scenario, topology: withVersions(scenario.topology, version) }, 1, version);
     const judged = (damage: Damage, seed: string, collect: (typeof COLLECTORS)[string]): Judge | null => {
       const { lines, skews } = linesOf(run, damage, seed);
