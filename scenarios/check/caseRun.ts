@@ -286,9 +286,12 @@ const unservedIn = (report: RunReport): Unserved | null => {
   );
   if (found === undefined) return null;
   const error = usualError(report.clients ?? []);
-  if (error === null || !['service.stillFail', 'service.noneServed'].includes(found.phrase?.code ?? ''))
-    return { text: found.detail, ...(found.phrase === undefined ? {} : { phrase: found.phrase }) };
-  return statement(said`writes were rejected with ${error}`);
+  if (error !== null && ['service.stillFail', 'service.noneServed'].includes(found.phrase?.code ?? ''))
+    return statement(said`writes were rejected with ${error}`);
+  const { detail, excuse, excusePhrase } = found;
+  if (excuse !== undefined && !detail.includes(excuse))
+    return statement(phrase('both', { first: found.phrase ?? detail, second: excusePhrase ?? excuse }));
+  return { text: detail, ...(found.phrase === undefined ? {} : { phrase: found.phrase }) };
 };
 
 /** What caused the harm of a run. Each is absent if there was no such harm, or if the run does not show its cause. */

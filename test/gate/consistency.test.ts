@@ -60,9 +60,19 @@ const expectFindingsAgree = ({ report: { faults }, findings, topology }: Deploym
   }
 };
 
-const expectConsistent = async (file: DeploymentFile, options: NodeCheckOptions = {}): Promise<DeploymentCheck> => {
+/** `mayFailAlone`: its servers may run out of memory without any fault. */
+const expectConsistent = async (
+  file: DeploymentFile,
+  options: NodeCheckOptions = {},
+  mayFailAlone = false,
+): Promise<DeploymentCheck> => {
   const result = await checkDeployment([file], { require: 'rpo<=2s', ...options });
   const { report, required } = result;
+  if (mayFailAlone && report.unserved !== undefined) {
+    expect(report.unserved).toContain('exceeded its memory limit');
+    expect([result.ok, report.faults]).toEqual([false, []]);
+    return result;
+  }
   expect(report.unserved).toBeUndefined();
   expect(report.faults.flatMap(({ problems }) => problems)).toEqual([]);
   // The runs of findings and rollouts must hold the simulator's invariants too.
@@ -107,10 +117,9 @@ describe('all parts of a report agree', () => {
           fc.constantFrom('1MB/s', '20MB/s'),
           async (settings, limit, writeRate) => {
             const file = limited(composeFile({ ...settings, needsReplica: false }), limit);
-            expectKept(
-              settings,
-              await expectConsistent(file, { size: { data: '2GB', writeRate }, seeds: 1, ...NARROWED }),
-            );
+            const options = { size: { data: '2GB', writeRate }, seeds: 1, ...NARROWED };
+            // A fork can double the memory.
+            expectKept(settings, await expectConsistent(file, options, limit !== '8g'));
           },
         ),
         sampled(`consistency ${kind} with a size`, 4, 1),

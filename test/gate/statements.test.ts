@@ -112,6 +112,14 @@ describe('the table', () => {
     expect(faults.map(({ availability }) => availability)).toEqual([expected]);
   });
 
+  test('a deployment that runs out of memory without a fault is not checked, and the report says why', async () => {
+    const { text } = composeFile({ ...SENTINEL, persistence: 'rdb', restart: 'no', replicas: 1 });
+    const limited = compose(text.replace(/^( +)restart:/gm, '$1mem_limit: 3g\n$&'));
+    const { ok, report } = await check(limited, { size: { data: '2GB', writeRate: '20MB/s' } });
+    expect(ok).toBe(false);
+    expect(report.unserved).toMatch(/main was killed because it exceeded its memory limit .* while writing a snapshot/);
+  });
+
   test('data that a server is still loading is not lost', async () => {
     const file = composeFile({ kind: 'replication', persistence: 'everysec', hasVolumes: true, restart: 'always' });
     const text = file.text.replace(/^( +)restart:/gm, '$1mem_limit: 8g\n$&').replaceAll('--save "" ', '');
