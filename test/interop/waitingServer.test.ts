@@ -47,7 +47,9 @@ describe('shutdown, compared with redis-server 7.0', () =>
     );
 
     test.each(KINDS)('%s: a signal waits for a paused cron, and SHUTDOWN ABORT cancels it', (kind) =>
-      ObservedServer.during(kind, '', async ({ client, process: { pid, log, how, cli } }) => {
+      ObservedServer.during(kind, '', async (server) => {
+        const { client } = server;
+        const { pid, log, how, cli } = server.process;
         const signal = async (count: number): Promise<void> => {
           await client.run('DEBUG', 'PAUSE-CRON', '1');
           process.kill(pid, 'SIGTERM');
@@ -57,7 +59,9 @@ describe('shutdown, compared with redis-server 7.0', () =>
         expect(cli('SHUTDOWN', 'ABORT')).toBe('OK');
         expect(cli('SHUTDOWN', 'ABORT')).toContain('No shutdown in progress');
         await signal(2);
-        expect(cli('DEBUG', 'PAUSE-CRON', '0')).toBe('OK');
+        expect(cli('PING')).toBe('PONG');
+        // The cron may end the server before this reply is written.
+        server.send('DEBUG PAUSE-CRON 0\r\n');
         await expect.poll(how, PATIENTLY).toBe(0);
       }),
     );
