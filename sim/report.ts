@@ -1,7 +1,7 @@
 /** What a run says at its end: the JSON document of `faultline run`, with the names that others build on. */
 import type { Managed } from './topology/managed.ts';
 import type { Causes } from './why/causes.ts';
-import type { RunExplanation } from './explain/step.ts';
+import type { RunExplanation } from './story/step.ts';
 import type { NodeHistory, RunOutcome } from './outcome/outcome.ts';
 import type { Phrase, Wording } from './text/phrase.ts';
 import type { PlanEntry, Timers, Verdict } from './scenario.ts';

@@ -51,7 +51,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/importers',
   'sim/app',
   'sim/outcome',
-  'sim/explain',
+  'sim/story',
   'sim/run',
   'sim/validate',
   'sim/live',

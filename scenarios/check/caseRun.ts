@@ -24,7 +24,7 @@ import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { APPS_CHECK } from '../../sim/verify/evidence/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
 import type { Statement } from '../../sim/outcome/outcome.ts';
-import { usualError } from '../../sim/explain/downtimeAccount.ts';
+import { usualError } from '../../sim/story/downtimeAccount.ts';
 import { FAULT_MS, WAITING_CLIENT } from './caseScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';

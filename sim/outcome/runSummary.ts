@@ -1,6 +1,6 @@
 /**
  * The summary of a run, one line for each topic: what was injected, what was lost, for how long, and what the
- * result assumes. `sim/explain/accounts.ts` adds the causes.
+ * result assumes. `sim/story/accounts.ts` adds the causes.
  */
 import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
 import type { RunReport } from '../report.ts';

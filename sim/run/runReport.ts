@@ -15,7 +15,7 @@ import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
 import { type Call, describeCall, describeResult } from '../client/call.ts';
 import type { History } from '../client/history.ts';
-import { withExplanation } from '../explain/explain.ts';
+import { withExplanation } from '../story/explanation.ts';
 import type { Measured } from '../outcome/figures.ts';
 import {
   boundFailures,

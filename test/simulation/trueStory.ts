@@ -2,8 +2,8 @@
 import { expect } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { korean } from '../../scenarios/locale/ko/index.ts';
-import { stepPhrases } from '../../sim/explain/stepWords.ts';
-import { CHAIN_MAX, whyOf } from '../../sim/explain/why.ts';
+import { stepPhrases } from '../../sim/story/stepWords.ts';
+import { CHAIN_MAX, whyOf } from '../../sim/story/why.ts';
 import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
 import { downtimeMsOf } from '../../sim/outcome/figures.ts';
 import { inWords } from '../../sim/text/phrase.ts';

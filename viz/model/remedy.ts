@@ -4,7 +4,7 @@
  * Always holds: a remedy is offered only after it has helped with several seeds, at an affordable cost.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
-import { anomaliesOf } from '../../sim/explain/dataSteps.ts';
+import { anomaliesOf } from '../../sim/story/dataSteps.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { runInSteps } from '../../sim/run/run.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';

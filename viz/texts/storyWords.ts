@@ -1,5 +1,5 @@
 /** A moment of a story in words: its sentence, and its reason. */
-import { stepPhrases } from '../../sim/explain/stepWords.ts';
+import { stepPhrases } from '../../sim/story/stepWords.ts';
 import { instant } from '../../sim/text/wording.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { phrased, text } from './text.ts';

@@ -1,7 +1,7 @@
 /** Why something happened: the chain of the run's explanation, a step on each line. The web UI shows the same chain. */
-import type { RunExplanation } from '../../../sim/explain/step.ts';
-import { stepPhrases } from '../../../sim/explain/stepWords.ts';
-import { whyOf } from '../../../sim/explain/why.ts';
+import type { RunExplanation } from '../../../sim/story/step.ts';
+import { stepPhrases } from '../../../sim/story/stepWords.ts';
+import { whyOf } from '../../../sim/story/why.ts';
 import type { ClusterFailoverReport, FailoverReport, RunReport } from '../../../sim/report.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, seconds, wrap } from './tables.ts';

@@ -3,8 +3,8 @@
  * moves, so it also tells exactly what will happen unless the user acts.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { ExplanationStep } from '../../../sim/explain/step.ts';
-import { isOneOf } from '../../../sim/explain/course.ts';
+import type { ExplanationStep } from '../../../sim/story/step.ts';
+import { isOneOf } from '../../../sim/story/course.ts';
 import type { Sentence } from '../story/storyMoment.ts';
 import { Sandbox } from './sandbox.ts';
 import { END_MICROS, type Script, START_MICROS } from './script.ts';

@@ -1,7 +1,7 @@
 /** The chain that answers "Why?" for a moment of the story, a record, or the run as a whole. */
-import { lastCopyOf } from '../../../sim/explain/dataSteps.ts';
-import type { ExplanationStep } from '../../../sim/explain/step.ts';
-import { whyOf } from '../../../sim/explain/why.ts';
+import { lastCopyOf } from '../../../sim/story/dataSteps.ts';
+import type { ExplanationStep } from '../../../sim/story/step.ts';
+import { whyOf } from '../../../sim/story/why.ts';
 import type { LostWrite } from '../../../sim/report.ts';
 import type { MomentKind } from '../moments.ts';
 import { momentOf } from './story.ts';

@@ -4,8 +4,8 @@
  * Always holds: it has the beginning, the outcome, what triggered that outcome, whatever blocked recovery, and every
  * action of the user. Other steps fill the room that is left.
  */
-import type { ExplanationStep } from '../../../sim/explain/step.ts';
-import { ancestorsOf, withoutRepeats } from '../../../sim/explain/why.ts';
+import type { ExplanationStep } from '../../../sim/story/step.ts';
+import { ancestorsOf, withoutRepeats } from '../../../sim/story/why.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { NONE } from '../recording.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';

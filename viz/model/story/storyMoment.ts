@@ -1,5 +1,5 @@
-/** What a story is made of: steps of the run's explanation (`sim/explain`), placed on the page's timeline. */
-import type { ExplanationStep } from '../../../sim/explain/step.ts';
+/** What a story is made of: steps of the run's explanation (`sim/story`), placed on the page's timeline. */
+import type { ExplanationStep } from '../../../sim/story/step.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { FaultSpan } from '../faults.ts';
 import type { Lane } from '../lanes.ts';

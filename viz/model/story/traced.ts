@@ -1,6 +1,6 @@
 /** Explains a run of which only the trace is left. Its nodes' addresses are unknown, so it says less. */
-import { withExplanation } from '../../../sim/explain/explain.ts';
-import { MilestoneLog } from '../../../sim/explain/milestones.ts';
+import { withExplanation } from '../../../sim/story/explanation.ts';
+import { MilestoneLog } from '../../../sim/story/milestones.ts';
 import { domainEventsOf } from '../mechanism/domainEvents.ts';
 import type { Played } from '../play.ts';
 import { decisionsOf } from './why.ts';

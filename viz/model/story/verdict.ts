@@ -1,5 +1,5 @@
 /** The outcome of a run in a few words. It computes nothing: each pill renders a value of the report. */
-import { anomaliesOf, lockConflictOf } from '../../../sim/explain/dataSteps.ts';
+import { anomaliesOf, lockConflictOf } from '../../../sim/story/dataSteps.ts';
 import { harmPhrases, harmsOf } from '../../../sim/outcome/appFigures.ts';
 import { CONSOLES } from '../sandbox/setup.ts';
 import type { ClientGroup, Downtime, RunOutcome } from '../../../sim/outcome/outcome.ts';

@@ -3,7 +3,7 @@
  * them.
  */
 import { describe, expect, test } from 'vitest';
-import { lockConflictOf } from '../../../../../sim/explain/dataSteps.ts';
+import { lockConflictOf } from '../../../../../sim/story/dataSteps.ts';
 import { buildBands } from '../../../../../viz/model/story/bands.ts';
 import { Board, type BoardServer, type BoardState } from '../../../../../viz/model/story/boardState.ts';
 import { FLIGHT_KINDS } from '../../../../../viz/model/story/flights.ts';
