@@ -3,8 +3,22 @@ import type { Managed } from './topology/managed.ts';
 import type { Causes } from './why/causes.ts';
 import type { RunExplanation } from './story/step.ts';
 import type { NodeHistory, RunOutcome } from './outcome/outcome.ts';
+import type { LossRule } from './text/lossPhrases.ts';
 import type { Phrase, Wording } from './text/phrase.ts';
 import type { PlanEntry, Timers, Verdict } from './scenario.ts';
+
+/**
+ * What became of one copy of a lost write:
+ *
+ * - `died`: it was lost with the memory of its process.
+ * - `discarded`: another node's data replaced it.
+ * - `kept`: it is still there, but clients are not sent to it.
+ * - `moved`: MIGRATE gave it to another node.
+ * - `taken`: a command, or a move of the key or slot, removed it.
+ * - `evicted`: it was deleted or rejected for lack of memory.
+ * - `promoted`: the node was promoted without it.
+ */
+export type CopyFate = 'died' | 'discarded' | 'kept' | 'moved' | 'taken' | 'evicted' | 'promoted' | 'unexplained';
 
 /**
  * One step in the explanation of a lost write: what happened to one copy, and the rule under which that is expected.
@@ -22,6 +36,11 @@ export interface CauseStep {
   /** `what` in localisable form. `rulePhrase` is the same for `rule`. */
   readonly phrase?: Phrase;
   readonly rulePhrase?: Phrase;
+  /** The kind of `what`. Absent in reports of earlier versions, like `ruleId`, which identifies `rule`. */
+  readonly fate?: CopyFate;
+  readonly ruleId?: LossRule;
+  /** The primary that evicted the key. */
+  readonly by?: string;
 }
 
 /** An acknowledged write that was lost, and why. */
@@ -30,6 +49,8 @@ export interface LostWrite {
   readonly operation: string;
   readonly invokedMs: number;
   readonly acknowledgedMs: number;
+  /** The server that executed it. Absent if that is not known. */
+  readonly node?: string;
   /** The replication position at which the write was executed, as `id:offset`. `null` if no node executed it. */
   readonly position: string | null;
   /** Number of replicas that WAIT reported to have the write. `null` if no WAIT was sent or it got no reply. */
@@ -85,6 +106,14 @@ export interface EvidenceCall {
   readonly result: string | null;
 }
 
+/** A lock that two clients held at the same time, from `atMs` on. */
+export interface LockConflict {
+  readonly key: string;
+  readonly clients: readonly string[];
+  readonly atMs: number;
+  readonly forMs: number;
+}
+
 /** The result of one invariant. */
 export interface VerdictReport {
   /** The name of the invariant. */
@@ -106,6 +135,8 @@ export interface VerdictReport {
   readonly event?: number;
   /** For a violated consistency invariant: calls that cannot all be correct, sorted by invocation time. */
   readonly evidence?: readonly EvidenceCall[];
+  /** For a violated `lock-exclusion`: the first conflict. */
+  readonly lock?: LockConflict;
   /**
    * Set for a custom `sometimes` assertion, which must hold in at least one run of a campaign rather than in every run.
    */
@@ -131,6 +162,12 @@ export interface StrikeReport {
   readonly atMs: number | null;
   /** What the target resolved to. */
   readonly resolved: string | null;
+  /** The processes or machines that it hit. Absent if it matched nothing, and in reports of earlier versions. */
+  readonly targets?: readonly string[];
+  /** The machines in each group of a partition, or at the two ends of the affected links if the step names both. */
+  readonly sides?: readonly (readonly string[])[];
+  /** When a fault ended, or an action reported its last result. Absent if neither happened. */
+  readonly endedMs?: number;
   /** What the step did, or the server's reply. */
   readonly outcome: string;
   /** `outcome` in localisable form. Absent if the outcome is a server reply. */

@@ -111,10 +111,10 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'engine/scripting': ['fengari'],
   sim: ['diff', 'seedrandom', 'yaml'],
   'scenarios/node': ['acorn', 'yaml'],
+  'scenarios/node/io': ['cli-table3', 'picocolors', 'string-width', 'wrap-ansi'],
   'scenarios/api': ['fast-check'],
   'scenarios/cli': [
     'commander',
-    'cli-table3',
     'cli-progress',
     'junit-report-builder',
     'picocolors',

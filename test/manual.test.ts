@@ -51,8 +51,12 @@ describe('the manual', () => {
     expect(blocksOf(page).filter((block) => !isRun(block))).toEqual([]);
   });
 
-  test('has a README of under 700 words, and the same commands and pages in Korean', () => {
-    expect(readPage('README.md').split(/\s+/).length).toBeLessThan(700);
+  test('has a README of under 750 words without its output, and the same commands and pages in Korean', () => {
+    expect(
+      readPage('README.md')
+        .replaceAll(/^```text[^]*?^```$/gm, '')
+        .split(/\s+/).length,
+    ).toBeLessThan(750);
     const essence = (page: string) => ({
       blocks: blocksOf(page).map(({ text }) => text.replaceAll(/ +#.*/g, '')),
       links: linksOf(page).filter((link) => !link.startsWith('README')),

@@ -149,6 +149,17 @@ const checkModuleState = (source: Source): readonly string[] => {
   return [...variables, ...collections, ...statics];
 };
 
+/** A story reads recorded facts, so that rewording a message cannot change it. */
+const checkStory = (source: Source): readonly string[] =>
+  source.path.startsWith('sim/story/')
+    ? findAll(
+        source,
+        source.code,
+        /hrase\??\.(?:code|values)|\.test\((?:inWords|text)\b/g,
+        ([found]) => `${found}: record it as a fact`,
+      )
+    : [];
+
 const checkHeader = (source: Source): readonly string[] =>
   /^(?:#!.*\n)?\/\*\*/.test(source.text) ? [] : [`${source.path}:1: does not open with what it is for (/** … */)`];
 
@@ -244,6 +255,7 @@ describe('conventions', () => {
   test('engine and sim use callbacks', () => expect(complaintsOf(checkCallbacks)).toEqual([]));
   test('no module holds state', () => expect(complaintsOf(checkModuleState)).toEqual([]));
   test('every file says what it is for', () => expect(complaintsOf(checkHeader)).toEqual([]));
+  test('no story branches on a message', () => expect(complaintsOf(checkStory)).toEqual([]));
   test('exports have names', () => expect(complaintsOf(checkExports)).toEqual([]));
   test('every mark of the catalogue is made somewhere', () => {
     expect(Object.keys(MARKS).length).toBeGreaterThan(40);

@@ -254,6 +254,7 @@ const failedRun = ({ scenario, code, saveTo }: Setup, result: SeedResult, proper
           failures: result.report.failures,
           frames: [],
           ...(result.report.outcome === undefined ? {} : { outcome: result.report.outcome }),
+          ...(result.report.explanation?.account && { account: result.report.explanation.account }),
         }
       : { failures: [result.error], frames: result.frames }),
     replay: saveTo === null || !canBeSaved(code) ? null : unguarded(saveSeed(saveTo, expanded, result, code, property)),

@@ -2,10 +2,13 @@
 import type { NeverExercised } from '../../sim/explore/coverage.ts';
 import type { RunOutcome } from '../../sim/outcome/outcome.ts';
 import type { PlanEntry, PlanTime } from '../../sim/scenario.ts';
+import type { RunAccount } from '../../sim/story/account.ts';
 import { describeTarget } from '../authoring/describeEntry.ts';
 import { guarded } from '../../sim/text/command.ts';
+import { quotedAccount } from '../node/io/accountText.ts';
 import { shrinkLine } from '../node/io/replayLine.ts';
 import { MICROS_PER_SECOND, MS_PER_SECOND } from '../../engine/core/units.ts';
+import { indent } from '../node/io/tables.ts';
 
 /** A run that failed. */
 export interface FailedRun {
@@ -16,6 +19,8 @@ export interface FailedRun {
   readonly failures: readonly string[];
   /** The run's data loss and downtime. Absent if the run ended with an error. */
   readonly outcome?: RunOutcome;
+  /** What happened in the run. Absent like `outcome`. */
+  readonly account?: RunAccount;
   /** If your code threw an error: its stack frames, innermost first. */
   readonly frames: readonly string[];
   /** If the property threw: what it threw, such as a failed assertion. */
@@ -54,7 +59,7 @@ const runLines = ({
   seed,
   plan,
   failures,
-  outcome,
+  account,
   frames,
   replay,
   hasOwn,
@@ -64,9 +69,7 @@ const runLines = ({
   `seed ${seed}`,
   ...failures.map((failure) => `  ${failure}`),
   ...frames.map((frame) => `    at ${frame}`),
-  ...(outcome?.summary ?? [])
-    .filter(({ topic }) => topic === 'data' || topic === 'downtime')
-    .map(({ text }) => `  ${text}`),
+  ...(account === undefined ? [] : [indent(quotedAccount(account))]),
   '  plan:',
   ...plan.map((entry) => `    ${planLine(entry)}`),
   ...(replay === null ? [] : [`  reproduce: ${guarded(replay)}`]),

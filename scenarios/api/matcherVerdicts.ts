@@ -4,8 +4,10 @@ import type { DataLoss, Downtime, Measurement, RunOutcome } from '../../sim/outc
 import { type Severity, worstOf } from '../../sim/outcome/severity.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { hasField } from '../../sim/schema/field.ts';
+import type { RunAccount } from '../../sim/story/account.ts';
 import { checkArgument, fitting } from '../authoring/checkOptions.ts';
 import type { DeploymentCheck } from '../check/checkDeployment.ts';
+import { quotedAccount } from '../node/io/accountText.ts';
 import { originOf } from '../node/runner/reproducible.ts';
 import type { Exploration } from './explore.ts';
 import { failureText } from './libraryFailure.ts';
@@ -93,6 +95,12 @@ const omittedIn = (check: DeploymentCheck, quantity: Bound<unknown>['quantity'])
     : `the deployment has parts that are not modelled; to judge it without them, pass accept: ${JSON.stringify(names)}`;
 };
 
+/** A check keeps no accounts, and an exploration only those of its failed runs. */
+const accountIn = (result: Result, seed: number): RunAccount | undefined => {
+  if ('traceHash' in result) return result.explanation?.account;
+  return 'failed' in result ? result.failed.find((run) => run.seed === seed)?.account : undefined;
+};
+
 /** The seed, what happened, and the replay command. */
 const caseLines = (
   result: Result,
@@ -103,7 +111,12 @@ const caseLines = (
   const origin = originOf(result);
   const seed = (measurement === undefined ? undefined : origin?.seedOf?.(measurement)) ?? shown;
   const copied = 'traceHash' in result ? [`reproduce: ${result.replay}`] : [];
-  return [`${name}, seed ${seed}: ${what}`, ...(origin?.reproduce(seed, measurement) ?? copied)];
+  const account = quotedAccount(accountIn(result, seed));
+  return [
+    `${name}, seed ${seed}: ${what}`,
+    ...(account === '' ? [] : ['', account, '']),
+    ...(origin?.reproduce(seed, measurement) ?? copied),
+  ];
 };
 
 /** Whether every run is within the bound. The explanation is about the worst one. */

@@ -124,7 +124,7 @@ export const SHORT_EXAMPLES = (): Readonly<Record<string, string>> => ({
   ]),
   new: examples([['faultline new my-failover my-compose.yaml', '']]),
   schema: examples([['faultline schema > scenario.schema.json', '']]),
-  quorum: examples([['faultline quorum --only sentinel --sentinels 5', '']]),
+  quorum: examples([['faultline quorum --only sentinel --sentinels 5', say`Is quorum 2 enough for 5 sentinels?`]]),
   compare: examples([['sudo faultline compare sentinel/primary-killed --runs 3', '']]),
 });
 

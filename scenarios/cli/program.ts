@@ -234,10 +234,10 @@ const addReplay = (program: Command, finish: (status: number) => void): void => 
 const addQuorum = (program: Command, finish: (status: number) => void): void => {
   program
     .command('quorum')
-    .description(say`Simulate every case in the Sentinel and Cluster availability tables`)
+    .description(say`Show how many sentinels, or cluster primaries, can fail before failover stops working`)
     .option(
       '--seeds <count>',
-      say`Run this many seeds per Sentinel case, and a fifth as many per Cluster case (default: 20)`,
+      say`Run this many seeds per Sentinel case, and a fifth as many per Cluster case (default: 1, and more where one failure decides)`,
     )
     .option('--seed <seed>', say`Start from this seed (default: 1)`)
     .option('--sentinels <count>', say`Test up to this many sentinels (default: 7)`)
@@ -360,6 +360,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option('--github', say`Print GitHub Actions annotations`)
     .option('--json', say`Print one JSON document to standard output`)
     .option('--quiet', say`Print one line per scenario and per failure`)
+    .option('--verbose', say`Also list what was never reached, and all distributions`)
     .addHelpText('after', EXPLORE_EXAMPLES())
     .action(async (targets: string[], flags: ExploreFlags) =>
       finish(await (await import('./explore/exploreCommand.ts')).exploreCommand(targets, flags)),
@@ -400,6 +401,7 @@ const addDistributed = (program: Command, finish: (status: number) => void): voi
     .option('--github', say`Print GitHub Actions annotations`)
     .option('--json', say`Print one JSON document to standard output`)
     .option('--quiet', say`Print one line per scenario and per failure`)
+    .option('--verbose', say`Also list what was never reached, and all distributions`)
     .action(async (reports: string[], flags: MergeFlags) =>
       finish(await (await import('./explore/mergeCommand.ts')).mergeCommand(reports, flags)),
     );

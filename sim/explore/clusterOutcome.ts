@@ -1,9 +1,11 @@
 /**
  * What a cluster serves after some of its primaries failed: all slots, some, or none, according to the living nodes.
- * The run ends when all slots are served again, or at a time after which nothing can change.
+ * The run ends when all slots are served again, when the nodes have reached their verdicts and none tries to fail
+ * over, or at the horizon.
  */
 import { NO_BUGS, NO_CLUSTER_BUGS, NO_SENTINEL_BUGS, SLOTS, ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
+import type { DomainEvent } from '../events/domainEvent.ts';
 import type { ClusterView } from '../verify/views/clusterView.ts';
 import { NOBODY_SERVES } from '../verify/views/serving.ts';
 import type { ResolvedScenario } from '../scenario.ts';
@@ -27,9 +29,20 @@ export interface ClusterQuestion {
   readonly lastStrikeMs: number;
   /** How long to wait after the last fault. */
   readonly horizonMs: number;
+  /** Stop sooner if no election has begun, and no node has changed its mind for this long. */
+  readonly quietMs?: number;
 }
 
 const STEP_MS = 100;
+const CHANGES: readonly DomainEvent['kind'][] = [
+  'suspected',
+  'failed',
+  'toldFailed',
+  'role',
+  'slotsAssigned',
+  'clusterUp',
+  'clusterDown',
+];
 /** Time for news to reach all nodes, before their slot maps are compared. */
 const SPREAD_MS = 5000;
 
@@ -43,6 +56,7 @@ export const observeCluster = (question: ClusterQuestion, seed: number): Cluster
     kernel,
     observers: {
       tree,
+      events,
       clusterWatch: { views, checks },
     },
   } = world;
@@ -53,14 +67,22 @@ export const observeCluster = (question: ClusterQuestion, seed: number): Cluster
   kernel.runUntil(micros(question.lastStrikeMs * MICROS_PER_MS + 1));
   const until = micros((question.lastStrikeMs + question.horizonMs) * MICROS_PER_MS);
   let recoveredMs: number | null = null;
-  while (kernel.now < until) {
-    kernel.runUntil(micros(kernel.now + STEP_MS * MICROS_PER_MS));
-    if (servedBy(views) !== SLOTS) continue;
+  let [changedAt, hasElection] = [kernel.now, false];
+  events.subscribe(({ kind }) => {
+    if (CHANGES.includes(kind)) changedAt = kernel.now;
+    hasElection ||= kind === 'candidate';
+  });
+  const isDecided = (): boolean =>
+    !hasElection && kernel.now - changedAt > (question.quietMs ?? Infinity) * MICROS_PER_MS;
+  while (kernel.now < until && !isDecided()) {
+    const since = kernel.now;
+    kernel.runUntil(micros(since + STEP_MS * MICROS_PER_MS));
+    if (changedAt < since || servedBy(views) !== SLOTS) continue;
     recoveredMs = Math.floor(kernel.now / MICROS_PER_MS) - question.lastStrikeMs;
     break;
   }
   const served = servedBy(views);
-  kernel.runUntil(micros(kernel.now + SPREAD_MS * MICROS_PER_MS));
+  if (!isDecided()) kernel.runUntil(micros(kernel.now + SPREAD_MS * MICROS_PER_MS));
   const state = {
     tree,
     views: world.views,
@@ -81,10 +103,8 @@ export const observeCluster = (question: ClusterQuestion, seed: number): Cluster
 
 /** Slots that some living node has by its own map, while it finds the cluster to be ok. */
 const servedBy = (views: readonly ClusterView[]): number => {
-  const served = new Set<number>();
-  for (const view of views) {
-    if (!view.isAlive || !view.isOk || view.id === null) continue;
-    for (const [slot, owner] of view.owners.entries()) if (owner === view.id) served.add(slot);
-  }
-  return served.size;
+  const serving = views.filter(({ isAlive, isOk, id }) => isAlive && isOk && id !== null);
+  let served = 0;
+  for (let slot = 0; slot < SLOTS; slot++) if (serving.some(({ owners, id }) => owners[slot] === id)) served++;
+  return served;
 };

@@ -2,8 +2,8 @@
  * Watches one failover from the fault to its outcome: whether the primary was found objectively down, whether a leader
  * was elected, and when the switch came. The run ends then, since tables need thousands of such runs.
  *
- * A run ends at the switch, after a number of tries, or when no sentinel has begun one in time. A try is a round of
- * `+try-failover`; if votes are split, several sentinels try in the same round.
+ * A run ends at the switch, after a number of tries, when a candidate has lost with the votes of all that are left, or
+ * when none tries although all see the primary as down. A try is a round of `+try-failover`; if votes are split, several sentinels try in the same round.
  */
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -35,6 +35,8 @@ export interface FailoverQuestion {
 
 /** ODOWN comes within down-after and a few questions, so a sentinel that has not begun by then never will. */
 const NO_TRY_MS = 15_000;
+/** Sentinels ask each other once a second. */
+const ASKED_MS = 3000;
 /** A round is over when its election has timed out. */
 const ROUND_MS = 12_000;
 const STEP_MS = 100;
@@ -55,8 +57,8 @@ export const observeFailover = ({ scenario, strikeMs, triesMax }: FailoverQuesti
   kernel.runUntil(micros(strikeMs * MICROS_PER_MS));
   observed.checkPremises(world.sentinels.length);
   kernel.runUntil(micros(kernel.now + 1));
-  const someLive = world.sentinels.some((view) => view.isAlive);
-  if (someLive) while (!observed.isOver()) kernel.runUntil(micros(kernel.now + STEP_MS * MICROS_PER_MS));
+  const living = world.sentinels.filter((view) => view.isAlive).length;
+  if (living > 0) while (!observed.isOver(living)) kernel.runUntil(micros(kernel.now + STEP_MS * MICROS_PER_MS));
   const state = {
     tree,
     views: world.views,
@@ -83,6 +85,10 @@ class Observed {
   failoverMs: number | null = null;
   tries = 0;
   private lastTryMs = 0;
+  /** The most votes with which a candidate has lost. */
+  private votes = 0;
+  /** When each sentinel came to see a primary as down. */
+  private readonly suspicions: Map<string, number> = new Map();
   /** How many sentinels and replicas the sentinels have found. */
   private met = 0;
   private replicas = 0;
@@ -96,8 +102,12 @@ class Observed {
     this.triesMax = triesMax;
   }
 
-  add({ kind, atMs }: DomainEvent): void {
-    if (kind === 'agreed') this.odown = true;
+  add(event: DomainEvent): void {
+    const { kind, node, atMs } = event;
+    if (kind === 'notElected') this.votes = Math.max(this.votes, event.votes);
+    else if (kind === 'suspected' && event.isPrimary) this.suspicions.set(node, atMs);
+    else if (kind === 'cleared' && event.isPrimary) this.suspicions.delete(node);
+    else if (kind === 'agreed') this.odown = true;
     else if (kind === 'elected') this.authorised = true;
     else if (kind === 'sentinelFound') this.met++;
     else if (kind === 'replicaFound') this.replicas++;
@@ -116,10 +126,11 @@ class Observed {
     );
   }
 
-  isOver(): boolean {
-    if (this.failoverMs !== null) return true;
+  isOver(living: number): boolean {
+    if (this.failoverMs !== null || this.votes >= living) return true;
     const nowMs = this.nowMs();
-    if (this.tries === 0) return nowMs - this.strikeMs > NO_TRY_MS;
+    const asked = [...this.suspicions.values()].filter((atMs) => nowMs - atMs > ASKED_MS).length;
+    if (this.tries === 0) return (asked >= living && !this.odown) || nowMs - this.strikeMs > NO_TRY_MS;
     return this.tries >= this.triesMax && nowMs - this.lastTryMs > ROUND_MS;
   }
 }

@@ -101,7 +101,7 @@ const clusterAction = (name: ActionName, scriptOf: ScriptOf, traits: KindTraits)
       const script = place === null ? null : scriptOf(adminParts(parts), entry, place);
       if (process === null || script === null) return null;
       const tool = parts.startTool({ name, password: parts.clusterPassword, script, ended: report });
-      return { resolved: process.name, outcome: phrase('strike.begun', { tool: tool.name }) };
+      return { targets: [process.name], outcome: phrase('strike.begun', { tool: tool.name }) };
     },
     traits,
   );

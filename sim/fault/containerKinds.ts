@@ -34,7 +34,7 @@ const terminate: KindRow['strike'] = (parts, entry, report) => {
   const ends: Wording[] = [];
   return together(
     resolveProcesses(parts, entry.target as string).map((process) => ({
-      resolved: process.name,
+      targets: [process.name],
       ...terminateOne(process, numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), (end) => {
         ends.push(end);
         report(allOf(ends));
@@ -47,7 +47,7 @@ const terminateOne = (
   process: SimProcess,
   graceMs: number,
   ended: (outcome: Wording) => void,
-): Omit<Strike, 'resolved'> => {
+): Omit<Strike, 'targets'> => {
   const { kernel, starts, isStoppedByHand: wasStopped } = process;
   const since = kernel.now;
   const isRunning = process.state !== 'dead';
@@ -126,7 +126,7 @@ const upgrade: KindRow['strike'] = (parts, entry, report) => {
       if (parts.pods.isPod(process.machine)) {
         const isReplaced = parts.pods.replace(process.machine, POD_START_MS, upgraded);
         return {
-          resolved: process.name,
+          targets: [process.name],
           outcome: phrase(isReplaced ? 'strike.terminating' : 'strike.notRunning'),
           reach: { machines: [process.machine], stands: () => process.starts === starts },
         };
@@ -140,7 +140,7 @@ const upgrade: KindRow['strike'] = (parts, entry, report) => {
       if (isRunning) process.terminateWithin(numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), next);
       else next();
       return {
-        resolved: process.name,
+        targets: [process.name],
         outcome: phrase(isRunning ? 'strike.terminating' : 'strike.notRunning'),
         reach: { processes: [process], stands: () => process.starts === starts },
       };
@@ -158,7 +158,7 @@ const newAddress: KindRow['strike'] = (parts, entry, report) => {
   const address = bytes(textOf(entry, 'address'));
   machine.power();
   return {
-    resolved: machine.name,
+    targets: [machine.name],
     outcome: phrase('strike.newAddress', { address }),
     reach: { machines: [machine], stands: () => !machine.isUp },
     undo: () => {

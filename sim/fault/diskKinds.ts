@@ -28,7 +28,7 @@ const diskFault = (
       const end = change(disk, entry);
       disk.observe(name, 1);
       return {
-        resolved: machine.name,
+        targets: [machine.name],
         outcome: phrase(`strike.${name}`),
         reach: { machines: [machine] },
         undo: () => {
@@ -58,7 +58,7 @@ const bitRot: KindRow['strike'] = (parts, entry) => {
   if (process === null) return null;
   const file = textOf(entry, 'file');
   const isHit = process.machine.disk.rot(process.directoryName, bytes(file));
-  return { resolved: process.name, outcome: phrase(isHit ? 'strike.flipped' : 'strike.noFile', { file }) };
+  return { targets: [process.name], outcome: phrase(isHit ? 'strike.flipped' : 'strike.noFile', { file }) };
 };
 
 export const DISK_KINDS: readonly KindRow[] = [

@@ -21,8 +21,12 @@ import type { ActionName, FaultName, KindName } from './kindName.ts';
  * nothing was tested.
  */
 export interface Strike {
-  /** What the target resolved to. */
-  readonly resolved: string;
+  /** The processes or machines that it hit. */
+  readonly targets: readonly string[];
+  /** The groups of a partition, or the two ends of links. Absent if all links of the targets are affected. */
+  readonly sides?: readonly (readonly string[])[];
+  /** What reports show in place of the list of targets. */
+  readonly resolved?: string;
   readonly outcome: Wording;
   /** Ends the fault. Absent if the fault cannot be ended. */
   readonly undo?: () => void;
@@ -149,7 +153,7 @@ export const together = (strikes: readonly Strike[]): Strike | null => {
   const undos = strikes.flatMap(({ undo }) => (undo === undefined ? [] : [undo]));
   const reaches = strikes.flatMap(({ reach }) => (reach === undefined ? [] : [reach]));
   return {
-    resolved: strikes.map(({ resolved }) => resolved).join(' '),
+    targets: strikes.flatMap(({ targets }) => targets),
     outcome: allOf(strikes.map(({ outcome }) => outcome)),
     ...(undos.length === 0 ? {} : { undo: (): void => undos.forEach((undo) => undo()) }),
     ...(reaches.length === 0
@@ -165,21 +169,21 @@ export const together = (strikes: readonly Strike[]): Strike | null => {
 };
 
 export const onProcess =
-  (act: (process: SimProcess, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'resolved'>): KindRow['strike'] =>
+  (act: (process: SimProcess, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'targets'>): KindRow['strike'] =>
   (parts, entry) =>
     together(
       resolveProcesses(parts, entry.target as string).map((process) => ({
-        resolved: process.name,
+        targets: [process.name],
         ...act(process, entry, parts),
       })),
     );
 
 export const onMachine =
-  (act: (machine: Machine, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'resolved'>): KindRow['strike'] =>
+  (act: (machine: Machine, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'targets'>): KindRow['strike'] =>
   (parts, entry) =>
     together(
       resolveMachines(parts, entry.target as string).map((machine) => ({
-        resolved: machine.name,
+        targets: [machine.name],
         ...act(machine, entry, parts),
       })),
     );

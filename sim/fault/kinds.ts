@@ -84,7 +84,7 @@ const sent =
       ),
     );
     return {
-      resolved: process.name,
+      targets: [process.name],
       outcome: phrase('strike.unanswered', { command: words.join(' ') }),
       reach: { processes: [process] },
     };
@@ -282,7 +282,7 @@ export const KINDS: readonly KindRow[] = [
     needs: { primary: target('the new primary') },
     example: { target: 'replica 2', with: { primary: 'a replica' } },
   }),
-  action(HEAL, () => ({ resolved: 'world', outcome: phrase('strike.healed') }), {
+  action(HEAL, () => ({ targets: [], resolved: 'world', outcome: phrase('strike.healed') }), {
     says: 'Ends all active partitions and link faults.',
     label: 'Heal partitions and links',
     needsTarget: false,
@@ -290,8 +290,10 @@ export const KINDS: readonly KindRow[] = [
   action(
     REPAIR,
     (parts, { target: whom }) => {
-      const names = whom === undefined ? ['world'] : resolveProcesses(parts, whom).map(({ name }) => name);
-      return names.length === 0 ? null : { resolved: names.join(' '), outcome: phrase('strike.repaired') };
+      const outcome = phrase('strike.repaired');
+      if (whom === undefined) return { targets: [], resolved: 'world', outcome };
+      const targets = resolveProcesses(parts, whom).map(({ name }) => name);
+      return targets.length === 0 ? null : { targets, outcome };
     },
     {
       says: "Ends all active faults and starts the servers that are down. With a target, it does so only for the target's processes and machines, and leaves partitions and link faults.",

@@ -6,12 +6,12 @@
 import { said } from '../../engine/core/said.ts';
 import type { LinkChange } from '../net/link.ts';
 import type { NetStack } from '../net/netStack.ts';
-import { type Phrase, type Wording, phrase } from '../text/phrase.ts';
+import { type Phrase, phrase } from '../text/phrase.ts';
 import { listed, rateText } from '../text/wording.ts';
 import type { PlanEntry, PlanValue } from '../scenario.ts';
 import { type Parameters, flag, groups, milliseconds, number, target } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
-import { type KindRow, type KindTraits, fault, numberOf, textOf } from './injection.ts';
+import { type KindRow, type KindTraits, fault, numberOf, textOf, type Strike } from './injection.ts';
 import { resolveMachines } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MS_PER_SECOND, MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -32,6 +32,8 @@ const stacksOf = (parts: WorldParts, words: readonly string[]): NetStack[] => {
   }
   return stacks;
 };
+
+const namesOf = (stacks: readonly NetStack[]): readonly string[] => stacks.map(({ name }) => name);
 
 const allStacks = (parts: WorldParts): readonly NetStack[] =>
   [...parts.machines.values()].map((machine) => machine.stack);
@@ -60,12 +62,20 @@ const partition: KindRow['strike'] = (parts, entry) => {
   if (groups.some((group) => group.length === 0)) return null;
   const isOneWay = entry.with?.['oneWay'] === true;
   const cut = isOneWay ? parts.network.cutOneWay(groups[0] ?? [], groups.slice(1).flat()) : parts.network.cut(groups);
-  const resolved = groups.map((group) => group.map((stack) => stack.name).join(' ')).join(' | ');
+  const sides = groups.map(namesOf);
   const paths = groups.map((from, index) => ({
     from,
     to: groups.filter((_, other) => (isOneWay ? index === 0 && other > 0 : other !== index)).flat(),
   }));
-  return { resolved, outcome: phrase('strike.cut'), undo: () => cut.heal(), reach: { paths } };
+  const resolved = sides.map((side) => side.join(' ')).join(' | ');
+  return {
+    targets: sides.flat(),
+    sides,
+    resolved,
+    outcome: phrase('strike.cut'),
+    undo: () => cut.heal(),
+    reach: { paths },
+  };
 };
 
 /**
@@ -87,6 +97,11 @@ const sidesOf = (parts: WorldParts, entry: PlanEntry): Sides | null => {
     : { source, targets, isBothWays: entry.target !== undefined };
 };
 
+const endsOf = (entry: PlanEntry, { source, targets }: Sides): Pick<Strike, 'targets' | 'sides'> => ({
+  targets: namesOf(source),
+  ...(entry.with?.['to'] === undefined ? {} : { sides: [namesOf(source), namesOf(targets)] }),
+});
+
 const linkChange =
   (
     change: (entry: PlanEntry) => LinkChange,
@@ -96,13 +111,15 @@ const linkChange =
     const sides = sidesOf(parts, entry);
     if (sides === null) return null;
     const { source, targets, isBothWays } = sides;
-    const namesOf = (stacks: readonly NetStack[]): Wording => listed(stacks.map(({ name }) => name));
-    const to = entry.with?.['to'] === undefined ? phrase('strike.everyone') : namesOf(targets);
+    const to = entry.with?.['to'] === undefined ? phrase('strike.everyone') : listed(namesOf(targets));
     const undos = [parts.network.changeLinks(source, targets, change(entry))];
     if (isBothWays) undos.push(parts.network.changeLinks(targets, source, change(entry)));
     return {
-      resolved: source.map((stack) => stack.name).join(' '),
-      outcome: describe(entry, phrase(isBothWays ? 'strike.between' : 'strike.fromTo', { from: namesOf(source), to })),
+      ...endsOf(entry, sides),
+      outcome: describe(
+        entry,
+        phrase(isBothWays ? 'strike.between' : 'strike.fromTo', { from: listed(namesOf(source)), to }),
+      ),
       undo: () => undos.forEach((one) => one.undo()),
       reach: { paths: [{ from: source, to: targets }, ...(isBothWays ? [{ from: targets, to: source }] : [])] },
     };
@@ -114,7 +131,7 @@ const reset: KindRow['strike'] = (parts, entry) => {
   if (sides === null) return null;
   const count = parts.network.resetConnections(sides.source, sides.targets);
   return {
-    resolved: sides.source.map((stack) => stack.name).join(' '),
+    ...endsOf(entry, sides),
     outcome: phrase('strike.reset', { count }),
     reach: {
       paths: [

@@ -12,6 +12,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 const silentNames: KindRow['strike'] = ({ network: { names } }) => {
   names.silences++;
   return {
+    targets: [],
     resolved: 'the name server',
     outcome: phrase('strike.namesSilent'),
     undo: () => {
@@ -24,6 +25,7 @@ const slowNames: KindRow['strike'] = ({ network: { names } }, entry) => {
   const delayMicros = numberOf(entry, 'delayMs') * MICROS_PER_MS;
   names.extraDelayMicros += delayMicros;
   return {
+    targets: [],
     resolved: 'the name server',
     outcome: phrase('strike.namesSlow'),
     undo: () => {
@@ -43,7 +45,7 @@ const wrongName: KindRow['strike'] = (parts, entry) => {
     to === null
       ? phrase('strike.unresolved', { name })
       : phrase('strike.resolves', { name, machine: to.name, address: to.address });
-  return { resolved: to?.name ?? name, outcome, undo: () => lie.end() };
+  return { targets: to === null ? [] : [to.name], resolved: to?.name ?? name, outcome, undo: () => lie.end() };
 };
 
 const point: KindRow['strike'] = (parts, entry) => {
@@ -56,7 +58,7 @@ const point: KindRow['strike'] = (parts, entry) => {
     machine: machine.name,
     address: machine.address,
   });
-  return { resolved: machine.name, outcome };
+  return { targets: [machine.name], outcome };
 };
 
 export const NAME_KINDS: readonly KindRow[] = [

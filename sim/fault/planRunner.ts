@@ -14,6 +14,7 @@ import { causePhrase } from '../text/causeWords.ts';
 import { Problems } from '../schema/problems.ts';
 import { isMeant } from './eventPatterns.ts';
 import type { Hindrance } from './hindrances.ts';
+import type { Strike } from './injection.ts';
 import { HEAL, type KindRow, REPAIR } from './kinds.ts';
 import { resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
@@ -28,7 +29,9 @@ class PlanStep {
   awaited: number;
   atMicros: Micros | null = null;
   doneMicros: Micros | null = null;
+  endedMicros: Micros | null = null;
   resolved: string | null = null;
+  hit: Pick<Strike, 'targets' | 'sides'> | null = null;
   outcome: Wording = phrase('strike.neverCame');
   isRefused = false;
   undo: (() => void) | null = null;
@@ -123,12 +126,10 @@ export class PlanRunner {
 
   /** For each step, whether it is a fault that still has an effect. */
   active(): readonly boolean[] {
-    return this.steps.map(({ row, undo, hindrance, resolved }) => {
+    return this.steps.map(({ row, undo, hindrance, hit }) => {
       if (row.name !== 'pause') return row.isFault && (hindrance?.reach.stands?.() ?? undo !== null);
       // A pause ends with its process.
-      return (
-        undo !== null && (resolved ?? '').split(' ').some((name) => this.parts.processes.get(name)?.state === 'paused')
-      );
+      return undo !== null && (hit?.targets ?? []).some((name) => this.parts.processes.get(name)?.state === 'paused');
     });
   }
 
@@ -142,9 +143,11 @@ export class PlanRunner {
       entry: step.entry,
       atMs: step.atMicros === null ? null : step.atMicros / MICROS_PER_MS,
       resolved: step.resolved,
+      ...step.hit,
       outcome: inWords(step.outcome),
       ...phraseOf(step.outcome),
       ...(step.doneMicros === null ? {} : { doneMs: step.doneMicros / MICROS_PER_MS }),
+      ...(step.endedMicros === null ? {} : { endedMs: step.endedMicros / MICROS_PER_MS }),
       ...(step.isRefused ? { refused: true } : {}),
     }));
   }
@@ -155,31 +158,31 @@ export class PlanRunner {
     const made = step.row.strike(this.parts, step.entry, (outcome, isRefused = false) => {
       step.outcome = outcome;
       step.isRefused = isRefused;
+      if (!step.row.isFault) step.endedMicros = kernel.now;
       if (step.row.name === 'moveSlots') step.doneMicros = kernel.now;
     });
     this.parts.pods.noticeNodes();
+    step.resolved = made === null ? null : (made.resolved ?? made.targets.join(' '));
     const kind = step.row.isFault ? KIND.fault : KIND.action;
     const event = kernel.observe(
       kind,
       0,
       step.ordinal,
       made === null ? 0 : 1,
-      kernel.tracing
-        ? { do: step.entry.do, target: step.entry.target ?? null, resolved: made?.resolved ?? null }
-        : null,
+      kernel.tracing ? { do: step.entry.do, target: step.entry.target ?? null, resolved: step.resolved } : null,
     );
     if (made === null) {
       step.outcome = phrase('strike.noTarget');
       return;
     }
-    step.resolved = made.resolved;
+    step.hit = { targets: made.targets, ...(made.sides === undefined ? {} : { sides: made.sides }) };
     step.outcome = made.outcome;
     step.undo = made.undo ?? null;
     if (made.reach !== undefined) {
       step.hindrance = this.parts.hindrances.add(
         event,
         kernel.now,
-        causePhrase('struck', { what: step.entry.do, whom: made.resolved }),
+        causePhrase('struck', { what: step.entry.do, whom: step.resolved ?? '' }),
         made.reach,
         made.undo !== undefined,
       );
@@ -196,8 +199,8 @@ export class PlanRunner {
     const { parts } = this;
     const processes = target === undefined ? [...parts.processes.values()] : resolveProcesses(parts, target);
     const names = new Set(processes.flatMap(({ name, machine }) => [name, machine.name]));
-    const isRepaired = ({ row, resolved }: PlanStep): boolean =>
-      target === undefined || (!row.isHealed && (resolved ?? '').split(' ').some((name) => names.has(name)));
+    const isRepaired = ({ row, hit }: PlanStep): boolean =>
+      target === undefined || (!row.isHealed && (hit?.targets ?? []).some((name) => names.has(name)));
     for (const step of this.steps) if (step.row.isFault && isRepaired(step)) this.end(step);
     parts.restart(processes);
     parts.pods.noticeNodes();
@@ -208,6 +211,7 @@ export class PlanRunner {
     if (undo === null) return;
     step.undo = null;
     const { kernel } = this.parts;
+    step.endedMicros = kernel.now;
     const event = kernel.observe(
       KIND.fault,
       0,

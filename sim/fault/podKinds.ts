@@ -12,7 +12,7 @@ import { microsAsSeconds } from '../../engine/core/units.ts';
 
 const SCALE_MAX = 256;
 
-const namesOf = (machines: readonly Machine[]): string => machines.map(({ name }) => name).join(' ');
+const namesOf = (machines: readonly Machine[]): readonly string[] => machines.map(({ name }) => name);
 
 /** Replaces the pods that a target means, and returns them. `replaced` is called for each that is there again. */
 type Way = (
@@ -35,7 +35,7 @@ const replacing =
       const seconds = microsAsSeconds(parts.kernel.now - since, 1);
       report(
         waiting.size > 0
-          ? phrase('strike.podsWaiting', { count: pods.length - waiting.size, others: namesOf([...waiting]) })
+          ? phrase('strike.podsWaiting', { count: pods.length - waiting.size, others: namesOf([...waiting]).join(' ') })
           : pods.length === 1
             ? phrase('strike.podReplaced', { seconds })
             : phrase('strike.podsReplaced', { count: pods.length, seconds }),
@@ -43,12 +43,12 @@ const replacing =
     });
     for (const pod of pods) waiting.add(pod);
     return {
-      resolved: namesOf(pods.length === 0 ? targets : pods),
+      targets: namesOf(pods.length === 0 ? targets : pods),
       reach: { machines: pods, stands: () => waiting.size > 0 },
       outcome:
         pods.length === 0
           ? phrase('strike.noPod', { name: first.name })
-          : phrase('strike.podsWaiting', { count: 0, others: namesOf(pods) }),
+          : phrase('strike.podsWaiting', { count: 0, others: namesOf(pods).join(' ') }),
     };
   };
 
@@ -63,7 +63,7 @@ const updateSets = replacing((pods, machines, startMs, replaced) =>
 const rollingUpdate: KindRow['strike'] = (parts, entry, report) => {
   const sets = parts.pods.setsOf(resolveMachines(parts, entry.target as string));
   return sets.length > 0 && sets.every((set) => parts.pods.isHeldBack(set))
-    ? { resolved: namesOf(sets.flat()), outcome: phrase('strike.notUpdated'), reach: {} }
+    ? { targets: namesOf(sets.flat()), outcome: phrase('strike.notUpdated'), reach: {} }
     : updateSets(parts, entry, report);
 };
 
@@ -76,7 +76,7 @@ const evictPods = replacing((pods, machines, startMs, replaced) => {
 const drain: KindRow['strike'] = (parts, entry, report) => {
   const pods = parts.pods.besides(resolveMachines(parts, entry.target as string));
   return pods.length > 0 && pods.every((pod) => parts.pods.isPinned(pod))
-    ? { resolved: namesOf(pods), outcome: phrase('strike.notEvicted'), reach: {} }
+    ? { targets: namesOf(pods), outcome: phrase('strike.notEvicted'), reach: {} }
     : evictPods(parts, entry, report);
 };
 
@@ -90,13 +90,13 @@ const scale: KindRow['strike'] = (parts, entry, report) => {
   const outcome = (): Wording =>
     waiting.size === 0
       ? phrase('strike.scaled', { count })
-      : phrase('strike.scaling', { count, others: namesOf([...waiting]) });
+      : phrase('strike.scaling', { count, others: namesOf([...waiting]).join(' ') });
   const changing = parts.pods.scale(set, count, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
     waiting.delete(machine);
     report(outcome());
   });
   for (const machine of changing) waiting.add(machine);
-  return { resolved: namesOf(set), outcome: outcome(), reach: { machines: changing, stands: () => waiting.size > 0 } };
+  return { targets: namesOf(set), outcome: outcome(), reach: { machines: changing, stands: () => waiting.size > 0 } };
 };
 
 const may = { startMs: milliseconds("delay before a new pod's containers start (default: 2000)", POD_START_MS) };

@@ -33,9 +33,9 @@ const IDLE_MS = 5000;
 /** A client that is refused usually tries again within this time. */
 const QUIET_MS = 2000;
 
-export const surroundingsOf = ({ world, partitions, endMs }: Ended, app: AppRun): Surroundings => ({
+export const surroundingsOf = ({ world, partitions, clientsEndMs, endMs }: Ended, app: AppRun): Surroundings => ({
   app: app.name,
-  endMs: app.isOutside ? world.scenario.durationMs : endMs,
+  endMs: app.isOutside ? clientsEndMs : endMs,
   nodes: [...world.nodeLog.histories(), ...world.proxies.histories()],
   partitions,
   machineOf: (node) => allProcesses(world.scenario.topology).find(({ name }) => name === node)?.machine ?? node,

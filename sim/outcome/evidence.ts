@@ -19,6 +19,8 @@ export interface Ended {
   readonly partitions: readonly Partition[];
   /** When the first step of the plan took effect; Infinity if none did. */
   readonly firstStepMs: number;
+  /** When the built-in and outside clients stopped, and the recovery phase began. */
+  readonly clientsEndMs: number;
   /** When the recovery phase ended. */
   readonly endMs: number;
 }
@@ -26,8 +28,9 @@ export interface Ended {
 export const endedOf = (world: World, serving: Serving, strikes: readonly StrikeReport[], endMs: number): Ended => ({
   world,
   serving,
-  partitions: partitionsOf(strikes, world.scenario.durationMs),
+  partitions: partitionsOf(strikes),
   firstStepMs: firstStepMsOf(strikes),
+  clientsEndMs: world.scenario.durationMs,
   endMs,
 });
 

@@ -37,7 +37,7 @@ export const observedAvailability = (
   { history, probes, ledger, strikes }: Observed,
 ): Availability => {
   const endMs = durationMs + settlingMs;
-  const partitions = partitionsOf(strikes, durationMs);
+  const partitions = partitionsOf(strikes);
   const lost = new Set(ledger.lostWrites.map(({ client, operation }) => `${client} ${operation}`));
   const lastEndingMs = Math.max(
     ...strikes.flatMap(({ entry, atMs, resolved }) =>

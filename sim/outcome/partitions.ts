@@ -1,5 +1,4 @@
 /** When a run's faults began, and its partitions: when each was in effect, and which machines it separated. */
-import { faultEndMsOf } from '../fault/faultEnd.ts';
 import type { StrikeReport } from '../report.ts';
 import type { Span } from './outcome.ts';
 
@@ -9,12 +8,10 @@ export interface Partition extends Span {
   readonly sides: readonly (readonly string[])[];
 }
 
-export const partitionsOf = (strikes: readonly StrikeReport[], durationMs: number): readonly Partition[] =>
-  strikes.flatMap(({ entry, atMs, resolved }, planIndex) => {
-    if (entry.do !== 'partition' || atMs === null || resolved === null) return [];
-    const toMs = Math.min(faultEndMsOf(strikes, planIndex, durationMs, []), Number.MAX_SAFE_INTEGER);
-    return [{ fromMs: atMs, toMs, sides: resolved.split(' | ').map((side) => side.split(' ')) }];
-  });
+export const partitionsOf = (strikes: readonly StrikeReport[]): readonly Partition[] =>
+  strikes.flatMap(({ entry, atMs: fromMs, sides, endedMs: toMs = Number.MAX_SAFE_INTEGER }) =>
+    entry.do !== 'partition' || fromMs === null || sides === undefined ? [] : [{ fromMs, toMs, sides }],
+  );
 
 /** The index of the machine's side; -1 if it is on none, and so reaches all. */
 export const sideOf = ({ sides }: Partition, machine: string): number =>

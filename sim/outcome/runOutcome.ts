@@ -1,5 +1,4 @@
 /** Computes the outcome of a finished run. */
-import type { StrikeReport } from '../report.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import { type AppService, availabilityOf } from './availability.ts';
 import { dataLossOf } from './dataLoss.ts';
@@ -36,12 +35,10 @@ const slotOwners = ({ world }: Ended): readonly NodeView[] =>
     .map(({ node }) => node);
 
 export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Events): RunOutcome => {
-  const { world, serving, partitions, endMs } = ended;
+  const { world, serving, partitions, clientsEndMs, endMs } = ended;
   const { scenario, history } = world;
   const { strikes, ledger } = events;
-  const done = strikes.filter(
-    (step): step is StrikeReport & { atMs: number; resolved: string } => step.atMs !== null && step.resolved !== null,
-  );
+  const done = strikes.filter(({ targets }) => targets !== undefined);
   const unfollowed = [
     ...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client)),
   ].sort();
@@ -61,7 +58,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
         ledger,
         writes: acknowledgedWrites(ended, ledger),
         // The probes write on in the recovery phase, when no client has anything to lose.
-        probed: ledger.lost === 0 ? [] : probedWrites(ended).filter(({ sentMs }) => sentMs <= scenario.durationMs),
+        probed: ledger.lost === 0 ? [] : probedWrites(ended).filter(({ sentMs }) => sentMs <= clientsEndMs),
         crashed: world.nodeLog.crashed,
         unfollowed,
         partitions,
@@ -73,18 +70,15 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
       ...servicesOf(witnessOf(ended)),
       apps,
       partitions,
-      targets: new Set(done.filter(({ entry }) => entry.do === 'power').map(({ resolved }) => resolved)),
+      targets: new Set(done.filter(({ entry }) => entry.do === 'power').flatMap(({ targets = [] }) => targets)),
       loopKillsMs: (size === undefined || size.loops.length === 0 ? [] : size.interruptions)
         .filter(({ cause, during }) => during === 'service' && cause !== 'grace')
         .map(({ atMs }) => atMs),
       interruptions: world.managed?.report().interruptions,
-      repairMs: world.repairs ? scenario.durationMs : Infinity,
+      repairMs: world.repairs ? clientsEndMs : Infinity,
       endMs,
     }),
-    redundancy: world.nodeLog.redundancy(ended.firstStepMs, scenario.durationMs, [
-      ...serving.primaries,
-      ...slotOwners(ended),
-    ]),
+    redundancy: world.nodeLog.redundancy(ended.firstStepMs, clientsEndMs, [...serving.primaries, ...slotOwners(ended)]),
     scope: {
       ...withRunOmissions(scopeOf(scenario, upgrades), [{ omissions }]),
       ...(world.binaries === null ? {} : { versions: [...world.binaries.versions].sort(), hasBinaries: true as const }),

@@ -130,28 +130,20 @@ export const sizeFacts = (size: SizeOutcome): Wording => {
   return facts.length === 0 ? phrase('size.noWork') : allOf(facts);
 };
 
-const UNTARGETED: readonly string[] = ['world', 'the name server'];
-
 /** Equal steps that follow each other are named once. */
 const faultsOf = ({ strikes }: Events): Phrase => {
   const done = strikes
-    .flatMap(({ entry, atMs, resolved }) =>
-      atMs === null || resolved === null ? [] : [{ what: entry.do, atMs, resolved }],
-    )
-    .sort((left, right) => left.atMs - right.atMs);
-  const steps = groupBy(done, ({ what, atMs }) => `${what} ${atMs}`).map((same) => {
-    const [{ what, atMs }] = same;
+    .filter(({ targets }) => targets !== undefined)
+    .sort((left, right) => (left.atMs ?? 0) - (right.atMs ?? 0));
+  const steps = groupBy(done, ({ entry, atMs }) => `${entry.do} ${atMs}`).map((same) => {
+    const [what, at] = [same[0].entry.do, instant(same[0].atMs ?? 0)];
     // Of a partition the smallest side.
-    const targets = same.flatMap(
-      ({ resolved }) =>
-        resolved
-          .split(' | ')
-          .map((side) => side.split(' '))
-          .sort((left, right) => left.length - right.length)[0] ?? [],
+    const names = same.flatMap(({ targets = [], sides = [] }) =>
+      what === 'partition' ? (sides.toSorted((left, right) => left.length - right.length)[0] ?? []) : targets,
     );
-    if (same.every(({ resolved }) => UNTARGETED.includes(resolved)))
-      return phrase('summary.untargeted', { what, at: instant(atMs) });
-    return phrase('summary.step', { what, targets: listed([...new Set(targets)]), at: instant(atMs) });
+    return names.length === 0
+      ? phrase('summary.untargeted', { what, at })
+      : phrase('summary.step', { what, targets: listed([...new Set(names)]), at });
   });
   return steps.length === 0 ? phrase('summary.noFaults') : phrase('summary.faults', { steps: listed(steps, 2) });
 };
@@ -189,8 +181,7 @@ const appLines = ({ apps = [] }: Events): readonly Line[] => {
   return [line('applications', tone, phrase('summary.apps', { harms: describeHarms(harms) }))];
 };
 
-export const groupName = ({ kind, name }: ClientGroup): Wording =>
-  kind === 'zone' ? phrase('group.zone', { name }) : name;
+const groupName = ({ kind, name }: ClientGroup): Wording => (kind === 'zone' ? phrase('group.zone', { name }) : name);
 
 /** Groups that never recovered come first; groups with the same downtime are named together. */
 export const downtimeLine = (

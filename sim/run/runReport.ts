@@ -205,7 +205,7 @@ const failuresOf = (world: World, measured: Measured, results: readonly NamedRes
 };
 
 const verdictReport = (
-  { name, verdict, detail, phrase, excuse, comparisons, event, evidence, isSometimes }: NamedResult,
+  { name, verdict, detail, phrase, excuse, comparisons, event, evidence, lock, isSometimes }: NamedResult,
   expected: Expectations['verdicts'],
 ): VerdictReport => ({
   name,
@@ -219,6 +219,7 @@ const verdictReport = (
   ...(comparisons === undefined ? {} : { comparisons }),
   ...(event === undefined ? {} : { event }),
   ...(evidence === undefined ? {} : { evidence: evidence.map(evidenceOf) }),
+  ...(lock === undefined ? {} : { lock }),
   ...(isSometimes === undefined ? {} : { isSometimes }),
 });
 

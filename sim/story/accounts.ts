@@ -1,18 +1,12 @@
-/**
- * The cause of each harm of a run. The terminal, `check` and the web UI all show these.
- *
- * Always holds: a cause restates steps of the explanation or records of the ledger. Where these do not account for a harm,
- * it says so.
- */
-import { type RunOutcome, type Statement, statement } from '../outcome/outcome.ts';
-import { ownViolations } from '../outcome/violations.ts';
+/** The cause of each harm of a run, for programs: `check` shows these, and the summary has a line for each. */
+import { type Statement, type SummaryLine, statement } from '../outcome/outcome.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import { instant } from '../text/wording.ts';
 import type { Course } from './course.ts';
-import { anomaliesOf } from './dataSteps.ts';
-import { type DowntimeAccount, downtimeAccountOf, sentenceOf, sentences } from './downtimeAccount.ts';
-import { type LossAccount, lossAccountOf } from './lossAccount.ts';
-import type { Draft } from './step.ts';
+import type { DowntimeAccount } from './downtimeAccount.ts';
+import type { Harms } from './harms.ts';
+import { type LossAccount, lossAccountOf, lossReasonsOf } from './lossAccount.ts';
+import { sentences, stepPhrases } from './stepWords.ts';
+import type { Fault } from './symptoms.ts';
 
 /** Each is absent if the run has no such harm. */
 export interface Accounts {
@@ -22,63 +16,36 @@ export interface Accounts {
   readonly redundancy?: { readonly cause: Statement | null };
 }
 
-/** The accounts, and the outcome with a line for each. `outage` is the step of the longest outage. */
-export const accountsOf = (
-  course: Course,
-  outcome: RunOutcome,
-  outage: Draft | undefined,
-): { readonly accounts: Accounts; readonly outcome: RunOutcome } => {
-  const { report } = course;
-  const [loss, downtime] = [lossAccountOf(course), downtimeAccountOf(course, outage)];
-  const isEndless = downtime?.account.phases.length === 0;
-  // Without a primary, no replica can be in sync.
-  const redundancy = isEndless ? undefined : unsyncedCause(course, outcome);
-  const violations = ownViolations(report);
-  const [violated] = [...anomaliesOf(violations), ...violations];
-  const [crash] = course.all('crashed');
-  const lines: readonly (Phrase | undefined)[] = [
-    ...(isEndless ? [downtime?.line, loss?.line] : [loss?.line, downtime?.line]),
-    crash && phrase('summary.crash', { node: crash.node, at: instant(crash.atMs), reason: crash.reason }),
-    redundancy === null
-      ? phrase('summary.noRedundancyCause')
-      : redundancy && phrase('summary.redundancyCause', { cause: redundancy }),
-    violated === undefined || loss !== null
-      ? undefined
-      : phrase('summary.violated', { check: violated.name, detail: violated.phrase ?? violated.detail }),
-  ];
-  const index = outcome.summary.findIndex(({ topic }) => topic === 'redundancy');
-  const added = lines.flatMap((line) =>
-    line === undefined ? [] : [{ topic: 'cause', tone: 'neutral', ...statement(line) } as const],
-  );
+export const accountsOf = ({ report }: Course, { downtime, unsynced }: Harms): Accounts => {
+  const loss = lossAccountOf(report);
   return {
-    accounts: {
-      ...(loss === null ? {} : { loss: loss.account }),
-      ...(downtime === null ? {} : { downtime: downtime.account }),
-      ...(redundancy === undefined
-        ? {}
-        : { redundancy: { cause: redundancy === null ? null : statement(redundancy) } }),
-    },
-    outcome: { ...outcome, summary: outcome.summary.toSpliced(index, 0, ...added) },
+    ...(loss === undefined ? {} : { loss }),
+    ...(downtime === undefined ? {} : { downtime: downtime.account }),
+    ...(unsynced === undefined ? {} : { redundancy: { cause: unsynced === null ? null : statement(unsynced) } }),
   };
 };
 
-/** Undefined: all missing replicas are down, which the outcome says already. */
-const unsyncedCause = (course: Course, { redundancy }: RunOutcome): Phrase | null | undefined => {
-  const { missing = [] } = redundancy.measured && redundancy.value.state === 'degraded' ? redundancy.value : {};
-  const step = course.last(['loop', 'unsynced', 'newId', 'followsItself', 'orderRefused'], course.endMs, ({ about }) =>
-    missing.includes(about[0] ?? ''),
-  );
-  const excuse = course.report.verdicts.find(
-    ({ name, excusePhrase }) =>
-      excusePhrase !== undefined && (name === 'convergence' || name === 'one-writable-primary'),
-  )?.excusePhrase;
-  const overflow = step?.causes.find(({ code }) => code === 'overflowed');
-  if (step !== undefined && overflow !== undefined)
-    return sentences([sentenceOf(overflow), sentenceOf(step)]) as Phrase;
-  if (step !== undefined && (step.code !== 'unsynced' || excuse === undefined)) return sentenceOf(step);
-  // A node that has left a cluster is a primary.
-  const isMeant = (node: string): boolean =>
-    course.isUp(node, course.endMs) && !(course.isCluster && course.roleAt(node, course.endMs)?.isPrimary === true);
-  if (!missing.some(isMeant)) return undefined;
-  return excuse === undefined ? null : phrase('why.blocked', { why: excuse });
+/** The lines of the summary with the topic `cause`. */
+export const causeLinesOf = (
+  { report }: Course,
+  { faults, downtime, unsynced, violated }: Harms,
+): readonly SummaryLine<'cause'>[] => {
+  const told = (some: readonly Fault[], ...more: readonly (Phrase | null | undefined)[]): readonly Phrase[] => [
+    ...new Set([...some.map(({ step }) => stepPhrases(step).title), ...more.flatMap((one) => one ?? [])]),
+  ];
+  const ofLoss = told(faults.loss, ...lossReasonsOf(report));
+  const ofDowntime = told(faults.downtime, downtime?.account.cause?.phrase, downtime?.time);
+  return [
+    report.ledger.lost > 0 && phrase('summary.lossCause', { cause: sentences(ofLoss) }),
+    downtime !== undefined &&
+      (ofDowntime.length === 0
+        ? phrase('summary.noDowntimeCause')
+        : phrase('summary.downtimeCause', { cause: sentences(ofDowntime) })),
+    unsynced === null
+      ? phrase('summary.noRedundancyCause')
+      : unsynced && phrase('summary.redundancyCause', { cause: unsynced }),
+    violated !== undefined &&
+      report.ledger.lost === 0 &&
+      phrase('summary.violated', { check: violated.name, detail: violated.phrase ?? violated.detail }),
+  ].flatMap((line) => (line ? [{ topic: 'cause', tone: 'neutral', ...statement(line) }] : []));
 };

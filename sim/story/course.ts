@@ -1,5 +1,4 @@
 /** The course of a finished run, as explanations ask about it: the state of a node at a time, and the steps so far. */
-import type { CauseRecords } from '../verify/causes/causeRecord.ts';
 import { groupBy } from '../groupBy.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
@@ -9,11 +8,11 @@ import type { Copies } from './copies.ts';
 import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
 import type { MilestoneLog } from './milestones.ts';
 import type { Draft } from './step.ts';
+import type { Fault } from './symptoms.ts';
 
 /** What has watched the run. */
 export interface Witnesses {
   readonly milestones: MilestoneLog;
-  readonly chronicle: CauseRecords;
   /** Absent if only a trace of the run is left. */
   readonly copies?: Copies;
   /** When the pod of a data node became ready, in ms. Absent too if only a trace is left. */
@@ -23,31 +22,35 @@ export interface Witnesses {
 /** A code with all that extend it: `back` includes `back.empty`. */
 type Family = StepCode | 'back';
 
-/** A fault can still be the trigger of what happens this long after its end. */
-const AFTERMATH_MS = 2000;
-
 export class Course {
   readonly scenario: ExpandedScenario;
   readonly report: RunReport;
-  readonly chronicle: CauseRecords;
   readonly copies: Copies | undefined;
   readonly readiedMs: (node: string) => readonly number[];
   readonly dataNodes: readonly string[];
   readonly sentinels: readonly string[];
+  readonly proxies: readonly string[];
+  /** Built-in clients and applications, without availability probes. */
+  readonly clients: readonly string[];
+  /** The data nodes that are down or out of sync at the end. */
+  readonly missing: readonly string[];
   readonly isCluster: boolean;
+  /** When the clients stopped, and the recovery phase began. */
+  readonly clientsEndMs: number;
   /** The end of the run. `knownMs` is earlier if the log of milestones became full. */
   readonly endMs: number;
   readonly knownMs: number;
   /** In the order in which they were added. */
   readonly steps: Draft[] = [];
-  /** For each step of the plan: when its effect ended. */
+  readonly faults: Fault[] = [];
+  /** When the state that a blocker or a route reports ended. */
   readonly untilMs: Map<Draft, number> = new Map();
   private readonly byKind: ReadonlyMap<string, readonly DomainEvent[]>;
   private readonly lives: ReadonlyMap<string, readonly DomainEvent[]>;
 
   constructor(
     scenario: ExpandedScenario,
-    { milestones: log, chronicle, copies, readiedMs = () => [] }: Witnesses,
+    { milestones: log, copies, readiedMs = () => [] }: Witnesses,
     report: RunReport,
   ) {
     const named = (kind: string): readonly string[] =>
@@ -55,11 +58,16 @@ export class Course {
     const lives = log.milestones.filter(({ kind }) => kind === 'role' || kind === 'ended' || kind === 'sentinelUp');
     this.scenario = scenario;
     this.report = report;
-    this.chronicle = chronicle;
     this.copies = copies;
     this.readiedMs = readiedMs;
     this.dataNodes = named('redis');
     this.sentinels = named('sentinel');
+    this.proxies = (scenario.topology.proxies ?? []).map(({ name }) => name);
+    this.clients = [...(report.clients ?? []), ...(report.apps ?? [])].map(({ name }) => name);
+    this.clientsEndMs = report.outcome?.size?.durationMs ?? scenario.durationMs;
+    const { redundancy } = report.outcome ?? {};
+    this.missing =
+      redundancy?.measured === true && redundancy.value.state === 'degraded' ? redundancy.value.missing : [];
     this.isCluster = scenario.topology.cluster !== undefined;
     this.endMs = report.outcome?.availability.endMs ?? report.virtualMs;
     this.knownMs = Math.min(this.endMs, log.fullAtMs);
@@ -87,12 +95,29 @@ export class Course {
     return state?.kind === 'role' ? state : null;
   }
 
+  /** Its role, or the one that it had when it went down. */
+  lastRoleAt(node: string, atMs: number): EventOf<'role'> | undefined {
+    return this.lives.get(node)?.findLast((one): one is EventOf<'role'> => one.kind === 'role' && one.atMs <= atMs);
+  }
+
+  /** When a server that was down at some time from `fromMs` to `toMs` had started again; `fromMs` if it was not down. */
+  backMs(node: string, fromMs: number, toMs: number): number {
+    // Of a proxy, only its routes are recorded.
+    if (this.proxies.includes(node))
+      return this.all('routed').find((one) => one.node === node && one.atMs > fromMs)?.atMs ?? toMs;
+    const life = this.lives.get(node) ?? [];
+    const end = life.findIndex(
+      ({ kind, atMs }, index) => kind === 'ended' && atMs <= toMs && (life[index + 1]?.atMs ?? Infinity) >= fromMs,
+    );
+    return end < 0 ? fromMs : (life.slice(end).find(({ kind }) => kind !== 'ended')?.atMs ?? Infinity);
+  }
+
   /** The node that a replica follows at a time. If it follows a name that was changed, it has gone along on reconnecting. */
   primaryOf({ node, primary, address, atMs: sinceMs }: EventOf<'role'>, atMs: number): string | null {
     const point = this.report.strikes.findLast(
-      ({ entry, atMs: ms, resolved }) =>
+      ({ entry, atMs: ms, targets }) =>
         entry.do === 'point' &&
-        resolved !== null &&
+        targets !== undefined &&
         ms !== null &&
         ms > sinceMs &&
         ms <= atMs &&
@@ -101,10 +126,7 @@ export class Course {
     const hasReconnected = [...this.all('synced'), ...this.all('syncFailed'), ...this.all('connectFailed')].some(
       (one) => one.node === node && one.atMs > (point?.atMs ?? Infinity) && one.atMs <= atMs,
     );
-    return (
-      (hasReconnected ? point?.resolved?.split(' ').find((name) => this.dataNodes.includes(name)) : undefined) ??
-      primary
-    );
+    return (hasReconnected ? point?.targets?.find((name) => this.dataNodes.includes(name)) : undefined) ?? primary;
   }
 
   /** The primary that a node replicated from until its last promotion; null if it has not been a replica. */
@@ -131,11 +153,10 @@ export class Course {
     return this.dataNodes.filter((node) => this.roleAt(node, atMs)?.primary === primary);
   }
 
-  /** The servers and proxies on these machines. */
-  processesOn(machines: readonly string[]): readonly string[] {
-    return allProcesses(this.scenario.topology)
-      .filter(({ machine }) => machines.includes(machine))
-      .map(({ name }) => name);
+  /** These names, and the servers and proxies on the machines among them. */
+  withProcesses(names: readonly string[]): readonly string[] {
+    const processes = allProcesses(this.scenario.topology).filter(({ machine }) => names.includes(machine));
+    return [...new Set([...names, ...processes.map(({ name }) => name)])];
   }
 
   /** The latest step up to a time with one of these codes, or with a code that extends one. */
@@ -143,29 +164,23 @@ export class Course {
     return this.latest(atMs, (step) => isOneOf(step, codes) && isMeant(step));
   }
 
-  /** The triggers that were in effect at a time or had just ended, the latest first. Of simultaneous ones, commands are last. */
-  triggersAt(atMs: number): readonly Draft[] {
-    return this.steps
-      .filter(
-        (step) =>
-          step.part === 'trigger' && step.atMs <= atMs && atMs <= (this.untilMs.get(step) ?? step.atMs) + AFTERMATH_MS,
-      )
-      .sort(
-        (left, right) => right.atMs - left.atMs || Number(left.code === 'command') - Number(right.code === 'command'),
-      );
+  /** The promotion that replaced a node, unless that node has been promoted since. */
+  replacementOf(node: string, atMs: number): Draft | undefined {
+    const last = this.last(['promoted'], atMs, ({ about }) => about.includes(node));
+    return last?.about[0] === node ? undefined : last;
   }
 
-  /** The trigger in effect at a time that hit the server on which the longest outage of one of these applications began. */
-  triggerOfSource(clients: readonly string[], atMs: number): Draft | undefined {
-    const server = this.report.apps?.find(({ name }) => clients.includes(name))?.outageSource?.server;
-    return this.triggersAt(atMs).find(({ about }) => about.includes(server ?? ''));
+  /** The primaries that have not been replaced, whether or not they are up. */
+  rightfulAt(atMs: number): readonly string[] {
+    return this.dataNodes.filter(
+      (node) => this.lastRoleAt(node, atMs)?.isPrimary === true && this.replacementOf(node, atMs) === undefined,
+    );
   }
 
-  /** What most likely disturbed a node: a current trigger that hit it, an earlier one that did, or any current one. */
-  triggerOf(node: string, atMs: number): Draft | undefined {
-    const current = this.triggersAt(atMs);
-    const hits = ({ about, part }: Draft): boolean => part === 'trigger' && about.includes(node);
-    return current.find(hits) ?? this.latest(atMs, hits) ?? current[0];
+  /** The earliest such step from a time on. */
+  first(codes: readonly Family[], atMs: number, isMeant: (step: Draft) => boolean = () => true): Draft | undefined {
+    const found = this.steps.filter((step) => step.atMs >= atMs && isOneOf(step, codes) && isMeant(step));
+    return found.sort((left, right) => left.atMs - right.atMs)[0];
   }
 
   latest(atMs: number, isMeant: (step: Draft) => boolean): Draft | undefined {

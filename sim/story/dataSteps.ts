@@ -1,10 +1,15 @@
 /** What became of acknowledged writes, and which guarantees were broken. */
 import { groupBy } from '../groupBy.ts';
-import type { CauseStep, LostWrite, VerdictReport } from '../report.ts';
+import { LATE_MS } from '../outcome/spans.ts';
+import type { CauseStep, CopyFate, LostWrite, VerdictReport } from '../report.ts';
+import type { LossRule } from '../text/lossPhrases.ts';
+import { phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
-import type { Course } from './course.ts';
+import { type Course, isOneOf } from './course.ts';
+import { addUnsynced } from './obstacleSteps.ts';
 import { operationText } from './operationText.ts';
 import { type Draft, type StepFact, draft, justBefore } from './step.ts';
+import { type Symptom, behindEnd, stepsBehind, faultsBehind } from './symptoms.ts';
 
 const WEIGHT = { largest: 98, lock: 98, violated: 94, doomed: 86, further: 63, atEnd: 56, repeated: 20 } as const;
 /** Only the largest losses of a run become steps. */
@@ -15,29 +20,29 @@ const ROUTED_MS = 15_000;
 
 type Fate = 'discarded' | 'destroyed' | 'stranded' | 'removed';
 
-const FATES: Readonly<Record<string, Fate>> = {
-  'step.historyReplaced': 'discarded',
-  'step.laterDiscarded': 'discarded',
-  'step.emptied': 'discarded',
-  'step.power': 'destroyed',
-  'step.kill': 'destroyed',
-  'step.exit': 'destroyed',
-  'step.killedFor': 'destroyed',
-  'step.terminatedFor': 'destroyed',
-  'step.containerReplaced': 'destroyed',
-  'step.powerAfter': 'destroyed',
-  'step.snapshotHeld': 'destroyed',
-  'step.aofHeld': 'destroyed',
-  'step.stillHeld': 'stranded',
-  'step.followsWithout': 'stranded',
+const FATES: Readonly<Partial<Record<CopyFate, Fate>>> = {
+  discarded: 'discarded',
+  died: 'destroyed',
+  kept: 'stranded',
 };
 
-/** Faults that can keep a write from reaching replicas. */
-const DELAYING: readonly string[] = ['partition', 'partition.oneWay', 'clog', 'lossy', 'bandwidth', 'jitter'];
+/** What a rule of the ledger says about the disk of a server that went down. */
+const ON_DISK: Readonly<Partial<Record<LossRule, Symptom['is']>>> = {
+  'rule.diskLied': 'forgotten',
+  'rule.diskDamaged': 'damaged',
+  'rule.saveUndone': 'damaged',
+  'rule.writeFailed': 'unwritten',
+  'rule.syncFailed': 'unwritten',
+  'rule.everysecKill': 'unwritten',
+  'rule.everysecPower': 'unwritten',
+};
 
-const isPromotion = ({ phrase }: CauseStep): boolean => phrase?.code.startsWith('step.promoted') === true;
+/** Replication lags by less than this without any fault. */
+const LAG_MS_MIN = 10;
 
-const fateOf = ({ phrase }: CauseStep): Fate => FATES[phrase?.code ?? ''] ?? 'removed';
+export const isPromotion = ({ fate }: CauseStep): boolean => fate === 'promoted';
+
+const fateOf = ({ fate = 'unexplained' }: CauseStep): Fate => FATES[fate] ?? 'removed';
 
 /** What happened to the last copy of a lost write. */
 export const lastCopyOf = ({ chain }: LostWrite): CauseStep | undefined =>
@@ -46,56 +51,66 @@ export const lastCopyOf = ({ chain }: LostWrite): CauseStep | undefined =>
     .reduce<CauseStep | undefined>((last, step) => (step.atMs >= (last?.atMs ?? 0) ? step : last), undefined);
 
 /** Whether a replica still had the write when the run ended, and discarded it when stopped servers were started. */
-export const isAfterRun = ({ endMs }: Course, write: LostWrite): boolean => {
+const isAfterRun = ({ endMs }: Course, write: LostWrite): boolean => {
   const copy = lastCopyOf(write);
   return copy !== undefined && copy.atMs > endMs && fateOf(copy) === 'discarded';
 };
 
 /** A replica only repeats the evictions of its primary. */
-const actorOf = ({ node, phrase }: CauseStep): string =>
-  phrase?.code === 'step.evicted' ? String(phrase.values['node']) : node;
+const actorOf = ({ node, by = node }: CauseStep): string => by;
 
 /** Keys are evicted and deleted one by one, but make one step. */
 const keyOf = (copy: CauseStep): string =>
-  `${actorOf(copy)} ${fateOf(copy)} ${fateOf(copy) === 'removed' ? copy.phrase?.code : copy.atMs}`;
+  `${actorOf(copy)} ${fateOf(copy)} ${fateOf(copy) === 'removed' ? copy.ruleId : copy.atMs}`;
 
 /** Returns the losses, the largest first. */
 export const addLossSteps = (course: Course): readonly Draft[] => {
   const { lostWrites } = course.report.ledger;
-  const [first] = [...lostWrites].sort((left, right) => left.acknowledgedMs - right.acknowledgedMs);
+  const inOrder = lostWrites.toSorted((left, right) => left.acknowledgedMs - right.acknowledgedMs);
+  const [first] = inOrder;
   if (first === undefined) return [];
   course.add(
     doomedStep(lostWrites.find(({ acknowledgedBy }) => (acknowledgedBy ?? 0) > 0) ?? first, lostWrites.length),
   );
-  const copies = lostWrites.flatMap((write) => {
+  const copies = inOrder.flatMap((write) => {
     const copy = lastCopyOf(write);
     return copy === undefined ? [] : [{ write, copy }];
   });
   const losses = [...groupBy(copies, ({ copy }) => keyOf(copy))]
     .sort((left, right) => right.length - left.length)
     .slice(0, LOSSES_MAX)
-    .map((same) => same.reduce((last, one) => (one.copy.atMs > last.copy.atMs ? one : last)))
-    .map((last) => ({ ...last, writes: countAt(course, last.copy) }))
+    .map((same) => {
+      const last = same.reduce((latest, one) => (one.copy.atMs > latest.copy.atMs ? one : latest));
+      const kinds = groupBy(same, ({ write }) => write.chain.map(({ node, ruleId }) => `${node} ${ruleId}`).join());
+      return { ...last, oldest: kinds.map(([{ write }]) => write), writes: countAt(course, last.copy) };
+    })
     .sort((left, right) => right.writes - left.writes || left.copy.atMs - right.copy.atMs);
   let untold = lostWrites.length;
-  return losses.flatMap(({ copy, write, writes }, rank) => {
+  return losses.flatMap(({ copy, write, oldest, writes }, rank) => {
     // Once all writes are accounted for, the rest are the same writes on other nodes.
     if (untold <= 0) return [];
     untold -= writes;
-    return course.add(loss(course, copy, write, writes, rank === 0 ? WEIGHT.largest : WEIGHT.further));
+    const causes = oldest.flatMap((one) => behindLoss(course, one)).filter((cause) => cause !== undefined);
+    return course.add({ ...loss(course, copy, write, writes, rank === 0 ? WEIGHT.largest : WEIGHT.further), causes });
   });
 };
 
 /** A write that WAIT confirmed is the most surprising loss. */
-const doomedStep = ({ client, operation, acknowledgedMs, acknowledgedBy }: LostWrite, lost: number): Draft => {
+const doomedStep = (write: LostWrite, lost: number): Draft => {
+  const { client, operation, node, acknowledgedMs, acknowledgedBy } = write;
   const replicas = acknowledgedBy ?? 0;
   const code = replicas > 0 ? 'doomed.waited' : lost === 1 ? 'doomed.only' : 'doomed';
   return draft({ atMs: acknowledgedMs }, code, WEIGHT.doomed, {
     tone: 'loss',
     about: [client],
-    values: { client, command: operationText(operation), ...(replicas > 0 ? { replicas } : {}) },
+    values: {
+      client,
+      node: node ?? phrase('story.server'),
+      command: operationText(operation),
+      ...(replicas > 0 ? { replicas } : {}),
+    },
     facts: [
-      { is: 'acknowledged', client, operation },
+      { is: 'acknowledged', client, operation, ...(node === undefined ? {} : { node }) },
       ...(replicas > 0 ? [{ is: 'waited', client, operation, replicas } as const] : []),
     ],
   });
@@ -139,7 +154,7 @@ const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number,
   };
   const code: StepCode = isLater
     ? 'discarded.later'
-    : copy.phrase?.code === 'step.emptied'
+    : copy.ruleId === 'rule.emptied'
       ? 'discarded.emptied'
       : fate === 'discarded' && isMinimum
         ? 'discarded.some'
@@ -150,64 +165,84 @@ const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number,
     about: [node],
     values: { node, writes, ...(fateOf(copy) === 'discarded' ? {} : { rule }) },
     facts: facts[fate],
-    causes: [
-      ...write.chain.flatMap((step) => causesOf(course, step)),
-      ...delays(course, write.acknowledgedMs, node),
-      course.steps.find((step) => step.code === 'promoted.stale' && step.about[1] === node && step.atMs >= atMs),
-      course.last(
-        ['routed.several'],
-        write.acknowledgedMs,
-        (step) => (course.untilMs.get(step) ?? 0) >= write.invokedMs - ROUTED_MS && step.about.includes(node),
-      ),
-    ],
   });
 };
 
-/** The command that switched a node's AOF off, if none has switched it on again. */
-const aofStop = (course: Course, node: string, atMs: number): Draft | undefined => {
-  const valueOf = ({ values }: Draft): string | undefined =>
-    /^config set appendonly (\w+)/i.exec(String(values['command']))?.[1];
-  const last = course.last(['command'], atMs, (step) => step.about[0] === node && valueOf(step) !== undefined);
-  const isOfThisStart =
-    last !== undefined && (course.last(['back'], atMs, ({ about }) => about[0] === node)?.atMs ?? 0) < last.atMs;
-  return isOfThisStart && valueOf(last)?.toLowerCase() === 'no' ? last : undefined;
+const behindLoss = (course: Course, write: LostWrite): readonly (Draft | undefined)[] => {
+  const { node = '', acknowledgedMs, invokedMs, chain } = write;
+  return [
+    ...chain.flatMap((step) => behindCopy(course, write, step)),
+    ...behindLag(course, write),
+    course.first(['promoted.stale'], acknowledgedMs, ({ about }) => chain.some((step) => step.node === about[1])),
+    course.last(
+      ['routed.several'],
+      acknowledgedMs,
+      (step) => (course.untilMs.get(step) ?? 0) >= invokedMs - ROUTED_MS && step.about.includes(node),
+    ),
+  ];
 };
 
 /** The steps behind what happened to one copy. */
-const causesOf = (course: Course, step: CauseStep): readonly (Draft | undefined)[] => {
-  const { node, atMs } = step;
-  const isOfNode = ({ about }: Draft): boolean => about[0] === node;
-  if (isPromotion(step)) {
-    const back = course.last(['back'], atMs, isOfNode);
-    return [course.last(['promoted'], atMs, isOfNode), back];
-  }
-  switch (fateOf(step)) {
-    case 'destroyed':
-      return [course.triggerOf(node, atMs), aofStop(course, node, atMs)];
-    case 'discarded': {
-      const primary = course.roleAt(node, atMs)?.primary;
-      const source = course.last(['promoted', 'back'], atMs, ({ about }) => about[0] === primary);
-      return [course.last(['demoted', 'back'], atMs, isOfNode), source];
+const behindCopy = (course: Course, write: LostWrite, step: CauseStep): readonly (Draft | undefined)[] => {
+  const { node, atMs, fate, ruleId } = step;
+  const { acknowledgedMs, chain } = write;
+  const roleOf = (name: string | null | undefined, codes: Parameters<Course['last']>[0]): Draft | undefined =>
+    course.last(codes, atMs, (one) => one.about[0] === name && (one.atMs >= acknowledgedMs || !isOneOf(one, ['back'])));
+  const behind = (is: Symptom['is'], sinceMs: number, nodes = [node]): readonly Draft[] =>
+    stepsBehind(course, { is, nodes, atMs, sinceMs });
+  switch (fate) {
+    case 'promoted':
+      return [roleOf(node, ['promoted']), roleOf(node, ['back'])];
+    case 'died': {
+      // Its server had been replaced, so the write was lost however that ended.
+      if (node === write.node && chain.some((one) => isPromotion(one) && one.atMs < atMs)) return [];
+      const { data } = course.report.outcome ?? {};
+      const hasSnapshots = data?.measured === true && data.value.extent === 'snapshot';
+      const is =
+        (ruleId && ON_DISK[ruleId]) ?? (hasSnapshots && ruleId === 'rule.memoryOnly' ? 'unwritten' : 'unsaved');
+      return [...behindEnd(course, node, atMs), ...behind(is, is === 'unwritten' ? acknowledgedMs : 0)];
     }
-    case 'stranded':
-      return [course.last(['back'], atMs, isOfNode) ?? course.triggerOf(node, atMs)];
-    case 'removed':
-      return [
-        course.triggersAt(atMs).find(({ about }) => about.includes(node)),
-        course.last(
-          ['promoted'],
-          atMs,
-          ({ about }) => step.phrase?.code === 'step.evicted' && about[0] === actorOf(step),
-        ),
-      ];
+    case 'discarded':
+      return [roleOf(node, ['demoted', 'back']), roleOf(course.roleAt(node, atMs)?.primary, ['promoted', 'back'])];
+    case 'kept':
+      return [roleOf(node, ['back']), chain.some(isPromotion) ? undefined : course.last(['promoted', 'point'], atMs)];
+    case 'evicted':
+      return [...behind('limited', 0), roleOf(actorOf(step), ['promoted'])];
+    case 'moved':
+    case 'taken':
+      return ruleId === 'rule.commanded'
+        ? behind('overwritten', atMs)
+        : behind('migrated', acknowledgedMs, [...course.dataNodes]);
+    default:
+      return [];
   }
 };
 
-const delays = (course: Course, atMs: number, node?: string): readonly Draft[] =>
-  course
-    .triggersAt(atMs)
-    .filter(({ code, about }) => DELAYING.includes(code) && (node === undefined || about.includes(node)))
-    .slice(0, 1);
+/** Why the promoted replica had not received a write while the server that executed it could still send it. */
+const behindLag = (
+  course: Course,
+  { node, acknowledgedMs: atMs, chain }: LostWrite,
+): readonly (Draft | undefined)[] => {
+  const promotion = chain.find((step) => isPromotion(step) && step.atMs >= atMs);
+  if (node === undefined || promotion === undefined) return [];
+  const lastMs = Math.min(promotion.atMs, ...chain.filter((step) => step.node === node).map((step) => step.atMs));
+  const needsMs = Math.min(lastMs - atMs, LATE_MS) / 2;
+  const hadIt = chain.some((step) => step.node === promotion.node && step.fate === 'died');
+  if (needsMs < LAG_MS_MIN || hadIt) return [];
+  const faults = faultsBehind(course, {
+    is: 'silent',
+    nodes: [promotion.node],
+    peers: [node],
+    atMs: atMs + LAG_MS_MIN,
+    sinceMs: atMs,
+    needsMs,
+  });
+  const isLasting = faults.some(({ untilMs }) => untilMs >= lastMs - LATE_MS);
+  return [
+    ...faults.map(({ step }) => step),
+    isLasting ? undefined : addUnsynced(course, promotion.node, justBefore(lastMs)),
+  ];
+};
 
 /** Invariants whose violation the outcome reports as downtime, or that only sum up others. */
 const REPORTED_ELSEWHERE: readonly string[] = ['service-restored', 'stall-is-excusable'];
@@ -231,7 +266,7 @@ export const addViolationSteps = (course: Course): readonly Draft[] => {
   for (const verdict of others) {
     const isUnexpected = verdict.event !== undefined && verdict.expected !== 'violated';
     const weight = isUnexpected ? WEIGHT.violated : verdict === others.at(-1) ? WEIGHT.atEnd : WEIGHT.repeated;
-    course.add(violation(verdict, course.endMs, weight, [course.latest(course.endMs, ({ part }) => part !== 'event')]));
+    course.add(violation(verdict, course.endMs, weight, []));
   }
   return shown;
 };
@@ -249,40 +284,23 @@ const violation = (
     causes,
   });
 
-/** The first lock that two clients held at the same time. */
-export const lockConflictOf = (
-  verdicts: readonly VerdictReport[],
-): {
-  readonly key: string;
-  readonly clients: readonly string[];
-  readonly atMs: number;
-  readonly forMs: number;
-} | null => {
-  const values = verdicts.map(({ phrase }) => twoHolders(phrase)).find((found) => found !== undefined);
-  if (values === undefined) return null;
-  const { key, first, second, atMs, togetherMs } = values;
-  return { key: String(key), clients: [String(first), String(second)], atMs: Number(atMs), forMs: Number(togetherMs) };
-};
-
-/** The finding is wrapped in a count if there are several. */
-const twoHolders = (phrase: VerdictReport['phrase']): NonNullable<typeof phrase>['values'] | undefined =>
-  phrase?.code === 'values.twoHolders'
-    ? phrase.values
-    : Object.values(phrase?.values ?? {})
-        .map((inner) => (typeof inner === 'object' ? twoHolders(inner) : undefined))
-        .find((found) => found !== undefined);
-
 const anomaly = (course: Course, verdict: VerdictReport, isFirst: boolean): Draft => {
-  const { evidence = [], event = 0 } = verdict;
-  const lock = lockConflictOf([verdict]);
+  const { evidence = [], event = 0, lock } = verdict;
   const fromMs = Math.min(...evidence.map(({ invokedMs }) => invokedMs));
   const lastMs = Math.max(...evidence.map(({ completedMs, invokedMs }) => completedMs ?? invokedMs));
   const atMs = lock?.atMs ?? Math.min(course.endMs, lastMs);
   const causes = [
     course.last(['promoted', 'back'], atMs, (step) => step.code !== 'back.replica' && step.code !== 'back.rival'),
-    ...delays(course, fromMs),
+    ...stepsBehind(course, {
+      is: 'silent',
+      nodes: course.dataNodes,
+      peers: course.dataNodes,
+      sinceMs: fromMs,
+      atMs,
+      needsMs: LAG_MS_MIN,
+    }),
   ];
-  if (lock === null)
+  if (lock === undefined)
     return { ...violation(verdict, atMs, isFirst ? WEIGHT.violated : WEIGHT.repeated, causes), tone: 'loss' };
   const { key, clients, forMs } = lock;
   const [client = '', second = ''] = clients;

@@ -1,4 +1,7 @@
 /** Explains a finished run: collects its steps, links each to its causes, and finds the chain that led to the outcome. */
+import { assert } from '../../engine/core/errors.ts';
+import { worstGroup } from '../outcome/availability.ts';
+import { lengthWithin } from '../outcome/spans.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { inWords } from '../text/phrase.ts';
@@ -8,9 +11,12 @@ import { addFailoverSteps, addStallSteps } from './failoverSteps.ts';
 import { addMigrationSteps, addPlatformSteps, addRoleSteps, addSyncSteps } from './nodeSteps.ts';
 import { addPlanSteps } from './planSteps.ts';
 import { addObstacleSteps, addUnsyncedSteps } from './obstacleSteps.ts';
-import { accountsOf } from './accounts.ts';
-import { type Results, addOutageSteps, addRefusalSteps, beginning, ending } from './serviceSteps.ts';
-import type { ExplanationStep, RunExplanation } from './step.ts';
+import { accountOf } from './account.ts';
+import { type Accounts, accountsOf, causeLinesOf } from './accounts.ts';
+import { harmsOf } from './harms.ts';
+import { addOutageSteps } from './outageSteps.ts';
+import { type Results, addRefusalSteps, beginning, ending } from './serviceSteps.ts';
+import type { Draft, ExplanationStep, RunExplanation } from './step.ts';
 import { stepPhrases } from './stepWords.ts';
 import { whyOf } from './why.ts';
 
@@ -18,10 +24,27 @@ import { whyOf } from './why.ts';
 export const withExplanation = (scenario: ExpandedScenario, witnesses: Witnesses, report: RunReport): RunReport => {
   const course = new Course(scenario, witnesses, report);
   const results = addSteps(course);
-  const explanation = linked(course, results);
+  // The sort is stable, so a cause stays before an effect of the same instant.
+  const during = [beginning(course), ...course.steps.filter(({ atMs }) => atMs <= course.endMs)];
+  const drafts = [...during.sort((left, right) => left.atMs - right.atMs), ending(course, results)];
+  const harms = harmsOf(course, results);
+  const explanation = { ...linked(drafts), account: accountOf(course, drafts, harms) };
   if (report.outcome === undefined) return { ...report, explanation };
-  const { accounts, outcome } = accountsOf(course, report.outcome, results.outages[0]);
+  const { summary } = report.outcome;
+  const index = summary.findIndex(({ topic }) => topic === 'redundancy');
+  const outcome = { ...report.outcome, summary: summary.toSpliced(index, 0, ...causeLinesOf(course, harms)) };
+  const accounts = accountsOf(course, harms);
+  assertSums(accounts, report);
   return { ...report, outcome, explanation: { ...explanation, accounts } };
+};
+
+const assertSums = ({ loss, downtime }: Accounts, { ledger, outcome }: RunReport): void => {
+  const { shares = [] } = loss ?? {};
+  assert(shares.reduce((sum, { writes }) => sum + writes, 0) === ledger.lost, 'the shares add up to the loss');
+  if (outcome === undefined || downtime === undefined || downtime.phases.length === 0) return;
+  const { groups, endMs } = outcome.availability;
+  const totalMs = lengthWithin(worstGroup(groups)?.outages ?? [], 0, endMs);
+  assert(downtime.phases.reduce((sum, { ms }) => sum + ms, 0) === totalMs, 'the phases add up to the downtime');
 };
 
 const addSteps = (course: Course): Results => {
@@ -35,12 +58,10 @@ const addSteps = (course: Course): Results => {
   return { losses: addLossSteps(course), anomalies: addViolationSteps(course), outages: addOutageSteps(course) };
 };
 
-const linked = (course: Course, results: Results): RunExplanation => {
-  // The sort is stable, so a cause stays before an effect of the same instant.
-  const during = [beginning(course), ...course.steps.filter(({ atMs }) => atMs <= course.endMs)];
-  const drafts = [...during.sort((left, right) => left.atMs - right.atMs), ending(course, results)];
+const linked = (drafts: readonly Draft[]): RunExplanation => {
   const indexes = new Map(drafts.map((step, index) => [step, index]));
   const steps = drafts.map((step, index): ExplanationStep => {
+    assert(step.atMs >= (drafts[index - 1]?.atMs ?? 0), 'steps are sorted by time');
     const { title, reason } = stepPhrases(step);
     const causes = step.causes.flatMap((cause) => indexes.get(cause) ?? []).filter((cause) => cause < index);
     return { ...step, text: `${inWords(title)} ${inWords(reason)}`, causes: [...new Set(causes)] };

@@ -3,6 +3,8 @@
  *
  * A step that says that something did not happen is made only from milestones that are complete.
  */
+import { TILT_MS } from '../fault/effects.ts';
+import { LATE_MS } from '../outcome/spans.ts';
 import { sentinelFailovers } from '../report.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { phrase } from '../text/phrase.ts';
@@ -10,8 +12,8 @@ import { duration, listed } from '../text/wording.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { type Course, isOneOf } from './course.ts';
 import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
-import { replacementOf } from './nodeSteps.ts';
 import { type Draft, type StepFact, type StepValue, draft, justBefore } from './step.ts';
+import { behindEnd, stepsBehind } from './symptoms.ts';
 
 const WEIGHT = {
   blocked: 90,
@@ -38,7 +40,15 @@ export const addFailoverSteps = (course: Course): void => {
     // An attempt that another sentinel's failover has overtaken blocked nothing.
     const isOvertaken = votes >= tally.needed || course.all('elected').some((won) => isDuring(course, won, lost));
     if (!isOvertaken)
-      block(course, lost, 'notElected', { node, other, ...tally }, facts, verdictBefore(course, lost, node));
+      block(
+        course,
+        lost,
+        'notElected',
+        { node, other, ...tally },
+        facts,
+        verdictBefore(course, lost, node),
+        ...behindVoters(course, lost),
+      );
   }
   for (const code of ['noGoodReplica', 'timedOut'] as const)
     for (const abort of course.all(code)) {
@@ -55,8 +65,12 @@ export const addFailoverSteps = (course: Course): void => {
           other: replica,
           reason,
         }));
+        const nodes = unfit.flatMap((one) => (one.reason === 'priority' ? [] : [one.other]));
+        const faults = nodes.flatMap((replica) =>
+          stepsBehind(course, { is: 'silent', nodes: [replica], peers: [node, other], atMs }),
+        );
         const values = { node, other, reasons: listed(reasons) };
-        block(course, abort, 'noGoodReplica.unfit', values, [gaveUp(abort), ...facts], election);
+        block(course, abort, 'noGoodReplica.unfit', values, [gaveUp(abort), ...facts], election, ...faults);
       }
     }
   for (const { sentinel: node, epoch, outcome, atMs: beganMs } of sentinelFailovers(course.report)) {
@@ -67,7 +81,7 @@ export const addFailoverSteps = (course: Course): void => {
       { is: 'led', node },
       { is: 'down', node },
     ];
-    block(course, end, 'leaderLost', { node }, facts, election, course.triggerOf(node, end.atMs));
+    block(course, end, 'leaderLost', { node }, facts, election, ...behindEnd(course, node, end.atMs));
   }
 };
 
@@ -77,7 +91,14 @@ export const addStallSteps = (course: Course): void => {
   for (const episode of episodesOf(course)) addStall(course, episode);
   for (const tilt of course.all('tilt')) {
     const { node, atMs } = tilt;
-    const step = block(course, tilt, 'tilt', { node }, [{ is: 'tilted', node }], stallOf(course, tilt));
+    const causes = stepsBehind(course, {
+      is: 'tilted',
+      nodes: [node],
+      atMs,
+      sinceMs: atMs - LATE_MS,
+      needsMs: TICK_MS,
+    });
+    const step = block(course, tilt, 'tilt', { node }, [{ is: 'tilted', node }], ...causes);
     course.untilMs.set(step, atMs + TILT_MS);
   }
   for (const end of course.all('ended')) addUnwatched(course, end);
@@ -100,18 +121,22 @@ export const addStallSteps = (course: Course): void => {
   }
 };
 
-/** A sentinel stands still while it waits for DNS, so that stalls it as a fault of its own does. */
-const stallOf = (course: Course, { node, atMs }: DomainEvent): Draft | undefined => {
-  const current = course.triggersAt(atMs);
-  return (
-    current.find(({ about }) => about.includes(node)) ??
-    current.find((step) => isOneOf(step, ['slowNames', 'silentNames'])) ??
-    course.latest(atMs, ({ part, about }) => part === 'trigger' && about.includes(node))
-  );
+/** A sentinel notices a clock that goes back by more than one of its ticks. */
+const TICK_MS = 100;
+
+/** What kept the other sentinels, or the other primaries of a cluster, from answering a node. */
+const behindVoters = (course: Course, { node, atMs }: Pick<DomainEvent, 'node' | 'atMs'>): readonly Draft[] => {
+  const primaries = course.dataNodes.filter((name) => course.lastRoleAt(name, atMs)?.isPrimary === true);
+  const nodes = course.isCluster ? primaries : course.sentinels;
+  return stepsBehind(course, { is: 'silent', nodes, peers: [node], atMs, sinceMs: atMs - LATE_MS });
 };
 
-/** How long a sentinel stays in TILT mode. */
-const TILT_MS = 30_000;
+/** What kept a primary from answering a node at a time. */
+const behindSilence = (
+  course: Course,
+  { node, other }: Record<'node' | 'other', string>,
+  atMs: number,
+): readonly Draft[] => stepsBehind(course, { is: 'silent', nodes: [other], peers: [node], atMs });
 
 const neededOf = ({ known, quorum }: { readonly known: number; readonly quorum: number }): number =>
   Math.max(quorum, Math.floor(known / 2) + 1);
@@ -145,7 +170,7 @@ const block = (
   const isRepeated =
     course.last([code], when.atMs, (step) => step.values['other'] === other || when.atMs - step.atMs < ELECTION_MS) !==
     undefined;
-  return course.add(
+  const blocker = course.add(
     draft(when, code, isRepeated ? WEIGHT.repeated : weight, {
       part: 'blocker',
       tone: 'outage',
@@ -155,37 +180,47 @@ const block = (
       causes,
     }),
   );
+  // A failed attempt blocks until the next election is won, or no failover is needed any more.
+  const ends = [...course.all('elected'), ...course.all('cleared').filter((one) => (other ?? one.other) === one.other)];
+  const laterMs = ends.map(({ atMs }) => atMs).filter((atMs) => atMs > when.atMs);
+  course.untilMs.set(blocker, Math.min(course.endMs, ...laterMs));
+  return blocker;
 };
 
 /** The step of a milestone is made when it is first needed. */
 const once = (course: Course, { event }: DomainEvent, code: StepCode, make: () => Draft): Draft =>
-  course.steps.find((step) => step.event === event && step.code.startsWith(code)) ?? course.add(make());
+  course.steps.find((step) => step.event === event && isOneOf(step, [code])) ?? course.add(make());
 
 const suspected = (course: Course, suspicion: Suspicion): Draft =>
   once(course, suspicion, 'suspected', () => {
-    const { node, other, timeoutMs, atMs, event } = suspicion;
+    const { node, other, timeoutMs, atMs } = suspicion;
     const code = course.isCluster ? 'suspected.pfail' : timeoutMs === undefined ? 'suspected.unfit' : 'suspected';
     const timeout = timeoutMs === undefined ? {} : { timeoutMs };
-    // The chronicle knows what stopped the messages between the two.
-    const found = (course.chronicle.find(event)?.because ?? []).flatMap((id) => course.chronicle.find(id) ?? []);
-    const triggers = course.steps.filter(
-      (step) =>
-        step.part === 'trigger' &&
-        (step.about.includes(other) || step.about.includes(node)) &&
-        found.some(({ at, rank }) => rank === 0 && Math.abs(at / 1000 - step.atMs) < 0.0005),
-    );
+    const waitedMs = timeoutMs ?? nodeTimeouts(course.scenario.topology).get(node) ?? 0;
+    // The silence began within one ping of the start of the timeout.
+    const began = { sinceMs: atMs - waitedMs - TICK_MS, atMs: Math.min(atMs, atMs - waitedMs + LATE_MS + TICK_MS) };
+    const causes =
+      code === 'suspected.unfit'
+        ? (['ordered', 'down'] as const).flatMap((is) =>
+            stepsBehind(course, {
+              is,
+              nodes: [other],
+              atMs,
+              sinceMs: justBefore(course.lastRoleAt(other, atMs)?.atMs ?? 0),
+            }),
+          )
+        : stepsBehind(course, {
+            is: 'silent',
+            nodes: [other],
+            peers: [node],
+            ...began,
+            needsMs: Math.min(LATE_MS, waitedMs / 4),
+          });
     return draft(suspicion, code, WEIGHT.suspected, {
       about: [node, other],
       values: { node, other, ...timeout },
       facts: [{ is: 'suspects', node, other, ...timeout }],
-      causes:
-        triggers.length > 0
-          ? triggers
-          : [
-              code === 'suspected.unfit'
-                ? course.latest(atMs, ({ part }) => part === 'trigger')
-                : course.triggerOf(other, atMs),
-            ],
+      causes,
     });
   });
 
@@ -208,7 +243,7 @@ const confirmed = (course: Course, verdict: Verdict): Draft =>
       about: [node, other],
       values: { node, other, ...counts },
       facts: [{ is: 'confirmed', node, other, ...counts }],
-      causes: [own === undefined ? course.triggerOf(other, atMs) : suspected(course, own)],
+      causes: own === undefined ? behindSilence(course, verdict, atMs) : [suspected(course, own)],
     });
   });
 
@@ -226,30 +261,22 @@ const verdictBefore = (
 
 const elected = (course: Course, election: EventOf<'elected'>): Draft => {
   const { node, other, votes, known, isForced, atMs } = election;
-  const order = course.last(
-    ['command'],
-    atMs,
-    (step) =>
-      step.about.includes(node) && /failover/i.test(String(step.values['command'])) && atMs - step.atMs < ELECTION_MS,
-  );
-  const trigger = order ?? course.triggerOf(other, atMs);
+  const orders = stepsBehind(course, { is: 'failedOver', nodes: [node], atMs, sinceMs: atMs - ELECTION_MS }).slice(-1);
   const about = [node, other];
   if (isForced)
     return draft(election, course.isCluster ? 'forced.takeover' : 'forced', WEIGHT.forced, {
       about,
       values: { node, other },
       facts: [{ is: 'forced', node, other }],
-      causes: [
-        trigger,
-        course.isCluster ? course.triggersAt(atMs).find((step) => step.about.includes(other)) : undefined,
-      ],
+      causes: [...orders, ...(course.isCluster ? behindSilence(course, election, atMs) : [])],
     });
   const tally = { votes, known, needed: neededOf(election) };
+  const verdict = orders[0] ?? verdictBefore(course, election, node);
   return draft(election, course.isCluster ? 'elected.cluster' : 'elected', WEIGHT.elected, {
     about,
     values: { node, ...tally },
     facts: [{ is: 'elected', node, ...tally }],
-    causes: [order ?? verdictBefore(course, election, node) ?? trigger],
+    causes: verdict === undefined ? behindSilence(course, election, atMs) : [verdict],
   });
 };
 
@@ -295,10 +322,10 @@ const addStall = (course: Course, { other, suspicions, toMs: lastMs }: Episode):
   if (first === undefined) return;
   const isWithin = (one: { readonly atMs: number }): boolean => one.atMs >= first.atMs && one.atMs <= lastMs;
   const promotion = course.steps.find(
-    (step) => step.code.startsWith('promoted') && step.about[1] === other && isWithin(step),
+    (step) => isOneOf(step, ['promoted']) && step.about[1] === other && isWithin(step),
   );
   const toMs = promotion?.atMs ?? lastMs;
-  if (replacementOf(course, other, first.atMs) !== undefined && course.isCluster) return;
+  if (course.replacementOf(other, first.atMs) !== undefined && course.isCluster) return;
   const verdict = [...course.all('agreed'), ...course.all('failed')].find(
     (one) => one.other === other && isWithin(one),
   );
@@ -351,12 +378,10 @@ const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void =>
       { is: 'unconfirmed', node, other, ...needs },
     ],
     suspected(course, first),
-    ...course.triggersAt(atMs).slice(0, 2),
+    ...behindVoters(course, { node, atMs }),
   );
   course.untilMs.set(step, toMs);
 };
-
-const withoutNumbers = (reason: unknown): string => String(reason).replaceAll(/\d+/g, '');
 
 /** A cluster's replica that was denied a vote, and had to wait for its next attempt. */
 const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
@@ -367,10 +392,6 @@ const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
   if (denial === undefined || denial.atMs > atMs + STAGE_MS) return;
   if (course.stateAt(node, untilMs) !== course.stateAt(node, atMs)) return;
   const { node: voter, reason } = denial;
-  // A denial that is repeated blocks for as long as all of them.
-  for (const step of course.steps)
-    if (step.code === 'notElected.denied' && step.about[0] === node && course.untilMs.get(step) === atMs)
-      if (withoutNumbers(step.values['reason']) === withoutNumbers(reason)) course.untilMs.set(step, untilMs);
   if (next?.other !== other || next.atMs < atMs + STAGE_MS) return;
   const facts: readonly StepFact[] = [
     { is: 'candidate', node, other },
@@ -404,6 +425,9 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
       { other },
       [{ is: 'noReplica', node: other }],
       cause,
+      ...course.dataNodes.flatMap((node) =>
+        course.lastRoleAt(node, atMs)?.primary === other ? behindEnd(course, node, atMs) : [],
+      ),
     );
     course.untilMs.set(none, course.all('role').find(isOfReplica)?.atMs ?? toMs);
   }
@@ -413,8 +437,9 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
       { is: 'tooOld', node },
       { is: 'replica', node, of: other },
     ];
-    const cut = course.triggerOf(node, atMs);
-    steps.push(block(course, stale, 'tooOld', { node, other }, facts, cause, cut));
+    const sinceMs = course.all('synced').findLast((one) => one.node === node && one.atMs <= atMs)?.atMs ?? 0;
+    const cuts = stepsBehind(course, { is: 'silent', nodes: [node], peers: [other], atMs, sinceMs });
+    steps.push(block(course, stale, 'tooOld', { node, other }, facts, cause, ...cuts));
   }
   if (candidate !== undefined && toMs - candidate.atMs >= STAGE_MS) {
     const { node } = candidate;
@@ -446,6 +471,6 @@ const addUnwatched = (course: Course, { node, atMs }: EventOf<'ended'>): void =>
   const code = course.all('sentinelUp').some((up) => up.atMs > atMs && up.atMs < untilMs)
     ? 'noSentinel.yet'
     : 'noSentinel';
-  const step = block(course, { atMs, node }, code, { other: node }, facts, course.triggerOf(node, atMs));
+  const step = block(course, { atMs, node }, code, { other: node }, facts, ...behindEnd(course, node, atMs));
   course.untilMs.set(step, untilMs);
 };

@@ -1,15 +1,11 @@
 /** Accounts for every lost write, by the classes and rules of the ledger. */
-import { said } from '../../engine/index.ts';
 import { groupBy } from '../groupBy.ts';
 import { type Statement, statement } from '../outcome/outcome.ts';
 import { worstOf } from '../outcome/severity.ts';
-import type { LostWrite, RunReport } from '../report.ts';
-import { type Phrase, type Wording, allOf, inWords, phrase } from '../text/phrase.ts';
-import { lossClass, platformReasons } from '../verify/ledger/lossExplanation.ts';
-import type { Course } from './course.ts';
-import { isAfterRun } from './dataSteps.ts';
-import { sentenceOf, sentences } from './downtimeAccount.ts';
-import { FAILURES_MIN } from './obstacleSteps.ts';
+import type { CauseStep, LostWrite, RunReport } from '../report.ts';
+import type { LossRule } from '../text/lossPhrases.ts';
+import { type Phrase, phrase } from '../text/phrase.ts';
+import { isPromotion } from './dataSteps.ts';
 
 /** Why writes were lost. */
 export interface LossAccount {
@@ -19,139 +15,96 @@ export interface LossAccount {
   readonly shares: readonly { readonly writes: number; readonly cause: Statement }[];
 }
 
-/** The rules of the ledger under which a replica took the place of the primary. */
-const PROMOTIONS: readonly string[] = ['rule.asynchronous', 'rule.notTold', 'rule.minority'];
-
-/** Why the disk of a promoted replica did not keep a write. */
-const ON_REPLICA: Readonly<Record<string, (node: string) => Phrase>> = {
-  'rule.containerReplaced': (node) => said`${node} has no volume`,
-  'rule.memoryOnly': (node) => said`${node} has no AOF`,
-};
-
 /** Why the disk of the server that acknowledged a write did not keep it. */
-const ON_DISK: Readonly<Record<string, Phrase>> = {
+const ON_DISK: Readonly<Partial<Record<LossRule, Phrase>>> = {
   'rule.containerReplaced': phrase('because.noVolume'),
   'rule.removedByScript': phrase('because.script'),
   'rule.memoryOnly': phrase('because.noAof'),
   'rule.everysecPower': phrase('because.everysec'),
   'rule.noSync': phrase('because.noSync'),
 };
-const SHARES_MAX = 3;
-/** Reasons for a failed sync other than a broken connection. */
-const LASTING_FAILURE = /\b(?:NOAUTH|WRONGPASS|NOPERM|DENIED|ERR|RDB format|cannot be loaded)\b/;
+/** Another node took the place of the write's server. These have one remedy, and so are one share. */
+const OF_REPLACEMENT: readonly (LossRule | undefined)[] = [
+  'rule.asynchronous',
+  'rule.notTold',
+  'rule.minority',
+  'rule.resynchronised',
+];
+const REASONS_MAX = 2;
 
-export const lossAccountOf = (course: Course): { readonly account: LossAccount; readonly line: Phrase } | null => {
-  const { report } = course;
-  const classes = [...groupBy(report.ledger.lostWrites, ({ cause }) => cause)].sort(
-    (left, right) => right.length - left.length,
+const largestFirst = (
+  writes: readonly LostWrite[],
+  keyOf: (write: LostWrite) => string,
+): (readonly [LostWrite, ...LostWrite[]])[] =>
+  groupBy(writes, keyOf).toSorted((left, right) => right.length - left.length);
+
+const classOf = ({ phrase: own, cause }: LostWrite): Phrase => own ?? { code: '{cause}', values: { cause } };
+
+export const lossAccountOf = (report: RunReport): LossAccount | undefined => {
+  const classes = largestFirst(report.ledger.lostWrites, ({ cause }) => cause);
+  const brief = worstCause(report);
+  const shares = classes.map((same) => ({ writes: same.length, cause: statement(classOf(same[0])) }));
+  return classes.length === 0 ? undefined : { cause: brief === null ? null : statement(brief), shares };
+};
+
+/**
+ * The step without which a write would have survived: the promoted replica never had it, or lost it, or else the
+ * server that executed it did.
+ */
+const decisiveStep = ({ node, chain }: LostWrite): CauseStep | undefined => {
+  const promotion = chain.find(isPromotion);
+  const copies = chain.filter((step) => !isPromotion(step) && step.fate !== 'moved');
+  const [own, ofSuccessor] = [node, promotion?.node].map((name) => copies.findLast((step) => step.node === name));
+  const emptied = copies.find((step) => step.ruleId === 'rule.emptied' && step.node !== node);
+  const removed = copies.find(
+    ({ fate, ruleId }) => fate === 'evicted' || fate === 'taken' || ruleId === 'rule.moveForgotten',
   );
-  if (classes.length === 0) return null;
-  const causeOf = ({ phrase: own, cause }: LostWrite): Phrase => own ?? { code: '{cause}', values: { cause } };
-  const shares = classes.map((same) => ({ writes: same.length, cause: statement(causeOf(same[0])) }));
-  const { brief, disk, kind: worst } = worstCause(report);
-  const kinds = groupBy(shares, ({ cause }) => inWords(lossClass(cause.phrase))).map((same) => ({
-    cause: lossClass(same[0].cause.phrase),
-    writes: same.reduce((sum, { writes }) => sum + writes, 0),
-  }));
-  const others = kinds.slice(SHARES_MAX).reduce((sum, { writes }) => sum + writes, 0);
-  const reasonsOf = (cause: Phrase, index: number): readonly Phrase[] => {
-    const reasons = [
-      ...(index === 0 ? platformReasons(shares[0]?.cause.phrase) : []),
-      ...(disk !== null && inWords(cause) === worst ? [disk] : []),
-    ];
-    return reasons.length === 0 ? [] : [phrase('why.reasons', { reasons: allOf(reasons) })];
-  };
-  const parts: readonly Wording[] = [
-    ...kinds
-      .slice(0, SHARES_MAX)
-      .flatMap((kind, index) => [
-        phrase(
-          kinds.length === 1
-            ? kind.cause.code.startsWith('doubt.')
-              ? 'why.doubted'
-              : 'why.all'
-            : kind.writes === 1
-              ? 'why.oneShare'
-              : 'why.share',
-          kind,
-        ),
-        ...reasonsOf(kind.cause, index),
-      ]),
+  if (ofSuccessor?.fate === 'died') return ofSuccessor;
+  return emptied ?? removed ?? (ofSuccessor === undefined ? promotion : undefined) ?? own ?? copies[0];
+};
+
+/** A sentence for each of the largest shares of the loss. */
+export const lossReasonsOf = ({ ledger: { lostWrites } }: RunReport): readonly Phrase[] => {
+  const ruleOf = (write: LostWrite): Phrase | undefined =>
+    write.permitted ? decisiveStep(write)?.rulePhrase : undefined;
+  const keyOf = (write: LostWrite): string =>
+    (write.permitted ? decisiveStep(write)?.ruleId : undefined) ?? write.cause;
+  const isReplaced = (write: LostWrite): boolean =>
+    write.permitted && OF_REPLACEMENT.includes(decisiveStep(write)?.ruleId);
+  const shares = largestFirst(lostWrites, (write) => (isReplaced(write) ? '' : keyOf(write)));
+  const others = shares.slice(REASONS_MAX).flat().length;
+  return [
+    ...shares.slice(0, REASONS_MAX).map((same) => {
+      const [[write] = same] = largestFirst(same, keyOf);
+      const [writes, rule] = [same.length, ruleOf(write)];
+      if (rule === undefined) return phrase('account.lossClass', { writes, cause: classOf(write) });
+      return shares.length === 1
+        ? phrase('account.rule', { writes, rule })
+        : phrase('account.ruleOfShare', { writes, rule });
+    }),
     ...(others === 0 ? [] : [phrase('why.otherShares', { writes: others })]),
-    ...staleChoice(course, classes[0]?.[0]),
-    ...failedSyncs(course, classes[0]?.[0]),
-    ...(classes[0]?.every((write) => isAfterRun(course, write)) === true ? [phrase('why.afterRun')] : []),
   ];
-  return {
-    account: { cause: brief === null ? null : statement(brief), shares },
-    line: phrase('summary.lossCause', { cause: sentences(parts) }),
-  };
 };
 
-/** The sentinels replaced the server of this write with one that was no replica of it. */
-const staleChoice = ({ steps }: Course, write: LostWrite | undefined): readonly Phrase[] => {
-  const choice = steps.find(
-    ({ code, about, atMs }) =>
-      code === 'promoted.stale' &&
-      atMs >= (write?.acknowledgedMs ?? Infinity) &&
-      write?.chain.some((step) => step.node === about[1] && step.atMs >= atMs),
-  );
-  return choice === undefined ? [] : [sentenceOf(choice)];
-};
-
-/** A replica lacked this write because its syncs kept failing: the one that was promoted, or else any. */
-const failedSyncs = (course: Course, write: LostWrite | undefined): readonly Phrase[] => {
-  const promotion = write?.chain.find(({ rulePhrase }) => rulePhrase?.code === 'rule.asynchronous');
-  const lost = promotion ?? write?.chain[0];
-  if (lost === undefined) return [];
-  const followsLost = (node: string): boolean => {
-    const role = course.roleAt(node, lost.atMs);
-    return role !== null && course.primaryOf(role, lost.atMs) === lost.node;
-  };
-  return (promotion === undefined ? course.dataNodes.filter(followsLost) : [promotion.node])
-    .flatMap((node) => {
-      const syncedMs = course.all('synced').findLast((one) => one.node === node && one.atMs <= lost.atMs)?.atMs ?? 0;
-      const failures = course
-        .all('syncFailed')
-        .filter((one) => one.node === node && one.atMs > syncedMs && one.atMs <= lost.atMs)
-        .filter(({ text }) => LASTING_FAILURE.test(text ?? ''));
-      const detail = (failures[0]?.text ?? '').replace(/\.$/, '');
-      if (failures.length < FAILURES_MIN) return [];
-      return [phrase(promotion === undefined ? 'why.unsyncedReplica' : 'why.unsynced', { node, detail })];
-    })
-    .slice(0, 1);
-};
-
-/** `disk`: why a disk did not keep the writes of the class `kind`; null if it would not have saved them anyway. */
-const worstCause = ({
-  ledger,
-  outcome,
-}: RunReport): Record<'brief' | 'disk', Phrase | null> & { readonly kind?: string } => {
-  if (outcome?.data.measured !== true) return { brief: null, disk: null };
+const worstCause = ({ ledger, outcome }: RunReport): Phrase | null => {
+  if (outcome?.data.measured !== true) return null;
   const { node, extent } = outcome.data.value;
-  const ruleOn = ({ chain }: LostWrite): string => chain.find((step) => step.node === node)?.rulePhrase?.code ?? '';
+  const ownStep = ({ chain }: LostWrite): CauseStep | undefined => chain.find((step) => step.node === node);
   const classes = groupBy(
-    ledger.lostWrites.filter((write) => ruleOn(write) !== ''),
-    (write) => `${write.cause} ${ruleOn(write)}`,
+    ledger.lostWrites.filter((write) => ownStep(write)?.ruleId !== undefined),
+    (write) => `${write.cause} ${ownStep(write)?.ruleId}`,
   );
   const [write] = worstOf(classes, ({ length }) => [0, length]) ?? [];
-  if (write?.phrase === undefined) return { brief: null, disk: null };
-  const rules = write.chain.map(({ rulePhrase }) => rulePhrase?.code ?? '');
-  const wasReplaced = rules.some((rule) => PROMOTIONS.includes(rule));
-  const { code } = lossClass(write.phrase);
-  const kind = inWords(lossClass(write.phrase));
-  if (code === 'cause.restartedWithout') {
-    const promoted = write.chain.find(({ rulePhrase }) => PROMOTIONS.includes(rulePhrase?.code ?? ''))?.node;
-    const [disk = null] = write.chain.flatMap((step) =>
-      step.node === promoted ? (ON_REPLICA[step.rulePhrase?.code ?? '']?.(promoted) ?? []) : [],
-    );
-    return { brief: write.phrase, disk, kind };
-  }
-  const isCopied = code === 'cause.discarded';
+  if (write === undefined) return null;
+  const [own, promotion] = [ownStep(write), write.chain.find(isPromotion)];
+  const others = write.chain.filter((step) => step.node !== node && !isPromotion(step));
+  const isCopied =
+    others.some(({ ruleId }) => ruleId === 'rule.resynchronised') && others.every(({ fate }) => fate !== 'kept');
+  if (!isCopied && others.some((step) => step.node === promotion?.node && step.fate === 'died')) return classOf(write);
   const isWhole = ['snapshot', 'shard', 'dataset'].includes(extent);
-  const disk = !wasReplaced || (isCopied && isWhole) ? (ON_DISK[ruleOn(write)] ?? null) : null;
-  if (disk !== null) return { brief: isCopied ? phrase('because.copied', { why: disk }) : disk, disk, kind };
-  if (!wasReplaced || (extent !== 'isolated' && extent !== 'recent')) return { brief: write.phrase, disk };
-  const recent = rules.includes('rule.asynchronous') ? 'because.lacking' : 'because.replaced';
-  return { brief: phrase(extent === 'isolated' ? 'because.isolated' : recent), disk };
+  const disk = (promotion === undefined || (isCopied && isWhole)) && own?.ruleId ? ON_DISK[own.ruleId] : undefined;
+  if (disk !== undefined) return isCopied ? phrase('because.copied', { why: disk }) : disk;
+  if (promotion === undefined || (extent !== 'isolated' && extent !== 'recent')) return classOf(write);
+  const recent = promotion.ruleId === 'rule.asynchronous' ? 'because.lacking' : 'because.replaced';
+  return phrase(extent === 'isolated' ? 'because.isolated' : recent);
 };

@@ -4,6 +4,7 @@ import type { StepCode } from '../text/stepPhrases.ts';
 import { type Course, isOneOf } from './course.ts';
 import type { EventOf } from '../events/domainEvent.ts';
 import { type Draft, type StepFact, draft, justBefore } from './step.ts';
+import { behindEnd, disturbedMs, endsOf, faultsOf, stepsBehind } from './symptoms.ts';
 
 const WEIGHT = {
   promoted: 92,
@@ -21,6 +22,8 @@ const WEIGHT = {
 } as const;
 /** An order takes effect within this time. */
 const ORDER_MS = 1000;
+/** A server exits within this time of a write that its disk has refused. */
+const CRASH_MS = 5000;
 /** A leader promotes its replica within this time. */
 const FAILOVER_MS = 60_000;
 
@@ -43,7 +46,7 @@ export const addPlatformSteps = (course: Course): void => {
         about: [pod],
         values: { node: pod, action, kind },
         facts: [{ is: 'operated', node: pod, atMs }],
-        causes: [course.triggersAt(atMs)[0]],
+        causes: behindEnd(course, pod, atMs),
       }),
     );
   }
@@ -52,21 +55,19 @@ export const addPlatformSteps = (course: Course): void => {
     const { node, atMs, end } = milestone;
     if (end.why === undefined && (end.kind !== 'exit' || !course.dataNodes.includes(node))) continue;
     const code = end.why === undefined ? 'exited' : 'ended';
-    const isRepeated = course.last([code], atMs, ({ about }) => about.includes(node)) !== undefined;
     const status = end.status ?? 0;
+    const isRepeated =
+      course.last(
+        [code],
+        atMs,
+        ({ about, values }) => about.includes(node) && (values['status'] ?? status) === status,
+      ) !== undefined;
     const isNotable = !isRepeated && (code === 'ended' || status !== 0);
     const { reason } =
       course.all('crashed').find((one) => one.node === node && one.atMs <= atMs && atMs - one.atMs < ORDER_MS) ?? {};
     const crash = reason === undefined ? [] : [{ is: 'crashed', node, reason } as const];
-    const injected = course.latest(atMs, ({ planIndexes, about }) => planIndexes.length > 0 && about.includes(node));
-    // A clean exit was asked of this process, perhaps by a client, and not of one that has ended since.
-    const isEarlier =
-      code === 'exited' &&
-      status === 0 &&
-      course
-        .all('ended')
-        .some((one) => one.node === node && one.atMs >= (injected?.atMs ?? Infinity) && one.atMs < atMs);
-    course.add(
+    const is = code === 'ended' ? 'unhealthy' : status === 0 ? 'down' : 'crashed';
+    const step = course.add(
       draft(milestone, reason === undefined ? code : 'exited.crashed', isNotable ? WEIGHT.ended : WEIGHT.repeated, {
         part: 'trigger',
         about: [node],
@@ -75,9 +76,10 @@ export const addPlatformSteps = (course: Course): void => {
             ? { node, status, ...(reason === undefined ? {} : { reason }) }
             : { node, why: end.why },
         facts: [end.why === undefined ? { is: 'exited', node, status } : { is: 'down', node }, ...crash],
-        causes: [isEarlier ? undefined : injected],
+        causes: stepsBehind(course, { is, nodes: [node], atMs, sinceMs: atMs - (is === 'crashed' ? CRASH_MS : 0) }),
       }),
     );
+    course.faults.push({ step, does: 'stops', nodes: [node], untilMs: course.backMs(node, atMs, atMs) });
   }
 };
 
@@ -91,7 +93,7 @@ const addEndpointSteps = (course: Course): void => {
         about: [node],
         values: { node },
         facts: [{ is: 'endpoint', node, atMs: toMs }],
-        causes: [course.triggerOf(former, fromMs)],
+        causes: stepsBehind(course, { is: 'unserved', nodes: [former], peers: course.dataNodes, atMs: fromMs }),
       }),
     );
   }
@@ -99,6 +101,7 @@ const addEndpointSteps = (course: Course): void => {
 
 /** Needs the steps of failovers. */
 export const addRoleSteps = (course: Course): void => {
+  const sinceMs = disturbedMs(course);
   for (const role of course.all('role')) {
     const { node, atMs, isPrimary } = role;
     const before = course.stateAt(node, justBefore(atMs));
@@ -107,7 +110,7 @@ export const addRoleSteps = (course: Course): void => {
     if (before.kind === 'ended') course.add(restarted(course, role, before.atMs));
     else if (before.kind !== 'role' || before.isPrimary === isPrimary) continue;
     else if (isPrimary) course.add(promoted(course, role, course.primaryOf(before, atMs)));
-    else if (course.latest(atMs, ({ part }) => part === 'trigger') !== undefined) course.add(demoted(course, role));
+    else if (atMs >= sinceMs) course.add(demoted(course, role));
   }
   for (const selection of course.all('selected')) addStaleChoice(course, selection);
 };
@@ -134,15 +137,9 @@ const addStaleChoice = (course: Course, { node: leader, other: node, atMs: selec
 const roleFact = ({ node, isPrimary, primary }: Role): StepFact =>
   isPrimary ? { is: 'primary', node } : { is: 'replica', node, of: primary };
 
-/** The promotion that replaced a node, unless that node has been promoted since. */
-export const replacementOf = (course: Course, node: string, atMs: number): Draft | undefined => {
-  const last = course.last(['promoted'], atMs, ({ about }) => about.includes(node));
-  return last?.about[0] === node ? undefined : last;
-};
-
 const restarted = (course: Course, role: Role, endedMs: number): Draft => {
   const { node, atMs, isPrimary, primary, isEmpty } = role;
-  const successor = isPrimary && !course.isCluster ? replacementOf(course, node, atMs) : undefined;
+  const successor = isPrimary && !course.isCluster ? course.replacementOf(node, atMs) : undefined;
   const [rival = node] = successor?.about ?? [];
   const hasRival = rival !== node && course.roleAt(rival, atMs)?.isPrimary === true;
   const code = !isPrimary ? 'back.replica' : hasRival ? 'back.rival' : isEmpty ? 'back.empty' : 'back.primary';
@@ -157,18 +154,17 @@ const restarted = (course: Course, role: Role, endedMs: number): Draft => {
       ...(hasRival ? [{ is: 'primary', node: rival } as const] : []),
       ...(code === 'back.empty' ? [{ is: 'empty', node } as const] : []),
     ],
-    causes: [course.triggerOf(node, endedMs)],
+    causes: behindEnd(course, node, endedMs),
   });
 };
 
 const promoted = (course: Course, role: Role, old: string | null): Draft => {
   const { node, atMs } = role;
   const isRecent = (step: Draft, withinMs: number): boolean => atMs - step.atMs <= withinMs;
-  const order = course.last(
-    ['promote', 'operated', 'endpointMoved', 'command'],
-    atMs,
-    (step) => isRecent(step, ORDER_MS) && (step.about.includes(node) || step.about.includes(old ?? node)),
-  );
+  const nodes = old === null ? [node] : [node, old];
+  const order =
+    course.last(['operated', 'endpointMoved'], atMs, (step) => isRecent(step, ORDER_MS) && step.about.includes(node)) ??
+    stepsBehind(course, { is: 'ordered', nodes, atMs }).at(-1);
   const election = course.last(
     ['elected', 'forced'],
     atMs,
@@ -179,15 +175,22 @@ const promoted = (course: Course, role: Role, old: string | null): Draft => {
       about: [node],
       values: { node },
       facts: [roleFact(role), { is: 'replica', node, of: old, atMs: justBefore(atMs) }],
-      causes: [order ?? course.triggerOf(node, atMs)],
+      causes: [order],
     });
   const isOrdered = order !== undefined && order.atMs >= (election?.atMs ?? 0);
-  const causes = isOrdered
-    ? [
-        order,
-        old === null ? undefined : course.triggersAt(atMs).find((step) => step !== order && step.about.includes(old)),
-      ]
-    : [election ?? course.triggerOf(old ?? node, atMs)];
+  const causes =
+    isOrdered || election === undefined
+      ? [
+          order,
+          ...stepsBehind(course, {
+            is: 'silent',
+            nodes: nodes.slice(1),
+            peers: [node],
+            atMs,
+            sinceMs: atMs - ORDER_MS,
+          }),
+        ]
+      : [election];
   const before = course.roleAt(node, justBefore(atMs));
   const { isEmpty = false, atMs: sinceMs = 0 } = before ?? {};
   const hasSynced = course.all('synced').some((one) => one.node === node && one.atMs >= sinceMs && one.atMs <= atMs);
@@ -198,15 +201,13 @@ const promoted = (course: Course, role: Role, old: string | null): Draft => {
         ? { code: 'promoted.alone' as const, facts: [] }
         : succession(course, role, old);
   const isMoved = code === 'promoted' && !hasSynced && before !== null && hasLeftShard(course, before);
-  const move = isMoved
-    ? course.last(['moveReplica', 'command'], sinceMs, ({ about }) => about.includes(node))
-    : undefined;
+  const moves = isMoved ? stepsBehind(course, { is: 'ordered', nodes: [node], atMs: sinceMs }) : [];
   return draft(role, isMoved ? 'promoted.moved' : code, WEIGHT.promoted, {
-    about: old === null ? [node] : [node, old],
+    about: nodes,
     values: old === null ? { node } : { node, other: old },
-    tone: code.startsWith('promoted.rival') ? 'outage' : 'plain',
+    tone: isOneOf({ code }, ['promoted.rival']) ? 'outage' : 'plain',
     facts: [roleFact(role), { is: 'replica', node, of: old, atMs: justBefore(atMs) }, ...facts],
-    causes: [...causes, move],
+    causes: [...causes, ...moves],
   });
 };
 
@@ -248,37 +249,52 @@ export const deployedAt = (course: Course, atMs: number): StepFact & { readonly 
 
 const demoted = (course: Course, role: Role): Draft => {
   const { node, atMs, primary } = role;
-  const promotion = replacementOf(course, node, atMs);
+  const promotion = course.replacementOf(node, atMs);
   const since = promotion?.atMs ?? atMs - ORDER_MS;
-  const isAbout = (step: Draft): boolean => step.atMs >= since && step.about.includes(node);
+  const back = course.last(['back'], atMs, (step) => step.atMs >= since && step.about.includes(node));
   const own = course.last(['promoted'], atMs, ({ about }) => about.includes(node));
   const wasRival = own !== undefined && isOneOf(own, ['promoted.rival', 'promoted.paused']);
-  return draft(role, 'demoted', wasRival ? WEIGHT.rivalDemoted : WEIGHT.demoted, {
+  return draft(role, 'demoted', wasRival || back !== undefined ? WEIGHT.rivalDemoted : WEIGHT.demoted, {
     about: [node],
     values: { node, other: primary ?? phrase('found.nobody') },
     facts: [{ is: 'primary', node, atMs: justBefore(atMs) }, roleFact(role)],
     causes: [
       wasRival ? own : promotion,
-      course.last(['healed', 'resumed', 'back'], atMs, isAbout),
-      course.last(['follow', 'command'], atMs, (step) => isAbout(step) && atMs - step.atMs <= ORDER_MS),
+      back,
+      ...endsOf(course, faultsOf(course, [promotion]), atMs).filter((end) => end.atMs >= since),
+      ...stepsBehind(course, { is: 'ordered', nodes: [node], atMs }),
     ],
   });
 };
 
-/** Syncs after the first trigger. */
+/** Why a replica had to sync at a time: it or its primary has a new role, or something came between them. */
+export const behindSync = (course: Course, node: string, atMs: number): readonly Draft[] => {
+  const sinceMs = course.all('synced').findLast((one) => one.node === node && one.atMs < atMs)?.atMs ?? 0;
+  const primary = course.lastRoleAt(node, atMs)?.primary ?? node;
+  const change = course.last(
+    ['demoted', 'back', 'promoted'],
+    atMs,
+    ({ about: [own], atMs: ms }) => ms >= sinceMs && (own === node || own === primary),
+  );
+  return change === undefined
+    ? stepsBehind(course, { is: 'unsynced', nodes: [node], peers: [primary], atMs, sinceMs })
+    : [change];
+};
+
+/** Syncs other than those of the start. */
 export const addSyncSteps = (course: Course): void => {
   for (const milestone of course.all('synced')) {
     const { node, atMs, isFull } = milestone;
-    const trigger = course.triggerOf(node, atMs) ?? course.latest(atMs, ({ part }) => part === 'trigger');
+    const causes = behindSync(course, node, atMs);
     const code = isFull ? 'fullSync' : 'partialSync';
-    if (trigger === undefined) continue;
+    if (causes.length === 0) continue;
     const isRepeated = course.last([code], atMs, ({ about }) => about.includes(node)) !== undefined;
     course.add(
       draft(milestone, code, isRepeated ? WEIGHT.repeated : WEIGHT[code], {
         about: [node],
         values: { node },
         facts: [{ is: 'synced', node, isFull }],
-        causes: [trigger],
+        causes,
       }),
     );
   }
@@ -294,7 +310,7 @@ export const addMigrationSteps = (course: Course): void => {
         about: [node],
         values: { node, slot },
         facts: [{ is: 'migrating', node, slot }],
-        causes: [course.last(['moveSlots', 'fixSlots'], atMs)],
+        causes: stepsBehind(course, { is: 'migrated', nodes: course.dataNodes, atMs }),
       }),
     );
   }

@@ -7,13 +7,15 @@ import type { StepCode } from '../text/stepPhrases.ts';
 import { phrase } from '../text/phrase.ts';
 import { amountText, duration } from '../text/wording.ts';
 import { sizeModelIn, sizeTimesOf } from '../topology/size.ts';
-import { type Course, isOneOf } from './course.ts';
+import { type Course } from './course.ts';
+import { behindSync } from './nodeSteps.ts';
 import { type Draft, type StepFact, draft, justBefore } from './step.ts';
+import { behindEnd, stepsBehind } from './symptoms.ts';
 
 /** Above the blockers of a failover, which are often their effects. */
 const WEIGHT = { root: 93, loop: 92, several: 85, overflowed: 76, flushed: 75, syncBegan: 61, routed: 34 } as const;
 /** A replica that has failed this often in a row is not just unlucky. */
-export const FAILURES_MIN = 3;
+const FAILURES_MIN = 3;
 
 const blocker = (course: Course, step: Draft, untilMs: number): Draft => {
   const added = course.add({ ...step, part: 'blocker', tone: 'outage' });
@@ -54,7 +56,7 @@ const addSentinelRefusals = (course: Course): void => {
       about: [other, node],
       values: { node, other, error },
       facts: [{ is: 'refusedPing', node, other, error }],
-      causes: [course.triggersAt(atMs).find(({ about }) => about.includes(other))],
+      causes: stepsBehind(course, { is: 'refusing', nodes: [other], atMs }),
     });
     // Sentinels that never had a valid reply know no replicas, even after the primary has gone.
     const isFromStart = course.all('replicaFound').every((found) => found.node !== node);
@@ -62,14 +64,17 @@ const addSentinelRefusals = (course: Course): void => {
   }
 };
 
-/** A primary that was marked down between its last fault and this time, and was then replaced. */
+/** A primary that had been marked down by this time, and was replaced for that. */
 const isReplacedAnyway = (course: Course, primary: string, atMs: number): boolean => {
-  const sinceMs = course.triggerOf(primary, atMs)?.atMs ?? 0;
-  const suspicion = course.all('suspected').find((one) => one.other === primary && one.atMs >= sinceMs);
-  const isReplaced = (fromMs: number): boolean =>
-    course.steps.some((step) => isOneOf(step, ['promoted']) && step.about[1] === primary && step.atMs >= fromMs);
-  return suspicion !== undefined && suspicion.atMs < atMs && isReplaced(suspicion.atMs);
+  const suspicion = course.all('suspected').findLast((one) => one.other === primary && one.atMs < atMs);
+  return course.first(['promoted'], suspicion?.atMs ?? Infinity, ({ about }) => about[1] === primary) !== undefined;
 };
+
+/** What gave a node its role at a time: an order, or its configuration at a restart. */
+const behindRole = (course: Course, node: string, atMs: number): readonly (Draft | undefined)[] => [
+  course.last(['back', 'demoted'], atMs, ({ about }) => about[0] === node),
+  ...stepsBehind(course, { is: 'ordered', nodes: [node], atMs }),
+];
 
 const addIdentitySteps = (course: Course): void => {
   for (const role of course.all('role')) {
@@ -79,9 +84,7 @@ const addIdentitySteps = (course: Course): void => {
       about: [node],
       values: { node },
       facts: [{ is: 'replica', node, of: node }],
-      causes: [
-        course.last(['back', 'demoted'], atMs, ({ about }) => about[0] === node) ?? course.triggerOf(node, atMs),
-      ],
+      causes: behindRole(course, node, atMs),
     });
     const next = course.all('role').find((one) => one.node === node && one.atMs > atMs && one.primary !== node);
     blocker(course, step, next?.atMs ?? course.endMs);
@@ -94,11 +97,9 @@ const addIdentitySteps = (course: Course): void => {
       about: [node],
       values: { node },
       facts: [{ is: 'newId', node }],
-      causes: [course.triggerOf(node, endedMs)],
+      causes: behindEnd(course, node, endedMs),
     });
-    const promotion = course.steps.find(
-      ({ code, about, atMs: ms }) => code.startsWith('promoted') && about[1] === node && ms >= endedMs,
-    );
+    const promotion = course.first(['promoted'], endedMs, ({ about }) => about[1] === node);
     // A replica that is forgotten, or a primary that has been replaced, keeps nobody from writing.
     if (primaries.includes(node) && (promotion?.atMs ?? Infinity) > atMs)
       blocker(course, step, promotion?.atMs ?? course.endMs);
@@ -118,12 +119,12 @@ const addLoop = (course: Course, { node, primary: other, atMs }: EventOf<'role'>
   if (untilMs - atMs < LATE_MS) return;
   const step = draft({ atMs }, 'followsItself.loop', WEIGHT.root, {
     about: [node, other],
-    values: { node, other },
+    values: node < other ? { node, other } : { node: other, other: node },
     facts: [
       { is: 'replica', node, of: other },
       { is: 'replica', node: other, of: node },
     ],
-    causes: [course.triggerOf(node, atMs)],
+    causes: behindRole(course, node, atMs),
   });
   blocker(course, step, untilMs);
 };
@@ -178,9 +179,7 @@ const addRoute = (course: Course, route: EventOf<'routed'>, untilMs: number): vo
 
 /** Replicas that are running at the end, and still not in sync. Needs the steps of roles. */
 export const addUnsyncedSteps = (course: Course): void => {
-  const { size, redundancy } = course.report.outcome ?? {};
-  const missing =
-    redundancy?.measured === true && redundancy.value.state === 'degraded' ? redundancy.value.missing : [];
+  const { size } = course.report.outcome ?? {};
   for (const loop of size?.loops ?? []) {
     const { node } = loop;
     const firstMs = size?.interruptions.find((one) => one.node === node)?.atMs ?? course.endMs;
@@ -191,30 +190,31 @@ export const addUnsyncedSteps = (course: Course): void => {
       about: [node],
       values: { node, work: phrase(`size.work.${during}`), loop: attempts, ...needed },
       facts: [{ is: 'unsynced', node }],
-      causes: [
-        failedSync(course, node, firstMs - LATE_MS) ?? course.triggerOf(node, firstMs) ?? lastTrigger(course, firstMs),
+      causes: failedSync(course, node, firstMs - LATE_MS) ?? [
+        ...behindSync(course, node, firstMs),
+        course.first(['ended'], firstMs, ({ about }) => about[0] === node),
       ],
     });
     blocker(course, step, course.endMs);
   }
-  for (const node of missing.filter((name) => size?.loops.every((loop) => loop.node !== name) !== false))
-    addUnsynced(course, node);
+  for (const node of course.missing.filter((name) => size?.loops.every((loop) => loop.node !== name) !== false))
+    if (course.knownMs >= course.endMs) addUnsynced(course, node, course.endMs);
 };
 
-const lastTrigger = (course: Course, atMs: number): Draft | undefined =>
-  course.latest(atMs, ({ part }) => part === 'trigger');
-
 /** An estimate from the assumed speeds, since no sync was completed. Null if a fault may have changed those speeds. */
-const bufferNeeded = ({ scenario: { topology }, steps }: Course): Draft['values'] | null => {
-  const model = sizeModelIn(topology);
-  if (model === null || steps.some((step) => isOneOf(step, ['bandwidth', 'clog', 'lossy', 'slow', 'slowDisk'])))
+const bufferNeeded = (course: Course): Draft['values'] | null => {
+  const model = sizeModelIn(course.scenario.topology);
+  if (
+    model === null ||
+    course.faults.some(({ does, delayMs = Infinity }) => (does === 'delays' || does === 'slows') && delayMs > 1)
+  )
     return null;
   const { syncMs } = sizeTimesOf(model, 1, true);
   return { time: duration(syncMs), amount: amountText((model.writeBytesPerSecond * syncMs) / MS_PER_SECOND) };
 };
 
 /** The first full sync of a replica from this time on that ended in an overflow, or with its data flushed. */
-const failedSync = (course: Course, node: string, fromMs: number): Draft | undefined => {
+const failedSync = (course: Course, node: string, fromMs: number): readonly Draft[] | undefined => {
   const overflow = course.all('overflowed').find(({ other, atMs }) => other === node && atMs >= fromMs);
   const flush = course.all('discarded').find((one) => one.node === node && one.isEarly && one.atMs >= fromMs);
   const atMs = overflow?.atMs ?? flush?.atMs;
@@ -223,47 +223,43 @@ const failedSync = (course: Course, node: string, fromMs: number): Draft | undef
   const isInSync = course
     .all('synced')
     .some((one) => one.node === node && one.atMs >= (began?.atMs ?? 0) && one.atMs <= atMs);
-  const own = course.last(['demoted', 'back'], atMs, ({ about }) => about[0] === node);
-  const origin = own ?? course.triggerOf(node, began?.atMs ?? atMs) ?? lastTrigger(course, atMs);
+  const origin = behindSync(course, node, began?.atMs ?? atMs);
   const add = (
     when: { readonly atMs: number },
     code: StepCode,
     weight: number,
     rest: Parameters<typeof draft>[3],
-  ): Draft => course.add(draft(when, code, weight, { about: [node], values: { node }, ...rest }));
-  const cause =
+  ): readonly Draft[] => [course.add(draft(when, code, weight, { about: [node], values: { node }, ...rest }))];
+  const causes =
     began === undefined || isInSync
       ? origin
-      : add(began, 'syncBegan', WEIGHT.syncBegan, { facts: [{ is: 'syncing', node }], causes: [origin] });
+      : add(began, 'syncBegan', WEIGHT.syncBegan, { facts: [{ is: 'syncing', node }], causes: origin });
   if (overflow === undefined)
-    return add({ atMs }, 'flushed', WEIGHT.flushed, {
-      tone: 'outage',
-      facts: [{ is: 'flushed', node }],
-      causes: [cause],
-    });
+    return add({ atMs }, 'flushed', WEIGHT.flushed, { tone: 'outage', facts: [{ is: 'flushed', node }], causes });
   const { node: primary, bytes, limitBytes } = overflow;
   return add({ atMs }, 'overflowed', WEIGHT.overflowed, {
     tone: 'outage',
     about: [primary, node],
     values: { node: primary, other: node, amount: amountText(bytes), limit: amountText(limitBytes) },
     facts: [{ is: 'overflowed', node: primary, other: node }],
-    causes: [cause],
+    causes,
   });
 };
 
-const addUnsynced = (course: Course, node: string): void => {
-  const { endMs } = course;
+/** A replica whose syncs have kept failing up to a time, although its primary was running. */
+export const addUnsynced = (course: Course, node: string, endMs: number): Draft | undefined => {
   const role = course.roleAt(node, endMs);
   const [other, sinceMs] = role === null ? [null, 0] : [course.primaryOf(role, endMs), role.atMs];
-  if (other === null || other === node || !course.isUp(other, endMs) || course.knownMs < endMs) return;
-  const syncedMs = course.all('synced').findLast((one) => one.node === node)?.atMs ?? 0;
+  if (other === null || other === node || !course.isUp(other, endMs)) return undefined;
+  const syncedMs = course.all('synced').findLast((one) => one.node === node && one.atMs <= endMs)?.atMs ?? 0;
   const fromMs = Math.max(sinceMs, syncedMs);
   const failures = [...course.all('syncFailed'), ...course.all('connectFailed')]
     .filter((one) => one.node === node && one.atMs >= fromMs && one.atMs <= endMs)
     .sort((left, right) => left.atMs - right.atMs);
   const last = failures.at(-1);
-  if (last === undefined || failures.length < FAILURES_MIN) return;
-  const own = course.last(['demoted', 'back'], last.atMs, ({ about }) => about[0] === node);
+  if (last === undefined || failures.length < FAILURES_MIN) return undefined;
+  const known = course.last(['unsynced'], endMs, ({ about, atMs }) => about[0] === node && atMs >= fromMs);
+  if (known !== undefined) return known;
   const step = draft({ atMs: last.atMs }, 'unsynced', WEIGHT.loop, {
     about: [node, other],
     values: { node, other, detail: (last.text ?? '').replace(/\.$/, '') },
@@ -271,8 +267,8 @@ const addUnsynced = (course: Course, node: string): void => {
       { is: 'replica', node, of: other },
       { is: 'unlinked', node, atMs: endMs },
     ],
-    causes: [failedSync(course, node, fromMs) ?? own ?? course.triggerOf(node, last.atMs)],
+    causes: failedSync(course, node, fromMs) ?? behindSync(course, node, last.atMs),
   });
   // It blocks only redundancy, so it is no cause of a downtime.
-  course.add({ ...step, tone: 'outage' });
+  return course.add({ ...step, tone: 'outage' });
 };

@@ -3,7 +3,6 @@
  *
  * Always holds: the phases add up to the downtime. Time that no step accounts for is `undetermined`.
  */
-import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { DomainEvent } from '../events/domainEvent.ts';
 import { groupBy } from '../groupBy.ts';
 import { worstGroup } from '../outcome/availability.ts';
@@ -12,7 +11,9 @@ import { LATE_MS, endOf, lengthWithin, without } from '../outcome/spans.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { sentinelTimeoutOf } from '../topology/topology.ts';
 import { type Course, isOneOf } from './course.ts';
+import { holdsOf } from './outageSteps.ts';
 import { type Draft, justBefore, rejectionOf } from './step.ts';
+import { HOLDING, behindEnd, stepsBehind } from './symptoms.ts';
 
 /** Where several apply, the first of them counts. */
 const PHASE_NAMES = [
@@ -61,31 +62,19 @@ const GAP_MS_MAX = 250;
 
 /** In the order in which they first occur. The group's downtime must have ended. */
 export const phasesOf = (course: Course, group: ClientGroup): readonly Phase[] => {
-  const known = [
-    ...endpointPeriods(course),
-    ...failoverPeriods(course),
-    ...serverPeriods(course),
-    ...faultPeriods(course),
-    ...cutOffPeriods(course, group),
-    ...pausePeriods(course),
-  ];
+  const known = [...endpointPeriods(course), ...failoverPeriods(course), ...serverPeriods(course)];
   const discarded = group.discarded.map(({ fromMs, toMs }): Period => ({
     name: 'discarded',
     fromMs,
     toMs: toMs ?? Infinity,
   }));
   const pieces = group.outages.flatMap((span) => {
-    const near = [...discarded, ...known].filter(
+    const periods = [...discarded, ...known, ...faultPeriods(course, group, span)].filter(
       ({ name, fromMs, toMs }) =>
         fromMs < endOf(span) &&
         toMs > span.fromMs - LATE_MS &&
         // An outage that ended before the operator acted did not wait for that.
         (name !== 'operator' || toMs <= endOf(span) + GAP_MS_MAX),
-    );
-    // If a fault began the outage, those that clients had been living with are not blamed for it.
-    const first = near.find(({ name, fromMs }) => name === 'fault' && Math.abs(fromMs - span.fromMs) <= GAP_MS_MAX);
-    const periods = near.filter(
-      ({ name, fromMs }) => name !== 'fault' || fromMs >= (first?.fromMs ?? 0) - 2 * GAP_MS_MAX,
     );
     return split(span, [...periods, ...clientPeriods(course, group, span, periods)]);
   });
@@ -168,6 +157,8 @@ const failoverPeriods = (course: Course): readonly Period[] =>
         return [promoting, period('operator', faultMs ?? cause.atMs, cause.atMs), ...after];
       }
       if (!isOneOf(cause, ['elected'])) return after;
+      const order = cause.causes.find(({ code }) => code === 'command');
+      if (order !== undefined) return [period('promotion', order.atMs, atMs), ...after];
       return [promoting, ...detectionPeriods(course, old, node, cause.atMs), ...after];
     });
 
@@ -199,7 +190,14 @@ const detectionPeriods = (course: Course, old: string, successor: string, electe
   const timeoutMs = suspicion?.timeoutMs ?? nodeTimeouts(course.scenario.topology).get(verdict.node);
   // A fault that began after the timeout had started did not start it.
   const latestMs = (suspicion ?? verdict).atMs - (timeoutMs ?? 0) + LATE_MS;
-  const fromMs = (course.triggerOf(old, latestMs) ?? course.triggerOf(old, verdict.atMs) ?? suspicion ?? verdict).atMs;
+  const faults = stepsBehind(course, {
+    is: 'silent',
+    nodes: [old],
+    peers: [verdict.node],
+    atMs: latestMs,
+    sinceMs: latestMs - 2 * LATE_MS,
+  });
+  const fromMs = faults.length === 0 ? latestMs - LATE_MS : Math.min(...faults.map(({ atMs }) => atMs));
   const waitMs = verdict.atMs - fromMs;
   const isTimeout = timeoutMs !== undefined && waitMs >= timeoutMs - LATE_MS && waitMs <= 2 * timeoutMs;
   const setting = `${course.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds'} ${timeoutMs}`;
@@ -238,8 +236,6 @@ const readinessPeriods = (course: Course, node: string, fromMs: number): readonl
   return isUsed && toMs !== undefined ? [{ name: 'readiness', fromMs, toMs }] : [];
 };
 
-const textOf = ({ values }: Draft): string => String(values['command']).toUpperCase();
-
 /** Primaries that were down, loading or rejecting writes. */
 const serverPeriods = (course: Course): readonly Period[] => {
   const replacedAt = (node: string, fromMs: number): number =>
@@ -255,14 +251,7 @@ const serverPeriods = (course: Course): readonly Period[] => {
     const backMs = course.all('role').find((one) => one.node === node && one.atMs > fromMs)?.atMs ?? Infinity;
     const toMs = Math.min(backMs, replacedAt(node, fromMs));
     const startedMs = course.stateAt(node, justBefore(fromMs))?.atMs ?? 0;
-    const order = course.last(
-      ['terminate', 'recreate', 'upgrade', 'deletePod', 'command'],
-      fromMs,
-      (step) =>
-        step.about.includes(node) &&
-        step.atMs >= startedMs &&
-        (!isOneOf(step, ['command']) || textOf(step).startsWith('SHUTDOWN')),
-    );
+    const order = behindEnd(course, node, fromMs).find((step) => step.atMs >= startedMs);
     const loadingMs = course.all('LOADING').find((one) => one.node === node && one.atMs >= fromMs)?.atMs ?? toMs;
     const upMs = clusterUpMs(course, node, backMs);
     const routedMs = course.steps.find(
@@ -345,64 +334,16 @@ const memoryPeriods = (course: Course): readonly Period[] => {
   );
 };
 
-/** Faults that stall a primary or a proxy while it runs, or that affect the network. Each ends with that primary's term. */
-const faultPeriods = (course: Course): readonly Period[] =>
-  course.steps.flatMap((step): readonly Period[] => {
-    const { about, atMs: fromMs, part, code } = step;
-    const primaries = course.primariesAt(justBefore(fromMs)).filter((node) => about.includes(node));
-    const isProxy = course.scenario.topology.proxies?.some(({ name }) => about.includes(name)) === true;
-    const isStall = isOneOf(step, [
-      'pause',
-      'partition',
-      'clog',
-      'lossy',
-      'bandwidth',
-      'slow',
-      'stuckDisk',
-      'slowDisk',
-    ]);
-    const isOfNames = isOneOf(step, ['silentNames', 'slowNames', 'wrongName']);
-    if (part !== 'trigger' || !(isOfNames || isProxy || (isStall && primaries.length > 0))) return [];
-    const promotion = course.steps.find(
-      (one) => isOneOf(one, ['promoted']) && primaries.includes(one.about[1] ?? '') && one.atMs >= fromMs,
-    );
-    const toMs = Math.min(course.untilMs.get(step) ?? fromMs, promotion?.atMs ?? Infinity);
-    return toMs > fromMs ? [{ name: 'fault', fromMs, toMs, detail: String(step.values['what'] ?? code) }] : [];
+/** Faults that held up the writes of a group, or stopped a proxy. A data node that is down has phases of its own. */
+const faultPeriods = (course: Course, group: ClientGroup, span: Span): readonly Period[] =>
+  holdsOf(course, group, span).flatMap(({ fault: { does, step, nodes }, fromMs, toMs }): readonly Period[] => {
+    const isHeld = HOLDING.includes(does) || (does === 'stops' && nodes.some((node) => course.proxies.includes(node)));
+    const { command, what = step.code } = step.values;
+    const detail = String(command ?? what)
+      .split(' ', 2)
+      .join(' ');
+    return isHeld ? [{ name: 'fault', fromMs: Math.max(step.atMs, fromMs), toMs, detail }] : [];
   });
-
-/** Partitions that keep these clients from a node which was promoted meanwhile. */
-const cutOffPeriods = (course: Course, { members }: ClientGroup): readonly Period[] =>
-  course.steps.flatMap((step): readonly Period[] => {
-    if (step.code !== 'partition') return [];
-    const sides = (course.report.strikes[step.planIndexes[0] ?? -1]?.resolved ?? '').split(' | ');
-    const own = sides.map((side) => side.split(' ')).find((side) => members.every((name) => side.includes(name)));
-    const toMs = course.untilMs.get(step) ?? step.atMs;
-    const promotion = course.last(
-      ['promoted'],
-      toMs,
-      ({ about: [node = ''], atMs }) =>
-        atMs >= step.atMs && step.about.includes(node) && own !== undefined && !course.processesOn(own).includes(node),
-    );
-    return promotion === undefined ? [] : [{ name: 'fault', fromMs: promotion.atMs, toMs, detail: 'partition' }];
-  });
-
-/** DEBUG SLEEP or CLIENT PAUSE on a primary, until that is replaced. CLIENT UNPAUSE may end a pause sooner. */
-const pausePeriods = (course: Course): readonly Period[] => {
-  return course.steps.flatMap((step): readonly Period[] => {
-    const { about, atMs: fromMs } = step;
-    const [, detail, amount] = /^(DEBUG SLEEP|CLIENT PAUSE) ([\d.]+)/.exec(textOf(step)) ?? [];
-    const node = course.primariesAt(fromMs).find((one) => about.includes(one));
-    if (detail === undefined || node === undefined || !isOneOf(step, ['command'])) return [];
-    const isSleep = detail === 'DEBUG SLEEP';
-    const ends = (one: Draft): boolean =>
-      isOneOf(one, ['promoted'])
-        ? one.about[1] === node
-        : !isSleep && one.about.includes(node) && textOf(one) === 'CLIENT UNPAUSE';
-    const endMs = course.steps.find((one) => one.atMs >= fromMs && ends(one))?.atMs ?? Infinity;
-    const toMs = Math.min(fromMs + Number(amount) * (isSleep ? MS_PER_SECOND : 1), endMs);
-    return [{ name: 'fault', fromMs, toMs, detail }];
-  });
-};
 
 /** The short time after the last repair, and the time in which other clients were served. */
 const clientPeriods = (

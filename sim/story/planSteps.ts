@@ -1,45 +1,38 @@
 /** What disturbed the deployment: the steps of the plan and their ends, and certificates that expired. */
-import { faultEndMsOf } from '../fault/faultEnd.ts';
-import { HEAL, REPAIR, findKind } from '../fault/kinds.ts';
+import { type Does, type Effect, effectOf } from '../fault/effects.ts';
+import { findKind } from '../fault/kinds.ts';
 import { groupBy } from '../groupBy.ts';
 import type { StrikeReport } from '../report.ts';
 import { commandText } from '../schema/commandWords.ts';
+import { type Phrase, phrase } from '../text/phrase.ts';
 import { type StepCode, isStepCode } from '../text/stepPhrases.ts';
-import { type Course, isOneOf } from './course.ts';
+import { allProcesses } from '../topology/proxies.ts';
+import type { Course } from './course.ts';
 import { type Draft, type StepFact, draft, justBefore } from './step.ts';
-import { stepPhrases } from './stepWords.ts';
+import { clientsPhrase, namesPhrase, stepPhrases } from './stepWords.ts';
 
-interface Injected extends StrikeReport {
+interface Injected extends StrikeReport, Effect {
   readonly planIndex: number;
   readonly atMs: number;
-  readonly resolved: string;
+  readonly targets: readonly string[];
 }
 
-const WEIGHT = { first: 96, fault: 66, command: 64, action: 42, healed: 84, over: 44, implied: 10 } as const;
-/** Their effect is a step of its own. */
-const IMPLIED: readonly string[] = ['promote', 'start', 'boot', HEAL, REPAIR];
-/** They repair the deployment, so they trigger no failure. */
-const REPAIRS: readonly string[] = ['start', 'boot', HEAL, REPAIR];
-/** They end with the restart of a node, which is a step of its own. */
-const RESTARTING: readonly string[] = ['kill', 'power', 'recreate', 'newAddress', 'terminate'];
-/** They continue after their time in the plan. */
-const GRADUAL: readonly string[] = ['rollingUpdate', 'drain', 'scale', 'deletePod', 'moveSlots', 'upgrade', 'stop'];
-/** The outcomes of a slot migration that left no slot open. */
-const MIGRATED: readonly string[] = ['strike.slotsMoved', 'strike.slotsMigrated'];
+const WEIGHT = { fault: 66, command: 64, action: 42, healed: 84, over: 44, implied: 10 } as const;
 /** What an operator does this early is part of the setup. */
 const SETUP_MS = 3000;
-/** Commands that change nothing. */
-const READING =
-  /^(?:info|role|ping|get|dbsize|config get|cluster (?:info|nodes|slots|shards)|sentinel (?:masters?|replicas|sentinels|get-\S+|ckquorum))(?: |$)/i;
+/** An order has its effect within this time after its reply. */
+const ORDER_MS = 1000;
+/** What a fault has delayed arrives this long after its end at the latest. */
+const LINGERS_MS_MAX = 5000;
 /** A longer command or reply is cut. */
 const QUOTE_MAX = 80;
 
 export const addPlanSteps = (course: Course): void => {
   const injected: Injected[] = [];
   course.report.strikes.forEach((step, planIndex) => {
-    const { atMs, resolved, entry } = step;
+    const { atMs, targets, entry } = step;
     if (atMs === null) return;
-    if (resolved !== null) injected.push({ ...step, planIndex, atMs, resolved });
+    if (targets !== undefined) injected.push({ ...step, ...effectOf(entry), planIndex, atMs, targets });
     else
       course.add(
         draft({ atMs }, 'missed', WEIGHT.implied, {
@@ -50,166 +43,194 @@ export const addPlanSteps = (course: Course): void => {
       );
   });
   injected.sort((left, right) => left.atMs - right.atMs || left.planIndex - right.planIndex);
-  const together = groupBy(injected, ({ entry, atMs, outcome, resolved }) =>
-    JSON.stringify([
-      entry.do,
-      atMs,
-      entry.forMs,
-      outcome,
-      entry.with?.['argv'],
-      entry.do === 'partition' ? [resolved, entry.with?.['oneWay']] : null,
-    ]),
+  const together = groupBy(injected, ({ entry, atMs, outcome, sides }) =>
+    JSON.stringify([entry.do, atMs, entry.forMs, outcome, entry.with?.['argv'], entry.with?.['oneWay'], sides]),
   );
-  const first = together.find(([one]) => isNotable(one));
-  for (const same of together) {
-    const step = course.add(injection(course, same, same === first));
-    course.untilMs.set(step, endOf(course, same[0]));
-  }
-  for (const same of together) addEnd(course, same[0], injected);
+  const steps = together.map((same) => addInjection(course, same));
+  for (const [index, [one]] of together.entries()) addEnd(course, one, steps[index] as Draft, injected);
   const expiresMs = course.scenario.topology.tlsExpiresMs ?? Infinity;
-  if (expiresMs < course.endMs)
-    course.add(
-      draft({ atMs: expiresMs }, 'expired', WEIGHT.first, {
-        part: 'blocker',
-        tone: 'outage',
-        facts: [{ is: 'certificatesExpired' }],
-      }),
-    );
+  if (expiresMs >= course.endMs) return;
+  const facts: readonly StepFact[] = [{ is: 'certificatesExpired' }];
+  const step = course.add(
+    draft({ atMs: expiresMs }, 'expired', WEIGHT.healed, { part: 'blocker', tone: 'outage', facts }),
+  );
+  course.faults.push({ step, does: 'locksOut', untilMs: Infinity, nodes: [] });
 };
 
 const isFault = ({ entry }: Injected): boolean => findKind(entry.do)?.isFault === true;
-
-const commandOf = ({ entry }: Injected): string => commandText(entry.with?.['argv']);
-
-/** Whether it is part of the setup, or only looks at a server. */
-const isHarmless = (one: Injected): boolean => !isFault(one) && (one.atMs < SETUP_MS || READING.test(commandOf(one)));
-
-const isNotable = (one: Injected): boolean => !IMPLIED.includes(one.entry.do) && !isHarmless(one);
 
 const quoted = (text: string): string => {
   const line = text.trim().replace(/\s+/g, ' ');
   return line.length > QUOTE_MAX ? `${line.slice(0, QUOTE_MAX)}…` : line;
 };
 
-const weightOf = (one: Injected): number => {
-  if (!isNotable(one)) return WEIGHT.implied;
-  if (isFault(one)) return WEIGHT.fault;
-  return one.entry.do === 'follow' || one.entry.do === 'point' ? WEIGHT.action : WEIGHT.command;
-};
-
-const injection = (course: Course, same: readonly [Injected, ...Injected[]], isFirst: boolean): Draft => {
+const addInjection = (course: Course, same: readonly [Injected, ...Injected[]]): Draft => {
   const [one] = same;
-  const { entry, phrase, outcome } = one;
-  const namesOf = ({ resolved }: Injected): readonly string[] => resolved.split(' ').filter((name) => name !== '|');
-  const nodes = [...new Set(same.flatMap(namesOf))];
+  const { entry, does, atMs } = one;
+  const nodes = [...new Set(same.flatMap(({ targets }) => targets))];
   const isProcess = entry.do === 'kill' || entry.do === 'pause' || entry.do === 'command';
-  const processes = isProcess ? nodes : [...new Set([...nodes, ...course.processesOn(nodes)])];
-  const own = entry.do === 'partition' ? partition(course, one) : effect(course, one, nodes);
-  return draft(one, own.code, isFirst ? WEIGHT.first : weightOf(one), {
-    part: REPAIRS.includes(entry.do) || isOneOf(own, ['idle']) || isHarmless(one) ? 'event' : 'trigger',
-    about: processes,
-    planIndexes: same.map(({ planIndex }) => planIndex),
-    values: {
-      ...(own.values ?? { nodes }),
-      what: entry.do,
-      outcome: phrase ?? quoted(outcome),
-      ...(entry.do === 'command' ? { command: quoted(commandOf(one)) } : {}),
-    },
-    facts: [
-      ...same.map((each): StepFact => ({ is: 'injected', planIndex: each.planIndex, nodes: namesOf(each) })),
-      ...(own.facts ?? []),
-    ],
-  });
+  const about = isProcess ? nodes : course.withProcesses(nodes);
+  const own = entry.do === 'partition' ? partition(course, one) : sentence(course, one, nodes);
+  const isInert = does === 'repairs' || does === 'nothing' || own.code === 'idle' || own.code === 'idle.resumed';
+  const isMinor = isInert || entry.do === 'promote' || (!isFault(one) && atMs < SETUP_MS);
+  const weight = isFault(one) ? WEIGHT.fault : does === 'orders' ? WEIGHT.action : WEIGHT.command;
+  const step = course.add(
+    draft(one, own.code, isMinor ? WEIGHT.implied : weight, {
+      part: isInert ? 'event' : 'trigger',
+      about,
+      planIndexes: same.map(({ planIndex }) => planIndex),
+      values: {
+        ...(own.values ?? { nodes }),
+        what: entry.do,
+        outcome: one.phrase ?? quoted(one.outcome),
+        ...(entry.do === 'command' ? { command: quoted(commandText(entry.with?.['argv'])) } : {}),
+      },
+      facts: [
+        ...same.map(({ planIndex, targets }): StepFact => ({ is: 'injected', planIndex, nodes: targets })),
+        ...(own.facts ?? []),
+      ],
+    }),
+  );
+  if (!isInert)
+    course.faults.push({
+      ...effectOf(entry),
+      step,
+      isFault: isFault(one) || does === 'stops' || does === 'stalls',
+      untilMs: Math.max(...same.map((each) => untilMsOf(course, each, about))),
+      nodes: entry.with?.['name'] !== undefined || does === 'failsNames' ? namedBy(course, one) : about,
+      sides: one.sides?.map((side) => course.withProcesses(side)),
+    });
+  return step;
 };
 
-type Effect = { readonly code: StepCode } & Partial<Pick<Draft, 'values' | 'facts'>>;
+/** The processes that a step on DNS affects: those with its name, or all. */
+const namedBy = ({ scenario: { topology } }: Course, { entry }: Injected): readonly string[] => {
+  const wanted = String(entry.with?.['name'] ?? topology.managed?.endpoint).split('.')[0];
+  const isAny = entry.with?.['name'] === undefined || entry.with['name'] === topology.managed?.endpoint;
+  return allProcesses(topology)
+    .filter(({ name, machine, aliases, services = [] }) =>
+      [name, machine, ...aliases, ...services].some((own) => isAny || own.split('.')[0] === wanted),
+    )
+    .map(({ name }) => name);
+};
+
+const untilMsOf = (course: Course, one: Injected, about: readonly string[]): number => {
+  const { entry, does, atMs, lastsMs, endedMs, delayMs = 0 } = one;
+  if (lastsMs !== undefined) return atMs + lastsMs;
+  if (does === 'stops') {
+    // An action that has ended stopped only those that were down by then.
+    const lastMs = isFault(one) || entry.do === 'command' ? Infinity : (endedMs ?? Infinity);
+    return Math.max(endedMs ?? atMs, ...about.map((node) => course.backMs(node, atMs, lastMs)));
+  }
+  if (findKind(entry.do)?.isOver === null || does === 'stalls')
+    return (endedMs ?? Infinity) + Math.min(delayMs, LINGERS_MS_MAX);
+  return (endedMs ?? (does === 'movesSlots' ? Infinity : atMs)) + ORDER_MS;
+};
+
+type Sentence = { readonly code: StepCode } & Partial<Pick<Draft, 'values' | 'facts'>>;
 
 /** A side is named by its data nodes, if it has any. */
-const sidesOf = (course: Course, { resolved }: Injected): Record<'left' | 'right', readonly string[]> => {
-  const [left = [], ...others] = resolved.split(' | ').map((side) => {
-    const machines = side.split(' ');
-    const servers = course.processesOn(machines).filter((name) => course.dataNodes.includes(name));
+const sidesOf = (course: Course, { sides = [] }: Injected): Record<'left' | 'right', readonly string[]> => {
+  const [left = [], ...others] = sides.map((machines) => {
+    const servers = course.withProcesses(machines).filter((name) => course.dataNodes.includes(name));
     return servers.length > 0 ? servers : machines;
   });
   return { left, right: others.flat() };
 };
 
-const partition = (course: Course, one: Injected): Effect => {
-  const sides = sidesOf(course, one);
-  const code = one.entry.with?.['oneWay'] === true ? 'partition.oneWay' : 'partition';
-  return { code, values: sides, facts: [{ is: 'cut', ...sides }] };
+/** `n1, 1 sentinel and 2 clients`. */
+const membersOf = (course: Course, machines: readonly string[]): Phrase => {
+  const names = course.withProcesses(machines);
+  const among = (some: readonly string[]): readonly string[] => some.filter((name) => names.includes(name));
+  const [sentinels, clients] = [among(course.sentinels), among(course.clients)];
+  const members = [
+    ...among([...course.dataNodes, ...course.proxies]),
+    ...(sentinels.length === 0 ? [] : [phrase('story.sentinels', { count: sentinels.length })]),
+    ...(clients.length === 0 ? [] : [clientsPhrase(clients)]),
+  ];
+  return namesPhrase(members.length === 0 ? machines : members);
 };
 
-const effect = (course: Course, { entry, atMs, outcome }: Injected, nodes: readonly string[]): Effect => {
+const partition = (course: Course, one: Injected): Sentence => {
+  const { entry, sides = [] } = one;
+  const isOneWay = entry.with?.['oneWay'] === true;
+  const [first = [], ...rest] = isOneWay ? sides : sides.toSorted((left, right) => left.length - right.length);
+  const all = course.withProcesses(sides.flat());
+  const isWhole = [...course.dataNodes, ...course.sentinels, ...course.clients].every((name) => all.includes(name));
+  const side = membersOf(course, first);
+  const others = isWhole ? phrase('story.rest') : membersOf(course, rest.flat());
+  return {
+    code: isOneWay ? 'partition.oneWay' : 'partition',
+    values: {
+      ...sidesOf(course, one),
+      side,
+      others,
+      clause: isWhole ? phrase('story.isolated', { side }) : phrase('story.separated', { side, others }),
+    },
+    facts: [
+      { is: 'cut', ...sidesOf(course, one) },
+      { is: 'cut', left: first, right: rest.flat() },
+    ],
+  };
+};
+
+const sentence = (
+  course: Course,
+  { entry, does, atMs, outcome, lastsMs }: Injected,
+  nodes: readonly string[],
+): Sentence => {
   const kind = entry.do;
+  const { strikes } = course.report;
   if (kind === 'kill' || kind === 'pause') {
     const alive = nodes.filter((node) => course.stateAt(node, justBefore(atMs))?.kind !== 'ended');
     if (alive.length === 0) return { code: 'idle' };
-    if (kind === 'pause' && alive.every((node) => isResumedAt(course, node, atMs))) return { code: 'idle.resumed' };
+    // The end of a pause comes after the steps of the same instant, and so undoes a new pause too.
+    const isResumed = (node: string): boolean =>
+      strikes.some((other) => other.entry.do === 'pause' && other.endedMs === atMs && other.targets?.includes(node));
+    if (kind === 'pause' && alive.every(isResumed)) return { code: 'idle.resumed' };
     // Another step at the same instant may have undone it.
-    const undoes = course.report.strikes.some(
+    const undoes = strikes.some(
       (other) => other.atMs === atMs && other.entry.do !== kind && other.entry.do !== 'partition',
     );
     const is = kind === 'kill' ? 'down' : 'paused';
     return { code: kind, values: { nodes: alive }, facts: undoes ? [] : alive.map((node) => ({ is, node })) };
   }
   if (outcome === '' && kind !== 'power') return { code: 'injected.traced' };
-  if (kind === 'command' && /^debug sleep /i.test(commandText(entry.with?.['argv']))) return { code: 'command.slow' };
-  return { code: isStepCode(kind) ? kind : 'injected' };
+  const isSleep = does === 'stalls' && lastsMs !== undefined && /^debug/i.test(commandText(entry.with?.['argv']));
+  return { code: isSleep ? 'command.slow' : isStepCode(kind) ? kind : 'injected' };
 };
 
-/** The end of a pause comes after the steps of the same instant, and so undoes a new pause too. */
-const isResumedAt = ({ report }: Course, node: string, atMs: number): boolean =>
-  report.strikes.some(
-    ({ entry, atMs: fromMs, resolved }) =>
-      entry.do === 'pause' && (fromMs ?? NaN) + (entry.forMs ?? NaN) === atMs && resolved?.split(' ').includes(node),
-  );
-
-/** Until when a step has an effect. */
-const endOf = (course: Course, one: Injected): number => {
-  const { entry, atMs, planIndex, resolved, phrase, doneMs } = one;
-  const { durationMs } = course.report.outcome?.size ?? course.scenario;
-  const kind = findKind(entry.do);
-  if (doneMs !== undefined && MIGRATED.includes(phrase?.code ?? '')) return doneMs;
-  if (GRADUAL.includes(entry.do) || RESTARTING.includes(entry.do)) return restoredAt(course, one);
-  if (kind?.isFault !== true || kind.isOver !== null) return atMs;
-  const names = resolved.split(' ');
-  return faultEndMsOf(course.report.strikes, planIndex, durationMs, [...names, ...course.processesOn(names)]);
+const NOUNS: Readonly<Partial<Record<Does, `story.fault.${'link' | 'cut' | 'names' | 'clock' | 'disk'}`>>> = {
+  slows: 'story.fault.disk',
+  delays: 'story.fault.link',
+  cuts: 'story.fault.cut',
+  failsNames: 'story.fault.names',
+  movesClock: 'story.fault.clock',
+  failsDisk: 'story.fault.disk',
+  lies: 'story.fault.disk',
+  damages: 'story.fault.disk',
 };
 
-/** When the last of the data nodes that a step hit had started again. */
-const restoredAt = (course: Course, { resolved, atMs }: Injected): number => {
-  const names = resolved.split(' ');
-  const hit = [...names, ...course.processesOn(names)].filter((name) => course.dataNodes.includes(name));
-  const startOf = (node: string): number =>
-    course.all('role').find((one) => one.node === node && one.change === 'started' && one.atMs > atMs)?.atMs ??
-    Infinity;
-  return hit.length === 0 ? Infinity : Math.max(...hit.map(startOf));
-};
-
-const addEnd = (course: Course, one: Injected, injected: readonly Injected[]): void => {
-  const { entry, planIndex } = one;
-  const began = course.steps.find(({ planIndexes }) => planIndexes.includes(planIndex));
-  const atMs = began === undefined ? Infinity : (course.untilMs.get(began) ?? Infinity);
-  if (began === undefined || !isFault(one) || RESTARTING.includes(entry.do)) return;
-  // A trace alone does not have the plan, and so no times at which faults end.
-  if (atMs <= one.atMs || atMs >= course.endMs || course.report.outcome === undefined) return;
-  const forMs = atMs - one.atMs;
-  const lasted: StepFact = { is: 'lasted', planIndex, forMs };
+/** The restart of a data node is a step of its own. */
+const addEnd = (course: Course, one: Injected, began: Draft, injected: readonly Injected[]): void => {
+  const { entry, does, planIndex, atMs: sinceMs, endedMs: atMs = Infinity } = one;
+  if (!isFault(one) || atMs <= sinceMs || atMs >= course.endMs) return;
+  if (does === 'stops' && began.about.some((node) => course.dataNodes.includes(node))) return;
+  const forMs = atMs - sinceMs;
   const end = (code: StepCode, weight: number, { values, facts = [], ...rest }: Partial<Draft>): void =>
     void course.add(
       draft({ atMs }, code, weight, {
         about: began.about,
         causes: [began],
-        values: { ...values, forMs },
-        facts: [lasted, ...facts],
+        values: { ...values, sinceMs, forMs },
+        facts: [{ is: 'lasted', planIndex, sinceMs, forMs }, ...facts],
         ...rest,
       }),
     );
   const isStillCut = injected.some(
-    (other) => other.entry.do === 'partition' && other.atMs <= atMs && endOf(course, other) > atMs,
+    (other) => other.does === 'cuts' && other.atMs <= atMs && (other.endedMs ?? Infinity) > atMs,
   );
-  if (entry.do === 'partition' && !isStillCut) {
+  if (does === 'cuts' && !isStillCut) {
     const sides = sidesOf(course, one);
     if (course.last(['healed'], atMs)?.atMs !== atMs)
       end('healed', WEIGHT.healed, { values: sides, facts: [{ is: 'connected', ...sides }] });
@@ -217,5 +238,11 @@ const addEnd = (course: Course, one: Injected, injected: readonly Injected[]): v
     const nodes = began.about.filter((node) => course.isPaused(node, atMs));
     const facts = nodes.map((node): StepFact => ({ is: 'running', node }));
     if (nodes.length > 0) end('resumed', WEIGHT.fault, { values: { nodes }, facts, about: nodes });
-  } else end('over', WEIGHT.over, { values: { began: stepPhrases(began).title } });
+  } else
+    end('over', WEIGHT.over, {
+      values: {
+        began: stepPhrases(began).title,
+        fault: phrase(entry.do === 'slow' ? 'story.fault.slow' : (NOUNS[does] ?? 'story.fault')),
+      },
+    });
 };

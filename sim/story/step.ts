@@ -4,6 +4,7 @@
  * Always holds: steps are sorted by time, a step's causes come before it, and every name and number in a sentence is
  * part of one of its facts. `test/support/stepFacts.ts` checks the facts against the nodes.
  */
+import type { RunAccount } from './account.ts';
 import type { Accounts } from './accounts.ts';
 import type { Phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
@@ -42,7 +43,7 @@ export type StepFact = { readonly atMs?: number } & (
     }
   | { readonly is: 'cut' | 'connected'; readonly left: readonly string[]; readonly right: readonly string[] }
   | { readonly is: 'injected' | 'missed'; readonly planIndex: number; readonly nodes: readonly string[] }
-  | { readonly is: 'lasted'; readonly planIndex: number; readonly forMs: number }
+  | { readonly is: 'lasted'; readonly planIndex: number; readonly sinceMs: number; readonly forMs: number }
   | { readonly is: 'restarted'; readonly node: string; readonly downMs: number }
   | { readonly is: 'exited'; readonly node: string; readonly status: number }
   | { readonly is: 'suspects'; readonly node: string; readonly other: string; readonly timeoutMs?: number }
@@ -85,7 +86,7 @@ export type StepFact = { readonly atMs?: number } & (
   | { readonly is: 'migrating'; readonly node: string; readonly slot: number }
   | { readonly is: 'synced'; readonly node: string; readonly isFull: boolean }
   | { readonly is: 'replied'; readonly node: string; readonly error: string }
-  | { readonly is: 'acknowledged'; readonly client: string; readonly operation: string }
+  | { readonly is: 'acknowledged'; readonly client: string; readonly operation: string; readonly node?: string }
   | { readonly is: 'holds' | 'lacks'; readonly node: string; readonly writes: number }
   | {
       readonly is: 'dropped';
@@ -143,6 +144,8 @@ export interface RunExplanation {
   readonly why: readonly number[];
   /** The cause of each harm. Absent in reports of earlier versions, and if only a trace is left. */
   readonly accounts?: Accounts;
+  /** The run as reports tell it. Absent in reports of earlier versions. */
+  readonly account?: RunAccount;
 }
 
 /** A step before it has its place among the others. */
@@ -175,4 +178,5 @@ export const draft = (
 export const justBefore = (atMs: number): number => atMs - 0.001;
 
 /** The error with which the step's node rejects requests; undefined for other steps. */
-export const rejectionOf = ({ code }: Draft): string | undefined => /^rejects\.(\w+)/.exec(code)?.[1];
+export const rejectionOf = ({ part, facts }: Draft): string | undefined =>
+  part === 'blocker' ? facts.find((fact) => fact.is === 'replied')?.error : undefined;

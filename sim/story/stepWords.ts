@@ -1,11 +1,12 @@
-/** A step as two messages: what happened, and a detail or reason. */
-import { type Phrase, phrase } from '../text/phrase.ts';
+/** A step as messages: what happened, a detail or reason, and for a fault, the clause that names it as a cause. */
+import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
 import { duration } from '../text/wording.ts';
 import type { ExplanationStep, StepValue } from './step.ts';
 
 export interface StepPhrases {
   readonly title: Phrase;
   readonly reason: Phrase;
+  readonly clause: Phrase;
 }
 
 /** Of more names, only the first `NAMES_SHOWN` are listed. */
@@ -14,19 +15,37 @@ const NAMES_SHOWN = 3;
 
 export const stepPhrases = ({ code, values }: Pick<ExplanationStep, 'code' | 'values'>): StepPhrases => {
   const shown = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, wordsOf(name, value)]));
-  return { title: { code: `story.${code}`, values: shown }, reason: { code: `story.${code}.why`, values: shown } };
+  const of = (suffix: string): Phrase => ({ code: `story.${code}${suffix}`, values: shown });
+  return { title: of(''), reason: of('.why'), clause: of('.past') };
+};
+
+export const sentences = (parts: readonly Wording[]): Wording =>
+  parts.reduce((first, second) => phrase('why.sentences', { first, second }));
+
+export const sentenceOf = (step: Pick<ExplanationStep, 'code' | 'values'>): Phrase => {
+  const { title, reason } = stepPhrases(step);
+  return phrase('why.sentences', { first: title, second: reason });
 };
 
 const wordsOf = (name: string, value: StepValue): string | number | Phrase => {
   if (typeof value === 'number') return name.endsWith('Ms') ? duration(value) : value;
-  return isNames(value) ? { code: '{names}', values: { names: listed(value), count: value.length } } : value;
+  return isNames(value) ? namesPhrase(value) : value;
 };
 
 const isNames = (value: StepValue): value is readonly string[] => Array.isArray(value);
 
-const listed = (names: readonly string[]): string | Phrase => {
-  if (names.length > NAMES_MAX)
-    return phrase('list.more', { names: names.slice(0, NAMES_SHOWN).join(', '), count: names.length - NAMES_SHOWN });
+/** `a, b and c`. */
+export const namesPhrase = (names: readonly Wording[], max: number = NAMES_MAX): Phrase => {
   const last = names.at(-1) ?? '';
-  return names.length < 2 ? last : phrase('story.and', { names: names.slice(0, -1).join(', '), last });
+  const listed =
+    names.length > max
+      ? phrase('list.more', { names: allOf(names.slice(0, NAMES_SHOWN), 'list'), count: names.length - NAMES_SHOWN })
+      : phrase('story.and', { names: allOf(names.slice(0, -1), 'list'), last });
+  return { code: '{names}', values: { names: names.length < 2 ? last : listed, count: names.length } };
 };
+
+/** Clients that have only a number, as the built-in ones do, are counted instead of named. */
+export const areNumbered = (names: readonly string[]): boolean => names.every((name) => /^C\d+$/.test(name));
+
+export const clientsPhrase = (names: readonly string[]): Phrase =>
+  areNumbered(names) ? phrase('story.clients', { count: names.length }) : namesPhrase(names);

@@ -5,14 +5,14 @@ import type { ExplanationStep } from './step.ts';
 export const CHAIN_MAX = 7;
 
 /** The indexes of all steps that led to one, in the order of time. */
-export const ancestorsOf = (steps: readonly ExplanationStep[], index: number): readonly number[] => {
+const ancestorsOf = (steps: readonly ExplanationStep[], index: number): readonly number[] => {
   const found = new Set(steps[index]?.causes);
   for (const cause of found) for (const earlier of steps[cause]?.causes ?? []) found.add(earlier);
   return [...found].sort((left, right) => left - right);
 };
 
 /** Only the first of several steps that say the same, such as one failed election after another. */
-export const withoutRepeats = (steps: readonly ExplanationStep[], indexes: readonly number[]): readonly number[] => {
+const withoutRepeats = (steps: readonly ExplanationStep[], indexes: readonly number[]): readonly number[] => {
   const keyOf = (index: number): string => {
     const { code, values, about, planIndexes, part } = steps[index] as ExplanationStep;
     if (part === 'blocker') return code;
@@ -20,15 +20,6 @@ export const withoutRepeats = (steps: readonly ExplanationStep[], indexes: reado
     return planIndexes.length > 0 ? `#${index}` : `${code} ${String(values['other'] ?? about[0])}`;
   };
   return groupBy(indexes, keyOf).map(([first]) => first);
-};
-
-/** Only the losses among these results, if the others share no trigger with them: those are another chain. */
-const withLoss = (steps: readonly ExplanationStep[], results: readonly number[]): readonly number[] => {
-  const triggersOf = (some: readonly number[]): readonly number[] =>
-    some.flatMap((index) => [index, ...ancestorsOf(steps, index)]).filter((one) => steps[one]?.part === 'trigger');
-  const losses = results.filter((one) => steps[one]?.tone === 'loss');
-  const [own, others] = [triggersOf(losses), triggersOf(results.filter((one) => !losses.includes(one)))];
-  return own.length > 0 && others.length > 0 && !others.some((one) => own.includes(one)) ? losses : results;
 };
 
 /** Triggers rank above all events, until a chain has this many. */
@@ -42,7 +33,7 @@ const MAJOR = 60;
  */
 export const whyOf = (steps: readonly ExplanationStep[], index: number): readonly number[] => {
   const own = index === steps.length - 1 ? [] : [index];
-  const direct = own.length === 0 ? withLoss(steps, steps[index]?.causes ?? []) : [];
+  const direct = own.length === 0 ? (steps[index]?.causes ?? []) : [];
   const ancestors =
     own.length === 0 ? direct.flatMap((one) => [one, ...ancestorsOf(steps, one)]) : ancestorsOf(steps, index);
   const causes = withoutRepeats(

@@ -68,37 +68,36 @@ export const LOSS_STEPS = {
 } as const;
 
 export const LOSS_RULES = {
-  'rule.memoryOnly': 'data in memory is lost with the process, and no snapshot on disk contained the write',
+  'rule.memoryOnly': 'without an AOF, whatever is in no snapshot is lost with the process',
   'rule.aofNotRead':
-    'appendonly was enabled only at runtime: the next start loads the snapshot, which did not contain the write',
+    'a server whose AOF was enabled only at runtime restarts from its snapshot, which did not contain the write',
   'rule.snapshotNotRead': 'a server that starts with appendonly yes loads only its AOF, and ignores the snapshot',
   'rule.aofOfOtherVersion':
-    'it restarted as a version that did not read this AOF: Redis 6.2 uses a single file, and later versions a directory',
+    "Redis 6.2 and later versions do not read each other's AOF, and the server restarted as the other kind",
   'rule.volumeShared': 'the new pod read the shared volume while this server was running and had not saved the write',
   'rule.notStarted': 'the write is on the disk of a server that stays down',
   'rule.everysecPower':
-    'appendfsync everysec: writes made since the last fsync began are not on disk yet, normally a second or two, more on a slow disk',
+    'with appendfsync everysec, the writes of the last second or two are not on disk yet, and more on a slow disk',
   'rule.everysecKill':
-    'appendfsync everysec: while an fsync is in progress, the write itself is held in memory for two to three seconds',
-  'rule.writeFailed':
-    'a disk write failed: this write was acknowledged and stayed in memory, and later ones were rejected (MISCONF)',
-  'rule.noSync': 'appendfsync no: the kernel flushes on its own schedule, after 30 to 35 seconds',
-  'rule.syncSuspended': 'no-appendfsync-on-rewrite: there is no fsync while a child process is writing',
+    'with appendfsync everysec, writes stay in memory for two to three seconds while an fsync is in progress',
+  'rule.writeFailed': 'a server acknowledges the write whose disk write fails, and rejects only later ones (MISCONF)',
+  'rule.noSync': 'with appendfsync no, the kernel flushes on its own schedule, after 30 to 35 seconds',
+  'rule.syncSuspended': 'with no-appendfsync-on-rewrite, there is no fsync while a child process is writing',
   'rule.aofStopped':
     'the AOF was stopped, by CONFIG SET or until its rewrite after a full sync, so the disk still had the old file',
   'rule.saveUndone':
     'the power loss brought back the older snapshot: Redis 6.2 does not sync its directory after it renames a new one',
   'rule.diskLied': 'the disk reported an fsync that it did not perform',
-  'rule.syncFailed': 'an fsync failed: the kernel dropped those pages, and no later fsync covers them',
+  'rule.syncFailed': 'the kernel drops the pages of a failed fsync, and no later fsync covers them',
   'rule.diskDamaged': 'the disk corrupted the file',
-  'rule.removedByScript': 'the write was on its disk, but its start script removed the file',
-  'rule.containerReplaced': 'its data directory was not on a volume, so it was lost with the container',
+  'rule.removedByScript': "the server's start script removed the file that had the data",
+  'rule.containerReplaced': 'a data directory that is not on a volume is lost with its container',
   'rule.resynchronised': "in a full sync, a replica replaces its own data with its primary's",
   'rule.emptied':
     'a replica that loads a snapshot as it arrives, or cannot save or read the file, has already flushed its own data',
-  'rule.notServing': 'another node is the current primary, and lacks the write',
-  'rule.notResynchronised': 'it has not resynced with the current primary yet',
-  'rule.asynchronous': 'replication is asynchronous: a replica is promoted with whatever it has received',
+  'rule.notServing': 'clients are sent to another primary, which lacks the data',
+  'rule.notResynchronised': 'only a replica has the data, and the current primary does not',
+  'rule.asynchronous': 'replication is asynchronous, so a replica is promoted with whatever it has received',
   'rule.notTold': 'a replaced primary keeps accepting writes until a sentinel reaches it and converts it to a replica',
   'rule.minority':
     'a replaced primary keeps accepting writes until it learns of the failover, or cannot reach the majority for a node timeout',
@@ -108,12 +107,13 @@ export const LOSS_RULES = {
     "MIGRATE with REPLACE overwrites the destination's value, as requested by the client that moves the slot",
   'rule.slotTaken': "a node that learns of a slot's newer owner deletes its own keys in that slot",
   'rule.moveForgotten':
-    'a replica promoted during a slot migration does not know about it (Redis 7.0): the keys stay on the importing node, and clients are not redirected there',
+    'a replica promoted during a slot migration does not know about it (Redis 7.0), so clients are not redirected to the keys that have moved',
   'rule.leftOut':
-    "replica-ignore-maxmemory no: a replica that is out of memory rejects its primary's writes but counts them as applied",
-  'rule.evicted': 'maxmemory-policy: a primary that is out of memory evicts keys, and its replicas delete them too',
+    "with replica-ignore-maxmemory no, a replica that is out of memory rejects its primary's writes but counts them as applied",
+  'rule.evicted':
+    'a primary that is out of memory evicts keys by its maxmemory-policy, and its replicas delete them too',
   'rule.evictedOwn':
-    'replica-ignore-maxmemory no: a replica that is out of memory evicts keys that its primary still has',
+    'with replica-ignore-maxmemory no, a replica that is out of memory evicts keys that its primary still has',
   'rule.commanded': 'a command that deletes or overwrites data is replicated and persisted like any other write',
   'rule.replacedWhileDown': 'a primary that is down can be replaced by a replica that lacks its last writes',
 } as const;

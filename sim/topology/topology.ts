@@ -379,10 +379,14 @@ export const directiveOf = ({ directives }: Pick<ProcessSpec, 'directives'>, nam
 /** Returns the longest `down-after-milliseconds` of the sentinels, or 0 if there are none. */
 export const downAfterMsOf = (topology: Topology): number => sentinelTimeoutOf(topology, 'down-after-milliseconds');
 
-/** The longest value that a sentinel has for an option, in ms; 0 without sentinels. */
+/**
+ * The longest value that a sentinel has for an option, in ms; 0 without sentinels. As in Redis, a sentinel's last line
+ * counts. `monitored` limits the lines to those about one primary.
+ */
 export const sentinelTimeoutOf = (
-  { processes }: Topology,
+  { processes }: Pick<Topology, 'processes'>,
   option: 'down-after-milliseconds' | 'failover-timeout',
+  monitored?: string,
 ): number =>
   Math.max(
     0,
@@ -390,7 +394,7 @@ export const sentinelTimeoutOf = (
       .filter(({ kind }) => kind === 'sentinel')
       .map(({ directives }) =>
         Number(
-          directives.find((words) => words[1] === option)?.[3] ??
+          directives.findLast(([, word, name]) => word === option && (monitored ?? name) === name)?.[3] ??
             (option === 'failover-timeout' ? FAILOVER_TIMEOUT_MS_DEFAULT : DOWN_AFTER_MS_DEFAULT),
         ),
       ),

@@ -2,6 +2,7 @@
 import type { CauseId, Micros, Note } from '../../engine/index.ts';
 import type { Call } from '../client/call.ts';
 import type { ProcessEnd } from '../machine/simProcess.ts';
+import type { LockConflict } from '../report.ts';
 import { type Phrase, type Wording, inWords, phrase, phraseOf } from '../text/phrase.ts';
 import type { Verdict } from '../scenario.ts';
 import type { ClusterView } from './views/clusterView.ts';
@@ -41,6 +42,8 @@ export interface CheckResult {
   readonly events?: ReadonlySet<CauseId>;
   /** The client calls that prove the violation, sorted by invocation time. */
   readonly evidence?: readonly Call[];
+  /** The first lock that two clients held at the same time. */
+  readonly lock?: LockConflict;
 }
 
 export interface Check {

@@ -4,7 +4,7 @@ import { type Statement, statement } from '../outcome/outcome.ts';
 import { type Phrase, type Wording, allOf } from '../text/phrase.ts';
 import { duration, listed } from '../text/wording.ts';
 import type { Change } from './change.ts';
-import { type Harm, type Observation, amountOf, worsened } from './observation.ts';
+import { type Harm, type Observation, amountOf } from './observation.ts';
 import type { Finding } from './search.ts';
 
 const PLACES_MAX = 2;
@@ -77,16 +77,25 @@ export const describeExperiment = (
 
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export const describeCost = (changes: readonly Change[], before: Observation, after: Observation): Statement | null => {
-  const measured = worsened(before, after).map((harm) => effectOn(harm, before, after));
-  const parts = [
+/** `worse`: the harms that it makes worse, as far as they are to be told. */
+export const describePrice = (
+  changes: readonly Change[],
+  before: Observation,
+  after: Observation,
+  worse: readonly Harm[],
+): Phrase | null => {
+  const measured = worse.map((harm) => effectOn(harm, before, after));
+  const parts: readonly Wording[] = [
     ...(measured.length === 0 ? [] : [said`In this run, ${together(measured)}.`]),
+    ...(before.hasFailover === true && after.hasFailover === false && changes.every(({ kind }) => kind !== 'step')
+      ? [said`No failover happens in this run.`]
+      : []),
     ...changes.flatMap(({ cost }) => cost ?? []),
     ...(after.isTotalLoss
       ? [before.isTotalLoss ? said`All data of a primary is still lost.` : said`All data of a primary is lost.`]
       : []),
   ];
-  return parts.length === 0 ? null : statement(said`Cost: ${parts.reduce((others, next) => said`${others} ${next}`)}`);
+  return parts.length === 0 ? null : (parts.reduce((others, next) => said`${others} ${next}`) as Phrase);
 };
 
 const nameOf = (harm: Harm): Phrase =>

@@ -1,12 +1,13 @@
 /** Finds what the harms of a run depend on, by experiment. `docs/guides/why.md` describes the method. */
+import { said } from '../../engine/core/said.ts';
 import type { DeploymentFile } from '../importers/deployment/importDeployment.ts';
 import { groupBy } from '../groupBy.ts';
-import type { Statement } from '../outcome/outcome.ts';
+import { type Statement, statement } from '../outcome/outcome.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { quoteArgument } from '../text/command.ts';
-import { inWords } from '../text/phrase.ts';
-import { describeCost, describeExperiment, describeNothing } from './causeWords.ts';
+import { type Wording, inWords } from '../text/phrase.ts';
+import { describeExperiment, describeNothing, describePrice } from './causeWords.ts';
 import type { Change, ChangeKind, Evidence } from './change.ts';
 import { changesOf } from './changes.ts';
 import { Lab, type Trials } from './lab.ts';
@@ -23,6 +24,12 @@ export interface ChangeReport {
   readonly text: string;
   /** Where the deployment's files have the setting, as `file:line`. Empty if that is not known. */
   readonly places: readonly string[];
+  /** Its name in a table. Absent in reports of earlier versions. */
+  readonly label?: Wording;
+  /** The steps of the plan that it removes, as indexes. */
+  readonly planIndexes?: readonly number[];
+  /** The result of this change alone, with the original seed. Absent if that was not run. */
+  readonly result?: Observation;
 }
 
 /** The same run with a few changes, each of which is needed, and with clearly less harm. */
@@ -36,6 +43,8 @@ export interface Experiment extends Statement {
   readonly result: Observation;
   /** What gets worse in the run, and what a fix gives up. `null` if neither is known. */
   readonly cost: Statement | null;
+  /** The same without the lost writes and the downtime, which `result` has. Absent if nothing is left. */
+  readonly price?: Statement;
   /** The command that repeats it, or `null` if there is none. */
   readonly replay: string | null;
 }
@@ -110,25 +119,34 @@ export function* searchCauses(
   options.onBudget?.(runsMax);
   const lab = new Lab(scenario, all, report.seed, original, runsMax);
   const findings = yield* new Search(lab, report.seed).find(harms, changes, only === undefined);
-  const reportOf = ({ id, kind, label, lines = [] }: Change): ChangeReport => ({
-    id,
-    kind,
-    text: inWords(label),
-    places: placesOf(lines, files),
-  });
   const resultOf = (set: readonly Change[]): Observation | null | undefined =>
     lab.result({ changes: set, seed: report.seed });
+  const reportOf = (change: Change): ChangeReport => {
+    const { id, kind, label, short = label, lines = [], planIndexes } = change;
+    const result = resultOf([change]);
+    const known = { ...(planIndexes && { planIndexes }), ...(result && { result }) };
+    return { id, kind, text: inWords(label), places: placesOf(lines, files), label: short, ...known };
+  };
   const confirmed = ranked(findings, original, (set) => resultOf(set) as Observation);
   const experiments = confirmed.map(({ set, result, helped }): Experiment => {
     const reduces = helped.map(({ harm }) => harm);
     const reports = set.map(reportOf);
+    const worse = worsened(original, result);
+    const cost = describePrice(set, original, result, worse);
+    const price = describePrice(
+      set,
+      original,
+      result,
+      worse.filter(({ kind }) => kind === 'invariant' || kind === 'redundancy'),
+    );
     return {
       ...describeExperiment(set, reports, reduces, original, result),
       changes: reports,
       reduces,
       seeds: [...new Set(helped.flatMap(({ harmed }) => harmed))],
       result,
-      cost: describeCost(set, original, result),
+      cost: cost === null ? null : statement(said`Cost: ${cost}`),
+      ...(price === null ? {} : { price: statement(price) }),
       replay:
         replay === null || replay === ''
           ? null

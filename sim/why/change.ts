@@ -30,6 +30,10 @@ export interface Change {
   readonly kind: ChangeKind;
   /** It begins with "without" or "with". */
   readonly label: Wording;
+  /** What a table calls it, if that is shorter. */
+  readonly short?: Wording;
+  /** The steps of the plan that it removes. */
+  readonly planIndexes?: readonly number[];
   /** The lines that it removes or replaces, as far as they can be searched for in the deployment's files. */
   readonly lines?: readonly Words[];
   /** The default that applies in place of a removed setting. */

@@ -108,10 +108,17 @@ const removals = (key: string, processes: readonly ProcessSpec[]): readonly Chan
     const lines = isMixed ? [key.split(' ')] : (same[0]?.lines ?? []).map(publicWords);
     const isSecret = JSON.stringify(lines) !== JSON.stringify(same[0]?.lines);
     const usual = same[0] === undefined || isSecret ? '' : (defaultOf(key, same[0].process) ?? '');
+    const [word, option] = key.split(' ');
+    const name = word === 'sentinel' ? option : key;
+    const short = usual === '' ? said`without ${quoted(lines)}` : said`${name ?? key} ${usual} (default)`;
     return {
       id: idOf('no', key),
       kind: 'setting',
       label: said`without ${quoted(lines)} on ${namesOf(meant)}`,
+      short:
+        same.length === processes.filter(({ kind }) => kind === meant[0]?.kind).length
+          ? short
+          : said`${short} on ${namesOf(meant)}`,
       ...(usual === '' ? {} : { fallback: quoted([usual.split(' ')]) }),
       // Without their values, the lines of other processes look the same.
       lines: isSecret && variants.length === VARIANTS_MAX ? [] : lines,

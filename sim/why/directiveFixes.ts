@@ -3,9 +3,10 @@ import { SENTINEL_DIRECTIVE, versionOf } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { costOfFix } from '../importers/fix/fix.ts';
 import type { RunReport } from '../report.ts';
+import { duration } from '../text/wording.ts';
 import { renamedUnknown } from '../topology/renamedCommands.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/sentinelDirectives.ts';
-import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../topology/topology.ts';
+import { type ProcessSpec, type Topology, directiveOf, passwordOf, sentinelTimeoutOf } from '../topology/topology.ts';
 import {
   type Change,
   type Evidence,
@@ -63,6 +64,7 @@ const setTo = (
       id: `${start[Number(isSentinel)]}=${values.join('-')}`,
       kind: 'fix',
       label: said`with ${line} in place of ${quoted((others.length > 1 ? others.filter((now) => now !== otherwise) : others).map((now) => [now]))}`,
+      short: [...(isSentinel ? start.slice(1, 2) : start), ...values].join(' '),
       lines: processes.flatMap((process) => (valueOf(process) === value ? [] : [lineOf(process, start) ?? []])),
       cost: cost ?? costOfFix({ kind: 'directive', words: [...start, ...values] }),
       setting: { process: isSentinel ? 'sentinels' : 'data', directive: start.join(' '), value },
@@ -93,7 +95,7 @@ const dataFixes = (topology: Topology): readonly Change[] => {
         count,
         0,
         (evidence) => losesData(evidence) && count === replicasBesidePrimary(evidence.report) + 1,
-        said`A primary rejects writes while it has fewer replicas in sync, but can still lose those that it accepts before it notices.`,
+        said`Writes fail while fewer replicas are in sync.`,
       ),
     ),
     ...(needed > 0 && numberOf('min-replicas-max-lag', 10) > 2 ? set('min-replicas-max-lag', 2, 10, losesData) : []),
@@ -145,21 +147,32 @@ const sentinelFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => 
   const [first] = sentinels;
   const [, , name = '', host = '', port = '', quorum = ''] = first?.directives.find(isMonitor) ?? [];
   if (first === undefined || name === '') return [];
-  const longest = (option: string, otherwise: number): number =>
-    Math.max(...sentinels.map((one) => Number(lineOf(one, ['sentinel', option, name])?.[3] ?? otherwise)));
   const set = (option: string, ms: number, otherwise: number, cost: Sentence, fits: Fits): readonly Change[] =>
     setTo(sentinels, ['sentinel', option, name], { value: String(ms), otherwise: String(otherwise), cost }, fits);
   const downAfter = (ms: number, fits: Fits): readonly Change[] =>
-    set('down-after-milliseconds', ms, DOWN_AFTER_MS_DEFAULT, costOfFix({ kind: 'downAfter', ms }), fits);
-  const downAfterMs = longest('down-after-milliseconds', DOWN_AFTER_MS_DEFAULT);
-  const retryMs = shorter(longest('failover-timeout', FAILOVER_TIMEOUT_MS_DEFAULT));
+    set(
+      'down-after-milliseconds',
+      ms,
+      DOWN_AFTER_MS_DEFAULT,
+      ms < downAfterMs
+        ? said`A primary that is busy for ${duration(ms)} is replaced.`
+        : costOfFix({ kind: 'downAfter', ms }),
+      fits,
+    );
+  const downAfterMs = sentinelTimeoutOf({ processes: sentinels }, 'down-after-milliseconds', name);
+  const retryMs = shorter(sentinelTimeoutOf({ processes: sentinels }, 'failover-timeout', name));
   const lower = Math.max(1, Math.min(Number(quorum) - 1, Math.floor(sentinels.length / 2) + 1));
   const monitor = ['sentinel', 'monitor', name, host, port];
   const quorumCost = costOfFix({ kind: 'quorum', quorum: lower });
   return [
     ...setTo(sentinels, monitor, { value: String(lower), otherwise: String(lower), cost: quorumCost }, ({ tells }) =>
       tells(/^(?:noQuorum|notElected)/),
-    ).map((change) => ({ ...change, id: `quorum=${lower}`, label: said`with quorum ${lower} in place of ${quorum}` })),
+    ).map((change) => ({
+      ...change,
+      id: `quorum=${lower}`,
+      short: `quorum ${lower}`,
+      label: said`with quorum ${lower} in place of ${quorum}`,
+    })),
     // A faster failover can make an anomaly worse without a metric showing it.
     ...downAfter(shorter(downAfterMs), ({ has }) => has('downtime') && !has('invariant')),
     ...downAfter(

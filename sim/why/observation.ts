@@ -8,6 +8,7 @@ import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
 import type { RunReport } from '../report.ts';
 import { ownViolations } from '../outcome/violations.ts';
 import { SERVED_CHECK } from '../run/judge.ts';
+import { isOneOf } from '../story/course.ts';
 
 /** The results of one run that experiments compare. */
 export interface Observation {
@@ -28,6 +29,8 @@ export interface Observation {
   readonly isEndless: boolean;
   /** Whether the downtime is a single outage in which writes failed, rather than several, or writes that were lost later. */
   readonly isOneOutage: boolean;
+  /** Whether a replica was promoted. Absent in reports of earlier versions. */
+  readonly hasFailover?: boolean;
   /** Replicas that are down or out of sync at the end. */
   readonly missingReplicas: number;
   /** The violated invariants, except those that only restate the downtime or the missing replicas. */
@@ -70,6 +73,7 @@ export const observe = (report: RunReport): Observation => {
     downtimeMs: availability === undefined ? null : downtimeLengths(availability).downtimeMs,
     isEndless,
     isOneOutage: outages.length === 1 && lengthWithin(discarded, 0, Infinity) < LATE_MS,
+    hasFailover: report.explanation?.steps.some((step) => isOneOf(step, ['promoted'])) === true,
     missingReplicas,
     violated: ownViolations(report).map(({ name }) => name),
     wasServed: !verdicts.some(({ name, verdict }) => name === SERVED_CHECK && verdict === 'violated'),

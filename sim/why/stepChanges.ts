@@ -1,5 +1,6 @@
 /** Experiments on the plan: each step is removed. Equal steps at one time, such as both directions of a link, are one. */
 import { said } from '../../engine/core/said.ts';
+import { findKind } from '../fault/kinds.ts';
 import { targetPhrase } from '../fault/targetWords.ts';
 import { groupBy } from '../groupBy.ts';
 import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
@@ -21,12 +22,27 @@ export const stepChanges = ({ plan }: ExpandedScenario): readonly Change[] =>
     id: `no-step-${plan.indexOf(same[0]) + 1}`,
     kind: 'step',
     label: labelOf(same[0]),
+    ...shortOf(
+      same[0],
+      plan.filter((step) => !same.includes(step)),
+    ),
+    planIndexes: same.map((step) => plan.indexOf(step)),
     fits: ({ report }) => (report.strikes[plan.indexOf(same[0])]?.resolved ?? null) !== null,
     apply: (scenario) => ({
       ...scenario,
       plan: scenario.plan.filter((step) => keyOf(step) !== keyOf(same[0])).map(optional),
     }),
   }));
+
+/** A step that has its time to itself is called by that time, as in the account. */
+const shortOf = ({ when, do: kind }: PlanEntry, others: readonly PlanEntry[]): Pick<Change, 'short'> => {
+  if (!('atMs' in when) || others.some((other) => 'atMs' in other.when && Math.abs(other.when.atMs - when.atMs) < 100))
+    return {};
+  const at = instant(when.atMs);
+  return {
+    short: findKind(kind)?.isFault === true ? said`without the fault at ${at}` : said`without the action at ${at}`,
+  };
+};
 
 const labelOf = ({ when, do: kind, target, with: values }: PlanEntry): Wording => {
   const what = kind === 'command' ? commandText(values?.['argv']).split(' ').slice(0, WORDS_MAX).join(' ') : kind;

@@ -3,7 +3,7 @@
  * run, medians of several repetitions. Progress goes to standard error; `--json` prints one document and nothing else.
  */
 import { compileLightly } from '../../scenarios/cli/compiling.ts';
-import { styleFor, table } from '../../scenarios/cli/output/tables.ts';
+import { styleFor, table } from '../../scenarios/node/io/tables.ts';
 import { bareHeapRate } from './bareHeap.ts';
 import { busMessageBench, clusterBench, hundredNodesBench } from './cluster.ts';
 import { eventQueueRate, kernelRate } from './eventQueue.ts';

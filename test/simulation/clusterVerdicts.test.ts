@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { clusterFailoverText } from '../../scenarios/cli/output/clusterReport.ts';
-import { styleFor } from '../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../scenarios/node/io/tables.ts';
 import { clusterFailovers } from '../../sim/report.ts';
 import { shareOf } from '../support/shares.ts';
 import { causesOf, command, runCase, verdictOf } from './reportedCase.ts';

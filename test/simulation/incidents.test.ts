@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
 import { incidents } from '../../scenarios/index.ts';
 import { runReportText } from '../../scenarios/cli/output/runReport.ts';
-import { styleFor } from '../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../scenarios/node/io/tables.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';

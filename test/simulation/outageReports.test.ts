@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runReportText } from '../../scenarios/cli/output/runReport.ts';
-import { styleFor } from '../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../scenarios/node/io/tables.ts';
 import { runScenario } from '../../sim/index.ts';
 import { loaded, searched } from '../gate/causes/search.ts';
 import { shareOf, skipUnlessDue, nightlyCases } from '../support/shares.ts';
@@ -460,7 +460,7 @@ test('a client that stops during an outage neither recovers nor stays down', () 
     plan: [{ when: { atMs: 20_000 }, do: 'pause', target: 'n1', forMs: 8000 }],
   });
   const report = runScenario(scenario, 1);
-  const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, report, true);
+  const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, report, { verbose: true });
   expect(text).toMatch(/stray was not served from 10\.\d s until it stopped at 18\.0 s/);
   expect(text).toMatch(/Downtime ends for steady after/);
   expect(text).not.toMatch(/never recovered|never ends/);

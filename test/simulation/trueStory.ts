@@ -7,11 +7,12 @@ import { CHAIN_MAX, whyOf } from '../../sim/story/why.ts';
 import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
 import { downtimeMsOf } from '../../sim/outcome/figures.ts';
 import { inWords } from '../../sim/text/phrase.ts';
+import { readingProblems } from '../support/readableReport.ts';
 import { sampleOf } from '../support/shares.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 
 /** Checking the facts repeats the run. Outside the nightly run, that is done for every fifth fixed plan. */
-export const REPEATED: readonly string[] = sampleOf(scenarios, 5).map(({ name }) => name);
+const REPEATED: readonly string[] = sampleOf(scenarios, 5).map(({ name }) => name);
 
 /** What a scenario's headline says must be a step of its story. */
 const CLAUSES: readonly (readonly [clause: RegExp, code: RegExp])[] = [
@@ -31,11 +32,13 @@ const CLAUSES: readonly (readonly [clause: RegExp, code: RegExp])[] = [
 /** The story is in order, whole in both languages, adds up to the outcome, and each sentence is true at its instant. */
 export const expectTrueStory = (scenario: ResolvedScenario, report: RunReport): void => {
   const { seed } = report;
-  const { steps = [], why = [], accounts = {} } = report.explanation ?? {};
+  const { steps = [], account, accounts = {} } = report.explanation ?? {};
   if (!Array.isArray(scenario.plan) || REPEATED.includes(scenario.name))
     expect(falseSteps(scenario, report)).toEqual([]);
   expect(steps.map(({ atMs }) => atMs)).toEqual(steps.map(({ atMs }) => atMs).sort((left, right) => left - right));
+  expect(readingProblems(scenario, report)).toEqual([]);
   for (const [index, step] of steps.entries()) {
+    expect(step.causes.filter((cause) => cause >= index)).toEqual([]);
     const { title, reason } = stepPhrases(step);
     expect(`${step.text} ${inWords(title, korean)} ${inWords(reason, korean)}`).not.toMatch(
       /\{[a-z]\w*[,:|}]|undefined|NaN|Infinity|\[object|story\.|setAdd/,
@@ -57,5 +60,5 @@ export const expectTrueStory = (scenario: ResolvedScenario, report: RunReport): 
     ).toContainEqual(expect.stringMatching(code));
   // Harm that a plan caused is traced back to that plan.
   const isHarmed = report.ledger.lost > 0 || steps.some(({ code }) => /^(?:served|stuck)\b/.test(code));
-  if (isHarmed) expect(why.map((index) => steps[index]?.part)).toContain('trigger');
+  if (isHarmed) expect(Object.values(account?.faults ?? {}).flat()).not.toEqual([]);
 };

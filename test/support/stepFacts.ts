@@ -128,16 +128,16 @@ const CHECKS: Checks = {
   connected: ({ left, right }, { nodes }) =>
     left.every((one) => right.every((other) => !nodes.machine(one).stack.isCutFrom(nodes.machine(other).stack))),
   injected: ({ planIndex, nodes: names }, { nodes }) => {
-    const { atMs, resolved } = nodes.world.plan.reports()[planIndex] ?? {};
-    return micros(atMs ?? -1) === nodes.now && names.every((name) => resolved?.split(' ').includes(name));
+    const { atMs, targets } = nodes.world.plan.reports()[planIndex] ?? {};
+    return micros(atMs ?? -1) === nodes.now && names.every((name) => targets?.includes(name));
   },
   missed: ({ planIndex }, { nodes }) => {
     const { atMs, resolved } = nodes.world.plan.reports()[planIndex] ?? {};
     return micros(atMs ?? -1) === nodes.now && resolved === null;
   },
-  lasted: ({ planIndex, forMs }, { nodes }) => {
+  lasted: ({ planIndex, sinceMs, forMs }, { nodes }) => {
     const step = (nodes.world.plan as unknown as { steps: { atMicros: number; undo: unknown }[] }).steps[planIndex];
-    return step?.undo === null && nodes.now - step.atMicros === micros(forMs);
+    return step?.undo === null && step.atMicros === micros(sinceMs) && nodes.now - step.atMicros === micros(forMs);
   },
   restarted: ({ node, downMs }, { nodes }) => {
     const { startedAt, starts } = nodes.process(node);
@@ -265,9 +265,13 @@ const CHECKS: Checks = {
     nodes.log.filter((line) => line.node === node && /Full resync/.test(line.text)).length > 2,
   replied: ({ node, error }, { nodes, before }) =>
     (nodes.server(node)?.state.errors.get(error as never) ?? 0) > before.errors,
-  acknowledged: ({ client, operation }, { nodes, lost }) =>
+  acknowledged: ({ client, operation, node }, { nodes, lost }) =>
     lost().some(
-      (one) => one.client === client && describeOperation(one) === operation && one.completedAt === nodes.now,
+      (one) =>
+        (node === undefined || one.kind !== 'setAdd' || nodes.server(node) === null || has(nodes, node, one)) &&
+        one.client === client &&
+        describeOperation(one) === operation &&
+        one.completedAt === nodes.now,
     ),
   holds: ({ node, writes }, { nodes, lost }) =>
     isCount(

@@ -63,7 +63,7 @@ const bootedAt = (lanes: readonly Lane[], { names, from }: FaultSpan): number =>
   );
 
 const spanOf = (
-  { entry, resolved, outcome }: StrikeReport,
+  { entry, targets = [], sides = [], outcome }: StrikeReport,
   ordinal: number,
   row: number,
   endRow: number,
@@ -73,13 +73,12 @@ const spanOf = (
   const kind = findKind(entry.do);
   // What cannot end is not drawn as a span.
   const isInstant = typeof kind?.isOver === 'string' || (entry.do === 'kill' && entry.forMs === undefined);
-  const groups = entry.do === 'partition' ? (resolved ?? '').split(' | ').map((side) => side.split(' ')) : [];
   return {
     ordinal,
     kind: entry.do,
     isAction: kind?.isFault === false,
-    names: groups.length > 0 ? groups.flat() : (resolved ?? '').split(' '),
-    groups,
+    names: targets,
+    groups: entry.do === 'partition' ? sides : [],
     isOneWay: entry.with?.['oneWay'] === true,
     from,
     to: endRow !== NONE ? (recording.rows.at[endRow] as number) : isInstant ? from : recording.endAt,

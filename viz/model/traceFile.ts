@@ -7,6 +7,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
+import { targetsIn } from '../../sim/fault/targetsIn.ts';
 import type { RunReport, StrikeReport } from '../../sim/report.ts';
 import type { ClientSpec, ExpandedScenario } from '../../sim/scenario.ts';
 import { KIND, type KindName } from '../../sim/time/kinds.ts';
@@ -288,6 +289,7 @@ const stepsOf = (recording: Recording): readonly StrikeReport[] => {
       entry: { when: { atMicros: at }, do: String(detail['do']) },
       atMs: at / 1000,
       resolved,
+      ...targetsIn(resolved),
       outcome: '',
     };
   }

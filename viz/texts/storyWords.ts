@@ -9,7 +9,9 @@ export interface StoryWords {
   readonly why: string;
 }
 
-export const storyWords = (moment: Pick<StoryMoment, 'code' | 'values'>): StoryWords => {
+export const storyWords = (moment: Pick<StoryMoment, 'code' | 'values' | 'headline'>): StoryWords => {
+  const [first, ...others] = (moment.headline ?? []).map((line) => phrased(line));
+  if (first !== undefined) return { title: first, why: others.join(' ') };
   const { title, reason } = stepPhrases(moment);
   return { title: phrased(title), why: phrased(reason) };
 };

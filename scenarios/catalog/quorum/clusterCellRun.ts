@@ -36,7 +36,13 @@ export const runClusterCell = (cell: ClusterCell, seed: number): ClusterCellRun 
   return {
     seed,
     ...observeCluster(
-      { scenario: clusterCellScenario(cell, times), firstStrikeMs, lastStrikeMs, horizonMs: HORIZON_MS },
+      {
+        scenario: clusterCellScenario(cell, times),
+        firstStrikeMs,
+        lastStrikeMs,
+        horizonMs: HORIZON_MS,
+        quietMs: 2 * CLUSTER_NODE_TIMEOUT_MS,
+      },
       seed,
     ),
   };

@@ -7,16 +7,8 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
 import { FAULT_MS, replacedWithinMs, wholeScenario, withinOf } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
-import {
-  downAfterOf,
-  isDown,
-  originsOf,
-  planProof,
-  primaryOf,
-  sentinelsOf,
-  showsOutage,
-  showsSwitches,
-} from './proofs.ts';
+import { isDown, originsOf, planProof, primaryOf, sentinelsOf, showsOutage, showsSwitches } from './proofs.ts';
+import { downAfterMsOf } from '../../../sim/topology/topology.ts';
 
 /** So many pods come and go. */
 const ADDED = 2;
@@ -187,12 +179,7 @@ const probeEndsSlowNodes: FindingRule = {
     const primary = primaryOf(topology);
     const liveness = primary?.probes?.liveness;
     const patience = liveness === undefined ? Infinity : patienceMs(liveness);
-    if (
-      primary === null ||
-      liveness === undefined ||
-      patience >= HICCUP_MS ||
-      (downAfterOf(topology) ?? 0) <= HICCUP_MS
-    )
+    if (primary === null || liveness === undefined || patience >= HICCUP_MS || downAfterMsOf(topology) <= HICCUP_MS)
       return null;
     return {
       says: said`the liveness probe kills a server that is unresponsive for ${patience / 1000} s: one slow command can trigger a failover`,

@@ -152,17 +152,6 @@ export const quorumOf = (topology: Topology): number | null => {
   return words === undefined ? null : Number(words[5]);
 };
 
-/** `down-after-milliseconds` of the first sentinel. */
-export const downAfterOf = (topology: Topology): number | null => {
-  if (sentinelsOf(topology).length === 0) return null;
-  const words = sentinelsOf(topology)
-    .flatMap(({ directives }) => directives)
-    .find((one) => one[1] === 'down-after-milliseconds');
-  return Number(words?.[3] ?? DOWN_AFTER_MS_DEFAULT);
-};
-
-const DOWN_AFTER_MS_DEFAULT = 30_000;
-
 /** A placement in which each of `moved` has a computer of its own, and everybody else stays where they are. */
 export const placedApart = (topology: Topology, moved: readonly ProcessSpec[]): Fix =>
   placed(topology, (process) => ({

@@ -1,12 +1,11 @@
 /** What is wrong with sentinels: how many, where, and what they are told. */
 import { said } from '../../../engine/core/said.ts';
 import { renamedUnknown } from '../../../sim/topology/renamedCommands.ts';
-import { type Topology, directiveOf, hostOf } from '../../../sim/topology/topology.ts';
+import { type Topology, directiveOf, hostOf, downAfterMsOf } from '../../../sim/topology/topology.ts';
 import type { FindingRule } from './finding.ts';
 import {
   caseProof,
   caseProofOf,
-  downAfterOf,
   isDown,
   originsOf,
   placedApart,
@@ -144,8 +143,8 @@ const downAfterTooShort: FindingRule = {
   fix: `Set \`down-after-milliseconds\` to ${DOWN_AFTER_MS_WANTED}.`,
   suspect: (topology) => {
     const primary = primaryOf(topology);
-    const downAfter = downAfterOf(topology);
-    if (primary === null || downAfter === null || downAfter >= HICCUP_MS) return null;
+    const downAfter = downAfterMsOf(topology);
+    if (primary === null || downAfter === 0 || downAfter >= HICCUP_MS) return null;
     return {
       says: said`down-after-milliseconds is ${downAfter}: a ${HICCUP_MS / 1000} s pause, such as a slow command or a fork, triggers a failover of a healthy primary`,
       where: originsOf(sentinelsOf(topology)),
@@ -170,8 +169,8 @@ const downAfterTooLong: FindingRule = {
   fix: `Set \`down-after-milliseconds\` to ${DOWN_AFTER_MS_WANTED}.`,
   suspect: (topology) => {
     const primary = primaryOf(topology);
-    const downAfter = downAfterOf(topology);
-    if (primary === null || downAfter === null || downAfter < DOWN_AFTER_MS_LONG) return null;
+    const downAfter = downAfterMsOf(topology);
+    if (primary === null || downAfter < DOWN_AFTER_MS_LONG) return null;
     return {
       says: said`down-after-milliseconds is ${downAfter}: sentinels wait that long before they react to a failed primary`,
       where: originsOf(sentinelsOf(topology)),

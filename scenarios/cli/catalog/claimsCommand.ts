@@ -19,7 +19,7 @@ import { say } from '../../node/io/language.ts';
 import { WORKERS_MAX, parseCount } from '../options/options.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { progressBar } from '../output/progress.ts';
-import { styleFor } from '../output/tables.ts';
+import { styleFor } from '../../node/io/tables.ts';
 import { WorkerPool } from '../../node/io/workerPool.ts';
 
 export interface ClaimsFlags {

@@ -2,7 +2,7 @@
 import stringWidth from 'string-width';
 import type { ClaimResult, ClaimVerdict } from '../../catalog/claims/claim.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
-import { type Style, indent, plural, wrap } from '../output/tables.ts';
+import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
 
 /** Of the second and further lines of what is wrapped. */
 const HANGING = 2;

@@ -3,18 +3,19 @@
  */
 import type { ClusterRow } from '../../catalog/quorum/clusterTable.ts';
 import { say, worded } from '../../node/io/language.ts';
-import { type Style, indent, plural, table } from '../output/tables.ts';
+import { type Style, indent, plural, table } from '../../node/io/tables.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
+import { seedsText } from './quorumText.ts';
 
 const DIFFERENCES_SHOWN = 3;
 
-export const clusterText = (style: Style, rows: readonly ClusterRow[], seeds: number, quiet: boolean): string => {
+export const clusterText = (style: Style, rows: readonly ClusterRow[], quiet: boolean): string => {
   const { bold, dim, green, red } = style.colours;
   const differing = rows.filter(({ differs }) => differs.length > 0);
   const verdict =
     differing.length === 0
       ? green(
-          `${say`ok`}  ${say`all ${rows.length} cluster cases match the prediction (${plural(seeds, 'seed')} each)`}`,
+          `${say`ok`}  ${say`all ${rows.length} cluster cases match the prediction (${seedsText(rows.map(({ seeds }) => seeds))})`}`,
         )
       : red(
           `${say`FAILED`}  ${say`${plural(differing.length, 'case')} of ${rows.length} did not match the prediction for the cluster`}`,
@@ -26,6 +27,7 @@ export const clusterText = (style: Style, rows: readonly ClusterRow[], seeds: nu
     grid(style, rows),
     '',
     indent(dim(say`time: median from the last fault until all slots are served again; node timeout 5000 ms`)),
+    indent(dim(say`no slots: the cluster serves no key; some slots: only the surviving primaries serve theirs`)),
     '',
     ...differing.flatMap((row) =>
       row.differs
@@ -76,9 +78,9 @@ const cellText = (style: Style, row: ClusterRow): string => {
     case 'all':
       return green(row.recoveredMs === null ? say`all` : say`${msAsSeconds(row.recoveredMs.median, 1)} s`);
     case 'part':
-      return yellow(say`part`);
+      return yellow(say`some slots`);
     case 'nothing':
-      return red(say`nothing`);
+      return red(say`no slots`);
     case 'mixed':
       return red(say`mixed`);
   }

@@ -2,7 +2,7 @@
 import { CHECKS } from '../../../sim/verify/checkRows.ts';
 import { TARGETS } from '../../../sim/fault/targetRows.ts';
 import { worded } from '../../node/io/language.ts';
-import { styleFor, table } from '../output/tables.ts';
+import { styleFor, table } from '../../node/io/tables.ts';
 
 interface Row {
   readonly name: string;

@@ -5,7 +5,7 @@ import { incidents, scenarios } from '../../index.ts';
 import { faultList } from './faultList.ts';
 import { teachesText } from '../../node/io/language.ts';
 import { checkList, targetList } from './languageLists.ts';
-import { styleFor, table } from '../output/tables.ts';
+import { styleFor, table } from '../../node/io/tables.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 /** Of an incident: where it was reported. */

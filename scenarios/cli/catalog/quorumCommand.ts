@@ -6,17 +6,23 @@ import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
-import { PRIMARIES_MAX, clusterCells } from '../../catalog/quorum/clusterCells.ts';
-import { SENTINELS_MAX, quorumCells } from '../../catalog/quorum/cells.ts';
-import { quorumReport } from '../../catalog/quorum/table.ts';
+import { onBorder } from '../../catalog/quorum/borders.ts';
+import { PRIMARIES_MAX, clusterCells, type ClusterCell } from '../../catalog/quorum/clusterCells.ts';
+import { SENTINELS_MAX, quorumCells, type QuorumCell } from '../../catalog/quorum/cells.ts';
+import { type ClusterRow, clusterRow } from '../../catalog/quorum/clusterTable.ts';
+import { quorumReport, type QuorumRow, quorumRow } from '../../catalog/quorum/table.ts';
+import type { CellRun } from '../../catalog/quorum/cellRun.ts';
+import type { ClusterCellRun } from '../../catalog/quorum/clusterCellRun.ts';
 import { clusterText } from './clusterText.ts';
 import { WORKERS_MAX, parseCount, parseSeed } from '../options/options.ts';
 import { progressBar } from '../output/progress.ts';
 import { quorumText } from './quorumText.ts';
-import type { QuorumJob, QuorumResult, QuorumSetup } from './quorumWorker.ts';
-import { styleFor } from '../output/tables.ts';
+import type { QuorumJob, QuorumRuns } from './quorumWorker.ts';
+import { styleFor } from '../../node/io/tables.ts';
 import { WorkerPool } from '../../node/io/workerPool.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
+
+type Cell = QuorumJob['cell'];
 
 export interface QuorumFlags {
   readonly seeds?: string;
@@ -29,16 +35,17 @@ export interface QuorumFlags {
   readonly quiet?: boolean;
 }
 
-const SEEDS_DEFAULT = 20;
+/** Without `--seeds`, a case has one seed, or this many if one failure more or less changes its result. */
+const BORDER_SEEDS = { sentinel: 3, cluster: 2 } as const;
 const SEEDS_MAX = 100_000;
 /** Of the seeds for a sentinel's cell, one in so many is run for a cluster's. */
 const CLUSTER_SEEDS_SHARE = 5;
 const TABLES = ['sentinel', 'cluster'] as const;
 
 export const quorumCommand = async (flags: QuorumFlags): Promise<number> => {
-  const seeds = flags.seeds === undefined ? SEEDS_DEFAULT : parseCount(flags.seeds, '--seeds', SEEDS_MAX);
+  const seeds = flags.seeds === undefined ? 1 : parseCount(flags.seeds, '--seeds', SEEDS_MAX);
   const firstSeed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
-  if (!Number.isSafeInteger(firstSeed + seeds))
+  if (!Number.isSafeInteger(firstSeed + Math.max(seeds, BORDER_SEEDS.sentinel)))
     throw new ConfigError(said`--seed: ${firstSeed} is too large to be the first of ${seeds} seeds`);
   const sentinels =
     flags.sentinels === undefined ? SENTINELS_MAX : parseCount(flags.sentinels, '--sentinels', SENTINELS_MAX);
@@ -49,37 +56,55 @@ export const quorumCommand = async (flags: QuorumFlags): Promise<number> => {
   const tables = TABLES.filter((table) => flags.only === undefined || flags.only === table);
   if (tables.length === 0)
     throw new ConfigError(said`--only: expected ${TABLES[0]} or ${TABLES[1]}, got '${flags.only ?? ''}'`);
-  // The cells with most processes take longest: they come first, so that no worker is left with one at the end.
-  const jobs: readonly QuorumJob[] = [
-    ...(tables.includes('cluster')
-      ? clusterCells(primaries).map((cell): QuorumJob => ({ kind: 'cluster', cell }))
-      : []
-    ).reverse(),
-    ...(tables.includes('sentinel')
-      ? quorumCells(sentinels).map((cell): QuorumJob => ({ kind: 'sentinel', cell }))
-      : []
-    ).reverse(),
-  ];
-  const clusterSeeds = Math.ceil(seeds / CLUSTER_SEEDS_SHARE);
-  const bar = progressBar(jobs.length, flags.quiet === true, 'cells');
-  const results = await new WorkerPool<QuorumJob, QuorumResult>({
-    program: builtProgram('quorumWorker'),
-    setup: { firstSeed, seeds, clusterSeeds } satisfies QuorumSetup,
-    workers,
-  })
-    .runAndClose(jobs, (done) => bar.update(done))
-    .finally(() => bar.stop());
-  const inOrder = [...results].reverse();
-  const report = quorumReport(inOrder.flatMap((result) => (result.kind === 'sentinel' ? [result.row] : [])));
-  const cluster = inOrder.flatMap((result) => (result.kind === 'cluster' ? [result.row] : []));
+  const cells = {
+    sentinel: tables.includes('sentinel') ? quorumCells(sentinels) : [],
+    cluster: tables.includes('cluster') ? clusterCells(primaries) : [],
+  };
+  const runs = new Map<Cell, QuorumRuns>();
+  const sentinelRow = (cell: QuorumCell): QuorumRow => quorumRow(cell, runs.get(cell) as readonly CellRun[]);
+  const rowOf = (cell: ClusterCell): ClusterRow => clusterRow(cell, runs.get(cell) as readonly ClusterCellRun[]);
+  const jobsOf = (some: readonly Cell[], from: number, to: number): readonly QuorumJob[] =>
+    some.map((cell) => ({ cell, seeds: Array.from({ length: to - from }, (_, index) => firstSeed + from + index) }));
+  const pool = new WorkerPool<QuorumJob, QuorumRuns>({ program: builtProgram('quorumWorker'), setup: null, workers });
+  const run = async (given: readonly QuorumJob[]): Promise<void> => {
+    // The cells with most processes take longest: they come first, so that no worker is left with one at the end.
+    const jobs = given.toReversed();
+    const bar = progressBar(jobs.length, flags.quiet === true, 'cells');
+    const results = await pool.run(jobs, (done) => bar.update(done)).finally(() => bar.stop());
+    for (const [index, { cell }] of jobs.entries())
+      runs.set(cell, [...(runs.get(cell) ?? []), ...(results[index] ?? [])]);
+  };
+  try {
+    await run([
+      ...jobsOf(cells.sentinel, 0, seeds),
+      ...jobsOf(cells.cluster, 0, Math.ceil(seeds / CLUSTER_SEEDS_SHARE)),
+    ]);
+    if (flags.seeds === undefined)
+      await run([
+        ...jobsOf(
+          onBorder(cells.sentinel, (cell) => `${sentinelRow(cell).odown} ${sentinelRow(cell).failover}`),
+          1,
+          BORDER_SEEDS.sentinel,
+        ),
+        ...jobsOf(
+          onBorder(cells.cluster, (cell) => rowOf(cell).state),
+          1,
+          BORDER_SEEDS.cluster,
+        ),
+      ]);
+  } finally {
+    await pool.close();
+  }
+  const report = quorumReport(cells.sentinel.map(sentinelRow));
+  const cluster = cells.cluster.map(rowOf);
   const ok = report.ok && cluster.every(({ differs }) => differs.length === 0);
   if (flags.json === true) {
     process.stdout.write(`${JSON.stringify({ ...report, cluster, ok } satisfies JsonDocuments['quorum'], null, 2)}\n`);
   } else {
     const style = styleFor(process.stdout);
     const texts = [
-      ...(tables.includes('sentinel') ? [quorumText(style, report, seeds, flags.quiet === true)] : []),
-      ...(tables.includes('cluster') ? [clusterText(style, cluster, clusterSeeds, flags.quiet === true)] : []),
+      ...(tables.includes('sentinel') ? [quorumText(style, report, flags.quiet === true)] : []),
+      ...(tables.includes('cluster') ? [clusterText(style, cluster, flags.quiet === true)] : []),
     ];
     process.stdout.write(`${texts.join(flags.quiet === true ? '\n' : '\n\n')}\n`);
   }

@@ -4,17 +4,25 @@
 import { PREMISES } from '../../catalog/quorum/cells.ts';
 import type { QuorumReport, QuorumRow } from '../../catalog/quorum/table.ts';
 import { say, worded } from '../../node/io/language.ts';
-import { type Style, indent, plural, table, wrap } from '../output/tables.ts';
+import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 
-export const quorumText = (style: Style, report: QuorumReport, seeds: number, quiet: boolean): string => {
+/** `counts`: the number of seeds of each case. */
+export const seedsText = (counts: readonly number[]): string => {
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  return least === most
+    ? say`${plural(most, 'seed')} each`
+    : say`${plural(least, 'seed')} each, and ${most} where one failure more or less changes the result`;
+};
+
+export const quorumText = (style: Style, report: QuorumReport, quiet: boolean): string => {
   const { bold, dim, green, red } = style.colours;
   const differing = report.sentinel.filter(({ differs }) => differs.length > 0);
   const verdict =
     differing.length === 0
       ? green(
-          `${say`ok`}  ${say`all ${report.sentinel.length} cases match the prediction (${plural(seeds, 'seed')} each)`}`,
+          `${say`ok`}  ${say`all ${report.sentinel.length} cases match the prediction (${seedsText(report.sentinel.map(({ runs }) => runs.seeds))})`}`,
         )
       : red(
           `${say`FAILED`}  ${say`${plural(differing.length, 'case')} of ${report.sentinel.length} did not match the prediction`}`,

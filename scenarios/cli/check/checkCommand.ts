@@ -41,7 +41,7 @@ import { readerBeside, remembering, shownPath } from '../../node/io/files.ts';
 import { Outputs } from '../../node/io/outputs.ts';
 import { ownFlags } from '../../node/runner/savedOwn.ts';
 import { readSinglePage, withCheck } from '../output/singlePage.ts';
-import { styleFor } from '../output/tables.ts';
+import { styleFor } from '../../node/io/tables.ts';
 import { upgradeCommand } from './upgradeCommand.ts';
 import { checkProgress, showLine } from '../output/progress.ts';
 import { NOTHING_WRITTEN, fixTargets, writeFixed } from './fixedFiles.ts';

@@ -7,7 +7,7 @@ import { unmodelledPhrases } from '../../../sim/text/wording.ts';
 import { byDowntime, shownVerdict, byHarm } from '../../check/rowLabels.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
-import { type Style, fitted, indent, plural, toned, wrap } from '../output/tables.ts';
+import { type Style, fitted, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import { countsText, faultsText } from './faultsText.ts';
 import { briefFindingsText, findingText, findingsText } from './findingsText.ts';
 import type { Written } from './fixedFiles.ts';

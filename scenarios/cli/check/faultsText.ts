@@ -15,7 +15,7 @@ import {
 import { variedName } from '../../check/variants.ts';
 import { type CheckReport, type CheckRow, runsIn } from '../../check/table.ts';
 import { say, worded } from '../../node/io/language.ts';
-import { type Colours, type Style, indent, plural, table, wrap } from '../output/tables.ts';
+import { type Colours, type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { harmPhrases } from '../../../sim/outcome/appFigures.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 

@@ -3,7 +3,7 @@ import { listed } from '../../../sim/text/wording.ts';
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { type FixWords, briefFixWords, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
-import { type Colours, type Style, fitted, wrap } from '../output/tables.ts';
+import { type Colours, type Style, fitted, wrap } from '../../node/io/tables.ts';
 
 export const findingsText = (style: Style, findings: readonly Finding[]): string =>
   `${style.colours.bold(say`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding)).join('\n\n')}`;

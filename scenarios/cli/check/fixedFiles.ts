@@ -11,7 +11,7 @@ import { pathFrom } from '../../node/io/files.ts';
 import { say } from '../../node/io/language.ts';
 import { checkOutput, writeTextFiles } from '../../node/io/outputs.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
-import { styleFor } from '../output/tables.ts';
+import { styleFor } from '../../node/io/tables.ts';
 import { fixText } from './findingsText.ts';
 
 /** Where the results of `--fix` go. */

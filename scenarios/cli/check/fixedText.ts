@@ -3,7 +3,7 @@ import { rolloutWords, worseWords } from '../../check/findings/fixWords.ts';
 import { NOTHING, SHOWN_VERDICTS, shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckRow } from '../../check/table.ts';
 import { say, worded } from '../../node/io/language.ts';
-import { type Style, indent, table, toned, wrap } from '../output/tables.ts';
+import { type Style, indent, table, toned, wrap } from '../../node/io/tables.ts';
 import type { Printed } from './checkText.ts';
 import { countsText, downtimeText, lossText, verdictText } from './faultsText.ts';
 import { fixText } from './findingsText.ts';

@@ -20,7 +20,7 @@ import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
 import { downtimeText, lossText, verdictText } from './faultsText.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
-import { type Style, indent, plural, styleFor, table, wrap } from '../output/tables.ts';
+import { type Style, indent, plural, styleFor, table, wrap } from '../../node/io/tables.ts';
 import { versionNamed } from '../options/versionFlag.ts';
 import { checkProgress } from '../output/progress.ts';
 import { Runs } from '../../check/runs.ts';

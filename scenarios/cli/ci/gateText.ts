@@ -5,7 +5,7 @@ import type { Statement } from '../../../sim/outcome/outcome.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
-import { type Style, indent, toned, wrap } from '../output/tables.ts';
+import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
 import type { Comparison } from './compareChecks.ts';
 import type { Gate } from './gate.ts';
 

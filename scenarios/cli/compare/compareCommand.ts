@@ -18,7 +18,7 @@ import type { RealReport } from '../../node/real/realReport.ts';
 import { checkGround, runTogether } from '../../node/real/realRunner.ts';
 import { type NetworkKind, networkKindOf } from '../../node/real/net/worldNetwork.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
-import { styleFor } from '../output/tables.ts';
+import { styleFor } from '../../node/io/tables.ts';
 import { WorkerPool } from '../../node/io/workerPool.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';

@@ -1,6 +1,6 @@
 /** A comparison of worlds as text: figures side by side, verdicts, orders of events, and what differs. */
 import { say, worded } from '../../node/io/language.ts';
-import { type Style, indent, plural, table, wrap } from '../output/tables.ts';
+import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { type Comparison, type FigureRow, type Spread, rounded } from './comparison.ts';
 
 export const comparisonText = (style: Style, comparison: Comparison, isQuiet: boolean): string => {

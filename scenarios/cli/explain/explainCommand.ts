@@ -11,7 +11,7 @@ import { say } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 import { readSinglePage, withLogReport } from '../output/singlePage.ts';
-import { styleFor } from '../output/tables.ts';
+import { styleFor } from '../../node/io/tables.ts';
 import { answersText, notesText, timelineText } from './explainText.ts';
 import { readLogs } from './logFiles.ts';
 

@@ -18,7 +18,7 @@ import type { LogReport } from '../../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../../sim/logs/logTime.ts';
 import type { TimelineRow } from '../../../sim/logs/logTimeline.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
-import { type Style, indent, toned } from '../output/tables.ts';
+import { type Style, indent, toned } from '../../node/io/tables.ts';
 
 const INCIDENTS_MAX = 10;
 const ROWS_MAX = 120;

@@ -8,6 +8,8 @@ import { type InferredScenario, failureScenario } from '../../../sim/logs/scenar
 import { overflowScenario } from '../../../sim/logs/scenario/overflowScenario.ts';
 import type { LogAnalysis } from '../../../sim/logs/logReport.ts';
 
+const TABLE_LINES_MAX = 20;
+
 import { reproduce } from '../../../sim/logs/scenario/reproduction.ts';
 import { statement } from '../../../sim/outcome/outcome.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
@@ -16,9 +18,9 @@ import { readScenario } from '../../index.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { writeTextFile } from '../../node/io/outputs.ts';
 import { parseRunFlags } from '../options/options.ts';
-import { causeDetails, causeLines } from '../output/causesText.ts';
+import { causeDetails, causesTable } from '../output/causesText.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
-import { indent, styleFor } from '../output/tables.ts';
+import { indent, styleFor } from '../../node/io/tables.ts';
 import { causesOf } from '../run/whyRuns.ts';
 import type { ExplainFlags } from './explainCommand.ts';
 
@@ -65,6 +67,7 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
       ? await causesOf({ scenario, planted: [] }, { ...report, replay }, options)
       : null;
   const { assumptions } = inferred;
+  const style = styleFor(process.stdout);
   const lines = [
     ...(assumptions.length === 0 ? [] : [say`The scenario assumes: ${allOf(assumptions, 'list')}.`]),
     say`Settings that the scenario does not list have their defaults.`,
@@ -75,7 +78,10 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
     say`reproduce: ${replay}`,
     ...(causes === null
       ? []
-      : [...causeLines(causes), causeDetails(styleFor(process.stdout), causes, flags.verbose === true)]),
+      : [
+          causesTable(style, report, causes, flags.verbose === true ? Infinity : TABLE_LINES_MAX),
+          ...(flags.verbose === true ? [causeDetails(style, causes)] : []),
+        ]),
   ];
   return {
     json: {

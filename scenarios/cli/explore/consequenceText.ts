@@ -1,7 +1,7 @@
 /** Why the entries of a shrunk plan matter, in words. */
 import type { Consequence, Said } from '../../../sim/explore/consequences.ts';
 import { say, targetText } from '../../node/io/language.ts';
-import { seconds } from '../output/tables.ts';
+import { seconds } from '../../node/io/tables.ts';
 
 /** A line for each entry that says more than that something was done. */
 export const consequenceLines = (consequences: readonly Consequence[]): readonly string[] =>

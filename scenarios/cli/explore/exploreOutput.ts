@@ -7,7 +7,7 @@ import { exploreText } from './exploreText.ts';
 import { say } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import type { Outputs } from '../../node/io/outputs.ts';
-import { styleFor } from '../output/tables.ts';
+import { styleFor } from '../../node/io/tables.ts';
 
 /**
  * Runs that this process has made, and how long it took; runs of an earlier one, which it went on from, are not among
@@ -41,7 +41,11 @@ export const printExplored = async (
     }
   } else {
     const style = styleFor(process.stdout);
-    print(reports.map((one, index) => exploreText(style, one, explored[index] as Explored, pace)).join('\n\n'));
+    print(
+      reports
+        .map((one, index) => exploreText(style, one, explored[index] as Explored, pace, options.verbose))
+        .join('\n\n'),
+    );
   }
   // Standard output holds the document alone.
   if (options.github)

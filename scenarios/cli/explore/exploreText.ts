@@ -13,11 +13,13 @@ import type { ExploreReport, FailedRow, NotExercised, WorstRow } from './explore
 import type { Pace } from './exploreOutput.ts';
 import type { Explored } from './exploreRun.ts';
 import { isEnglish, markText, say, shown, worded } from '../../node/io/language.ts';
+import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { shrinkLine } from '../../node/io/replayLine.ts';
 import { appFlags } from '../../node/runner/savedOwn.ts';
-import type { Style } from '../output/tables.ts';
-import { grouped, indent, plural, seconds, table, wrap } from '../output/tables.ts';
+import type { Style } from '../../node/io/tables.ts';
+import { grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
+import { groupBy } from '../../../sim/groupBy.ts';
 import { duration, unmodelledPhrases } from '../../../sim/text/wording.ts';
 
 const SEEDS_SHOWN_MAX = 8;
@@ -34,6 +36,7 @@ export const exploreText = (
   report: ExploreReport,
   { state, input: { own } }: Explored,
   pace: Pace | null,
+  verbose: boolean,
 ): string => {
   const { colours } = style;
   const { lost, downtimeMs, failoverMs } = state.tallies;
@@ -49,40 +52,40 @@ export const exploreText = (
     [say`Failover duration, from start to switch (ms)`, failoverMs],
   ];
   return [
-    `${colours.bold(report.scenario)}  ${say`${plural(report.runs, 'run')} in ${plural(report.rounds, 'round')}`}`,
-    ...report.failed.map((row) => failureText(style, row, appFlags(own?.apps ?? []))),
+    verdictText(style, report),
+    ...report.failed.map((row) => failureText(style, row, appFlags(own?.apps ?? []), verbose)),
     ...charts
-      .filter(([, counts]) => Object.keys(counts).length > 0)
+      .filter(
+        ([, counts]) => Object.keys(counts).length > Number(!verbose) && (verbose || report.runs >= HISTOGRAM_RUNS_MIN),
+      )
       .map(([title, counts]) => `${colours.bold(title)}\n${indent(histogram(tallyFrom(counts)).join('\n'))}`),
     caveatLines(report.caveats).map(colours.yellow).join('\n'),
-    excuseText(style, report.excuses),
+    excuseText(style, report.excuses, verbose),
     interestingText(style, report),
     sometimesText(style, report),
-    notExercisedText(style, report.notExercised),
+    notExercisedText(style, report.notExercised, verbose),
     ...unmodelledPhrases(report).map((message) => wrap(style, worded(message), 2)),
-    [
-      report.ok
-        ? colours.green(
-            say`OK: no failures in ${plural(report.runs, 'run')} with ${plural(report.signatures, 'signature')}`,
-          )
-        : report.failedRuns === 0
-          ? ''
-          : colours.red(
-              say`NOT OK: ${plural(report.failedRuns, 'run')} of ${grouped(report.runs)} failed in ${plural(report.failed.length, 'way')}`,
-            ),
-      ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
-      pace === null
-        ? say`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}`
-        : say`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}; ${plural(pace.runs, 'run')} in ${seconds(pace.wallMs)} (${((pace.runs * 1000) / Math.max(1, pace.wallMs)).toFixed(1)}/s)`,
-    ]
-      .filter((line) => line !== '')
-      .join('\n'),
+    pace === null
+      ? say`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}`
+      : say`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}; ${plural(pace.runs, 'run')} in ${seconds(pace.wallMs)} (${((pace.runs * 1000) / Math.max(1, pace.wallMs)).toFixed(1)}/s)`,
   ]
     .filter((section) => section !== '')
     .join('\n\n');
 };
 
-const failureText = (style: Style, row: FailedRow, apps: readonly string[]): string => {
+const verdictText = (style: Style, report: ExploreReport): string => {
+  const { colours } = style;
+  const [name, all] = [shown(report.scenario), plural(report.runs, 'run')];
+  const few = fewRunsText(report.runs, say`--seeds or --budget`);
+  const verdict = !report.ok
+    ? colours.red(say`NOT OK: ${grouped(report.failedRuns)} of ${all} of ${name} failed.`)
+    : few === null
+      ? colours.green(say`OK: no failure in ${all} of ${name}.`)
+      : `${colours.yellow(say`No failure in ${all} of ${name}.`)} ${few}`;
+  return [wrap(style, verdict), ...neverTrueText(report.runs, report.neverTrue).map(colours.red)].join('\n');
+};
+
+const failureText = (style: Style, row: FailedRow, apps: readonly string[], verbose: boolean): string => {
   const { colours } = style;
   const { check, cause } = labelsOf(row);
   const seeds = row.seeds.slice(0, SEEDS_SHOWN_MAX).join(', ');
@@ -94,7 +97,9 @@ const failureText = (style: Style, row: FailedRow, apps: readonly string[]): str
   return [
     colours.red(`${check}  ${plural(row.runs, 'run')}`),
     // Elsewhere the line below says it, of one run.
-    ...(isEnglish() || row.detailPhrase === undefined ? [indent(wrap(style, say`pattern: ${cause}`))] : []),
+    ...(verbose && (isEnglish() || row.detailPhrase === undefined)
+      ? [indent(wrap(style, say`pattern: ${cause}`))]
+      : []),
     indent(wrap(style, say`smallest case: ${worded(row.detailPhrase, row.detail)}`, 2)),
     indent(row.runs === 1 ? say`seed ${seeds}` : say`seeds ${`${seeds}${row.runs > SEEDS_SHOWN_MAX ? ', …' : ''}`}`),
     indent(
@@ -110,10 +115,14 @@ const failureText = (style: Style, row: FailedRow, apps: readonly string[]): str
 };
 
 const interestingText = (style: Style, { worst }: ExploreReport): string => {
-  const found = OBJECTIVES.flatMap((objective) => {
+  const titled = OBJECTIVES.flatMap((objective) => {
     const row = worst[objective];
     return row === null ? [] : [{ title: worded(undefined, TITLES[objective]), row }];
   });
+  const found = groupBy(titled, ({ row }) => `${row.seed} ${row.signature}`).map((same) => ({
+    title: same.map(({ title }) => title).join(', '),
+    row: same[0].row,
+  }));
   const hasCutOff = found.some(({ row }) => row.cutOffMs !== undefined);
   return found.length === 0
     ? ''
@@ -151,9 +160,10 @@ const sometimesText = (style: Style, { sometimes = [] }: ExploreReport): string 
         sometimes.map(({ name, runs }) => [shown(name), runs === 0 ? style.colours.red(say`never`) : grouped(runs)]),
       );
 
-const notExercisedText = (style: Style, all: readonly NotExercised[]): string => {
+const notExercisedText = (style: Style, all: readonly NotExercised[], verbose: boolean): string => {
   const list = all.filter(({ kind }) => kind !== 'sometimes');
   if (list.length === 0) return '';
+  if (!verbose) return say`${list.length} {0|situation was|situations were} never reached; --verbose lists them.`;
   const names = (kind: NotExercised['kind']): readonly string[] =>
     list.flatMap((one) => (one.kind === kind ? [one.name] : []));
   const marks = list.flatMap((one) => (one.kind === 'mark' ? [[one.name, markText(one.name, one.means)]] : []));

@@ -34,6 +34,7 @@ export type MergeFlags = Pick<
   | 'junit'
   | 'github'
   | 'quiet'
+  | 'verbose'
   | 'out'
   | 'workers'
   | 'module'

@@ -10,7 +10,7 @@ import { type ShardDocument, shardsOf } from '../run/shardReports.ts';
 /** Answers with the exit status. */
 export const mergeRuns = (
   documents: readonly (readonly ShardDocument[])[],
-  { json, quiet, junit, github }: ExploreOptions,
+  { json, quiet, verbose, junit, github }: ExploreOptions,
 ): number => {
   if (junit !== null || github)
     throw new ConfigError(said`merge: ${junit === null ? '--github' : '--junit'} applies only to explore reports`);
@@ -22,7 +22,7 @@ export const mergeRuns = (
     reports.push(report);
     if (json) continue;
     if (place > 0) process.stdout.write('\n');
-    printCampaign(report, runs, quiet, (seed) => runs.find((run) => run.seed === seed)?.replay ?? '');
+    printCampaign(report, runs, { quiet, verbose }, (seed) => runs.find((run) => run.seed === seed)?.replay ?? '');
   }
   if (json) process.stdout.write(`${JSON.stringify(reports.length === 1 ? reports[0] : reports, null, 2)}\n`);
   return reports.every(({ ok }) => ok) ? 0 : 1;

@@ -28,7 +28,7 @@ import { parseCount, parseSeed } from '../options/options.ts';
 import { Outputs, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { ownModules } from '../../node/runner/ownModules.ts';
 import { type Runner, runnerFor } from '../../node/runner/runWith.ts';
-import { seconds, styleFor, table } from '../output/tables.ts';
+import { seconds, styleFor, table } from '../../node/io/tables.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 import { type BinaryFlags, binariesOf } from '../options/binaryFlags.ts';
 

@@ -25,6 +25,7 @@ export interface ExploreFlags extends AppFlags, BinaryFlags {
   readonly github?: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
+  readonly verbose?: boolean;
   readonly objective?: string;
   readonly out?: string;
   readonly plant?: string;
@@ -52,6 +53,7 @@ export interface ExploreOptions {
   readonly github: boolean;
   readonly json: boolean;
   readonly quiet: boolean;
+  readonly verbose: boolean;
   readonly objective: Objective | null;
   readonly out: string;
   readonly planted: readonly string[];
@@ -132,6 +134,7 @@ export const parseExploreFlags = (flags: ExploreFlags): ExploreOptions => {
     github: flags.github === true,
     json: flags.json === true,
     quiet: flags.quiet === true,
+    verbose: flags.verbose === true,
     objective: flags.objective === undefined ? null : parseObjective(flags.objective),
     out: flags.out ?? OUT_DEFAULT,
     planted: parsePlanted(flags.plant),

@@ -3,7 +3,7 @@
  * `--vary`.
  */
 import { worded, say } from '../../node/io/language.ts';
-import { grouped, seconds } from './tables.ts';
+import { grouped, seconds } from '../../node/io/tables.ts';
 import { type AppFigure, type AppValue, type Column, UNKNOWN, shownFigures } from '../../../sim/outcome/appFigures.ts';
 
 /** A row for each figure that says something, its title first. */

@@ -1,7 +1,7 @@
 /** An application's output in a report: its first lines, those around each step of the plan, and its last lines. */
 import type { AppLine, AppReport, StrikeReport } from '../../../sim/report.ts';
 import { say, shown } from '../../node/io/language.ts';
-import { type Style, indent, plural, seconds, wrap } from './tables.ts';
+import { type Style, indent, plural, seconds, wrap } from '../../node/io/tables.ts';
 
 /** Output of up to this many lines is shown in full. */
 const WHOLE_LINES_MAX = 20;

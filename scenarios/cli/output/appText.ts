@@ -8,7 +8,7 @@ import type { Column } from '../../../sim/outcome/appFigures.ts';
 import { figureRows, sideBySide } from './appFigures.ts';
 import { appOutputText } from './appOutputText.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
-import { type Style, indent, plural, seconds, table, wrap } from './tables.ts';
+import { type Style, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 
 export const appsText = (style: Style, { apps = [], outcome, strikes }: RunReport): string => {
   if (apps.length === 0) return '';
@@ -71,12 +71,6 @@ const notesOf = (
 };
 
 const QUEUES_MAX = 3;
-
-/** The verdict on harm that the scenario expects. Its bounds on writes say nothing about those of applications. */
-export const toleratedText = (harm: readonly string[], lostByApps: number): string =>
-  lostByApps === 0
-    ? say`${harm.join('; ')}. This is within the scenario's expectations.`
-    : say`${harm.join('; ')}. The scenario's expectations are met, but do not cover the ${lostByApps} {1|write|writes} that applications lost.`;
 
 const errorsOf = (style: Style, { name, errors, calls }: AppReport): readonly string[] => [
   ...listed(style, say`${name} received`, calls?.errors ?? {}),

@@ -1,10 +1,10 @@
-/** Why something happened: the chain of the run's explanation, a step on each line. The web UI shows the same chain. */
+/** What led to the result of one failover attempt: its promotion, or what stopped it. The web UI shows the same chain. */
 import type { RunExplanation } from '../../../sim/story/step.ts';
 import { stepPhrases } from '../../../sim/story/stepWords.ts';
 import { whyOf } from '../../../sim/story/why.ts';
 import type { ClusterFailoverReport, FailoverReport, RunReport } from '../../../sim/report.ts';
-import { say, worded } from '../../node/io/language.ts';
-import { type Style, indent, seconds, wrap } from './tables.ts';
+import { worded } from '../../node/io/language.ts';
+import { type Style, indent, seconds, wrap } from '../../node/io/tables.ts';
 
 const chainLines = (style: Style, { steps }: RunExplanation, chain: readonly number[]): readonly string[] =>
   chain
@@ -16,21 +16,6 @@ const chainLines = (style: Style, { steps }: RunExplanation, chain: readonly num
       );
     });
 
-/** What led to the outcome. Empty if nothing went wrong. */
-export const whyText = (style: Style, { explanation }: RunReport): string =>
-  explanation === undefined || explanation.why.length === 0
-    ? ''
-    : [style.colours.bold(say`Why`), ...chainLines(style, explanation, explanation.why)].join('\n');
-
-/** The same chain for the short report: one paragraph, without times and reasons. */
-export const whyParagraph = (style: Style, { explanation }: RunReport): readonly string[] => {
-  const titles = (explanation?.why ?? [])
-    .flatMap((index) => explanation?.steps[index] ?? [])
-    .map((step) => worded(stepPhrases(step).title).replace(/\.$/, ''));
-  return titles.length === 0 ? [] : [wrap(style, `${say`Why`}: ${titles.join(' → ')}`, 2)];
-};
-
-/** What led to the result of one failover attempt: its promotion, or what stopped it. */
 export const becauseLines = (
   style: Style,
   { explanation, failovers = [] }: RunReport,

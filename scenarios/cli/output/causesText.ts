@@ -1,13 +1,92 @@
-/** The result of `--why` as text: the experiments that helped, how to repeat them, and what else was tried. */
+/** The result of `--why` as text: a table of the changes with their figures, and for `--verbose`, how to repeat them. */
+import type { RunReport } from '../../../sim/report.ts';
+import { duration, listed } from '../../../sim/text/wording.ts';
 import { capitalised } from '../../../sim/why/causeWords.ts';
-import type { Causes, ChangeReport } from '../../../sim/why/causes.ts';
+import type { Causes, ChangeReport, Experiment } from '../../../sim/why/causes.ts';
+import type { Observation } from '../../../sim/why/observation.ts';
+import { lineCount } from '../../node/io/accountText.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
-import { type Style, indent, plural, wrap } from './tables.ts';
+import { type Style, grouped, indent, plural, table, wrap } from '../../node/io/tables.ts';
 
-const hasSetting = (experiments: Causes['experiments']): boolean =>
-  experiments.some(({ changes }) => changes.some(({ kind }) => kind !== 'step'));
+/** Of the fixes that did not help, the short report has this many. */
+const TRIED_MAX = 3;
+const CHANGE_COLUMNS_MAX = 40;
 
-/** For the head of the report. Its lines are not wrapped, so that there are few. */
+const isSetting = ({ changes }: Pick<Experiment, 'changes'>): boolean => changes.some(({ kind }) => kind !== 'step');
+
+const rowOf = (changes: readonly ChangeReport[], run: Observation, price: string): readonly string[] => [
+  changes
+    .map(
+      ({ label, text, places }) =>
+        `${worded(label, text).replaceAll('`', '')}${places.length === 0 ? '' : ` (${worded(listed(places, 1))})`}`,
+    )
+    .join(', ') || say`as it ran`,
+  run.unverified > 0 ? say`${grouped(run.lost)} or more` : grouped(run.lost),
+  run.isEndless
+    ? say`endless`
+    : run.downtimeMs === null
+      ? say`unknown`
+      : run.downtimeMs === 0
+        ? say`none`
+        : worded(duration(run.downtimeMs)),
+  price,
+];
+
+/** The changes that the reader can make come first. Rows that do not fit into `linesMax` are counted. */
+export const causesTable = (style: Style, { explanation }: RunReport, causes: Causes, linesMax: number): string => {
+  const { original, harms, experiments, tried, undecided, runs } = causes;
+  if (harms.length === 0) return say`No experiments were needed: nothing was lost, unavailable or violated.`;
+  const { steps = [], account } = explanation ?? {};
+  const planIndexesOf = (faults: readonly number[]): readonly (readonly number[])[] =>
+    faults.map((index) => steps[index]?.planIndexes ?? []);
+  const removes = ({ planIndexes = [] }: ChangeReport, fault: readonly number[]): boolean =>
+    fault.some((index) => planIndexes.includes(index));
+  // Without its only fault there is no harm, which tells the reader nothing.
+  const isObvious = (experiment: Experiment): boolean =>
+    experiment.reduces.every(({ kind }) => {
+      const [fault, ...others] = planIndexesOf(account?.faults[kind === 'invariant' ? 'violation' : kind] ?? []);
+      return fault !== undefined && others.length === 0 && experiment.changes.some((change) => removes(change, fault));
+    });
+  const named = planIndexesOf(Object.values(account?.faults ?? {}).flat());
+  const unneeded = tried.filter((change) => named.some((fault) => removes(change, fault)));
+  const fixes = tried
+    .filter(({ kind }) => kind === 'fix')
+    .slice(0, linesMax === Infinity ? Infinity : experiments.some(isSetting) ? 0 : TRIED_MAX);
+  const rows = [
+    rowOf([], original, ''),
+    ...experiments
+      .filter((one) => !isObvious(one))
+      .map(({ changes, result, price }) => rowOf(changes, result, worded(price?.phrase))),
+    ...[...unneeded, ...fixes].flatMap((change) => {
+      const verdict = change.kind === 'step' ? say`not shown to be a cause` : say`no clear gain, or other harm`;
+      return change.result === undefined ? [] : [rowOf([change], change.result, verdict)];
+    }),
+  ];
+  const seeds = new Set(harms.flatMap((harm) => harm.seeds)).size;
+  const notes = [
+    ...harms.flatMap(({ note }) => (note === undefined ? [] : [worded(note.phrase)])),
+    ...(experiments.length > 0 && !experiments.some(isSetting)
+      ? [say`No setting that was tried clearly helps without doing other harm.`]
+      : []),
+    ...(undecided.length === 0
+      ? []
+      : [say`${undecided.length} {0|change|changes} could not be run, or not be confirmed.`]),
+  ];
+  const textOf = (count: number): string =>
+    [
+      style.colours.bold(say`What would have changed it (${plural(runs, 'rerun')}, ${plural(seeds, 'seed')})`),
+      table(style, ['change', 'lost', 'downtime', 'price'], rows.slice(0, count), CHANGE_COLUMNS_MAX),
+      ...[
+        ...notes,
+        ...(count < rows.length ? [say`--verbose shows ${rows.length - count} more {0|row|rows}.`] : []),
+      ].map((note) => indent(wrap(style, note))),
+    ].join('\n');
+  let count = rows.length;
+  while (count > 2 && lineCount(textOf(count)) > linesMax) count--;
+  return textOf(count);
+};
+
+/** For `--quiet`: a line for each experiment. */
 export const causeLines = ({ harms, experiments, undecided, runs }: Causes): readonly string[] =>
   harms.length === 0
     ? [say`Experiments: none, since nothing was lost, unavailable or violated`]
@@ -19,44 +98,27 @@ export const causeLines = ({ harms, experiments, undecided, runs }: Causes): rea
           ),
         ),
         ...harms.flatMap(({ note }) => (note === undefined ? [] : [indent(worded(note.phrase))])),
-        ...(experiments.length > 0 && !hasSetting(experiments) && undecided.every(({ kind }) => kind === 'step')
+        ...(experiments.length > 0 && !experiments.some(isSetting) && undecided.every(({ kind }) => kind === 'step')
           ? [indent(say`No setting that was tried clearly helps without doing other harm.`)]
           : []),
       ];
 
-/** `lists`: name the changes that did not help even if each harm has a cause among the settings. */
-export const causeDetails = (
-  style: Style,
-  { harms, experiments, tried, undecided }: Causes,
-  lists: boolean,
-): string => {
+/** The commands that repeat the experiments, and the names of all other changes. */
+export const causeDetails = (style: Style, { experiments, tried, undecided }: Causes): string => {
   const names = (changes: readonly ChangeReport[]): string => shown(changes.map(({ id }) => id).join(', '));
   const seeds = [...new Set(experiments.flatMap((one) => one.seeds))].sort((left, right) => left - right);
-  const isListed = lists || !hasSetting(experiments) || harms.some(({ note }) => note !== undefined);
   return [
     ...(experiments.length === 0
       ? []
       : [say`Each experiment was confirmed on at least three of the seeds ${seeds.join(', ')}. To repeat one:`]),
-    ...experiments.flatMap(({ replay }, index) => (replay === null ? [] : [indent(`${index + 1}. ${replay}`)])),
-    ...(tried.length === 0
-      ? []
-      : [
-          isListed
-            ? wrap(
-                style,
-                say`Also tried, without a clear gain or with other harm (names for --change): ${names(tried)}`,
-                2,
-              )
-            : say`Also tried, without a clear gain or with other harm: ${tried.length} other {0|change|changes} (--verbose lists them)`,
-        ]),
-    ...(undecided.length === 0
-      ? []
-      : [
-          wrap(
-            style,
-            say`Undecided, because they could not be run, or not be confirmed on other seeds: ${names(undecided)}`,
-            2,
-          ),
-        ]),
+    ...experiments.flatMap(({ replay }) => (replay === null ? [] : [indent(replay)])),
+    ...[
+      ...(tried.length === 0
+        ? []
+        : [say`Also tried, without a clear gain or with other harm (names for --change): ${names(tried)}`]),
+      ...(undecided.length === 0
+        ? []
+        : [say`Undecided, because they could not be run, or not be confirmed on other seeds: ${names(undecided)}`]),
+    ].map((line) => wrap(style, line, 2)),
   ].join('\n');
 };

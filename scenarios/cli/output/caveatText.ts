@@ -1,7 +1,7 @@
 /** In how many runs the numbers do not tell everything. */
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import { say } from '../../node/io/language.ts';
-import { plural } from './tables.ts';
+import { plural } from '../../node/io/tables.ts';
 
 export const caveatLines = ({
   lossUnmeasured = 0,

@@ -1,7 +1,7 @@
 /** What the scenario's own clients went through: how long each had no answer, and the errors that it got. */
 import type { RunReport } from '../../../sim/report.ts';
 import { say, worded } from '../../node/io/language.ts';
-import { type Style, grouped, seconds, table } from './tables.ts';
+import { type Style, grouped, seconds, table } from '../../node/io/tables.ts';
 
 /** Only where one went through anything. */
 export const clientsText = (style: Style, { clients = [] }: RunReport): string => {

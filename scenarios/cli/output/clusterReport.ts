@@ -5,7 +5,7 @@
 import { phrase } from '../../../sim/text/phrase.ts';
 import type { ClusterFailoverReport } from '../../../sim/report.ts';
 import { say, worded } from '../../node/io/language.ts';
-import { type Style, indent, plural, seconds, wrap } from './tables.ts';
+import { type Style, indent, plural, seconds, wrap } from '../../node/io/tables.ts';
 
 /** More ranges than these are counted only. */
 const RANGES_SHOWN = 3;

@@ -1,28 +1,33 @@
 /** What was forgiven in a campaign, so that nobody has to look for it run by run. */
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
 import { isEnglish, say, worded } from '../../node/io/language.ts';
-import { type Style, indent, plural, wrap } from './tables.ts';
+import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
 
 const SEEDS_SHOWN_MAX = 12;
 
 /** Empty where nothing was. */
-export const excuseText = (style: Style, excuses: readonly ExcuseGroup[]): string =>
+export const excuseText = (style: Style, excuses: readonly ExcuseGroup[], verbose: boolean): string =>
   excuses.length === 0
     ? ''
-    : [
-        style.colours.bold(say`Expected unavailability`),
-        ...excuses.flatMap(({ check, cause, label = cause, detail, detailPhrase, count, seeds }) => [
-          indent(
-            wrap(
-              style,
-              `${check}, ${plural(count, 'run')}${isEnglish() || detailPhrase === undefined ? `: ${label}` : ''}`,
-              2,
+    : !verbose
+      ? wrap(
+          style,
+          say`Some runs stayed unavailable for ${plural(excuses.length, 'known reason')}; --verbose lists them.`,
+        )
+      : [
+          style.colours.bold(say`Expected unavailability`),
+          ...excuses.flatMap(({ check, cause, label = cause, detail, detailPhrase, count, seeds }) => [
+            indent(
+              wrap(
+                style,
+                `${check}, ${plural(count, 'run')}${isEnglish() || detailPhrase === undefined ? `: ${label}` : ''}`,
+                2,
+              ),
             ),
-          ),
-          indent(indent(wrap(style, say`first case: ${worded(detailPhrase, detail)}`, 2))),
-          indent(indent(seedsText(count, seeds))),
-        ]),
-      ].join('\n');
+            indent(indent(wrap(style, say`first case: ${worded(detailPhrase, detail)}`, 2))),
+            indent(indent(seedsText(count, seeds))),
+          ]),
+        ].join('\n');
 
 const seedsText = (count: number, seeds: readonly number[]): string => {
   const shown = seeds.slice(0, SEEDS_SHOWN_MAX).join(', ');

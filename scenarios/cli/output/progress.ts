@@ -1,7 +1,7 @@
 /** How far something is, on standard error: a bar where that is a terminal, elsewhere a line now and then. */
 import { type Options, Presets, SingleBar } from 'cli-progress';
 import { say, worded } from '../../node/io/language.ts';
-import { plural } from './tables.ts';
+import { plural } from '../../node/io/tables.ts';
 import type { CheckPhase } from '../../check/runs.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { clearLine, cursorTo } from 'node:readline';
@@ -135,7 +135,7 @@ export class ExploreProgress {
       if (this.what === null) return say`shrinking: ${value} of ${this.total} failures`;
       return this.budgetMs === null
         ? say`${this.what}: ${value} of ${this.total} runs, ${rate}/s${where}, ${failed} failed`
-        : say`${this.what}: ${value} of ${this.total} s, ${runs} runs, ${rate}/s${where}, ${failed} failed`;
+        : say`${this.what}: ${value} of ${this.total} s, ${runs} {3|run|runs}, ${rate}/s${where}, ${failed} failed`;
     });
   }
 

@@ -13,9 +13,9 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { appsText } from './appText.ts';
 import { clientsText } from './clientText.ts';
 import { inTheirWords, say, targetText, worded } from '../../node/io/language.ts';
-import type { Style } from './tables.ts';
+import type { Style } from '../../node/io/tables.ts';
 import { failoversText, sentinelsText, watchText } from './sentinelReport.ts';
-import { grouped, indent, plural, seconds, table, wrap } from './tables.ts';
+import { grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import { allProcesses, serversBehind } from '../../../sim/topology/proxies.ts';
 
 /** Sections that have nothing to show are empty. */

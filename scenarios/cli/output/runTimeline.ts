@@ -1,15 +1,13 @@
-/**
- * A run drawn in the terminal: a lane for the injected steps, one for each data node, and one for each group of
- * clients.
- */
+/** A run drawn in the terminal: a lane for each data node that changes, and one for each group of clients. */
 import stringWidth from 'string-width';
 import type { ClientGroup, NodeHistory, NodeState, Span } from '../../../sim/outcome/outcome.ts';
 import { endOf } from '../../../sim/outcome/spans.ts';
-import type { RunReport, StrikeReport } from '../../../sim/report.ts';
+import type { RunReport } from '../../../sim/report.ts';
 import type { ClientSpec } from '../../../sim/scenario.ts';
-import { say, shown } from '../../node/io/language.ts';
-import { type Colours, type Style, indent } from './tables.ts';
+import { say, shown, worded } from '../../node/io/language.ts';
+import { type Colours, type Style, indent } from '../../node/io/tables.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { clientsPhrase } from '../../../sim/story/stepWords.ts';
 
 const NODES_MAX = 6;
 const GROUPS_MAX = 4;
@@ -44,19 +42,22 @@ const paintOf = (colours: Colours, sign: Sign): ((text: string) => string) =>
     discarded: colours.magenta,
   })[sign];
 
-/** The mark of the step with this index: 1 to 9, then a star. */
-export const stepMark = (index: number): string => (index < 9 ? String(index + 1) : '*');
-
-/** `steps`: those that took effect, in their order. */
+/** Unless `verbose`, it has only the nodes that change their role or go down, and is empty if there are none. */
 export const timelineText = (
   style: Style,
-  { nodeHistories = [], outcome, virtualMs }: RunReport,
-  steps: readonly StrikeReport[],
+  { nodeHistories: histories = [], outcome, virtualMs, strikes, clients: reported = [] }: RunReport,
   clients: readonly ClientSpec[],
+  verbose: boolean,
 ): string => {
-  const stepTimes = steps.map(({ atMs }) => atMs ?? 0);
+  const stepTimes = strikes.flatMap(({ atMs, targets }) => (targets === undefined ? [] : (atMs ?? [])));
+  const firstMs = stepTimes.length === 0 ? 0 : Math.min(...stepTimes);
   const changed = ({ states }: NodeHistory): number =>
-    states.filter(({ fromMs }) => fromMs >= (stepTimes[0] ?? 0)).length;
+    states.filter(
+      ({ fromMs, state }, index) =>
+        fromMs >= firstMs && [state, states[index - 1]?.state].some((one) => one !== 'replica' && one !== 'stale'),
+    ).length;
+  const nodeHistories = histories.filter((node) => verbose || changed(node) > 0);
+  if (nodeHistories.length === 0) return '';
   const busiest = [...nodeHistories].sort((left, right) => changed(right) - changed(left)).slice(0, NODES_MAX);
   const nodes = nodeHistories.filter((node) => busiest.includes(node));
   const all = outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
@@ -67,9 +68,14 @@ export const timelineText = (
           .sort((left, right) => Number(left.kind === 'zone') - Number(right.kind === 'zone'))
           .slice(0, GROUPS_MAX);
   const labels = [
-    say`steps`,
     ...nodes.map(({ name }) => name),
-    ...groups.map(({ kind, name }) => (kind === 'zone' ? say`clients in ${name}` : name)),
+    ...groups.map(({ kind, name, members, isCutOff }) => {
+      const own = members.filter((member) => reported.some((client) => client.name === member));
+      if (kind === 'application') return name;
+      if (all.length === 1) return say`clients`;
+      const label = own.length === 0 ? say`clients in ${name}` : worded(clientsPhrase(own));
+      return isCutOff ? say`${label}, cut off` : label;
+    }),
   ].map((label) => shown(label.length > LABEL_MAX ? `…${label.slice(1 - LABEL_MAX)}` : label));
   const labelWidth = Math.max(...labels.map((text) => stringWidth(text))) + 2;
   const columns = style.width - labelWidth - 4;
@@ -81,7 +87,8 @@ export const timelineText = (
   );
   // States are not recorded while servers are started for the final read.
   const endMs = outcome !== undefined && outcome.restarted.length > 0 ? outcome.availability.endMs : virtualMs;
-  const columnMs = (steps.length === 0 ? endMs : Math.min(endMs, Math.max(MS_PER_SECOND, lastMs * MARGIN))) / columns;
+  const columnMs =
+    (stepTimes.length === 0 ? endMs : Math.min(endMs, Math.max(MS_PER_SECOND, lastMs * MARGIN))) / columns;
   const used = new Set<Sign>();
   const lane = (signAt: (fromMs: number, toMs: number) => Sign | null): string =>
     Array.from({ length: columns }, (_, column) => {
@@ -91,10 +98,6 @@ export const timelineText = (
       return paintOf(style.colours, sign)(SIGNS[sign]);
     }).join('');
   const lanes = [
-    stepLane(
-      stepTimes.map((ms) => Math.floor(ms / columnMs)),
-      columns,
-    ),
     ...nodes.map((node) => lane(stateOf(node))),
     ...groups.map((group) =>
       lane(serviceOf(group, group.kind === 'client' ? clients.find(({ name }) => name === group.name) : undefined)),
@@ -104,9 +107,9 @@ export const timelineText = (
   return indent(
     [
       style.colours.dim(' '.repeat(labelWidth) + axis(columns, columnMs)),
-      ...lanes
-        .map((drawn, index) => `${labels[index]}${' '.repeat(labelWidth - stringWidth(labels[index] ?? ''))}${drawn}`)
-        .slice(steps.length === 0 ? 1 : 0),
+      ...lanes.map(
+        (drawn, index) => `${labels[index]}${' '.repeat(labelWidth - stringWidth(labels[index] ?? ''))}${drawn}`,
+      ),
       style.colours.dim([...legend(used), ...(hidden === 0 ? [] : [say`(${hidden} more not shown)`])].join('  ')),
     ].join('\n'),
   );
@@ -130,15 +133,6 @@ const serviceOf =
     return discarded.some(overlaps) ? 'discarded' : outages.some(overlaps) ? 'down' : 'served';
   };
 
-/** Steps that fall into one column follow each other. */
-const stepLane = (places: readonly number[], columns: number): string =>
-  places
-    .reduce(
-      (text, place, index) => (index >= 9 && text.length > place ? text : text.padEnd(place) + stepMark(index)),
-      '',
-    )
-    .slice(0, columns);
-
 const axis = (columns: number, columnMs: number): string => {
   let stepMs = 100;
   for (let round = 0; stepMs < columnMs * TICK_COLUMNS_MIN; round++) stepMs *= round % 3 === 1 ? 2.5 : 2;
@@ -156,8 +150,8 @@ const legend = (used: ReadonlySet<Sign>): readonly string[] =>
     stale: say`out of sync`,
     paused: say`paused`,
     down: say`down`,
-    served: say`no downtime`,
-    discarded: say`writes discarded`,
+    served: say`working`,
+    discarded: say`OK, but lost`,
   })
     .filter(([sign]) => used.has(sign as Sign))
     .map(([sign, meaning]) => `${SIGNS[sign as Sign]} ${meaning}`);

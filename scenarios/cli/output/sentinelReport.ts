@@ -7,7 +7,7 @@ import type { ProcessSpec } from '../../../sim/topology/topology.ts';
 import { becauseLines } from './becauseText.ts';
 import { clusterFailoverText } from './clusterReport.ts';
 import { say, worded } from '../../node/io/language.ts';
-import { type Style, indent, seconds, table } from './tables.ts';
+import { type Style, indent, seconds, table } from '../../node/io/tables.ts';
 
 /** `sentinel of mymain, quorum 2`. */
 export const watchText = ({ directives }: ProcessSpec): string => {

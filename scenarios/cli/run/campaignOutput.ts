@@ -2,18 +2,18 @@
 import { type CampaignReport, campaignHarm, campaignText } from './campaignReport.ts';
 import { say } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
-import { plural, styleFor } from '../output/tables.ts';
+import { plural, styleFor } from '../../node/io/tables.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 
 /** `replay`: the line that runs a seed again. */
 export const printCampaign = (
   report: CampaignReport,
   runs: readonly CampaignRun[],
-  isQuiet: boolean,
+  { quiet, verbose }: Record<'quiet' | 'verbose', boolean>,
   replay: (seed: number) => string,
 ): void => {
-  const lines = !isQuiet
-    ? [campaignText(styleFor(process.stdout), report, runs, replay)]
+  const lines = !quiet
+    ? [campaignText(styleFor(process.stdout), report, runs, replay, verbose)]
     : [
         [report.ok ? say`ok` : say`FAILED`, report.scenario, plural(report.runs, 'seed'), ...campaignHarm(report)].join(
           '  ',

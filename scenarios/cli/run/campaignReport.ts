@@ -7,14 +7,15 @@ import { excuseText } from '../output/excuseText.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import type { RunsPart } from './runsPart.ts';
-import type { Style } from '../output/tables.ts';
-import { grouped, indent, plural, seconds, table, wrap } from '../output/tables.ts';
+import type { Style } from '../../node/io/tables.ts';
+import { grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { caveatLines } from '../output/caveatText.ts';
-import { toleratedText } from '../output/appText.ts';
+import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
 import { APP_FIGURES, sum } from '../../../sim/outcome/appFigures.ts';
 import { figureText } from '../output/appFigures.ts';
+import { capitalised } from '../../../sim/why/causeWords.ts';
 
 /** Most failed seeds that the text shows; the JSON document has them all. */
 const FAILED_SHOWN_MAX = 10;
@@ -198,30 +199,72 @@ export const campaignHarm = ({ runs, outcomes: { lostData, ...caveats } }: Campa
   ...caveatLines(caveats),
 ];
 
+const verdictText = (style: Style, report: CampaignReport, runs: readonly CampaignRun[]): string => {
+  const { colours } = style;
+  const [name, all, harm] = [shown(report.scenario), plural(report.runs, 'run'), campaignHarm(report)];
+  const few = report.ok ? fewRunsText(report.runs, '--seeds') : null;
+  const ofApps = sum(runs.map(({ apps }) => apps?.['writesLost'] ?? 0));
+  const verdict = !report.ok
+    ? colours.red(say`NOT OK: ${report.failed.length} of ${all} of ${name} failed.`)
+    : few === null && harm.length === 0
+      ? colours.green(say`OK: no failure in ${all} of ${name}.`)
+      : colours.yellow(say`No failure in ${all} of ${name}.`);
+  return [
+    few === null ? verdict : `${verdict} ${few}`,
+    ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
+    ...(harm.length === 0
+      ? []
+      : [
+          colours.yellow(
+            report.ok ? say`The scenario allows that ${harm.join('; ')}.` : `${capitalised(harm.join('; '))}.`,
+          ),
+        ]),
+    ...(report.ok && ofApps > 0
+      ? [
+          say`The scenario's expectations are met, but do not cover the ${ofApps} {0|write|writes} that applications lost.`,
+        ]
+      : []),
+    ...(report.bugs === 0
+      ? []
+      : [colours.red(say`${grouped(report.bugs)} lost {0|write has|writes have} no explanation.`)]),
+  ]
+    .map((line) => wrap(style, line))
+    .join('\n');
+};
+
+const histogramText = (style: Style, title: string, values: readonly number[]): string =>
+  values.length < HISTOGRAM_RUNS_MIN || new Set(values).size < 2
+    ? ''
+    : `${style.colours.bold(title)}\n${indent(histogram(tallyOf(values)).join('\n'))}`;
+
 export const campaignText = (
   style: Style,
   report: CampaignReport,
   runs: readonly CampaignRun[],
   replay: (seed: number) => string,
+  verbose: boolean = false,
 ): string => {
   const { colours } = style;
   const failed = runs.filter((run) => !run.ok);
   return [
-    `${colours.bold(report.scenario)}  ${plural(report.runs, 'seed')}`,
-    ...campaignHarm(report).map(colours.yellow),
+    verdictText(style, report, runs),
     table(style, ['', 'median', 'p90', 'max', 'seed of max'], figureRows(report)),
     ...(report.apps === undefined
       ? []
       : [colours.bold(say`Application`), table(style, ['', 'median', 'p90', 'max', 'seed of max'], appRows(report))]),
     ...(report.violated.length === 0
       ? []
-      : [
-          table(
-            style,
-            ['violated invariant', 'runs', 'first seed'],
-            report.violated.map(({ check, runs: times, seed }) => [shown(check), grouped(times), String(seed)]),
-          ),
-        ]),
+      : report.ok && !verbose
+        ? [
+            say`The scenario allows the violation of ${plural(report.violated.length, 'invariant')}; --verbose lists them.`,
+          ]
+        : [
+            table(
+              style,
+              ['violated invariant', 'runs', 'first seed'],
+              report.violated.map(({ check, runs: times, seed }) => [shown(check), grouped(times), String(seed)]),
+            ),
+          ]),
     ...(report.sometimes === undefined
       ? []
       : [
@@ -235,14 +278,16 @@ export const campaignText = (
             ]),
           ),
         ]),
-    colours.bold(say`Lost writes per run`),
-    indent(histogram(tallyOf(runs.map((run) => run.figures.lost ?? 0))).join('\n')),
-    ...(report.figures.downtimeMs === undefined
-      ? []
-      : [
-          colours.bold(say`Downtime (ms)`),
-          indent(histogram(tallyOf(runs.flatMap((run) => run.figures.downtimeMs ?? []))).join('\n')),
-        ]),
+    histogramText(
+      style,
+      say`Lost writes per run`,
+      runs.map((run) => run.figures.lost ?? 0),
+    ),
+    histogramText(
+      style,
+      say`Downtime (ms)`,
+      runs.flatMap((run) => run.figures.downtimeMs ?? []),
+    ),
     ...failed
       .slice(0, FAILED_SHOWN_MAX)
       .map((run) =>
@@ -255,19 +300,7 @@ export const campaignText = (
     ...(failed.length > FAILED_SHOWN_MAX
       ? [say`and ${failed.length - FAILED_SHOWN_MAX} more failed {0|seed|seeds}`]
       : []),
-    ...(report.excuses.length === 0 ? [] : [excuseText(style, report.excuses)]),
-    report.ok && campaignHarm(report).length > 0
-      ? colours.yellow(
-          wrap(style, toleratedText(campaignHarm(report), sum(runs.map(({ apps }) => apps?.['writesLost'] ?? 0)))),
-        )
-      : report.ok
-        ? colours.green(say`OK: ${plural(report.runs, 'run')} as expected, ${report.bugs} {1|bug|bugs}`)
-        : failed.length === 0
-          ? ''
-          : colours.red(
-              say`NOT OK: ${failed.length} of ${plural(report.runs, 'run')} failed, ${plural(report.bugs, 'bug')}`,
-            ),
-    ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
+    excuseText(style, report.excuses, verbose),
     say`${seconds(report.virtualMs)} simulated in ${seconds(report.wallMs)}`,
   ]
     .filter((line) => line !== '')

@@ -35,11 +35,12 @@ import { parseRunFlags } from '../options/options.ts';
 import { FileWriter, Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { progressBar } from '../output/progress.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
-import { harmOf, runReportText } from '../output/runReport.ts';
+import { harmOf } from '../output/runEnding.ts';
+import { closingText, openingText, reportStyle } from '../output/runReport.ts';
+import { lineCount } from '../../node/io/accountText.ts';
 import { runsPart } from './runsPart.ts';
 import { namesFrom, ownFlags } from '../../node/runner/savedOwn.ts';
 import { readSinglePage, withRun, withTrace } from '../output/singlePage.ts';
-import { styleFor } from '../output/tables.ts';
 import { describeDifference } from '../../node/runner/verify.ts';
 import { runWatched } from './watchedRun.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
@@ -160,18 +161,21 @@ export const runOnce = async (
   const tapes = options.save === null && options.html === null ? null : new Tapes();
   const lines: string[] | null = page !== null && own.parts.realServers !== undefined ? [] : null;
   const report = await judged(own.property, timedRun(input, seed, options, own, { tapes, lines, outputs }));
-  const causes = options.why ? await (await import('./whyRuns.ts')).causesOf(input, report, options) : null;
   const differs = options.verify ? verifyFailures(input, seed, report.traceHash, own) : [];
   const others = [...differs, ...(input.unjudged === undefined || input.unjudged === null ? [] : [input.unjudged])];
   const failures = [...report.failures, ...others.map(String)];
   const ok = report.ok && failures.length === 0;
-  const final: RunReport = {
+  const judgedReport: RunReport = {
     ...report,
     ok,
     failures,
     ...(others.length === 0 ? {} : { failurePhrases: [...(report.failurePhrases ?? report.failures), ...others] }),
-    ...(causes === null ? {} : { causes }),
   };
+  const [style, shown] = [reportStyle(process.stdout), { verbose: options.verbose, why: options.why, changes }];
+  const opening = options.json || options.quiet ? '' : openingText(style, input.scenario, judgedReport, shown);
+  if (opening !== '') print(`${opening}\n`);
+  const causes = options.why ? await (await import('./whyRuns.ts')).causesOf(input, report, options) : null;
+  const final: RunReport = causes === null ? judgedReport : { ...judgedReport, causes };
   const { save, html } = options;
   if (save !== null) outputs.write(save, () => savedRunText(savedOf(input, report, dirname(save), tapes)));
   if (html !== null && page !== null) {
@@ -201,7 +205,7 @@ export const runOnce = async (
             ...(causes === null ? [] : causeLines(causes)),
             ...(ok ? [] : [say`reproduce: ${final.replay}`]),
           ].join('\n')
-        : runReportText(styleFor(process.stdout), input.scenario, final, options.verbose, changes),
+        : closingText(style, input.scenario, final, shown, lineCount(opening)),
     );
     if (options.verify && differs.length === 0) print(say`verified: two more runs produced the same trace`);
   }
@@ -334,7 +338,7 @@ const runMany = async (
     options.shard.count === 1,
   );
   const replay = (seed: number): string => replayOf(input, seed);
-  if (!options.json) printCampaign(report, runs, options.quiet, replay);
+  if (!options.json) printCampaign(report, runs, options, replay);
   return {
     ok: report.ok,
     json:

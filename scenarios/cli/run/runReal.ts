@@ -17,7 +17,7 @@ import { progressBar } from '../output/progress.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
 import { runReportText } from '../output/runReport.ts';
 import { ownFlags } from '../../node/runner/savedOwn.ts';
-import { type Style, indent, styleFor, wrap } from '../output/tables.ts';
+import { type Style, indent, styleFor, wrap } from '../../node/io/tables.ts';
 import { findPrograms } from '../../node/real/programs.ts';
 import type { RealReport } from '../../node/real/realReport.ts';
 import { RealRunner, checkGround } from '../../node/real/realRunner.ts';

@@ -18,7 +18,7 @@ import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { NOTHING_OWN, loadOwn } from '../../node/runner/ownModules.ts';
 import type { RunOptions } from '../options/options.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
-import { type Style, grouped, indent, plural, seconds, styleFor, table, wrap } from '../output/tables.ts';
+import { type Style, grouped, indent, plural, seconds, styleFor, table, wrap } from '../../node/io/tables.ts';
 import { findScenario } from '../../index.ts';
 import { allowingLessHarm, runAs, versionNamed } from '../options/versionFlag.ts';
 import { CompiledModules } from '../../node/app/js/modules/compiledModules.ts';

@@ -11,7 +11,7 @@ import { FAULTLINE } from '../../../sim/text/command.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
 import { AWAITED } from '../../node/live/waits.ts';
 import { durationMsOf } from '../options/options.ts';
-import { seconds } from '../output/tables.ts';
+import { seconds } from '../../node/io/tables.ts';
 import { registered } from './registry.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 

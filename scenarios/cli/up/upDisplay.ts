@@ -6,8 +6,8 @@ import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { inTheirWords, say, shown, worded } from '../../node/io/language.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
 import type { LiveResult } from '../../node/live/liveResults.ts';
-import { runReportText } from '../output/runReport.ts';
-import { type Style, grouped, indent, seconds, styleFor, table, wrap } from '../output/tables.ts';
+import { runReportText, reportStyle } from '../output/runReport.ts';
+import { type Style, grouped, indent, seconds, styleFor, table, wrap } from '../../node/io/tables.ts';
 import type { UpFlags } from './upFlags.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
@@ -201,7 +201,9 @@ const resultText = (
       : say`This report is about run ${reportedRun} of ${usedRuns}, the first that fails the requirement.`;
   const verdict = requirement?.ok === true ? colours.green : colours.red;
   return [
-    ...(quiet === true || (usedRuns === 0 && hasCommand) ? [] : ['', runReportText(style, scenario, report, verbose)]),
+    ...(quiet === true || (usedRuns === 0 && hasCommand)
+      ? []
+      : ['', runReportText(reportStyle(process.stdout), scenario, report, { verbose })]),
     ...(usedRuns > 1 && quiet !== true ? [which] : []),
     ...(usedRuns === 0 ? [unused] : []),
     ...(requirement === null ? [] : [verdict(worded(requirement.phrase))]),

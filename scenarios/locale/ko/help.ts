@@ -214,10 +214,6 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Show one run in full (add --html FILE for a timeline)': '그중 실행 하나를 자세히(--html FILE이면 타임라인으로)',
 
   // quorum, claims, compare
-  'Simulate every case in the Sentinel and Cluster availability tables':
-    '센티널과 클러스터 가용성 표의 모든 경우를 시뮬레이션',
-  'Run this many seeds per Sentinel case, and a fifth as many per Cluster case (default: 20)':
-    '센티널의 경우마다 실행할 시드 수, 클러스터는 그 5분의 1(기본값: 20)',
   'Test up to this many sentinels (default: 7)': '시험할 최대 센티널 수(기본값: 7)',
   'Test clusters with up to this many primaries (default: 5)': '시험할 클러스터의 최대 프라이머리 수(기본값: 5)',
   'Run only one table: sentinel or cluster': 'sentinel 또는 cluster',
@@ -277,4 +273,10 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Repeat an experiment of --why: make these changes first (comma-separated names)':
     '--why의 실험을 다시 실행합니다. 이 변경을 먼저 적용합니다(쉼표로 구분한 이름)',
   'Find what the loss depends on': '유실이 무엇에 달려 있는지 찾기',
+  'Is quorum 2 enough for 5 sentinels?': '센티널 5개에 쿼럼 2면 충분할까?',
+  'Show how many sentinels, or cluster primaries, can fail before failover stops working':
+    '센티널이나 클러스터 프라이머리가 몇 개까지 다운돼도 페일오버가 되는지 보여 줍니다',
+  'Run this many seeds per Sentinel case, and a fifth as many per Cluster case (default: 1, and more where one failure decides)':
+    '센티널은 경우마다 이만큼, 클러스터는 그 5분의 1만큼 시드를 실행합니다(기본값: 1, 장애 하나로 결과가 갈리는 경우에는 더 많이)',
+  'Also list what was never reached, and all distributions': '도달하지 못한 상황과 모든 분포도 출력합니다',
 };

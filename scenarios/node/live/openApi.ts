@@ -69,6 +69,7 @@ const REPLIES: Readonly<Record<Route['returns'] | 'Event' | 'Server' | 'Error', 
   Report: {
     ...having({
       outcome: typed('object', 'data loss, downtime and the summary'),
+      text: typed('string', 'the account of the run, for people'),
       ledger: typed('object', 'the fate of each write'),
     }),
     description: 'The report of `run --json`.',

@@ -3,6 +3,7 @@ import { MS_PER_MINUTE } from '../../../engine/core/units.ts';
 import type { Step } from '../../../sim/index.ts';
 import { type Fields, needed } from '../../../sim/schema/field.ts';
 import { name, target, text, whole } from '../../../sim/schema/parameters.ts';
+import { quotedAccount } from '../io/accountText.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
 import { AWAITED, type WaitOptions, type WaitedFor } from './waits.ts';
 
@@ -93,7 +94,10 @@ export const ROUTES: readonly Route[] = [
     summary: 'Get the report that the run would have if it ended now; the deployment continues',
     takes: {},
     returns: 'Report',
-    handle: (live) => live.report(),
+    handle: async (live) => {
+      const report = await live.report();
+      return { ...report, text: quotedAccount(report.explanation?.account) };
+    },
   },
   {
     method: 'GET',

@@ -3,6 +3,7 @@
  * Keeps what each did, and which could not be done.
  */
 import { SENTINEL_EVENT, type StepNote } from '../../../engine/index.ts';
+import { targetsIn } from '../../../sim/fault/targetsIn.ts';
 import { EventOrder } from '../../../sim/verify/evidence/eventOrder.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
 import type { StrikeReport } from '../../../sim/report.ts';
@@ -27,6 +28,7 @@ interface Step {
   readonly entry: PlanEntry;
   awaited: number;
   atMs: number | null;
+  endedMs: number | null;
   resolved: string | null;
   /** Null: nothing came of it yet. */
   outcome: string | null;
@@ -57,6 +59,7 @@ export class RealPlan {
       awaited: 'after' in entry.when ? (entry.when.nth ?? 1) : 0,
       atMs: null,
       resolved: null,
+      endedMs: null,
       outcome: null,
       isRefused: false,
       notDone: null,
@@ -79,14 +82,16 @@ export class RealPlan {
   settle(): void {
     this.isSettled = true;
     for (const timer of this.timers) clearTimeout(timer);
-    for (const step of this.steps) if (endsWithSettling(step.entry)) end(step);
+    for (const step of this.steps) if (endsWithSettling(step.entry)) this.end(step);
   }
 
   reports(): StrikeReport[] {
-    return this.steps.map(({ entry, atMs, resolved, outcome, isRefused, notDone }) => ({
+    return this.steps.map(({ entry, atMs, endedMs, resolved, outcome, isRefused, notDone }) => ({
       entry,
       atMs,
       resolved,
+      ...targetsIn(resolved),
+      ...(endedMs === null ? {} : { endedMs }),
       outcome: notDone === null ? (outcome ?? 'never triggered') : `skipped: ${notDone}`,
       ...(isRefused ? { refused: true } : {}),
     }));
@@ -161,8 +166,8 @@ export class RealPlan {
     // An operator's answer may have come before.
     step.outcome ??= outcome;
     step.undo = undo ?? null;
-    if (step.entry.do === 'heal') for (const other of this.steps) if (isHealed(other.entry)) end(other);
-    if (step.entry.forMs !== undefined && undo !== undefined) this.timer(step.entry.forMs, () => end(step));
+    if (step.entry.do === 'heal') for (const other of this.steps) if (isHealed(other.entry)) this.end(other);
+    if (step.entry.forMs !== undefined && undo !== undefined) this.timer(step.entry.forMs, () => this.end(step));
   }
 
   private timer(delayMs: number, call: () => void): void {
@@ -172,12 +177,14 @@ export class RealPlan {
     }, delayMs);
     this.timers.add(timer);
   }
-}
 
-const end = (step: Step): void => {
-  step.undo?.();
-  step.undo = null;
-};
+  private end(step: Step): void {
+    if (step.undo === null) return;
+    step.endedMs = this.world.now() / MICROS_PER_MS;
+    step.undo();
+    step.undo = null;
+  }
+}
 
 /** Whether somebody outside of the simulator hears of it. */
 const isHeard = (pattern: EventPattern): boolean => pattern.kind === STEP || eventFor(pattern) !== null;

@@ -87,15 +87,11 @@ const exclusion: Account = ({ key, calls }, findings) => {
     if (longest !== null && hold.from < longest.to) {
       const [first, second] = [longest.calls[0], hold.calls[0]];
       const togetherMs = (Math.min(hold.to, longest.to) - hold.from) / MICROS_PER_MS;
+      const [one, other, atMs] = [first?.client ?? '?', second?.client ?? '?', hold.from / MICROS_PER_MS];
       findings.add(
-        phrase('values.twoHolders', {
-          key,
-          first: first?.client ?? '?',
-          second: second?.client ?? '?',
-          atMs: hold.from / MICROS_PER_MS,
-          togetherMs,
-        }),
+        phrase('values.twoHolders', { key, first: one, second: other, atMs, togetherMs }),
         [...longest.calls, ...hold.calls],
+        { key, clients: [one, other], atMs, forMs: togetherMs },
       );
     }
     if (longest === null || hold.to > longest.to) longest = hold;

@@ -1,5 +1,6 @@
 /** The first violation that a consistency check found, with the calls that prove it; further ones are only counted. */
 import type { Call } from '../../client/call.ts';
+import type { LockConflict } from '../../report.ts';
 import type { Wording } from '../../text/phrase.ts';
 import { type CheckResult, comparedAll, violated } from '../check.ts';
 import { byInvocation } from './model.ts';
@@ -8,14 +9,19 @@ import { byInvocation } from './model.ts';
 const EVIDENCE_MAX = 16;
 
 export class Findings {
-  private first: { readonly detail: Wording; readonly evidence: readonly Call[] } | null = null;
+  private first: {
+    readonly detail: Wording;
+    readonly evidence: readonly Call[];
+    readonly lock?: LockConflict | undefined;
+  } | null = null;
   private count = 0;
 
   /** The event of the violation is that of the last answer in `evidence`. */
-  add(detail: Wording, evidence: readonly (Call | null | undefined)[]): void {
+  add(detail: Wording, evidence: readonly (Call | null | undefined)[], lock?: LockConflict): void {
     this.count++;
     this.first ??= {
       detail,
+      lock,
       evidence: [...new Set(evidence.filter((call) => call !== null && call !== undefined))].sort(byInvocation),
     };
   }
@@ -23,13 +29,14 @@ export class Findings {
   /** Builds the result. `what` names the things that were compared; the report prefixes it with their count. */
   result(comparisons: number, what: Wording): CheckResult {
     if (this.first === null) return comparedAll(comparisons, what);
-    const { detail, evidence } = this.first;
+    const { detail, evidence, lock } = this.first;
     const event = [...evidence]
       .sort((left, right) => (left.completedAt ?? 0) - (right.completedAt ?? 0))
       .at(-1)?.completedBy;
     return {
       ...violated(detail, this.count, comparisons),
       evidence: evidence.slice(-EVIDENCE_MAX),
+      ...(lock === undefined ? {} : { lock }),
       ...(event === undefined ? {} : { event }),
     };
   }

@@ -28,12 +28,11 @@ export const unnoticedKills = (
   restarted: (view: NodeView) => boolean,
 ): readonly Phrase[] => {
   if (failovers !== undefined || ABOUT_FAILOVERS.some((name) => verdicts[name] !== undefined)) return [];
-  return strikes.flatMap(({ entry, resolved }) => {
+  return strikes.flatMap(({ entry, targets = [] }) => {
     if (entry.do !== 'kill' || entry.mayMiss === true) return [];
-    const names = resolved?.split(' ') ?? [];
     const reborn = views.find(
       (view) =>
-        names.includes(view.name) &&
+        targets.includes(view.name) &&
         view.isAlive &&
         view.role === 'primary' &&
         view.process.starts > 1 &&

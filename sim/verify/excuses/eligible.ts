@@ -4,8 +4,7 @@
  */
 import { type Bytes, SENTINEL_DIRECTIVE, bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
-import { DOWN_AFTER_MS_DEFAULT } from '../../topology/sentinelDirectives.ts';
-import { type Topology, directiveOf } from '../../topology/topology.ts';
+import { directiveOf, sentinelTimeoutOf } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import type { StalledWorld } from './stalledWorld.ts';
@@ -50,23 +49,11 @@ const staleData = (
   const { linkLostAt } = view;
   if (linkLostAt === null) return null;
   const lostAt = sentinels.map((sentinel) => sentinel.watched.get(name)?.sdownAt ?? null);
-  const maxMicros =
-    LINK_DOWN_AFTERS *
-    sentinelOptionMs(topology, name, 'down-after-milliseconds', DOWN_AFTER_MS_DEFAULT) *
-    MICROS_PER_MS;
+  const maxMicros = LINK_DOWN_AFTERS * sentinelTimeoutOf(topology, 'down-after-milliseconds', name) * MICROS_PER_MS;
   const isStale = lostAt.length > 0 && lostAt.every((at) => at !== null && at - linkLostAt > maxMicros);
   return isStale
     ? phrase('stall.staleReplica', { node: view.name, at: Math.floor(linkLostAt / MICROS_PER_MS) / 1000 })
     : null;
-};
-
-/** As the sentinels' directives have it. */
-export const sentinelOptionMs = ({ processes }: Topology, name: Bytes, option: string, usual: number): number => {
-  const lines = processes.flatMap(({ directives }) => directives);
-  const line = lines.findLast(
-    ([word, directive, watched]) => word === 'sentinel' && directive === option && watched === name,
-  );
-  return Number(line?.[3] ?? usual);
 };
 
 /** No sentinel knows a replica at its present address. */

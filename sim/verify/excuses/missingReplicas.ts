@@ -7,12 +7,10 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
-import { FAILOVER_TIMEOUT_MS_DEFAULT } from '../../topology/sentinelDirectives.ts';
-import { directiveOf } from '../../topology/topology.ts';
+import { directiveOf, sentinelTimeoutOf } from '../../topology/topology.ts';
 import type { FinalState } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { believedPrimary, watchedNames } from '../views/sentinelView.ts';
-import { sentinelOptionMs } from './eligible.ts';
 import { type StalledWorld, humanRoles } from './stalledWorld.ts';
 import { newerSnapshots } from './versionExcuse.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -77,7 +75,7 @@ const leftAlone = (
   view: NodeView,
 ): Phrase | null => {
   if (view.role !== 'replica') return null;
-  const seconds = sentinelOptionMs(topology, name, 'failover-timeout', FAILOVER_TIMEOUT_MS_DEFAULT) / 1000;
+  const seconds = sentinelTimeoutOf(topology, 'failover-timeout', name) / 1000;
   const seenAt = Math.max(view.roleAt, ...sentinels.flatMap(({ watched }) => watched.get(name)?.believedAt ?? []));
   return nowMs - seenAt / MICROS_PER_MS > seconds * 1000
     ? null

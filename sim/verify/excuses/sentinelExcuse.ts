@@ -8,12 +8,12 @@
  */
 import { type Bytes, promotesWhenFull, said } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
-import { FAILOVER_TIMEOUT_MS_DEFAULT } from '../../topology/sentinelDirectives.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { FinalState } from '../check.ts';
+import { sentinelTimeoutOf } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type SentinelView, believedPrimary, watchedNames } from '../views/sentinelView.ts';
-import { sentinelOptionMs, whyNotEligible } from './eligible.ts';
+import { whyNotEligible } from './eligible.ts';
 import type { StalledWorld } from './stalledWorld.ts';
 import { versionOf } from './versionExcuse.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -160,7 +160,7 @@ const tooFull = (world: StalledWorld, { views }: FinalState): Phrase | null => {
 
 /** Whoever has voted begins no failover for twice the failover-timeout. */
 const triedBefore = ({ topology, nowMs }: StalledWorld, { sentinels }: FinalState, name: Bytes): Phrase | null => {
-  const waitsMs = 2 * sentinelOptionMs(topology, name, 'failover-timeout', FAILOVER_TIMEOUT_MS_DEFAULT);
+  const waitsMs = 2 * sentinelTimeoutOf(topology, 'failover-timeout', name);
   const votes = sentinels
     .filter(({ isAlive }) => isAlive)
     .map(({ watched }) => (watched.get(name)?.votedAt ?? -Infinity) / MICROS_PER_MS);

@@ -45,7 +45,7 @@ export const refusesAfterFailedSync = ({ name, process, hasFailedSync }: NodeVie
  * the one before a diskless snapshot, do not end until the clock has caught up. Null: it was not.
  */
 export const clockWentBack = ({ strikes, nowMs }: StalledWorld, { name, process }: NodeView): Phrase | null => {
-  const jump = strikes.find(({ entry, resolved, atMs }) => {
+  const jump = strikes.find(({ entry, targets = [], atMs }) => {
     const byMs = entry.with?.['byMs'];
     return (
       entry.do === 'clockJump' &&
@@ -53,7 +53,7 @@ export const clockWentBack = ({ strikes, nowMs }: StalledWorld, { name, process 
       byMs < 0 &&
       atMs !== null &&
       atMs - byMs > nowMs &&
-      (resolved?.split(' ') ?? []).includes(process.machine.name)
+      targets.includes(process.machine.name)
     );
   });
   return jump === undefined

@@ -264,6 +264,7 @@ export class Ledger {
       acknowledgedBy: operation.acknowledgedBy,
       invokedMs: operation.invokedAt / MICROS_PER_MS,
       acknowledgedMs: (operation.completedAt ?? 0) / MICROS_PER_MS,
+      ...(write === undefined ? {} : { node: write.executedBy.name }),
       position: write === undefined ? null : `${write.id}:${write.offset}`,
       ...reportLoss(explanation),
     };

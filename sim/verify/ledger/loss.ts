@@ -4,6 +4,7 @@
  */
 import { type Bytes, type Micros, micros } from '../../../engine/index.ts';
 import { endedByPlatform } from '../../machine/simProcess.ts';
+import type { CopyFate } from '../../report.ts';
 import type { LossRule } from '../../text/lossPhrases.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
@@ -30,8 +31,10 @@ export interface LossStep {
   readonly node: string;
   readonly event: number;
   readonly at: Micros;
+  readonly fate: CopyFate;
   readonly what: Phrase;
   readonly rule: LossRule | null;
+  readonly by?: string;
 }
 
 export class Loss {
@@ -93,6 +96,7 @@ export class Loss {
         return stepOf(
           view,
           change,
+          'promoted',
           this.isBehind(change)
             ? phrase('step.promoted', { at: change.fromOffset, end: write.offset })
             : phrase('step.promotedApart'),
@@ -103,6 +107,7 @@ export class Loss {
         : stepOf(
             view,
             change,
+            'promoted',
             phrase('step.promotedBefore', { node: write.executedBy.name }),
             this.state.clusterNodes.length > 0 ? 'rule.minority' : 'rule.notTold',
           );
@@ -132,7 +137,7 @@ export class Loss {
     );
     return end?.what.kind !== 'ended' || end.what.why === undefined
       ? null
-      : stepOf(executedBy, end, endStep(end.what), 'rule.replacedWhileDown');
+      : stepOf(executedBy, end, 'died', endStep(end.what), 'rule.replacedWhileDown');
   }
 
   /** Why the platform ended the process, if that is what this step is about; null: it is about something else. */
@@ -165,6 +170,7 @@ export class Loss {
       : stepOf(
           this.serving,
           { event: unit.event, at: micros(unit.at) },
+          'evicted',
           phrase(unit.key === null ? 'step.leftOut' : 'step.evictedOwn'),
           unit.key === null ? 'rule.leftOut' : 'rule.evictedOwn',
         );
@@ -187,8 +193,8 @@ export class Loss {
       );
       if (change?.what.kind !== 'history') continue;
       return change.what.reason === 'emptied'
-        ? stepOf(view, change, phrase('step.emptied'), 'rule.emptied')
-        : stepOf(view, change, phrase('step.laterDiscarded'), 'rule.resynchronised');
+        ? stepOf(view, change, 'discarded', phrase('step.emptied'), 'rule.emptied')
+        : stepOf(view, change, 'discarded', phrase('step.laterDiscarded'), 'rule.resynchronised');
     }
     return null;
   }
@@ -222,6 +228,7 @@ export const endStep = ({ how, why }: Ended): Phrase =>
 export const stepOf = (
   { name }: NodeView,
   { event, at }: { readonly event: number; readonly at: Micros },
+  fate: CopyFate,
   what: Phrase,
   rule: LossRule | null,
-): LossStep => ({ node: name, event, at, what, rule });
+): LossStep => ({ node: name, event, at, fate, what, rule });

@@ -12,28 +12,35 @@ interface Others {
   readonly leftOut: LossStep | null;
 }
 
+/** `decidedAt`: when the step happened that alone explains the loss, if there is one. */
 export const causeOf = (
   loss: Loss,
   copies: readonly LostCopy[],
   { promotion, laterDiscard, leftOut }: Others,
-): Phrase =>
-  leftOut !== null
-    ? phrase('cause.leftOut')
-    : (byTelling(loss, copies, laterDiscard) ??
-      (promotion === null ? null : byFailover(loss, copies, promotion, laterDiscard)) ??
-      byCopies(loss, copies, laterDiscard !== null, promotion));
-
-/** Losses that what became of one copy explains, such as an eviction or a move of the key; null: this is none. */
-const byTelling = (loss: Loss, copies: readonly LostCopy[], laterDiscard: LossStep | null): Phrase | null => {
+): { readonly cause: Phrase; readonly decidedAt?: number } => {
+  if (leftOut !== null) return { cause: phrase('cause.leftOut'), decidedAt: leftOut.at };
   const own = ownCopy(loss, copies);
-  if (laterDiscard?.rule === 'rule.emptied' || copies.some((copy) => copy !== own && copy.step.rule === 'rule.emptied'))
-    return phrase('cause.emptied');
-  if (copies.some(({ step }) => step.rule === 'rule.snapshotNotRead')) return phrase('cause.snapshotNotRead');
-  if (copies.some(({ fate }) => fate === 'evicted')) return phrase('cause.evicted');
-  if (copies.some(({ step }) => step.rule === 'rule.overwritten')) return phrase('cause.overwritten');
-  if (copies.some(({ fate }) => fate === 'taken')) return phrase('cause.slotTaken');
-  return copies.some(({ step }) => step.rule === 'rule.moveForgotten') ? phrase('cause.imported') : null;
+  const steps = [...copies, ...(laterDiscard === null ? [] : [laterDiscard])];
+  for (const [cause, explains] of BY_ONE_STEP) {
+    const step = steps.find((one) => explains(one, one === own));
+    if (step !== undefined) return { cause: phrase(cause), decidedAt: step.at };
+  }
+  return {
+    cause:
+      (promotion === null ? null : byFailover(loss, copies, promotion, laterDiscard)) ??
+      byCopies(loss, copies, laterDiscard !== null, promotion),
+  };
 };
+
+/** Losses that what became of one copy explains, such as an eviction or a move of the key. The first row counts. */
+const BY_ONE_STEP = [
+  ['cause.emptied', ({ rule }: LossStep, isOwn: boolean) => rule === 'rule.emptied' && !isOwn],
+  ['cause.snapshotNotRead', ({ rule }: LossStep) => rule === 'rule.snapshotNotRead'],
+  ['cause.evicted', ({ fate }: LossStep) => fate === 'evicted'],
+  ['cause.overwritten', ({ rule }: LossStep) => rule === 'rule.overwritten'],
+  ['cause.slotTaken', ({ fate }: LossStep) => fate === 'taken'],
+  ['cause.imported', ({ rule }: LossStep) => rule === 'rule.moveForgotten'],
+] as const;
 
 /**
  * Losses by an automatic failover: it matters whether the write came before or after the promotion. Null: the failover
@@ -56,10 +63,7 @@ const byFailover = (
     return null;
   const isReplacedBefore = promotion.rule !== 'rule.asynchronous';
   const isGone = own.fate === 'died' || own.fate === 'discarded';
-  const others = [
-    ...copies.filter((copy) => copy !== own).map(({ step }) => step),
-    ...(laterDiscard === null ? [] : [laterDiscard]),
-  ];
+  const others = [...copies.filter((copy) => copy !== own), ...(laterDiscard === null ? [] : [laterDiscard])];
   if (isGone && !isReplacedBefore && others.length > 0)
     return others.some(({ node }) => node === promotion.node) ? null : phrase('cause.notOnSuccessor');
   if (own.fate === 'died') return phrase(isReplacedBefore ? 'cause.acceptedAfterDied' : 'cause.diedReplaced');
@@ -78,21 +82,21 @@ const byCopies = (
   const own = ownCopy(loss, copies);
   const others = copies.filter((copy) => copy !== own);
   if (own?.fate === 'died') {
-    if (others.length === 0 && loss.wasSucceeded(loss.write.executedBy, own.step)) return phrase('cause.succeeded');
+    if (others.length === 0 && loss.wasSucceeded(loss.write.executedBy, own)) return phrase('cause.succeeded');
     if (isDiscardedLater || others.some(({ fate }) => fate === 'discarded'))
       return phrase(others.some(({ fate }) => fate === 'kept') ? 'cause.notServing' : 'cause.discarded');
     if (others.length === 0) return phrase('cause.died');
-    if (others.some(({ fate, step }) => fate === 'died' && step.node === promotion?.node))
+    if (others.some(({ fate, node }) => fate === 'died' && node === promotion?.node))
       return phrase('cause.restartedWithout');
     if (others.every(({ fate }) => fate === 'died')) return phrase('cause.allDied');
     return phrase(promotion === null ? 'cause.onlyOnReplicas' : 'cause.notChosen');
   }
   if (own?.fate !== 'discarded') return phrase('cause.notServing');
   const isServing = (node: string): boolean => loss.state.serving.primaries.some(({ name }) => name === node);
-  if (others.some(({ fate, step }) => fate === 'died' && isServing(step.node))) return phrase('cause.discarded');
+  if (others.some(({ fate, node }) => fate === 'died' && isServing(node))) return phrase('cause.discarded');
   return phrase(loss.hasPrimaryDied && others.length === 0 && !isDiscardedLater ? 'cause.diedBack' : 'cause.isolated');
 };
 
 /** The copy of the node that executed the write. */
 const ownCopy = ({ write }: Loss, copies: readonly LostCopy[]): LostCopy | undefined =>
-  copies.find(({ step }) => step.node === write.executedBy.name);
+  copies.find(({ node }) => node === write.executedBy.name);

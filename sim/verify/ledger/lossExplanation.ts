@@ -52,10 +52,7 @@ export const explainLoss = (loss: Loss, movesLeft: number = MOVES_EXPLAINED_MAX)
   return {
     permitted: parts.every(({ permitted }) => permitted),
     cause: (parts.find(({ permitted }) => !permitted) ?? (parts.at(-1) as Explanation)).cause,
-    chain: [
-      ...copies.filter(({ fate }) => fate === 'moved').map(({ step }) => step),
-      ...parts.flatMap(({ chain }) => chain),
-    ],
+    chain: [...copies.filter(({ fate }) => fate === 'moved'), ...parts.flatMap(({ chain }) => chain)],
   };
 };
 
@@ -73,11 +70,11 @@ const arrivedWrite = (write: WriteRecord, { id, offset, node, event, at, holders
 const explainHere = (loss: Loss, acknowledged: readonly LostCopy[]): Explanation => {
   const promotion = loss.promotion();
   const leftOut = loss.leftOut();
-  const hasDied = acknowledged.some(({ fate, step }) => fate === 'died' && step.node === loss.write.executedBy.name);
+  const hasDied = acknowledged.some(({ fate, node }) => fate === 'died' && node === loss.write.executedBy.name);
   const later = loss.laterHolders().map((holder) => lostCopy(loss, holder));
   const copies = [...acknowledged, ...later.filter(({ fate }) => fate === 'died' || (fate === 'kept' && hasDied))];
   const laterDiscard = loss.laterDiscard();
-  const chain = copies.map(({ step }) => step);
+  const chain: LossStep[] = [...copies];
   if (leftOut !== null) chain.push(leftOut);
   const end = promotion === null ? null : loss.endBefore(promotion);
   if (end !== null && chain.every(({ event }) => event !== end.event)) chain.unshift(end);
@@ -87,13 +84,12 @@ const explainHere = (loss: Loss, acknowledged: readonly LostCopy[]): Explanation
     chain.every(({ node, event }) => node !== laterDiscard.node || event !== laterDiscard.event)
   )
     chain.push(laterDiscard);
-  return copies.some(({ fate }) => fate === 'unexplained')
-    ? { permitted: false, cause: phrase('cause.unexplained'), chain }
-    : {
-        permitted: true,
-        cause: withPlatformEnd(loss, causeOf(loss, copies, { promotion, laterDiscard, leftOut }), chain),
-        chain,
-      };
+  if (copies.some(({ fate }) => fate === 'unexplained'))
+    return { permitted: false, cause: phrase('cause.unexplained'), chain };
+  const { cause, decidedAt = Infinity } = causeOf(loss, copies, { promotion, laterDiscard, leftOut });
+  // What happened after the loss was decided is no reason for it.
+  const before = chain.filter(({ at }) => at <= decidedAt);
+  return { permitted: true, cause: withPlatformEnd(loss, cause, before), chain };
 };
 
 /**
@@ -121,12 +117,6 @@ export const lossClass = (cause: Phrase): Phrase => {
     : { ...cause, values: { ...cause.values, cause: lossClass(inner) } };
 };
 
-/** What `lossClass` leaves out. */
-export const platformReasons = (cause: Phrase | undefined): readonly Phrase[] => {
-  const { cause: inner, end } = cause?.values ?? {};
-  return typeof inner === 'object' ? [...platformReasons(inner), ...(typeof end === 'object' ? [end] : [])] : [];
-};
-
 /** The explanation as reports have it. */
 export const reportLoss = ({
   permitted,
@@ -136,13 +126,15 @@ export const reportLoss = ({
   permitted,
   cause: inWords(cause),
   phrase: cause,
-  chain: chain.map(({ node, event, at, what, rule }) => ({
+  chain: chain.map(({ node, event, at, fate, what, rule, by }) => ({
     node,
     event,
     atMs: at / MICROS_PER_MS,
     what: inWords(what),
     rule: rule === null ? null : inWords(phrase(rule)),
     phrase: what,
-    ...(rule === null ? {} : { rulePhrase: phrase(rule) }),
+    ...(rule === null ? {} : { rulePhrase: phrase(rule), ruleId: rule }),
+    fate,
+    ...(by === undefined ? {} : { by }),
   })),
 });

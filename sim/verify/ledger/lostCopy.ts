@@ -1,6 +1,7 @@
 /** What became of one node's copy of a lost write. */
 import type { Bytes } from '../../../engine/index.ts';
 import type { DiskTrouble } from '../../disk/disk.ts';
+import type { CopyFate } from '../../report.ts';
 import type { LossRule } from '../../text/lossPhrases.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -8,16 +9,7 @@ import type { KeyEdge } from './keyMoves.ts';
 import { type Loss, type LossStep, endStep, stepOf } from './loss.ts';
 import type { AofPosition, Ended, PositionChange } from './positionLog.ts';
 
-/**
- * `died`: lost with the memory of its process; `discarded`: replaced by another node's data; `kept`: still there, but
- * clients are not sent to it; `moved`: given to another node by MIGRATE; `taken`: removed by a move of the key or slot;
- * `evicted`: deleted to make room.
- */
-type Fate = 'died' | 'discarded' | 'kept' | 'moved' | 'taken' | 'evicted' | 'unexplained';
-
-export interface LostCopy {
-  readonly fate: Fate;
-  readonly step: LossStep;
+export interface LostCopy extends LossStep {
   /** For a `moved` copy: where it arrived. */
   readonly arrival?: KeyEdge;
 }
@@ -77,13 +69,13 @@ class CopySearch {
       evidence: { evictions },
     } = this.loss;
     const eviction = id === null ? null : evictions.first(write.operation.key, write, { id, offset });
-    return eviction === null
-      ? null
-      : this.is('evicted', eviction, phrase('step.evicted', { node: eviction.node.name }), 'rule.evicted');
+    if (eviction === null) return null;
+    const by = eviction.node.name;
+    return { ...this.is('evicted', eviction, phrase('step.evicted', { node: by }), 'rule.evicted'), by };
   }
 
-  private is(fate: Fate, when: Parameters<typeof stepOf>[1], what: Phrase, rule: LossRule | null): LostCopy {
-    return { fate, step: stepOf(this.holder, when, what, rule) };
+  private is(fate: CopyFate, when: Parameters<typeof stepOf>[1], what: Phrase, rule: LossRule | null): LostCopy {
+    return stepOf(this.holder, when, fate, what, rule);
   }
 
   /** The node still has the write at the end of the run. */

@@ -169,6 +169,6 @@ export const removedBy = (removal: PlanCommand): Explanation => {
   return {
     permitted: true,
     cause: phrase('cause.removed', { command }),
-    chain: [stepOf(removal.node, removal, phrase('step.removed', { command }), 'rule.commanded')],
+    chain: [stepOf(removal.node, removal, 'taken', phrase('step.removed', { command }), 'rule.commanded')],
   };
 };

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { runScenario } from '../../../sim/index.ts';
 import { amountOf, harmsIn, isClearlyLess, observe } from '../../../sim/why/observation.ts';
+import { readingProblems } from '../../support/readableReport.ts';
 import { shareOf, sampleOf } from '../../support/shares.ts';
 import { falseSteps } from '../../support/stepFacts.ts';
 import { DEFECTS } from './defects.ts';
@@ -19,6 +20,7 @@ test('there are at least 30 defects', () => expect(DEFECTS.length + LATER_DEFECT
 test.each(CASES)('%s, seed %i', { timeout: 300_000 }, (_, seed, defect) => {
   const scenario = loaded(withDefect(defect, seed), seed);
   const { report, causes } = searched(scenario, seed);
+  expect(readingProblems(scenario, { ...report, causes })).toEqual([]);
   const healthy = observe(runScenario(loaded(withDefect(defect, seed, false), seed), seed));
   const isExposed = harmsIn(causes.original).some((harm) =>
     isClearlyLess(harm, amountOf(causes.original, harm), amountOf(healthy, harm)),

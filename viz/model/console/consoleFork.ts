@@ -8,6 +8,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Arrival } from '../../../sim/app/outside/arrivals.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
 import type { Visit } from '../../../sim/run/visit.ts';
+import type { StrikeReport } from '../../../sim/report.ts';
 import type { ExpandedScenario, PlanEntry } from '../../../sim/scenario.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
@@ -65,15 +66,15 @@ export const withCommand = ({ scenario, report }: Played, { node, at, argv }: Co
   const arrivals = [...(known?.arrivals ?? []), ...added].toSorted(([left], [right]) => left - right);
   return {
     ...scenario,
-    plan: scenario.plan.map((entry, index) => beside(entry, report.strikes[index]?.resolved ?? '', machine.name, name)),
+    plan: scenario.plan.map((entry, index) => beside(entry, report.strikes[index], machine.name, name)),
     workload: { ...workload, outside: [...others, { name, zone: machine.zone, arrivals }] },
   };
 };
 
 /** Puts the console on the side of a partition that its node's machine was on. */
-const beside = (entry: PlanEntry, resolved: string, machine: string, name: string): PlanEntry => {
+const beside = (entry: PlanEntry, step: StrikeReport | undefined, machine: string, name: string): PlanEntry => {
   const groups = entry.with?.['groups'] as readonly (readonly string[])[] | undefined;
-  const side = resolved.split(' | ').findIndex((names) => names.split(' ').includes(machine));
+  const side = step?.sides?.findIndex((names) => names.includes(machine)) ?? -1;
   const own = groups?.[side];
   if (groups === undefined || own === undefined || own.includes(THE_OTHERS) || own.includes(name)) return entry;
   return { ...entry, with: { ...entry.with, groups: groups.with(side, [...own, name]) } };

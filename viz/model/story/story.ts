@@ -1,47 +1,27 @@
 /**
- * The story of a run: the most important steps of its explanation, in the order of time.
+ * The story of a run: its setup, the most important events of its account, and its outcome.
  *
- * Always holds: it has the beginning, the outcome, what triggered that outcome, whatever blocked recovery, and every
- * action of the user. Other steps fill the room that is left.
+ * Always holds: it also has every action of the user.
  */
+import { isOneOf } from '../../../sim/story/course.ts';
 import type { ExplanationStep } from '../../../sim/story/step.ts';
-import { ancestorsOf, withoutRepeats } from '../../../sim/story/why.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { NONE } from '../recording.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
 
 export const MOMENTS_MAX = 10;
-/** Lighter steps are told only if the story would otherwise have fewer than `ENOUGH`, and those up to `MINOR` never. */
-const HEAVY = 60;
+/** Details are told only if the story would otherwise have fewer moments. */
 const ENOUGH = 7;
-const MINOR = 20;
-/** A heavy step that led to the outcome ranks this much higher. */
-const IN_WHY = 20;
-/** Of the triggers of an outcome, and of its blockers, the story must have this many. */
-const CAUSES_MAX = 4;
 
 export const buildStory = (source: StorySource): readonly StoryMoment[] => {
-  const steps = source.report.explanation?.steps ?? [];
-  const all = [...steps.keys()];
-  const why = source.report.explanation?.why ?? [];
-  const weightOf = (index: number): number => steps[index]?.weight ?? 0;
-  const rankOf = (index: number): number =>
-    weightOf(index) + (weightOf(index) >= HEAVY && why.includes(index) ? IN_WHY : 0);
-  const where = (indexes: readonly number[], isMeant: (step: ExplanationStep) => boolean): readonly number[] =>
-    indexes.filter((index) => isMeant(steps[index] as ExplanationStep));
-  const causes = withoutRepeats(steps, ancestorsOf(steps, steps.length - 1));
-  const chosen = new Set([
-    ...where(all, ({ code }) => /^(?:begins|ends)\b/.test(code)),
-    ...where(causes, ({ part }) => part === 'trigger')
-      .filter((index, rank) => rank === 0 || weightOf(index) >= HEAVY)
-      .slice(0, CAUSES_MAX),
-    ...where(causes, ({ part }) => part === 'blocker').slice(0, CAUSES_MAX),
-  ]);
-  const injected = where(all, (step) => isInjected(source, step) || isPinned(source, step));
+  const { steps = [], account } = source.report.explanation ?? {};
+  const where = (isMeant: (step: ExplanationStep) => boolean): readonly number[] =>
+    steps.flatMap((step, index) => (isMeant(step) ? [index] : []));
+  const chosen = new Set(where((step) => isOneOf(step, ['begins', 'ends'])));
   // The user's actions are told in addition, so that a fork does not lose the turns of its parent.
-  for (const index of injected) chosen.delete(index);
-  for (const index of all.filter((one) => !injected.includes(one)).sort((a, b) => rankOf(b) - rankOf(a) || a - b))
-    if (weightOf(index) > MINOR && chosen.size < (weightOf(index) >= HEAVY ? MOMENTS_MAX : ENOUGH)) chosen.add(index);
+  const injected = where((step) => isInjected(source, step) || isPinned(source, step));
+  for (const { step, rank } of (account?.events ?? []).toSorted((left, right) => right.rank - left.rank))
+    if (!injected.includes(step) && chosen.size < (rank >= 0 ? MOMENTS_MAX : ENOUGH)) chosen.add(step);
   return [...chosen, ...injected]
     .map((index) => momentOf(source, index))
     .sort((left, right) => left.at - right.at || left.step - right.step);
@@ -65,7 +45,21 @@ export const momentOf = (source: StorySource, index: number): StoryMoment => {
     code === 'violated' ? source.moments.find((one) => one.kind === 'violation' && one.row === row) : undefined;
   const at = violation !== undefined && tone !== 'loss' ? violation.at : Math.round(atMs * MICROS_PER_MS);
   const hasWhy = causes.length > 0 || code.startsWith('doomed');
-  return { at, row, step: index, code, values, facts, tone, about, isInjected: isInjected(source, step), hasWhy };
+  const { steps = [], account } = source.report.explanation ?? {};
+  const headline = index === steps.length - 1 ? (account?.headline ?? []).map(({ phrase }) => phrase) : [];
+  return {
+    ...(headline.length > 0 && { headline }),
+    at,
+    row,
+    step: index,
+    code,
+    values,
+    facts,
+    tone,
+    about,
+    isInjected: isInjected(source, step),
+    hasWhy,
+  };
 };
 
 const rowOf = ({ faults, operations }: StorySource, { planIndexes, code, atMs, about }: ExplanationStep): number =>

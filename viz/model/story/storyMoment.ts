@@ -1,5 +1,6 @@
 /** What a story is made of: steps of the run's explanation (`sim/story`), placed on the page's timeline. */
 import type { ExplanationStep } from '../../../sim/story/step.ts';
+import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { FaultSpan } from '../faults.ts';
 import type { Lane } from '../lanes.ts';
@@ -13,6 +14,8 @@ export interface Sentence extends Pick<ExplanationStep, 'code' | 'values' | 'ton
 }
 
 export interface StoryMoment extends Sentence, Pick<ExplanationStep, 'facts' | 'about'> {
+  /** The last moment tells the outcome in the sentences of the account. */
+  readonly headline?: readonly Phrase[];
   /** Its record, or `NONE`. */
   readonly row: number;
   /** Its index among the steps of the explanation. */

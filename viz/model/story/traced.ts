@@ -3,7 +3,6 @@ import { withExplanation } from '../../../sim/story/explanation.ts';
 import { MilestoneLog } from '../../../sim/story/milestones.ts';
 import { domainEventsOf } from '../mechanism/domainEvents.ts';
 import type { Played } from '../play.ts';
-import { decisionsOf } from './why.ts';
 
 /** Of data nodes, only these need no other node's name. */
 const SELF_CONTAINED: readonly string[] = ['role', 'synced', 'ended'];
@@ -14,5 +13,5 @@ export const explainedTrace = (played: Played): Played => {
   const milestones = new MilestoneLog();
   for (const event of domainEventsOf(recording))
     if (sentinels.has(event.node) || SELF_CONTAINED.includes(event.kind)) milestones.add(event);
-  return { ...played, report: withExplanation(scenario, { milestones, chronicle: decisionsOf(recording) }, report) };
+  return { ...played, report: withExplanation(scenario, { milestones }, report) };
 };

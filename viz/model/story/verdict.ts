@@ -1,5 +1,5 @@
 /** The outcome of a run in a few words. It computes nothing: each pill renders a value of the report. */
-import { anomaliesOf, lockConflictOf } from '../../../sim/story/dataSteps.ts';
+import { anomaliesOf } from '../../../sim/story/dataSteps.ts';
 import { harmPhrases, harmsOf } from '../../../sim/outcome/appFigures.ts';
 import { CONSOLES } from '../sandbox/setup.ts';
 import type { ClientGroup, Downtime, RunOutcome } from '../../../sim/outcome/outcome.ts';
@@ -59,8 +59,8 @@ const lossOf = ({ data }: RunOutcome, isDamaged: boolean): readonly Pill[] => {
 
 /** Harm that is no lost write: a lock with two holders, a lost job, an anomaly that clients saw. */
 const damageOf = ({ verdicts, apps = [] }: Judged): readonly Pill[] => {
-  const lock = lockConflictOf(verdicts);
-  if (lock !== null) return [pill('loss', 'verdict.lock', { time: duration(lock.forMs) })];
+  const lock = verdicts.find((verdict) => verdict.lock !== undefined)?.lock;
+  if (lock !== undefined) return [pill('loss', 'verdict.lock', { time: duration(lock.forMs) })];
   const [anomaly] = anomaliesOf(verdicts);
   // Failed calls are downtime, which has its own pill.
   // What someone has typed into a list waits for no worker.

@@ -11,7 +11,7 @@ import { appsOf } from '../../options/appFlags.ts';
 import { type ExploreFlags, parseExploreFlags } from '../../options/exploreOptions.ts';
 import { say, worded } from '../../../node/io/language.ts';
 import { ownModules } from '../../../node/runner/ownModules.ts';
-import { plural } from '../../output/tables.ts';
+import { plural } from '../../../node/io/tables.ts';
 import type { QueuedJob } from './queuePool.ts';
 import { Absence, type RedisAddress, connectTo, explained, parseRedisAddress } from './redisConnection.ts';
 import { RunThread } from './runThread.ts';

@@ -51,7 +51,7 @@ def _outcome(report: Json) -> Outcome:
         acknowledged_writes=ledger["acknowledged"],
         lost_writes=ledger["lost"] if outcome["data"]["measured"] else None,
         downtime=max(seconds) if len(seconds) == len(downtimes) or float("inf") in seconds else None,
-        summary="\n".join(line["text"] for line in outcome["summary"]),
+        summary=report.get("text") or "\n".join(line["text"] for line in outcome["summary"]),
         report=report,
     )
 

@@ -3,7 +3,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { runReportText } from '../../../../scenarios/cli/output/runReport.ts';
-import { styleFor } from '../../../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../../../scenarios/node/io/tables.ts';
 import { defineScenario, resolve } from '../../../../scenarios/index.ts';
 import { type RunOutcome, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
 import { resolvedScenario } from '../../resolved.ts';
@@ -158,7 +158,7 @@ describe('downtime', () => {
       isCutOff: false,
       downtime: report.outcome?.availability.downtime,
     });
-    const text = runReportText(styleFor({}), scenario, report, true);
+    const text = runReportText(styleFor({}), scenario, report, { verbose: true });
     expect(text).toMatch(/^1,405 acknowledged writes lost\. This is within the scenario's expectations\.$/m);
     expect(text.slice(text.indexOf('Injected faults'))).not.toMatch(/\bOK: |\d\.\d+\.\d+\.\d+:6379/);
   });

@@ -46,7 +46,7 @@ test('judge a run', () => {
   expect(lossy).toLoseAtMost('10m');
   expect(lossy).not.toLoseAtMost('1s');
   expect(() => expect(lossy).toLoseNoWrites()).toThrow(
-    /short, seed 3: lost \d+ acknowledged writes: .*\nreproduce: again/,
+    /short, seed 3: lost \d+ acknowledged writes: .*\n\nRedis lost \d+ acknowledged writes after redis was killed\.[^]*\nreproduce: again/,
   );
   expect(() => expect(calm).not.toLoseNoWrites()).toThrow('seed 1: lost no writes');
   expect(() => expect({ ...lossy, ok: false, failures: ['wrong'] }).toHold()).toThrow(

@@ -8,8 +8,8 @@ import { ConfigError, ScenarioError } from '../../../../engine/core/errors.ts';
 import { campaignSeeds } from '../../../../scenarios/cli/run/campaign.ts';
 import { readTextFile, readerIn } from '../../../../scenarios/node/io/files.ts';
 import { parseRunFlags, parseSeed } from '../../../../scenarios/cli/options/options.ts';
-import { grouped, table, wrap } from '../../../../scenarios/cli/output/tables.ts';
-import type { Style } from '../../../../scenarios/cli/output/tables.ts';
+import { grouped, table, wrap } from '../../../../scenarios/node/io/tables.ts';
+import type { Style } from '../../../../scenarios/node/io/tables.ts';
 import pico from 'picocolors';
 
 const style: Style = { colours: pico.createColors(false), width: 60 };

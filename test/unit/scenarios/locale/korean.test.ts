@@ -8,7 +8,7 @@ import { runClaim } from '../../../../scenarios/catalog/claims/runClaim.ts';
 import { claimsText } from '../../../../scenarios/cli/catalog/claimsText.ts';
 import { say, speak, worded } from '../../../../scenarios/node/io/language.ts';
 import { runReportText } from '../../../../scenarios/cli/output/runReport.ts';
-import { styleFor } from '../../../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../../../scenarios/node/io/tables.ts';
 import { scenarios } from '../../../../scenarios/index.ts';
 import { causesKorean } from '../../../../scenarios/locale/ko/causes.ts';
 import { SENTENCES, korean } from '../../../../scenarios/locale/ko/index.ts';
@@ -137,7 +137,9 @@ describe('a command that speaks Korean', () => {
     'incidents/redis-4561',
   ])('reports %s without an English sentence', (name) => {
     const scenario = resolvedScenario(name);
-    const text = runReportText(styleFor({ isTTY: false, columns: 400 }), scenario, runScenario(scenario, 1), true);
+    const text = runReportText(styleFor({ isTTY: false, columns: 400 }), scenario, runScenario(scenario, 1), {
+      verbose: true,
+    });
     expect(text).toMatch(/[가-힣]/);
     expect(englishIn(text)).toEqual([]);
   });

@@ -13,7 +13,7 @@ import { type EndOfRun, judgeReal, needsOf } from '../../../../../scenarios/node
 import { KUBERNETES_DELAYS } from '../../../../../sim/topology/platform.ts';
 import { claimOf, slotOwners } from '../../../../../scenarios/node/real/clusterRoles.ts';
 import { type FaultParts, inject } from '../../../../../scenarios/node/real/realFaults.ts';
-import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { observedLedger } from '../../../../../sim/verify/ledger/observedLedger.ts';
 import { newFinalRead } from '../../../../../sim/verify/ledger/finalRead.ts';

@@ -3,7 +3,6 @@
  * them.
  */
 import { describe, expect, test } from 'vitest';
-import { lockConflictOf } from '../../../../../sim/story/dataSteps.ts';
 import { buildBands } from '../../../../../viz/model/story/bands.ts';
 import { Board, type BoardServer, type BoardState } from '../../../../../viz/model/story/boardState.ts';
 import { FLIGHT_KINDS } from '../../../../../viz/model/story/flights.ts';
@@ -180,7 +179,7 @@ test('among many writes, the first that is lost is followed to its erasure', () 
 
 test('a lock is shown at both its holders for as long as the checker found them', () => {
   const run = opened('sentinel/lock-held-twice');
-  const { atMs = 0, forMs = 0, clients } = lockConflictOf(run.report.verdicts) ?? {};
+  const { atMs = 0, forMs = 0, clients } = run.report.verdicts.find(({ lock }) => lock)?.lock ?? {};
   const holders = (ms: number) =>
     new Board(run).stateAt(ms * 1000).clients.flatMap(({ name, lock }) => (lock ? [name] : []));
   expect(holders(atMs + forMs / 2).sort()).toEqual(clients?.toSorted());

@@ -12,7 +12,7 @@ import { runClaim } from '../../../../../scenarios/catalog/claims/runClaim.ts';
 import { answer, field, inTurn, listed } from '../../../../../scenarios/catalog/claims/seen.ts';
 import { claimsPage, firstDifference } from '../../../../../scenarios/cli/catalog/claimsPage.ts';
 import { claimsText } from '../../../../../scenarios/cli/catalog/claimsText.ts';
-import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { scenarios } from '../../../../../scenarios/index.ts';
 import type { ReadText } from '../../../../../sim/topology/topology.ts';
 

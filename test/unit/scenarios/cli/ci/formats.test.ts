@@ -10,7 +10,7 @@ import { gateText } from '../../../../../scenarios/cli/ci/gateText.ts';
 import { Locator } from '../../../../../scenarios/cli/ci/locations.ts';
 import { markdownText } from '../../../../../scenarios/cli/ci/markdownText.ts';
 import { sarifText } from '../../../../../scenarios/cli/ci/sarifText.ts';
-import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { type DeploymentFile, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { COMPOSE, baselineOf, finding, judged, row } from './handBuilt.ts';
 

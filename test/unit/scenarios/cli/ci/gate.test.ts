@@ -5,7 +5,7 @@ import type { CheckDocument } from '../../../../../scenarios/check/checkDocument
 import { parseBaseline } from '../../../../../scenarios/cli/ci/baselineFile.ts';
 import type { Gate, GateRules } from '../../../../../scenarios/cli/ci/gate.ts';
 import { gateText } from '../../../../../scenarios/cli/ci/gateText.ts';
-import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { applySize } from '../../../../../sim/importers/deployment/applySize.ts';
 import type { WrittenSize } from '../../../../../sim/topology/sizeFields.ts';
 import { type Harm, type Made, baselineOf, finding, jsonOf, judged, row, topologyOf } from './handBuilt.ts';

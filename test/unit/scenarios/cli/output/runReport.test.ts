@@ -1,13 +1,13 @@
 /** The lines of a run's report that stand only where they say something. */
 import { describe, expect, test } from 'vitest';
-import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { runReportText } from '../../../../../scenarios/cli/output/runReport.ts';
 import { runScenario } from '../../../../../sim/index.ts';
 import { resolvedScenario } from '../../../../simulation/resolved.ts';
 
 const textOf = (name: string): string => {
   const scenario = resolvedScenario(name);
-  return runReportText(styleFor({ isTTY: false, columns: 140 }), scenario, runScenario(scenario, 1), true);
+  return runReportText(styleFor({ isTTY: false, columns: 140 }), scenario, runScenario(scenario, 1), { verbose: true });
 };
 
 describe('runReportText', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { styleFor, wrap } from '../../../../../scenarios/cli/output/tables.ts';
+import { styleFor, wrap } from '../../../../../scenarios/node/io/tables.ts';
 
 const style = styleFor({ columns: 60 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { campaignCsv } from '../../../../../scenarios/cli/run/campaignCsv.ts';
 import { campaignReport, campaignText } from '../../../../../scenarios/cli/run/campaignReport.ts';
-import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
+import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import type { CampaignRun } from '../../../../../scenarios/node/runner/campaignRun.ts';
 
 const runOf = (seed: number, figures: CampaignRun['figures'], violated: readonly string[] = []): CampaignRun => ({

@@ -16,6 +16,7 @@ const step = (event: number, rule: LossRule): LossStep => ({
   node: 'n1',
   event,
   at: micros(1000),
+  fate: 'died',
   what: phrase('step.kill'),
   rule,
 });

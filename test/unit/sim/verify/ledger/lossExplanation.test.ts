@@ -105,15 +105,11 @@ describe('permitted', () => {
     const { permitted, cause, chain } = story.explain('first', 'primary');
     expect({ permitted, cause }).toEqual({ permitted: true, cause: 'not yet replicated when its primary went down' });
     expect(chain.map(({ node, what, rule }) => [node, what, rule])).toEqual([
-      [
-        'primary',
-        'its machine lost power',
-        'data in memory is lost with the process, and no snapshot on disk contained the write',
-      ],
+      ['primary', 'its machine lost power', 'without an AOF, whatever is in no snapshot is lost with the process'],
       [
         'first',
         'promoted at offset 50; the write ends at 100',
-        'replication is asynchronous: a replica is promoted with whatever it has received',
+        'replication is asynchronous, so a replica is promoted with whatever it has received',
       ],
     ]);
   });
@@ -183,7 +179,7 @@ describe('permitted', () => {
       permitted: true,
       cause: 'stranded on a node other than the current primary',
     });
-    expect(chain[0]).toMatchObject({ event: 0, rule: 'another node is the current primary, and lacks the write' });
+    expect(chain[0]).toMatchObject({ event: 0, rule: 'clients are sent to another primary, which lacks the data' });
   });
 
   test('still held by a replica that never came to resynchronise', () => {
@@ -258,7 +254,7 @@ describe('where sentinels replace primaries', () => {
     [
       'after',
       'not yet replicated when its primary went down and was replaced',
-      'replication is asynchronous: a replica is promoted with whatever it has received',
+      'replication is asynchronous, so a replica is promoted with whatever it has received',
     ],
     [
       'before',

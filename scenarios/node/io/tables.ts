@@ -7,7 +7,7 @@ import pico from 'picocolors';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import type { SummaryLine } from '../../../sim/outcome/outcome.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { say, worded } from './language.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 
 export type Colours = ReturnType<typeof pico.createColors>;
@@ -40,10 +40,15 @@ export const styleFor = (stream: { readonly isTTY?: boolean; readonly columns?: 
   };
 };
 
-/** A table without lines, indented, whose last column takes the room that is left and wraps. `head` is in English. */
-export const table = (style: Style, head: readonly string[], rows: readonly (readonly string[])[]): string => {
+/** A table without lines, indented, whose last column takes the room that is left and wraps. `head` is in English. The first column wraps at `firstMax`. */
+export const table = (
+  style: Style,
+  head: readonly string[],
+  rows: readonly (readonly string[])[],
+  firstMax: number = Infinity,
+): string => {
   const titles = head.map((title) => worded(undefined, title));
-  const widths = columnWidths(style, titles, rows);
+  const widths = columnWidths(style, titles, rows, firstMax);
   const none = Object.fromEntries(
     [
       'top',
@@ -73,18 +78,23 @@ export const table = (style: Style, head: readonly string[], rows: readonly (rea
   return indent(drawn.toString());
 };
 
-const columnWidths = (style: Style, head: readonly string[], rows: readonly (readonly string[])[]): number[] => {
+const columnWidths = (
+  style: Style,
+  head: readonly string[],
+  rows: readonly (readonly string[])[],
+  firstMax: number,
+): number[] => {
   const natural = head.map((title, column) =>
     Math.max(stringWidth(title), ...rows.map((row) => stringWidth(row[column] ?? '')), 1),
   );
+  // A word that does not fit would be cut off.
+  const longestIn = (column: number): number =>
+    Math.max(...rows.flatMap((row) => (row[column] ?? '').split(' ').map((word) => stringWidth(word))));
+  natural[0] = Math.min(natural[0] ?? 1, Math.max(firstMax, longestIn(0)));
   const room = style.width - INDENT - GAP * (head.length - 1);
   const fixed = natural.slice(0, -1).reduce((sum, width) => sum + width, 0);
   const last = natural.length - 1;
-  // A word that does not fit would be cut off.
-  const longest = Math.max(
-    ...rows.flatMap((row) => (row[last] ?? '').split(' ').map((word) => stringWidth(word))),
-    LAST_WIDTH_MIN,
-  );
+  const longest = Math.max(longestIn(last), LAST_WIDTH_MIN);
   natural[last] = Math.max(Math.min(longest, LAST_WORD_MAX), Math.min(natural[last] ?? 1, room - fixed));
   return natural;
 };

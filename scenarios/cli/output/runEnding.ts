@@ -1,0 +1,172 @@
+/** The end of a run's report: its verdict, what it assumes, and the next commands. */
+import stringWidth from 'string-width';
+import { LATE_MS, covers } from '../../../sim/outcome/spans.ts';
+import type { RunOutcome } from '../../../sim/outcome/outcome.ts';
+import type { RunReport } from '../../../sim/report.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { FAULTLINE } from '../../../sim/text/command.ts';
+import { allOf } from '../../../sim/text/phrase.ts';
+import { amountText, chartPhrases } from '../../../sim/text/wording.ts';
+import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
+import { harmsIn, observe } from '../../../sim/why/observation.ts';
+import { incidents } from '../../catalog/incidents/index.ts';
+import { findScenario } from '../../index.ts';
+import { inTheirWords, say, shown, worded } from '../../node/io/language.ts';
+import { type Style, indent, plural, toned, wrap } from '../../node/io/tables.ts';
+import type { RunReportOptions } from './runReport.ts';
+
+/** An importer's warnings that the short report lists. Omissions are named in any case. */
+const WARNINGS_MAX = 3;
+
+/** What a run that matches its expectations has suffered all the same; empty if nothing. */
+export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly string[] => {
+  const stranded = groups
+    .filter(({ downtime }) => downtime.measured && downtime.value.recovery === 'never')
+    .map(({ kind, name }) => (kind === 'zone' ? say`clients in ${name}` : shown(name)));
+  const unknown = groups.filter(({ downtime }) => !downtime.measured).map(({ name }) => shown(name));
+  return [
+    ...(!data.measured
+      ? [say`data loss not measured`]
+      : data.value.writes === 0
+        ? []
+        : [say`${plural(data.value.writes, 'acknowledged write')} lost`]),
+    ...(stranded.length === 0 ? [] : [say`${stranded.join(', ')} never recovered`]),
+    ...(groups.length === 0 ? [say`downtime not measured`] : []),
+    ...(unknown.length === 0 ? [] : [say`downtime of ${unknown.join(', ')} not measured`]),
+  ];
+};
+
+/** Values that every run meets, as an experiment or an imported file has them, are no expectations. */
+const isExpecting = ({ verdicts, ...bounds }: ResolvedScenario['expects']): boolean =>
+  Object.values(verdicts).some((verdict) => verdict !== 'any') ||
+  Object.values(bounds).some((bound) => JSON.stringify(bound) !== '{"min":0}');
+
+/** A built-in scenario describes and expects what its own versions do. */
+const otherVersionNote = ({ name, topology }: ResolvedScenario): readonly string[] => {
+  const own = findScenario(name)?.topology;
+  if (own === undefined) return [];
+  const versionsOf = (processes: readonly Pick<ProcessSpec, 'version'>[]): string =>
+    [...new Set(processes.map(({ version }) => version ?? VERSION_DEFAULT))].join(', ');
+  const written = 'processes' in own ? versionsOf(own.processes) : VERSION_DEFAULT;
+  return versionsOf(topology.processes) === written
+    ? []
+    : [say`This scenario's description and expectations were written for ${written}.`];
+};
+
+const verdictText = ({ expects, workload }: ResolvedScenario, report: RunReport): string => {
+  const { ok, apps = [], verdicts, ledger } = report;
+  // An interactive run has no expectations.
+  if (!ok || workload.outside !== undefined) return '';
+  const ofApps = apps.reduce((sum, { writes }) => sum + (writes?.lost ?? 0), 0);
+  if (isExpecting(expects))
+    return ofApps === 0
+      ? say`This is what the scenario expects.`
+      : say`The scenario's expectations are met, but do not cover the ${ofApps} {0|write|writes} that applications lost.`;
+  return ledger.lost > 0 || verdicts.some(({ verdict }) => verdict === 'violated')
+    ? say`The run has no expectations, so this does not fail it.`
+    : say`No invariant is violated.`;
+};
+
+/** `redis-7.0` as `Redis 7.0`. */
+const productOf = (version: string): string => version.charAt(0).toUpperCase() + version.slice(1).replace('-', ' ');
+
+const simulatedText = ({ outcome, seed }: RunReport): string => {
+  if (outcome === undefined) return '';
+  const { versions, size, isOutsideOnly, omissions } = outcome.scope;
+  const data =
+    size !== undefined
+      ? say`${amountText(size.data)} of data`
+      : isOutsideOnly === true
+        ? say`the clients' data`
+        : say`a tiny dataset`;
+  const software = worded(allOf([...versions.map(productOf), ...chartPhrases(outcome.scope)], 'list'));
+  const omitted = [...new Set(omissions.map(({ name }) => name))].join(', ');
+  return `${say`Simulated: ${software}, ${data}, seed ${seed}.`} ${omitted === '' ? '' : say`Not modelled: ${omitted}.`}`;
+};
+
+/** Clients that waited for their first success until the plan had begun. */
+const unservedNotes = ({ outcome, strikes }: RunReport): readonly string[] => {
+  const firstMs = Math.min(...strikes.flatMap(({ atMs }) => atMs ?? []));
+  return (outcome?.availability.groups ?? [])
+    .filter(
+      ({ kind, outages }) =>
+        kind === 'client' && outages.some((span) => covers(span, firstMs - LATE_MS) && span.toMs !== null),
+    )
+    .map(({ name }) => say`${shown(name)} already had an outage when the first step began`);
+};
+
+/** The lines of the summary that the account does not have. Nobody edits a built-in scenario, so it gets no advice. */
+const summaryNotes = (style: Style, { outcome }: RunReport, isBuiltIn: boolean): readonly string[] =>
+  (outcome?.summary ?? [])
+    .filter(({ topic }, index, all) => {
+      const isFurther = all[index - 1]?.topic === topic;
+      return (
+        topic === 'applications' ||
+        topic === 'size' ||
+        (isFurther && (topic === 'scope' || (topic === 'redundancy' && !isBuiltIn)))
+      );
+    })
+    .map(({ tone, phrase }) => toned(style, tone, worded(phrase)));
+
+export const limitsText = (style: Style, scenario: ResolvedScenario, report: RunReport, verbose: boolean): string => {
+  const { colours } = style;
+  const { warnings: all, phrases = {} } = scenario.topology;
+  const isBuiltIn = !verbose && findScenario(scenario.name) !== null;
+  // The tables have the importer's warnings, and those about a built-in file concern no user.
+  const imported = verbose || isBuiltIn ? [] : all;
+  const warnings = [...report.warnings.filter((warning) => !all.includes(warning)), ...imported.slice(0, WARNINGS_MAX)];
+  const item = (text: string): string => indent(wrap(style, text, 2));
+  return [
+    ...(report.ok ? [] : [colours.red(say`NOT OK`)]),
+    ...report.failures.map((failure, index) => colours.red(item(worded(report.failurePhrases?.[index], failure)))),
+    ...[
+      ...summaryNotes(style, report, isBuiltIn),
+      ...unservedNotes(report),
+      ...otherVersionNote(scenario),
+      `${verdictText(scenario, report)} ${simulatedText(report)}`.trim(),
+    ].flatMap((line) => (line === '' ? [] : [wrap(style, line, 2)])),
+    ...warnings.map((warning) => colours.yellow(item(`! ${inTheirWords(warning, phrases)}`))),
+    ...(imported.length > WARNINGS_MAX
+      ? [colours.dim(item(say`and ${plural(imported.length - WARNINGS_MAX, 'warning')} more`))]
+      : []),
+    ...incidents
+      .filter((incident) => incident.scenario.name === report.scenario)
+      .map(({ reports }) => wrap(style, say`Reported: ${reports.join(' ')}`, 2)),
+  ].join('\n');
+};
+
+/** At most two commands, each with its purpose. */
+export const nextText = (
+  style: Style,
+  scenario: ResolvedScenario,
+  report: RunReport,
+  { verbose, changes = [] }: RunReportOptions,
+): string => {
+  const { replay, ok, causes, outcome, explanation } = report;
+  if (replay === '') return '';
+  const isOpen = Object.values(explanation?.account?.faults ?? {}).some(({ length }) => length > 1);
+  const experiments = isOpen ? say`Test which of the faults matter:` : say`Test what would change this:`;
+  const mayAsk =
+    outcome !== undefined && causes === undefined && changes.length === 0 && harmsIn(observe(report)).length > 0;
+  const commands = [
+    ...(mayAsk ? [[experiments, `${replay} --why`]] : []),
+    ...(outcome === undefined
+      ? []
+      : [
+          verbose === true || causes !== undefined
+            ? [say`Watch it in a browser:`, `${replay} --html run.html`]
+            : [say`See all details:`, `${replay} --verbose`],
+        ]),
+    ...(findScenario(scenario.name) === null
+      ? []
+      : [[say`Test your own deployment:`, `${FAULTLINE} check compose.yaml`]]),
+  ].slice(0, ok && verbose !== true ? 2 : 1);
+  const width = Math.max(...commands.map(([purpose = '']) => stringWidth(purpose)));
+  return [
+    ...commands.map(
+      ([purpose = '', command]) =>
+        `${style.colours.dim(purpose)}${' '.repeat(width - stringWidth(purpose))}  ${command}`,
+    ),
+    ...(ok && verbose !== true ? [] : [say`reproduce: ${replay}`]),
+  ].join('\n');
+};

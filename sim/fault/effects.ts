@@ -1,0 +1,130 @@
+/** What each kind of step does. A story names a step as a cause only if this effect can produce the symptom. */
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
+import type { PlanEntry } from '../scenario.ts';
+import { commandText } from '../schema/commandWords.ts';
+import type { KindName } from './kindName.ts';
+
+/** `stalls`, `slows`: a process that runs. `cuts`, `delays`, `resets`: links. `lies`, `damages`: the data on a disk. */
+export type Does =
+  | ('stops' | 'stalls' | 'slows' | 'cuts' | 'delays' | 'resets' | 'failsNames' | 'movesClock')
+  | ('failsDisk' | 'lies' | 'damages' | 'setsPersistence' | 'limitsWrites' | 'limitsSync' | 'locksOut')
+  | ('failsOver' | 'orders' | 'movesSlots' | 'writes' | 'repairs' | 'nothing');
+
+export interface Effect {
+  readonly does: Does;
+  /** About the longest that it can hold up one message. Default: as long as it lasts. */
+  readonly delayMs?: number;
+  /** How long it lasts, if the step does not end by itself. */
+  readonly lastsMs?: number;
+}
+
+/** TCP's first retransmission timeout, which doubles each time. */
+const RETRANSMIT_MS = 200;
+/** A run sends too few packets to see a rarer series of losses. */
+const RAREST = 1e-4;
+/** What a busy link has to pass before the next message. */
+const QUEUED_BYTES = 100_000;
+/** A drift matters by how far it moves a timeout of this length. */
+const TIMEOUT_MS = 10_000;
+/** Sentinels act again this long after their clock has jumped. */
+export const TILT_MS = 30_000;
+
+const amount = ({ with: values }: PlanEntry, name: string): number => Number(values?.[name] ?? Infinity);
+
+const retransmissionsMs = (share: number): number => {
+  let delayMs = 0;
+  for (let chance = share; chance >= RAREST && delayMs < TILT_MS; chance *= share)
+    delayMs = 2 * delayMs + RETRANSMIT_MS;
+  return delayMs;
+};
+
+/** The first row that matches counts. Any other command may write. */
+const COMMANDS: readonly (readonly [RegExp, Does])[] = [
+  [/^(?:(?:SENTINEL|CLUSTER) )?FAILOVER\b/, 'failsOver'],
+  [/^(?:SHUTDOWN|DEBUG (?:SEGFAULT|PANIC|RESTART|CRASH-AND-RECOVER))\b/, 'stops'],
+  [/^(?:DEBUG SLEEP|CLIENT PAUSE|EVAL|EVALSHA|FCALL|SAVE)\b/, 'stalls'],
+  [/^CLIENT KILL\b/, 'resets'],
+  [
+    /^(?:ACL (?:SETUSER|DELUSER|LOAD)|CONFIG SET .*\b(?:REQUIREPASS|\w+AUTH|\w+USER|PROTECTED-MODE|BIND|MAXCLIENTS))\b/,
+    'locksOut',
+  ],
+  [/^CONFIG SET .*\b(?:APPEND\w+|SAVE|DIR)\b/, 'setsPersistence'],
+  [/^CONFIG SET .*\b(?:MIN-\w+|MAXMEMORY)\b/, 'limitsWrites'],
+  [/^CONFIG SET .*\b(?:REPL|CLIENT-OUTPUT-BUFFER-LIMIT)\b/, 'limitsSync'],
+  [/^CLUSTER (?:SETSLOT|DELSLOTS\w*|FLUSHSLOTS|MIGRATESLOTS)\b|^MIGRATE\b/, 'movesSlots'],
+  [
+    /^(?:CLUSTER (?:RESET|FORGET|REPLICATE|BUMPEPOCH)|SENTINEL (?:RESET|REMOVE|MONITOR|SET)|REPLICAOF|SLAVEOF)\b/,
+    'orders',
+  ],
+  [
+    /^(?:INFO|ROLE|PING|ECHO|TIME|GET|DBSIZE|BG\w+|CONFIG|CLIENT|CLUSTER|SENTINEL|ACL|SLOWLOG|LATENCY|MEMORY)\b/,
+    'nothing',
+  ],
+];
+
+const SETTINGS: readonly Does[] = ['locksOut', 'setsPersistence', 'limitsWrites', 'limitsSync'];
+
+/** A command that stalls its server does so until its reply, except for these two. */
+const ofCommand = (entry: PlanEntry): Effect => {
+  const command = commandText(entry.with?.['argv']).toUpperCase();
+  const does = COMMANDS.find(([pattern]) => pattern.test(command))?.[1] ?? 'writes';
+  const [, seconds, ms] = /^(?:DEBUG SLEEP ([\d.]+)|CLIENT PAUSE (\d+))/.exec(command) ?? [];
+  if ((seconds ?? ms) !== undefined) return { does, lastsMs: Number(ms ?? Number(seconds) * MS_PER_SECOND) };
+  return SETTINGS.includes(does) ? { does, lastsMs: Infinity } : { does };
+};
+
+const EFFECTS: Readonly<Record<KindName, Does | ((entry: PlanEntry) => Effect)>> = {
+  power: 'stops',
+  kill: 'stops',
+  recreate: 'stops',
+  newAddress: 'stops',
+  terminate: 'stops',
+  stop: 'stops',
+  upgrade: 'stops',
+  deletePod: 'stops',
+  rollingUpdate: 'stops',
+  drain: 'stops',
+  scale: 'stops',
+  pause: 'stalls',
+  slow: (entry) => ({ does: 'slows', delayMs: amount(entry, 'times') - 1 }),
+  slowDisk: (entry) => ({ does: 'slows', delayMs: amount(entry, 'byMs') }),
+  stuckDisk: 'slows',
+  partition: 'cuts',
+  clog: (entry) => ({ does: 'delays', delayMs: amount(entry, 'delayMs') }),
+  jitter: (entry) => ({ does: 'delays', delayMs: amount(entry, 'upToMs') }),
+  lossy: (entry) => ({ does: 'delays', delayMs: retransmissionsMs(amount(entry, 'percent') / 100) }),
+  bandwidth: (entry) => ({ does: 'delays', delayMs: (QUEUED_BYTES * MS_PER_SECOND) / amount(entry, 'bytesPerSecond') }),
+  reset: 'resets',
+  silentNames: 'failsNames',
+  slowNames: (entry) => ({ does: 'failsNames', delayMs: amount(entry, 'delayMs') }),
+  wrongName: 'failsNames',
+  point: 'orders',
+  drift: (entry) => ({ does: 'movesClock', delayMs: (Math.abs(amount(entry, 'ppm')) * TIMEOUT_MS) / 1e6 }),
+  clockJump: (entry) => {
+    const byMs = amount(entry, 'byMs');
+    return { does: 'movesClock', lastsMs: byMs < 0 ? -byMs : Math.min(byMs, TILT_MS) };
+  },
+  fullDisk: 'failsDisk',
+  ioError: 'failsDisk',
+  lyingFsync: 'lies',
+  tornWrites: 'damages',
+  undoneRename: 'damages',
+  bitRot: () => ({ does: 'damages', lastsMs: Infinity }),
+  command: ofCommand,
+  promote: 'orders',
+  follow: 'orders',
+  addNode: 'orders',
+  moveReplica: 'orders',
+  moveSlots: 'movesSlots',
+  fixSlots: 'movesSlots',
+  removeNode: 'movesSlots',
+  boot: 'repairs',
+  start: 'repairs',
+  heal: 'repairs',
+  repair: 'repairs',
+};
+
+export const effectOf = (entry: PlanEntry): Effect => {
+  const row = Object.hasOwn(EFFECTS, entry.do) ? EFFECTS[entry.do as KindName] : 'nothing';
+  return typeof row === 'string' ? { does: row } : row(entry);
+};

@@ -1,0 +1,176 @@
+/**
+ * The one account of a run that every report renders: its outcome, its setup, its events and their reasons.
+ *
+ * Always holds: each event restates a step of the explanation, and each fault that is named is an event.
+ */
+import { assert } from '../../engine/core/errors.ts';
+import { groupBy } from '../groupBy.ts';
+import { type RunOutcome, type Statement, statement } from '../outcome/outcome.ts';
+import { LATE_MS } from '../outcome/spans.ts';
+import { ownViolations } from '../outcome/violations.ts';
+import { type Phrase, allOf, phrase } from '../text/phrase.ts';
+import { type Course, isOneOf } from './course.ts';
+import type { HarmName, Harms } from './harms.ts';
+import { type HeadLine, headlineOf } from './headline.ts';
+import { lossReasonsOf } from './lossAccount.ts';
+import { failedMs } from './outageSteps.ts';
+import { type Draft, justBefore } from './step.ts';
+import { namesPhrase, sentenceOf, stepPhrases } from './stepWords.ts';
+import { disturbedMs, endsOf } from './symptoms.ts';
+
+/** One event of an account. */
+export interface AccountEvent extends Statement {
+  readonly atMs: number;
+  /** The step that it restates, as an index. */
+  readonly step: number;
+  /** Marks an injected fault, or the loss of acknowledged writes. */
+  readonly mark?: 'fault' | 'lost';
+  /** A report without room for all events keeps those of the highest rank. Those below 0 are details. */
+  readonly rank: number;
+}
+
+/** What happened in a run, for people. */
+export interface RunAccount {
+  /** The outcome, the gravest harm first. Empty if only a trace is left. */
+  readonly headline: readonly HeadLine[];
+  /** For each harm, the faults that can explain it, as indexes of steps. Only `--why` shows which of several matter. */
+  readonly faults: Readonly<Record<HarmName, readonly number[]>>;
+  readonly setup: Statement;
+  /** Sorted by time. */
+  readonly events: readonly AccountEvent[];
+  /** The rules of Redis behind the loss, and where the downtime went. */
+  readonly reasons: readonly Statement[];
+}
+
+/** Steps below `major` are details, and those up to `repeated` are not told. */
+const WEIGHT = { major: 50, repeated: 22 } as const;
+const SAME_MS = 100;
+/** What a step's rank gains on its weight. */
+const BONUS = { harm: 200, cause: 100 } as const;
+/** The titles of these steps say too little without their detail. So do those of all blockers. */
+const DETAILED: Parameters<typeof isOneOf>[1] = [
+  ...(['clockJump', 'wrongName', 'bitRot', 'upgrade', 'moveSlots', 'fixSlots', 'scale', 'recreate'] as const),
+  ...([
+    'ended',
+    'exited.crashed',
+    'operated',
+    'overflowed',
+    'unsynced',
+    'violated',
+    'lockHeld',
+    'doomed.waited',
+  ] as const),
+  ...(['suspected.unfit', 'promoted.stale', 'promoted.moved', 'discarded.later'] as const),
+];
+
+/** `steps`: all steps of the explanation, in their order. */
+export const accountOf = (course: Course, steps: readonly Draft[], harms: Harms): RunAccount => {
+  const { outcome } = course.report;
+  const indexesOf = (name: HarmName): readonly number[] =>
+    harms.faults[name].map(({ step }) => steps.indexOf(step)).filter((index) => index >= 0);
+  const { circumstance = null, time = null } = harms.downtime ?? {};
+  const isTold = [...harms.steps].some((step) =>
+    isOneOf(step, ['unsynced', 'loop', 'newId', 'followsItself', 'orderRefused']),
+  );
+  const reasons = [...lossReasonsOf(course.report), circumstance, time, isTold ? null : harms.unsynced];
+  return {
+    headline: outcome === undefined ? [] : headlineOf(course, outcome, harms),
+    faults: {
+      loss: indexesOf('loss'),
+      downtime: indexesOf('downtime'),
+      violation: indexesOf('violation'),
+      redundancy: indexesOf('redundancy'),
+    },
+    setup: statement(setupOf(course, outcome)),
+    events: eventsOf(course, steps, harms),
+    reasons: reasons.flatMap((reason) => (reason ? [statement(reason)] : [])),
+  };
+};
+
+const setupOf = (course: Course, outcome: RunOutcome | undefined): Phrase => {
+  const { dataNodes, sentinels, proxies, report } = course;
+  const apps = report.apps?.length ?? 0;
+  // The nodes of a cluster start as primaries, and a pod may start late.
+  const atMs = Math.min(
+    course.endMs,
+    justBefore(disturbedMs(course)),
+    ...course.steps.filter((step) => isOneOf(step, ['promoted'])).map((step) => justBefore(step.atMs)),
+  );
+  const first = course.primariesAt(atMs);
+  const count = (
+    code: `story.${'replicas' | 'sentinels' | 'proxies' | 'clients' | 'apps'}`,
+    number: number,
+  ): readonly Phrase[] => (number === 0 ? [] : [phrase(code, { count: number })]);
+  const servers = [
+    course.isCluster
+      ? phrase('account.cluster', { count: first.length })
+      : phrase('account.primaries', { count: first.length, names: namesPhrase(first) }),
+    ...count('story.replicas', dataNodes.length - first.length),
+    ...count('story.sentinels', sentinels.length),
+    ...count('story.proxies', proxies.length),
+  ];
+  const load = [
+    ...count('story.clients', course.clients.length - apps),
+    ...count('story.apps', apps),
+    ...(outcome?.data.measured === true ? [phrase('account.acknowledged', { count: report.ledger.acknowledged })] : []),
+  ];
+  return {
+    code: '{parts}',
+    values: { parts: allOf([allOf(servers, 'list'), ...(load.length === 0 ? [] : [allOf(load, 'list')])]) },
+  };
+};
+
+const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readonly AccountEvent[] => {
+  const named = Object.values(harms.faults).flat();
+  const results = new Set([
+    ...named.map(({ step }) => step),
+    ...harms.losses,
+    ...harms.anomalies.slice(0, 1),
+    ...harms.outages.slice(0, 1).map(({ step }) => step),
+  ]);
+  const causes = new Set([...harms.steps, ...endsOf(course, named, course.endMs)]);
+  const violations = ownViolations(course.report).map(({ name }) => name);
+  // The headline says what was lost before the faults, and the loss is all that a group without failures suffered.
+  const redundant = [
+    course.last(['doomed'], justBefore(disturbedMs(course))),
+    ...harms.outages.flatMap(({ group, step }) => (failedMs(course, group) < LATE_MS ? [step] : [])),
+  ];
+  const rankOf = (step: Draft): number | null => {
+    const { weight, planIndexes, tone, part, about } = step;
+    if (results.has(step)) return weight + BONUS.harm;
+    const isPlanned = planIndexes.length > 0 || isOneOf(step, ['over']);
+    if (causes.has(step) && isPlanned) return Math.max(weight, WEIGHT.major) + BONUS.cause;
+    // No other step tells that a sentinel or a proxy is started.
+    if (isOneOf(step, ['start', 'boot'])) return about.some((node) => course.dataNodes.includes(node)) ? null : 0;
+    if (weight <= WEIGHT.repeated || isOneOf(step, ['begins', 'ends'])) return null;
+    if (isOneOf(step, ['violated']) && !violations.includes(String(step.values['check']))) return null;
+    if (redundant.includes(step)) return -1;
+    const isLasting = isOneOf(step, ['served']) || tone === 'loss';
+    if (weight < WEIGHT.major && !isPlanned && !isLasting) return weight - WEIGHT.major;
+    if (causes.has(step) || isLasting) return weight + BONUS.cause;
+    return part === 'blocker' ? weight - BONUS.cause : weight;
+  };
+  const events = steps.flatMap((step, index): readonly AccountEvent[] => {
+    const rank = rankOf(step);
+    const isFault =
+      step.planIndexes.length > 0 &&
+      course.faults.some((fault) => fault.step === step && (named.includes(fault) || fault.isFault));
+    const mark = harms.losses.includes(step) ? 'lost' : isFault ? 'fault' : undefined;
+    return rank === null
+      ? []
+      : [{ atMs: step.atMs, step: index, ...(mark && { mark }), rank, ...statement(lineOf(course, step)) }];
+  });
+  assert(
+    named.every(({ step }) => step.atMs > course.endMs || events.some((event) => steps[event.step] === step)),
+    'a named fault is an event',
+  );
+  // Several nodes may do the same at about the same time.
+  return groupBy(events, ({ text }) => text)
+    .flatMap((same) => same.filter(({ atMs }, index) => atMs - (same[index - 1]?.atMs ?? -Infinity) >= SAME_MS))
+    .sort((left, right) => left.step - right.step);
+};
+
+const lineOf = ({ report }: Course, step: Draft): Phrase => {
+  const isRefused = step.planIndexes.some((index) => report.strikes[index]?.refused === true);
+  return step.part === 'blocker' || isRefused || isOneOf(step, DETAILED) ? sentenceOf(step) : stepPhrases(step).title;
+};

@@ -1,0 +1,165 @@
+/** The outcome of a run in whole sentences, the gravest harm first, each with the faults that explain it. */
+import { probesLostMs } from '../outcome/availability.ts';
+import { type RunOutcome, type SummaryLine, statement } from '../outcome/outcome.ts';
+import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
+import { type Phrase, phrase } from '../text/phrase.ts';
+import { duration, extentPhrase, instant } from '../text/wording.ts';
+import type { Course } from './course.ts';
+import type { HarmName, Harms } from './harms.ts';
+import { type Outage, failedMs, isEveryone } from './outageSteps.ts';
+import type { Draft } from './step.ts';
+import { namesPhrase, stepPhrases } from './stepWords.ts';
+
+export type HeadLine = SummaryLine<HarmName>;
+
+/** A sentence without its full stop. `isHarm`: it gets a cause. */
+interface Claim extends Pick<HeadLine, 'topic' | 'tone'> {
+  readonly claim: Phrase;
+  readonly isHarm?: true;
+  readonly isKnown?: false;
+}
+
+/** More faults are counted. The events mark them. */
+const NAMED_MAX = 3;
+
+export const headlineOf = (course: Course, outcome: RunOutcome, harms: Harms): readonly HeadLine[] => {
+  const [data, service] = [dataClaims(course, outcome), serviceClaims(course, outcome, harms)];
+  const [violation, redundancy] = [violationClaims(harms), redundancyClaims(course, harms)];
+  const isEndless = service[0]?.tone === 'bad';
+  const claims = [
+    ...(isEndless ? [...service, ...data, ...violation] : [...data, ...violation, ...service]),
+    ...redundancy,
+  ];
+  const orderOf = ({ tone, isKnown }: Claim): number => (tone === 'good' ? 2 : Number(isKnown === false));
+  let named = '';
+  const told = new Set<string>();
+  return claims
+    .toSorted((left, right) => orderOf(left) - orderOf(right))
+    .map(({ topic, tone, claim, isHarm }) => {
+      const faults = new Map(
+        (isHarm ? harms.faults[topic] : []).map(({ step }) => [keyOf(step), stepPhrases(step).clause]),
+      );
+      const keys = [...faults.keys()];
+      const isNew =
+        topic === 'redundancy' ? keys.some((key) => !told.has(key)) : keys.length > 0 && keys.join() !== named;
+      if (isNew) named = keys.join();
+      for (const key of keys) told.add(key);
+      const isUnexplained = isHarm && faults.size === 0 && course.faults.length > 0 && topic !== 'redundancy';
+      const sentence = isNew
+        ? phrase('account.after', { claim, faults: faultsPhrase([...faults.values()]) })
+        : phrase(isUnexplained ? 'account.unexplained' : 'account.sentence', { claim });
+      return { topic, tone, ...statement(sentence) };
+    });
+};
+
+/** A fault that is repeated is named once. */
+const keyOf = ({ code, about, values }: Draft): string => JSON.stringify([code, about, values['command']]);
+
+const faultsPhrase = (clauses: readonly Phrase[]): Phrase => {
+  const [first, ...others] = clauses as [Phrase, ...Phrase[]];
+  if (clauses.length > NAMED_MAX) return phrase('account.moreFaults', { first, count: others.length });
+  return others.reduce((before, second) => phrase('account.andAfter', { first: before, second }), first);
+};
+
+const dataClaims = (
+  { report: { ledger } }: Course,
+  { data, availability, restarted }: RunOutcome,
+): readonly Claim[] => {
+  const of = (tone: Claim['tone'], claim: Phrase): Claim => ({ topic: 'loss', tone, claim });
+  const writes = data.measured ? data.value.writes : ledger.lost;
+  const lost: readonly Claim[] =
+    writes === 0 ? [] : [{ ...of('bad', phrase('account.lost', { writes })), isHarm: true }];
+  if (!data.measured)
+    return [
+      ...lost,
+      { ...of('warning', phrase('account.lossUnknown', { reason: data.reason.phrase })), isKnown: false },
+    ];
+  const { extent, losses, atSize } = data.value;
+  const probedMs = probesLostMs(availability);
+  const isTold = (extent !== 'isolated' && extent !== 'scattered') || atSize !== undefined;
+  const size = phrase(losses > 1 ? 'account.worstExtent' : 'account.extent', {
+    losses,
+    extent: extentPhrase(data.value),
+  });
+  return [
+    ...lost,
+    ...(writes > 0 && isTold ? [of('bad', size)] : []),
+    ...(writes > 0 ? [] : [of('good', phrase('account.kept'))]),
+    ...(writes > 0 || probedMs === 0
+      ? []
+      : [of('warning', phrase('account.probesLost', { time: duration(probedMs) }))]),
+    ...(restarted.length === 0
+      ? []
+      : [of(writes > 0 ? 'warning' : 'good', phrase('account.readBack', { nodes: namesPhrase(restarted) }))]),
+  ];
+};
+
+const serviceClaims = (
+  course: Course,
+  { availability }: RunOutcome,
+  { outages, downtime }: Harms,
+): readonly Claim[] => {
+  const of = (tone: Claim['tone'], claim: Phrase): Claim => ({ topic: 'downtime', tone, claim });
+  const unknown = [availability.downtime, ...availability.groups.map((group) => group.downtime)].find(
+    (one) => !one.measured,
+  );
+  const main = downtime === undefined ? undefined : outages[0];
+  // Other clients are told of if they were worse off.
+  const other = outages.find(
+    (one) =>
+      one.group !== main?.group &&
+      (main === undefined || failedMs(course, one.group) >= failedMs(course, main.group) + LATE_MS),
+  );
+  const told = [main, other].flatMap((outage) => (outage === undefined ? [] : [outageClaim(course, outage)]));
+  return [
+    ...told.map((claim, index): Claim => (index === 0 ? { ...claim, isHarm: true } : claim)),
+    ...(unknown?.measured === false
+      ? [
+          {
+            ...of('warning', phrase('account.downtimeUnknown', { reason: unknown.reason.phrase })),
+            isKnown: false,
+          } as const,
+        ]
+      : []),
+    ...(told.length === 0 && unknown === undefined ? [of('good', phrase('account.served'))] : []),
+  ];
+};
+
+const outageClaim = (course: Course, { group, step }: Outage): Claim => {
+  const { outages, discarded } = group;
+  const last = outages.at(-1);
+  const writes = isEveryone(course, group, step.about)
+    ? phrase('account.writes')
+    : phrase('account.writesOf', { who: step.values['who'] as Phrase });
+  const failed = phrase(discarded.length === 0 ? 'account.failed' : 'account.failedOrLost', { writes });
+  if (last?.toMs === null)
+    return {
+      topic: 'downtime',
+      tone: 'bad',
+      claim: phrase('account.endless', { failed, since: instant(last.fromMs) }),
+    };
+  const time = duration(lengthWithin(outages, 0, course.endMs));
+  const claim = phrase(outages.length > 1 ? 'account.outages' : 'account.outage', {
+    failed,
+    time,
+    count: outages.length,
+  });
+  return { topic: 'downtime', tone: 'warning', claim };
+};
+
+const violationClaims = ({ violated, anomalies }: Harms): readonly Claim[] => {
+  if (violated === undefined) return [];
+  const claim =
+    violated.lock === undefined ? phrase('account.violated', { check: violated.name }) : phrase('account.lock');
+  return [{ topic: 'violation', tone: 'bad', claim, ...(anomalies.length > 0 && { isHarm: true }) }];
+};
+
+/** Without a primary, no replica can be in sync, which adds nothing. */
+const redundancyClaims = (course: Course, { outages }: Harms): readonly Claim[] => {
+  const { missing, endMs } = course;
+  if (missing.length === 0 || outages[0]?.span.toMs === null) return [];
+  const up = missing.filter((node) => course.isUp(node, endMs));
+  const code =
+    up.length === 0 ? 'account.down' : up.length === missing.length ? 'account.unsynced' : 'account.degraded';
+  return [{ topic: 'redundancy', tone: 'warning', claim: phrase(code, { nodes: namesPhrase(missing) }), isHarm: true }];
+};

@@ -1,0 +1,249 @@
+/** The outages of each group of clients, with the faults, the blockers and the repairs that belong to each. */
+import { worstGroup } from '../outcome/availability.ts';
+import type { ClientGroup, Span } from '../outcome/outcome.ts';
+import { LATE_MS, endOf, lengthWithin, without } from '../outcome/spans.ts';
+import type { RunReport } from '../report.ts';
+import { type Phrase, phrase } from '../text/phrase.ts';
+import { loopPhrase } from '../text/wording.ts';
+import { type Course, isOneOf } from './course.ts';
+import { type Draft, type StepFact, draft, justBefore, rejectionOf } from './step.ts';
+import { areNumbered, namesPhrase } from './stepWords.ts';
+import { type Fault, endsOf, faultsBehind, faultsOf, isFailing } from './symptoms.ts';
+
+const WEIGHT = { stuck: 95, served: 78, further: 48, begun: 28 } as const;
+/** Only the longest outages of a group become steps. */
+const OUTAGES_MAX = 6;
+/** Clients find a repaired deployment within this time. */
+export const RECOVERY_MS = 15_000;
+/** They say only that there was no reply. */
+const SILENCES: readonly string[] = ['timeout', 'disconnected'];
+
+export interface Outage {
+  readonly group: ClientGroup;
+  readonly span: Span;
+  /** It tells the end of the outage, or that there is none. */
+  readonly step: Draft;
+}
+
+/** A time in which a fault kept a group's writes from their primary. */
+export interface Hold {
+  readonly fault: Fault;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** The first is the longest of the group that the deployment's downtime is taken from. */
+export const addOutageSteps = (course: Course): readonly Outage[] => {
+  const groups = course.report.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
+  const worst = worstGroup(groups);
+  const lengthOf = (span: Span): number => Math.min(course.endMs, endOf(span) - span.fromMs);
+  const isLike = (one: Span, other: Span): boolean =>
+    Math.abs(one.fromMs - other.fromMs) < LATE_MS &&
+    (one.toMs === other.toMs || Math.abs(endOf(one) - endOf(other)) < LATE_MS);
+  const told: Outage[] = [];
+  for (const group of groups.toSorted((left, right) => Number(right === worst) - Number(left === worst))) {
+    const spans = group.outages
+      .toSorted((left, right) => lengthOf(right) - lengthOf(left))
+      .filter((span, rank) => lengthOf(span) >= LATE_MS || (rank === 0 && group === worst))
+      .filter((span) => !told.some((other) => isLike(span, other.span)));
+    for (const [rank, span] of spans.slice(0, OUTAGES_MAX).entries()) {
+      const isMain = rank === 0 && (group === worst || group.discarded.length === 0);
+      told.push({ group, span, step: addOutage(course, group, span, isMain) });
+    }
+  }
+  return told;
+};
+
+/** The servers that a group's writes go to, whether or not they are up. */
+const serversOf = (course: Course, { members }: ClientGroup, atMs: number): readonly string[] => {
+  const { clients, probes } = course.scenario.workload;
+  return [
+    ...course.rightfulAt(atMs),
+    ...course.proxies,
+    ...[...clients, ...probes].flatMap(({ name, server }) =>
+      members.includes(name) ? (server?.split(':')[0] ?? []) : [],
+    ),
+    ...(course.report.apps ?? []).flatMap(({ name, outageSource }) =>
+      members.includes(name) ? (outageSource?.server ?? []) : [],
+    ),
+  ];
+};
+
+/** The faults with which an outage began, and those that took over when these ended or their primary was replaced. */
+export const holdsOf = (course: Course, group: ClientGroup, span: Span): readonly Hold[] => {
+  const holds: Hold[] = [];
+  for (
+    let fromMs = span.fromMs, isFirst = true;
+    isFirst || fromMs < Math.min(endOf(span), course.endMs) - LATE_MS;
+    isFirst = false
+  ) {
+    const nodes = serversOf(course, group, isFirst ? justBefore(fromMs) : fromMs);
+    const faults = faultsBehind(course, {
+      is: isFirst ? 'unserved' : 'unreachable',
+      nodes,
+      // The primaries of a cluster must also reach each other.
+      peers: [...group.members, ...course.proxies, ...(course.isCluster ? nodes : [])],
+      // A client notices a fault with its next write, or has sent one just before it.
+      sinceMs: isFirst ? fromMs - LATE_MS : fromMs + 1,
+      atMs: fromMs + LATE_MS,
+    });
+    const promotion = course.first(['promoted'], fromMs + 1);
+    const found = faults.map((fault) => ({
+      fault,
+      fromMs,
+      toMs: Math.min(fault.untilMs, promotion?.atMs ?? Infinity),
+    }));
+    holds.push(...found);
+    const nextMs = Math.max(fromMs, ...found.map(({ toMs }) => toMs));
+    fromMs = nextMs > fromMs ? nextMs : (promotion?.atMs ?? Infinity);
+  }
+  return holds;
+};
+
+/** The clients of a group that were running in an outage. In a cluster, one may use only shards that stay available. */
+const clientsOf = (course: Course, { kind, members }: ClientGroup, { fromMs, toMs }: Span): readonly string[] => {
+  const { clients = [], ledger } = course.report;
+  const isActive = (name: string): boolean => {
+    const spec = course.scenario.workload.clients.find((client) => client.name === name);
+    const lastMs = Math.min(toMs ?? Infinity, course.clientsEndMs - 1);
+    return (spec?.fromMs ?? 0) < (toMs ?? Infinity) && (spec?.untilMs ?? Infinity) > Math.max(fromMs, lastMs);
+  };
+  const isSpared = (name: string): boolean =>
+    course.isCluster &&
+    clients.some((one) => one.name === name && one.outageMs === 0 && Object.keys(one.errors).length === 0) &&
+    ledger.lostWrites.every(({ client }) => client !== name);
+  return members.filter(
+    (name) => course.clients.includes(name) && (kind !== 'zone' || (isActive(name) && !isSpared(name))),
+  );
+};
+
+/** What happened during an outage does not explain why it began. */
+export const isAfterFault = (course: Course, { span, step }: Outage): boolean =>
+  faultsOf(course, [step]).some((fault) => fault.step.atMs <= span.fromMs + LATE_MS);
+
+/** The time in which a group's writes failed or waited, without that in which they were acknowledged and lost. */
+export const failedMs = ({ endMs }: Course, { outages, discarded }: ClientGroup): number =>
+  lengthWithin(without(outages, discarded), 0, endMs);
+
+/** `clients`: those of the group that an outage affects. */
+export const isEveryone = (
+  { report, isCluster, clients: all }: Course,
+  group: ClientGroup,
+  clients: readonly string[],
+): boolean =>
+  group.kind !== 'application' &&
+  (all.every((name) => clients.includes(name)) ||
+    (report.outcome?.availability.groups.length === 1 &&
+      (clients.length === 0 ||
+        (!isCluster && clients.length === group.members.filter((name) => all.includes(name)).length))));
+
+/** `the clients`, `the other 2 clients`, or the names that the user gave them. */
+const whoOf = (course: Course, group: ClientGroup, clients: readonly string[]): Phrase => {
+  const { groups = [] } = course.report.outcome?.availability ?? {};
+  const [count, all] = [clients.length, course.clients.length];
+  if (!areNumbered(clients)) return namesPhrase(clients);
+  if (isEveryone(course, group, clients)) return phrase('story.who.all', { count: all });
+  if (count === 0)
+    return groups.filter(({ kind }) => kind === 'zone').length > 1
+      ? phrase('group.zone', { name: group.name })
+      : phrase('story.who.probe');
+  if (group.isCutOff) return phrase('story.who.cutOff', { count });
+  const isolated = groups.flatMap(({ isCutOff, members }) => (isCutOff ? members : []));
+  const isRest = course.clients.every((name) => clients.includes(name) || isolated.includes(name));
+  return isRest ? phrase('story.who.others', { count }) : phrase('story.who.part', { count, all });
+};
+
+const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first' | 'all', readonly Draft[]> => {
+  const { fromMs, toMs } = span;
+  const atMs = toMs ?? course.endMs;
+  const within = course.steps.filter((step) => step.atMs >= fromMs - LATE_MS && step.atMs <= atMs);
+  const blockers = course.steps.filter((step) => {
+    const untilMs = course.untilMs.get(step) ?? step.atMs;
+    if (step.part !== 'blocker' || step.atMs > atMs) return false;
+    const error = rejectionOf(step);
+    if (error === undefined) return step.code === 'expired' ? toMs === null : untilMs >= fromMs;
+    // A server that these clients do not use, or cannot reach, rejects others.
+    const nodes = step.about;
+    const isUsed =
+      error === 'READONLY' || [step.atMs, untilMs].some((ms) => serversOf(course, group, ms).includes(nodes[0] ?? ''));
+    const isCut = faultsBehind(course, { is: 'unreachable', nodes, peers: group.members, atMs: step.atMs }).some(
+      ({ does, untilMs: endMs }) => does === 'cuts' && endMs >= untilMs,
+    );
+    return isUsed && !isCut && untilMs >= (toMs === null && error === 'LOADING' ? atMs - RECOVERY_MS : fromMs);
+  });
+  const promotions = within.filter((step) => isOneOf(step, ['promoted']));
+  const demotion = course.last(['demoted'], fromMs + LATE_MS / 10, (step) => within.includes(step));
+  const recorded = [...blockers, ...promotions, ...(demotion === undefined ? [] : [demotion])];
+  const known = faultsOf(course, recorded);
+  const holds = holdsOf(course, group, span).filter(
+    ({ fault }) => isFailing(fault) || known.length === 0 || known.includes(fault),
+  );
+  const faults = [...known, ...holds.map(({ fault }) => fault)];
+  const isOfFault = ({ causes }: Draft): boolean => faults.some(({ step }) => causes.includes(step));
+  // After an unhindered failover, only a DNS record or a proxy still has to change.
+  const isHindered = promotions.every((promotion) => blockers.some((step) => step.atMs < promotion.atMs));
+  const repair = course.latest(
+    atMs,
+    (step) =>
+      step.atMs >= Math.max(fromMs, atMs - RECOVERY_MS) &&
+      (isOneOf(step, ['point', 'endpointMoved', 'routed']) ||
+        (isHindered && (isOneOf(step, ['demoted', 'fixSlots']) || (isOneOf(step, ['back']) && isOfFault(step))))),
+  );
+  const ends = isHindered ? endsOf(course, faults, atMs).filter((end) => within.includes(end)) : [];
+  return {
+    first: holds.filter((hold) => hold.fromMs === fromMs).map(({ fault }) => fault.step),
+    all: [...holds.map(({ fault }) => fault.step), ...recorded, ...ends, ...(repair === undefined ? [] : [repair])],
+  };
+};
+
+const addOutage = (course: Course, group: ClientGroup, span: Span, isMain: boolean): Draft => {
+  const { fromMs, toMs } = span;
+  const atMs = toMs ?? course.endMs;
+  const clients = clientsOf(course, group, span);
+  const who = whoOf(course, group, clients);
+  const outage: StepFact = { is: 'outage', group: group.name, clients, fromMs, toMs };
+  const causes = causesOf(course, group, span);
+  const hasDiscards = group.discarded.some((lost) => lost.fromMs < atMs && endOf(lost) > fromMs);
+  const error = frequentError(course.report, clients);
+  const facts = error === null ? [outage] : [outage, { is: 'frequentError', clients, error } as const];
+  const how = phrase(hasDiscards ? 'story.how.discarded' : 'story.how.failed');
+  const values = { who, how: error === null ? how : phrase('story.how.error', { how, error }) };
+  const common = { about: clients, facts, causes: causes.all };
+  if (!hasDiscards)
+    course.add(
+      draft({ atMs: fromMs }, 'outage', WEIGHT.begun, { ...common, tone: 'outage', values, causes: causes.first }),
+    );
+  if (toMs !== null)
+    return course.add(
+      draft({ atMs }, 'served', isMain ? WEIGHT.served : WEIGHT.further, {
+        ...common,
+        tone: 'good',
+        values: {
+          ...values,
+          forMs: toMs - fromMs,
+          state: phrase(hasDiscards ? 'story.state.kept' : 'story.state.working'),
+        },
+      }),
+    );
+  const verdict = course.report.verdicts.find(({ name }) => name === 'service-restored');
+  const [loop] = course.report.outcome?.size?.loops ?? [];
+  const excuse = verdict?.excusePhrase ?? verdict?.excuse ?? (loop === undefined ? undefined : loopPhrase(loop));
+  return course.add(
+    draft({ atMs }, excuse === undefined ? 'stuck' : 'stuck.excused', WEIGHT.stuck, {
+      ...common,
+      part: excuse === undefined ? 'event' : 'blocker',
+      tone: 'outage',
+      values: { ...values, fromMs, ...(excuse === undefined ? {} : { excuse }) },
+    }),
+  );
+};
+
+/** The error that these clients got most often, unless that is the lack of a reply. */
+const frequentError = ({ clients = [], apps = [] }: RunReport, names: readonly string[]): string | null => {
+  const counts = new Map<string, number>();
+  for (const { name, errors } of [...clients, ...apps])
+    if (names.includes(name))
+      for (const [error, count] of Object.entries(errors)) counts.set(error, (counts.get(error) ?? 0) + count);
+  const [[error] = []] = [...counts].sort(([, left], [, right]) => right - left);
+  return error === undefined || SILENCES.includes(error) ? null : error;
+};

@@ -1,0 +1,158 @@
+/**
+ * Which faults explain a symptom. No other code links a step to a fault.
+ *
+ * Always holds: a fault is returned only if it was in effect, hit that node or link, has an effect that produces the
+ * symptom, and was large enough for it. `test/gate/story` checks that harmless steps change no cause.
+ */
+import type { Does, Effect } from '../fault/effects.ts';
+import { LATE_MS } from '../outcome/spans.ts';
+import type { Course } from './course.ts';
+import { type Draft, justBefore } from './step.ts';
+
+/** A step of the plan, or the end of a process, with what it did to whom. */
+export interface Fault extends Effect {
+  readonly step: Draft;
+  readonly untilMs: number;
+  /** It is an injected fault or stops a process, and is no other action of an operator. */
+  readonly isFault?: boolean;
+  /** Processes and machines. */
+  readonly nodes: readonly string[];
+  /** If it affects only the links between these groups. */
+  readonly sides?: readonly (readonly string[])[] | undefined;
+}
+
+const FAILING: readonly Does[] = ['stops', 'stalls', 'cuts'];
+const DEGRADING: readonly Does[] = ['delays', 'slows', 'failsNames', 'movesClock', 'resets', 'locksOut'];
+const ORDERS: readonly Does[] = ['failsOver', 'orders'];
+
+type SymptomName =
+  | ('down' | 'crashed' | 'unhealthy' | 'silent' | 'unreachable' | 'unserved' | 'unsynced' | 'tilted' | 'refusing')
+  | (
+      | 'limited'
+      | 'unwritten'
+      | 'unsaved'
+      | 'forgotten'
+      | 'damaged'
+      | 'overwritten'
+      | 'migrated'
+      | 'ordered'
+      | 'failedOver'
+    );
+
+/** The effects that produce each symptom. Those of a later list count only if no earlier one does. */
+const CAUSES: Readonly<Record<SymptomName, readonly (readonly Does[])[]>> = {
+  down: [['stops']],
+  crashed: [['stops', 'failsDisk', 'damages']],
+  unhealthy: [
+    ['stops', 'stalls'],
+    ['slows', 'failsDisk', 'locksOut', 'limitsWrites'],
+  ],
+  silent: [FAILING, DEGRADING],
+  unreachable: [FAILING],
+  unserved: [FAILING, [...DEGRADING, ...ORDERS, 'failsDisk', 'limitsWrites', 'movesSlots']],
+  unsynced: [[...FAILING, 'resets', 'orders', 'failsDisk', 'locksOut', 'limitsSync'], DEGRADING],
+  tilted: [
+    ['stalls', 'movesClock'],
+    ['slows', 'failsNames'],
+  ],
+  refusing: [['locksOut', 'failsDisk', 'stalls']],
+  limited: [['limitsWrites']],
+  unwritten: [['failsDisk'], ['slows'], ['setsPersistence']],
+  unsaved: [['setsPersistence']],
+  forgotten: [['lies']],
+  damaged: [['damages']],
+  overwritten: [['writes'], ['stalls']],
+  migrated: [['movesSlots'], ORDERS],
+  ordered: [ORDERS],
+  failedOver: [['failsOver']],
+};
+
+export interface Symptom {
+  readonly is: SymptomName;
+  /** The nodes that show it, and those that they needed to reach. */
+  readonly nodes: readonly string[];
+  readonly peers?: readonly string[];
+  /** A cause was in effect at some time from `sinceMs` to `atMs`. */
+  readonly atMs: number;
+  readonly sinceMs?: number;
+  /** A stall or a delay that is shorter does not explain it. */
+  readonly needsMs?: number;
+}
+
+/** Effects that do harm by how long they hold things up. */
+export const HOLDING: readonly Does[] = ['stalls', 'cuts', 'delays', 'slows', 'failsNames', 'movesClock'];
+
+const hits = ({ nodes: own, sides }: Fault, { nodes, peers = [] }: Symptom): boolean => {
+  if (sides === undefined) return [...nodes, ...peers].some((node) => own.includes(node));
+  const sidesOf = (names: readonly string[]): readonly (readonly string[])[] =>
+    sides.filter((side) => names.some((name) => side.includes(name)));
+  return sidesOf(nodes).some((near) => sidesOf(peers).some((far) => far !== near));
+};
+
+export const faultsBehind = ({ faults }: Course, symptom: Symptom): readonly Fault[] => {
+  const { atMs, sinceMs = atMs, needsMs = LATE_MS / 2 } = symptom;
+  const able = faults.filter((fault) => {
+    const { does, step, untilMs, delayMs = Infinity } = fault;
+    const isLarge = !HOLDING.includes(does) || Math.min(delayMs, untilMs - step.atMs) >= needsMs;
+    return step.atMs <= atMs && untilMs >= sinceMs && isLarge && hits(fault, symptom);
+  });
+  return (
+    CAUSES[symptom.is].map((list) => able.filter(({ does }) => list.includes(does))).find(({ length }) => length > 0) ??
+    []
+  );
+};
+
+export const stepsBehind = (course: Course, symptom: Symptom): readonly Draft[] =>
+  faultsBehind(course, symptom).map(({ step }) => step);
+
+export const behindEnd = (course: Course, node: string, atMs: number): readonly Draft[] =>
+  stepsBehind(course, { is: 'down', nodes: [node], atMs });
+
+export const isFailing = ({ does }: Fault): boolean => FAILING.includes(does);
+
+/** When the first fault began that could disturb anything; Infinity if none did. Before it, servers only start up. */
+export const disturbedMs = (course: Course): number => {
+  const all = [...course.dataNodes, ...course.sentinels];
+  const symptom = { nodes: all, peers: all, sinceMs: 0, atMs: Infinity };
+  const faults = (['unserved', 'unsynced', 'ordered'] as const).flatMap((is) =>
+    faultsBehind(course, { is, ...symptom }),
+  );
+  return Math.min(...faults.map(({ step }) => step.atMs));
+};
+
+/** These steps and all that led to them. */
+export const withCauses = (steps: readonly (Draft | undefined)[]): ReadonlySet<Draft> => {
+  const found = new Set(steps.filter((step) => step !== undefined));
+  for (const step of found) for (const cause of step.causes) found.add(cause);
+  return found;
+};
+
+/**
+ * The faults to which these steps go back, in the order of time. The end of a process that a step of the plan caused
+ * is no fault of its own, and neither is an operator's reaction to a failure.
+ */
+export const faultsOf = (
+  course: Course,
+  steps: readonly (Draft | undefined)[],
+  reactions: readonly Does[] = ['orders'],
+): readonly Fault[] => {
+  const found = withCauses(steps);
+  const own = course.faults.filter(({ step }) => found.has(step) && step.causes.length === 0);
+  const hitsPrimary = ({ nodes, step }: Fault): boolean =>
+    course.rightfulAt(justBefore(step.atMs)).some((node) => nodes.includes(node));
+  const failures = own.filter((fault) => fault.does === 'failsOver' || (isFailing(fault) && hitsPrimary(fault)));
+  const isReaction = (fault: Fault): boolean =>
+    reactions.includes(fault.does) &&
+    failures.some(({ step }) => step.atMs < fault.step.atMs) &&
+    (fault.step.code === 'point' || !hitsPrimary(fault));
+  return own.filter((fault) => !isReaction(fault)).sort((left, right) => left.step.atMs - right.step.atMs);
+};
+
+/** The steps up to a time that tell the end of these faults. */
+export const endsOf = (course: Course, faults: readonly Fault[], atMs: number): readonly Draft[] =>
+  course.steps.filter(
+    (end) =>
+      end.atMs <= atMs &&
+      end.facts.some(({ is }) => is === 'lasted') &&
+      faults.some(({ step }) => end.causes.includes(step)),
+  );

@@ -1,0 +1,94 @@
+/** An account names the faults that did harm, and no others: on the catalogue, and on plans whose faults are known. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { scenarios } from '../../../scenarios/index.ts';
+import { type ExpandedScenario, type RunReport, expandScenario, runScenario } from '../../../sim/index.ts';
+import { resolvedScenario } from '../../simulation/resolved.ts';
+import { SEED } from '../../support/seed.ts';
+import { countOf, sampleOf } from '../../support/shares.ts';
+import { loaded } from '../causes/search.ts';
+import { isHarmed, isSameHarm, namedIn, toldBy } from './oracle.ts';
+import { generatedScenarios, withHarmlessStep } from './plans.ts';
+
+const TIMEOUT = { timeout: 3_600_000 };
+
+const generated = generatedScenarios(countOf(300, 50), SEED);
+const reports = new Map<ExpandedScenario, RunReport>();
+
+const reportOf = (scenario: ExpandedScenario): RunReport => {
+  const report = reports.get(scenario) ?? runScenario(scenario, SEED);
+  reports.set(scenario, report);
+  return report;
+};
+
+const shown = ({ name, plan }: ExpandedScenario): string => `${name} ${JSON.stringify(plan)}`;
+
+describe('a harmless step changes neither the causes nor the consequences', () => {
+  const catalogue = sampleOf(scenarios, 10)
+    .filter(({ name }) => name !== 'cluster/hundred-nodes')
+    .map(({ name }) => expandScenario(resolvedScenario(name), SEED));
+
+  test.each([
+    ['in the catalogue', catalogue],
+    ['in generated plans', generated],
+  ])('%s', TIMEOUT, (_, all) => {
+    const harmed = all.filter((one) => isHarmed(reportOf(one)) && reportOf(one).strikes.some(({ targets }) => targets));
+    let compared = 0;
+    for (const [index, scenario] of harmed.entries()) {
+      const [report, added] = [reportOf(scenario), scenario.plan.length];
+      const longer = withHarmlessStep(scenario, report, SEED + index);
+      const other = runScenario(longer, SEED);
+      if (!isSameHarm(report, other)) continue;
+      compared++;
+      expect.soft(toldBy(other, added), shown(longer)).toEqual(toldBy(report, added));
+    }
+    expect(harmed.length).toBeGreaterThan(all.length / 2);
+    expect(compared).toBeGreaterThan(harmed.length * 0.75);
+  });
+});
+
+test('the only fault of a harmed run is named in at least 95 % of the runs', TIMEOUT, () => {
+  const single = generated.filter((scenario) => scenario.plan.length === 1 && isHarmed(reportOf(scenario)));
+  const missed = single.filter((scenario) => !namedIn(reportOf(scenario)).includes(0));
+  expect(single.length).toBeGreaterThan(generated.length / 5);
+  expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(single.length * 0.05);
+});
+
+test('of several faults, one without which there is no harm is named in at least 95 % of the runs', TIMEOUT, () => {
+  const several = generated.filter((scenario) => scenario.plan.length > 1 && isHarmed(reportOf(scenario)));
+  const needed = several.flatMap((scenario) =>
+    [...scenario.plan.keys()]
+      .filter((index) => !isHarmed(runScenario({ ...scenario, plan: scenario.plan.toSpliced(index, 1) }, SEED)))
+      .map((index) => ({ scenario, index })),
+  );
+  const missed = needed.filter(({ scenario, index }) => !namedIn(reportOf(scenario)).includes(index));
+  expect(needed.length).toBeGreaterThan(several.length / 10);
+  expect(
+    missed.length,
+    missed.map(({ scenario, index }) => `${index} of ${shown(scenario)}`).join('\n'),
+  ).toBeLessThanOrEqual(Math.ceil(needed.length * 0.05));
+});
+
+describe('the account', () => {
+  const runOf = (name: string): RunReport =>
+    runScenario(loaded(JSON.parse(readFileSync(`test/gate/story/cases/${name}.json`, 'utf8')) as object), 1);
+  const summaryOf = ({ outcome }: RunReport): string => outcome?.summary.map(({ text }) => text).join('\n') ?? '';
+
+  test('names a pause, and not the clock drift just after it', () => {
+    const report = runOf('decoy');
+    expect(report.explanation?.account?.headline[0]?.text).toBe('Writes failed for 4.0 s after n1 was paused.');
+    expect(summaryOf(report)).toMatch(/^Cause of the downtime: n1 is paused\. (?!.*drift)/m);
+  });
+
+  test('quotes the last of two values of a setting, as the sentinel uses it', () => {
+    expect(summaryOf(runOf('dup'))).toContain('back within down-after-milliseconds (2000)');
+  });
+
+  test('gives a kill as the reason only of the writes that it lost', () => {
+    const shares = runOf('upgrade-reason').explanation?.accounts?.loss?.shares ?? [];
+    expect(shares.map(({ writes, cause }) => [writes, cause.text])).toEqual([
+      [600, 'replicated, then flushed by a replica for a snapshot that it never loaded'],
+      [449, expect.stringMatching(/^not yet replicated .* n1 was killed because it did not exit within the grace/)],
+    ]);
+  });
+});

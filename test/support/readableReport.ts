@@ -1,0 +1,19 @@
+/** The limits of a run's default report: its size, and the words that only `--verbose` may use. */
+import stringWidth from 'string-width';
+import { runReportText } from '../../scenarios/cli/output/runReport.ts';
+import { styleFor } from '../../scenarios/node/io/tables.ts';
+import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
+
+const INTERNAL =
+  /\b(?:lossy|clog|clockJump|\w+Names|wrongName|(?:slow|stuck|full)Disk|ioError|lyingFsync|tornWrites|undoneRename|bitRot|newAddress|deletePod|rollingUpdate|\w+Slots|\w+Node|moveReplica|no-step-\d|trace hash|Invariants:|Injected:|Scope:|Redundancy:|P\d+\b)|\{\w+[,:|}]|undefined|NaN|story\.|account\./;
+
+/** Empty if the report is within them. Commands may be as long as they are. */
+export const readingProblems = (scenario: ResolvedScenario, report: RunReport): readonly string[] => {
+  const why = report.causes !== undefined;
+  const lines = runReportText(styleFor({}), scenario, report, { why }).split('\n');
+  const prose = lines.filter((line) => !line.includes('npx --no -- faultline'));
+  return [
+    ...(lines.length > (why ? 40 : 30) ? [`${lines.length} lines:\n${lines.join('\n')}`] : []),
+    ...prose.filter((line) => stringWidth(line) > 100 || (report.ok && INTERNAL.test(line))),
+  ];
+};
