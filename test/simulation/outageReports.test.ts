@@ -17,21 +17,21 @@ interface Outage {
 
 const OUTAGES: Readonly<Record<string, Outage>> = {
   'aof-switched-on': {
-    says: [/snapshot that was ignored when the server restarted with appendonly yes/],
+    says: [/starts with appendonly yes loads only its AOF, and ignores the snapshot/],
     never: /without explanation/,
     cause: /^Without the new `appendonly yes` on n1, no write is lost/,
   },
   'writable-replica': {
     says: [
       /never executed by a primary, as happens on a writable replica/,
-      /n1 discards at least 103/,
-      /never recovered, counting lost writes/,
+      /n1 .* discards at least 103/,
+      /failed or were lost from 15\.1 s to the end of the run/,
     ],
     never: /writes on \?|without explanation/,
     cause: /down-after-milliseconds.* no write is lost/,
   },
   'small-replica-evicts': {
-    says: [/n2 is promoted to primary → n2 has lost 772 /, /writes rejected 2\.\d s \(OOM\)/],
+    says: [/n2 is promoted to primary.* n2 has lost 772 /s, /2\.\d s of rejected writes \(OOM\)/],
     never: /n1 has lost/,
     cause: /maxmemory/,
   },
@@ -41,60 +41,62 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     cause: /maxmemory/,
   },
   'majority-returns-late': {
-    says: [/Cause of the downtime: .* n4 does not try to replace n3\. .*cluster-replica-validity-factor/],
-    never: /Cause of the downtime: .*No majority/,
+    says: [/n4 does not try to replace n3\. .*cluster-replica-validity-factor/],
     cause: /cluster-replica-validity-factor/,
   },
   'forced-on-minority': {
-    says: [/Cause of the downtime: n3 cannot reach n1 and n2\. s3 leads a forced failover of n1\./],
+    says: [/after a network split separated n3 .* SENTINEL FAILOVER/, /s3 leads a forced failover of n1/],
     cause: /SENTINEL FAILOVER/,
   },
   'stale-epoch-denied': {
-    says: [/Cause of the downtime: .* denies its vote: slot 0 epoch \(\d+\) > reqEpoch/],
+    says: [/denies its vote: slot 0 epoch \(\d+\) > reqEpoch/],
     never: /does not try to replace/,
     cause: /BUMPEPOCH/,
   },
   'moved-before-sync': { says: [/is promoted before its first sync with n1/], cause: /repl-diskless-sync-delay/ },
   'roles-swapped-by-hand': {
-    says: [/Cause of the downtime: .* sends REPLICAOF to n1\. .* reports itself as a replica/],
+    says: [/after REPLICAOF was sent to n1/, /n1 and n2 replicate from each other/],
     cause: /follow/,
   },
   'link-cut-then-power': {
-    says: [/Cause of the downtime: n1 cannot reach n4\. n1 loses power\./],
+    says: [/after a network split separated n1 from n4, and after n1 lost power/],
     never: /isolated n1/,
     cause: /power/,
   },
   'slow-voters': {
-    says: [/Cause of the downtime: The disk on n2 and n3 slows down\./, /nodes-conf-one-sync/],
-    never: /No failover begins|A fault ends/,
+    says: [/after the disk on n2 and n3 slowed down/, /nodes-conf-one-sync/],
+    never: /No failover begins/,
     cause: /CLUSTER FAILOVER/,
   },
   'promoted-with-full-disk': {
-    says: [/Cause of the downtime: .*n2 rejects writes with MISCONF\..*writes rejected 10\.\d s \(MISCONF\)/],
+    says: [/n2 rejects writes with MISCONF\..* 10\.\d s of rejected writes \(MISCONF\)/s],
     never: /not determined/,
     cause: /save|fullDisk/,
   },
   'sentinels-without-peer-password': { says: [/does not find 2 sentinels that agree/], cause: /sentinel-pass/ },
   'aof-switched-off': {
-    says: [/Cause of the loss: Each lost write was in a snapshot that was ignored/],
+    says: [/after CONFIG SET appendonly no was sent.* ignores the snapshot/s],
     never: /not on disk|after a full sync/,
     cause: /appendonly/,
   },
   'successor-evicts': { says: [/keys that n5 evicted/], cause: /maxmemory/ },
-  'writes-paused': { says: [/Phases: fault in effect [45]\.\d s \(CLIENT PAUSE\)/], cause: /CLIENT PAUSE/ },
+  'writes-paused': {
+    says: [/failed for [45]\.\d s after CLIENT PAUSE.* s with the fault in effect/s],
+    cause: /CLIENT PAUSE/,
+  },
   'hello-channel-denied': {
     says: [/do not reach the quorum|does not find 2/],
     never: /no sentinel lists/,
     cause: /user|auth/,
   },
   'slow-dns-tilt': {
-    says: [/Cause of the downtime: .* enters TILT mode\. .*quorum/, /DNS slows down → s\d enters TILT/],
+    says: [/after DNS slowed down.* enters TILT mode\. .*quorum/s],
     never: /the, name, server/,
     cause: /Without the step/,
   },
   'fixed-address': { says: [/the clients connect only to n1, which is down/], cause: /^Without the step `stop`/ },
   'promoted-then-restarted': {
-    says: [/Each lost write was replicated, then discarded/],
+    says: [/1,160 of the writes were lost because without an AOF/],
     never: /later became a replica/,
     cause: /appendonly|Without the step/,
   },
@@ -107,29 +109,28 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
   },
   'stale-primary-chosen': {
     says: [
-      /detection 6\.\d s .* election 17\.\d s \(failover-timeout 10000\).* primary down 2\.9 s/,
+      /6\.\d s to detect .* 17\.\d s for the election \(failover-timeout 10000\).* 2\.9 s with the primary down/,
       /The sentinels choose n1 to replace n2/,
     ],
-    never: /primary down (?!2\.9 s)/,
+    never: /(?<!2\.9 s) with the primary down/,
     cause: /min-replicas-to-write|Without the step `stop`|failover-timeout/,
   },
   'no-masterauth': {
-    says: [/Cause of the lost redundancy: n1 keeps failing to sync with n2\. .*NOAUTH/],
+    says: [/n1 stayed out of sync/, /n1 keeps failing to sync with n2\. .*NOAUTH/],
     never: /wait for failover-timeout/,
     cause: /^With the password of the data nodes as `masterauth` on n1/,
   },
   'replica-returns-late': {
-    says: [/n1 is back as a primary → Downtime ends/],
-    never: /n5 is back as a replica →/,
+    says: [/after n5 was killed, and after n1 was killed/, /No replica can replace n1/],
     cause: /^Without the step `kill`/,
   },
   'replica-starts-first': {
-    says: [/Cause of the downtime: .* n5 does not try to replace n1\. .*cluster-replica-validity-factor/],
+    says: [/n5 does not try to replace n1\. .*cluster-replica-validity-factor/],
     never: /none that is running/,
     cause: /^Without the step `stop`/,
   },
   'quorum-out-of-reach': {
-    says: [/Cause of the downtime: [^.]+ cannot reach [^.]+\. The sentinels do not reach the quorum/],
+    says: [/after a network split cut off n1.* The sentinels do not reach the quorum/s],
     cause: /^With quorum 1 in place of 2/,
   },
   'sentinels-remembered': {
@@ -139,12 +140,12 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
   },
   'follows-itself': { says: [/n1 is a replica of itself/], cause: /^Without the new `replicaof n1 6379`/ },
   'proxy-keeps-connection': {
-    says: [/haproxy marks n1 as DOWN, but keeps 1 connection/, /FAILOVER sent to n1: OK/],
+    says: [/haproxy marks n1 as DOWN, but keeps 1 connection/, /after FAILOVER was sent to n1/],
     cause: /^With `on-marked-down shutdown-sessions`/,
   },
   'proxy-never-served': {
     says: [
-      /^Downtime: 16\.0 s \(app\)/m,
+      /^Writes failed for 16\.0 s\. No injected fault/,
       /haproxy marks n2 as DOWN/,
       /app already had an outage when the first step began/,
     ],
@@ -153,20 +154,19 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
   },
   'replica-restarts-stale': {
     says: [
-      /250 writes: replicated, but lost by a replica that restarted without it/,
+      /250 of the writes were lost because without an AOF/,
       /n2 is back .* n2 is promoted/s,
-      /Reason: n2 has no AOF/,
-      /SIGKILL/,
+      /after n2 was stopped, and after n1 was stopped/,
     ],
     never: /not promoted|permanently|primary has no AOF/,
     cause: /^With `appendonly yes` in place of `no`, 10 writes are lost instead of 260/,
   },
   'healthy-primaries-listed': {
-    says: [/\(down or out of sync: n1\)/, /detection \d\d\.\d s \(cluster-node-timeout 15000\)/],
+    says: [/^n1 stayed down\./m, /\d\d\.\d s to detect the failure \(cluster-node-timeout 15000\)/],
     cause: /cluster-node-timeout/,
   },
   'new-id-wipes-replica': {
-    says: [/480 of 480 .* the whole dataset/, /lost its nodes\.conf.* no primary is left to vote/],
+    says: [/lost 480 .* the whole dataset/, /lost its nodes\.conf.* the vote of another primary/],
     never: /in sync again/,
     cause: /on a volume that is kept, writes return/,
   },
@@ -176,40 +176,33 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
     cause: /cluster-node-timeout/,
   },
   'full-disk-crash': {
-    says: [/^n1 crashed at 68\.0 s: Replica was unable to write command to disk/m],
+    says: [/68\.0 s +n1 exits with a fatal error\. It logs: Replica was unable to write command to disk/m],
     cause: /^Without `save 10 1` on n1, n2 \(default: `3600 1 300 100 60 10000`\)/,
   },
-  'script-outlasts-detection': { says: [/An operator sends EVAL .* detection 3\.\d s/], never: /BUSY/, cause: /EVAL/ },
+  'script-outlasts-detection': { says: [/An operator sends EVAL .* 3\.\d s to detect/s], never: /BUSY/, cause: /EVAL/ },
   'stale-primary-after-failover': {
-    says: [/Cause of the loss: .* choose n1 to replace n2\. It already acts as a primary/],
+    says: [/choose n1 to replace n2\. n1 already acts as a primary/],
     cause: /down-after-milliseconds/,
   },
-  'shard-without-replica': { says: [/Cause of the downtime: .* No replica can replace n1/], cause: /`stop`/ },
+  'shard-without-replica': { says: [/No replica can replace n1/], cause: /`stop`/ },
   'successor-stopped-at-election': {
-    says: [/Cause of the downtime: An operator stops n1\. (n\d) .* An operator stops \1/],
+    says: [/after n1 was stopped, and after (n\d) was stopped.* \1 is promoted/s],
     cause: /`stop`/,
   },
   'successor-made-replica': {
-    says: [/Cause of the downtime: .* n2 is promoted .* REPLICAOF .*n2/],
+    says: [/after n1 received SIGTERM, and after REPLICAOF was sent to n2/],
     cause: /down-after|step/,
   },
-  'unauthenticated-replica-promoted': {
-    says: [/Cause of the loss: .* kept failing to sync: .*NOAUTH/],
-    cause: /masterauth/,
-  },
-  'replicated-then-resynced': { says: [/n3 discards \d+ /], never: /not yet replicated/, cause: /power|quorum/ },
+  'unauthenticated-replica-promoted': { says: [/n1 keeps failing to sync .*NOAUTH/], cause: /masterauth/ },
+  'replicated-then-resynced': { says: [/n3 .* discards \d+ /], never: /not yet replicated/, cause: /power|quorum/ },
   'successor-restarts-as-replica': {
     says: [/n2 receives SIGTERM/],
     cause: /configuration file of .* kept across restarts/,
   },
-  'long-load': { says: [/LOADING is a valid reply/, /loading 40\.5 s/], cause: /master-reboot-down-after-period/ },
+  'long-load': { says: [/LOADING is a valid reply/, /40\.5 s of loading/], cause: /master-reboot-down-after-period/ },
   'sync-loop': {
-    says: [
-      /n1 disconnects n2 .* allows 256 MB.* about 769 MB/,
-      /CLIENT KILL TYPE replica sent to n1/,
-      /^ +0 s .* 60 s/m,
-    ],
-    never: /within the scenario's expectations/,
+    says: [/n1 disconnects n2 .* allows 256 MB.* about 769 MB/, /CLIENT KILL TYPE replica was sent to n1/],
+    never: /what the scenario expects/,
     cause: /client-output-buffer-limit/,
   },
 };
@@ -221,8 +214,8 @@ describe('the report', () => {
   test('does not blame a later fault for an outage from the start', () => {
     const scenario = scenarioOf('protected-from-start');
     const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, runScenario(scenario, 1));
-    expect(text).toMatch(/^Downtime: from 0\.0 s onwards/m);
-    expect(text).not.toMatch(/Cause of the downtime: .*quorum/);
+    expect(text).toMatch(/^Writes failed from 0\.0 s to the end of the run\. No injected fault/m);
+    expect(runScenario(scenario, 1).explanation?.accounts?.downtime?.blockers).toEqual([]);
   });
 
   test.for(Object.entries(OUTAGES))('of %s is true, and tells the mechanism', ([name, { says, never }], context) => {
@@ -233,7 +226,7 @@ describe('the report', () => {
     for (const pattern of says) expect(text).toMatch(pattern);
     expect(text).not.toMatch(/NOT TESTED|not determined/);
     if (never !== undefined) expect(text).not.toMatch(never);
-    expect(text).toMatch(/^Next: .* --why$/m);
+    expect(text).toMatch(/^Test wh.* --why$/m);
     expect(falseSteps(scenario, report)).toEqual([]);
   });
 });
@@ -247,7 +240,7 @@ test('the usual delay of gossip is not told as a missing majority', () => {
 test('the wait of SHUTDOWN for a replica is a phase of the downtime', () => {
   const scenario = scenarioOf('shutdown-waits');
   const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, runScenario(scenario, 1));
-  expect(text).toMatch(/An operator sends SHUTDOWN to n1.* primary shutting down \d/);
+  expect(text).toMatch(/An operator sends SHUTDOWN to n1.* s for the primary's shutdown/s);
   expect(text).not.toMatch(/not determined/);
 });
 
@@ -280,7 +273,9 @@ test('writes that only an availability probe lost are not blamed on the clients'
   const report = runScenario(scenario, 3);
   expect(report.ledger.lost).toBe(0);
   expect(report.outcome?.availability.groups[0]?.discarded).not.toEqual([]);
-  expect(runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, report)).not.toMatch(/writes are lost/);
+  expect(runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, report)).not.toMatch(
+    /writes are lost|Redis lost/,
+  );
 });
 
 test('a loss after the clients have stopped is reported', () => {
@@ -325,7 +320,9 @@ test('the chain of a loss has no fault of another outage', () => {
     durationMs: 30_000,
   });
   const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, runScenario(scenario, 1));
-  expect(/^Why: .*/m.exec(text)?.[0]).toMatch(/^Why: [^→]*appendonly no[^→]*→ n1 is killed →/);
+  expect(text).toMatch(
+    /^Redis lost \d+ acknowledged writes after CONFIG SET appendonly no was sent to n1, and after n1 was killed\./,
+  );
 });
 
 test('a loss that lasts as long as a primary is cut off from its sentinel has no bound', () => {
@@ -405,13 +402,13 @@ describe('a name that moves to a replica', () => {
 
   test.each([20_000, 60_000])('loses what the client wrote, and nothing of a recovery phase of %i ms', (settlingMs) => {
     const text = textOf([{ when: { atMs: 20_000 }, do: 'promote', target: 'n2' }], settlingMs);
-    expect(text).toMatch(/300 of 500 acknowledged writes: (?:29\.9|30\.\d) s of writes on n1/);
+    expect(text).toMatch(/lost 300 acknowledged writes.* covers (?:29\.9|30\.\d) s of writes on n1/s);
     expect(text).not.toMatch(/!×/);
   });
 
   test('does not make the primary unavailable', () => {
     const text = textOf([], 20_000);
-    expect(text).toContain('convergence: clients find no primary');
+    expect(text).toContain('convergence is violated. Finding: clients find no primary');
     expect(text).not.toContain('no server serves');
   });
 });
@@ -432,7 +429,7 @@ describe('in a cluster', () => {
       plan: [{ when: { atMs: 20_000 }, do: 'pause', target: 'n1', forMs: 15_000 }],
       workload: { clients: ['a', 'b', 'c'].map((hashTag) => ({ name: `C${hashTag}`, hashTag, keys: 1 })) },
     });
-    expect(text).toMatch(/Downtime ends for Cb after/);
+    expect(text).toMatch(/Writes work again for Cb, after/);
   });
 
   test('a primary without slots is no missing replica', () => {
@@ -442,7 +439,7 @@ describe('in a cluster', () => {
       { kind: 'replica', primary: 0 },
     ];
     const text = textOf({ parts }, 3, { plan: [{ when: { atMs: 20_000 }, do: 'stop', target: 'n3' }] });
-    expect(text).toContain('(down or out of sync: n3)');
+    expect(text).toMatch(/^n3 stayed down/);
   });
 });
 
@@ -462,8 +459,8 @@ test('a client that stops during an outage neither recovers nor stays down', () 
   const report = runScenario(scenario, 1);
   const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, report, { verbose: true });
   expect(text).toMatch(/stray was not served from 10\.\d s until it stopped at 18\.0 s/);
-  expect(text).toMatch(/Downtime ends for steady after/);
-  expect(text).not.toMatch(/never recovered|never ends/);
+  expect(text).toMatch(/Writes work again for steady, after/);
+  expect(text).not.toMatch(/never recovered|to the end of the run/);
 });
 
 test('the loss of a new primary does not begin before its promotion', () => {

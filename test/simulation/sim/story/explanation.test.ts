@@ -117,8 +117,8 @@ describe('a run with little to measure', () => {
     const scenario = { ...split, plan, workload: { clients, probes: [] } };
     const report = runScenario(scenario, 1);
     expect(report.ledger).toMatchObject({ acknowledged: 1, lost: 1 });
-    expect(textsOf(report)).toMatch(/SADD \S+ \S+ is acknowledged, but will be lost/);
-    expect(whyOf(report).at(-1)?.text).toContain('n1 discards 1 acknowledged write.');
+    expect(textsOf(report)).toMatch(/n1 replies OK to a write that will be lost\. C1 has sent SADD/);
+    expect(whyOf(report).at(-1)?.text).toContain('discards 1 acknowledged write.');
     expect(falseSteps(scenario, report)).toEqual([]);
   });
 });
@@ -161,6 +161,6 @@ test('an outage that ends before an operator acts did not wait for one', () => {
   const plan = [kill(at(10_000), 'n1'), { when: at(39_000), do: 'fixSlots', target: 'n2' } as const];
   const report = runScenario(withPlan('cluster/primary-killed', plan, 40_000, 10_000), 1);
   const text = report.outcome?.summary.map((line) => line.text).join(' ');
-  expect(text).toContain('detection');
+  expect(text).toContain('to detect the failure');
   expect(text).not.toContain('operator');
 });

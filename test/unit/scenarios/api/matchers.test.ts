@@ -50,7 +50,7 @@ test('judge a run', () => {
   );
   expect(() => expect(calm).not.toLoseNoWrites()).toThrow('seed 1: lost no writes');
   expect(() => expect({ ...lossy, ok: false, failures: ['wrong'] }).toHold()).toThrow(
-    'seed 3: wrong\nreproduce: again',
+    /seed 3: wrong\n[^]*\nreproduce: again/,
   );
 });
 
