@@ -142,6 +142,7 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
     if (causes.has(step) && isPlanned) return Math.max(weight, WEIGHT.major) + BONUS.cause;
     // No other step tells that a sentinel or a proxy is started.
     if (isOneOf(step, ['start', 'boot'])) return about.some((node) => course.dataNodes.includes(node)) ? null : 0;
+    if (planIndexes.some((index) => course.report.strikes[index]?.refused === true)) return BONUS.cause;
     if (weight <= WEIGHT.repeated || isOneOf(step, ['begins', 'ends'])) return null;
     if (isOneOf(step, ['violated']) && !violations.includes(String(step.values['check']))) return null;
     if (redundant.includes(step)) return -1;
@@ -166,7 +167,11 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
   );
   // Several nodes may do the same at about the same time.
   return groupBy(events, ({ text }) => text)
-    .flatMap((same) => same.filter(({ atMs }, index) => atMs - (same[index - 1]?.atMs ?? -Infinity) >= SAME_MS))
+    .flatMap((same) =>
+      same.filter(
+        ({ atMs, mark }, index) => mark !== undefined || atMs - (same[index - 1]?.atMs ?? -Infinity) >= SAME_MS,
+      ),
+    )
     .sort((left, right) => left.step - right.step);
 };
 

@@ -291,14 +291,15 @@ const anomaly = (course: Course, verdict: VerdictReport, isFirst: boolean): Draf
   const atMs = lock?.atMs ?? Math.min(course.endMs, lastMs);
   const causes = [
     course.last(['promoted', 'back'], atMs, (step) => step.code !== 'back.replica' && step.code !== 'back.rival'),
-    ...stepsBehind(course, {
-      is: 'silent',
-      nodes: course.dataNodes,
-      peers: course.dataNodes,
-      sinceMs: fromMs,
-      atMs,
-      needsMs: LAG_MS_MIN,
-    }),
+    ...[fromMs, atMs].flatMap((ms) =>
+      stepsBehind(course, {
+        is: 'silent',
+        nodes: course.dataNodes,
+        peers: course.dataNodes,
+        atMs: ms,
+        needsMs: LAG_MS_MIN,
+      }),
+    ),
   ];
   if (lock === undefined)
     return { ...violation(verdict, atMs, isFirst ? WEIGHT.violated : WEIGHT.repeated, causes), tone: 'loss' };

@@ -61,12 +61,11 @@ export const downtimeOf = (course: Course, outage: Outage): Downtime => {
   const lasting = blockers.filter(({ fromMs, toMs }) =>
     isEndless ? toMs >= course.clientsEndMs - RECOVERY_MS : toMs - fromMs >= (endOf(span) - span.fromMs) * LASTING,
   );
+  const ofClients = isEndless ? (strayWrites(course, group) ?? fixedAddress(course, group)) : null;
+  const ofServers = isEndless ? allDown(course, span) : withoutFailover(course, outage, phases);
   const circumstance =
-    lasting.length > 0
-      ? null
-      : ((isEndless
-          ? (strayWrites(course, group) ?? fixedAddress(course, group) ?? allDown(course, span))
-          : withoutFailover(course, outage, phases)) ?? (2 * knownMs < totalMs ? rejections(course, group) : null));
+    ofClients ??
+    (lasting.length > 0 ? null : (ofServers ?? (2 * knownMs < totalMs ? rejections(course, group) : null)));
   const isDiscarded = phases.some(({ name, ms }) => name === 'discarded' && ms > totalMs * MOSTLY);
   const cause =
     lasting.length > 0

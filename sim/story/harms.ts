@@ -33,8 +33,8 @@ export const harmsOf = (course: Course, results: Results): Harms => {
   const down = course.missing.flatMap((node) =>
     course.isUp(node, course.endMs) ? [] : behindEnd(course, node, course.endMs),
   );
-  // Clients that were cut off may be the only ones with an outage.
-  const ends = (own.length > 0 ? own : outages)
+  // Clients that were cut off may be the only ones with an outage. One that never ends is told alone.
+  const ends = (own[0]?.span.toMs === null ? own.slice(0, 1) : own.length > 0 ? own : outages)
     .filter((outage) => isAfterFault(course, outage))
     .map(({ step }) => step);
   return {

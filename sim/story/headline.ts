@@ -125,10 +125,10 @@ const serviceClaims = (
   ];
 };
 
-const outageClaim = (course: Course, { group, step }: Outage): Claim => {
+const outageClaim = (course: Course, { group, span, step }: Outage): Claim => {
   const { outages, discarded } = group;
   const last = outages.at(-1);
-  const writes = isEveryone(course, group, step.about)
+  const writes = isEveryone(course, group, span)
     ? phrase('account.writes')
     : phrase('account.writesOf', { who: step.values['who'] as Phrase });
   const failed = phrase(discarded.length === 0 ? 'account.failed' : 'account.failedOrLost', { writes });

@@ -32,14 +32,15 @@ export interface Hold {
   readonly toMs: number;
 }
 
+const isLike = (one: Span, other: Span): boolean =>
+  Math.abs(one.fromMs - other.fromMs) < LATE_MS &&
+  (one.toMs === other.toMs || Math.abs(endOf(one) - endOf(other)) < LATE_MS);
+
 /** The first is the longest of the group that the deployment's downtime is taken from. */
 export const addOutageSteps = (course: Course): readonly Outage[] => {
   const groups = course.report.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
   const worst = worstGroup(groups);
   const lengthOf = (span: Span): number => Math.min(course.endMs, endOf(span) - span.fromMs);
-  const isLike = (one: Span, other: Span): boolean =>
-    Math.abs(one.fromMs - other.fromMs) < LATE_MS &&
-    (one.toMs === other.toMs || Math.abs(endOf(one) - endOf(other)) < LATE_MS);
   const told: Outage[] = [];
   for (const group of groups.toSorted((left, right) => Number(right === worst) - Number(left === worst))) {
     const spans = group.outages
@@ -95,7 +96,11 @@ export const holdsOf = (course: Course, group: ClientGroup, span: Span): readonl
     }));
     holds.push(...found);
     const nextMs = Math.max(fromMs, ...found.map(({ toMs }) => toMs));
-    fromMs = nextMs > fromMs ? nextMs : (promotion?.atMs ?? Infinity);
+    // A fault that only degrades hides no later one that fails.
+    const later = faults.some(isFailing)
+      ? []
+      : course.faults.filter((one) => isFailing(one) && one.step.atMs > fromMs + LATE_MS);
+    fromMs = Math.min(nextMs > fromMs ? nextMs : (promotion?.atMs ?? Infinity), ...later.map(({ step }) => step.atMs));
   }
   return holds;
 };
@@ -125,24 +130,24 @@ export const isAfterFault = (course: Course, { span, step }: Outage): boolean =>
 export const failedMs = ({ endMs }: Course, { outages, discarded }: ClientGroup): number =>
   lengthWithin(without(outages, discarded), 0, endMs);
 
-/** `clients`: those of the group that an outage affects. */
-export const isEveryone = (
-  { report, isCluster, clients: all }: Course,
-  group: ClientGroup,
-  clients: readonly string[],
-): boolean =>
-  group.kind !== 'application' &&
-  (all.every((name) => clients.includes(name)) ||
-    (report.outcome?.availability.groups.length === 1 &&
-      (clients.length === 0 ||
-        (!isCluster && clients.length === group.members.filter((name) => all.includes(name)).length))));
+/** Whether an outage affects all clients. Those that the ledger does not track are in no group. */
+export const isEveryone = (course: Course, group: ClientGroup, span: Span): boolean => {
+  const { groups = [] } = course.report.outcome?.availability ?? {};
+  const clientsIn = ({ members }: ClientGroup): number =>
+    members.filter((name) => course.clients.includes(name)).length;
+  return groups.every((one) => {
+    const like = one.outages.find((other) => isLike(span, other));
+    if (like === undefined) return clientsIn(one) === 0 && clientsIn(group) > 0;
+    return clientsOf(course, one, like).length === clientsIn(one);
+  });
+};
 
 /** `the clients`, `the other 2 clients`, or the names that the user gave them. */
-const whoOf = (course: Course, group: ClientGroup, clients: readonly string[]): Phrase => {
+const whoOf = (course: Course, group: ClientGroup, span: Span, clients: readonly string[]): Phrase => {
   const { groups = [] } = course.report.outcome?.availability ?? {};
   const [count, all] = [clients.length, course.clients.length];
   if (!areNumbered(clients)) return namesPhrase(clients);
-  if (isEveryone(course, group, clients)) return phrase('story.who.all', { count: all });
+  if (isEveryone(course, group, span)) return phrase('story.who.all', { count: all });
   if (count === 0)
     return groups.filter(({ kind }) => kind === 'zone').length > 1
       ? phrase('group.zone', { name: group.name })
@@ -175,8 +180,9 @@ const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first
   const demotion = course.last(['demoted'], fromMs + LATE_MS / 10, (step) => within.includes(step));
   const recorded = [...blockers, ...promotions, ...(demotion === undefined ? [] : [demotion])];
   const known = faultsOf(course, recorded);
+  // A fault that only degrades counts only if no recorded event explains how the outage began.
   const holds = holdsOf(course, group, span).filter(
-    ({ fault }) => isFailing(fault) || known.length === 0 || known.includes(fault),
+    ({ fault }) => isFailing(fault) || known.includes(fault) || known.every(({ step }) => step.atMs > fromMs + LATE_MS),
   );
   const faults = [...known, ...holds.map(({ fault }) => fault)];
   const isOfFault = ({ causes }: Draft): boolean => faults.some(({ step }) => causes.includes(step));
@@ -200,7 +206,7 @@ const addOutage = (course: Course, group: ClientGroup, span: Span, isMain: boole
   const { fromMs, toMs } = span;
   const atMs = toMs ?? course.endMs;
   const clients = clientsOf(course, group, span);
-  const who = whoOf(course, group, clients);
+  const who = whoOf(course, group, span, clients);
   const outage: StepFact = { is: 'outage', group: group.name, clients, fromMs, toMs };
   const causes = causesOf(course, group, span);
   const hasDiscards = group.discarded.some((lost) => lost.fromMs < atMs && endOf(lost) > fromMs);

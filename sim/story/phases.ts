@@ -13,7 +13,7 @@ import { sentinelTimeoutOf } from '../topology/topology.ts';
 import { type Course, isOneOf } from './course.ts';
 import { holdsOf } from './outageSteps.ts';
 import { type Draft, justBefore, rejectionOf } from './step.ts';
-import { HOLDING, behindEnd, stepsBehind } from './symptoms.ts';
+import { HOLDING, behindEnd } from './symptoms.ts';
 
 /** Where several apply, the first of them counts. */
 const PHASE_NAMES = [
@@ -188,16 +188,10 @@ const detectionPeriods = (course: Course, old: string, successor: string, electe
     .all('suspected')
     .find((one) => isOfOld(one) && one.atMs >= clearedMs && one.atMs <= verdict.atMs);
   const timeoutMs = suspicion?.timeoutMs ?? nodeTimeouts(course.scenario.topology).get(verdict.node);
-  // A fault that began after the timeout had started did not start it.
-  const latestMs = (suspicion ?? verdict).atMs - (timeoutMs ?? 0) + LATE_MS;
-  const faults = stepsBehind(course, {
-    is: 'silent',
-    nodes: [old],
-    peers: [verdict.node],
-    atMs: latestMs,
-    sinceMs: latestMs - 2 * LATE_MS,
-  });
-  const fromMs = faults.length === 0 ? latestMs - LATE_MS : Math.min(...faults.map(({ atMs }) => atMs));
+  const faults =
+    course.last(['suspected'], verdict.atMs, ({ about, atMs }) => about[1] === old && atMs >= clearedMs)?.causes ?? [];
+  const beganMs = (suspicion ?? verdict).atMs - (timeoutMs ?? 0);
+  const fromMs = Math.min(beganMs, ...faults.map(({ atMs }) => atMs));
   const waitMs = verdict.atMs - fromMs;
   const isTimeout = timeoutMs !== undefined && waitMs >= timeoutMs - LATE_MS && waitMs <= 2 * timeoutMs;
   const setting = `${course.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds'} ${timeoutMs}`;

@@ -32,7 +32,9 @@ export const addPlanSteps = (course: Course): void => {
   course.report.strikes.forEach((step, planIndex) => {
     const { atMs, targets, entry } = step;
     if (atMs === null) return;
-    if (targets !== undefined) injected.push({ ...step, ...effectOf(entry), planIndex, atMs, targets });
+    // A command that got an error reply did nothing. One without a reply may have run.
+    const effect: Effect = step.refused === true && step.phrase === undefined ? { does: 'nothing' } : effectOf(entry);
+    if (targets !== undefined) injected.push({ ...step, ...effect, planIndex, atMs, targets });
     else
       course.add(
         draft({ atMs }, 'missed', WEIGHT.implied, {

@@ -201,7 +201,7 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
   },
   'long-load': { says: [/LOADING is a valid reply/, /40\.5 s of loading/], cause: /master-reboot-down-after-period/ },
   'sync-loop': {
-    says: [/n1 disconnects n2 .* allows 256 MB.* about 769 MB/, /CLIENT KILL TYPE replica was sent to n1/],
+    says: [/n1 disconnects n2 .* allows 256 MB.* about 769 MB/s, /CLIENT KILL TYPE replica was sent to n1/],
     never: /what the scenario expects/,
     cause: /client-output-buffer-limit/,
   },
@@ -233,7 +233,7 @@ describe('the report', () => {
 
 test('the usual delay of gossip is not told as a missing majority', () => {
   const steps = runScenario(scenarioOf('slow-gossip'), 1).explanation?.steps ?? [];
-  expect(steps.map(({ text }) => text).join('\n')).toMatch(/marks n1 as failed/);
+  expect(steps.map(({ text }) => text).join('\n')).toMatch(/agrees that n1 has failed/);
   expect(steps.map(({ code }) => code)).not.toContain('noQuorum.cluster');
 });
 

@@ -30,6 +30,7 @@ const topology = fc
     const all = [
       ...directives,
       ['repl-diskless-sync-delay', '0'],
+      ['enable-debug-command', 'yes'],
       ...(shape === 'watched' ? [['min-replicas-to-write', String(minReplicas)]] : []),
     ];
     const node = (name: string, follows?: string) => ({
@@ -112,7 +113,7 @@ export const generatedScenarios = (count: number, seed: number): readonly Expand
         ) as ExpandedScenario,
     );
 
-/** Each is of a kind that can do harm, and too small for it. */
+/** Each is of a kind that can do harm, and too small for it or rejected. */
 const harmlessOn = (target: string): readonly Step[] => [
   { do: 'drift', target, with: { ppm: 1 } },
   { do: 'drift', target, forMs: 2000, with: { ppm: -3 } },
@@ -129,6 +130,7 @@ const harmlessOn = (target: string): readonly Step[] => [
   { do: 'partition', forMs: 1, with: { groups: [[target], ['the others']] } },
   { do: 'undoneRename', target, forMs: 50 },
   { do: 'command', target, with: { argv: ['PING'] } },
+  { do: 'command', target, with: { argv: ['CLIENT', 'PAUSE', '5000', 'REJECTED'] } },
   { do: 'command', target, with: { argv: ['CONFIG', 'SET', 'slowlog-max-len', '64'] } },
 ];
 
