@@ -130,7 +130,7 @@ const outageClaim = (course: Course, { group, span, step }: Outage): Claim => {
   const last = outages.at(-1);
   const writes = isEveryone(course, group, span)
     ? phrase('account.writes')
-    : phrase('account.writesOf', { who: step.values['who'] as Phrase });
+    : phrase('account.writesOf', { who: step.values['sufferers'] as Phrase });
   const failed = phrase(discarded.length === 0 ? 'account.failed' : 'account.failedOrLost', { writes });
   if (last?.toMs === null)
     return {

@@ -287,7 +287,9 @@ export const addSyncSteps = (course: Course): void => {
     const { node, atMs, isFull } = milestone;
     const causes = behindSync(course, node, atMs);
     const code = isFull ? 'fullSync' : 'partialSync';
-    if (causes.length === 0) continue;
+    // The first sync needs no fault.
+    const isFirst = course.all('synced').find((one) => one.node === node) === milestone;
+    if (causes.every(({ planIndexes }) => isFirst && planIndexes.length > 0)) continue;
     const isRepeated = course.last([code], atMs, ({ about }) => about.includes(node)) !== undefined;
     course.add(
       draft(milestone, code, isRepeated ? WEIGHT.repeated : WEIGHT[code], {

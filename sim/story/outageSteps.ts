@@ -143,19 +143,23 @@ export const isEveryone = (course: Course, group: ClientGroup, span: Span): bool
 };
 
 /** `the clients`, `the other 2 clients`, or the names that the user gave them. */
-const whoOf = (course: Course, group: ClientGroup, span: Span, clients: readonly string[]): Phrase => {
+const sufferersOf = (course: Course, group: ClientGroup, span: Span): Phrase => {
   const { groups = [] } = course.report.outcome?.availability ?? {};
+  // Other groups with the same outage have no step of their own.
+  const clients = groups.flatMap((one) => {
+    const like = one.outages.find((other) => isLike(span, other));
+    return like === undefined ? [] : clientsOf(course, one, like);
+  });
   const [count, all] = [clients.length, course.clients.length];
   if (!areNumbered(clients)) return namesPhrase(clients);
-  if (isEveryone(course, group, span)) return phrase('story.who.all', { count: all });
-  if (count === 0)
-    return groups.filter(({ kind }) => kind === 'zone').length > 1
-      ? phrase('group.zone', { name: group.name })
-      : phrase('story.who.probe');
+  if (count === all || isEveryone(course, group, span)) return phrase('story.who.all', { count: all });
+  if (count === 0) return phrase('story.who.probe');
   if (group.isCutOff) return phrase('story.who.cutOff', { count });
   const isolated = groups.flatMap(({ isCutOff, members }) => (isCutOff ? members : []));
   const isRest = course.clients.every((name) => clients.includes(name) || isolated.includes(name));
-  return isRest ? phrase('story.who.others', { count }) : phrase('story.who.part', { count, all });
+  return isRest
+    ? phrase('story.who.others', { count })
+    : phrase('story.who.part', { count, all, names: namesPhrase(clients) });
 };
 
 const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first' | 'all', readonly Draft[]> => {
@@ -206,14 +210,15 @@ const addOutage = (course: Course, group: ClientGroup, span: Span, isMain: boole
   const { fromMs, toMs } = span;
   const atMs = toMs ?? course.endMs;
   const clients = clientsOf(course, group, span);
-  const who = whoOf(course, group, span, clients);
+  const who = clients.length > 0 ? clients : phrase('group.zone', { name: group.name });
   const outage: StepFact = { is: 'outage', group: group.name, clients, fromMs, toMs };
   const causes = causesOf(course, group, span);
   const hasDiscards = group.discarded.some((lost) => lost.fromMs < atMs && endOf(lost) > fromMs);
   const error = frequentError(course.report, clients);
   const facts = error === null ? [outage] : [outage, { is: 'frequentError', clients, error } as const];
   const how = phrase(hasDiscards ? 'story.how.discarded' : 'story.how.failed');
-  const values = { who, how: error === null ? how : phrase('story.how.error', { how, error }) };
+  const sufferers = sufferersOf(course, group, span);
+  const values = { who, sufferers, how: error === null ? how : phrase('story.how.error', { how, error }) };
   const common = { about: clients, facts, causes: causes.all };
   if (!hasDiscards)
     course.add(

@@ -11,7 +11,7 @@ import { downAfterMsOf } from '../topology/topology.ts';
 import { deployedAt, behindSync } from './nodeSteps.ts';
 import type { Outage } from './outageSteps.ts';
 import { type Draft, draft, justBefore } from './step.ts';
-import { behindEnd, disturbedMs, faultsOf, stepsBehind } from './symptoms.ts';
+import { behindEnd, faultsOf, stepsBehind } from './symptoms.ts';
 
 const WEIGHT = { always: 100, unnoticed: 93, rejects: 59 } as const;
 /** The story begins this long before its first step. */
@@ -23,7 +23,7 @@ const MINOR = 20;
 const LOSSES_MAX = 2;
 
 export const beginning = (course: Course): Draft => {
-  const firstMs = Math.min(course.endMs, disturbedMs(course));
+  const firstMs = Math.min(course.endMs, ...course.faults.map(({ step }) => step.atMs));
   const atMs = Math.min(Math.max(firstMs - LEAD_MS, firstMs / 2, STARTED_MS), course.endMs / 2);
   const deployed = deployedAt(course, atMs);
   const { primaries, replicas, sentinels } = deployed;

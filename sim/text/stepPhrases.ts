@@ -379,13 +379,13 @@ export const STEPS = {
   'story.rejects.LOADING.why': 'A server does that until it has loaded its data.',
   'story.rejects.READONLY': '{node} rejects writes with READONLY.',
   'story.rejects.READONLY.why': 'A replica does that if clients still write to it.',
-  'story.outage': 'Downtime begins for {who}.',
+  'story.outage': 'Downtime begins for {sufferers}.',
   'story.outage.why': 'Writes {how}.',
-  'story.served': 'Writes {state} again for {who}, after {forMs}.',
+  'story.served': 'Writes {state} again for {sufferers}, after {forMs}.',
   'story.served.why': 'During downtime, writes {how}.',
-  'story.stuck': 'The run ends, and writes still do not work for {who}.',
+  'story.stuck': 'The run ends, and writes still do not work for {sufferers}.',
   'story.stuck.why': 'From {fromMs} on, writes {how}.',
-  'story.stuck.excused': 'The run ends, and writes still do not work for {who}.',
+  'story.stuck.excused': 'The run ends, and writes still do not work for {sufferers}.',
   'story.stuck.excused.why': 'Recovery is blocked: {excuse}.',
 
   'story.ends': 'No acknowledged write is lost.',
@@ -428,7 +428,7 @@ export const STEPS = {
   'story.who.all': 'the {count|client|clients}',
   'story.who.cutOff': 'the {count} isolated {count|client|clients}',
   'story.who.others': 'the {count} other {count|client|clients}',
-  'story.who.part': '{count} of the {all} clients',
+  'story.who.part': '{count} of the {all} clients ({names})',
   'story.who.probe': "Faultline's own test client",
 } as const;
 

@@ -303,7 +303,7 @@ const commands = (): void => {
       /\s+/g,
       ' ',
     );
-    expect(out).toContain('(FAIL). It has as many reports');
+    expect(out).toContain('A node does that once enough primaries have reported');
   });
 
   longTest('explore finds a failure on it, and shrinks it to a file that replays', async () => {
@@ -312,7 +312,7 @@ const commands = (): void => {
     const { out, status } = await faultline('explore', name, '--seeds', '2', '--out', file('found'), ...flags);
     expect(status).toBe(1);
     expect(out).toMatch(/replay \S+ --property \S+ --binary \S+redis-server/);
-    expect(out).toMatch(/longest downtime, reproduce: .* --binary/);
+    expect(out).toMatch(/longest downtime, [a-z, ]*reproduce: .* --binary/);
     expect(out).not.toMatch(/coverage points that/);
     const [found = ''] = readdirSync(file('found')).filter((one) => one.endsWith('property.json'));
     expect((await faultlineJson('replay', join(file('found'), found), '--json', ...flags))['replayed']).toEqual({

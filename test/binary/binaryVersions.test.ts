@@ -465,14 +465,14 @@ const differences = (): void => {
     expect(onBoth(threeAndThree(), ['valkey-9'], plan, read, { durationMs: 15_000 })).toEqual(['holds', 'holds']);
   });
 
-  test('a loss names the replica that cannot load the snapshots of its primary', () => {
+  test('the summary names the replica that cannot load the snapshots of its primary', () => {
     const read = ({ outcome }: RunReport) => JSON.stringify(outcome);
     const workload = threeClients('n1:6379');
     expect(
       onBoth(pair(), ['redis-7.4', 'redis-6.2'], [{ ...kill(at(18_000), 'n1'), forMs: 500 }], read, { workload }),
     ).toEqual([
-      expect.stringContaining('The replica n2 kept failing to sync: snapshot cannot be loaded'),
-      expect.stringContaining("The replica n2 kept failing to sync: Can't handle RDB format version 12"),
+      expect.stringContaining('n2 keeps failing to sync with n1. Reason: snapshot cannot be loaded'),
+      expect.stringContaining("n2 keeps failing to sync with n1. Reason: Can't handle RDB format version 12"),
     ]);
   });
 

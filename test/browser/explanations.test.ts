@@ -34,15 +34,15 @@ describeInChromium('explanations', () => {
       .getByRole('button', { name: /There are now two primaries/ })
       .first()
       .click();
-    await page.getByRole('button', { name: 'Why: There are now two primaries.' }).click();
+    await page.getByRole('button', { name: 'Why: n5 is promoted. There are now two primaries.' }).click();
     await page.waitForSelector('#inspector h2', { state: 'attached' });
     const steps = page.locator('#why .steps .go');
     expect(await steps.locator('b').allTextContents()).toEqual([
-      'The network splits.',
+      'A network split cuts off n1, n2, 2 sentinels and 2 clients from the rest.',
       'n3-sentinel marks n1 as down (SDOWN).',
-      'The sentinels agree: n1 is down (ODOWN).',
+      'The sentinels agree that n1 is down.',
       'n3-sentinel is elected to lead the failover.',
-      'There are now two primaries.',
+      'n5 is promoted. There are now two primaries.',
     ]);
     expect(await page.isVisible('#inspector')).toBe(false);
     await steps.first().click();

@@ -26,7 +26,7 @@ const holds = (shown: string, { min, max, is }: Omit<LessonClaim, 'figure'>, isM
   return value + slack >= (min ?? 0) && (max === undefined || value - slack <= max);
 };
 
-const TAKEN = shareOf(lessons, 4);
+const TAKEN = [...new Set([...lessons.slice(0, 1), ...shareOf(lessons, 4)])];
 
 describeInChromium('lessons in the browser', () => {
   let server: PageServer;

@@ -107,7 +107,7 @@ describeInChromium('the sandbox', () => {
     await sees(page, '.transcript pre', /1\) "1"\s2\) \(nil\)/);
 
     const session = async (one: Page) => {
-      await sees(one, '#events', 'n1 discards 1 acknowledged write');
+      await sees(one, '#events', 'discards 1 acknowledged write');
       await one.locator('#events li', { hasText: 'still being computed' }).waitFor({ state: 'detached' });
       const shown = await Promise.all(['.transcript', '#events', '#clock'].map((part) => one.textContent(part)));
       await one.click('#tab-report');
@@ -152,7 +152,7 @@ describeInChromium('the sandbox', () => {
       await press(page, 'Advance 0.1 seconds');
     }
     expect([await drawn('held'), await drawn('erased')]).toEqual([[], ['n1']]);
-    await sees(page, '.caption', 'n1 discards 1 acknowledged write');
+    await sees(page, '.caption', 'discards 1 acknowledged write');
     expect(await labelProblemsAtAllSizes(page)).toEqual([]);
   });
 
@@ -216,7 +216,7 @@ describeInChromium('the sandbox', () => {
     await keys('Escape');
     await page.locator('[data-action=partition]').focus();
     await keys('Enter', 'Space', 'Enter');
-    await sees(page, '#events', 'The network splits');
+    await sees(page, '#events', 'A network split');
     expect(await page.inputValue('#client')).toBe('cli2');
 
     await page.locator('.prompt input').pressSequentially('ech');

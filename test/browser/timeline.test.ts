@@ -112,7 +112,10 @@ describeInChromium('the timeline in the browser', () => {
       target: 'redis-replica-1',
       forMs: 900,
     });
-    const { stdout } = spawnSync(process.execPath, [COMMAND, 'run', forkFile, '--json'], { encoding: 'utf8' });
+    const { stdout } = spawnSync(process.execPath, [COMMAND, 'run', forkFile, '--json'], {
+      encoding: 'utf8',
+      maxBuffer: Infinity,
+    });
     expect((JSON.parse(stdout) as RunReport).traceHash).toBe(forkHash);
   });
 

@@ -53,9 +53,17 @@ longTest(
     const words = 'explore sentinel/minority-primary --objective outage --seeds 2 --no-mutate --workers 1'.split(' ');
     const { worst, downtimeMs } = JSON.parse((await faultline(...words, '--json')).out) as ExploreReport;
     expect(worst.outage).toMatchObject({ unavailableMs: 0, downtimeMs: downtimeMs?.max ?? NaN });
-    const { out } = await faultline('run', 'sentinel/minority-primary', '--seed', String(worst.outage?.seed));
+    const { out } = await faultline(
+      'run',
+      'sentinel/minority-primary',
+      '--seed',
+      String(worst.outage?.seed),
+      '--verbose',
+    );
     const [, minority, majority] = /Downtime: ([\d.]+ s).*minority\); ([\d.]+ s)/.exec(out) ?? expect.fail(out);
-    expect((await faultline(...words)).out).toMatch(new RegExp(`longest downtime +[\\d,]+ +${majority} +${minority}`));
+    expect((await faultline(...words)).out).toMatch(
+      new RegExp(`longest downtime[a-z, ]* +[\\d,]+ +${majority} +${minority}`),
+    );
   },
 );
 
@@ -64,7 +72,7 @@ test('a loss that was not measured is not shown as none', async () => {
   writeFileSync(join(directory, 'stopped.json'), JSON.stringify({ ...small, settlingMs: 3000, plan }));
   const { out } = await faultline(...'explore stopped.json --seeds 2 --no-mutate --no-shrink --workers 1'.split(' '));
   expect(out).toContain('data loss was not fully measured in 2 runs');
-  expect(out).toMatch(/longest downtime +not measured +[\d.]+ s; some clients/);
+  expect(out).toMatch(/longest downtime[a-z, ]* +not measured +[\d.]+ s; some clients/);
 });
 
 describe('the flags of explore', () => {
@@ -292,6 +300,7 @@ describe('explore', () => {
       'small.json',
       '--seeds',
       '4',
+      '--verbose',
       '--plant',
       BUG,
       '--no-shrink',
@@ -311,7 +320,7 @@ describe('explore', () => {
       'Lost writes per run',
       'Notable runs',
       'Never exercised',
-      'NOT OK: 4 runs of 4',
+      'NOT OK: 4 of 4 runs',
     ]) {
       expect(said.out).toContain(words);
     }

@@ -62,7 +62,7 @@ console.log(JSON.stringify(results.map((result) => matchers.toLoseNoWrites.call(
   const { out, errors } = project.type('node matchers.mjs');
   expect(errors).toBe('');
   for (const message of JSON.parse(out) as readonly string[]) {
-    const [, seed, lost, command] = /seed (\d+): lost (\d+) .*\nreproduce: npx --no -- faultline (.*)$/.exec(
+    const [, seed, lost, command] = /seed (\d+): lost (\d+) [^]*\nreproduce: npx --no -- faultline (.*)$/.exec(
       message,
     ) ?? [message];
     expect(command, message).toBeDefined();

@@ -116,7 +116,7 @@ describe('charts', () => {
       { when: { atMs: 22_000 }, do: 'power', target: 'zone zone-a', forMs: 2000 },
     ];
     const scenario = JSON.stringify({ name: 'cold start', topology: { file: 'v.yaml' }, durationMs: 30_000, plan });
-    const { status, out } = await faultline({ 'v.yaml': values, 's.json': scenario }, 'run', 's.json');
+    const { status, out } = await faultline({ 'v.yaml': values, 's.json': scenario }, 'run', 's.json', '--verbose');
     expect([status, out]).toEqual([0, expect.stringContaining('Data loss: none')]);
     expect(out).toMatch(/^ +valkey-0 .*─$/m);
     expect(out).toMatch(/^ +valkey-1 .*█$/m);
@@ -174,7 +174,7 @@ describe('servers on the loopback', () => {
 
 test('a scenario may have an extension in upper case', async () => {
   const scenario = { name: 'small kill', topology: { processes: [{ name: 'n1' }] }, durationMs: 3000, plan: [] };
-  expect(await faultline({ 'mine.JSON': JSON.stringify(scenario) }, 'run', 'mine.JSON')).toEqual({
+  expect(await faultline({ 'mine.JSON': JSON.stringify(scenario) }, 'run', 'mine.JSON', '--quiet')).toEqual({
     status: 0,
     out: expect.stringContaining('small kill'),
   });

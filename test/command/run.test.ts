@@ -98,17 +98,11 @@ describe('faultline', () => {
   test('prints a report for people', async () => {
     const said = await faultline('run', SCENARIO);
     expect(said.status).toBe(0);
-    const [lead = ''] = said.out.split('\n\n');
-    expect(lead.split('\n').map((line) => line.split(/[: ]/)[0])).toEqual([
-      SCENARIO,
-      'Injected',
-      'Data',
-      'Downtime',
-      'Cause',
-      'Cause',
-      'Next',
-    ]);
-    expect(said.out.split('\n').length).toBeLessThanOrEqual(42);
+    const [lead, setup, events] = said.out.split('\n\n');
+    expect(lead).toMatch(/^Redis lost \d+ acknowledged writes after /);
+    expect(setup).toMatch(/^ {2}Setup {2}1 primary \(redis-main\)/);
+    expect(events).toMatch(/FAULT {2}redis-main loses power\.$/m);
+    expect(said.out.trimEnd().split('\n').length).toBeLessThanOrEqual(30);
     expect(said.out).not.toMatch(/Write ledger|\bOK: /);
     const verbose = (await faultline('run', SCENARIO, '--verbose')).out;
     for (const words of [

@@ -33,8 +33,8 @@ export const shapeOf = (document: unknown): Shape => {
  */
 export const brokenIn = (newer: Shape, older: Shape): readonly string[] =>
   Object.entries(older).flatMap(([path, kinds]) => {
-    // The keys of `phrases` are sentences, which may be reworded.
-    if (/(?:^|\.)phrases\./.test(path)) return [];
+    // The keys of `phrases` are sentences, and the values of a `phrase` are parts of one. Both may be reworded.
+    if (/(?:^|\.)(?:phrases|phrase\.values)\./.test(path)) return [];
     const counted = COUNTED.exec(path)?.[0];
     const now =
       counted === undefined ? newer[path] : Object.entries(newer).find(([one]) => one.startsWith(counted))?.[1];

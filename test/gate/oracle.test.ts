@@ -1,8 +1,7 @@
 /**
- * Summaries, JSON and exit statuses agree with the naive oracle: over generated deployments and faults, and for `npm
- * start`.
+ * Summaries, JSON and exit statuses agree with the naive oracle: over generated deployments and faults, and for a
+ * scenario of the catalogue.
  */
-import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { FAULT_MS, caseScenario } from '../../scenarios/check/caseScenario.ts';
@@ -143,14 +142,8 @@ const REQUIREMENTS: readonly { readonly text: string; readonly isMet: (truth: Tr
   { text: 'lost<=0%', isMet: ({ loss }) => (loss === null || loss.spanMs > 2 * LOSS_TOLERANCE_MS ? false : null) },
 ];
 
-describe('npm start', () => {
-  const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
-    readonly scripts: { readonly start: string };
-  };
-  const words = scripts.start
-    .split(' ')
-    .slice(2)
-    .filter((word) => word !== '--why');
+describe('the report of a run', () => {
+  const words = ['run', 'replication/primary-power-loss', '--verbose'];
   const scenario = resolve(findScenario(words[1] ?? '') as Scenario, readerIn(null));
   const { when } = stepsOf(scenario).find((step) => step.do === 'power') ?? {};
   const faultMs = when !== undefined && 'atMs' in when ? when.atMs : NaN;
@@ -162,6 +155,8 @@ describe('npm start', () => {
     expect(/^Data loss: .*\nDowntime: .*$/m.exec(plain.out)?.[0], 'the witness changes nothing').toSatisfy(
       (lines: string) => out.includes(lines),
     );
+    const [, lost] = /^Data loss: (\d+) of/m.exec(plain.out) ?? [];
+    expect(plain.out).toMatch(new RegExp(`^Redis lost ${lost} acknowledged writes`));
     expect(truth.loss === null || isSlight(truth.loss), 'the scenario is about lost writes').toBe(false);
     expect([plain.status, status]).toEqual([0, 0]);
   });

@@ -57,7 +57,7 @@ describe('the table', () => {
     ['of today', 'architecture: replication\nreplica: { replicaCount: 1 }\n'],
   ])("clients of Bitnami's chart %s wait for the readiness probe, and the report says so", async (_, text) => {
     const { said } = await check({ file: 'v.yaml', text }, { only: 'master-0/restart', findings: false, seeds: 1 });
-    expect(said('downtime')).toMatch(/^Worst downtime: 2\d\.\d s.* waiting for the readiness probe [12]\d\.\d s/);
+    expect(said('downtime')).toMatch(/^Worst downtime: 2\d\.\d s.* [12]\d\.\d s of waiting for the readiness probe/);
   });
 
   test('a second primary that its own sentinel advertises for good is no recovery', async () => {
@@ -137,7 +137,7 @@ describe('the causes in the opening', () => {
       SENTINEL,
       'main/power',
       'downtime',
-      /^Worst downtime: \d\.\d s, .* detection 2\.\d s \(down-after-milliseconds 2000\)/,
+      /^Worst downtime: \d\.\d s, .* 2\.\d s to detect the failure \(down-after-milliseconds 2000\)/,
     ],
     [SENTINEL, 'main/lag', 'loss', /: 0\.5 s .*: a replica that lacked them was promoted/],
     [SENTINEL, 'main/partition-with', 'loss', /all writes to the isolated primary.*: it kept accepting writes/],
@@ -153,7 +153,7 @@ describe('the causes in the opening', () => {
       { ...SENTINEL, replicas: 1, needsReplica: true },
       'copy1/power',
       'downtime',
-      /main rejects writes with NOREPLICAS\. It has fewer replicas in sync than min-replicas-to-write/,
+      /main rejects writes with NOREPLICAS\. min-replicas-to-write requires more replicas in sync/,
     ],
     [{ ...SENTINEL, restart: 'no' }, 'docker-host', 'downtime', /permanent.* none has a restart policy/],
     [{ ...SENTINEL, kind: 'replication' }, 'main/pause', 'downtime', /as long as main\/pause lasts .* no sentinels/],

@@ -268,7 +268,7 @@ const TWINS: readonly Twins[] = [
   ),
   {
     name: 'a client that never recovers',
-    reason: /never recovered \(C2\)/,
+    reason: /1 of the 2 clients \(C2\) failed from [\d.]+ s to the end of the run/,
     bad: failoverByDns(['C1', 'C2']),
     repaired: failoverByDns(['C1']),
   },
@@ -287,7 +287,9 @@ describe.each(TWINS)('$name', ({ bad, reason, repaired, status = 1 }) => {
 });
 
 test('a client that never recovers is named beside the verdict of a scenario without expectations', async () => {
-  expect((await faultline('run', `${CASES}/client-never-recovers.json`)).out).toMatch(/^C2 never recovered\./m);
+  expect((await faultline('run', `${CASES}/client-never-recovers.json`)).out).toMatch(
+    /^The writes of 1 of the 2 clients \(C2\) failed from [\d.]+ s to the end of the run/,
+  );
 });
 
 test('expectHolds throws for an application that crashes at every start, and not for its twin', async () => {

@@ -22,10 +22,10 @@ const lineAfter = (text: string, start: string): string => {
 
 describe('npx faultline', () => {
   test('does the main job, and again by the line that it prints', () => {
-    const first = type('npx faultline run replication/primary-power-loss');
+    const first = type('npx faultline run replication/primary-power-loss --verbose');
     expect(first).toMatchObject({ status: 0, errors: '' });
     const hash = lineAfter(first.out, 'trace hash ').split(',')[0] ?? '';
-    const second = type(lineAfter(first.out, 'reproduce: '));
+    const second = type(`${lineAfter(first.out, 'reproduce: ')} --verbose`);
     expect(second.out).toContain(`trace hash ${hash},`);
   });
 

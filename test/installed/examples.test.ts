@@ -27,6 +27,6 @@ if (hasToolchain(PYTEST)) {
     const { status, output } = await runInCopy(join(EXAMPLES, 'pytest'), command, {}, PROJECT);
     expect(status, output).toBe(0);
     expect(output).toContain('1 passed');
-    expect(output).toContain('Injected: kill (n1)');
+    expect(output).toContain('n1 is killed.');
   });
 } else test.skip('needs pytest: see .ci/install', () => {});

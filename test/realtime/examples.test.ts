@@ -24,8 +24,8 @@ describe.each(EXAMPLES)('the example $folder', (example) => {
   it('passes under faultline up, which counts both of its writes', async () => {
     const { status, output } = await runInCopy(source, [process.execPath, COMMAND, 'up', 'sentinel', '--', ...command]);
     expect(status, output).toBe(0);
-    expect(output).toContain('Injected: kill (n1)');
-    expect(output).toContain('Data loss: none of 2 acknowledged writes');
+    expect(output).toContain('n1 is killed.');
+    expect(output).toMatch(/No acknowledged write was lost\..* 2 writes acknowledged/s);
   });
 
   requireRedis(() => {

@@ -47,9 +47,9 @@ requireRedis(() =>
       );
       expect([status, out]).toEqual([
         1,
-        expect.stringMatching(/Data loss: 1 of 1 .*about run 1 of 2, the first that fails/s),
+        expect.stringMatching(/Redis lost 1 acknowledged write .*about run 1 of 2, the first that fails/s),
       ]);
-      expect((await run('replay failed.json')).out).toContain('Data loss: 1 of 1');
+      expect((await run('replay failed.json')).out).toContain('Redis lost 1 acknowledged write');
     });
 
     test('ends its command when it is killed', async () => {
@@ -70,7 +70,7 @@ requireRedis(() =>
     });
 
     test('shows roles and events, is found by inject, and on Ctrl-C reports and saves', async () => {
-      const up = start(['up', 'sentinel', '--save', 'run.json', '--html', 'run.html']);
+      const up = start(['up', 'sentinel', '--save', 'run.json', '--html', 'run.html', '--verbose']);
       await up.until('replica of n1');
       const port = /redis-cli -p (\d+)/.exec(up.seen.out)?.[1];
       await once(spawn('redis-cli', ['-p', `${port}`, 'SET', 'a', '1']), 'exit');

@@ -23,9 +23,9 @@ if (hasToolchain(PYTEST)) {
     const [report, replay] = output.split('REPLAY');
     expect(report).toContain('1 failed, 6 passed');
     expect(report).toMatch(
-      /-+ Faultline -+\n.*Data loss: 1 of 2 .*Cause of the loss: .*faultline view faultline-failures/s,
+      /-+ Faultline -+\n.*Redis lost 1 acknowledged write .*was lost because .*faultline view faultline-failures/s,
     );
-    expect(replay).toContain('Data loss: 1 of 2');
+    expect(replay).toContain('Redis lost 1 acknowledged write');
     expect(output).not.toContain('npx');
   });
 

@@ -14,7 +14,7 @@ import { shareOf } from '../support/shares.ts';
 import { safetyProblems } from './resolved.ts';
 
 /** Every share includes the first plan: without it no snapshot fails. */
-const PLANS = shareOf([1, 2, 3, 4]);
+const PLANS = [...new Set([1, ...shareOf([1, 2, 3, 4])])];
 const REPLICAS = ['redis-replica-1', 'redis-replica-2'] as const;
 const OTHERS = ['redis-main', 'C1', 'C2', 'C3', 'P1'];
 /** So large that a snapshot takes many segments. */

@@ -254,10 +254,10 @@ describe('the summary of a run', () => {
   test('blames a fault of the proxy on the proxy, not on a missing failover', () => {
     const cut: PlanEntry = { when: at(10_000), do: 'partition', with: { groups: [['main'], ['lb']] }, forMs: 2500 };
     expect(lineOf('cause', [pause('lb')])).toBe(
-      'Cause of the downtime: lb is paused. Phases: fault in effect 2.5 s (pause).',
+      'Cause of the downtime: lb is paused. The downtime consists of 2.5 s with the fault in effect.',
     );
     expect(lineOf('cause', [cut])).toMatch(
-      /^Cause of the downtime: main cannot reach lb\. Phases: fault in effect 2\.\d s \(partition\)/,
+      /^Cause of the downtime: A network split cuts off main from lb\. The downtime consists of 2\.\d s with the fault in effect/,
     );
     expect(lineOf('cause', [pause('main')])).toMatch(/^Cause of the downtime: main is paused\. There are no sentinels/);
     expect(lineOf('cause', [pause('lb'), pause('copy')])).not.toMatch(/failover/);

@@ -49,7 +49,7 @@ test('a rollback to 6.2 ignores the AOF of 7.0, and the loss is explained', () =
   expect(as({ ...durable, plan }, 'redis-6.2').ledger.lost).toBe(0);
   const back = processes.map(({ name }) => upgrade(at(9000), name, 'redis-6.2'));
   const { ledger } = as({ ...durable, plan: [...plan, ...back] }, 'redis-6.2');
-  expect(JSON.stringify(ledger.lostWrites[0]?.chain)).toContain('did not read this AOF');
+  expect(JSON.stringify(ledger.lostWrites[0]?.chain)).toContain("do not read each other's AOF");
 });
 
 test('a cluster is created without ADDSLOTSRANGE, and fails over', () => {

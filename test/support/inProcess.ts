@@ -77,7 +77,7 @@ export const checkDeployment: typeof checkOnWorkers = (...given) => onThisThread
 
 const spawned = (program: string, words: readonly string[], { cwd, env, input }: Place): Said => {
   const options = { cwd, input, env: { ...process.env, ...env }, maxBuffer: Infinity };
-  const { status, stdout, stderr } = spawnSync(program, words, { ...options, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(program, words, { ...options, encoding: 'utf8', maxBuffer: Infinity });
   return { status, out: stdout, errors: stderr };
 };
 

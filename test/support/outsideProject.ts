@@ -40,6 +40,7 @@ export const outsideProject = (): OutsideProject => {
       const { status, stdout, stderr } = spawnSync('sh', ['-c', line], {
         cwd: directory,
         encoding: 'utf8',
+        maxBuffer: Infinity,
         env: { ...process.env, NO_COLOR: '1', npm_config_offline: 'true', npm_config_update_notifier: 'false' },
       });
       return { status, out: stdout, errors: stderr };

@@ -22,7 +22,10 @@ export interface Said {
 
 /** Runs the command to its end. */
 export const faultline = (...words: readonly string[]): Said => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words], { encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words], {
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
   return { status, out: stdout, errors: stderr };
 };
 

@@ -202,7 +202,9 @@ describe('an interactive run', () => {
     dial(run, 'n1')('GET', 'a');
     const report = run.finish();
     expect(lineOf(report, 'downtime')).toMatch(/3\.\d s \(outside\)/);
-    expect(lineOf(report, 'cause')).toMatch(/^Cause of the downtime: outside cannot reach n1\. Phases/);
+    expect(lineOf(report, 'cause')).toMatch(
+      /^Cause of the downtime: A network split cuts off outside from the rest\. The downtime consists/,
+    );
     expect(lineOf(report, 'applications')).toBeUndefined();
   });
 

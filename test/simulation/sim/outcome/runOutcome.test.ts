@@ -159,7 +159,8 @@ describe('downtime', () => {
       downtime: report.outcome?.availability.downtime,
     });
     const text = runReportText(styleFor({}), scenario, report, { verbose: true });
-    expect(text).toMatch(/^1,405 acknowledged writes lost\. This is within the scenario's expectations\.$/m);
+    expect(text).toMatch(/^Redis lost 1,405 acknowledged writes after a network split /);
+    expect(text).toContain('This is what the scenario expects.');
     expect(text.slice(text.indexOf('Injected faults'))).not.toMatch(/\bOK: |\d\.\d+\.\d+\.\d+:6379/);
   });
 });

@@ -21,7 +21,7 @@ const CHAINS: Readonly<Record<string, string>> = {
   'sentinel/two-sentinels': 'power suspected agreed.alone notElected back.primary discarded',
   'sentinel/primary-paused': 'command.slow suspected agreed elected promoted.rival.two served',
   'sentinel/manual-failover-under-load': 'command forced promoted.rival.two demoted discarded',
-  'sentinel/lock-held-twice': 'clog lockTaken power agreed elected promoted lockHeld',
+  'sentinel/lock-held-twice': 'clog clog lockTaken power agreed promoted lockHeld',
   'lessons/quorum-and-majority': 'kill kill suspected noQuorum back.primary served',
 };
 

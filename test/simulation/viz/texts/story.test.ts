@@ -29,15 +29,15 @@ const TOLD: Readonly<Record<string, string>> = {
   'sentinel/certificate-expires': 'expired kill noGoodReplica.unfit stuck ends.unmeasured',
   'sentinel/helm-rolling-update': 'rollingUpdate forced served ends',
   'sentinel/lock-held-twice': 'clog lockTaken power promoted lockHeld ends.violated',
-  'upgrade/failover-too-early': 'upgrade promoted flushed unsynced ends.degraded',
+  'upgrade/failover-too-early': 'promoted flushed unsynced ends.degraded',
   'operator/promotes-empty-pod': 'kill operated promoted.empty discarded ends.lost',
-  'sentinel/haproxy-two-primaries': 'promoted back.rival routed.several discarded ends.lost',
+  'sentinel/haproxy-two-primaries': 'promoted routed.several discarded ends.lost',
   'replication/wait-and-still-lost': 'doomed.waited destroyed promoted discarded ends.lost',
-  'cluster/minority-partition': 'partition clusterDown discarded ends.lost',
+  'cluster/minority-partition': 'partition promoted.rival.slots discarded ends.lost',
   'sentinel/primary-paused': 'command.slow promoted.rival.two demoted ends',
   'size/resync-loop': 'recreate overflowed loop.buffer ends.degraded',
   'incidents/charts-5418': 'newAddress promoted back.rival doomed stranded ends.lost',
-  'replication/primary-power-loss': 'begins doomed power noSentinel destroyed promoted discarded ends.lost',
+  'replication/primary-power-loss': 'begins lossy power noSentinel destroyed promoted discarded ends.lost',
   'replication/slow-replica-dropped': 'begins pause resumed fullSync ends',
   'cluster/resharding': 'begins.several moveSlots migrating moved ends',
   'persistence/power-loss-everysec': 'begins.alone doomed power destroyed back.primary served ends.lost',
@@ -85,7 +85,7 @@ describe('the verdict', () => {
     const name = 'sentinel/minority-primary';
     expect(pillsOf(name).slice(1)).toEqual(['outage: 70.3 s of downtime for C1, C2', 'outage: 5.5 s for the others']);
     expect(runOf(name).board.story.map((moment) => storyWords(moment).title)).toContain(
-      'Downtime ends for C3, C4 and C5 after 5.5 s.',
+      'Writes work again for the 3 other clients, after 5.5 s.',
     );
   });
 });
