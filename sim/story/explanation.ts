@@ -55,7 +55,8 @@ const addSteps = (course: Course): Results => {
   addUnsyncedSteps(course);
   addMigrationSteps(course);
   addRefusalSteps(course);
-  return { losses: addLossSteps(course), anomalies: addViolationSteps(course), outages: addOutageSteps(course) };
+  const losses = addLossSteps(course);
+  return { losses, anomalies: addViolationSteps(course), outages: addOutageSteps(course, losses) };
 };
 
 const linked = (drafts: readonly Draft[]): RunExplanation => {

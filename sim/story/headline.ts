@@ -74,12 +74,13 @@ const dataClaims = (
       ...lost,
       { ...of('warning', phrase('account.lossUnknown', { reason: data.reason.phrase })), isKnown: false },
     ];
-  const { extent, losses, atSize } = data.value;
+  const { losses, atSize, isUnsaved } = data.value;
+  const extent = isUnsaved === true ? 'shard' : data.value.extent;
   const probedMs = probesLostMs(availability);
   const isTold = (extent !== 'isolated' && extent !== 'scattered') || atSize !== undefined;
   const size = phrase(losses > 1 ? 'account.worstExtent' : 'account.extent', {
     losses,
-    extent: extentPhrase(data.value),
+    extent: extentPhrase({ ...data.value, extent }),
   });
   return [
     ...lost,

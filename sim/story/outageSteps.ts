@@ -37,10 +37,11 @@ const isLike = (one: Span, other: Span): boolean =>
   (one.toMs === other.toMs || Math.abs(endOf(one) - endOf(other)) < LATE_MS);
 
 /** The first is the longest of the group that the deployment's downtime is taken from. */
-export const addOutageSteps = (course: Course): readonly Outage[] => {
+export const addOutageSteps = (course: Course, losses: readonly Draft[]): readonly Outage[] => {
   const groups = course.report.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
   const worst = worstGroup(groups);
   const lengthOf = (span: Span): number => Math.min(course.endMs, endOf(span) - span.fromMs);
+  const losing = faultsOf(course, losses);
   const told: Outage[] = [];
   for (const group of groups.toSorted((left, right) => Number(right === worst) - Number(left === worst))) {
     const spans = group.outages
@@ -49,7 +50,7 @@ export const addOutageSteps = (course: Course): readonly Outage[] => {
       .filter((span) => !told.some((other) => isLike(span, other.span)));
     for (const [rank, span] of spans.slice(0, OUTAGES_MAX).entries()) {
       const isMain = rank === 0 && (group === worst || group.discarded.length === 0);
-      told.push({ group, span, step: addOutage(course, group, span, isMain) });
+      told.push({ group, span, step: addOutage(course, group, span, { isMain, losing }) });
     }
   }
   return told;
@@ -206,7 +207,13 @@ const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first
   };
 };
 
-const addOutage = (course: Course, group: ClientGroup, span: Span, isMain: boolean): Draft => {
+/** `losing`: the faults that explain the loss, and so the time in which writes were acknowledged in vain. */
+const addOutage = (
+  course: Course,
+  group: ClientGroup,
+  span: Span,
+  { isMain, losing }: { readonly isMain: boolean; readonly losing: readonly Fault[] },
+): Draft => {
   const { fromMs, toMs } = span;
   const atMs = toMs ?? course.endMs;
   const clients = clientsOf(course, group, span);
@@ -214,12 +221,15 @@ const addOutage = (course: Course, group: ClientGroup, span: Span, isMain: boole
   const outage: StepFact = { is: 'outage', group: group.name, clients, fromMs, toMs };
   const causes = causesOf(course, group, span);
   const hasDiscards = group.discarded.some((lost) => lost.fromMs < atMs && endOf(lost) > fromMs);
+  const ofLoss = losing.flatMap(({ step, untilMs }) =>
+    hasDiscards && step.atMs <= atMs && untilMs >= fromMs ? [step] : [],
+  );
   const error = frequentError(course.report, clients);
   const facts = error === null ? [outage] : [outage, { is: 'frequentError', clients, error } as const];
   const how = phrase(hasDiscards ? 'story.how.discarded' : 'story.how.failed');
   const sufferers = sufferersOf(course, group, span);
   const values = { who, sufferers, how: error === null ? how : phrase('story.how.error', { how, error }) };
-  const common = { about: clients, facts, causes: causes.all };
+  const common = { about: clients, facts, causes: [...causes.all, ...ofLoss] };
   if (!hasDiscards)
     course.add(
       draft({ atMs: fromMs }, 'outage', WEIGHT.begun, { ...common, tone: 'outage', values, causes: causes.first }),

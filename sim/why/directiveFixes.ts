@@ -129,6 +129,13 @@ const dataFixes = (topology: Topology): readonly Change[] => {
             ({ tells }) => tells(/^(?:failed|suspected)/),
           ),
           ...set(
+            'cluster-require-full-coverage',
+            'no',
+            'yes',
+            ({ tells }) => tells(/^noReplica/),
+            said`Clients find only part of the data while a shard is down.`,
+          ),
+          ...set(
             'cluster-replica-validity-factor',
             0,
             10,

@@ -61,9 +61,9 @@ longTest(
       '--verbose',
     );
     const [, minority, majority] = /Downtime: ([\d.]+ s).*minority\); ([\d.]+ s)/.exec(out) ?? expect.fail(out);
-    expect((await faultline(...words)).out).toMatch(
-      new RegExp(`longest downtime[a-z, ]* +[\\d,]+ +${majority} +${minority}`),
-    );
+    const text = (await faultline(...words)).out;
+    expect(text).toMatch(/^A run lost up to 1,\d+ acknowledged writes, which no check forbids\.$/m);
+    expect(text).toMatch(new RegExp(`longest downtime[a-z, ]* +[\\d,]+ +${majority} +${minority}`));
   },
 );
 

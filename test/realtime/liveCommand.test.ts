@@ -105,7 +105,7 @@ requireRedis(() =>
     });
 
     test.each([
-      ['up standalone', SET, 0, 'none of 1 acknowledged write'],
+      ['up standalone', SET, 0, '1 write acknowledged'],
       ['up standalone --require lost<=0%', `${SET}; exit 7`, 7, 'exited with status 7'],
       ['up standalone', 'true', 1, 'never connected'],
       ['up standalone --require lost<=0%', 'redis-cli -u "$REDIS_URL" PING', 1, 'no outside client read or wrote'],

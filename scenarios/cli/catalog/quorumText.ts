@@ -39,7 +39,7 @@ export const quorumText = (style: Style, report: QuorumReport, quiet: boolean): 
     bold(say`Commonly claimed fault tolerance`),
     documentTable(style, report),
     '',
-    bold(say`Common misconceptions about the quorum`),
+    bold(say`Facts about the quorum that are often misunderstood`),
     ...report.misreadings.map(({ text, verdict: shown }) =>
       indent(wrap(style, `${mark(style, shown)}  ${worded(undefined, text)}`, 2)),
     ),
@@ -56,7 +56,7 @@ export const quorumText = (style: Style, report: QuorumReport, quiet: boolean): 
           ),
         ),
     ),
-    verdict,
+    wrap(style, verdict, 4),
   ].join('\n');
 };
 

@@ -82,7 +82,18 @@ const verdictText = (style: Style, report: ExploreReport): string => {
     : few === null
       ? colours.green(say`OK: no failure in ${all} of ${name}.`)
       : `${colours.yellow(say`No failure in ${all} of ${name}.`)} ${few}`;
-  return [wrap(style, verdict), ...neverTrueText(report.runs, report.neverTrue).map(colours.red)].join('\n');
+  const lost = report.ok ? report.lost.max : 0;
+  return [
+    wrap(style, verdict),
+    ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
+    ...(lost === 0
+      ? []
+      : [
+          colours.yellow(
+            wrap(style, say`A run lost up to ${plural(lost, 'acknowledged write')}, which no check forbids.`),
+          ),
+        ]),
+  ].join('\n');
 };
 
 const failureText = (style: Style, row: FailedRow, apps: readonly string[], verbose: boolean): string => {

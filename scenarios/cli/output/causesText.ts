@@ -3,7 +3,7 @@ import type { RunReport } from '../../../sim/report.ts';
 import { duration, listed } from '../../../sim/text/wording.ts';
 import { capitalised } from '../../../sim/why/causeWords.ts';
 import type { Causes, ChangeReport, Experiment } from '../../../sim/why/causes.ts';
-import type { Observation } from '../../../sim/why/observation.ts';
+import { type Observation, worsened } from '../../../sim/why/observation.ts';
 import { lineCount } from '../../node/io/accountText.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, table, wrap } from '../../node/io/tables.ts';
@@ -57,9 +57,10 @@ export const causesTable = (style: Style, { explanation }: RunReport, causes: Ca
     ...experiments
       .filter((one) => !isObvious(one))
       .map(({ changes, result, price }) => rowOf(changes, result, worded(price?.phrase))),
-    ...[...unneeded, ...fixes].flatMap((change) => {
-      const verdict = change.kind === 'step' ? say`not shown to be a cause` : say`no clear gain, or other harm`;
-      return change.result === undefined ? [] : [rowOf([change], change.result, verdict)];
+    ...[...unneeded, ...fixes].flatMap(({ result, ...change }) => {
+      if (result === undefined) return [];
+      const verdict = worsened(original, result).length > 0 ? say`It does other harm.` : say`No clear gain.`;
+      return [rowOf([change], result, change.kind === 'step' ? '' : verdict)];
     }),
   ];
   const seeds = new Set(harms.flatMap((harm) => harm.seeds)).size;

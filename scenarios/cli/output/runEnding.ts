@@ -63,7 +63,7 @@ const verdictText = ({ expects, workload }: ResolvedScenario, report: RunReport)
       ? say`This is what the scenario expects.`
       : say`The scenario's expectations are met, but do not cover the ${ofApps} {0|write|writes} that applications lost.`;
   return ledger.lost > 0 || verdicts.some(({ verdict }) => verdict === 'violated')
-    ? say`The run has no expectations, so this does not fail it.`
+    ? say`The run passes: it sets no expectations.`
     : say`No invariant is violated.`;
 };
 

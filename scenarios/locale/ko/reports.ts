@@ -254,7 +254,6 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'no majority: detected, but too few to elect a leader; none left: all sentinels are down':
     '과반수 안 됨: 감지했지만 리더를 뽑을 센티널이 모자람. 남지 않음: 살아 있는 센티널이 없음',
   'Commonly claimed fault tolerance': '흔히 알려진 장애 허용 수',
-  'Common misconceptions about the quorum': '쿼럼에 관한 흔한 오해',
   Assumptions: '전제',
   '{0} {0|sentinel|sentinels}, quorum {1}, {2} failed, seed {3}: {4}; reproduce: {5}':
     '센티널 {0}개, 쿼럼 {1}, {2}개 장애, 시드 {3}: {4}; 다시 실행: {5}',
@@ -492,8 +491,6 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   unknown: '알 수 없음',
   'No experiments were needed: nothing was lost, unavailable or violated.':
     '유실, 중단, 위반이 없어서 실험이 필요하지 않았습니다.',
-  'not shown to be a cause': '원인으로 확인되지 않음',
-  'no clear gain, or other harm': '뚜렷한 이득이 없거나 다른 피해가 있음',
   '{0} {0|change|changes} could not be run, or not be confirmed.':
     '변경 {0}개는 실행하지 못했거나 확인하지 못했습니다.',
   'What would have changed it ({0}, {1})': '결과를 바꿨을 변경({0}, {1})',
@@ -510,7 +507,6 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'This is what the scenario expects.': '시나리오가 예상한 결과입니다.',
   "The scenario's expectations are met, but do not cover the {0} {0|write|writes} that applications lost.":
     '시나리오의 기대값은 충족했지만, 애플리케이션이 잃은 쓰기 {0}건은 거기에 포함되지 않습니다.',
-  'The run has no expectations, so this does not fail it.': '이 실행에는 기대값이 없으므로 실패로 치지 않습니다.',
   'No invariant is violated.': '위반된 불변 조건이 없습니다.',
   "the clients' data": '클라이언트의 데이터',
   'Simulated: {0}, {1}, seed {2}.': '시뮬레이션 조건: {0}, {1}, 시드 {2}.',
@@ -542,4 +538,12 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'A primary that is busy for {0} is replaced.': '{0} 동안 바쁘기만 한 프라이머리도 교체됩니다.',
   'without the fault at {0}': '{0}의 장애 없이',
   'without the action at {0}': '{0}의 조치 없이',
+  'Facts about the quorum that are often misunderstood': '쿼럼에 관해 자주 오해하는 사실',
+  'A run lost up to {0}, which no check forbids.':
+    '한 실행에서 최대 {0} 유실이 있었습니다. 이를 금지하는 검사는 없습니다.',
+  'It does other harm.': '다른 피해가 생깁니다.',
+  'No clear gain.': '뚜렷한 이득이 없습니다.',
+  'The run passes: it sets no expectations.': '기대값이 없으므로 이 실행은 그래도 통과합니다.',
+  'Clients find only part of the data while a shard is down.':
+    '샤드가 다운된 동안 클라이언트는 데이터의 일부만 찾을 수 있습니다.',
 };

@@ -355,7 +355,7 @@ export const stepsKorean: Readonly<Record<keyof typeof STEPS, string>> = {
   'story.rejects.NOREPLICAS': '{node:이} NOREPLICAS 오류로 쓰기를 거절합니다.',
   'story.rejects.NOREPLICAS.why': 'min-replicas-to-write가 동기화된 복제본을 더 요구합니다.',
   'story.rejects.MISCONF': '{node:이} MISCONF 오류로 쓰기를 거절합니다.',
-  'story.rejects.MISCONF.why': '서버는 디스크에 쓸 수 없는 동안 그렇게 합니다.',
+  'story.rejects.MISCONF.why': '서버는 디스크 쓰기가 실패한 뒤 다시 성공할 때까지 그렇게 합니다.',
   'story.rejects.MISCONF.cluster': '{node:이} MISCONF 오류로 쓰기를 거절합니다.',
   'story.rejects.MISCONF.cluster.why':
     '노드는 디스크에 쓸 수 없는 동안 그렇게 하며, 이것만으로는 페일오버가 시작되지 않습니다.',

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../scenarios/index.ts';
 import { type ExpandedScenario, type RunReport, expandScenario, runScenario } from '../../../sim/index.ts';
+import { harmsIn, observe } from '../../../sim/why/observation.ts';
 import { resolvedScenario } from '../../simulation/resolved.ts';
 import { SEED } from '../../support/seed.ts';
 import { countOf, sampleOf } from '../../support/shares.ts';
@@ -69,6 +70,14 @@ test('of several faults, one without which there is no harm is named in at least
   ).toBeLessThanOrEqual(Math.ceil(needed.length * 0.05));
 });
 
+test.each(['loss', 'downtime'] as const)('the %s has a fault of its own in at least 19 of 20 runs', TIMEOUT, (harm) => {
+  // Without its plan, no generated scenario has any harm.
+  const harmed = generated.filter((scenario) => harmsIn(observe(reportOf(scenario))).some(({ kind }) => kind === harm));
+  const missed = harmed.filter((scenario) => reportOf(scenario).explanation?.account?.faults[harm].length === 0);
+  expect(harmed.length).toBeGreaterThan(generated.length / 10);
+  expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(Math.ceil(harmed.length * 0.05));
+});
+
 describe('the account', () => {
   const runOf = (name: string): RunReport =>
     runScenario(loaded(JSON.parse(readFileSync(`test/gate/story/cases/${name}.json`, 'utf8')) as object), 1);
@@ -78,6 +87,18 @@ describe('the account', () => {
     const report = runOf('decoy');
     expect(report.explanation?.account?.headline[0]?.text).toBe('Writes failed for 4.0 s after n1 was paused.');
     expect(summaryOf(report)).toMatch(/^Cause of the downtime: n1 is paused\. (?!.*drift)/m);
+  });
+
+  test('names the faults behind a downtime that begins with writes that are lost later', () => {
+    expect(runOf('lag-then-kill').explanation?.account?.headline.at(-1)?.text).toBe(
+      'Writes failed or were lost for 11.5 s.',
+    );
+  });
+
+  test('says that a primary without a snapshot loses all its data', () => {
+    expect(runOf('never-saved').explanation?.account?.headline[1]?.text).toBe(
+      'The loss covers all data that n1 served.',
+    );
   });
 
   test('quotes the last of two values of a setting, as the sentinel uses it', () => {

@@ -86,6 +86,13 @@ const stepsOn = (targets: readonly string[]): fc.Arbitrary<PlanEntry> =>
     .tuple(pick(...targets), pick(1500, 5000, 9000), fc.integer({ min: 9000, max: 16_000 }))
     .chain(([target, forMs, atMs]) => faultOn(target, forMs).map((step) => ({ when: { atMs }, ...step })));
 
+/** The first primary fails after its replicas have stopped hearing from it, which no client notices. */
+const afterLag = (replicas: readonly string[]): fc.Arbitrary<PlanEntry[]> =>
+  fc.tuple(pick(1500, 4000), pick('kill', 'power', 'pause')).map(([lagMs, kind]) => [
+    { when: { atMs: 9000 }, do: 'partition', forMs: 9000, with: { groups: [['n1'], [...replicas]] } },
+    { when: { atMs: 9000 + lagMs }, do: kind, target: 'n1', forMs: 9000 },
+  ]);
+
 /** Half of them have one fault, on the first primary. The others have two or three, on any data node. */
 export const generatedScenarios = (count: number, seed: number): readonly ExpandedScenario[] =>
   fc
@@ -93,7 +100,12 @@ export const generatedScenarios = (count: number, seed: number): readonly Expand
       topology.chain((one) => {
         const names = one.processes.map(({ name }) => name).filter((name) => name.startsWith('n'));
         const several = fc.array(stepsOn(['n1', ...names]), { minLength: 2, maxLength: 3 });
-        return fc.record({ topology: fc.constant(one), plan: fc.oneof(fc.tuple(stepsOn(['n1'])), several) });
+        const plan = fc.oneof(
+          { arbitrary: fc.tuple(stepsOn(['n1'])), weight: 4 },
+          { arbitrary: several, weight: 3 },
+          { arbitrary: names.length > 1 ? afterLag(names.slice(1)) : several, weight: 1 },
+        );
+        return fc.record({ topology: fc.constant(one), plan });
       }),
       { numRuns: count, seed, unbiased: true },
     )
