@@ -66,7 +66,10 @@ export const addPlatformSteps = (course: Course): void => {
     const { reason } =
       course.all('crashed').find((one) => one.node === node && one.atMs <= atMs && atMs - one.atMs < ORDER_MS) ?? {};
     const crash = reason === undefined ? [] : [{ is: 'crashed', node, reason } as const];
-    const is = code === 'ended' ? 'unhealthy' : status === 0 ? 'down' : 'crashed';
+    const isCrash = code !== 'ended' && status !== 0;
+    const state = course.stateAt(node, justBefore(atMs));
+    const isRunning = state?.kind === 'role' && (state.change !== 'started' || state.atMs < atMs - CRASH_MS);
+    const is = isCrash ? (isRunning ? 'crashed' : 'crashedAtStart') : code === 'ended' ? 'unhealthy' : 'down';
     const step = course.add(
       draft(milestone, reason === undefined ? code : 'exited.crashed', isNotable ? WEIGHT.ended : WEIGHT.repeated, {
         part: 'trigger',
@@ -76,7 +79,7 @@ export const addPlatformSteps = (course: Course): void => {
             ? { node, status, ...(reason === undefined ? {} : { reason }) }
             : { node, why: end.why },
         facts: [end.why === undefined ? { is: 'exited', node, status } : { is: 'down', node }, ...crash],
-        causes: stepsBehind(course, { is, nodes: [node], atMs, sinceMs: atMs - (is === 'crashed' ? CRASH_MS : 0) }),
+        causes: stepsBehind(course, { is, nodes: [node], atMs, sinceMs: atMs - (isCrash ? CRASH_MS : 0) }),
       }),
     );
     course.faults.push({ step, does: 'stops', nodes: [node], untilMs: course.backMs(node, atMs, atMs) });

@@ -183,7 +183,14 @@ const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first
   });
   const promotions = within.filter((step) => isOneOf(step, ['promoted']));
   const demotion = course.last(['demoted'], fromMs + LATE_MS / 10, (step) => within.includes(step));
-  const recorded = [...blockers, ...promotions, ...(demotion === undefined ? [] : [demotion])];
+  // A primary that nobody replaces must be able to start again.
+  const awaited = promotions.length === 0 ? serversOf(course, group, justBefore(fromMs)) : [];
+  const failedStart = within.find(
+    (step) =>
+      isOneOf(step, ['exited']) &&
+      step.about.some((node) => awaited.includes(node) && !course.isUp(node, justBefore(step.atMs))),
+  );
+  const recorded = [...blockers, ...promotions, ...[demotion, failedStart].filter((step) => step !== undefined)];
   const known = faultsOf(course, recorded);
   // A fault that only degrades counts only if no recorded event explains how the outage began.
   const holds = holdsOf(course, group, span).filter(

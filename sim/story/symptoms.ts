@@ -28,6 +28,7 @@ const ORDERS: readonly Does[] = ['failsOver', 'orders'];
 type SymptomName =
   | ('down' | 'crashed' | 'unhealthy' | 'silent' | 'unreachable' | 'unserved' | 'unsynced' | 'tilted' | 'refusing')
   | (
+      | 'crashedAtStart'
       | 'limited'
       | 'unwritten'
       | 'unsaved'
@@ -42,7 +43,9 @@ type SymptomName =
 /** The effects that produce each symptom. Those of a later list count only if no earlier one does. */
 const CAUSES: Readonly<Record<SymptomName, readonly (readonly Does[])[]>> = {
   down: [['stops']],
-  crashed: [['stops', 'failsDisk', 'damages']],
+  crashed: [['stops', 'failsDisk']],
+  // A server reads its files only when it starts.
+  crashedAtStart: [['stops', 'failsDisk', 'damages']],
   unhealthy: [
     ['stops', 'stalls'],
     ['slows', 'failsDisk', 'locksOut', 'limitsWrites'],

@@ -101,6 +101,11 @@ describe('the account', () => {
     );
   });
 
+  test('names damage to files only for a server that exits as it starts', () => {
+    expect(namedIn(runOf('undone-rename'))).toEqual([0]);
+    expect(namedIn(runOf('damaged-snapshot'))).toEqual([0, 1]);
+  });
+
   test('quotes the last of two values of a setting, as the sentinel uses it', () => {
     expect(summaryOf(runOf('dup'))).toContain('back within down-after-milliseconds (2000)');
   });
