@@ -465,8 +465,8 @@ const differences = (): void => {
     expect(onBoth(threeAndThree(), ['valkey-9'], plan, read, { durationMs: 15_000 })).toEqual(['holds', 'holds']);
   });
 
-  test('the summary names the replica that cannot load the snapshots of its primary', () => {
-    const read = ({ outcome }: RunReport) => JSON.stringify(outcome);
+  test('the account names the replica that cannot load the snapshots of its primary', () => {
+    const read = ({ explanation }: RunReport) => explanation?.account?.events.map(({ text }) => text).join(' ');
     const workload = threeClients('n1:6379');
     expect(
       onBoth(pair(), ['redis-7.4', 'redis-6.2'], [{ ...kill(at(18_000), 'n1'), forMs: 500 }], read, { workload }),
