@@ -1,5 +1,6 @@
 /** `appCounts.test.ts` under `up`: the same program, as an ordinary process in real time. */
 import { execFile } from 'node:child_process';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -28,14 +29,18 @@ const run = async (library: string, pattern: string, { payload, fault, afterMs }
   const child = execFile(process.execPath, ['test/support/apps/ownCount.cjs'], {
     env: { ...env, TIMES: '1000,9000,13000' },
   });
+  const stalls = monitorEventLoopDelay();
   try {
     const line = new Promise<string>((resolve) => child.stdout?.once('data', resolve));
     await sleep(1500 + afterMs);
+    stalls.enable();
     await redis.inject(fault);
     const own = JSON.parse(await line) as Own;
     child.kill();
-    return { own, app: (await redis.stop()).report.apps?.[0] ?? expect.fail('no report') };
+    const stallMs = stalls.max / 1e6;
+    return { own, stallMs, app: (await redis.stop()).report.apps?.[0] ?? expect.fail('no report') };
   } finally {
+    stalls.disable();
     child.kill();
     await redis.close();
   }
@@ -44,13 +49,14 @@ const run = async (library: string, pattern: string, { payload, fault, afterMs }
 const jobs = ({ jobs: counted }: AppReport, { acknowledged, received, receivedTwice, missed }: Own): void =>
   expect(counted).toMatchObject({ added: acknowledged, run: received, runTwice: receivedTwice, neverRun: missed });
 
-test.concurrent.each<[string, string, (app: AppReport, own: Own, given: Case) => void]>([
+test.concurrent.each<[string, string, (app: AppReport, own: Own, given: Case & { stallMs: number }) => void]>([
   [
     'ioredis',
     'command',
-    (app, own, { fault }) => {
+    (app, own, { fault, stallMs }) => {
       expect(app.writes?.acknowledged).toBe(own.acknowledged);
-      if (fault.do !== 'reset') expect(Math.abs(app.outageMs - own.longestGapMs)).toBeLessThan(500);
+      // While this process stalls, the program waits in real time, and the simulated clock stands still.
+      if (fault.do !== 'reset') expect(Math.abs(app.outageMs - own.longestGapMs)).toBeLessThan(500 + stallMs);
     },
   ],
   ['ioredis', 'list', jobs],
@@ -71,9 +77,9 @@ test.concurrent.each<[string, string, (app: AppReport, own: Own, given: Case) =>
 ])('%s %s', (library, pattern, compare) =>
   fc.assert(
     fc.asyncProperty(cases, async (given) => {
-      const { app, own } = await run(library, pattern, given);
+      const { app, own, stallMs } = await run(library, pattern, given);
       expect(own.acknowledged).toBeGreaterThan(0);
-      compare(app, own, given);
+      compare(app, own, { ...given, stallMs });
     }),
     { numRuns: countOf(8, 1), endOnFailure: true, includeErrorInReport: true },
   ),
