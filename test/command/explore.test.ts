@@ -62,6 +62,7 @@ longTest(
     );
     const [, minority, majority] = /Downtime: ([\d.]+ s).*minority\); ([\d.]+ s)/.exec(out) ?? expect.fail(out);
     const text = (await faultline(...words)).out;
+    expect(text.replaceAll('\n', ' ')).toMatch(/^No failure in 2 runs of \S+\. That is too few runs/);
     expect(text).toMatch(/^A run lost up to 1,\d+ acknowledged writes, which no check forbids\.$/m);
     expect(text).toMatch(new RegExp(`longest downtime[a-z, ]* +[\\d,]+ +${majority} +${minority}`));
   },
