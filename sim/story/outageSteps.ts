@@ -224,6 +224,7 @@ const addOutage = (
   const { fromMs, toMs } = span;
   const atMs = toMs ?? course.endMs;
   const clients = clientsOf(course, group, span);
+  // Programs read `who` in a report's JSON. The sentences use `sufferers`.
   const who = clients.length > 0 ? clients : phrase('group.zone', { name: group.name });
   const outage: StepFact = { is: 'outage', group: group.name, clients, fromMs, toMs };
   const causes = causesOf(course, group, span);

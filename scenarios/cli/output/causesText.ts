@@ -21,7 +21,7 @@ const rowOf = (changes: readonly ChangeReport[], run: Observation, price: string
         `${worded(label, text).replaceAll('`', '')}${places.length === 0 ? '' : ` (${worded(listed(places, 1))})`}`,
     )
     .join(', ') || say`as it ran`,
-  run.unverified > 0 ? say`${grouped(run.lost)} or more` : grouped(run.lost),
+  run.acknowledged === 0 ? say`unknown` : run.unverified > 0 ? say`${grouped(run.lost)} or more` : grouped(run.lost),
   run.isEndless
     ? say`endless`
     : run.downtimeMs === null
@@ -35,7 +35,7 @@ const rowOf = (changes: readonly ChangeReport[], run: Observation, price: string
 /** The changes that the reader can make come first. Rows that do not fit into `linesMax` are counted. */
 export const causesTable = (style: Style, { explanation }: RunReport, causes: Causes, linesMax: number): string => {
   const { original, harms, experiments, tried, undecided, runs } = causes;
-  if (harms.length === 0) return say`No experiments were needed: nothing was lost, unavailable or violated.`;
+  if (harms.length === 0) return say`No experiments were run: no loss, downtime or violation was found.`;
   const { steps = [], account } = explanation ?? {};
   const planIndexesOf = (faults: readonly number[]): readonly (readonly number[])[] =>
     faults.map((index) => steps[index]?.planIndexes ?? []);

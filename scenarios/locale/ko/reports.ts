@@ -489,8 +489,8 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   '{0} or more': '{0} 이상',
   endless: '끝나지 않음',
   unknown: '알 수 없음',
-  'No experiments were needed: nothing was lost, unavailable or violated.':
-    '유실, 중단, 위반이 없어서 실험이 필요하지 않았습니다.',
+  'No experiments were run: no loss, downtime or violation was found.':
+    '유실, 중단, 위반이 발견되지 않아 실험을 하지 않았습니다.',
   '{0} {0|change|changes} could not be run, or not be confirmed.':
     '변경 {0}개는 실행하지 못했거나 확인하지 못했습니다.',
   'What would have changed it ({0}, {1})': '결과를 바꿨을 변경({0}, {1})',
