@@ -23,6 +23,7 @@ import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { proxiesWithoutOrigins } from '../../../sim/topology/proxies.ts';
+import { KNOWN_BEFORE, KNOWN_NOW } from './knownChecks.ts';
 
 /** The inputs of a check, for later comparisons. */
 export interface CheckInputs {
@@ -31,6 +32,8 @@ export interface CheckInputs {
   readonly firstSeed: number;
   /** The IDs of the findings whose search was completed. */
   readonly rules: readonly string[];
+  /** The findings and invariants that this release has, whether or not they were evaluated. */
+  readonly known: readonly string[];
 }
 
 /** An earlier check. */
@@ -63,6 +66,7 @@ export const inputsOf = (
   return {
     fingerprint: apps.length > 0 ? null : createHash('sha256').update(JSON.stringify(model)).digest('hex'),
     firstSeed,
+    known: KNOWN_NOW,
     rules:
       findings === false || report.unserved !== undefined
         ? []
@@ -142,7 +146,7 @@ const documentOf = (isOlder: boolean): Field => {
       leftOut: NAMES,
       unserved: FREE_TEXT,
       required: orNull(like({ line: '' }, { ok: FLAG })),
-      inputs: like({}, { fingerprint: orNull(FREE_TEXT), firstSeed: count(), rules: NAMES }),
+      inputs: like({}, { fingerprint: orNull(FREE_TEXT), firstSeed: count(), rules: NAMES }, { known: NAMES }),
     },
   );
 };
@@ -186,7 +190,7 @@ export const parseBaseline = (file: string, json: string, topology: Topology): B
       .filter(({ mend }) => (mend?.rollout?.safety ?? 'direct') !== 'direct')
       .map(({ id }) => id),
     required: document.required ?? null,
-    inputs: document.inputs ?? { fingerprint: null, firstSeed: 1, rules },
+    inputs: { fingerprint: null, firstSeed: 1, rules, known: KNOWN_BEFORE, ...document.inputs },
   };
 };
 

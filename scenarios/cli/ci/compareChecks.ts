@@ -24,6 +24,7 @@ import {
   rowChanges,
   worstRows,
 } from '../../check/rowChanges.ts';
+import { violatesOnlyUnknown } from './knownChecks.ts';
 
 /** A regression or an improvement. Its text continues "This change …". */
 export interface Change extends Statement {
@@ -42,6 +43,7 @@ export interface Gap extends Statement {
     | 'notRun'
     | 'unknown'
     | 'findings'
+    | 'invariants'
     | 'sampling'
     | 'size'
     | 'rollout';
@@ -78,6 +80,22 @@ const gap = (kind: Gap['kind'], names: readonly string[], why: Said): readonly G
 
 /** Compares the present check with the baseline. */
 export const compareChecks = (baseline: Baseline, present: Present): Comparison => {
+  const cells = present.report.faults
+    .filter((row) => violatesOnlyUnknown(row, baseline.inputs.known))
+    .map(({ cell }) => cell);
+  const without = (report: CheckReport): CheckReport => ({
+    ...report,
+    faults: report.faults.filter(({ cell }) => !cells.includes(cell)),
+  });
+  const comparison = compareKnown(
+    { ...baseline, report: without(baseline.report) },
+    { ...present, report: without(present.report) },
+  );
+  const why = said`Not compared, because they violate an invariant that the release of the baseline did not check`;
+  return { ...comparison, gaps: [...comparison.gaps, ...gap('invariants', cells, why)] };
+};
+
+const compareKnown = (baseline: Baseline, present: Present): Comparison => {
   const header = { file: baseline.file, tolerance: TOLERANCE };
   const [wasServed, isServed] = [baseline.report.unserved === undefined, present.report.unserved === undefined];
   if (!wasServed || !isServed) {

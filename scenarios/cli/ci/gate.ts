@@ -84,8 +84,10 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
     .map((finding): JudgedFinding => {
       const { id, severity = severityOf(id) } = finding;
       const reason = acceptances.find((one) => one.id === id)?.reason ?? null;
-      // A baseline that did not look for a finding cannot excuse it.
-      const isCovered = baseline !== null && (baseline.findings.includes(id) || baseline.inputs.rules.includes(id));
+      // A baseline that could have looked for a finding, and did not, cannot excuse it.
+      const isCovered =
+        baseline !== null &&
+        (baseline.findings.includes(id) || baseline.inputs.rules.includes(id) || !baseline.inputs.known.includes(id));
       const fails = isCovered ? regressed('finding').includes(id) : reason === null && reaches(severity, failOn);
       return { finding, severity, accepted: reason, fails: fails && finding.isAdvisory !== true };
     })
@@ -131,7 +133,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
 const isExcused = (cell: string, comparison: Comparison | null): boolean =>
   comparison !== null &&
   !comparison.regressions.some(({ kind, subject }) => kind === 'invariant' && subject === cell) &&
-  !comparison.gaps.some(({ kind, names }) => kind !== 'added' && names.includes(cell));
+  !comparison.gaps.some(({ kind, names }) => kind !== 'added' && kind !== 'invariants' && names.includes(cell));
 
 const missingEvidence = (
   { topology, report, findings, required }: DeploymentCheck,
@@ -144,6 +146,7 @@ const missingEvidence = (
   const open = unfinishedFindings.filter(
     (id) =>
       !settled.includes(id) &&
+      baseline?.inputs.known.includes(id) !== false &&
       !isAdvisory(id, topology) &&
       (reaches(severityOf(id), failOn) || baseline?.inputs.rules.includes(id) === true),
   );
