@@ -1,0 +1,98 @@
+/** Twenty bugs that Redis and Valkey have fixed, with a release that has each and one that does not. */
+export type Family = 'replication' | 'persistence' | 'sentinel' | 'cluster';
+
+export interface Bug {
+  readonly issue: string;
+  readonly says: string;
+  /** The scenario that is expected to reach it. */
+  readonly family: Family;
+  readonly affected: string;
+  readonly fixed: string;
+  /** Matches a failure of the run. Absent if the bug has an excuse: the run must then report that excuse. */
+  readonly symptom?: RegExp;
+  /** Matches the shrunk scenario as JSON. */
+  readonly trigger?: RegExp;
+  /** A release on which the shrunk failure must still fail, because another bug with this symptom is fixed there. */
+  readonly stillIn?: string;
+}
+
+const VALKEY = 'valkey-9.0.3';
+const STALL = /^stall-is-excusable/;
+const CRASH = /^no-crash/;
+
+const bug = (
+  issue: string,
+  family: Family,
+  affected: string,
+  fixed: string,
+  says: string,
+  more: Partial<Bug> = {},
+): Bug => ({
+  issue,
+  family,
+  affected: `redis-${affected}`,
+  fixed: fixed === VALKEY ? fixed : `redis-${fixed}`,
+  says,
+  ...more,
+});
+
+export const BUGS: readonly Bug[] = [
+  bug('redis#10798', 'cluster', '7.0.0', '7.0.4', 'A takeover after a restart gets no new epoch.', {
+    symptom: /^(?:one-owner-per-slot-and-epoch|stall-is-excusable)/,
+    trigger: /TAKEOVER/,
+  }),
+  bug('valkey#2178', 'cluster', '7.2.11', VALKEY, 'A replica that missed an epoch is denied every vote.'),
+  bug('valkey#782', 'cluster', '7.2.11', VALKEY, 'A replica wins again with old votes.'),
+  bug('redis#11263', 'cluster', '7.0.4', '7.0.10', 'A node follows itself after crossed takeovers, and crashes.', {
+    symptom: /^no-crash.*myself/,
+  }),
+  bug('valkey#965', 'cluster', '7.2.4', VALKEY, 'A replica keeps connecting to the old address of its primary.'),
+  bug('redis#11176', 'cluster', '7.0.0', '7.0.10', 'An expired key in a migrating slot crashes the source.', {
+    symptom: /^no-crash.*also_propagate/,
+    trigger: /moveSlots/,
+  }),
+  bug('redis#11084', 'cluster', '7.0.12', '7.2.0', 'Replicas keep the keys of a lost slot.'),
+  bug('redis#12344', 'cluster', '7.0.12', '7.2.0', 'A moved slot reverts to its source.', {
+    symptom: /^(?:slot-epochs-never-go-back|newest-claim-stays|no-key-lost)|slot-maps-agree/,
+    trigger: /moveSlots/,
+  }),
+  bug('valkey#445', 'cluster', '7.2.11', VALKEY, 'A failover interrupts a slot migration.'),
+  bug('redis#13311', 'cluster', '7.2.4', '7.4.0', 'A blocked stream reader is redirected, and the server crashes.', {
+    symptom: CRASH,
+    trigger: /BLOCK/,
+  }),
+  bug('redis#9448', 'replication', '6.2.5', '6.2.6', 'A paused replica counts writes that it has not applied.', {
+    symptom: /^(?:model-agrees|replica-data-matches|ledger-no-bugs)/,
+    trigger: /PAUSE/,
+  }),
+  bug('redis#12898', 'replication', '7.2.4', '7.4.0', 'The read counter of a consumer group is not replicated.'),
+  bug('redis#8474', 'replication', '6.2.6', '7.0.0', 'A relative expiry starts later on a replica.'),
+  bug('redis#11615', 'replication', '7.0.4', '7.0.10', 'An expiring key on a writable replica crashes it.', {
+    symptom: CRASH,
+    trigger: /replica-read-only/,
+  }),
+  bug('redis#11419', 'sentinel', '7.0.0', '7.0.10', 'Sentinels disconnect replicas while a name does not resolve.', {
+    symptom: STALL,
+    trigger: /wrongName|silentNames/,
+  }),
+  bug('redis#11775', 'sentinel', '7.0.12', '7.2.0', 'A sentinel rejects the configuration that it has rewritten.', {
+    symptom: /^loads-own-files/,
+    trigger: /known-slave/,
+  }),
+  bug('redis#10197', 'sentinel', '6.2.6', '7.0.0', 'Sentinels in containers split the vote again and again.', {
+    symptom: /recovers-in-time|service-restored/,
+    trigger: /"isContainer":true/,
+  }),
+  bug('redis#11004', 'persistence', '7.0.0', '7.0.10', 'The old AOF is not synced when a rewrite starts.', {
+    symptom: /^(?:ledger-no-bugs|everysec-window)/,
+    trigger: /"power"/,
+    stillIn: 'redis-7.0.4',
+  }),
+  bug('redis#10737', 'persistence', '7.0.0', '7.0.4', 'A power loss undoes the rename of a manifest or snapshot.', {
+    symptom: /^(?:ledger-no-bugs|always-no-loss|loads-own-files)/,
+    trigger: /"power"/,
+  }),
+  bug('redis#11973', 'persistence', '7.0.10', '7.0.11', 'Writes before an idle period are never synced.', {
+    symptom: /^everysec-window/,
+  }),
+];
