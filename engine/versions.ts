@@ -142,7 +142,8 @@ const VERSIONS: Readonly<Record<VersionName, Version>> = {
 };
 
 /** As programs of that version call themselves. */
-export const productName = ({ product }: Version): string => (product === 'valkey' ? 'Valkey' : 'Redis');
+export const productName = ({ product }: Pick<Version, 'product'>): string =>
+  product === 'valkey' ? 'Valkey' : 'Redis';
 
 /** A server that nobody gave a version: Redis 7.0, which also reads files of 7.2. */
 export const OWN_VERSION: Version = {

@@ -34,6 +34,7 @@ import { persistenceChaos } from './catalog/persistence/chaos.ts';
 import { fullDiskPrimary, fullDiskReplica, slowDiskPrimary } from './catalog/persistence/diskTrouble.ts';
 import { powerLossAlways, powerLossEverysec, powerLossSnapshots } from './catalog/persistence/powerLoss.ts';
 import { persistedRestart, unpersistedRestart } from './catalog/persistence/primaryRestart.ts';
+import { randomScenarios } from './catalog/random.ts';
 import { replicationChaos } from './catalog/replication/chaos.ts';
 import { chainedSubtree } from './catalog/replication/chainedSubtree.ts';
 import { oneNodeIsLinearizable, replicaReadsNotLinearizable } from './catalog/replication/linearizability.ts';
@@ -193,6 +194,7 @@ export const scenarios: readonly Scenario[] = [
   persistenceChaos,
   sentinelChaos,
   clusterChaos,
+  ...randomScenarios,
 ];
 
 /** Returns the scenario with the given name, or `null` if there is none. */

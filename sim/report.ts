@@ -143,6 +143,19 @@ export interface VerdictReport {
   readonly isSometimes?: true;
 }
 
+/** A known defect of the server's version that the run has met, and that did not fail it. */
+export interface ExcusedDefect {
+  /** The upstream pull request that fixes it, such as `valkey#782`. `null` if no report of it is known. */
+  readonly issue: string | null;
+  readonly url: string | null;
+  /** The servers involved whose version has it. */
+  readonly nodes: readonly string[];
+  /** What the defect does. */
+  readonly detail: string;
+  /** `detail` in localisable form. */
+  readonly phrase: Phrase;
+}
+
 /** A run metric for which the scenario sets bounds. */
 export interface BoundReport {
   readonly name: string;
@@ -531,6 +544,8 @@ export interface RunReport {
   readonly apps?: readonly AppReport[];
   /** The result of each invariant. */
   readonly verdicts: readonly VerdictReport[];
+  /** Present only if a known defect was excused. */
+  readonly defects?: readonly ExcusedDefect[];
   /** Present only if the scenario sets bounds on metrics. */
   readonly bounds?: readonly BoundReport[];
   /** The reasons why the result is not `ok`, one line each. */

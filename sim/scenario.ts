@@ -2,6 +2,7 @@
  * A scenario is data: topology, workload, plan, duration, settling time, expectations. Scripts build it with helpers, a
  * plain JSON file does too. See `sim/fault` for what `do` can be and `sim/fault/target.ts` for the targets.
  */
+import type { VersionName } from '../engine/versions.ts';
 import type { DatasetSize } from './topology/size.ts';
 import type { OutsideSpec } from './app/outside/arrivals.ts';
 import type { AppTape } from './app/tape.ts';
@@ -70,7 +71,15 @@ export interface PlanEntry {
  * `CHAOS_BOUNDS` for the limits. The expanded plan is what is reported, saved and shrunk.
  */
 export interface PlanGenerator {
-  readonly generate: 'chaos';
+  /**
+   * `chaos` draws the plan. `random` also draws the deployment, its settings, the clients and the durations; the
+   * scenario's topology then gives only the kind of deployment, its version, and whether it must have an AOF.
+   */
+  readonly generate: 'chaos' | 'random';
+  /** For `random`: servers start as the first of these versions, and may be upgraded to the others. */
+  readonly versions?: readonly VersionName[];
+  /** For `random`: further commands for its clients, in the form of a client's `commands`. */
+  readonly commands?: readonly string[];
   /** The fault kinds to choose from. Default: all that the topology supports. */
   readonly kinds?: readonly string[];
   /** Maximum number of steps. Default: `CHAOS_BOUNDS.entriesMaxDefault`. */
@@ -96,6 +105,8 @@ export type Plan = readonly PlanEntry[] | PlanGenerator;
  * - `counter`: INCRBY and GET.
  * - `lock`: acquire with SET NX PX, hold for a while, and release with WATCH.
  * - `multiKey`: MSET or MULTI on several keys in one slot, and MGET.
+ *
+ * A client of the kind `commands` sends the commands that it lists, and no invariant follows its replies.
  */
 export type WorkloadKind =
   | 'setAdd'
@@ -105,7 +116,8 @@ export type WorkloadKind =
   | 'queue'
   | 'counter'
   | 'lock'
-  | 'multiKey';
+  | 'multiKey'
+  | 'commands';
 
 /** The workload kinds whose writes the write ledger tracks. */
 export type WriteKind = 'setAdd' | 'register';
@@ -137,6 +149,8 @@ export interface WaitSpec {
   readonly replicas: number;
   /** How long the server waits for the replicas, in ms. 0 waits indefinitely. */
   readonly timeoutMs: number;
+  /** Send `WAITAOF 1 replicas timeoutMs` instead, which needs Redis 7.2 and an AOF. */
+  readonly onDisk?: boolean;
 }
 
 /** The sentinels that a client asks for the address of its primary. */
@@ -249,6 +263,12 @@ export interface ClientWork {
   readonly valueBytes?: number;
   /** Number of keys to use in rotation, or of key groups for `multiKey`. Default: 1, or 4 for registers. */
   readonly keys?: number;
+  /**
+   * For the kind `commands`: what it chooses from, such as `HSET <hash> <member> <value>`. ` ; ` separates commands that
+   * are sent together. `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, and any other
+   * `<name>` becomes a key.
+   */
+  readonly commands?: readonly string[];
   /** Options for a queue client. Default: a producer. */
   readonly queue?: QueueSpec;
   /** Options for a lock client. Default: a 5 s lease, held for 2 s. */
@@ -376,6 +396,8 @@ export interface Scenario {
   readonly startUnixSeconds?: number;
   /** Default: `spread`. */
   readonly timers?: Timers;
+  /** Whether known defects of the servers' versions are excused. Default: `true`. */
+  readonly excuses?: boolean;
   readonly expects: Expectations;
 }
 

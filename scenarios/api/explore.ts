@@ -29,6 +29,7 @@ import { checkScenario } from '../../sim/validate/checkScenario.ts';
 import { chaosOn } from '../authoring/chaosOn.ts';
 import { FUNCTION, checkArgument, checkOptions, fitting, integer } from '../authoring/checkOptions.ts';
 import { withSecretNames } from '../node/app/js/appSecrets.ts';
+import { withBinaryVersions } from '../node/binary/binaryVersions.ts';
 import { judged } from '../node/runner/judged.ts';
 import { NOTHING_OWN, loadOwn } from '../node/runner/ownModules.ts';
 import { withOrigin } from '../node/runner/reproducible.ts';
@@ -114,12 +115,13 @@ const OPTIONS: Described<ExploreOptions> = {
 export const explore = async (options: ExploreOptions): Promise<Exploration> => {
   checkOptions('explore', options, OPTIONS);
   const { checks = [], workloads = [], saveTo = SAVED_IN } = options;
-  const scenario = chosenScenario(options);
+  const chosen = chosenScenario(options);
   const seeds = seedsOf(options.seeds);
   // A workload may be meant by its name in the plan.
-  if (workloads.length === 0) checkScenario(scenario);
+  if (workloads.length === 0) checkScenario(chosen);
   const property = await propertyOf(options);
   const code = await loadCode(options);
+  const scenario = withBinaryVersions(chosen, code.modules.binaries);
   if (code.modules.binaries !== undefined) {
     checkBinaryNames(code.modules.binaries, scenario);
     checkScenario(scenario, code.parts);

@@ -1,10 +1,12 @@
 /** `findCauses`: what the loss or downtime of a run depends on, by experiment. */
 import { availableParallelism } from 'node:os';
+import { drawnScenario } from '../../sim/fault/expandPlan.ts';
 import { redactSecrets, runScenario } from '../../sim/index.ts';
 import { type Described, orNull } from '../../sim/schema/field.ts';
 import { type Causes, searchCauses } from '../../sim/why/causes.ts';
 import { harmsIn, observe } from '../../sim/why/observation.ts';
 import { FUNCTION, checkArgument, checkOptions, integer } from '../authoring/checkOptions.ts';
+import { withBinaryVersions } from '../node/binary/binaryVersions.ts';
 import { runTrials } from '../node/runner/trials.ts';
 import { CUSTOM_CODE, type CustomCode, isFunction, loadCode } from './customCode.ts';
 import { SAVED_IN, commandFor } from './librarySave.ts';
@@ -49,8 +51,9 @@ export const findCauses = async (
   checkOptions('findCauses', options, OPTIONS);
   const { workers = availableParallelism(), runsMax, saveTo = SAVED_IN, onProgress, ...given } = options;
   const { checks = [], workloads = [], bugs = [] } = given;
-  const scenario = redactSecrets(scenarioOf('findCauses', source, workloads.length === 0));
+  const chosen = redactSecrets(scenarioOf('findCauses', source, workloads.length === 0));
   const code = await loadCode(given);
+  const scenario = drawnScenario(withBinaryVersions(chosen, code.modules.binaries), seed);
   const run: typeof runScenario = (one, at) => runScenario(one, at, { ...code.parts, bugs });
   const report = run(scenario, seed);
   const setup = { scenario, builtIn: builtInName(source), code, saveTo: saveTo === null ? null : pathOf(saveTo) };

@@ -32,6 +32,7 @@ import {
   named,
 } from '../authoring/checkOptions.ts';
 import { withSecretNames } from '../node/app/js/appSecrets.ts';
+import { withBinaryVersions } from '../node/binary/binaryVersions.ts';
 import { replayLine } from '../node/io/replayLine.ts';
 import { withOrigin } from '../node/runner/reproducible.ts';
 import { ownFlags } from '../node/runner/savedOwn.ts';
@@ -82,9 +83,10 @@ export function runScenario(
 ): Promise<RunReport> | RunReport {
   checkArgument('runScenario', 'seed', seed, SEED);
   checkOptions('runScenario', options, OPTIONS);
-  const scenario = scenarioOf('runScenario', source, (options.workloads ?? []).length === 0);
+  const given = scenarioOf('runScenario', source, (options.workloads ?? []).length === 0);
   const builtIn = builtInName(source);
   const run = (code: Loaded): RunReport => {
+    const scenario = withBinaryVersions(given, code.modules.binaries);
     if (code.modules.binaries !== undefined) checkBinaryNames(code.modules.binaries, scenario);
     const apps = withSecretNames(code.modules.apps ?? [], [scenario.topology]);
     const target = isPath(source) ? pathOf(source) : scenario.name;
@@ -111,11 +113,15 @@ export const verifyScenario = (
   checkArgument('verifyScenario', 'seed', seed, SEED);
   checkArgument('verifyScenario', 'bugs', bugs, CUSTOM_CODE.bugs);
   checkOptions('verifyScenario', own, { ...BINARY_OPTIONS, checks: listOf(FUNCTION), workloads: listOf(FUNCTION) });
+  const code = inlineCode(own);
   return verifyResolved(
-    scenarioOf('verifyScenario', scenario, (own.workloads ?? []).length === 0),
+    withBinaryVersions(
+      scenarioOf('verifyScenario', scenario, (own.workloads ?? []).length === 0),
+      code?.modules.binaries,
+    ),
     seed,
     bugs,
-    inlineCode(own)?.parts,
+    code?.parts,
   );
 };
 

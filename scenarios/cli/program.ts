@@ -58,6 +58,7 @@ import {
   WATCHDOG_MEMORY,
   WHY,
   collect,
+  NO_EXCUSES,
 } from './sharedFlags.ts';
 
 const BUILT: readonly string[] = [
@@ -84,6 +85,7 @@ const BUILT: readonly string[] = [
 ];
 
 const WITH_BINARIES: readonly string[] = ['run', 'replay', 'explore', 'merge', 'shrink', 'check'];
+const WITH_EXCUSES: readonly string[] = ['run', 'explore', 'shrink'];
 
 /**
  * Every command but `server`. `argv` without the program's name. Throws `CommanderError`, `ConfigError` or
@@ -164,6 +166,7 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
   program.commands.forEach(addSizeOptions);
   for (const command of program.commands)
     if (WITH_BINARIES.includes(command.name())) command.option(...BINARY()).option(...BINARY_MODULE());
+  for (const command of program.commands) if (WITH_EXCUSES.includes(command.name())) command.option(...NO_EXCUSES());
   for (const [name, text] of Object.entries(SHORT_EXAMPLES()))
     program.commands.find((command) => command.name() === name)?.addHelpText('after', text);
   return program;

@@ -80,3 +80,7 @@ export const SERVER_LOGS = (): Flag => [
   '--server-logs <directory>',
   say`Write the log of each server in a single run to this directory`,
 ];
+export const NO_EXCUSES = (): Flag => [
+  '--no-excuses',
+  say`Fail a run that meets a known defect of its version of Redis or Valkey`,
+];

@@ -36,6 +36,8 @@ export interface Operation {
   completedBy: CauseId;
   /** The reply to WAIT, or `null` if there is none. */
   acknowledgedBy: number | null;
+  /** Present after a reply to WAITAOF: whether it counted the primary's own AOF. */
+  isOnDisk?: boolean;
 }
 
 /** One GET of a register. */

@@ -11,6 +11,7 @@ import { LibraryClient } from './libraryClient.ts';
 import { locatedClient } from './locate.ts';
 import { longestPeriodMs, periodMs } from './rates.ts';
 import type { ServerClient } from './serverClient.ts';
+import { CommandsWork } from './work/commandsWork.ts';
 import { CounterWork } from './work/counterWork.ts';
 import { type WriterSpec, workloadKeys } from './work/keys.ts';
 import { LedgerWork } from './work/ledgerWork.ts';
@@ -46,6 +47,8 @@ const workOf = (spec: WriterSpec, worker: Worker): Work => {
       return new LockWork(worker, spec.lock ?? LOCK_DEFAULT);
     case 'multiKey':
       return new MultiKeyWork(worker);
+    case 'commands':
+      return new CommandsWork(worker, spec);
   }
 };
 

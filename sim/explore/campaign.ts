@@ -6,6 +6,7 @@
  * candidates. So neither the number of workers nor an interruption between two rounds changes it.
  */
 import { assert } from '../../engine/core/errors.ts';
+import { drawsDeployment } from '../fault/expandPlan.ts';
 import { RandomStream } from '../random/streams.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import {
@@ -121,9 +122,12 @@ export class Campaign {
       this.setup.objective !== null && stream.below(2) === 0 ? this.setup.objective : stream.pick(OBJECTIVES);
     const parent = this.parent(objective, stream);
     if (parent === null) return null;
-    const plan = expandedOf(scenario, parent).plan;
+    const own = expandedOf(scenario, parent);
     const other = this.parent(stream.pick(OBJECTIVES), stream);
-    const mutated = mutatePlan(scenario, plan, other === null ? [] : expandedOf(scenario, other).plan, stream);
+    // The steps of another deployment may name nodes that this one lacks.
+    const mutated = drawsDeployment(scenario)
+      ? mutatePlan(own, own.plan, [], stream)
+      : mutatePlan(scenario, own.plan, other === null ? [] : expandedOf(scenario, other).plan, stream);
     return { seed: parent.seed, plan: mutated };
   }
 

@@ -4,7 +4,7 @@
  * Failures are judged differently then: a scenario's expectations are for its own plan. If that is a list and the
  * search has changed it, only safety is judged. The expectations of a generated plan hold for any plan.
  */
-import { expandScenario, isExpanded } from '../fault/expandPlan.ts';
+import { expandScenario, isExpanded, drawnScenario } from '../fault/expandPlan.ts';
 import { SAFETY_ONLY, SERVED_CHECK } from '../run/judge.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario, PlanEntry, ResolvedScenario } from '../scenario.ts';
@@ -17,12 +17,12 @@ export interface Candidate {
 }
 
 /** The scenario that the candidate runs. */
-export const scenarioOf = (scenario: ResolvedScenario, { plan }: Candidate): ResolvedScenario => {
+export const scenarioOf = (scenario: ResolvedScenario, { seed, plan }: Candidate): ResolvedScenario => {
   if (plan === undefined) return scenario;
   if (isExpanded(scenario)) return { ...scenario, plan, expects: SAFETY_ONLY };
   // A changed plan may strike before clients were served; that is not the deployment's failure.
   const verdicts = { ...scenario.expects.verdicts, [SERVED_CHECK]: 'any' } as const;
-  return { ...scenario, plan, expects: { ...scenario.expects, verdicts } };
+  return { ...drawnScenario(scenario, seed), plan, expects: { ...scenario.expects, verdicts } };
 };
 
 /** The same with its plan as a list, to be saved and shrunk. */

@@ -25,6 +25,7 @@ import {
   plainerTargets,
   rounderTimes,
 } from './shrinkPlan.ts';
+import { fewerCommands, fewerSettings } from './shrinkSettings.ts';
 import { fewerClients, fewerNodes, plainerClients, shorterRun, shorterSettling } from './shrinkWorld.ts';
 
 /** Runs a scenario with everything needed to reproduce the failure, such as injected bugs and custom invariants. */
@@ -103,6 +104,8 @@ const PASSES: readonly (readonly [string, (shrinking: Shrinking) => Attempts])[]
   ['shorter run', shorterRun],
   ['fewer clients', fewerClients],
   ['fewer nodes', fewerNodes],
+  ['fewer commands', fewerCommands],
+  ['fewer settings', fewerSettings],
   ['fixed times', plainTimes],
   ['earlier times', earlierTimes],
   ['shorter run', shorterRun],

@@ -5,7 +5,7 @@
  * for all that are left.
  */
 import type { ClientSpec, ExpandedScenario, Locator, PlanEntry, PlanValue } from '../scenario.ts';
-import { type Entrypoint, type Topology, isClusterNode } from '../topology/topology.ts';
+import { type Entrypoint, type Topology, isClusterNode, type ClusterSetup } from '../topology/topology.ts';
 import { minimise } from './minimise.ts';
 import { rounderBelow, rounderMsBelow } from './roundNumbers.ts';
 import type { Attempts, Shrinking } from './shrink.ts';
@@ -114,8 +114,12 @@ const removable = ({ topology, workload }: ExpandedScenario): readonly (readonly
   );
   // A proxy does not start if the name of one of its servers is unknown.
   const sets = single.filter((process) => !isProxied(topology, process)).map(({ name }) => [name]);
-  // If the roles in a cluster are given, no node can be removed.
-  if (cluster === undefined || cluster.replicas === 0 || cluster.parts !== undefined) return sets;
+  if (cluster?.parts !== undefined)
+    return [
+      ...sets,
+      ...cluster.create.flatMap((name, index) => (cluster.parts?.[index]?.kind === 'replica' ? [[name]] : [])),
+    ];
+  if (cluster === undefined || cluster.replicas === 0) return sets;
   // redis-cli assigns roles by the number of nodes. If one replica of each primary goes, the primaries keep their
   // slots.
   const primaries = Math.floor(cluster.create.length / (cluster.replicas + 1));
@@ -150,8 +154,6 @@ const withoutNodes = (scenario: ExpandedScenario, names: readonly string[]): Exp
   );
   const sentinels = processes.filter(({ kind }) => kind === 'sentinel').length;
   const { cluster, ...others } = topology;
-  const create = cluster?.create.filter((name) => !names.includes(name)) ?? [];
-  const layers = cluster === undefined || create.length === cluster.create.length ? 0 : 1;
   return withoutNames(
     {
       ...scenario,
@@ -163,7 +165,7 @@ const withoutNodes = (scenario: ExpandedScenario, names: readonly string[]): Exp
           directives: process.directives.map((words) => withQuorum(words, sentinels)),
           ...(process.entrypoint === undefined ? {} : { entrypoint: entrypointWithout(process.entrypoint, hosts) }),
         })),
-        ...(cluster === undefined ? {} : { cluster: { ...cluster, create, replicas: cluster.replicas - layers } }),
+        ...(cluster === undefined ? {} : { cluster: clusterWithout(cluster, names) }),
       },
       workload: {
         clients: workload.clients.map((client) =>
@@ -177,6 +179,19 @@ const withoutNodes = (scenario: ExpandedScenario, names: readonly string[]): Exp
     },
     [...names, ...goneMachines],
   );
+};
+
+/** `names`: replicas, or nodes that are no members. */
+const clusterWithout = (cluster: ClusterSetup, names: readonly string[]): ClusterSetup => {
+  const create = cluster.create.filter((name) => !names.includes(name));
+  if (cluster.parts === undefined)
+    return { ...cluster, create, replicas: cluster.replicas - (create.length === cluster.create.length ? 0 : 1) };
+  const parts = cluster.parts
+    .filter((_, index) => create.includes(cluster.create[index] ?? ''))
+    .map((part) =>
+      part.kind === 'primary' ? part : { ...part, primary: create.indexOf(cluster.create[part.primary] ?? '') },
+    );
+  return { ...cluster, create, parts };
 };
 
 const entrypointWithout = ({ ask, nodes, ...others }: Entrypoint, hosts: readonly string[]): Entrypoint => ({

@@ -8,13 +8,15 @@
  */
 import { ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { type RandomStream, Streams } from '../random/streams.ts';
+import { Streams } from '../random/streams.ts';
 import { evictedAfterMs } from '../topology/platform.ts';
 import { withSuccessors } from '../topology/sparePods.ts';
 import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../scenario.ts';
 import { CHAOS_BOUNDS } from './generate/bounds.ts';
 import { CHAOS_ROWS } from './generate/chaosKinds.ts';
+import { drawSteps, incidents, planOf } from './generate/drawPlan.ts';
 import { type ChaosRow, type Ground, groundOf } from './generate/ground.ts';
+import { randomScenario } from './random/randomScenario.ts';
 
 export const isExpanded = (scenario: ResolvedScenario): scenario is ExpandedScenario => Array.isArray(scenario.plan);
 
@@ -31,7 +33,7 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
   }
   const expanded = isExpanded(scenario)
     ? scenario
-    : { ...scenario, plan: chaos(scenario, scenario.plan as PlanGenerator, new Streams(seed)) };
+    : generated(scenario, scenario.plan as PlanGenerator, new Streams(seed));
   const { plan, topology } = expanded;
   // The plan and the duration of an interactive run are not known in advance.
   const isOpen = scenario.workload.outside !== undefined;
@@ -47,11 +49,18 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
   return surged === topology ? expanded : { ...expanded, topology: surged };
 };
 
-/** One step of one kind, and its rank when too many have to be reduced. */
-interface Incident {
-  readonly entries: readonly PlanEntry[];
-  readonly rank: number;
-}
+/** Whether each seed draws its own deployment and clients, and not only its plan. */
+export const drawsDeployment = ({ plan }: Pick<ResolvedScenario, 'plan'>): boolean =>
+  'generate' in plan && plan.generate === 'random';
+
+/** The scenario with the deployment and the clients that it has for this seed. */
+export const drawnScenario = (scenario: ResolvedScenario, seed: number): ResolvedScenario =>
+  drawsDeployment(scenario) ? expandScenario(scenario, seed) : scenario;
+
+const generated = (scenario: ResolvedScenario, generator: PlanGenerator, streams: Streams): ExpandedScenario =>
+  drawsDeployment(scenario)
+    ? randomScenario(scenario, generator, streams)
+    : { ...scenario, plan: chaos(scenario, generator, streams) };
 
 /** Probabilities of each kind to be used; a run draws one of these. */
 const DENSITIES_PER_MILLION: readonly number[] = [60_000, 120_000, 250_000, 400_000];
@@ -62,15 +71,12 @@ const chaos = (scenario: ResolvedScenario, generator: PlanGenerator, streams: St
   const swarm = streams.named('plan/swarm');
   const density = swarm.pick(DENSITIES_PER_MILLION);
   const fallback = rows[swarm.below(Math.max(1, rows.length))];
-  const drawn = rows.flatMap((row) => {
-    const draws = streams.named(`plan/${row.name}`);
-    return draws.chance(density) ? incidents(row, draws, ground) : [];
-  });
+  const drawn = drawSteps(rows, density, ground, streams);
   const kept =
     drawn.length > 0 || fallback === undefined
       ? drawn
       : incidents(fallback, streams.named(`plan/${fallback.name}/alone`), ground);
-  return inOrder(within(kept, generator.entriesMax ?? CHAOS_BOUNDS.entriesMaxDefault));
+  return planOf(kept, generator.entriesMax ?? CHAOS_BOUNDS.entriesMaxDefault);
 };
 
 const rowsFor = ({ kinds }: PlanGenerator, ground: Ground, { topology }: ResolvedScenario): readonly ChaosRow[] => {
@@ -82,32 +88,4 @@ const rowsFor = ({ kinds }: PlanGenerator, ground: Ground, { topology }: Resolve
     );
   }
   return kinds === undefined ? fitting : fitting.filter(({ name }) => kinds.includes(name));
-};
-
-const incidents = (row: ChaosRow, draws: RandomStream, ground: Ground): readonly Incident[] => {
-  const count = 1 + draws.below(CHAOS_BOUNDS.perKindMax);
-  return Array.from({ length: count }, () => ({ rank: draws.integer(), entries: row.draw(draws, ground) }));
-};
-
-/** Strikes of several entries are kept or dropped as a whole. */
-const within = (drawn: readonly Incident[], entriesMax: number): readonly Incident[] => {
-  const byRank = [...drawn].sort((left, right) => left.rank - right.rank || drawn.indexOf(left) - drawn.indexOf(right));
-  const kept = new Set<Incident>();
-  let count = 0;
-  for (const incident of byRank) {
-    if (count + incident.entries.length > entriesMax) continue;
-    count += incident.entries.length;
-    kept.add(incident);
-  }
-  return drawn.filter((incident) => kept.has(incident));
-};
-
-/** By time; entries that wait for an event come last. Equal ones keep the order in which they were drawn. */
-const inOrder = (kept: readonly Incident[]): readonly PlanEntry[] => {
-  const timeOf = ({ when }: PlanEntry): number => ('atMs' in when ? when.atMs : Number.MAX_SAFE_INTEGER);
-  return kept
-    .flatMap(({ entries }) => entries)
-    .map((one, place) => ({ one, place }))
-    .sort((left, right) => timeOf(left.one) - timeOf(right.one) || left.place - right.place)
-    .map(({ one }) => one);
 };

@@ -22,6 +22,7 @@ import {
   startServer,
 } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
+import { versionOf } from '../../engine/versions.ts';
 import { runEntrypoint } from './entrypoint.ts';
 import type { Container } from '../topology/nodeAddresses.ts';
 import { type ProcessSpec, VERSION_DEFAULT, configFileOf } from '../topology/topology.ts';
@@ -186,6 +187,7 @@ const run = (
     const firstTickMs = firstTickMsOf(process, spec, directives, common.timers);
     const real = { host, spec, process, text, path: file, directives, firstTickMs, isChecked: isGiven && isChecked };
     if (common.binaries?.start(real) === true) return;
+    process.software = versionOf(spec.version ?? VERSION_DEFAULT);
     process.readsInRounds = common.timers === 'spread';
     process.resumesWithInput = process.readsInRounds && spec.kind !== 'sentinel' && firstTickMs === undefined;
     const server = start(real, common);

@@ -27,6 +27,13 @@ export type Program = (host: Host) => void;
 /** The status that a shell gives a process which SIGTERM has ended. */
 export const TERMINATED = 143;
 
+/** A release of a server. */
+export interface Software {
+  readonly product: 'redis' | 'valkey';
+  /** Such as `7.0.15`. */
+  readonly number: string;
+}
+
 /** Why the platform, and not the plan, ended a process: for programs, and for people. */
 export interface Termination {
   readonly reason: 'memory' | 'probe' | 'grace' | 'sidecar';
@@ -88,6 +95,8 @@ export class SimProcess {
   onLog: ((message: string, line: (role: string) => string) => void) | null = null;
   /** Whether a real binary has run in place of the engine. Its data has no digest. */
   hasRunBinary = false;
+  /** The release that it last ran, or that the engine emulated. `null` before its first start. */
+  software: Software | null = null;
   /** Like Redis, it reads every ready connection once before it sees that one of them has ended. */
   readsInRounds = false;
   /**

@@ -1,7 +1,7 @@
 /**
  * The requests at the end of a run, sent through the network like all others. One client reads everything that was
  * written, which also tells who serves. The nodes get a moment to agree. If slots were moved, each primary is asked for
- * its keys.
+ * its keys. Some runs also inspect the servers: `inspection.ts`.
  */
 import { type Bytes, ScenarioError, bytes, keySlot, micros } from '../../engine/index.ts';
 import { recordFinalReads } from '../verify/consistency/keyHistories.ts';
@@ -11,13 +11,14 @@ import { type FinalReadResult, type WantedKey, newFinalRead } from '../verify/le
 import { type Inventory, inventoryTask, newInventory } from '../verify/ledger/keysInPlace.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import { NOBODY_SERVES, type Serving, servedByOne, servedByRanges } from '../verify/views/serving.ts';
-import { adminProgram } from '../client/cluster/clusterAdmin.ts';
+import { adminProgram, type AdminTask } from '../client/cluster/clusterAdmin.ts';
 import { keptKeys } from '../client/work/keys.ts';
 import { isWriter } from '../client/workload.ts';
 import type { Locator } from '../scenario.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
 import { serviceWay } from '../topology/serviceWay.ts';
 import { directiveOf } from '../topology/topology.ts';
+import { type Inspection, inspect, isInspected, newInspection, passwordsOf } from './inspection.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { probeKey } from '../client/probe.ts';
@@ -32,6 +33,8 @@ export interface LastAnswers {
   readonly serving: Serving;
   /** Null: no slot was moved. */
   readonly inventory: Inventory | null;
+  /** Null: the servers were not asked. */
+  readonly inspection: Inspection | null;
 }
 
 /** Whether the final read found a primary for every key. */
@@ -44,10 +47,11 @@ export const isAllServed = (world: World, read: FinalReadResult): boolean => {
 export const finalQueries = (world: World, read: FinalReadResult): LastAnswers => {
   if (read.isPrimary) recordFinalReads(world.history, world.scenario.workload.clients, read, world.kernel.now);
   const serving = servingAfter(world, read);
+  const inspection = isInspected(world) ? takeInspection(world, serving) : null;
   if (serving.primaries.length > 0) awaitAgreement(world, serving);
   const inventory = takeInventory(world);
   // A server may have been killed meanwhile.
-  return { read, serving: servingAfter(world, read), inventory };
+  return { read, serving: servingAfter(world, read), inventory, inspection };
 };
 
 /**
@@ -143,7 +147,6 @@ const directLocator = (server: string, { password }: Locator): Locator =>
 /** If slots were moved, asks each primary for its keys; null: none was. */
 const takeInventory = (world: World): Inventory | null => {
   const {
-    kernel,
     scenario: { topology },
     observers: { ledger, clusterWatch },
   } = world;
@@ -151,16 +154,35 @@ const takeInventory = (world: World): Inventory | null => {
   const inventory = newInventory();
   const primaries = world.views.filter(({ isAlive, role }) => isAlive && role === 'primary');
   const places = new Map(primaries.map((view) => [view, bytes(`${view.process.machine.address}:${view.port}`)]));
-  world
-    .addClientProcess(
-      world.freeName('inventory'),
-      'reader',
-      adminProgram(inventoryTask(places, clusterPassword(topology), inventory)),
-    )
-    .start();
-  const until = kernel.now + FINAL_READ_MS * MICROS_PER_MS;
-  while (!inventory.done && kernel.now < until) kernel.runUntil(micros(kernel.now + FINAL_STEP_MS * MICROS_PER_MS));
+  runTask(world, inventoryTask(places, clusterPassword(topology), inventory));
   return inventory;
+};
+
+const takeInspection = (world: World, serving: Serving): Inspection => {
+  const inspection = newInspection();
+  runTask(world, {
+    name: 'inspection',
+    password: undefined,
+    passwords: passwordsOf(world),
+    answerTimeoutMs: AGREEMENT_MS,
+    script: () => inspect(world, serving, inspection),
+    ended: () => undefined,
+  });
+  return inspection;
+};
+
+/** Runs the world until the task has ended, or its time is up. */
+const runTask = (world: World, task: AdminTask): void => {
+  const { kernel } = world;
+  let isDone = false;
+  const ended: AdminTask['ended'] = (...outcome) => {
+    isDone = true;
+    task.ended(...outcome);
+  };
+  world.addClientProcess(world.freeName(task.name), 'reader', adminProgram({ ...task, ended })).start();
+  const until = kernel.now + FINAL_READ_MS * MICROS_PER_MS;
+  const isOver = (): boolean => isDone || kernel.now >= until;
+  while (!isOver()) kernel.runUntil(micros(kernel.now + FINAL_STEP_MS * MICROS_PER_MS));
 };
 
 /** Lets packets that are under way arrive, such as a PING in a replication stream. */

@@ -4,11 +4,13 @@
  */
 import { type Bytes, type CauseId, type Note, type Obstacle, micros, SENTINEL_EVENT } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { type ProbeRecord } from '../client/probe.ts';
 import { causePhrase } from '../text/causeWords.ts';
 import { Chronicle } from '../verify/causes/chronicle.ts';
 import type { Check } from '../verify/check.ts';
 import { consistencyChecks } from '../verify/consistency/consistencyChecks.ts';
 import { FreshReads } from '../verify/consistency/staleReads.ts';
+import { Defects } from '../verify/excuses/defects.ts';
 import { AlwaysNoLoss } from '../verify/invariants/alwaysNoLoss.ts';
 import { Convergence } from '../verify/invariants/convergence.ts';
 import { EqualOffsetEqualData } from '../verify/invariants/equalOffsetEqualData.ts';
@@ -16,6 +18,7 @@ import { EverysecWindow } from '../verify/invariants/everysecWindow.ts';
 import { HistoryPrefix } from '../verify/invariants/historyPrefix.ts';
 import { LoadsOwnPrefix } from '../verify/invariants/loadsOwnPrefix.ts';
 import { directiveOf } from '../topology/topology.ts';
+import { ServerExits } from '../verify/invariants/serverExits.ts';
 import { Ledger } from '../verify/ledger/ledger.ts';
 import type { Statements } from '../verify/statements.ts';
 import { HistoryTree } from '../verify/views/historyTree.ts';
@@ -58,6 +61,7 @@ export interface Observed {
   readonly sentinels: readonly SentinelView[];
   readonly names: Names;
   readonly hindrances: Hindrances;
+  readonly probes: readonly ProbeRecord[];
   /** For the user's own checks. */
   readonly statements: Statements;
 }
@@ -66,6 +70,14 @@ export interface Observed {
 const DECISIONS: readonly Note['kind'][] = ['replica', 'sync', 'cluster', 'vote', 'leader', 'slots'];
 
 const RECONNECTIONS: readonly string[] = [SENTINEL_EVENT.commandLink, SENTINEL_EVENT.pubsubLink];
+
+/** Why a vote is denied if the candidate claims slots with an older epoch than their owner has. */
+const OUTDATED = /^slot \d+ epoch/;
+const READ_ONLY = 'replica-read-only';
+
+const hasWritableReplicas = ({ topology, plan }: ExpandedScenario): boolean =>
+  topology.processes.some((spec) => directiveOf(spec, READ_ONLY)?.[0]?.toLowerCase() === 'no') ||
+  plan.some((entry) => [entry.with?.['argv']].flat().join(' ').toLowerCase().includes(`${READ_ONLY} no`));
 
 export class Observers {
   readonly tree: HistoryTree = new HistoryTree();
@@ -82,6 +94,8 @@ export class Observers {
   readonly readiedMs: (node: string) => readonly number[];
   readonly loads: LoadsOwnPrefix;
   readonly checks: readonly Check[];
+  readonly defects: Defects;
+  readonly exits: ServerExits = new ServerExits();
   readonly syncs: SyncCounts = new SyncCounts();
   /** By client or sentinel: the primary that it uses or believes in, as `host:port`. */
   readonly beliefs: Map<string, string> = new Map();
@@ -99,13 +113,25 @@ export class Observers {
   private readonly reached: Map<string, number> = new Map();
 
   constructor(
-    { scenario, kernel, history, views, sentinels, names, hindrances, statements: { always, sometimes } }: Observed,
+    {
+      scenario,
+      kernel,
+      history,
+      views,
+      sentinels,
+      names,
+      hindrances,
+      probes,
+      statements: { always, sometimes },
+    }: Observed,
     own: OwnParts,
   ) {
     const now = (): number => kernel.now;
     this.kernel = kernel;
     this.views = views;
     this.hindrances = hindrances;
+    const defects = new Defects(scenario.excuses !== false);
+    this.defects = defects;
     const places = new Places(names, views, sentinels);
     this.places = places;
     this.watch = new SentinelWatch({ nodes: views, sentinels, find: (place) => places.node(place), hindrances, now });
@@ -114,7 +140,7 @@ export class Observers {
       const timeoutMs = timeouts.get(view.name);
       return timeoutMs === undefined ? [] : [[view, timeoutMs] as const];
     });
-    this.clusterWatch = new ClusterWatch({ nodes: new Map(members), hindrances, now });
+    this.clusterWatch = new ClusterWatch({ nodes: new Map(members), hindrances, defects, now });
     this.events.subscribe((event) => {
       this.milestones.add(event);
       this.watch.failovers.add(event);
@@ -128,12 +154,8 @@ export class Observers {
       clusterProcess: (id) => this.clusterWatch.processCalled(id),
       clusterName: (process) => this.clusterWatch.nameOf(process),
     });
-    this.ledger = new Ledger(
-      history,
-      this.tree,
-      views,
-      scenario.topology.processes.some((spec) => directiveOf(spec, 'replica-read-only')?.[0]?.toLowerCase() === 'no'),
-    );
+    this.ledger = new Ledger(history, this.tree, views, defects, hasWritableReplicas(scenario));
+    if (this.ledger.hasWritableReplicas) for (const view of views) view.mayDiffer = true;
     this.copies = new Copies(views, this.ledger.positions, this.tree);
     this.readiedMs = (node) =>
       views.find(({ name }) => name === node)?.process.readiedAt.map((at) => at / MICROS_PER_MS) ?? [];
@@ -150,7 +172,7 @@ export class Observers {
       new EverysecWindow(history, this.ledger, this.tree, now),
       ...this.watch.checks,
       ...this.clusterWatch.checks,
-      ...configuredChecks(configured),
+      ...configuredChecks(configured, probes),
       ...consistencyChecks(history, Object.keys(scenario.expects.verdicts)),
       ...(own.checks ?? []).map((make) => make({ ...configured, always, sometimes })),
     ];
@@ -246,6 +268,9 @@ export class Observers {
 
   obstacle({ name }: SimProcess, obstacle: Obstacle): void {
     this.events.obstacle(this.origin(name, 0), obstacle);
+    const candidate =
+      obstacle.kind === 'voteDenied' && OUTDATED.test(obstacle.reason) ? this.places.node(obstacle.instance) : null;
+    if (candidate !== null) candidate.outdatedAt = this.kernel.now;
   }
 
   /** A process of the deployment has ended. */
@@ -266,6 +291,7 @@ export class Observers {
       );
     this.chronicle.ended(process);
     if (view === undefined) return;
+    this.exits.ended(process, end);
     this.events.ended(this.origin(process.name, kernel.lastId), end);
     this.changedAt = kernel.now;
     this.endedAt = kernel.now;

@@ -72,6 +72,7 @@ export const reportOf = (
   const strikes = world.plan.reports();
   const { results, ledger } = verdictsOf(world, state, answers, strikes);
   const failovers = failoversOf(world);
+  const defects = observers.defects.report();
   const verdicts = results.map((result) => verdictReport(result, scenario.expects.verdicts));
   const addresses = Object.fromEntries(
     [...world.places].flatMap(([place, name]) => (name === null ? [] : [[place, name]])),
@@ -138,6 +139,7 @@ export const reportOf = (
     nodeHistories: world.nodeLog.histories(),
     addresses,
     verdicts: measured.verdicts,
+    ...(defects.length === 0 ? {} : { defects }),
     ...(bounds.length === 0 ? {} : { bounds }),
     failures: failures.map((failure) => inWords(failure)),
     failurePhrases: failures,

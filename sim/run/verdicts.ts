@@ -10,9 +10,11 @@ import type { StalledWorld } from '../verify/excuses/stalledWorld.ts';
 import { modelAgrees } from '../verify/invariants/modelAgrees.ts';
 import { doubtsOf } from '../verify/ledger/doubt.ts';
 import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
-import { type Inventory, NOTHING_MOVED, keysInPlace } from '../verify/ledger/keysInPlace.ts';
+import { NOTHING_MOVED, keysInPlace } from '../verify/ledger/keysInPlace.ts';
 import { probeKey } from '../client/probe.ts';
 import { keptKeys } from '../client/work/keys.ts';
+import { type LastAnswers } from './finalQueries.ts';
+import { inspectionResults } from './inspection.ts';
 import { EXCUSE_CHECK, SERVED_CHECK, SERVICE_CHECK, firstFaultMs } from './judge.ts';
 import { type SimProcess, endedByPlatform } from '../machine/simProcess.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
@@ -31,21 +33,23 @@ export interface Verdicts {
 export const verdictsOf = (
   world: World,
   state: FinalState,
-  { read, inventory }: { readonly read: FinalReadResult; readonly inventory: Inventory | null },
+  { read, inventory, inspection }: LastAnswers,
   strikes: readonly StrikeReport[],
 ): Verdicts => {
   const {
     scenario,
     history,
     probes,
-    observers: { ledger, checks, loads, clusterWatch },
+    observers: { ledger, checks, loads, clusterWatch, exits },
   } = world;
   ledger.commands.finalValues = read.values;
   const surviving = ledger.surviving(state);
   const evicted = ledger.evictions.byLastRead;
   const isReal = world.servers.some(({ hasRunBinary }) => hasRunBinary);
   const seen = (result: NamedResult): NamedResult => (isReal ? ofRealServers(scenario, result) : result);
-  const checked = checks.map((check) => seen({ name: check.name, isSafety: check.isSafety, ...check.finish(state) }));
+  const checked = checks.map((check) =>
+    seen(unlessMayDiffer(world, { name: check.name, isSafety: check.isSafety, ...check.finish(state) })),
+  );
   const others = new Set([...judgedByOthers(scenario), ...evicted]);
   const isChanged = (key: Bytes): boolean => ledger.commands.hasChanged(key);
   const compared = modelAgrees(surviving, history, read, others, isChanged);
@@ -81,6 +85,8 @@ export const verdictsOf = (
     { name: 'ledger-no-bugs', isSafety: true, ...noBugs(account) },
     agreement,
     ...(clusterWatch.views.length === 0 ? [] : [seen({ name: 'no-key-lost-or-doubled', isSafety: false, ...inPlace })]),
+    ...exits.results(scenario, strikes, world.applications.apps.length > 0),
+    ...(inspection === null ? [] : inspectionResults(world, state, inspection)),
     { name: SERVICE_CHECK, isSafety: false, ...serviceRestored(world, state) },
   ];
   judged.push(...world.statements.results(judged.map(({ name }) => name)));
@@ -139,6 +145,20 @@ const unlessDamaged = (result: CheckResult, damagedLoad: Phrase | null): CheckRe
     ? result
     : { ...resultOf('unknown', allOf([damagedLoad, result.phrase ?? result.detail])), excuse: damagedLoad };
 
+/** Two checks compare digests, which can differ for a documented reason. */
+const unlessMayDiffer = ({ scenario, observers }: World, result: NamedResult): NamedResult => {
+  const { name, isSafety, verdict } = result;
+  if (verdict !== 'violated' || (name !== 'equal-offset-equal-data' && name !== 'loads-own-prefix')) return result;
+  const uses = (word: string): boolean =>
+    JSON.stringify([scenario.topology, scenario.workload.clients, scenario.plan]).includes(word);
+  const reason = observers.ledger.hasWritableReplicas
+    ? phrase('copy.writable')
+    : name === 'loads-own-prefix' && uses('XREADGROUP') && uses('aof-use-rdb-preamble')
+      ? phrase('copy.rewritten')
+      : null;
+  return reason === null ? result : { name, isSafety, ...resultOf('unknown', reason, 0) };
+};
+
 /** Adds why the platform ended the process, if it did. */
 const withReason = ({ name, lastEnd }: SimProcess, dead: Phrase | null): Phrase | null => {
   const ended = lastEnd === null ? null : endedByPlatform(name, lastEnd);
@@ -149,9 +169,12 @@ const withReason = ({ name, lastEnd }: SimProcess, dead: Phrase | null): Phrase 
 const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWorld => ({
   topology: world.scenario.topology,
   strikes,
+  defects: world.observers.defects,
   nowMs: world.kernel.now / MICROS_PER_MS,
+  changedMs: world.plan.changedAt / MICROS_PER_MS,
   loops: world.sized?.syncs.loops() ?? [],
   reconciler: world.reconciler,
+  claimants: () => world.observers.clusterWatch.owners(),
   find: (place) => world.observers.places.node(place),
   deadForGood: (process) =>
     withReason(

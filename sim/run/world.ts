@@ -140,6 +140,7 @@ export class World {
     const views = [...this.viewOf.values()].sort((left, right) => (left.name < right.name ? -1 : 1));
     this.views = views.filter((view) => view instanceof NodeView);
     this.sentinels = views.filter((view) => view instanceof SentinelView);
+    this.probes = scenario.workload.probes.map((spec) => newProbeRecord(spec));
     this.observers = new Observers(
       {
         scenario,
@@ -149,6 +150,7 @@ export class World {
         sentinels: this.sentinels,
         names: this.network.names,
         hindrances,
+        probes: this.probes,
         statements: this.statements,
       },
       own,
@@ -163,7 +165,6 @@ export class World {
       silenced: (client, invokedAt) => this.observers.silenced(client, invokedAt),
     });
     for (const process of this.servers) this.watchLog(process, own);
-    this.probes = scenario.workload.probes.map((spec) => newProbeRecord(spec));
     if (scenario.topology.cluster !== undefined) this.addCreator();
     this.addUsers();
     this.sized = size === undefined ? null : new SizedRun(this, size, scenario);
@@ -398,8 +399,9 @@ export class World {
     const view = this.viewOf.get(process);
     process.onLog = (message, line) => {
       for (const one of own) if (message.includes(one.text)) this.logged.set(one, (this.logged.get(one) ?? 0) + 1);
-      if (view !== undefined)
-        onServerLine?.(process.name, line('role' in view ? (view.role === 'replica' ? 'S' : 'M') : 'X'));
+      if (view === undefined) return;
+      this.observers.exits.logged(process, message);
+      onServerLine?.(process.name, line('role' in view ? (view.role === 'replica' ? 'S' : 'M') : 'X'));
     };
   }
 

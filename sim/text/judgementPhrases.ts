@@ -25,6 +25,7 @@ export const EXCUSES = {
   'stall.noFailover': '{node} cannot be elected: cluster-replica-no-failover is yes',
   'stall.oldData':
     '{node} has not synced with its primary since it started, so it cannot be elected (cluster-replica-validity-factor)',
+  'stall.removedOwner': '{node} took over slots while an operator was removing it from the cluster',
   'stall.unclaimed':
     'no node claims slot {slot}: {node} was told to assign it to {taker}, which had already lost it to a newer epoch; redis-cli --cluster fix is needed',
   'stall.importing':
@@ -54,6 +55,28 @@ export const EXCUSES = {
     '{node} replicates from {primary}, and the sentinels wait for failover-timeout ({seconds} s) before reconfiguring it',
   'stall.minReplicas': '{node} rejects writes with fewer than {needed} {needed|replica|replicas}: {why}',
   'stall.nobodyThere': 'there is no node at {place}, which the sentinels report as the primary of {name}',
+  defect: 'this is a known defect ({issue}): {what}',
+  'defect.relativeExpiry':
+    'a time to live is replicated as a duration, so the key expires later on a replica that gets it late',
+  'defect.renameNotSynced':
+    'the directory is not synced after a save, so a power loss can bring back the previous file',
+  'defect.lostSlotKept':
+    'a primary deletes the keys of a slot that it has lost, but its replicas and its AOF keep them',
+  'defect.entriesRead': 'XREADGROUP does not replicate the entries-read counter of the group',
+  'defect.migrationForgotten': 'replicas are not told of a slot migration, so a failover interrupts it',
+  'defect.votesReused': 'a node that becomes a replica again keeps the votes of its last election',
+  'defect.oldAddress':
+    'a replica that hears of its primary\u2019s new address from other nodes keeps connecting to the old one',
+  'defect.missedEpoch': 'a replica that has missed its primary\u2019s last epoch is denied every vote',
+  defectUnreported: 'no upstream report',
+  'defect.dividedEpoch': 'a leader that hears of a newer failover can finish its own under that epoch',
+  'defect.failoverNeverEnds': 'a sentinel never ends a failover while the replica that it has promoted is down',
+  'stall.failingOver': '{node} is still in the failover that promoted it',
+  'stall.denied': '{node} is denied its votes for an outdated epoch',
+  'stall.tooOld':
+    'the data of {node} became too old for an election before it could win one (cluster-replica-validity-factor)',
+  'stall.oldAddress': '{node} still connects to {place}, where its primary no longer is',
+  'stall.forgotten': '{sentinel} has not heard of {node} since SENTINEL RESET',
   'dead.byHand': '{node} was stopped manually and never restarted',
   'dead.noRestart': "{node} is down, and its restart policy is 'no'",
   // Only in reports from earlier versions.

@@ -58,6 +58,7 @@ export const LOSS_STEPS = {
   'step.moved': '{node} migrated the key to {taker}',
   'step.movedNowhere': 'MIGRATE deleted the key, but no node had received it',
   'step.restored': 'a RESTORE overwrote the value',
+  'step.migrationForgotten': 'still holds it, but the promoted replica does not know that the slot was being migrated',
   'step.stillHeld': 'it still has the write',
   'step.followsWithout': 'it has the write, but replicates from the current primary, which does not',
   'step.leftOut': 'it was out of memory when its primary sent the write',

@@ -1,6 +1,7 @@
 /** The description of a plan: when something happens, what, to whom, and for how long. */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
+import { VERSION_NAMES } from '../../engine/versions.ts';
 import { checkForm } from '../fault/checkEntry.ts';
 import { EVENT_NAMES } from '../fault/eventPatterns.ts';
 import { CHAOS_BOUNDS } from '../fault/generate/bounds.ts';
@@ -25,6 +26,7 @@ import {
 } from '../schema/field.ts';
 import { TEXT, listOf, record } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
+import { COMMANDS } from './workFields.ts';
 
 export const PLAN_ENTRIES_MAX = 1000;
 /** One virtual day. */
@@ -133,7 +135,19 @@ const GENERATOR: ObjectField = object<PlanGenerator>(
   'Chaos',
   'a random plan, generated from each seed',
   {
-    generate: needed(text('the generator', ['chaos'])),
+    generate: needed(
+      text('`chaos` draws the plan; `random` also draws the deployment, its settings and the clients', [
+        'chaos',
+        'random',
+      ]),
+    ),
+    versions: list(
+      'for `random`: servers start as the first, and may be upgraded to the others',
+      VERSION_NAMES.length,
+      text('a version', VERSION_NAMES),
+      1,
+    ),
+    commands: { ...COMMANDS, says: "for `random`: further commands for its clients, written as a client's `commands`" },
     kinds: list('the kinds to choose from (default: all that apply to this deployment)', CHAOS_KINDS.length, {
       ...text('a fault or an action', CHAOS_KINDS),
       isLookedUp: true,
@@ -146,6 +160,9 @@ const GENERATOR: ObjectField = object<PlanGenerator>(
     for (const [index, kind] of (generator.kinds ?? []).entries()) {
       if (!CHAOS_KINDS.includes(kind)) wrong(`kinds[${index}]`, unknownName(said`chaos kind`, kind, CHAOS_KINDS));
     }
+    for (const field of ['versions', 'commands'] as const)
+      if (generator.generate !== 'random' && field in generator)
+        wrong(field, said`applies only to the generator random`);
     return generator;
   },
 );

@@ -52,5 +52,6 @@ export const SCENARIO: ObjectField = object<WrittenScenario>('Scenario', 'a scen
     "'spread' (default) gives each cluster node's timer a random phase; 'aligned' repeats runs that were saved without this field",
     ['spread', 'aligned'],
   ),
+  excuses: flag("false makes the known defects of the servers' versions fail the run (default: true)"),
   expects: EXPECTS,
 });

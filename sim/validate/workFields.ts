@@ -24,7 +24,17 @@ import type {
   WorkloadKind,
   WorkloadSpec,
 } from '../scenario.ts';
-import { type Described, type ObjectField, type Place, list, made, needed, object, or } from '../schema/field.ts';
+import {
+  type Described,
+  type ObjectField,
+  type Place,
+  list,
+  made,
+  needed,
+  object,
+  or,
+  type Field,
+} from '../schema/field.ts';
 import { listOf } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
 
@@ -41,6 +51,7 @@ const TIME_MS_MAX = 600_000;
 const WAIT_REPLICAS_MAX = 512;
 const KEYS_MAX = 1024;
 const RATES_MAX = 64;
+const COMMANDS_MAX = 256;
 /** A day. */
 const RUN_MS_MAX = 86_400_000;
 
@@ -80,6 +91,10 @@ const WORKLOADS: Readonly<Record<WorkloadKind, WorkloadRow>> = {
     fields: [...WRITES, 'lock'],
   },
   multiKey: { says: 'Writes several keys in one slot with MSET or MULTI, and reads them with MGET.', fields: WRITES },
+  commands: {
+    says: 'Sends the commands that it lists, in random order. No invariant follows its replies.',
+    fields: ['keys', 'hashTag', 'loop', 'thinkMs', 'valueBytes', 'commands'],
+  },
 };
 
 const KINDS = Object.keys(WORKLOADS) as readonly WorkloadKind[];
@@ -184,6 +199,7 @@ const LOCK: ObjectField = object<LockSpec>('Lock', 'how long locks are held (def
 const WAIT: ObjectField = object<WaitSpec>('Wait', 'sends WAIT after each write, on the same connection', {
   replicas: needed(whole('', 'how many replicas must acknowledge the write', { min: 1, max: WAIT_REPLICAS_MAX })),
   timeoutMs: needed(whole('ms', 'how long the server waits for them; 0 waits forever', { max: TIME_MS_MAX })),
+  onDisk: flag('send WAITAOF instead, for the AOFs of the primary and of those replicas (Redis 7.2 and later)'),
 });
 
 const RATE: ObjectField = object<RateChange>('Rate', "a change in a client's request rate", {
@@ -196,6 +212,13 @@ const RATE: ObjectField = object<RateChange>('Rate', "a change in a client's req
     max: RUN_MS_MAX,
   }),
 });
+
+export const COMMANDS: Field = list(
+  'what it chooses from, such as `HSET <hash> <member> <value>`: `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, any other `<name>` becomes a key, and ` ; ` joins commands that are sent together',
+  COMMANDS_MAX,
+  { ...oneByteText('a command'), min: 1 },
+  1,
+);
 
 const CLIENT: ObjectField = object<Written<ClientSpec>>(
   'Client',
@@ -230,6 +253,7 @@ const CLIENT: ObjectField = object<Written<ClientSpec>>(
       min: 1,
       max: TIME_MS_MAX,
     }),
+    commands: COMMANDS,
     queue: QUEUE,
     lock: LOCK,
     servers: list('servers that a reader queries in turn, instead of `server`', READER_SERVERS_MAX, place('a server')),
@@ -266,6 +290,7 @@ const checkClient = (client: Written<ClientSpec>, at: Place): void => {
     if (client[field] !== undefined && !WORKLOADS[kind].fields.includes(field))
       wrong(field, said`is not supported by clients of kind ${kind}`);
   }
+  if (kind === 'commands' && client.commands === undefined) wrong('commands', said`is required for this kind`);
   if (thinkMs !== undefined && loop !== 'closed') wrong('thinkMs', said`applies only to a closed loop`);
   if (fromMs !== undefined && untilMs !== undefined && fromMs >= untilMs)
     wrong('untilMs', said`must be later than fromMs`);

@@ -23,6 +23,10 @@ export const CHECKS: readonly CheckRow[] = [
     'model-agrees': 'The final read matches the result of the surviving writes.',
     convergence:
       'At the end, clients find a primary, and all running nodes have the same replication history and data as theirs.',
+    'replica-data-matches':
+      'At the end, each replica has the values, expiry times and stream groups of its primary. Evaluated with real binaries, without excuses, or if listed.',
+    'no-crash': 'No server fails an assertion, panics or gets a fatal signal, unless a step or a fault explains it.',
+    'loads-own-files': 'A server starts with the undamaged files that it wrote.',
     'history-prefix': 'Replicas apply exactly the stream that their primary produced.',
     'equal-offset-equal-data': 'Nodes at the same offset of the same replication history have the same data.',
     'fresh-reads': 'Readers saw every write that was acknowledged before their read.',
@@ -30,6 +34,7 @@ export const CHECKS: readonly CheckRow[] = [
     'always-no-loss': 'With appendfsync always, acknowledged writes stay on disk after any crash.',
     'everysec-window': 'With appendfsync everysec, a power loss loses only the last few seconds of writes.',
     'wait-counts-replicas': 'WAIT counts only replicas that received the write.',
+    'waitaof-is-durable': 'A node that WAITAOF counted still has the write after a restart.',
     'min-replicas-stop-writes': 'A primary with fewer replicas than min-replicas-to-write rejects writes.',
   }),
   ...rows('sentinels', {
@@ -40,6 +45,8 @@ export const CHECKS: readonly CheckRow[] = [
     'priority-zero-never-promoted': 'A replica with priority 0 is never promoted.',
     'only-listed-replicas-promoted': 'Only replicas listed by a primary are promoted.',
     'sentinels-agree': 'At the end, all sentinels report the same primary.',
+    'sentinel-lists-agree':
+      'At the end, each sentinel lists every running sentinel and connected replica once. Evaluated with replica-data-matches.',
     'one-writable-primary':
       'At the end, each monitored name has exactly one primary, and all other nodes replicate from it.',
   }),
@@ -55,9 +62,13 @@ export const CHECKS: readonly CheckRow[] = [
     'redirects-bounded': 'Clients reach the right node within a few redirections.',
     'config-epochs-unique': 'At the end, all primaries have different config epochs.',
     'slot-maps-agree': 'At the end, all nodes have the same slot map, and every slot has an owner.',
+    'members-agree':
+      'At the end, each node lists every running member with its role. Evaluated with replica-data-matches.',
     'no-key-lost-or-doubled': 'Slot migrations leave no key behind, and lose none of those that model-agrees compares.',
   }),
   ...rows('named alone', {
+    'recovers-in-time': 'After the faults, service returns within a bound that follows from the timeouts.',
+    'syncs-end': 'After that bound, no replica synchronises repeatedly.',
     linearizable: 'The operations that clients saw on each key are consistent with a single sequential order.',
     'read-your-writes': 'A client sees its own writes.',
     'monotonic-reads': 'A client never sees a value older than one it has already seen.',

@@ -13,6 +13,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor } from '../../scenarios/index.ts';
 import { needsBinaries } from '../../scenarios/authoring/savedRun.ts';
+import { drawnScenario } from '../../sim/fault/expandPlan.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { withRecordedTimers } from '../../sim/machine/timers.ts';
@@ -109,7 +110,7 @@ const fromReport = (value: unknown, name: string, readText: ReadText): Source | 
     throw new ScenarioError(said`${name}: the report is missing its scenario, seed or hash`);
   }
   if ((value as RunReport).outcome?.scope?.hasBinaries === true) throw new ScenarioError(needsBinaries(name));
-  const found = planned({ scenario, plan, timers }, name, readText);
+  const found = planned({ scenario, seed, plan, timers }, name, readText);
   if (found === null)
     throw new ScenarioError(
       said`${name}: the report's scenario '${scenario.slice(0, 80)}' is not bundled with the web UI; open a saved run, which includes its scenario`,
@@ -119,12 +120,12 @@ const fromReport = (value: unknown, name: string, readText: ReadText): Source | 
 
 /** Our scenario of that name with that plan; null when there is none. */
 const planned = (
-  { scenario, plan, timers }: Pick<TraceFile, 'scenario' | 'plan' | 'timers'>,
+  { scenario, seed, plan, timers }: Pick<TraceFile, 'scenario' | 'seed' | 'plan' | 'timers'>,
   name: string,
   readText: ReadText,
 ): ResolvedScenario | null => {
   const known = findScenario(scenario);
   if (known === null) return null;
-  const resolved = withRecordedTimers(resolve(known, readText), timers);
+  const resolved = withRecordedTimers(drawnScenario(resolve(known, readText), seed), timers);
   return { ...resolved, plan: validateScenario({ ...resolved, plan }, name).plan };
 };

@@ -2,6 +2,7 @@
  * `faultline explore`: searches seeds and plans for violations, and for the worst that can happen; shrinks what it
  * finds. Exit status 1 where some run failed, 130 where it was interrupted.
  */
+import { excusesIn } from '../options/deploymentFlags.ts';
 import { sizeFlagsIn } from '../options/sizeFlags.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -39,7 +40,12 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
     apps: await appsOf(flags, () => deploymentIn(targets, chart)),
   };
   const progress = new ExploreProgress(options.quiet);
-  const loading = { ...chart, ...(flags.as === undefined ? {} : { as: flags.as }), ...sizeFlagsIn(flags) };
+  const loading = {
+    ...chart,
+    ...(flags.as === undefined ? {} : { as: flags.as }),
+    ...sizeFlagsIn(flags),
+    ...excusesIn(flags),
+  };
   const inputs = await loadInputs(targets, own, loading);
   const search: Search = {
     ...options,

@@ -20,6 +20,7 @@ import { expandScenario } from '../../../sim/fault/expandPlan.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { consequenceLines } from './consequenceText.ts';
+import { excusesIn } from '../options/deploymentFlags.ts';
 import { OUT_DEFAULT, parsePlanted } from '../options/exploreOptions.ts';
 import { type FailureFiles, writeFailure } from '../../node/runner/failureFiles.ts';
 import { loadInputs } from '../options/inputs.ts';
@@ -54,7 +55,7 @@ export const shrinkCommand = async (target: string, flags: ShrinkFlags): Promise
     ...binariesOf(flags),
     apps: await appsOf(flags, () => deploymentIn([target])),
   };
-  const [input] = await loadInputs([target], own);
+  const [input] = await loadInputs([target], own, excusesIn(flags));
   if (input === undefined) throw new ConfigError(said`shrink: specify a saved run or a scenario`);
   const runsMax = flags.runs === undefined ? SHRINK_RUNS_MAX : parseCount(flags.runs, '--runs', RUNS_MAX);
   const planted = flags.plant === undefined ? input.planted : parsePlanted(flags.plant);

@@ -18,6 +18,8 @@ export interface DeploymentFlags extends SizeFlags {
   readonly as?: string;
   readonly chart?: string;
   readonly failoverDelay?: string;
+  /** False with `--no-excuses`. */
+  readonly excuses?: boolean;
 }
 
 /** `files` stand alone; those of `-f` belong together, and change what was given before. Throws `ScenarioError`. */
@@ -79,3 +81,7 @@ export const variableOf = (text: string): readonly [string, string] => {
   const name = text.replace(/\W.*/s, '…');
   throw new ConfigError(said`--env: '${name}' is not in NAME=value form and is not set in the environment`);
 };
+
+/** Empty without `--no-excuses`. */
+export const excusesIn = ({ excuses }: Pick<DeploymentFlags, 'excuses'>): Pick<DeploymentFlags, 'excuses'> =>
+  excuses === false ? { excuses } : {};

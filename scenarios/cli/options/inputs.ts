@@ -2,6 +2,7 @@
  * What `run` and `replay` are given: the name of a scenario, or a file: a deployment file (which gets the plan of the
  * main job), a scenario as JSON, or a saved run.
  */
+import { withBinaryVersions } from '../../node/binary/binaryVersions.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve as resolvePath } from 'node:path';
@@ -89,9 +90,18 @@ export const loadInputs = async (
   const inputs = [
     ...targets.map((target) => loadInput(target, given, flags)),
     ...(flags.file === undefined ? [] : [loadTogether(flags.file, given, flags)]),
-  ].map((input) => delayed(sized(input, flags), flags));
+  ]
+    .map((input) => unexcused(delayed(sized(input, flags), flags), flags))
+    .map((input) => ({ ...input, scenario: withBinaryVersions(input.scenario, input.own?.binaries) }));
   for (const input of inputs) await checkInput(input);
   return inputs;
+};
+
+const unexcused = (input: Input, { excuses }: DeploymentFlags): Input => {
+  const { scenario, argument, own = NOTHING_OWN } = input;
+  if (excuses !== false) return input;
+  const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...ownFlags(own)].join(' ');
+  return { ...input, scenario: { ...scenario, excuses }, again: `${again} --no-excuses` };
 };
 
 const delayed = (input: Input, { failoverDelay }: DeploymentFlags): Input => {

@@ -5,7 +5,7 @@ import type { RunOutcome } from '../../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
-import { allOf } from '../../../sim/text/phrase.ts';
+import { allOf, phrase } from '../../../sim/text/phrase.ts';
 import { amountText, chartPhrases } from '../../../sim/text/wording.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
@@ -122,6 +122,10 @@ export const limitsText = (style: Style, scenario: ResolvedScenario, report: Run
     ...[
       ...summaryNotes(style, report, isBuiltIn),
       ...unservedNotes(report),
+      ...(report.defects ?? []).map(
+        ({ issue, phrase: what }) =>
+          say`Excused as a known defect (${issue ?? worded(phrase('defectUnreported'))}): ${worded(what)}. With --no-excuses, the run fails.`,
+      ),
       ...otherVersionNote(scenario),
       `${verdictText(scenario, report)} ${simulatedText(report)}`.trim(),
     ].flatMap((line) => (line === '' ? [] : [wrap(style, line, 2)])),

@@ -6,6 +6,7 @@ import { dirname } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { Tapes } from '../../../sim/app/tapeRecorder.ts';
+import { drawnScenario } from '../../../sim/fault/expandPlan.ts';
 import { expandScenario, verifyScenario } from '../../../sim/index.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { causeLines } from '../output/causesText.ts';
@@ -155,7 +156,11 @@ export const runOnce = async (
   outputs: Outputs = new Outputs(),
 ): Promise<Outcome<RunReport>> => {
   const seed = given.seed ?? options.seed;
-  const { input, changes } = await changedInput(given, seed, options);
+  const { input, changes } = await changedInput(
+    { ...given, scenario: drawnScenario(given.scenario, seed) },
+    seed,
+    options,
+  );
   const page = options.html === null ? null : pageFor(input);
   const own = await loadOwn(input.own ?? NOTHING_OWN);
   const tapes = options.save === null && options.html === null ? null : new Tapes();

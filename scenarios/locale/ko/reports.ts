@@ -546,4 +546,12 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'The run passes: it sets no expectations.': '기대값이 없으므로 이 실행은 그래도 통과합니다.',
   'Clients find only part of the data while a shard is down.':
     '샤드가 다운된 동안 클라이언트는 데이터의 일부만 찾을 수 있습니다.',
+  'Not compared, because they violate an invariant that the release of the baseline did not check':
+    '기준 보고서를 쓴 릴리스가 검사하지 않던 불변식을 위반하므로 비교하지 않음',
+  'Excused as a known defect ({0}): {1}. With --no-excuses, the run fails.':
+    '알려진 결함({0})이므로 허용했습니다: {1}. --no-excuses를 주면 실행이 실패합니다.',
+  'Fail a run that meets a known defect of its version of Redis or Valkey':
+    '해당 Redis 또는 Valkey 버전의 알려진 결함을 만난 실행을 실패로 처리합니다',
+  'applies only to the generator random': '생성기 random에만 적용됩니다',
+  'is required for this kind': '이 종류에는 필요합니다',
 };

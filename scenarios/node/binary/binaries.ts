@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { accessSync, constants, readFileSync, statSync } from 'node:fs';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { ConfigError, said } from '../../../engine/index.ts';
-import { VERSION_NAMES } from '../../../engine/versions.ts';
+import { VERSION_NAMES, type VersionName } from '../../../engine/versions.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
@@ -23,6 +23,8 @@ export interface ProgramFile {
 export interface ServerFile extends ProgramFile {
   /** The process or version that it runs; empty for all others. */
   readonly name: string;
+  /** The modelled version that is nearest to it. Known once it has been tested. */
+  readonly version?: VersionName;
 }
 
 /** Plain data: it goes to workers. */

@@ -1,5 +1,7 @@
 /** The real servers of one run: which process runs which binary, and how it is started and observed. */
 import { type Bytes, ConfigError, ScenarioError, bytes, ms, said } from '../../../engine/index.ts';
+import { productName } from '../../../engine/versions.ts';
+import { type Software } from '../../../sim/machine/simProcess.ts';
 import type { BinaryRun, ServerStart } from '../../../sim/startup/binaryRun.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
@@ -20,6 +22,12 @@ import type { Contents } from './notes/storage.ts';
 export const OWN_MODULES: readonly string[] = ['libvalkeylua.so'];
 const VERSION_LINE = /^(Redis|Valkey) version=([\d.]+)/;
 const STARTUP_LINES_KEPT = 2;
+
+/** The release that a line of a server's log names; null for other lines. */
+export const softwareIn = (message: string): Software | null => {
+  const [, product, number] = VERSION_LINE.exec(message) ?? [];
+  return number === undefined ? null : { product: product === 'Valkey' ? 'valkey' : 'redis', number };
+};
 
 /** What the simulation needs of every server, after its own configuration. */
 const overrides = (
@@ -138,8 +146,11 @@ class RealServers implements BinaryRun {
     process.server = data;
     node.printed = (text) => {
       const line = parseLogLine(text);
-      const [, product, version] = VERSION_LINE.exec(line.message) ?? [];
-      if (version !== undefined) this.versions.add(`${product} ${version}`);
+      const software = softwareIn(line.message);
+      if (software !== null) {
+        this.versions.add(`${productName(software)} ${software.number}`);
+        process.software = software;
+      }
       if (last.push(line.message) > STARTUP_LINES_KEPT) last.shift();
       host.log(line.level, line.message, text);
       node.logged(line);

@@ -20,6 +20,8 @@ const ANSWER_TIMEOUT_MS = 30_000;
 /** One step of a script. The script receives the reply, or `undefined` if there was none. */
 export type AdminStep =
   | { readonly kind: 'ask'; readonly node: Bytes; readonly argv: readonly Bytes[] }
+  /** The commands are sent together, and the script receives the list of their replies. */
+  | { readonly kind: 'askAll'; readonly node: Bytes; readonly commands: readonly (readonly Bytes[])[] }
   | { readonly kind: 'rest'; readonly forMs: number }
   | { readonly kind: 'tell'; readonly step: string; readonly slot: number | null; readonly node: Bytes };
 
@@ -85,7 +87,8 @@ class Admin {
         for (const client of this.clients.values()) client.close('done');
         return;
       }
-      if (value.kind === 'ask') return this.ask(value.node, value.argv);
+      if (value.kind === 'ask') return this.ask(value.node, [value.argv], ([only]) => only);
+      if (value.kind === 'askAll') return this.ask(value.node, value.commands, (replies) => replies);
       if (value.kind === 'rest') {
         this.host.setTimer(ms(value.forMs), () => this.goOn(undefined));
         return;
@@ -97,7 +100,11 @@ class Admin {
     }
   }
 
-  private ask(node: Bytes, argv: readonly Bytes[]): void {
+  private ask(
+    node: Bytes,
+    commands: readonly (readonly Bytes[])[],
+    answerOf: (replies: readonly Reply[]) => Reply | undefined,
+  ): void {
     let isOver = false;
     const over = (reply: Reply | undefined): void => {
       if (isOver) return;
@@ -105,15 +112,19 @@ class Admin {
       this.host.clearTimer(timer);
       this.goOn(reply);
     };
-    const client = this.clientOf(
-      node,
-      () => client.send(argv, over),
-      () => over(undefined),
-    );
+    const replies: Reply[] = [];
+    const answered = (reply: Reply | undefined): void => {
+      if (reply === undefined) over(undefined);
+      else if (replies.push(reply) === commands.length) over(answerOf(replies));
+    };
+    const send = (): void => {
+      for (const argv of commands) client.send(argv, answered);
+    };
+    const client = this.clientOf(node, send, () => over(undefined));
     const timer = this.host.setTimer(ms(this.task.answerTimeoutMs ?? ANSWER_TIMEOUT_MS), () =>
       client.close('no answer'),
     );
-    if (client.isOpen) client.send(argv, over);
+    if (client.isOpen) send();
     else client.open(parseServerName(node));
   }
 
@@ -135,6 +146,20 @@ export function* ask(node: Bytes, ...words: readonly (string | number)[]): Scrip
   if (reply === undefined)
     return new AdminFailure(phrase('admin.noAnswer', { command: words.slice(0, 2).join(' '), node }));
   return reply instanceof ErrorReply ? new AdminFailure(reply.text) : reply;
+}
+
+/** Sends several commands in one go. Returns their replies, errors included, or null if one is missing. */
+export function* askAll(
+  node: Bytes,
+  commands: readonly (readonly (string | number)[])[],
+): Script<readonly Reply[] | null> {
+  if (commands.length === 0) return [];
+  const replies = yield {
+    kind: 'askAll',
+    node,
+    commands: commands.map((words) => words.map((word) => bytes(String(word)))),
+  };
+  return replies === undefined ? null : (replies as readonly Reply[]);
 }
 
 export function* rest(forMs: number): Script<void> {

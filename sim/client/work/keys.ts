@@ -35,6 +35,7 @@ export const workloadKeys = (spec: ClientSpec): readonly Bytes[] => {
       return numbered(`lock:${tag}`, keys ?? 1);
     case 'multiKey':
       return numbered(`multi:${tag}`, keys ?? 1);
+    case 'commands':
     case 'reader':
       return [];
   }
@@ -109,6 +110,7 @@ export const leftKeysOf = (spec: ClientSpec): readonly LeftKeys[] => {
     case 'sharedRegister':
       return keys.map((key) => ({ key, model: 'register', parts: [kept(key, 'string')], isTaken: false }));
     case 'lock':
+    case 'commands':
     case 'reader':
       return [];
   }

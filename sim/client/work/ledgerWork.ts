@@ -59,9 +59,16 @@ class LedgerErrand implements Errand {
     // The server reads nothing more from this connection until WAIT is over, so later writes may run into their time
     // limit.
     if (wait !== undefined) {
-      sendBehind(client, [bytes('WAIT'), bytes(String(wait.replicas)), bytes(String(wait.timeoutMs))], (reply) => {
-        if (typeof reply === 'number') this.worker.recorder.history.waited(this.operation, reply);
-      });
+      const words = [...(wait.onDisk === true ? ['WAITAOF', 1] : ['WAIT']), wait.replicas, wait.timeoutMs];
+      sendBehind(
+        client,
+        words.map((word) => bytes(String(word))),
+        (reply) => {
+          const [own, replicas] = Array.isArray(reply) ? (reply as readonly Reply[]) : [null, reply];
+          if (own !== null) this.operation.isOnDisk = own === 1;
+          if (typeof replicas === 'number') this.worker.recorder.history.waited(this.operation, replicas);
+        },
+      );
     }
   }
 

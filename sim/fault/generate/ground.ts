@@ -91,7 +91,7 @@ export const groundOf = (scenario: ResolvedScenario, damage: RandomStream): Grou
   };
 };
 
-export const timeIn = (draws: RandomStream, { firstMs, lastMs }: Ground): number =>
+export const timeIn = (draws: RandomStream, { firstMs, lastMs }: Pick<Ground, 'firstMs' | 'lastMs'>): number =>
   firstMs + draws.below(Math.floor((lastMs - firstMs) / CHAOS_BOUNDS.gapMsMin) + 1) * CHAOS_BOUNDS.gapMsMin;
 
 /** Lengths of faults, each as likely as the others. */

@@ -6,9 +6,11 @@
  *
  * Source: Redis 7.0 cluster.c, clusterUpdateState and clusterHandleSlaveFailover.
  */
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Bytes } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
+import { nodeTimeouts } from '../../topology/clusterSetup.ts';
 import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { directiveOf } from '../../topology/topology.ts';
@@ -16,6 +18,10 @@ import { neededReplicas } from './missingReplicas.ts';
 import { refusing } from './refusing.ts';
 import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
 import { newerSnapshots } from './versionExcuse.ts';
+import { dataAgeLimitMs } from '../watch/configuredChecks.ts';
+
+/** In node timeouts: two to detect a failure, and four until an election is repeated. */
+const ELECTION_TIMEOUTS = 6;
 
 /** `config-epochs-unique` has no excuse: two living primaries always settle on different epochs. */
 export const clusterExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
@@ -24,8 +30,10 @@ export const clusterExcuse = (check: string, world: StalledWorld, state: FinalSt
     : (noMajority(world, state) ??
       outdatedWin(world, state) ??
       uncovered(world, state) ??
-      stillImporting(check, state) ??
+      stillImporting(check, world, state) ??
       unclaimed(state) ??
+      removedOwner(world) ??
+      oldAddress(world, state) ??
       (check === 'service-restored' ? (rejoinsLate(world, state) ?? withoutReplicas(world, state)) : null));
 
 /** The owners by the slot map of a living node; dead nodes have no map. */
@@ -54,7 +62,12 @@ const uncovered = (world: StalledWorld, { clusterNodes }: FinalState): Wording |
     if (dead === null) return null;
     const replicas = clusterNodes.filter((view) => view !== owner && isReplicaOf(world, view, owner));
     const gone = replicas.map(
-      ({ node }) => world.deadForGood(node.process) ?? neverConnected(world, node) ?? mayNotBeElected(world, node),
+      ({ node }) =>
+        world.deadForGood(node.process) ??
+        neverConnected(world, node) ??
+        mayNotBeElected(world, node) ??
+        tooOld(world, node) ??
+        missedEpoch(world, node),
     );
     const proven = gone.filter((one) => one !== null);
     return proven.length < gone.length
@@ -79,7 +92,11 @@ const outdatedWin = (world: StalledWorld, { clusterNodes }: FinalState): Wording
       const why =
         owner === null || owner.configEpoch <= view.configEpoch ? null : world.deadForGood(owner.node.process);
       if (owner !== null && why !== null)
-        return phrase('stall.outdatedWin', { node: view.name, epoch: view.configEpoch, owner: owner.name, why });
+        return world.defects.excuse(
+          'votesReused',
+          view.node.process,
+          phrase('stall.outdatedWin', { node: view.name, epoch: view.configEpoch, owner: owner.name, why }),
+        );
     }
   }
   return null;
@@ -89,14 +106,18 @@ const outdatedWin = (world: StalledWorld, { clusterNodes }: FinalState): Wording
  * A node ignores claims for a slot that it imports. If the source is replaced during the move, the target never learns
  * of the new owner, and with full coverage required it stops serving its own slots.
  */
-const stillImporting = (check: string, { clusterNodes }: FinalState): Phrase | null => {
+const stillImporting = (check: string, { defects }: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
   const living = clusterNodes.filter(({ isAlive }) => isAlive);
   for (const view of living) {
     if (check !== 'slot-maps-agree' && (check !== 'service-restored' || view.isOk)) continue;
     for (const slot of view.importing) {
       const owner = living.find(({ id, owners }) => id !== null && owners[slot] === id);
       if (owner !== undefined && view.owners[slot] !== owner.id)
-        return phrase('stall.importing', { node: view.name, slot, owner: owner.name });
+        return defects.excuse(
+          'migrationForgotten',
+          view.node.process,
+          phrase('stall.importing', { node: view.name, slot, owner: owner.name }),
+        );
     }
   }
   return null;
@@ -118,6 +139,13 @@ const unclaimed = ({ clusterNodes }: FinalState): Phrase | null => {
     }
   }
   return null;
+};
+
+/** A node was promoted while an operator removed it, and the others have forgotten it with its slots. */
+const removedOwner = ({ strikes, claimants }: StalledWorld): Phrase | null => {
+  const removed = strikes.flatMap(({ entry, targets = [] }) => (entry.do === 'removeNode' ? targets : []));
+  const owner = claimants().find(({ name }) => removed.includes(name));
+  return owner === undefined ? null : phrase('stall.removedOwner', { node: owner.name });
 };
 
 /**
@@ -173,6 +201,31 @@ const neverConnected = ({ topology }: StalledWorld, node: NodeView): Phrase | nu
   return node.isAlive && node.role === 'replica' && !node.wasConnected
     ? phrase('stall.oldData', { node: node.name })
     : null;
+};
+
+/** Faults went on until the replica's data was too old, or left it no time for an election. */
+const tooOld = ({ topology, changedMs }: StalledWorld, { name, linkLostAt }: NodeView): Phrase | null => {
+  const spec = topology.processes.find((process) => process.name === name);
+  const limitMs = spec === undefined ? null : dataAgeLimitMs(spec);
+  if (limitMs === null || linkLostAt === null) return null;
+  const electionMs = ELECTION_TIMEOUTS * (nodeTimeouts(topology).get(name) ?? 0);
+  return linkLostAt / MICROS_PER_MS + limitMs <= changedMs + electionMs ? phrase('stall.tooOld', { node: name }) : null;
+};
+
+const missedEpoch = ({ defects }: StalledWorld, node: NodeView): Wording | null =>
+  node.outdatedAt > node.roleAt
+    ? defects.excuse('missedEpoch', node.process, phrase('stall.denied', { node: node.name }))
+    : null;
+
+const oldAddress = ({ strikes, find, defects }: StalledWorld, { views }: FinalState): Wording | null => {
+  const node = views.find(({ primary }) => primary !== null && find(primary) === null);
+  return node === undefined || !strikes.some(({ entry }) => entry.do === 'newAddress')
+    ? null
+    : defects.excuse(
+        'oldAddress',
+        node.process,
+        phrase('stall.oldAddress', { node: node.name, place: node.primary ?? '' }),
+      );
 };
 
 /** A dead node has no role any more: the primary that it followed last counts. */

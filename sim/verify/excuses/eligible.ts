@@ -5,6 +5,7 @@
 import { type Bytes, SENTINEL_DIRECTIVE, bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { directiveOf, sentinelTimeoutOf } from '../../topology/topology.ts';
+import { type FinalState } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import type { StalledWorld } from './stalledWorld.ts';
@@ -65,6 +66,23 @@ const unknownAddress = (
 ): Phrase | null => {
   const isKnown = sentinels.some((sentinel) => knownReplicas(sentinel, name).some((place) => find(place) === view));
   return isKnown ? null : phrase('stall.unknownAddress', { node: view.name, address: view.process.machine.address });
+};
+
+/** After SENTINEL RESET, a sentinel hears only of the replicas that a running primary lists. */
+export const forgottenByReset = (
+  world: StalledWorld,
+  { views, sentinels }: Pick<FinalState, 'views' | 'sentinels'>,
+): Phrase | null => {
+  const reset = world.strikes.flatMap(({ entry, targets = [], refused }) =>
+    refused !== true && /^sentinel reset/i.test([entry.with?.['argv']].flat().join(' ')) ? targets : [],
+  );
+  for (const sentinel of sentinels.filter(({ name }) => reset.includes(name)))
+    for (const { name, primary } of sentinel.watched.values()) {
+      const known = [primary ?? bytes(''), ...knownReplicas(sentinel, name)].map((place) => world.find(place));
+      const node = views.find((view) => view.isAlive && !known.includes(view));
+      if (node !== undefined) return phrase('stall.forgotten', { node: node.name, sentinel: sentinel.name });
+    }
+  return null;
 };
 
 /** `host:port` of the replicas in its configuration file, which it writes at every change. */

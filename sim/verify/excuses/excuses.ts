@@ -8,7 +8,10 @@
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import { clusterExcuse } from './clusterExcuse.ts';
+import { LISTS_CHECK, MEMBERS_CHECK } from '../inspection/memberLists.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';
+import { IN_TIME_CHECK, SYNCS_CHECK } from '../invariants/recovery.ts';
+import { forgottenByReset } from './eligible.ts';
 import { memoryExcuse } from './memoryExcuse.ts';
 import { missingReplicas, replicasLeftAway } from './missingReplicas.ts';
 import { sizeExcuse } from './sizeExcuse.ts';
@@ -16,6 +19,12 @@ import { sentinelExcuse } from './sentinelExcuse.ts';
 import { type StalledWorld, clockWentBack, humanRoles, lineage, refusesAfterFailedSync } from './stalledWorld.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { versionExcuse } from './versionExcuse.ts';
+
+/** A shorter delay is within the deadlines. */
+const DELAY_MS_MIN = 5000;
+
+/** Checks of what any server's timers must have done by the end. */
+const BY_TIMERS: readonly string[] = [MEMBERS_CHECK, LISTS_CHECK, IN_TIME_CHECK, SYNCS_CHECK];
 
 /** Checks that are violated by a stall. */
 const STALLS: readonly string[] = [
@@ -25,6 +34,7 @@ const STALLS: readonly string[] = [
   'one-writable-primary',
   'slot-maps-agree',
   'config-epochs-unique',
+  ...BY_TIMERS,
 ];
 
 export interface NamedResult extends CheckResult {
@@ -76,7 +86,20 @@ const excuse = (check: string, world: StalledWorld, state: FinalState): Wording 
   versionExcuse(check, world, state) ??
   memoryExcuse(check, world, state) ??
   proxyExcuse(check, world) ??
+  clockExcuse(check, world, state) ??
   excuseByRoles(check, world, state);
+
+/** Timers that a clock has delayed until after the last fault do not keep the deadlines. */
+const clockExcuse = (
+  check: string,
+  { strikes, changedMs }: StalledWorld,
+  { views, sentinels }: FinalState,
+): Phrase | null =>
+  BY_TIMERS.includes(check)
+    ? ([...views, ...sentinels]
+        .map((view) => clockWentBack({ strikes, nowMs: changedMs + DELAY_MS_MIN }, view))
+        .find((why) => why !== null) ?? null)
+    : null;
 
 /** Clients that connect through a proxy have no other way. */
 const proxyExcuse = (check: string, { proxies = [], deadForGood }: StalledWorld): Wording | null => {
@@ -94,19 +117,33 @@ const operatorExcuse = (stall: NamedResult, { reconciler }: StalledWorld, state:
 
 const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (state.clusterNodes.length > 0) return clusterExcuse(check, world, state);
-  if (state.sentinels.length > 0) return sentinelExcuse(check, world, state) ?? missingReplicas(check, world, state);
+  if (state.sentinels.length > 0)
+    return (
+      sentinelExcuse(check, world, state) ??
+      missingReplicas(check, world, state) ??
+      (check === 'sentinels-agree' || check === LISTS_CHECK ? null : forgottenByReset(world, state))
+    );
   return manualExcuse(check, world, state);
 };
 
 /** Without sentinels or a cluster only a human changes roles: nobody replaces a dead primary or promotes a replica. */
 const manualExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (check === 'service-restored') return noServiceAt(world, state);
+  if (check === SYNCS_CHECK) return inCycle(world, state);
   if (check !== 'convergence') return null;
   if (state.serving.primaries.length === 0) return noServiceAt(world, state);
   const reasons = state.views
     .filter((view) => whyNotInStep(state.serving, view) !== null)
     .map((view) => whyNotFollowing(world, view));
   return reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
+};
+
+/** Replicas that follow each other get no pings, so their links time out again and again. */
+const inCycle = (world: StalledWorld, { views }: FinalState): Phrase | null => {
+  const view = views.find(
+    (one) => one.sync === 'connected' && lineage(world, one).every(({ role }) => role === 'replica'),
+  );
+  return view === undefined ? null : humanRoles(world, view);
 };
 
 /** The nodes that clients are led to, and why they take no writes. */

@@ -23,7 +23,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
  * configuration epoch.
  */
 export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
-  const divided = check === 'sentinels-agree' || check === 'service-restored' ? dividedEpoch(state) : null;
+  const divided = check === 'sentinels-agree' || check === 'service-restored' ? dividedEpoch(world, state) : null;
   if (divided !== null || check === 'sentinels-agree') return divided;
   const few = tooFew(world, state);
   const names = watchedNames(state.sentinels);
@@ -39,25 +39,26 @@ export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalS
  * at failover-timeout it switches to its own choice, under that epoch. Real double votes and double leaders are found
  * by other checks. Source: sentinelProcessHelloMessage, sentinelFailoverDetectEnd.
  */
-const dividedEpoch = ({ sentinels }: FinalState): Phrase | null => {
+const dividedEpoch = ({ defects }: StalledWorld, { sentinels }: FinalState): Wording | null => {
   const living = sentinels.filter((view) => view.isAlive);
   for (const name of watchedNames(sentinels)) {
     const beliefs = living.flatMap((view) => {
       const watched = view.watched.get(name);
-      return watched === undefined ? [] : [{ holder: view.name, primary: watched.primary, epoch: watched.configEpoch }];
+      return watched === undefined ? [] : [{ view, primary: watched.primary, epoch: watched.configEpoch }];
     });
     const newest = Math.max(...beliefs.map(({ epoch }) => epoch));
     const claims = beliefs.filter(({ epoch }) => epoch === newest);
     const other = claims.find(({ primary }) => primary !== claims[0]?.primary);
     if (other !== undefined && claims[0] !== undefined) {
-      return phrase('stall.dividedEpoch', {
-        first: claims[0].holder,
+      const proof = phrase('stall.dividedEpoch', {
+        first: claims[0].view.name,
         firstPrimary: String(claims[0].primary),
         name,
-        second: other.holder,
+        second: other.view.name,
         secondPrimary: String(other.primary),
         epoch: newest,
       });
+      return defects.excuse('dividedEpoch', other.view.process, proof);
     }
   }
   return null;
@@ -75,7 +76,8 @@ const lostPrimary = (world: StalledWorld, state: FinalState, name: Bytes, few: W
     tilted(world, state) ??
     nobodyEligible(world, state, name, primary) ??
     tooFull(world, state) ??
-    triedBefore(world, state, name);
+    triedBefore(world, state, name) ??
+    stillFailingOver(world, state, name);
   return because === null ? null : allOf([gone, because]);
 };
 
@@ -167,4 +169,16 @@ const triedBefore = ({ topology, nowMs }: StalledWorld, { sentinels }: FinalStat
   return votes.length === 0 || votes.some((at) => nowMs - at > waitsMs)
     ? null
     : phrase('stall.triedBefore', { at: Math.floor(Math.max(...votes)) / 1000, seconds: waitsMs / 1000 });
+};
+
+/** The leader waits for the replica that it has promoted, and meanwhile neither starts a failover nor votes in one. */
+const stillFailingOver = ({ defects }: StalledWorld, { sentinels }: FinalState, name: Bytes): Wording | null => {
+  const place = believedPrimary(sentinels, name);
+  const leader = sentinels.find(({ watched }) => {
+    const { isFailingOver = false, ledEpoch, configEpoch, primary } = watched.get(name) ?? {};
+    return isFailingOver && ledEpoch === configEpoch && primary === place;
+  });
+  return leader === undefined
+    ? null
+    : defects.excuse('failoverNeverEnds', leader.process, phrase('stall.failingOver', { node: leader.name }));
 };

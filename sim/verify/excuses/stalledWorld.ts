@@ -6,12 +6,15 @@ import type { Reconciler } from '../../operators/reconciler.ts';
 import type { StrikeReport } from '../../report.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
+import { type ClusterView } from '../views/clusterView.ts';
 import type { FindNode } from '../views/namedNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { type Defects } from './defects.ts';
 
 export interface StalledWorld {
   readonly topology: Topology;
   readonly strikes: readonly StrikeReport[];
+  readonly defects: Defects;
   /** Why the process is dead and stays so until a human starts it; null: it is not. */
   deadForGood(process: SimProcess): Phrase | null;
   /**
@@ -24,8 +27,12 @@ export interface StalledWorld {
   readonly proxies?: readonly SimProcess[];
   /** The Kubernetes operator, if there is one. */
   readonly reconciler?: Pick<Reconciler, 'whyStuck' | 'actedAfter'> | null;
+  /** The cluster nodes that have made the newest claim to some slot. */
+  claimants(): readonly ClusterView[];
   readonly find: FindNode;
   readonly nowMs: number;
+  /** When a fault or an action last began or ended. */
+  readonly changedMs: number;
   /** Servers that never finish loading or syncing at the declared size. */
   readonly loops?: readonly SyncLoop[];
 }
@@ -44,7 +51,10 @@ export const refusesAfterFailedSync = ({ name, process, hasFailedSync }: NodeVie
  * The node's wall clock was set back by more than the time since then. Delays that the server measures by it, such as
  * the one before a diskless snapshot, do not end until the clock has caught up. Null: it was not.
  */
-export const clockWentBack = ({ strikes, nowMs }: StalledWorld, { name, process }: NodeView): Phrase | null => {
+export const clockWentBack = (
+  { strikes, nowMs }: Pick<StalledWorld, 'strikes' | 'nowMs'>,
+  { name, process }: Pick<NodeView, 'name' | 'process'>,
+): Phrase | null => {
   const jump = strikes.find(({ entry, targets = [], atMs }) => {
     const byMs = entry.with?.['byMs'];
     return (

@@ -19,6 +19,16 @@ interface Owing {
   owed: WriteRecord | null;
 }
 
+/**
+ * Whether a node that has just started must have found what it synced: its disk is sound, its directory did not go with
+ * a container, and this start has read the AOF.
+ */
+export const keptItsAof = ({ process }: NodeView): boolean =>
+  !Object.values(process.machine.disk.trouble).includes(true) &&
+  process.erasures.length === 0 &&
+  process.startsWithAof !== false &&
+  !process.aofLayout.ignoredAt.includes(process.startedAt);
+
 export class AlwaysNoLoss implements Check {
   readonly name = 'always-no-loss';
   readonly isSafety = true;
@@ -77,12 +87,7 @@ export class AlwaysNoLoss implements Check {
   private started(view: NodeView, promise: Owing, id: Bytes, offset: number, cause: CauseId): void {
     const { owed } = promise;
     this.promises.delete(view);
-    const { lied, failedSync, rotted, tore } = view.process.machine.disk.trouble;
-    // Nothing was promised either for a directory that went with its container, or for a file that this start does not
-    // read.
-    if (view.process.erasures.length > 0 || view.process.startsWithAof === false) return;
-    if (view.process.aofLayout.ignoredAt.includes(view.process.startedAt)) return;
-    if (owed === null || lied || failedSync || rotted || tore) return;
+    if (owed === null || !keptItsAof(view)) return;
     this.compared++;
     if (!this.tree.contains(id, offset, owed.id, owed.offset)) {
       this.violations.add(

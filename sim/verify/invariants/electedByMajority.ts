@@ -2,11 +2,13 @@
  * Invariant: a replica of a cluster is elected only with the votes of a majority of the primaries that it knows. Both
  * its own count and the votes that the primaries noted must be enough.
  *
- * A takeover by hand needs no votes; its `leader` note is marked as forced. A repeated win is no new election.
+ * A takeover by hand needs no votes; its `leader` note is marked as forced. Winning the same election
+ * again is a known defect: see `electionWins.ts`.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Defects } from '../excuses/defects.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
@@ -18,7 +20,12 @@ export class ElectedByMajority implements Check {
   private readonly voters: Map<string, Set<string>> = new Map();
   private readonly wins: ElectionWins = new ElectionWins();
   private readonly violations: Violations = new Violations();
+  private readonly defects: Defects;
   private compared = 0;
+
+  constructor(defects: Defects) {
+    this.defects = defects;
+  }
 
   note(view: NodeView, note: Note, cause: CauseId): void {
     if (note.kind === 'vote') {
@@ -26,7 +33,12 @@ export class ElectedByMajority implements Check {
       const voters = this.voters.get(ballot) ?? new Set<string>();
       voters.add(note.voter);
       this.voters.set(ballot, voters);
-    } else if (note.kind === 'leader' && !note.isForced && !this.wins.add(note)) {
+    } else if (note.kind === 'leader' && !note.isForced) {
+      if (this.wins.add(note)) {
+        if (!this.defects.excuses('votesReused', view.process))
+          this.violations.add(phrase('election.wonAgain', { node: view.name, epoch: note.epoch }), cause);
+        return;
+      }
       this.compared++;
       const given = this.voters.get(`${note.epoch} ${note.leader}`)?.size ?? 0;
       const needed = Math.floor(note.known / 2) + 1;

@@ -64,6 +64,10 @@ const takesOver = (note: HistoryNote): boolean =>
  */
 const RENAMES: readonly HistoryNote['reason'][] = ['promotion', 'newBacklog', 'backlogExpired'];
 
+/** CLUSTER RESET promotes a replica and then empties it, which is not replicated. */
+const isReset = ({ reason, digestLo, digestHi }: HistoryNote): boolean =>
+  reason !== 'promotion' && digestLo === 0 && digestHi === 0;
+
 export class EqualOffsetEqualData implements Check {
   readonly name = 'equal-offset-equal-data';
   readonly isSafety = true;
@@ -75,6 +79,7 @@ export class EqualOffsetEqualData implements Check {
   private readonly parted: Set<Bytes> = new Set();
   private readonly histories: Map<Bytes, Digests> = new Map();
   private readonly violations: Violations = new Violations();
+  private readonly loadedAt: Map<NodeView, number> = new Map();
   private compared = 0;
 
   note(view: NodeView, note: Note, cause: CauseId): void {
@@ -88,9 +93,13 @@ export class EqualOffsetEqualData implements Check {
       if (leads) this.parted.add(note.id);
       return;
     }
+    // A primary leaves out expired keys while it loads, and then replicates their deletions one by one.
+    if (note.kind === 'history' && note.reason === 'load') this.loadedAt.set(view, view.process.kernel.now);
+    else if (leads && this.loadedAt.get(view) === view.process.kernel.now && note.kind === 'stream')
+      this.histories.delete(note.id);
     let digests = this.histories.get(note.id);
     if (leads) {
-      if (note.kind === 'history' && RENAMES.includes(note.reason) && note.parent !== null) {
+      if (note.kind === 'history' && RENAMES.includes(note.reason) && note.parent !== null && !isReset(note)) {
         this.compare(view, note, this.histories.get(note.parent), note.parent, note.parentOffset, cause);
       }
       if (digests === undefined) {

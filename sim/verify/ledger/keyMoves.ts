@@ -172,7 +172,8 @@ export class KeyMoves {
       this.edgesOf(write.operation.key).findLast(
         (edge) =>
           places.some(({ id, offset }) => this.follows(id, offset, edge)) &&
-          (this.holds(edge.id, edge.offset - 1, write) || isLastBefore(edge, write)) &&
+          (this.holds(edge.id, edge.offset - 1, write) ||
+            (isLastBefore(edge, write) && this.follows(edge.id, edge.offset, write))) &&
           !this.holds(edge.id, edge.offset, write),
       ) ?? null
     );
@@ -214,7 +215,7 @@ export class KeyMoves {
 
 /** The stream does not hold the deletion of a lost slot's keys, so that has the place of the write before it. */
 const isLastBefore = (edge: KeyEdge, write: KeyedPlace): boolean =>
-  edge.kind === 'dropped' && edge.id === write.id && edge.offset === write.offset;
+  edge.kind === 'dropped' && edge.offset === write.offset;
 
 const listOf = <Item>(lists: Map<Bytes, Item[]>, key: Bytes): Item[] => {
   let list = lists.get(key);

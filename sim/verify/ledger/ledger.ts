@@ -12,6 +12,7 @@ import { phrase } from '../../text/phrase.ts';
 import type { Doubt, FinalState } from '../check.ts';
 import { doubted } from './doubt.ts';
 import { type Eviction, Evictions } from './evictions.ts';
+import { type Defects } from '../excuses/defects.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import { KeyMoves, type Way } from './keyMoves.ts';
 import { Loss } from './loss.ts';
@@ -71,6 +72,7 @@ export class Ledger {
   readonly commands: PlanCommands;
   /** Whether a node has `replica-read-only no`. It then acknowledges writes that enter no history. */
   readonly hasWritableReplicas: boolean;
+  private readonly defects: Defects;
   private readonly history: History;
   private readonly tree: HistoryTree;
   private readonly views: readonly NodeView[];
@@ -80,7 +82,14 @@ export class Ledger {
   private readonly repeated: WriteRecord[] = [];
   private readonly groups: (readonly NodeView[])[] = [];
 
-  constructor(history: History, tree: HistoryTree, views: readonly NodeView[], hasWritableReplicas = false) {
+  constructor(
+    history: History,
+    tree: HistoryTree,
+    views: readonly NodeView[],
+    defects: Defects,
+    hasWritableReplicas = false,
+  ) {
+    this.defects = defects;
     this.hasWritableReplicas = hasWritableReplicas;
     this.history = history;
     this.tree = tree;
@@ -277,7 +286,13 @@ export class Ledger {
       : explainLoss(
           new Loss(
             write,
-            { positions: this.positions, tree: this.tree, moves: this.moves, evictions: this.evictions },
+            {
+              positions: this.positions,
+              tree: this.tree,
+              moves: this.moves,
+              evictions: this.evictions,
+              defects: this.defects,
+            },
             state,
           ),
         );

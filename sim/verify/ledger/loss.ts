@@ -8,6 +8,7 @@ import type { CopyFate } from '../../report.ts';
 import type { LossRule } from '../../text/lossPhrases.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
+import { type Defects } from '../excuses/defects.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Evictions } from './evictions.ts';
@@ -21,6 +22,7 @@ export interface Evidence {
   readonly tree: HistoryTree;
   readonly moves: KeyMoves;
   readonly evictions: Evictions;
+  readonly defects: Defects;
 }
 
 /**

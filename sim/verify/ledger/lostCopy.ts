@@ -14,6 +14,9 @@ export interface LostCopy extends LossStep {
   readonly arrival?: KeyEdge;
 }
 
+/** How long a server may take from renaming its snapshot to syncing the directory. */
+const RENAME_MICROS = 100_000;
+
 export const lostCopy = (loss: Loss, holder: NodeView): LostCopy => new CopySearch(loss, holder).result();
 
 class CopySearch {
@@ -46,14 +49,18 @@ class CopySearch {
     return id !== null && this.loss.evidence.moves.holds(id, offset, this.loss.write);
   }
 
-  /** The last change of the node's place that removed the write. */
+  /** The last change of the node's place that removed the write, unless the node got it back later. */
   private lastLoss(): PositionChange | undefined {
     const {
       write,
       evidence: { moves },
     } = this.loss;
-    return this.loss
-      .changesOf(this.holder)
+    const changes = this.loss.changesOf(this.holder);
+    const regained = changes.findLastIndex(
+      ({ toId, toOffset }) => toId !== null && moves.passes(toId, toOffset, write),
+    );
+    return changes
+      .slice(regained + 1)
       .findLast(
         ({ event, fromId, fromOffset, toId, toOffset }) =>
           event > write.executedIn &&
@@ -94,17 +101,39 @@ class CopySearch {
     if (holder.role === 'replica' && holder.sync === 'connected' && holder.id === serving?.id) {
       return this.is('unexplained', atEnd, phrase('step.followsWithout'), null);
     }
-    const isImported = moves
+    const arrival = moves
       .edgesOf(write.operation.key)
-      .some(
+      .findLast(
         ({ kind, id, offset }) =>
           kind === 'arrived' && holder.id !== null && tree.contains(holder.id, holder.offset, id, offset),
       );
+    if (arrival !== undefined && !this.mayForget(arrival))
+      return this.is('unexplained', atEnd, phrase('step.migrationForgotten'), null);
     return this.is(
       'kept',
       atEnd,
       phrase('step.stillHeld'),
-      isImported ? 'rule.moveForgotten' : holder.role === 'primary' ? 'rule.notServing' : 'rule.notResynchronised',
+      arrival !== undefined
+        ? 'rule.moveForgotten'
+        : holder.role === 'primary'
+          ? 'rule.notServing'
+          : 'rule.notResynchronised',
+    );
+  }
+
+  /**
+   * False if a replica that followed either end of the migration without a break was promoted, and its version should
+   * have known of the migration.
+   */
+  private mayForget(arrival: KeyEdge): boolean {
+    const { serving, evidence } = this.loss;
+    const promoted = [serving, this.holder].find((view) => {
+      const since = view === null ? [] : this.loss.changesOf(view).filter(({ event }) => event > arrival.event);
+      const [only] = since;
+      return since.length === 1 && only?.what.kind === 'history' && only.what.reason === 'promotion';
+    });
+    return (
+      promoted === undefined || promoted === null || evidence.defects.excuses('migrationForgotten', promoted.process)
     );
   }
 
@@ -209,7 +238,11 @@ class CopySearch {
     const { isAlive, process } = this.holder;
     if (isAlive && process.startsWithAof === true) return this.is('died', end, held, 'rule.snapshotNotRead');
     const kept = this.heldByDisk(end, held);
-    return kept.fate === 'unexplained' && process.directory.hasLostRename
+    if (kept.fate !== 'unexplained' || !process.directory.hasLostRename) return kept;
+    // The sync of the directory follows the rename.
+    const wasSyncing =
+      process.wasHindered || end.at - onDisk.at <= RENAME_MICROS + 2 * process.machine.disk.slowestSyncMicros();
+    return wasSyncing || this.loss.evidence.defects.excuses('renameNotSynced', process)
       ? this.is('died', end, held, 'rule.saveUndone')
       : kept;
   }

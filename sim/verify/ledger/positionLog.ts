@@ -33,6 +33,7 @@ export type Ended = Extract<PositionChange['what'], { readonly kind: 'ended' }>;
 
 export interface SavedPosition {
   readonly event: CauseId;
+  readonly at: Micros;
   readonly id: Bytes;
   readonly offset: number;
 }
@@ -72,6 +73,8 @@ interface NodeLog {
 }
 
 export class PositionLog {
+  /** The event of the last change of any node. */
+  lastChange: CauseId = 0 as CauseId;
   private readonly logs: Map<NodeView, NodeLog> = new Map();
 
   changes(view: NodeView): readonly PositionChange[] {
@@ -85,8 +88,9 @@ export class PositionLog {
   note(view: NodeView, note: Note, event: CauseId, at: Micros): void {
     if (note.kind === 'logged') return this.logged(view, note);
     const log = this.log(view);
-    if (note.kind === 'saved') log.saved.push({ event, id: note.id, offset: note.offset });
+    if (note.kind === 'saved') log.saved.push({ event, at, id: note.id, offset: note.offset });
     else if (note.kind === 'history') {
+      this.lastChange = event;
       const hadData = log.changes.at(-1)?.toId !== null;
       log.changes.push({
         event,
@@ -107,6 +111,7 @@ export class PositionLog {
 
   /** `view` does not know of the end yet. */
   ended(view: NodeView, how: ProcessEnd['kind'], event: CauseId, at: Micros, why?: Phrase): void {
+    this.lastChange = event;
     const log = this.log(view);
     log.changes.push({
       event,

@@ -54,6 +54,8 @@ export class NodeView {
   linkLostAt: number | null = null;
   /** Whether the node has been connected to a primary since its process started. */
   wasConnected = false;
+  /** When a primary last denied it a vote because its epoch is outdated, in simulated microseconds; 0 if none has. */
+  outdatedAt = 0;
   /** Whether the last AOF fsync failed, so that the node replies to writes and PING with MISCONF. */
   hasFailedSync = false;
   /** Whether the node is over `maxmemory` with nothing to evict, so that it rejects commands that need memory. */
@@ -72,8 +74,8 @@ export class NodeView {
   digestLo = 0;
   digestHi = 0;
   /**
-   * Whether the node's data may differ from that of other nodes at the same position, because the keys of a lost slot
-   * were deleted on the primary but not on its replicas.
+   * Whether the node's data may differ from that of other nodes at the same position, because replicas are writable, or
+   * the keys of a lost slot were deleted on the primary but not on its replicas.
    */
   mayDiffer = false;
   /**

@@ -7,6 +7,7 @@ import type { Hindrances } from '../../fault/hindrances.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import type { Check } from '../check.ts';
 import { ClusterFailoverLog } from './clusterFailoverLog.ts';
+import { type Defects } from '../excuses/defects.ts';
 import { ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 import { ConfigEpochsUnique } from '../invariants/configEpochsUnique.ts';
 import { ElectedByMajority } from '../invariants/electedByMajority.ts';
@@ -25,6 +26,7 @@ export interface ClusteredWorld {
   /** The cluster nodes in name order, each with its `cluster-node-timeout`. */
   readonly nodes: ReadonlyMap<NodeView, number>;
   readonly hindrances: Hindrances;
+  readonly defects: Defects;
   /** The simulated time, in microseconds. */
   now(): number;
 }
@@ -40,7 +42,7 @@ export class ClusterWatch {
   private readonly claims: SlotClaims = new SlotClaims();
   private readonly viewOf: Map<NodeView, ClusterView>;
 
-  constructor({ nodes, hindrances, now }: ClusteredWorld) {
+  constructor({ nodes, hindrances, defects, now }: ClusteredWorld) {
     this.viewOf = new Map([...nodes.keys()].map((node) => [node, new ClusterView(node)]));
     this.views = [...this.viewOf.values()];
     const { views } = this;
@@ -53,7 +55,7 @@ export class ClusterWatch {
             new SlotEpochsNeverGoBack(),
             new OneClusterVotePerEpoch(),
             new OneElectedPerEpoch(),
-            new ElectedByMajority(),
+            new ElectedByMajority(defects),
             new MinorityStopsWrites({
               views,
               hindrances,

@@ -3,9 +3,12 @@
  * unknown, and the check is left out.
  */
 import type { History } from '../../client/history.ts';
+import { type ProbeRecord } from '../../client/probe.ts';
 import type { ExpandedScenario } from '../../scenario.ts';
 import { type ProcessSpec, directiveOf, isClusterNode } from '../../topology/topology.ts';
 import type { Check } from '../check.ts';
+import { IN_TIME_CHECK, SYNCS_CHECK, SyncsEnd, recoversInTime, recoveryMsOf } from '../invariants/recovery.ts';
+import { WaitaofIsDurable } from '../invariants/waitaofIsDurable.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import { MinReplicasStopWrites } from '../invariants/minReplicasStopWrites.ts';
@@ -37,7 +40,7 @@ const DEFAULTS: Readonly<Record<string, number>> = {
   [PING_PERIOD]: 10,
 };
 
-export const configuredChecks = (world: ConfiguredWorld): readonly Check[] => {
+export const configuredChecks = (world: ConfiguredWorld, probes: readonly ProbeRecord[]): readonly Check[] => {
   const { scenario, views, history, ledger, tree, now } = world;
   const plan = JSON.stringify([scenario.plan, scenario.topology.operator?.directives]);
   const isFixed = (...directives: readonly string[]): boolean =>
@@ -52,14 +55,20 @@ export const configuredChecks = (world: ConfiguredWorld): readonly Check[] => {
       .map(({ view, spec }) => [view, numberOf(spec, MIN_REPLICAS)] as const),
   );
   const limitMs = new Map(
-    nodes
-      .filter(({ spec }) => isClusterNode(spec) && numberOf(spec, VALIDITY_FACTOR) > 0)
-      .map(({ view, spec }) => [view, dataAgeLimitMs(spec)] as const),
+    nodes.flatMap(({ view, spec }) => {
+      const ms = dataAgeLimitMs(spec);
+      return ms === null ? [] : [[view, ms] as const];
+    }),
   );
   return [
     ...(scenario.workload.clients.some(({ wait }) => wait !== undefined)
       ? [new WaitCountsReplicas(history, ledger, tree, views)]
       : []),
+    ...(scenario.workload.clients.some(({ wait }) => wait?.onDisk === true)
+      ? [new WaitaofIsDurable(history, ledger, tree)]
+      : []),
+    ...(IN_TIME_CHECK in scenario.expects.verdicts ? [recoversInTime(recoveryMsOf(scenario.topology), probes)] : []),
+    ...(SYNCS_CHECK in scenario.expects.verdicts ? [new SyncsEnd(recoveryMsOf(scenario.topology))] : []),
     ...(needed.size > 0 && isFixed(MIN_REPLICAS, MAX_LAG) ? [new MinReplicasStopWrites(needed)] : []),
     ...(limitMs.size > 0 && isFixed(NODE_TIMEOUT, VALIDITY_FACTOR, PING_PERIOD)
       ? [new OnlyFreshElected({ limitMs, now })]
@@ -70,8 +79,9 @@ export const configuredChecks = (world: ConfiguredWorld): readonly Check[] => {
 const numberOf = (spec: ProcessSpec, directive: string): number =>
   Number(directiveOf(spec, directive)?.[0] ?? DEFAULTS[directive]);
 
-/** Plus one node timeout: the primary must first be found to have failed. */
-const dataAgeLimitMs = (spec: ProcessSpec): number => {
+/** Plus one node timeout: the primary must first be found to have failed. Null if there is no limit. */
+export const dataAgeLimitMs = (spec: ProcessSpec): number | null => {
+  if (!isClusterNode(spec) || numberOf(spec, VALIDITY_FACTOR) === 0) return null;
   const timeoutMs = numberOf(spec, NODE_TIMEOUT);
   return numberOf(spec, PING_PERIOD) * MS_PER_SECOND + timeoutMs * numberOf(spec, VALIDITY_FACTOR) + timeoutMs;
 };

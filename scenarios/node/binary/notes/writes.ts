@@ -34,6 +34,9 @@ export const REFUSALS: Readonly<Record<string, MarkName>> = {
   READONLY: 'readOnlyRefused',
 };
 
+/** Without an AOF, no write is ever logged. */
+const POSTPONED_KEPT = 1024;
+
 export class Writes {
   private readonly host: Host;
   private readonly history: History;
@@ -43,6 +46,8 @@ export class Writes {
   private isFull = false;
   /** What reports each write that has no evidence yet, if it was read in this iteration of the event loop. */
   private readonly unproven: Map<Request, () => void> = new Map();
+  /** Answered before they were written to the AOF, as happens while a sync is in progress. */
+  private postponed: Pick<Request, 'argv' | 'place'>[] = [];
   private readonly proven: WeakSet<Request> = new WeakSet();
 
   /** `keys` gets the key of each write. */
@@ -64,10 +69,10 @@ export class Writes {
     this.unproven.clear();
   }
 
-  /** Where the requests of this iteration end in a write to the AOF, and their positions. */
+  /** Where the requests since the last write end in a write to the AOF, and their positions. */
   endsIn(chunk: Bytes): readonly Extent[] {
     let size = 0;
-    return [...this.unproven.keys()].flatMap(({ argv, place }) => {
+    return [...this.postponed, ...this.unproven.keys()].flatMap(({ argv, place }) => {
       const command = encodeCommand(argv);
       const index = chunk.indexOf(command, size);
       return index < 0 || place === null ? [] : [{ size: (size = index + command.length), place }];
@@ -76,6 +81,7 @@ export class Writes {
 
   logged(chunk: Bytes): void {
     for (const [request, report] of this.unproven) if (chunk.includes(encodeCommand(request.argv))) report();
+    this.postponed = [];
   }
 
   listenerFor({ remoteAddress: address, remotePort: port }: Connection): RequestListener {
@@ -88,6 +94,7 @@ export class Writes {
       this.unproven.delete(request);
       if (place === null) return;
       const { id, offset } = place;
+      if (this.postponed.push({ argv, place }) > 2 * POSTPONED_KEPT) this.postponed.splice(0, POSTPONED_KEPT);
       if (argv[1] !== undefined) this.keys.add(argv[1]);
       this.host.note({
         kind: 'write',

@@ -1,0 +1,51 @@
+/**
+ * The scenarios that search for bugs in servers: each seed draws the deployment, its settings, the clients and the plan
+ * (`sim/fault/random`). The topologies here give only the kind of deployment.
+ */
+import { clientsFor } from '../../sim/client/usualClients.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import type { Topology } from '../../sim/topology/topology.ts';
+import { CHAOS } from '../authoring/chaos.ts';
+import { threeAndThree } from './cluster/deployment.ts';
+import { UNPERSISTED, appendOnly, primaryWithReplicas } from './persistence/deployment.ts';
+import { watched } from './sentinel/deployment.ts';
+
+const random = (name: string, teaches: string, topology: Topology): Scenario => ({
+  ...CHAOS,
+  name,
+  teaches,
+  topology,
+  workload: clientsFor(topology, ['zone-a']),
+  plan: { generate: 'random' },
+  expects: {
+    verdicts: {
+      ...CHAOS.expects.verdicts,
+      'replica-data-matches': 'holds',
+      'recovers-in-time': 'any',
+      'syncs-end': 'any',
+    },
+  },
+});
+
+export const randomScenarios: readonly Scenario[] = [
+  random(
+    'replication/random',
+    'Whatever the settings, commands and manual failovers, replicas end with the data of their primary.',
+    primaryWithReplicas(UNPERSISTED),
+  ),
+  random(
+    'persistence/random',
+    'Whatever the settings and commands, a server with an AOF starts again with what it has synced.',
+    primaryWithReplicas(appendOnly('everysec')),
+  ),
+  random(
+    'sentinel/random',
+    'Whatever the settings, names and operator actions, sentinels restore a primary in time and agree on the replicas.',
+    watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' }),
+  ),
+  random(
+    'cluster/random',
+    'Whatever the shards, settings, migrations and manual failovers, a cluster agrees on its members and serves all slots again.',
+    threeAndThree(),
+  ),
+];

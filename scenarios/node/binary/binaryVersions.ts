@@ -1,0 +1,28 @@
+/** A scenario that draws its deployment must draw only the settings and commands that the user's binaries have. */
+import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/versions.ts';
+import { drawsDeployment } from '../../../sim/fault/expandPlan.ts';
+import type { Software } from '../../../sim/machine/simProcess.ts';
+import type { PlanGenerator, ResolvedScenario } from '../../../sim/scenario.ts';
+import type { Binaries } from './binaries.ts';
+
+/** Major and minor version as one number. */
+const lineOf = (number: string): number => {
+  const [major = 0, minor = 0] = number.split('.').map(Number);
+  return major * 1000 + minor;
+};
+
+/** The newest modelled version that is not newer. Valkey 7.2 is Redis 7.2, and a build of an unstable branch the newest. */
+export const versionNameOf = ({ product, number }: Software): VersionName =>
+  VERSION_NAMES.findLast(
+    (name) => versionOf(name).product === product && lineOf(name.slice(product.length + 1)) <= lineOf(number),
+  ) ?? (product === 'valkey' ? 'redis-7.2' : 'redis-6.2');
+
+/** Servers start as the version of `--binary PATH`, or else as the oldest of `--binary VERSION=PATH`. */
+export const withBinaryVersions = (scenario: ResolvedScenario, binaries: Binaries | undefined): ResolvedScenario => {
+  const generator = scenario.plan as PlanGenerator;
+  if (binaries === undefined || !drawsDeployment(scenario) || generator.versions !== undefined) return scenario;
+  const first = binaries.servers.find(({ name }) => name === '')?.version;
+  const named = VERSION_NAMES.filter((version) => binaries.servers.some(({ name }) => name === version));
+  const versions = [...new Set([...(first === undefined ? [] : [first]), ...named])];
+  return versions.length === 0 ? scenario : { ...scenario, plan: { ...generator, versions } };
+};

@@ -1,0 +1,54 @@
+/** Draws the steps of a generated plan from rows of kinds, and puts them in order. */
+import type { RandomStream, Streams } from '../../random/streams.ts';
+import type { PlanEntry } from '../../scenario.ts';
+import { CHAOS_BOUNDS } from './bounds.ts';
+import type { ChaosRow, Ground } from './ground.ts';
+
+/** One step of one kind, and its rank when too many have to be reduced. */
+export interface Incident {
+  readonly entries: readonly PlanEntry[];
+  readonly rank: number;
+}
+
+/** Each row is used with the probability `density`, per million. */
+export const drawSteps = (
+  rows: readonly ChaosRow[],
+  density: number,
+  ground: Ground,
+  streams: Streams,
+): readonly Incident[] =>
+  rows.flatMap((row) => {
+    const draws = streams.named(`plan/${row.name}`);
+    return draws.chance(density) ? incidents(row, draws, ground) : [];
+  });
+
+export const planOf = (drawn: readonly Incident[], entriesMax: number): readonly PlanEntry[] =>
+  inOrder(within(drawn, entriesMax));
+
+export const incidents = (row: ChaosRow, draws: RandomStream, ground: Ground): readonly Incident[] => {
+  const count = 1 + draws.below(CHAOS_BOUNDS.perKindMax);
+  return Array.from({ length: count }, () => ({ rank: draws.integer(), entries: row.draw(draws, ground) }));
+};
+
+/** Strikes of several entries are kept or dropped as a whole. */
+const within = (drawn: readonly Incident[], entriesMax: number): readonly Incident[] => {
+  const byRank = [...drawn].sort((left, right) => left.rank - right.rank || drawn.indexOf(left) - drawn.indexOf(right));
+  const kept = new Set<Incident>();
+  let count = 0;
+  for (const incident of byRank) {
+    if (count + incident.entries.length > entriesMax) continue;
+    count += incident.entries.length;
+    kept.add(incident);
+  }
+  return drawn.filter((incident) => kept.has(incident));
+};
+
+/** By time; entries that wait for an event come last. Equal ones keep the order in which they were drawn. */
+const inOrder = (kept: readonly Incident[]): readonly PlanEntry[] => {
+  const timeOf = ({ when }: PlanEntry): number => ('atMs' in when ? when.atMs : Number.MAX_SAFE_INTEGER);
+  return kept
+    .flatMap(({ entries }) => entries)
+    .map((one, place) => ({ one, place }))
+    .sort((left, right) => timeOf(left.one) - timeOf(right.one) || left.place - right.place)
+    .map(({ one }) => one);
+};

@@ -1,0 +1,181 @@
+/**
+ * The deployments that `random` draws. Small ones are more likely, because they run faster.
+ *
+ * Always holds: `n1` is the first primary, and its replicas follow it in the order of names, so `the primary` and `a
+ * replica` mean that shard. In a cluster it owns `FOCUS_SLOT`.
+ */
+import { SLOTS, type VersionName } from '../../../engine/index.ts';
+import type { RandomStream } from '../../random/streams.ts';
+import { addressAt } from '../../topology/addresses.ts';
+import { SENTINEL_PORT, sentinelDirectives } from '../../topology/sentinelDirectives.ts';
+import type { ClusterPart, ClusterSetup, ProcessSpec, Topology } from '../../topology/topology.ts';
+import type { Deployment } from '../generate/ground.ts';
+import { isAvailable, oneIn, since } from './choices.ts';
+import { drawSettings } from './settings.ts';
+
+type Directives = ProcessSpec['directives'];
+type Server = Pick<ProcessSpec, 'name' | 'directives'> & Partial<ProcessSpec>;
+
+/** A hash tag, and its slot. */
+export const FOCUS_TAG = '3';
+export const FOCUS_SLOT = 1584;
+/** The name that clients use without sentinels or a cluster. */
+const SERVICE_NAME = 'redis';
+const PRIMARY_NAME = 'mymain';
+const PORT = 6379;
+const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
+
+export interface DeploymentNeeds {
+  readonly deployment: Deployment;
+  /** The servers start as the first. */
+  readonly versions: readonly VersionName[];
+  readonly needsAof: boolean;
+}
+
+const nodeName = (index: number): string => `n${index + 1}`;
+
+const topologyOf = (
+  draws: RandomStream,
+  { versions: [version] }: DeploymentNeeds,
+  servers: readonly Server[],
+  cluster?: ClusterSetup,
+): Topology => {
+  const zones = ZONES.slice(0, draws.pick([1, ZONES.length]));
+  const common = {
+    kind: 'redis',
+    port: PORT,
+    aliases: [],
+    restart: 'always',
+    persistentData: true,
+    isContainer: oneIn(draws, 2),
+    ...(version === undefined ? {} : { version }),
+  } as const;
+  return {
+    name: 'a random deployment',
+    machines: servers.map(({ name }, index) => ({
+      name,
+      zone: zones[index % zones.length] ?? '',
+      address: addressAt(index),
+    })),
+    processes: servers.map((server) => ({ ...common, machine: server.name, origin: server.name, ...server })),
+    ...(cluster === undefined ? {} : { cluster }),
+    warnings: [],
+  };
+};
+
+/** A primary and its replicas. In a chain, each follows the one before it. */
+const replicated = (count: number, settings: Directives, usesNames: boolean, isChain: boolean): readonly Server[] =>
+  Array.from({ length: 1 + count }, (_, index) => {
+    const followed = isChain ? index - 1 : 0;
+    return {
+      name: nodeName(index),
+      configFile: 'kept',
+      directives: [
+        ...settings,
+        ...(usesNames ? [['replica-announce-ip', nodeName(index)]] : []),
+        ...(index === 0 ? [] : [['replicaof', usesNames ? nodeName(followed) : addressAt(followed), String(PORT)]]),
+      ],
+    };
+  });
+
+const drawReplication = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
+  const count = draws.pick(needs.needsAof ? [0, 0, 1, 1, 2, 3] : [1, 1, 2, 2, 3]);
+  const servers = replicated(count, settings, oneIn(draws, 2), oneIn(draws, 4));
+  return topologyOf(
+    draws,
+    needs,
+    servers.map((server, index) => (index === 0 ? { ...server, aliases: [SERVICE_NAME] } : server)),
+  );
+};
+
+/** Configurations that were written for older versions use this word. */
+const OLD_KNOWN_REPLICA = 'known-slave';
+
+const drawSentinels = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
+  const usesNames = oneIn(draws, 2);
+  const nodes = replicated(draws.pick([1, 1, 2, 2, 3]), settings, usesNames, false);
+  const count = draws.pick([1, 3, 3, 3, 4, 5]);
+  const hostOf = (index: number): string => (usesNames ? nodeName(index) : addressAt(index));
+  const known = draws.pick([null, null, 'known-replica', OLD_KNOWN_REPLICA]);
+  const watch = {
+    primaryName: PRIMARY_NAME,
+    primaryHost: hostOf(0),
+    primaryPort: PORT,
+    quorum: 1 + draws.below(Math.floor(count / 2) + 1),
+    downAfterMs: draws.pick([1500, 2000, 3000]),
+    failoverTimeoutMs: draws.pick([3000, 5000, 8000]),
+    parallelSyncs: draws.pick([1, 3]),
+    port: SENTINEL_PORT,
+    resolvesNames: usesNames,
+    announcesNames: usesNames,
+    more:
+      known === null
+        ? []
+        : nodes.slice(1).map((_, index) => ['sentinel', known, PRIMARY_NAME, hostOf(index + 1), String(PORT)]),
+  };
+  const sentinels = Array.from({ length: count }, (_, index): Server => ({
+    name: `s${index + 1}`,
+    kind: 'sentinel',
+    port: SENTINEL_PORT,
+    directives: sentinelDirectives(watch),
+  }));
+  return topologyOf(draws, needs, [...nodes, ...sentinels]);
+};
+
+/** The first shard may own only a few slots, so that a migration can take its last one. */
+const slotsOfShards = (shards: number, ownsFew: boolean): readonly ClusterPart[] => {
+  const first = ownsFew ? FOCUS_SLOT + 1 : Math.floor(SLOTS / shards);
+  const startOf = (shard: number): number => first + Math.floor(((SLOTS - first) * (shard - 1)) / (shards - 1));
+  return Array.from({ length: shards }, (_, shard) => ({
+    kind: 'primary',
+    slots: [
+      ...(ownsFew && shard === 1 ? [{ first: 0, last: FOCUS_SLOT - 1 }] : []),
+      shard === 0
+        ? { first: ownsFew ? FOCUS_SLOT : 0, last: first - 1 }
+        : { first: startOf(shard), last: startOf(shard + 1) - 1 },
+    ],
+  }));
+};
+
+const drawCluster = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
+  const shards = slotsOfShards(draws.pick([3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 6, 7]), oneIn(draws, 5));
+  const [own, others] = [draws.pick([0, 1, 1, 1, 1, 2, 2, 3]), draws.pick([0, 0, 0, 1, 1, 2])];
+  const parts: ClusterPart[] = [];
+  for (const [index, shard] of shards.entries()) {
+    const primary = parts.push(shard) - 1;
+    // The second shard takes the slots that move. Further shards have fewer replicas.
+    const replicas = index === 0 ? own : index === 1 ? Math.min(own, 1 + others) : others;
+    for (let replica = 0; replica < replicas; replica++) parts.push({ kind: 'replica', primary });
+  }
+  const usesNames = oneIn(draws, 4) && isAvailable(since('redis-7.0'), needs.versions);
+  const timeoutMs = draws.pick([1000, 2000, 2000, 3000, 5000]);
+  const servers = Array.from({ length: parts.length + draws.pick([0, 0, 1]) }, (_, index): Server => ({
+    name: nodeName(index),
+    configFile: 'kept',
+    directives: [
+      ['cluster-enabled', 'yes'],
+      ['cluster-node-timeout', String(timeoutMs)],
+      ...settings,
+      ...(usesNames
+        ? [
+            ['cluster-announce-hostname', nodeName(index)],
+            ['cluster-preferred-endpoint-type', 'hostname'],
+          ]
+        : []),
+    ],
+  }));
+  const create = parts.map((_, index) => nodeName(index));
+  return topologyOf(draws, needs, servers, { create, replicas: Math.max(own, others), parts, meetsAll: true });
+};
+
+const DRAWINGS = { replication: drawReplication, sentinel: drawSentinels, cluster: drawCluster } as const;
+
+export const drawDeployment = (draws: RandomStream, settingDraws: RandomStream, needs: DeploymentNeeds): Topology =>
+  DRAWINGS[needs.deployment](
+    draws,
+    needs,
+    drawSettings(settingDraws, { ...needs, isCluster: needs.deployment === 'cluster' }),
+  );
+
+/** The `host:port` that clients use if the deployment has neither sentinels nor a cluster. */
+export const SERVICE: string = `${SERVICE_NAME}:${PORT}`;

@@ -1,0 +1,220 @@
+/** What an operator does in `random`, besides the actions of chaos. Every command is one that the documentation offers. */
+import type { VersionName } from '../../../engine/index.ts';
+import { CLIENT_TYPE_PRIMARY } from '../../../engine/protocol/wireNames.ts';
+import type { RandomStream } from '../../random/streams.ts';
+import type { CommandWord, PlanEntry } from '../../scenario.ts';
+import { addressAt } from '../../topology/addresses.ts';
+import type { Topology } from '../../topology/topology.ts';
+import { CHAOS_BOUNDS } from '../generate/bounds.ts';
+import {
+  type ChaosRow,
+  type Ground,
+  type Shape,
+  anyNode,
+  anybody,
+  entry,
+  lengthFrom,
+  timeIn,
+} from '../generate/ground.ts';
+import { isAvailable, oneIn } from './choices.ts';
+import { FOCUS_SLOT, FOCUS_TAG } from './deployments.ts';
+import { SETTINGS } from './settings.ts';
+
+const STEP_MS = CHAOS_BOUNDS.gapMsMin;
+const OWNER = `the primary of slot ${FOCUS_SLOT}`;
+const FOLLOWER = `a replica of slot ${FOCUS_SLOT}`;
+
+const always = (): boolean => true;
+const hasReplicas = ({ replicas }: Shape): boolean => replicas > 0;
+const isReplication = (shape: Shape): boolean => shape.deployment === 'replication' && hasReplicas(shape);
+const isSentinel = ({ deployment }: Shape): boolean => deployment === 'sentinel';
+const isCluster = ({ deployment }: Shape): boolean => deployment === 'cluster';
+
+const command = (at: number, target: string, ...argv: readonly CommandWord[]): PlanEntry =>
+  entry(at, 'command', { target, with: { argv } });
+
+type Drawing = (at: number, draws: RandomStream, ground: Ground) => PlanEntry | readonly PlanEntry[];
+
+const row = (name: string, fits: ChaosRow['fits'], draw: Drawing): ChaosRow => ({
+  name,
+  fits,
+  draw: (draws, ground) => [draw(timeIn(draws, ground), draws, ground)].flat(),
+});
+
+const serverRows = (versions: readonly VersionName[]): readonly ChaosRow[] => [
+  row('restart', always, (at, draws, ground) =>
+    entry(at, 'terminate', { target: anybody(draws, ground), forMs: draws.pick([100, 200, 1000, 5000]) }),
+  ),
+  row('powerCycle', always, (at, draws, ground) =>
+    entry(at, 'power', { target: anyNode(draws, ground), forMs: draws.pick([500, 1000, 5000]) }),
+  ),
+  row('pauseClients', always, (at, draws, ground) =>
+    command(at, anyNode(draws, ground), 'CLIENT', 'PAUSE', String(lengthFrom(draws)), draws.pick(['WRITE', 'ALL'])),
+  ),
+  row('killClients', always, (at, draws, ground) =>
+    command(
+      at,
+      anyNode(draws, ground),
+      'CLIENT',
+      'KILL',
+      'TYPE',
+      draws.pick(['normal', 'replica', CLIENT_TYPE_PRIMARY]),
+    ),
+  ),
+  row('switchAof', always, (at, draws, ground) => {
+    const target = anyNode(draws, ground);
+    const [first, second] = ground.hasAof ? ['no', 'yes'] : ['yes', 'no'];
+    const back = command(at + lengthFrom(draws), target, 'CONFIG', 'SET', 'appendonly', second);
+    return [command(at, target, 'CONFIG', 'SET', 'appendonly', first), ...(oneIn(draws, 3) ? [] : [back])];
+  }),
+  row(
+    'rewriteAof',
+    ({ hasAof }) => hasAof,
+    (at, draws, ground) => command(at, anyNode(draws, ground), 'BGREWRITEAOF'),
+  ),
+  row('changeSetting', always, (at, draws, ground) => {
+    const [target, setting] = [anyNode(draws, ground), draws.pick(SETTINGS)];
+    const step = command(at, target, 'CONFIG', 'SET', setting.name, draws.pick(setting.values));
+    return isAvailable(setting, versions) ? step : [];
+  }),
+  row(
+    'writeToReplica',
+    (shape) => hasReplicas(shape) && !isCluster(shape),
+    (at, draws, { nodes }) => {
+      const target = draws.pick(nodes.slice(1));
+      const key = `local:{${FOCUS_TAG}}`;
+      return [
+        command(at, target, 'CONFIG', 'SET', 'replica-read-only', 'no'),
+        command(at + STEP_MS, target, 'SET', key, 'value', ...draws.pick([[], ['PX', '500'], ['EX', '3']])),
+        command(at + 2 * STEP_MS, target, 'CONFIG', 'SET', 'replica-read-only', 'yes'),
+      ];
+    },
+  ),
+  row('rewriteConfig', always, (at, draws, ground) => command(at, anyNode(draws, ground), 'CONFIG', 'REWRITE')),
+  row(
+    'upgrade',
+    () => versions.length > 1,
+    (at, draws, ground) =>
+      entry(at, 'upgrade', { target: anybody(draws, ground), with: { to: draws.pick(versions.slice(1)) } }),
+  ),
+];
+
+const REPLICATION_ROWS: readonly ChaosRow[] = [
+  row('switchover', isReplication, (at, draws, { nodes, serverName }) => {
+    const forced = ['TO', addressAt(draws.below(nodes.length)), '6379', 'FORCE'];
+    return [
+      command(
+        at,
+        'the primary',
+        'FAILOVER',
+        ...(oneIn(draws, 2) ? forced : []),
+        'TIMEOUT',
+        draws.pick(['100', '1000']),
+      ),
+      ...(oneIn(draws, 4) ? [command(at + STEP_MS, 'the primary', 'FAILOVER', 'ABORT')] : []),
+      entry(at + 1500, 'point', { with: { name: serverName ?? '', to: 'the primary' } }),
+    ];
+  }),
+  row('swapRoles', isReplication, (at, draws, { nodes, serverName }) => {
+    const promoted = draws.pick(nodes);
+    return [
+      entry(at, 'promote', { target: promoted }),
+      entry(at + STEP_MS, 'point', { with: { name: serverName ?? '', to: promoted } }),
+      ...nodes
+        .filter((node) => node !== promoted)
+        .map((target) =>
+          entry(at + draws.pick([1, 2, 10]) * STEP_MS, 'follow', { target, with: { primary: promoted } }),
+        ),
+    ];
+  }),
+];
+
+const SENTINEL_ROWS: readonly ChaosRow[] = [
+  row('sentinelReset', isSentinel, (at, draws, { sentinels }) =>
+    command(at, draws.pick(sentinels), 'SENTINEL', 'RESET', '*'),
+  ),
+  row('sentinelRestart', isSentinel, (at, draws, { sentinels }) =>
+    entry(at, 'kill', { target: draws.pick(sentinels) }),
+  ),
+  row('unknownName', isSentinel, (at, draws, { nodes }) =>
+    entry(at, 'wrongName', { forMs: lengthFrom(draws, 3000), with: { name: draws.pick(nodes) } }),
+  ),
+  row('primaryLost', isSentinel, (at) => entry(at, 'stop', { target: 'the primary' })),
+];
+
+const clusterRows = ({ cluster, processes }: Topology): readonly ChaosRow[] => {
+  const members = cluster?.create ?? [];
+  const spares = processes.map(({ name }) => name).filter((name) => !members.includes(name));
+  const otherPrimaries = (cluster?.parts ?? []).flatMap((part, index) =>
+    part.kind === 'primary' && index > 0 ? [`the primary of slot ${part.slots.at(-1)?.last ?? 0}`] : [],
+  );
+  const otherPrimary = (draws: RandomStream): string => draws.pick([otherPrimaries[0] ?? OWNER, ...otherPrimaries]);
+  const failover = (name: string, ...words: readonly string[]): ChaosRow =>
+    row(
+      name,
+      (shape) => isCluster(shape) && hasReplicas(shape),
+      (at, draws, { nodes }) =>
+        command(at, oneIn(draws, 3) ? draws.pick(nodes) : FOLLOWER, 'CLUSTER', 'FAILOVER', ...words),
+    );
+  return [
+    failover('manualFailover'),
+    failover('forcedFailover', 'FORCE'),
+    failover('takeover', 'TAKEOVER'),
+    row('primaryLost', isCluster, (at) => entry(at, 'stop', { target: OWNER })),
+    row('bumpEpoch', isCluster, (at, draws) =>
+      command(at, oneIn(draws, 3) ? otherPrimary(draws) : OWNER, 'CLUSTER', 'BUMPEPOCH'),
+    ),
+    row('moveSlot', isCluster, (at, draws) =>
+      entry(at, 'moveSlots', {
+        target: OWNER,
+        with: {
+          to: oneIn(draws, 5) ? 'the primary' : otherPrimary(draws),
+          slots: `${FOCUS_SLOT}-${FOCUS_SLOT}`,
+          pauseMs: draws.pick([0, 50, 300, 1000]),
+          perMigrate: draws.pick([1, 3, 10]),
+        },
+      }),
+    ),
+    // How an operator gives a slot to a node without moving its keys.
+    row('assignSlot', isCluster, (at, draws) => {
+      const target = otherPrimary(draws);
+      return [
+        command(at, target, 'CLUSTER', 'SETSLOT', String(FOCUS_SLOT), 'NODE', { idOf: target }),
+        command(at, target, 'CLUSTER', 'BUMPEPOCH'),
+      ];
+    }),
+    row('fixSlots', isCluster, (at, draws) => entry(at, 'fixSlots', { target: otherPrimary(draws) })),
+    row(
+      'addNode',
+      (shape) => isCluster(shape) && spares.length > 0,
+      (at, draws) =>
+        entry(at, 'addNode', {
+          target: draws.pick(spares),
+          with: { member: otherPrimary(draws), ...(oneIn(draws, 2) ? { follows: OWNER } : {}) },
+        }),
+    ),
+    row(
+      'removeNode',
+      (shape) => isCluster(shape) && hasReplicas(shape),
+      (at) => entry(at, 'removeNode', { target: FOLLOWER }),
+    ),
+    row(
+      'moveReplica',
+      (shape) => isCluster(shape) && hasReplicas(shape),
+      (at, draws) =>
+        entry(at, 'moveReplica', {
+          target: draws.pick([FOLLOWER, draws.pick(members)]),
+          with: { to: draws.pick([OWNER, otherPrimary(draws)]) },
+        }),
+    ),
+  ];
+};
+
+/** The rows for all servers, and those for this kind of deployment. */
+export const operatorRows = (
+  topology: Topology,
+  versions: readonly VersionName[],
+): { readonly general: readonly ChaosRow[]; readonly own: readonly ChaosRow[] } => ({
+  general: serverRows(versions),
+  own: topology.cluster === undefined ? [...REPLICATION_ROWS, ...SENTINEL_ROWS] : clusterRows(topology),
+});

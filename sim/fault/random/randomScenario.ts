@@ -1,0 +1,98 @@
+/**
+ * The generator `random`: the seed draws the deployment, its settings, the clients and the plan. The scenario's own
+ * topology gives only the kind of deployment, whether it must have an AOF, and the version.
+ *
+ * Bugs need several things to happen to one shard at nearly the same time. So the steps of a run fall into one window,
+ * which may be short, and most runs aim at the first shard only.
+ *
+ * Always holds: the result depends only on the scenario and the seed.
+ */
+import type { VersionName } from '../../../engine/index.ts';
+import type { Streams } from '../../random/streams.ts';
+import type { ExpandedScenario, PlanGenerator, ResolvedScenario } from '../../scenario.ts';
+import { VERSION_DEFAULT } from '../../topology/topology.ts';
+import { recoveryMsOf } from '../../verify/invariants/recovery.ts';
+import { CHAOS_BOUNDS } from '../generate/bounds.ts';
+import { CHAOS_ROWS } from '../generate/chaosKinds.ts';
+import { drawSteps, planOf } from '../generate/drawPlan.ts';
+import { type ChaosRow, type Deployment, type Ground, groundOf, shapeOf } from '../generate/ground.ts';
+import { oneIn } from './choices.ts';
+import { drawDeployment } from './deployments.ts';
+import { operatorRows } from './operatorRows.ts';
+import { drawWorkload } from './workloads.ts';
+
+/** By then replicas have synchronised, a cluster has formed, and sentinels have found the replicas. */
+const FIRST_MS: Readonly<Record<Deployment, number>> = { replication: 5000, sentinel: 12_000, cluster: 8000 };
+const WINDOWS_MS: readonly number[] = [500, 2000, 5000, 10_000, 20_000];
+/** From the end of the window until the faults end. */
+const TAILS_MS: readonly number[] = [4000, 8000, 20_000];
+/** After the deadline for recovery, long enough to see that syncs have ended. */
+const QUIET_MS = 15_000;
+/** The probability of each kind, per million: of chaos, of what operators do anywhere, and in this deployment. */
+const DENSITIES = {
+  chaos: [0, 30_000, 60_000, 120_000],
+  general: [60_000, 120_000, 250_000],
+  own: [120_000, 250_000, 400_000],
+} as const;
+
+/** This kind of chaos changes timeouts, which would move the deadline. `changeSetting` takes its place. */
+const OWN_SETTINGS = 'setting';
+
+/** The versions of a run. Servers start as the first, and may be upgraded to the others. */
+const versionsOf = ({ topology }: ResolvedScenario, { versions }: PlanGenerator): readonly VersionName[] =>
+  versions ?? [topology.processes[0]?.version ?? VERSION_DEFAULT];
+
+export const randomScenario = (
+  given: ResolvedScenario,
+  generator: PlanGenerator,
+  streams: Streams,
+): ExpandedScenario => {
+  const { deployment, hasAof: needsAof } = shapeOf(given.topology);
+  const versions = versionsOf(given, generator);
+  const needs = { deployment, versions, needsAof };
+  const topology = drawDeployment(streams.named('random/deployment'), streams.named('random/settings'), needs);
+  const draws = streams.named('random/focus');
+  const firstMs = FIRST_MS[deployment];
+  const lastMs = firstMs + draws.pick(WINDOWS_MS);
+  const commands = generator.commands ?? [];
+  const scenario = {
+    ...given,
+    topology,
+    workload: drawWorkload(streams.named('random/workload'), topology, { versions, firstMs, lastMs, commands }),
+    durationMs: lastMs + draws.pick(TAILS_MS),
+    settlingMs: recoveryMsOf(topology) + QUIET_MS,
+  };
+  const whole = groundOf(scenario, streams.named('plan/damage'));
+  const shard = whole.nodes.filter((_, index) => {
+    const part = topology.cluster?.parts?.[index];
+    return topology.cluster === undefined || index === 0 || (part?.kind === 'replica' && part.primary === 0);
+  });
+  const victim = draws.pick(shard);
+  const ground: Ground = {
+    ...whole,
+    firstMs,
+    lastMs,
+    ...(oneIn(draws, 4) || topology.cluster === undefined
+      ? {}
+      : { nodes: shard, damaged: { machine: victim, node: victim } }),
+  };
+  const { general, own } = operatorRows(topology, versions);
+  const stepsOf = (rows: readonly ChaosRow[], densities: readonly number[]): ReturnType<typeof drawSteps> =>
+    drawSteps(
+      rows.filter((row) => row.fits(ground)),
+      draws.pick(densities),
+      ground,
+      streams,
+    );
+  const steps = [
+    ...stepsOf(
+      CHAOS_ROWS.filter(({ name }) => generator.kinds?.includes(name) ?? name !== OWN_SETTINGS),
+      DENSITIES.chaos,
+    ),
+    ...stepsOf(general, DENSITIES.general),
+    ...stepsOf(own, DENSITIES.own),
+  ];
+  const fallback = draws.pick([...general, ...own].filter((row) => row.fits(ground)));
+  const drawn = steps.length > 0 ? steps : drawSteps([fallback], 1_000_000, ground, streams);
+  return { ...scenario, plan: planOf(drawn, generator.entriesMax ?? CHAOS_BOUNDS.entriesMaxDefault) };
+};

@@ -1,0 +1,88 @@
+/**
+ * The settings of data nodes that `random` draws, extreme ones included.
+ *
+ * Always holds: no combination prevents a sync by itself. Pings come more often than the shortest `repl-timeout`, and a
+ * snapshot of the workload's keys is written and loaded within it.
+ */
+import type { VersionName } from '../../../engine/index.ts';
+import type { RandomStream } from '../../random/streams.ts';
+import type { ProcessSpec } from '../../topology/topology.ts';
+import { type Versioned, isAvailable, oneIn, since, subsetOf } from './choices.ts';
+
+type Directives = ProcessSpec['directives'];
+
+export interface Setting extends Versioned {
+  readonly name: string;
+  readonly values: readonly string[];
+}
+
+const setting = (name: string, ...values: readonly string[]): Setting => ({ name, values });
+
+/** They can also be changed while a server runs. */
+export const SETTINGS: readonly Setting[] = [
+  setting('repl-backlog-size', '16384', '65536', '104857600'),
+  setting('repl-backlog-ttl', '1', '5'),
+  setting('repl-diskless-sync', 'yes', 'no'),
+  setting('repl-diskless-load', 'swapdb', 'on-empty-db'),
+  setting('client-output-buffer-limit', 'replica 65536 0 0'),
+  setting('replica-lazy-flush', 'yes', 'no'),
+  setting('replica-serve-stale-data', 'no'),
+  setting('lazyfree-lazy-expire', 'yes', 'no'),
+  setting('lazyfree-lazy-server-del', 'yes', 'no'),
+  setting('lazyfree-lazy-user-del', 'yes', 'no'),
+  setting('appendfsync', 'always', 'everysec', 'no'),
+  setting('aof-use-rdb-preamble', 'no'),
+  setting('auto-aof-rewrite-min-size', '1024', '65536'),
+  setting('no-appendfsync-on-rewrite', 'yes'),
+  { ...setting('aof-timestamp-enabled', 'yes'), ...since('redis-7.0') },
+  setting('rdbcompression', 'no'),
+  setting('rdb-del-sync-files', 'yes'),
+  setting('stop-writes-on-bgsave-error', 'no'),
+  setting('key-load-delay', '1000', '10000'),
+  setting('hash-max-ziplist-entries', '0', '2'),
+  setting('zset-max-ziplist-entries', '0', '2'),
+  setting('set-max-intset-entries', '0', '2'),
+  setting('list-max-ziplist-size', '1', '2'),
+  setting('list-compress-depth', '1'),
+  setting('stream-node-max-entries', '1', '3'),
+  setting('notify-keyspace-events', 'KEA'),
+  setting('active-expire-effort', '10'),
+  { ...setting('shutdown-timeout', '0', '1'), ...since('redis-7.0') },
+  { ...setting('dual-channel-replication-enabled', 'yes'), ...since('valkey-8') },
+];
+
+const CLUSTER_SETTINGS: readonly Setting[] = [
+  setting('cluster-require-full-coverage', 'no'),
+  setting('cluster-allow-reads-when-down', 'yes'),
+  setting('cluster-allow-replica-migration', 'no'),
+  setting('cluster-migration-barrier', '0', '2'),
+  setting('cluster-replica-validity-factor', '0', '0', '3'),
+];
+
+/** By key of a snapshot or a rewrite. They make these take simulated time, also on a real server. */
+const SAVE_DELAYS_MICROS: readonly string[] = ['1000', '5000', '20000'];
+
+export interface SettingNeeds {
+  readonly versions: readonly VersionName[];
+  readonly isCluster: boolean;
+  readonly needsAof: boolean;
+}
+
+export const drawSettings = (draws: RandomStream, { versions, isCluster, needsAof }: SettingNeeds): Directives => {
+  const hasAof = oneIn(draws, 2) || needsAof;
+  const always = [
+    ['appendonly', hasAof ? 'yes' : 'no'],
+    ['save', ...draws.pick([[''], [''], ['3600', '1'], ['1', '1'], ['5', '20']])],
+    ['rdb-key-save-delay', draws.pick(SAVE_DELAYS_MICROS)],
+    ['repl-timeout', draws.pick(['6', '10', '15'])],
+    ['repl-ping-replica-period', draws.pick(['1', '2'])],
+    ['repl-diskless-sync-delay', draws.pick(['0', '0', '0', '1', '2'])],
+  ];
+  const chosen = subsetOf(draws, [...SETTINGS, ...(isCluster ? CLUSTER_SETTINGS : [])]).map(
+    (row) => [row, draws.pick(row.values)] as const,
+  );
+  return [
+    ...always,
+    ...chosen.flatMap(([row, value]) => (isAvailable(row, versions) ? [[row.name, ...value.split(' ')]] : [])),
+  ];
+};

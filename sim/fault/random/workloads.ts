@@ -1,0 +1,88 @@
+/**
+ * The clients that `random` draws: some whose writes the ledger follows, and some that send commands of a few families.
+ * In one run of three, all of them pause for a while, and the probes store nothing.
+ */
+import type { VersionName } from '../../../engine/index.ts';
+import { CLIENT_DEFAULTS, clusterClients, locatorOf } from '../../client/usualClients.ts';
+import type { RandomStream } from '../../random/streams.ts';
+import type { ClientSpec, ClientWork, Locator, WorkloadSpec } from '../../scenario.ts';
+import { type Topology, directiveOf } from '../../topology/topology.ts';
+import { type Ground, shapeOf, timeIn } from '../generate/ground.ts';
+import { isAvailable, oneIn, since, subsetOf } from './choices.ts';
+import { BLOCKING, type CommandFamily, FAMILIES, STANDALONE } from './commands.ts';
+import { FOCUS_TAG, SERVICE } from './deployments.ts';
+
+/** Longer than the commands of `BLOCKING` block. */
+const BLOCKED_MS_MAX = 3000;
+
+export interface WorkloadNeeds extends Pick<Ground, 'firstMs' | 'lastMs'> {
+  readonly versions: readonly VersionName[];
+  /** Further commands, which every run sends. */
+  readonly commands: readonly string[];
+}
+
+type Work = Pick<ClientWork, 'kind'> & Partial<ClientWork>;
+
+const ledgerWork = (draws: RandomStream, topology: Topology, { versions }: WorkloadNeeds): readonly Work[] => {
+  const hasAof = topology.processes.some((process) => directiveOf(process, 'appendonly')?.[0] === 'yes');
+  const onDisk = oneIn(draws, 2) && hasAof && isAvailable(since('redis-7.2'), versions);
+  const wait = { replicas: draws.pick([1, 1, 2]), timeoutMs: onDisk ? 1500 : 200, ...(onDisk ? { onDisk } : {}) };
+  return [
+    { kind: 'setAdd', keys: draws.pick([1, 4]), hashTag: FOCUS_TAG, operationsPerSecond: draws.pick([5, 10, 20]) },
+    { kind: 'register', keys: 6, operationsPerSecond: 5 },
+    ...(oneIn(draws, 3)
+      ? [{ kind: 'setAdd', hashTag: FOCUS_TAG, loop: 'closed', timeoutMs: 2000, wait } as const]
+      : []),
+  ];
+};
+
+const commandWork = (draws: RandomStream, isCluster: boolean, needs: WorkloadNeeds): readonly Work[] => {
+  const commandsOf = (families: readonly CommandFamily[]): readonly string[] =>
+    families.flatMap((one) => (isAvailable(one, needs.versions) ? one.commands : []));
+  const blocking = BLOCKING.filter(() => oneIn(draws, 4));
+  const families = [
+    ...subsetOf(draws, isCluster ? FAMILIES : [...FAMILIES, STANDALONE]),
+    ...blocking.map(({ wakes }) => wakes),
+  ];
+  const commands = [...new Set([...commandsOf(families), ...needs.commands])];
+  const valueBytes = draws.pick([0, 0, 0, 100, 100, 20_000]);
+  const common = { kind: 'commands', hashTag: FOCUS_TAG, keys: draws.pick([1, 2, 3]) } as const;
+  const operationsPerSecond = valueBytes > 1000 ? 5 : draws.pick([5, 20, 50]);
+  return [
+    ...(commands.length === 0
+      ? []
+      : [{ ...common, commands, operationsPerSecond, ...(valueBytes === 0 ? {} : { valueBytes }) }]),
+    ...blocking.map(({ waits }): Work => ({
+      ...common,
+      commands: waits.commands,
+      loop: 'closed',
+      timeoutMs: BLOCKED_MS_MAX,
+    })),
+  ];
+};
+
+export const drawWorkload = (draws: RandomStream, topology: Topology, needs: WorkloadNeeds): WorkloadSpec => {
+  const { deployment } = shapeOf(topology);
+  const locator: Locator = deployment === 'replication' ? { server: SERVICE } : locatorOf(topology);
+  const idleMs = oneIn(draws, 3) ? timeIn(draws, needs) : null;
+  const resumesMs = (idleMs ?? 0) + draws.pick([3000, 10_000, 60_000]);
+  const works: readonly Work[] = [
+    ...[...ledgerWork(draws, topology, needs), ...commandWork(draws, deployment === 'cluster', needs)].map((work) =>
+      idleMs === null ? work : { ...work, untilMs: idleMs },
+    ),
+    ...(idleMs === null ? [] : [{ kind: 'setAdd', hashTag: FOCUS_TAG, fromMs: resumesMs } as const]),
+  ];
+  const probes =
+    deployment === 'cluster'
+      ? clusterClients(topology).probes
+      : [{ name: 'P1', zone: CLIENT_DEFAULTS.zone, ...locator }];
+  return {
+    clients: works.map((work, index): ClientSpec => ({
+      ...CLIENT_DEFAULTS,
+      name: `C${index + 1}`,
+      ...work,
+      ...locator,
+    })),
+    probes: probes.map((probe) => (idleMs === null ? probe : { ...probe, leavesNoKey: true })),
+  };
+};

@@ -1,0 +1,95 @@
+/**
+ * The known defects of Redis and Valkey that do not fail a run. Each is excused only on the versions that have it, and
+ * not at all if the scenario sets `excuses: false`.
+ *
+ * Always holds: a defect that has excused something is in the report.
+ * Source: the pull requests, and the first tags that contain them.
+ */
+import type { SimProcess, Software } from '../../machine/simProcess.ts';
+import type { ExcusedDefect } from '../../report.ts';
+import { type Phrase, inWords, phrase, type PhraseCode, type Wording, allOf } from '../../text/phrase.ts';
+
+interface Defect {
+  /** The pull request that fixes it. Null: no report was found, and docs/reference/incidents.md describes it. */
+  readonly issue: `${Software['product']}#${number}` | null;
+  /** The first release with the fix in each release line, oldest first. Lines after the last have it from their start. */
+  readonly fixedIn: Readonly<Record<Software['product'], readonly string[]>>;
+}
+
+/** Valkey's first release, which has all fixes up to Redis 7.2.4. */
+const FORK = '7.2.5';
+
+export type DefectName = PhraseCode extends infer Code ? (Code extends `defect.${infer Name}` ? Name : never) : never;
+
+const DEFECTS: Readonly<Record<DefectName, Defect>> = {
+  relativeExpiry: { issue: 'redis#8474', fixedIn: { redis: ['7.0.0'], valkey: [FORK] } },
+  renameNotSynced: { issue: 'redis#10737', fixedIn: { redis: ['7.0.3'], valkey: [FORK] } },
+  lostSlotKept: { issue: 'redis#11084', fixedIn: { redis: ['7.2.0'], valkey: [FORK] } },
+  entriesRead: { issue: 'redis#12898', fixedIn: { redis: ['7.4.0'], valkey: ['8.0.0'] } },
+  migrationForgotten: { issue: 'valkey#445', fixedIn: { redis: [], valkey: ['8.0.0'] } },
+  votesReused: { issue: 'valkey#782', fixedIn: { redis: [], valkey: ['8.0.0'] } },
+  oldAddress: { issue: 'valkey#965', fixedIn: { redis: [], valkey: ['7.2.7', '8.0.0'] } },
+  missedEpoch: { issue: 'valkey#2178', fixedIn: { redis: [], valkey: ['7.2.10', '8.0.4', '8.1.3'] } },
+  dividedEpoch: { issue: null, fixedIn: { redis: [], valkey: [] } },
+  failoverNeverEnds: { issue: null, fixedIn: { redis: [], valkey: [] } },
+};
+
+const urlOf = (issue: string): string =>
+  `https://github.com/${issue.replace('redis#', 'redis/redis/pull/').replace('valkey#', 'valkey-io/valkey/pull/')}`;
+
+const partsOf = (number: string): readonly number[] => number.split('.').map(Number);
+
+/** Compares the first `count` parts of two version numbers. */
+const compare = (left: string, right: string, count: number): number =>
+  partsOf(left)
+    .slice(0, count)
+    .map((part, index) => part - (partsOf(right)[index] ?? 0))
+    .find((difference) => difference !== 0) ?? 0;
+
+/** Whether this release has the defect. */
+export const hasDefect = (name: DefectName, { product, number }: Software): boolean => {
+  const fixes = DEFECTS[name].fixedIn[product];
+  const fix = fixes.find((one) => compare(number, one, 2) <= 0) ?? fixes.at(-1);
+  return fix === undefined || compare(number, fix, 3) < 0;
+};
+
+/** What the defect does, with its issue. */
+export const defectPhrase = (name: DefectName): Phrase =>
+  phrase('defect', { issue: DEFECTS[name].issue ?? phrase('defectUnreported'), what: phrase(`defect.${name}`) });
+
+/** The defects that one run has met. */
+export class Defects {
+  private readonly isExcusing: boolean;
+  private readonly used: Map<DefectName, Set<string>> = new Map();
+
+  constructor(isExcusing: boolean) {
+    this.isExcusing = isExcusing;
+  }
+
+  /** Whether one of these servers has the defect, and it is excused. Call it only once its symptom is proven. */
+  excuses(name: DefectName, ...processes: readonly Pick<SimProcess, 'name' | 'software'>[]): boolean {
+    const affected = processes.filter(({ software }) => software !== null && hasDefect(name, software));
+    if (!this.isExcusing || affected.length === 0) return false;
+    this.used.set(name, new Set([...(this.used.get(name) ?? []), ...affected.map((process) => process.name)]));
+    return true;
+  }
+
+  /** The proof of a stall, followed by the defect; null if that is not excused. */
+  excuse(name: DefectName, process: Pick<SimProcess, 'name' | 'software'>, proof: Wording): Wording | null {
+    return this.excuses(name, process) ? allOf([proof, defectPhrase(name)]) : null;
+  }
+
+  report(): readonly ExcusedDefect[] {
+    return [...this.used].map(([name, nodes]) => {
+      const { issue } = DEFECTS[name];
+      const what = phrase(`defect.${name}`);
+      return {
+        issue,
+        url: issue === null ? null : urlOf(issue),
+        nodes: [...nodes].sort(),
+        detail: inWords(what),
+        phrase: what,
+      };
+    });
+  }
+}

@@ -1,0 +1,108 @@
+/**
+ * Liveness, by what the servers answer at the end:
+ *
+ *   members-agree          each member of a cluster lists every running member, with the role that it has
+ *   sentinel-lists-agree   each sentinel lists every other running sentinel, and every connected replica, once
+ *
+ * A difference is a violation only if the servers had time to hear of each other. Nodes that are down are not compared.
+ */
+import { type Bytes, bytes } from '../../../engine/index.ts';
+import { type Script, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
+import { type ClusterMember, readMembers } from '../../client/cluster/clusterMembers.ts';
+import { type Phrase, type Wording, phrase } from '../../text/phrase.ts';
+import { type CheckResult, comparedAll, resultOf, violated } from '../check.ts';
+import type { NodeView } from '../views/nodeView.ts';
+import type { Places } from '../views/places.ts';
+import type { SentinelView } from '../views/sentinelView.ts';
+import { fieldsOf, listOf } from './readDataset.ts';
+
+export const MEMBERS_CHECK = 'members-agree';
+export const LISTS_CHECK = 'sentinel-lists-agree';
+
+export interface ListComparison {
+  readonly compared: number;
+  readonly differences: readonly Phrase[];
+}
+
+/** `views`: the running nodes that no step has tried to remove. */
+export function* compareMembers(
+  views: readonly NodeView[],
+  placeOf: (view: NodeView) => Bytes,
+): Script<ListComparison> {
+  const lists: { readonly name: string; readonly own: ClusterMember; readonly members: readonly ClusterMember[] }[] =
+    [];
+  for (const view of views) {
+    const [reply] = (yield* askAll(placeOf(view), [['CLUSTER', 'NODES']])) ?? [];
+    const members = typeof reply === 'string' ? readMembers(reply, placeOf(view)) : [];
+    const own = members.find(({ isMyself }) => isMyself);
+    // A node that knows only itself was never added, or has lost its nodes.conf.
+    if (own !== undefined && members.length > 1) lists.push({ name: view.name, own, members });
+  }
+  const roleOf = ({ isPrimary, primaryId }: ClusterMember): Wording =>
+    isPrimary
+      ? phrase('stall.aPrimary')
+      : phrase('stall.replicaOf', {
+          primary:
+            lists.find(({ own }) => own.id === primaryId)?.name ?? primaryId?.slice(0, 8) ?? phrase('found.nobody'),
+        });
+  const differences = lists.flatMap(({ name: node, members }) =>
+    lists.flatMap(({ name: other, own }): readonly Phrase[] => {
+      const listed = members.find(({ id }) => id === own.id);
+      if (listed === undefined) return [phrase('list.noMember', { node, other })];
+      if (listed.isFailing) return [phrase('list.failing', { node, other })];
+      return listed.isPrimary === own.isPrimary && listed.primaryId === own.primaryId
+        ? []
+        : [phrase('list.otherRole', { node, other, listed: roleOf(listed), role: roleOf(own) })];
+    }),
+  );
+  return { compared: lists.length, differences };
+}
+
+export function* compareSentinelLists(
+  sentinels: readonly SentinelView[],
+  nodes: readonly NodeView[],
+  places: Places,
+  placeOf: (view: SentinelView) => Bytes,
+): Script<ListComparison> {
+  const differences: Phrase[] = [];
+  let compared = 0;
+  for (const sentinel of sentinels) {
+    for (const { name, primary: place } of sentinel.watched.values()) {
+      const primary = place === null ? null : places.node(place);
+      const lists = yield* askAll(placeOf(sentinel), [
+        ['SENTINEL', 'SENTINELS', name],
+        ['SENTINEL', 'REPLICAS', name],
+      ]);
+      // Sentinels hear of replicas and of each other through the primary.
+      if (lists === null || !lists.every(Array.isArray) || primary?.role !== 'primary') continue;
+      compared++;
+      const listed = lists
+        .flatMap(listOf)
+        .map(fieldsOf)
+        .map((fields) =>
+          places.process(bytes(`${textOf(fields.get('ip') ?? null)}:${textOf(fields.get('port') ?? null)}`)),
+        );
+      const expected = [
+        ...sentinels.filter((other) => other !== sentinel && other.watched.get(name)?.primary === place),
+        ...nodes.filter(
+          (node) => node.sync === 'connected' && node.primary !== null && places.node(node.primary) === primary,
+        ),
+      ];
+      for (const { name: other, process } of expected) {
+        const count = listed.filter((one) => one === process).length;
+        if (count === 0) differences.push(phrase('list.noMember', { node: sentinel.name, other }));
+        else if (count > 1) differences.push(phrase('list.twice', { node: sentinel.name, other, count }));
+      }
+    }
+  }
+  return { compared, differences };
+}
+
+/** `hadTime`: whether the last fault ended long enough ago. */
+export const listsAgree = ({ compared, differences }: ListComparison, hadTime: boolean): CheckResult => {
+  const [first] = differences;
+  if (first === undefined) return comparedAll(compared, phrase('compared.lists'));
+  return hadTime
+    ? violated(first, differences.length, compared)
+    : resultOf('unknown', phrase('list.tooEarly', { first }), 0);
+};

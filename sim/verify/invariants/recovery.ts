@@ -1,0 +1,103 @@
+/**
+ * Liveness with a deadline, for scenarios that list these checks:
+ *
+ *   recovers-in-time   no outage ends later than the deadline; one that never ends is for `service-restored`
+ *   syncs-end          after the deadline, no replica synchronises more than once
+ *
+ * The deadline is the end of the faults plus `recoveryMsOf`.
+ */
+import type { Note } from '../../../engine/index.ts';
+import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
+import type { ProbeRecord } from '../../client/probe.ts';
+import { phrase } from '../../text/phrase.ts';
+import { nodeTimeouts } from '../../topology/clusterSetup.ts';
+import { sentinelServices } from '../../topology/sentinelService.ts';
+import { type Topology, sentinelTimeoutOf, directiveOf } from '../../topology/topology.ts';
+import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
+import type { NodeView } from '../views/nodeView.ts';
+
+export const IN_TIME_CHECK = 'recovers-in-time';
+export const SYNCS_CHECK = 'syncs-end';
+
+/** For restart delays and retransmissions. It is also the length of a sentinel's TILT mode. */
+const REPAIR_MS = 30_000;
+const SYNC_MS = 15_000;
+const REPL_TIMEOUT_SECONDS_DEFAULT = 60;
+/** Sentinels ask for INFO at this interval. */
+const INFO_MS = 10_000;
+/** One election may fail. */
+const ELECTIONS = 2;
+
+/**
+ * How long a deployment may take to recover. A replica gives up a dead link after repl-timeout. A sentinel tries again after two failover-timeouts. A cluster detects a
+ * failure within two node timeouts, and repeats an election after four, or 4 s.
+ */
+export const recoveryMsOf = (topology: Topology): number => {
+  const sentinelsMs = sentinelServices(topology).map(
+    ({ name }) =>
+      INFO_MS +
+      sentinelTimeoutOf(topology, 'down-after-milliseconds', name) +
+      ELECTIONS * 2 * sentinelTimeoutOf(topology, 'failover-timeout', name),
+  );
+  const clusterMs = [...nodeTimeouts(topology).values()].map(
+    (ms) => 2 * ms + ELECTIONS * 4 * Math.max(ms, MS_PER_SECOND),
+  );
+  const linksMs = topology.processes
+    .filter(({ kind }) => kind === 'redis')
+    .map(
+      (spec) =>
+        SYNC_MS + MS_PER_SECOND * Number(directiveOf(spec, 'repl-timeout')?.[0] ?? REPL_TIMEOUT_SECONDS_DEFAULT),
+    );
+  return Math.max(REPAIR_MS, ...linksMs) + Math.max(0, ...sentinelsMs, ...clusterMs);
+};
+
+const secondsOf = (micros: number): number => Math.floor(micros / MICROS_PER_MS) / MS_PER_SECOND;
+
+const tooShort = (boundMs: number): CheckResult =>
+  resultOf('not exercised', phrase('recovery.tooShort', { bound: boundMs / MS_PER_SECOND }), 0);
+
+export const recoversInTime = (boundMs: number, probes: readonly ProbeRecord[]): Check => ({
+  name: IN_TIME_CHECK,
+  isSafety: false,
+  finish: ({ settledFrom }) => {
+    const last = Math.max(settledFrom, ...probes.map(({ write }) => write.spans.at(-1)?.[1] ?? 0));
+    const values = { after: secondsOf(last - settledFrom), bound: boundMs / MS_PER_SECOND };
+    if (last - settledFrom > boundMs * MICROS_PER_MS) return resultOf('violated', phrase('recovery.slow', values));
+    const served = probes.filter(({ write }) => !write.isOpen).length;
+    return served === 0 || served < probes.length
+      ? resultOf('not exercised', phrase('recovery.never'), 0)
+      : resultOf('holds', phrase('recovery.inTime', values), served);
+  },
+});
+
+export class SyncsEnd implements Check {
+  readonly name: string = SYNCS_CHECK;
+  readonly isSafety = false;
+  readonly hears: readonly Note['kind'][] = ['sync'];
+  private readonly boundMs: number;
+  /** When each replica began a transfer or continued its stream, in microseconds. */
+  private readonly syncs: Map<NodeView, number[]> = new Map();
+
+  constructor(boundMs: number) {
+    this.boundMs = boundMs;
+  }
+
+  note(view: NodeView, note: Note): void {
+    if (note.kind !== 'sync' || (note.state !== 'transfer' && note.detail !== 'partial resync')) return;
+    const times = this.syncs.get(view) ?? [];
+    times.push(view.process.kernel.now);
+    this.syncs.set(view, times);
+  }
+
+  finish({ settledFrom, now }: FinalState): CheckResult {
+    const { boundMs } = this;
+    const deadline = settledFrom + boundMs * MICROS_PER_MS;
+    if (now <= deadline) return tooShort(boundMs);
+    const bound = boundMs / MS_PER_SECOND;
+    for (const [{ name: node }, times] of this.syncs) {
+      const count = times.filter((at) => at > deadline).length;
+      if (count > 1) return resultOf('violated', phrase('recovery.syncsRepeat', { node, count, bound }));
+    }
+    return resultOf('holds', phrase('recovery.syncsEnded', { bound }), this.syncs.size);
+  }
+}

@@ -1,0 +1,70 @@
+/**
+ * Invariant: a write for which WAITAOF has counted a node is in that node's data after its next start, however the
+ * process ended. The reply does not name replicas, so they are judged only if it counts all that have the write.
+ *
+ * Not judged: a node that has since synchronised, stopped its AOF or lost its directory, and a disk that lies or damages
+ * data.
+ */
+import type { CauseId, Note } from '../../../engine/index.ts';
+import type { History, Operation } from '../../client/history.ts';
+import { phrase } from '../../text/phrase.ts';
+import { type Check, type CheckResult, Violations } from '../check.ts';
+import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
+import type { HistoryTree } from '../views/historyTree.ts';
+import type { NodeView } from '../views/nodeView.ts';
+import { keptItsAof } from './alwaysNoLoss.ts';
+
+export class WaitaofIsDurable implements Check {
+  readonly name = 'waitaof-is-durable';
+  readonly isSafety = true;
+  readonly hears: readonly Note['kind'][] = ['logged', 'history'];
+  private readonly ledger: Ledger;
+  private readonly tree: HistoryTree;
+  /** The last write that each node was counted for. */
+  private readonly owed: Map<NodeView, WriteRecord> = new Map();
+  private readonly violations: Violations = new Violations();
+  private compared = 0;
+
+  constructor(history: History, ledger: Ledger, tree: HistoryTree) {
+    this.ledger = ledger;
+    this.tree = tree;
+    history.onWaited((operation) => this.waited(operation));
+  }
+
+  note(view: NodeView, note: Note, cause: CauseId): void {
+    const write = this.owed.get(view);
+    if (write === undefined) return;
+    if (note.kind === 'logged' && note.state === 'stopped') this.owed.delete(view);
+    if (note.kind !== 'history' || !['start', 'load', 'full-sync', 'emptied'].includes(note.reason)) return;
+    this.owed.delete(view);
+    if (note.reason === 'full-sync' || note.reason === 'emptied' || !keptItsAof(view)) return;
+    this.compared++;
+    if (!this.tree.contains(note.id, note.offset, write.id, write.offset))
+      this.violations.add(
+        phrase('disk.waitedInVain', { node: view.name, place: `${write.id.slice(0, 8)}:${write.offset}` }),
+        cause,
+      );
+  }
+
+  finish(): CheckResult {
+    return this.violations.result(this.compared, phrase('compared.waitedLoads'));
+  }
+
+  private waited(operation: Operation): void {
+    const write = operation.outcome === 'ok' ? this.ledger.write(operation) : undefined;
+    if (write === undefined || operation.isOnDisk === undefined) return;
+    const replicas = write.holders.filter((view) => view !== write.executedBy);
+    const counted = [
+      ...(operation.isOnDisk ? [write.executedBy] : []),
+      ...((operation.acknowledgedBy ?? 0) >= replicas.length && !this.mayHaveLeft(write) ? replicas : []),
+    ];
+    for (const view of counted)
+      if (view.id !== null && this.tree.contains(view.id, view.offset, write.id, write.offset))
+        this.owed.set(view, write);
+  }
+
+  /** A replica that was counted may have ended before the reply arrived. */
+  private mayHaveLeft({ executedIn }: WriteRecord): boolean {
+    return this.ledger.positions.lastChange > executedIn;
+  }
+}
