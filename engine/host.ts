@@ -38,6 +38,8 @@ export interface Connection {
    * closed too. Available only in the simulation, for applications.
    */
   shutdown?(): void;
+  /** Sends TCP keepalive probes after this idle time. Available only in the simulation, for real servers. */
+  keepAlive?(idleMs: Ms): void;
   /** Aborts the connection with a RST. No further callbacks are invoked. */
   reset(): void;
   /** Stops reading until `resume` is called. Incoming data waits in the kernel buffer. */

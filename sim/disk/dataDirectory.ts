@@ -197,13 +197,17 @@ export class DataDirectory {
 
 export const fileError = (code: FileError, path: string): HostFileError => new HostFileError(code, `${path}: ${code}`);
 
+const NOT_PLAIN = /(?:^|\/)\.?(?:\/|$)/;
+
 /** Without `./`, double slashes, and a slash at the end; the root is an empty text. */
 const plain = (path: Bytes): Bytes =>
-  bytes(
-    path
-      .split('/')
-      .filter((part) => part !== '' && part !== '.')
-      .join('/'),
-  );
+  NOT_PLAIN.test(path)
+    ? bytes(
+        path
+          .split('/')
+          .filter((part) => part !== '' && part !== '.')
+          .join('/'),
+      )
+    : path;
 
 const parentOf = (name: Bytes): Bytes => bytes(name.slice(0, Math.max(0, name.lastIndexOf('/'))));

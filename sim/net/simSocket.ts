@@ -15,7 +15,7 @@
  * after `closed`. What arrives while the owner is busy, paused or not reading waits here, within the receive buffer.
  */
 import { type Bytes, EMPTY, join } from '../../engine/core/bytes.ts';
-import { type CauseId, type Micros, NO_CAUSE, micros } from '../../engine/core/units.ts';
+import { type CauseId, MICROS_PER_MS, type Micros, type Ms, NO_CAUSE, micros } from '../../engine/core/units.ts';
 import type { Connection, ConnectionHandlers, NetError } from '../../engine/host.ts';
 import type { Flow } from './flow.ts';
 import { KeepAlive } from './keepAlive.ts';
@@ -60,7 +60,7 @@ export class SimSocket implements Connection, Work {
   lastHeardAt: Micros = micros(0);
   private state: number = OPENING;
   private handlers: ConnectionHandlers | null = null;
-  private keepAlive: KeepAlive | null = null;
+  private probes: KeepAlive | null = null;
   /** Received data that has not been read. Usually a single chunk, which needs no list. */
   private received: Bytes = EMPTY;
   private receivedBehind: Bytes[] | null = null;
@@ -162,6 +162,12 @@ export class SimSocket implements Connection, Work {
     if (this.opening !== null) this.reset();
   }
 
+  keepAlive(idleMs: Ms): void {
+    this.probes?.stop();
+    this.probes = this.state === CLOSED || idleMs <= 0 ? null : new KeepAlive(this, idleMs * MICROS_PER_MS);
+    this.probes?.arm();
+  }
+
   pause(): void {
     this.isReading = false;
   }
@@ -177,8 +183,8 @@ export class SimSocket implements Connection, Work {
   established(keepAliveMicros: number): void {
     this.state = OPEN;
     this.lastHeardAt = this.stack.kernel.now;
-    if (keepAliveMicros > 0) this.keepAlive = new KeepAlive(this, keepAliveMicros);
-    this.keepAlive?.arm();
+    if (keepAliveMicros > 0) this.probes = new KeepAlive(this, keepAliveMicros);
+    this.probes?.arm();
     this.out?.sendEmpty(ACCEPT, this.stack.kernel.now);
   }
 
@@ -213,7 +219,7 @@ export class SimSocket implements Connection, Work {
     // The handshake was never completed, so no program knows of it.
     if (this.listener !== null) return this.retire();
     this.error = error;
-    this.keepAlive?.stop();
+    this.probes?.stop();
     this.wake();
   }
 
@@ -305,9 +311,9 @@ export class SimSocket implements Connection, Work {
     this.state = CLOSED;
     this.stack.sockets.delete(this);
     this.opening?.stop();
-    this.keepAlive?.stop();
+    this.probes?.stop();
     this.opening = null;
-    this.keepAlive = null;
+    this.probes = null;
     this.forgetReceived();
   }
 

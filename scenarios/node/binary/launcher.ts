@@ -8,11 +8,11 @@ import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync, unlinkSy
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { ConfigError, said } from '../../../engine/index.ts';
-import { type Channel, FRAME_MAX, decodeFrame, encodeReply, int32s } from './kernel/wire.ts';
+import { type Channel, FRAME_MAX, Frames, int32s } from './kernel/wire.ts';
 import { builtTools } from './toolchain.ts';
 
 /** The first frame of the shim: a header and one call. Anything else is a message of the launcher or of the program. */
-const FIRST_FRAME = 64;
+const FIRST_FRAME = 72;
 const MESSAGE_MAX = 300;
 
 /** Returns false if the reader is gone. */
@@ -43,6 +43,7 @@ export class Launcher {
   private readonly answers: number;
   /** Only one server runs at a time, so all share it. */
   private readonly frame = Buffer.alloc(FRAME_MAX + FIRST_FRAME);
+  private readonly frames = new Frames(this.frame);
 
   /** `shim`: in place of the real one, for testing what holds without it. */
   constructor(shim?: string) {
@@ -68,7 +69,7 @@ export class Launcher {
 
   /** Throws `ConfigError` if the program does not start under the shim. */
   start(path: string, words: readonly string[]): Channel {
-    const { frame } = this;
+    const { frame, frames } = this;
     const order = Buffer.from([path, basename(path), ...words, ''].join('\0'));
     const whole = Buffer.concat([Buffer.from(int32s(order.length), 'latin1'), order]);
     if (!send(this.orders, whole, whole.length) || readSync(this.answers, frame, 0, 8, null) !== 8)
@@ -90,12 +91,12 @@ export class Launcher {
       throw new ConfigError(said`${path}: cannot run in the simulation: ${printed}`);
     }
     const exchange: Channel['exchange'] = (reply) => {
-      if (!isOpen || !send(replies, frame, encodeReply(frame, reply))) return null;
+      if (!isOpen || !send(replies, frame, frames.encode(reply))) return null;
       for (let at = 0, count = 0; at < 4 || at < frame.readUInt32LE(0); at += count) {
         count = readSync(calls, frame, at, frame.length - at, null);
         if (count === 0) return null;
       }
-      return decodeFrame(frame);
+      return frames.decode();
     };
     return { exchange, close };
   }

@@ -81,6 +81,8 @@ class RealServers implements BinaryRun {
       channel,
       witness: this.witnessOf(start, last),
       directory: process.directory,
+      disk: process.machine.disk,
+      cuts: process.kernel.streams.named(`cuts/${process.name}`),
       address: process.machine.address,
       input: bytes(`${path === null ? text : ''}${Buffer.from(overrides(start, setting, modules)).toString('latin1')}`),
       modules: [...OWN_MODULES, ...modules],

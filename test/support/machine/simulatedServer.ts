@@ -45,6 +45,8 @@ const startBinary = ({ host, process, version, words, log }: Start): void => {
     channel,
     witness: { printed: log },
     directory: process.directory,
+    disk: process.machine.disk,
+    cuts: process.kernel.streams.named(`cuts/${process.name}`),
     address: process.machine.address,
     input: bytes(''),
     modules: OWN_MODULES,

@@ -2,7 +2,7 @@
 import { type Bytes, EMPTY, bytes } from '../../../../engine/index.ts';
 import { CALL, ERROR, OPEN, POLL } from './linux.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, Wait, onFile } from './task.ts';
-import { type Result, TRANSFER_MAX, int32s, int64s } from './wire.ts';
+import { PROMISE, type Result, TRANSFER_MAX, int32s, int64s } from './wire.ts';
 
 const PIPE_BYTES = 65_536;
 /** A write to a pipe of at most this size is never split. */
@@ -98,6 +98,10 @@ export class Printer extends OpenFile {
   constructor(print: (line: string) => void) {
     super();
     this.print = print;
+  }
+
+  override promises(): number {
+    return super.promises() | PROMISE.takesWrites;
   }
 
   override write(chunk: Bytes): number {

@@ -4,11 +4,12 @@
  */
 import { posix } from 'node:path';
 import { type Bytes, EMPTY, type File, type FileError, HostFileError, bytes } from '../../../../engine/index.ts';
-import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { Disk } from '../../../../sim/disk/disk.ts';
+import type { Inode } from '../../../../sim/disk/inode.ts';
 import { CALL, ERROR, OPEN } from './linux.ts';
 import { until } from './socketCalls.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, type Wait, onFile } from './task.ts';
-import { type Call, type Result, TRANSFER_MAX, int32s, int64s } from './wire.ts';
+import { type Call, PROMISE, type Result, TRANSFER_MAX, int32s, int64s } from './wire.ts';
 import type { Witness } from './witness.ts';
 
 const DATA_DIRECTORY = '/data';
@@ -46,17 +47,26 @@ class RegularFile extends OpenFile {
   path: Bytes;
   readonly file: File;
   at = 0;
-  private readonly appends: boolean;
-  private readonly directory: DataDirectory;
+  private readonly flags: number;
+  private readonly inode: Inode;
+  private readonly disk: Disk;
   private readonly witness: Witness;
 
-  constructor(path: Bytes, file: File, appends: boolean, directory: DataDirectory, witness: Witness) {
+  constructor(path: Bytes, file: File, flags: number, { directory, disk }: System, witness: Witness) {
     super();
-    this.directory = directory;
+    this.inode = directory.find(path) as Inode;
+    this.disk = disk;
     this.path = path;
     this.file = file;
-    this.appends = appends;
+    this.flags = flags;
     this.witness = witness;
+  }
+
+  /** A write waits for a running sync, and the server must see that time pass. */
+  override promises(): number {
+    const isSure =
+      (this.flags & OPEN.access) !== 0 && this.inode.syncsRunning === 0 && this.disk.room(Infinity) === Infinity;
+    return super.promises() | (isSure ? PROMISE.takesWrites : 0);
   }
 
   override read(size: number): Bytes {
@@ -72,8 +82,8 @@ class RegularFile extends OpenFile {
    */
   override write(chunk: Bytes, task: Task): number {
     const { file } = this;
-    const from = this.appends ? file.size() : this.at;
-    const replaced = from < file.size() ? file.read(from, file.size()) : EMPTY;
+    const from = (this.flags & OPEN.append) !== 0 ? file.size() : this.at;
+    const replaced = from < file.size() ? this.inode.read(from, file.size()) : EMPTY;
     if (from !== file.size()) file.truncate(from);
     let error = 0;
     try {
@@ -83,7 +93,7 @@ class RegularFile extends OpenFile {
     }
     const count = Math.min(chunk.length, file.size() - from);
     this.at = from + count;
-    const inode = replaced === EMPTY ? null : this.directory.find(this.path);
+    const inode = replaced === EMPTY ? null : this.inode;
     if (error !== 0) inode?.append(bytes(replaced.slice(file.size() - from)));
     inode?.synced(inode.size);
     this.witness.appended?.(this.path, chunk, task, error !== 0);
@@ -140,8 +150,9 @@ const statusOf = (file: OpenFile): Result => {
 };
 
 const opener =
-  ({ host, directory }: System, witness: Witness): ((given: string | undefined, flags: number) => OpenFile) =>
+  (system: System, witness: Witness): ((given: string | undefined, flags: number) => OpenFile) =>
   (given, flags) => {
+    const { host } = system;
     if (given === RANDOM) return new RandomDevice((size) => host.entropy(size));
     const { files } = host;
     const path = inside(given);
@@ -151,7 +162,7 @@ const opener =
     if (exists && (flags & OPEN.exclusive) !== 0) throw new HostFileError('exists', path);
     try {
       const mode = (flags & OPEN.truncate) !== 0 ? 'create' : isForWriting || !exists ? 'append' : 'read';
-      return new RegularFile(path, files.open(path, mode), (flags & OPEN.append) !== 0, directory, witness);
+      return new RegularFile(path, files.open(path, mode), flags, system, witness);
     } catch (failure) {
       if (isForWriting || errorOf(failure) !== ERROR.isDirectory) throw failure;
       return new Directory(path, files.list(path));

@@ -4,8 +4,11 @@
  *
  * Always holds: what the server can observe comes from the Host, so its run depends only on the seed and the binary.
  */
-import { type Bytes, type Host, type Timer, bytes, ms } from '../../../../engine/index.ts';
+import { assert } from '../../../../engine/core/errors.ts';
+import { type Bytes, EMPTY, type Host, type Timer, ms } from '../../../../engine/index.ts';
 import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { Disk } from '../../../../sim/disk/disk.ts';
+import type { RandomStream } from '../../../../sim/random/streams.ts';
 import { Printer, descriptorCalls, pipeWith } from './descriptors.ts';
 import { type ConfiguredPaths, fileCalls } from './files.ts';
 import { CALL, ERROR, SIGTERM } from './linux.ts';
@@ -15,20 +18,17 @@ import { processCalls } from './processes.ts';
 import { Socket } from './socket.ts';
 import { socketCalls } from './socketCalls.ts';
 import { type Handlers, type System, Task, type Thread, Wait } from './task.ts';
-import { CLOCK_READ_NANOS, type Call, type Channel, POSTED_FDS, type Result } from './wire.ts';
+import { CALL_TICKS, CHILDREN, type Call, type Channel, type Result, TICK_NANOS } from './wire.ts';
 import type { Witness } from './witness.ts';
 
 /** Frames in one turn, after which the rest of the world gets its turn. A server that never waits must not stop time. */
 const FRAMES_PER_TURN = 1000;
-const CALL_NANOS = 1000;
 const SIGNAL_BITS = 0x7f;
+const WRITES: readonly number[] = [CALL.write, CALL.writev, CALL.sendto];
 
-export interface GuestOptions {
+export interface GuestOptions extends Pick<System, 'address' | 'directory' | 'disk' | 'cuts'> {
   readonly channel: Channel;
   readonly witness: Witness;
-  readonly directory: DataDirectory;
-  /** That of its machine. */
-  readonly address: string;
   /** Its standard input. */
   readonly input: Bytes;
   /** The libraries that it may load. */
@@ -44,6 +44,8 @@ export class Guest implements System {
   readonly host: Host;
   readonly address: string;
   readonly directory: DataDirectory;
+  readonly disk: Disk;
+  readonly cuts: RandomStream;
   readonly tasks: Task[];
   readonly threads: Thread[];
   private readonly options: GuestOptions;
@@ -52,6 +54,8 @@ export class Guest implements System {
   private timer: { readonly handle: Timer; readonly atMicros: number } | null = null;
   /** The latest time that the server may have read. Its clock must not go back where the machine's is slow. */
   private shownMicros = 0;
+  /** The shim sends it only when it changes. */
+  private replicationId: Bytes = EMPTY;
   /** The thread that continues without waiting, if the last turn was cut short. */
   private ready: readonly [Thread, Result] | null;
 
@@ -62,6 +66,8 @@ export class Guest implements System {
     this.host = host;
     this.address = options.address;
     this.directory = options.directory;
+    this.disk = options.disk;
+    this.cuts = options.cuts;
     this.options = options;
     this.main = task;
     this.tasks = [task];
@@ -116,11 +122,6 @@ export class Guest implements System {
   private resume(thread: Thread, result: Result): readonly [Thread, Result] | null {
     const { host, options } = this;
     const { task } = thread;
-    const writable: number[] = [];
-    for (let fd = Math.min(task.files.length, POSTED_FDS) - 1; fd >= 0; fd--) {
-      const file = task.files[fd];
-      if (file instanceof Socket && file.acceptsWrites) writable.push(fd);
-    }
     const monotonicMicros = Math.max(this.shownMicros, host.monotonicMicros());
     const signal = task.signals.shift() ?? 0;
     const reply = {
@@ -130,14 +131,15 @@ export class Guest implements System {
       result,
       monotonicMicros,
       wallMicros: host.wallMicros(),
-      writable,
+      children: this.childrenOf(task),
+      files: task.files,
     };
-    const { clockReads, calls } = options.channel.exchange(reply) ?? options.lost('died');
+    const { ticks, calls } = options.channel.exchange(reply) ?? options.lost('died');
     const last = calls.at(-1);
     if (last === undefined || last.number === CALL.spins) return options.lost(last === undefined ? 'died' : 'spins');
-    this.shownMicros = monotonicMicros + Math.ceil((clockReads * CLOCK_READ_NANOS) / 1000);
-    options.work(clockReads * CLOCK_READ_NANOS + calls.length * CALL_NANOS);
-    for (const call of calls) if (call !== last) this.take(call, task);
+    this.shownMicros = monotonicMicros + Math.ceil((ticks * TICK_NANOS) / 1000);
+    options.work((ticks + CALL_TICKS) * TICK_NANOS);
+    for (const call of calls) if (call !== last) this.take(call, thread);
     options.witness.calling?.();
     const outcome = this.handlers[last.number]?.(last, thread) ?? ERROR.notImplemented;
     if (!this.threads.includes(thread)) return null;
@@ -146,21 +148,29 @@ export class Guest implements System {
     return null;
   }
 
+  private childrenOf(task: Task): number {
+    let children: number = CHILDREN.none;
+    for (const { parent, status } of this.tasks)
+      if (parent === task) children = Math.max(children, status === null ? CHILDREN.allRun : CHILDREN.someEnded);
+    return children;
+  }
+
   /** A call that gets no reply. */
-  private take(call: Call, task: Task): void {
+  private take(call: Call, thread: Thread): void {
+    const { task } = thread;
     const { witness } = this.options;
     if (call.number === CALL.position) {
-      const fields = call.buffer();
-      const id = bytes(call.input.slice(16, 56));
-      const position = { id, offset: Number(fields.readBigInt64LE(0)), hasFormerId: fields.readBigInt64LE(8) >= 0n };
-      if (task === this.main) witness.moved?.(position);
+      if (task !== this.main) return;
+      if (call.input !== EMPTY) this.replicationId = call.input;
+      witness.moved?.({ id: this.replicationId, offset: call.long(0), hasFormerId: call.long(1) >= 0 });
       return;
     }
     witness.calling?.();
-    const socket = task.files[call.int(0)];
-    if (!(socket instanceof Socket)) this.options.lost('died');
-    else if (call.number === CALL.consumed) socket.read(call.int(1));
-    else socket.send(call.input);
+    const file = WRITES.includes(call.number) ? task.files[call.int(0)] : undefined;
+    if (file instanceof Socket) return file.send(call.input);
+    const outcome = this.handlers[call.number]?.(call, thread);
+    const result = typeof outcome === 'object' && 'value' in outcome ? outcome.value : outcome;
+    assert(result === call.result, 'the shim gave the server another result than the call has');
   }
 
   private wakeAt(atMicros: number): void {

@@ -51,7 +51,6 @@ export const CALL = {
   chmod: 90,
   fchmod: 91,
   umask: 95,
-  getrusage: 98,
   sysinfo: 99,
   getuid: 102,
   getgid: 104,
@@ -82,12 +81,11 @@ export const CALL = {
   prlimit: 302,
   getrandom: 318,
   start: 1000,
-  consumed: 1001,
-  position: 1002,
-  resolve: 1003,
-  load: 1004,
-  killed: 1005,
-  spins: 1006,
+  position: 1001,
+  resolve: 1002,
+  load: 1003,
+  killed: 1004,
+  spins: 1005,
 } as const;
 
 /** Errors, as the negative results of calls. */

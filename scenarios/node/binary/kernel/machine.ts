@@ -36,7 +36,6 @@ export const machineCalls = ({ host }: System, modules: readonly string[]): Hand
   ...Object.fromEntries(WITHOUT_EFFECT.map((number) => [number, () => 0])),
   [CALL.prctl]: (call) => (call.int(0) === GET_NAME ? ERROR.invalid : 0),
   [CALL.uname]: always(NAMES.map((name) => name.padEnd(65, '\0')).join('')),
-  [CALL.getrusage]: always('\0'.repeat(144)),
   [CALL.getAffinity]: always(int64s(1), 8),
   [CALL.sysinfo]: always(int64s(0, 0, 0, 0, MEMORY_BYTES, MEMORY_BYTES, 0, 0, 0, 0, 1, 0, 0) + int32s(1)),
   [CALL.prlimit]: (call) => {

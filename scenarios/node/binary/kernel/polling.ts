@@ -2,18 +2,17 @@
 import { CALL, ERROR, POLL } from './linux.ts';
 import { Socket } from './socket.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, Wait, onFile } from './task.ts';
-import { type Call, type Result, int32s } from './wire.ts';
+import { type Call, PROMISE, type Result, type Unread, int32 } from './wire.ts';
 import type { Witness } from './witness.ts';
 
 /** Even a call that only looks takes this long if it finds nothing, so that a loop of them lets the world move. */
 const LOOK_MICROS = 20;
-/** As much as a server reads of a connection at once. */
-const AHEAD_BYTES = 16 * 1024;
 const ALWAYS_REPORTED = POLL.error | POLL.hangUp;
 const DELETE = 2;
 const POLL_ENTRY = 8;
 
 interface Interest {
+  readonly fd: number;
   readonly file: OpenFile;
   readonly events: number;
   readonly data: string;
@@ -22,17 +21,21 @@ interface Interest {
 class Epoll extends OpenFile {
   readonly interests: Map<number, Interest> = new Map();
 
+  override promises(): number {
+    return super.promises() | PROMISE.isEpoll;
+  }
+
   ready(room: number): Result | null {
     let output = '';
     let value = 0;
-    const ahead: (readonly [number, string])[] = [];
-    for (const [fd, { file, events, data }] of this.interests) {
+    const ahead: Unread[] = [];
+    for (const { fd, file, events, data } of this.interests.values()) {
       if (file.users === 0) this.interests.delete(fd);
       const ready = file.users === 0 ? 0 : file.readiness() & (events | ALWAYS_REPORTED);
       if (ready === 0 || value === room) continue;
       value++;
-      output += int32s(ready) + data;
-      if (file instanceof Socket && file.unread !== '') ahead.push([fd, file.unread.slice(0, AHEAD_BYTES)]);
+      output += int32(ready) + data;
+      if (file instanceof Socket && file.unread !== '') ahead.push({ fd, unread: file.unread });
     }
     return value === 0 ? null : { value, output, ahead };
   }
@@ -67,7 +70,7 @@ export const pollingCalls = ({ host }: System, witness: Witness): Handlers => {
       const file = task.files[fd];
       if (file === undefined) return ERROR.badDescriptor;
       if (call.int(1) === DELETE) interests.delete(fd);
-      else interests.set(fd, { file, events: call.buffer().readUInt32LE(), data: call.input.slice(4) });
+      else interests.set(fd, { fd, file, events: call.input.charCodeAt(0), data: call.input.slice(4) });
       return 0;
     }),
     [CALL.poll]: (call, { task }) => {

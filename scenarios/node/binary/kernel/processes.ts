@@ -58,7 +58,8 @@ const futex = ({ host, threads }: System, call: Call, thread: Thread): Result | 
   if (operation === FUTEX.wake || operation === FUTEX.wakeSome) {
     const woken = threads.filter((one) => one.task === thread.task && one.futex === call.long(0)).slice(0, call.int(2));
     for (const one of woken) one.futex = null;
-    return woken.length;
+    // The shim returns this without asking, and C libraries ignore the number.
+    return 0;
   }
   if (operation !== FUTEX.wait && operation !== FUTEX.waitUntil) return ERROR.notImplemented;
   const now = host.monotonicMicros();

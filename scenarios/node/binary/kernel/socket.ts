@@ -4,17 +4,22 @@ import {
   type Connection,
   type ConnectionHandlers,
   EMPTY,
-  type Host,
   type NetError,
   bytes,
   ms,
 } from '../../../../engine/index.ts';
 import { ERROR, POLL } from './linux.ts';
-import { OpenFile } from './task.ts';
+import { OpenFile, type System } from './task.ts';
+import { PROMISE } from './wire.ts';
 import type { ConnectionWitness, Witness } from './witness.ts';
 
 /** Unread bytes at which the socket stops taking more from the network. */
 const RECEIVED_MAX = 256 * 1024;
+/** A socket that does not block may take only a part of a longer write. `promised.c` has the same number. */
+const WHOLE_WRITE_MAX = 4096;
+const CUTS_PER_MILLION = 250_000;
+/** How long a socket has no room after it has cut a write. */
+const CROWDED_MS = ms(0.05);
 const ALL = '0.0.0.0';
 const LOOPBACK = '127.0.0.1';
 
@@ -27,31 +32,44 @@ export class Socket extends OpenFile implements ConnectionHandlers {
   state: 'new' | 'listening' | 'connecting' | 'connected' | 'ended' = 'new';
   local: Place = { address: ALL, port: 0 };
   peer: Place | null = null;
-  keepAliveMs = 0;
   unread = '';
   /** Connections that the server has yet to accept. */
   readonly backlog: Socket[] = [];
-  private readonly host: Host;
+  private readonly system: System;
   private readonly witness: Witness;
   private seen: ConnectionWitness | null = null;
   private connection: Connection | null = null;
   private cancel: (() => void) | null = null;
+  private keepAliveMs = ms(0);
   private error = 0;
   /** Whether writes fail. The first write after the peer's FIN does not. */
   private isBroken = false;
   private isFull = false;
+  private isCrowded = false;
   private isPaused = false;
   /** Writes that were promised to succeed, and found the connection full. */
   private held = '';
 
-  constructor(host: Host, witness: Witness) {
+  constructor(system: System, witness: Witness) {
     super();
-    this.host = host;
+    this.system = system;
     this.witness = witness;
   }
 
   get acceptsWrites(): boolean {
-    return this.state === 'connected' && !this.isFull;
+    return this.state === 'connected' && !this.isFull && !this.isCrowded;
+  }
+
+  override promises(): number {
+    const { state } = this;
+    return (
+      super.promises() |
+      PROMISE.isSocket |
+      (state === 'connected' ? PROMISE.isConnected : state === 'new' ? PROMISE.isNew : 0) |
+      (this.acceptsWrites ? PROMISE.takesWrites : 0) |
+      (this.unread.length + this.backlog.length > 0 ? PROMISE.hasInput : 0) |
+      (-this.error << PROMISE.errorShift)
+    );
   }
 
   override readiness(): number {
@@ -68,16 +86,21 @@ export class Socket extends OpenFile implements ConnectionHandlers {
     return error;
   }
 
+  keepAlive(idleMs: number): void {
+    this.keepAliveMs = ms(idleMs);
+    this.connection?.keepAlive?.(this.keepAliveMs);
+  }
+
   listen(done: (result: number) => void): void {
-    const { host, witness, local } = this;
+    const { system, witness, local } = this;
     const accept = (connection: Connection): Socket => {
-      const socket = new Socket(host, witness);
+      const socket = new Socket(system, witness);
       socket.establish(connection, true);
       this.backlog.push(socket);
       return socket;
     };
     this.state = 'listening';
-    host.listen(bytes(local.address), local.port, accept, (result) => {
+    system.host.listen(bytes(local.address), local.port, accept, (result) => {
       if (typeof result === 'string') return done(ERROR[result]);
       this.cancel = () => result.close();
       done(0);
@@ -87,14 +110,14 @@ export class Socket extends OpenFile implements ConnectionHandlers {
   /** `ownAddress`: that of the machine. The socket has it before the connection is established. */
   connect({ address, port }: Place, ownAddress: string): void {
     const options = {
-      keepAliveMs: ms(this.keepAliveMs),
+      keepAliveMs: this.keepAliveMs,
       bind: this.local.address === ALL ? null : bytes(this.local.address),
       isTls: false,
     };
     this.state = 'connecting';
     if (this.local.address === ALL)
       this.local = { ...this.local, address: address.startsWith('127.') ? LOOPBACK : ownAddress };
-    const attempt = this.host.connect(bytes(address), port, options, this, (result) =>
+    const attempt = this.system.host.connect(bytes(address), port, options, this, (result) =>
       typeof result === 'string' ? this.onClose(result) : this.establish(result, false),
     );
     this.cancel = () => attempt.cancel();
@@ -112,8 +135,9 @@ export class Socket extends OpenFile implements ConnectionHandlers {
     return chunk;
   }
 
-  override write(chunk: Bytes): number {
+  override write(whole: Bytes): number {
     if (this.state !== 'ended' && !this.acceptsWrites) return ERROR.again;
+    const chunk = this.partOf(whole);
     const result = this.isBroken ? this.takeError() || ERROR.brokenPipe : chunk.length;
     this.isBroken = this.state === 'ended';
     this.send(chunk);
@@ -152,6 +176,15 @@ export class Socket extends OpenFile implements ConnectionHandlers {
 
   onClose(error: NetError | null): void {
     this.end(error === null ? 0 : ERROR[error], error !== null);
+  }
+
+  /** Linux takes as much as its buffer has room for, which depends on much that is not simulated. The seed decides. */
+  private partOf(chunk: Bytes): Bytes {
+    const { host, cuts } = this.system;
+    if (this.isBlocking || chunk.length <= WHOLE_WRITE_MAX || !cuts.chance(CUTS_PER_MILLION)) return chunk;
+    this.isCrowded = true;
+    host.setTimer(CROWDED_MS, () => (this.isCrowded = false));
+    return bytes(chunk.slice(0, cuts.between(WHOLE_WRITE_MAX, chunk.length - 1)));
   }
 
   private establish(connection: Connection, isAccepted: boolean): void {

@@ -10,8 +10,8 @@ import type { Witness } from './witness.ts';
 const FAMILY = { unix: 1, ipv4: 2 } as const;
 const STREAM = 1;
 const TYPE_BITS = 0xf;
-/** Socket options, as `level:name`. */
-const OPTION = { error: '1:4', readTimeout: '1:20', writeTimeout: '1:21', keepAliveIdle: '6:4' } as const;
+/** Socket options, as 100 times the level plus the name. */
+const OPTION = { error: 104, readTimeout: 120, writeTimeout: 121, keepAliveIdle: 604 } as const;
 
 /** Nobody connects over a Unix socket in the simulation, so it only has to exist. */
 class UnixSocket extends OpenFile {}
@@ -54,26 +54,28 @@ const accept = (socket: Socket, { task }: Thread, flags: number): Result => {
   return accepted?.peer ? withPlace(addFile(task, accepted, flags), accepted.peer) : ERROR.again;
 };
 
+const optionOf = (call: Call): number => 100 * call.int(1) + call.int(2);
+
 const setOption = (socket: Socket, call: Call): Result => {
-  const option = `${call.int(1)}:${call.int(2)}`;
+  const option = optionOf(call);
   if (option === OPTION.readTimeout) socket.readTimeout = call.micros(1) || Infinity;
   if (option === OPTION.writeTimeout) socket.writeTimeout = call.micros(1) || Infinity;
-  if (option === OPTION.keepAliveIdle) socket.keepAliveMs = call.buffer().readInt32LE() * 1000;
+  if (option === OPTION.keepAliveIdle) socket.keepAlive(call.buffer().readInt32LE() * 1000);
   return 0;
 };
 
-export const socketCalls = ({ host, address }: System, witness: Witness): Handlers => ({
+export const socketCalls = (system: System, witness: Witness): Handlers => ({
   [CALL.socket]: (call, { task }) => {
     const [family, type] = [call.int(0), call.int(1)];
     if ((type & TYPE_BITS) !== STREAM || (family !== FAMILY.ipv4 && family !== FAMILY.unix)) return ERROR.noSuchFamily;
-    return addFile(task, family === FAMILY.unix ? new UnixSocket() : new Socket(host, witness), type);
+    return addFile(task, family === FAMILY.unix ? new UnixSocket() : new Socket(system, witness), type);
   },
   [CALL.bind]: onSocket((socket, call) => {
     socket.local = placeOf(call);
     return 0;
   }),
   [CALL.listen]: onSocket((socket) => until((done) => socket.listen(done))),
-  [CALL.connect]: onSocket((socket, call) => connect(socket, call, address)),
+  [CALL.connect]: onSocket((socket, call) => connect(socket, call, system.address)),
   [CALL.accept]: onSocket((socket, _, thread) => accept(socket, thread, 0)),
   [CALL.accept4]: onSocket((socket, call, thread) => accept(socket, thread, call.int(3))),
   [CALL.getsockname]: onSocket(({ local }) => withPlace(0, local)),
@@ -81,7 +83,7 @@ export const socketCalls = ({ host, address }: System, witness: Witness): Handle
   [CALL.setsockopt]: onSocket(setOption),
   [CALL.getsockopt]: onSocket((socket, call) => ({
     value: 0,
-    output: int32s(`${call.int(1)}:${call.int(2)}` === OPTION.error ? -socket.takeError() : 0),
+    output: int32s(optionOf(call) === OPTION.error ? -socket.takeError() : 0),
   })),
   [CALL.shutdown]: onSocket((socket) => {
     socket.close();
@@ -89,7 +91,7 @@ export const socketCalls = ({ host, address }: System, witness: Witness): Handle
   }),
   [CALL.resolve]: ({ input }) =>
     until((done) =>
-      host.resolve(bytes(input), (addresses) => {
+      system.host.resolve(bytes(input), (addresses) => {
         const found = addresses.find((address) => !address.includes(':'));
         done(found === undefined ? ERROR.notFound : { value: 0, output: addressBytes(found) });
       }),

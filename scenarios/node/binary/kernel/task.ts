@@ -1,8 +1,10 @@
 /** The state of the simulated kernel: processes, their threads and their descriptors. */
 import type { Bytes, Host } from '../../../../engine/index.ts';
 import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { Disk } from '../../../../sim/disk/disk.ts';
+import type { RandomStream } from '../../../../sim/random/streams.ts';
 import { ERROR } from './linux.ts';
-import type { Call, Result } from './wire.ts';
+import { type Call, PROMISE, type Result } from './wire.ts';
 
 export const DESCRIPTORS_MAX = 16_384;
 
@@ -17,6 +19,11 @@ export abstract class OpenFile {
   /** The `POLL` bits that are set. */
   readiness(): number {
     return 0;
+  }
+
+  /** The `PROMISE` bits that are set. */
+  promises(): number {
+    return this.isBlocking ? PROMISE.isOpen : PROMISE.isOpen | PROMISE.isNonBlocking;
   }
 
   /** Returns an error, such as `ERROR.again`, in place of bytes. */
@@ -109,6 +116,9 @@ export interface System {
   /** That of its machine. */
   readonly address: string;
   readonly directory: DataDirectory;
+  readonly disk: Disk;
+  /** Decides where writes to sockets are cut. */
+  readonly cuts: RandomStream;
   readonly tasks: Task[];
   readonly threads: Thread[];
 }

@@ -1,26 +1,55 @@
 /** The frames between the shim and the simulator. `shim.h` describes them. */
-import type { Bytes } from '../../../../engine/index.ts';
+import { type Bytes, EMPTY } from '../../../../engine/index.ts';
 
 /** The most that one call reads or writes. */
 export const TRANSFER_MAX: number = 256 * 1024;
 export const FRAME_MAX: number = 4 * TRANSFER_MAX;
 export const THREADS_MAX = 256;
-export const POSTED_FDS = 1024;
-export const CLOCK_READ_NANOS = 250;
+const PROMISED_FDS = 1024;
+export const TICK_NANOS = 250;
+export const CALL_TICKS = 4;
 
 const FRAME_HEADER = 8;
-const CALL_HEADER = 56;
-const WRITABLE_AT = 48;
-const INPUT_HEADER = 12;
+const ARGUMENTS_AT = 16;
+/** No call that is simulated has a fifth argument that matters. */
+const ARGUMENT_WORDS = 8;
+const CALL_HEADER = 64;
+const REPLY_HEADER = 48;
+const INPUT_HEADER = 16;
+/** As much as a server reads of a connection at once. */
+const AHEAD_BYTES = 16 * 1024;
+/** Free descriptors after the last open one, which the shim may give to new sockets. */
+const SPARE_FDS = 8;
+
+/** What the shim may rely on until the next reply, as bits for each descriptor. A socket's pending error is above them. */
+export const PROMISE = {
+  isOpen: 1,
+  isNonBlocking: 2,
+  /** Writes succeed completely; on a socket, only short ones. */
+  takesWrites: 4,
+  isEpoll: 8,
+  isSocket: 16,
+  /** A socket that neither listens nor has begun to connect. */
+  isNew: 32,
+  isConnected: 64,
+  /** A socket with unread bytes, or with connections to accept. */
+  hasInput: 128,
+  errorShift: 8,
+} as const;
+
+export const CHILDREN = { none: 0, allRun: 1, someEnded: 2 } as const;
 
 export class Call {
   readonly number: number;
+  /** What the shim has returned to the server, unless this is the last call of its frame. */
+  readonly result: number;
   readonly input: Bytes;
   /** The low and high half of each argument. */
   private readonly words: readonly number[];
 
-  constructor(number: number, words: readonly number[], input: Bytes) {
+  constructor(number: number, result: number, words: readonly number[], input: Bytes) {
     this.number = number;
+    this.result = result;
     this.words = words;
     this.input = input;
   }
@@ -51,22 +80,11 @@ export class Call {
 }
 
 export interface Frame {
-  readonly clockReads: number;
+  /** The processor time used since the reply. */
+  readonly ticks: number;
   /** Only the last one waits for a reply. */
   readonly calls: readonly Call[];
 }
-
-export const decodeFrame = (frame: Buffer): Frame => {
-  const calls: Call[] = [];
-  for (let at = FRAME_HEADER, size = frame.readUInt32LE(0); at < size;) {
-    const end = at + CALL_HEADER + frame.readUInt32LE(at + 4);
-    const words: number[] = [];
-    for (let word = at + 8; word < at + CALL_HEADER; word += 4) words.push(frame.readInt32LE(word));
-    calls.push(new Call(frame.readInt32LE(at), words, frame.toString('latin1', at + CALL_HEADER, end) as Bytes));
-    at = end;
-  }
-  return { clockReads: frame.readUInt32LE(4), calls };
-};
 
 /** What a call returns: a number, with the bytes for its output argument if it has one. */
 export type Result = number | Output;
@@ -74,8 +92,13 @@ export type Result = number | Output;
 export interface Output {
   readonly value: number;
   readonly output: string;
-  /** Unread input by descriptor, which the server may then read without a reply. */
-  readonly ahead?: readonly (readonly [number, string])[];
+  readonly ahead?: readonly Unread[];
+}
+
+/** The input of a socket. The server may read its beginning without a reply. */
+export interface Unread {
+  readonly fd: number;
+  readonly unread: string;
 }
 
 export interface Reply {
@@ -86,44 +109,79 @@ export interface Reply {
   readonly result: Result;
   readonly monotonicMicros: number;
   readonly wallMicros: number;
-  /** The descriptors that will accept a write. */
-  readonly writable: readonly number[];
+  /** One of `CHILDREN`. */
+  readonly children: number;
+  readonly files: readonly ({ promises(): number } | undefined)[];
 }
 
-/** Returns the size of the frame. */
-export const encodeReply = (frame: Buffer, reply: Reply): number => {
-  const {
-    value,
-    output,
-    ahead = [],
-  } = typeof reply.result === 'number' ? { value: reply.result, output: '' } : reply.result;
-  frame.writeInt32LE(reply.thread, 4);
-  frame.writeInt32LE(reply.pid, 8);
-  frame.writeInt32LE(reply.signal, 12);
-  frame.writeDoubleLE(value, 16);
-  frame.writeDoubleLE(reply.monotonicMicros, 24);
-  frame.writeDoubleLE(reply.wallMicros, 32);
-  frame.writeUInt32LE(output.length, 40);
-  let at = WRITABLE_AT + POSTED_FDS / 8;
-  frame.fill(0, WRITABLE_AT, at);
-  for (const fd of reply.writable) (frame[WRITABLE_AT + (fd >> 3)] as number) |= 1 << (fd & 7);
-  at += frame.write(output, at, 'latin1');
-  for (const [fd, input] of ahead) {
-    if (at + INPUT_HEADER + input.length > FRAME_MAX) break;
-    frame.writeInt32LE(fd, at);
-    frame.writeUInt32LE(input.length, at + 4);
-    frame.writeUInt32LE(0, at + 8);
-    at += INPUT_HEADER + frame.write(input, at + INPUT_HEADER, 'latin1');
+/** Reads and writes the frames in one buffer. */
+export class Frames {
+  private readonly buffer: Buffer;
+  private readonly view: DataView;
+
+  constructor(buffer: Buffer) {
+    this.buffer = buffer;
+    this.view = new DataView(buffer.buffer, buffer.byteOffset, buffer.length);
   }
-  frame.writeUInt32LE(at, 0);
-  return at;
-};
+
+  decode(): Frame {
+    const { buffer, view } = this;
+    const calls: Call[] = [];
+    for (let at = FRAME_HEADER, size = view.getUint32(0, true); at < size;) {
+      const from = at + CALL_HEADER;
+      const end = from + view.getUint32(at + 8, true);
+      const words = new Array<number>(ARGUMENT_WORDS);
+      for (let word = 0; word < ARGUMENT_WORDS; word++) words[word] = view.getInt32(at + ARGUMENTS_AT + 4 * word, true);
+      const input = end === from ? EMPTY : (buffer.toString('latin1', from, end) as Bytes);
+      calls.push(new Call(view.getInt32(at, true), view.getInt32(at + 4, true), words, input));
+      at = end;
+    }
+    return { ticks: view.getUint32(4, true), calls };
+  }
+
+  /** Returns the size of the frame. */
+  encode(reply: Reply): number {
+    const { view } = this;
+    const { result, files } = reply;
+    const count = Math.min(files.length + SPARE_FDS, PROMISED_FDS);
+    view.setInt32(4, reply.thread, true);
+    view.setInt32(8, reply.pid, true);
+    view.setInt32(12, reply.signal, true);
+    view.setFloat64(16, typeof result === 'number' ? result : result.value, true);
+    view.setFloat64(24, reply.monotonicMicros, true);
+    view.setFloat64(32, reply.wallMicros, true);
+    view.setUint32(40, typeof result === 'number' ? 0 : result.output.length, true);
+    view.setUint16(44, count, true);
+    view.setUint16(46, reply.children, true);
+    let at = REPLY_HEADER;
+    for (let fd = 0; fd < count; fd++, at += 2)
+      view.setUint16(at, fd < files.length ? (files[fd]?.promises() ?? 0) : 0, true);
+    if (typeof result !== 'number') at = this.encodeOutput(result, at);
+    view.setUint32(0, at, true);
+    return at;
+  }
+
+  private encodeOutput({ output, ahead = [] }: Output, from: number): number {
+    const { buffer, view } = this;
+    let at = from + buffer.write(output, from, 'latin1');
+    for (const { fd, unread } of ahead) {
+      const size = Math.min(unread.length, AHEAD_BYTES);
+      if (at + INPUT_HEADER + size > FRAME_MAX) break;
+      view.setInt32(at, fd, true);
+      view.setUint32(at + 4, size, true);
+      view.setUint32(at + 8, 0, true);
+      view.setUint32(at + 12, Number(size === unread.length), true);
+      at += INPUT_HEADER + buffer.write(unread, at + INPUT_HEADER, size, 'latin1');
+    }
+    return at;
+  }
+}
+
+export const int32 = (value: number): string =>
+  String.fromCharCode(value & 255, (value >> 8) & 255, (value >> 16) & 255, value >>> 24);
 
 /** Little-endian integers of 32 bits. */
-export const int32s = (...values: readonly number[]): string =>
-  values
-    .map((value) => String.fromCharCode(value & 255, (value >> 8) & 255, (value >> 16) & 255, value >>> 24))
-    .join('');
+export const int32s = (...values: readonly number[]): string => values.map(int32).join('');
 
 /** Little-endian integers of 64 bits that are not negative. */
 export const int64s = (...values: readonly number[]): string =>

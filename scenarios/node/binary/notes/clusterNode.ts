@@ -24,23 +24,20 @@ interface Member {
   readonly isSelf: boolean;
   readonly primary: Bytes;
   readonly epoch: number;
-  readonly slots: readonly number[];
+  /** As the file has them. */
+  readonly ranges: readonly string[];
 }
 
 const membersIn = (text: string): readonly Member[] =>
   text.split('\n').flatMap((line) => {
     const [id = '', address = '', flags = '', primary = '', , , epoch, , ...ranges] = line.split(' ');
-    const slots = ranges.flatMap((range) => {
-      const [from = NaN, to = from] = range.split('-').map(Number);
-      return Number.isNaN(from) ? [] : Array.from({ length: to - from + 1 }, (_, index) => from + index);
-    });
     const member = {
       id: bytes(id),
       place: bytes(address.split('@')[0] ?? ''),
       isSelf: flags.includes('myself'),
       primary: bytes(primary),
       epoch: Number(epoch),
-      slots,
+      ranges: ranges.filter((range) => /^\d/.test(range)),
     };
     return id.length === 40 ? [member] : [];
   });
@@ -56,6 +53,8 @@ export class ClusterNode {
   private readonly assigned: Set<number> = new Set();
   /** The owners that Valkey has logged for SETSLOT, until its file has them. It passes the command to replicas, and may save later. */
   private readonly ordered: Map<number, string> = new Map();
+  /** The ranges of each member, as `owners` has them. */
+  private layout = '';
   private epochs = '';
   private ownEpoch = 0;
   private currentEpoch = 0;
@@ -127,10 +126,12 @@ export class ClusterNode {
   }
 
   read(): void {
-    const { host, isCommanded, ordered } = this;
+    const { host, ordered } = this;
     const text = this.directory.find(this.path)?.content.read() ?? '';
     this.isChanged = false;
-    this.members = membersIn(text);
+    // Slots are compared by their owners' IDs, which is fast if equal IDs are one string.
+    const known = new Map(this.members.map(({ id }) => [id, id]));
+    this.members = membersIn(text).map((member) => ({ ...member, id: known.get(member.id) ?? member.id }));
     this.importing = [...text.matchAll(/\[(\d+)-<-/g)].map(([, slot]) => Number(slot));
     const { self } = this;
     if (self === undefined) return;
@@ -142,7 +143,14 @@ export class ClusterNode {
     const epochs = `${self.id} ${current} ${this.ownEpoch}`;
     if (epochs !== this.epochs) host.note({ kind: 'epoch', name: self.id, current, config: this.ownEpoch });
     this.epochs = epochs;
-    const before = this.owners;
+    const layout = this.members.flatMap(({ id, ranges }) => (ranges.length === 0 ? [] : `${id} ${ranges.join()}`));
+    if (layout.sort().join() !== this.layout || this.assigned.size > 0) this.readOwners(self, isPrimary);
+    this.layout = layout.join();
+    for (const [slot, owner] of ordered) if (this.owners[slot] === owner) ordered.delete(slot);
+  }
+
+  private readOwners(self: Member, isPrimary: boolean): void {
+    const { host, isCommanded, ordered, assigned, owners: before } = this;
     const owners = new Array<Bytes | null>(SLOTS).fill(null);
     this.owners = owners;
     const noteSlots = (
@@ -153,30 +161,27 @@ export class ClusterNode {
     ): void => {
       if (slots.length > 0) host.note({ kind: 'slots', slots, owner, configEpoch, byCommand, because: [] });
     };
-    for (const { id, slots, epoch } of this.members) {
-      for (const slot of slots) owners[slot] = id;
-      const changed = slots.filter((slot) => before[slot] !== id || this.assigned.has(slot));
-      noteSlots(
-        changed.filter((slot) => ordered.get(slot) !== id),
-        id,
-        epoch,
-      );
-      noteSlots(
-        changed.filter((slot) => ordered.get(slot) === id),
-        id,
-        epoch,
-        true,
-      );
+    for (const { id, ranges, epoch } of this.members) {
+      const [seen, commanded]: [number[], number[]] = [[], []];
+      for (const range of ranges) {
+        const [from = 0, to = from] = range.split('-').map(Number);
+        owners.fill(id, from, to + 1);
+        for (let slot = from; slot <= to; slot++)
+          if (before[slot] !== id || (assigned.size > 0 && assigned.has(slot)))
+            (ordered.size > 0 && ordered.get(slot) === id ? commanded : seen).push(slot);
+      }
+      noteSlots(seen, id, epoch);
+      noteSlots(commanded, id, epoch, true);
     }
-    noteSlots(
-      [...owners.keys()].filter((slot) => owners[slot] === null && before[slot] !== null),
-      null,
-      0,
-    );
-    const lost = [...owners.keys()].filter((slot) => before[slot] === self.id && (owners[slot] ?? self.id) !== self.id);
+    const [freed, lost]: [number[], number[]] = [[], []];
+    for (let slot = 0; slot < SLOTS; slot++) {
+      if (before[slot] === owners[slot]) continue;
+      if (owners[slot] === null) freed.push(slot);
+      else if (before[slot] === self.id) lost.push(slot);
+    }
+    noteSlots(freed, null, 0);
     const claimed = isPrimary && !isCommanded ? lost.filter((slot) => !ordered.has(slot)) : [];
     if (claimed.length > 0) this.onClaimed(new Set(claimed));
-    for (const [slot, owner] of ordered) if (owners[slot] === owner) ordered.delete(slot);
   }
 
   private note(event: ClusterNote['event'], node: string, detail: string = '', epoch: number = 0): void {
@@ -208,7 +213,7 @@ export class ClusterNode {
 
   private won(isForced: boolean): void {
     const { self, election } = this;
-    const known = this.members.filter(({ slots }) => slots.length > 0).length;
+    const known = this.members.filter(({ ranges }) => ranges.length > 0).length;
     this.isManual = false;
     if (self === undefined) return;
     this.host.note({

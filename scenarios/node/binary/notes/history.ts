@@ -91,9 +91,9 @@ export class History {
     const offset = replOffset((position?.offset ?? 0) + this.uncounted);
     if (place === null || offset <= place.offset) return;
     this.place = { id: place.id, offset };
-    if (this.steps.push({ ...this.place, bytes: offset - place.offset }) > 2 * STEPS_KEPT)
+    if (this.steps.push({ id: place.id, offset, bytes: offset - place.offset }) > 2 * STEPS_KEPT)
       this.steps.splice(0, STEPS_KEPT);
-    this.host.note({ kind: 'stream', id: place.id, offset, chunk: EMPTY, role, ...NO_DIGEST });
+    this.host.note({ kind: 'stream', id: place.id, offset, chunk: EMPTY, role, digestLo: 0, digestHi: 0 });
   }
 
   private begin(reason: HistoryReason, parent: Place | null): void {

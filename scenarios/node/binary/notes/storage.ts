@@ -87,7 +87,7 @@ export class Storage {
     while ((sizes.at(-1)?.size ?? 0) >= inode.size && sizes.length > 0) sizes.pop();
     const streamed = isLog ? this.placesWithin(chunk, sizes.at(-1)?.place ?? null) : [];
     for (const one of isLog && streamed.length === 0 ? requests() : streamed)
-      sizes.push({ ...one, size: inode.size - chunk.length + one.size });
+      sizes.push({ place: one.place, size: inode.size - chunk.length + one.size });
     // A replica cuts the end mark off a streamed snapshot, so its last size is less than any that was written.
     sizes.push({ size: RECEIVED_SNAPSHOT.test(path) ? 0 : inode.size, place });
     this.contents.set(inode, sizes);
@@ -125,6 +125,9 @@ export class Storage {
   private placesWithin(chunk: Bytes, before: Place | null): readonly Extent[] {
     const found: Extent[] = [];
     const steps = this.history.takeSteps().filter(({ id, offset }) => id !== before?.id || offset > before.offset);
+    // The usual write, of one command.
+    if (steps.length === 1 && steps[0]?.bytes === chunk.length && !chunk.includes('\r\n*'))
+      return [{ size: chunk.length, place: { id: steps[0].id, offset: steps[0].offset } }];
     const ends = [...chunk.matchAll(COMMAND_END)].map(({ index }) => index + 2);
     const starts = new Set([0, ...ends]);
     ends.push(chunk.length);

@@ -4,6 +4,7 @@
 #include <poll.h>
 #include <string.h>
 #include <sys/epoll.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
@@ -30,8 +31,8 @@ static const char *const SHAPES[] = {
     [SYS_getsockopt] = "...ol",  [SYS_epoll_ctl] = "...e",    [SYS_epoll_wait] = ".o",
     [SYS_epoll_pwait] = ".o",    [SYS_poll] = "p",            [SYS_nanosleep] = "t",
     [SYS_clock_nanosleep] = "..t", [SYS_wait4] = ".o",        [SYS_getrandom] = "o",
-    [SYS_uname] = "o",           [SYS_prlimit64] = "...o",    [SYS_getrusage] = ".o",
-    [SYS_sysinfo] = "o",         [SYS_sched_getaffinity] = "..o",
+    [SYS_uname] = "o",           [SYS_prlimit64] = "...o",    [SYS_sysinfo] = "o",
+    [SYS_sched_getaffinity] = "..o",
 };
 
 static size_t at_most(size_t size, size_t limit) { return size < limit ? size : limit; }
@@ -45,9 +46,18 @@ static void add_vector(const struct iovec *parts, long count) {
   }
 }
 
-static long forward(long number, const long arguments[6], const char *shape) {
-  void *output = NULL;
-  socklen_t *output_size = NULL;
+static const char *shape_of(long number) {
+  return number >= 0 && (size_t)number < sizeof SHAPES / sizeof *SHAPES && SHAPES[number] != NULL ? SHAPES[number] : "";
+}
+
+/* Where the output of a call goes. */
+typedef struct {
+  void *bytes;
+  socklen_t *size;
+} Output;
+
+static Output add_call(long number, const long arguments[6], const char *shape) {
+  Output output = {NULL, NULL};
   begin_call((int)number, arguments);
   for (int index = 0; shape[index] != '\0'; index++) {
     void *pointer = (void *)arguments[index];
@@ -59,18 +69,30 @@ static long forward(long number, const long arguments[6], const char *shape) {
     case 'v': add_vector(pointer, (int)next); break;
     case 't': add_input(pointer, sizeof(struct timespec)); break;
     case 'e': add_input(pointer, sizeof(struct epoll_event)); break;
-    case 'p': add_input(output = pointer, at_most(next * sizeof(struct pollfd), TRANSFER_MAX)); break;
-    case 'o': output = pointer; break;
-    case 'l': output_size = pointer; break;
+    case 'p': add_input(output.bytes = pointer, at_most(next * sizeof(struct pollfd), TRANSFER_MAX)); break;
+    case 'o': output.bytes = pointer; break;
+    case 'l': output.size = pointer; break;
     default: break;
     }
   }
-  if (output_size == NULL) return finish_call(output);
+  return output;
+}
+
+/* Leaves the call to the next frame, and returns `result`. */
+long post(long number, const long arguments[6], long result) {
+  add_call(number, arguments, shape_of(number));
+  set_result(result);
+  return result;
+}
+
+static long forward(long number, const long arguments[6], const char *shape) {
+  const Output output = add_call(number, arguments, shape);
+  if (output.size == NULL) return finish_call(output.bytes);
   struct sockaddr_storage whole = {0};
   const long result = finish_call(&whole);
-  if (result < 0 || output == NULL) return result;
-  memcpy(output, &whole, at_most(reply->output_size, *output_size));
-  *output_size = reply->output_size;
+  if (result < 0 || output.bytes == NULL) return result;
+  memcpy(output.bytes, &whole, at_most(reply->output_size, *output.size));
+  *output.size = reply->output_size;
   return result;
 }
 
@@ -82,16 +104,12 @@ static long futex(const long arguments[6]) {
 }
 
 long simulate(long number, const long arguments[6]) {
+  const long promised = answer_as_promised(number, arguments);
+  if (promised != UNANSWERED) return promised;
   switch (number) {
-  case SYS_read: {
-    const long count = read_ahead((int)arguments[0], (void *)arguments[1], (size_t)arguments[2]);
-    if (count > 0) return count;
-    break;
-  }
-  case SYS_write:
-  case SYS_sendto:
-    if (post_write((int)arguments[0], (const void *)arguments[1], (size_t)arguments[2])) return arguments[2];
-    break;
+  case SYS_getrusage:
+    if (arguments[1] != 0) memset((void *)arguments[1], 0, sizeof(struct rusage));
+    return 0;
   case SYS_getpid: return reply->pid;
   case SYS_futex: return futex(arguments);
   case SYS_rt_sigaction: return set_handler(arguments);
@@ -103,6 +121,5 @@ long simulate(long number, const long arguments[6]) {
   case SYS_exit_group: begin_call(SYS_exit_group, arguments); finish_last_call(1);
   default: break;
   }
-  const int has_row = number >= 0 && (size_t)number < sizeof SHAPES / sizeof *SHAPES && SHAPES[number] != NULL;
-  return forward(number, arguments, has_row ? SHAPES[number] : "");
+  return forward(number, arguments, shape_of(number));
 }

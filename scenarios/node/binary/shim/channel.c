@@ -7,8 +7,10 @@
 
 #include "shim.h"
 
-/* A loop that waits for the clock must end. `wire.ts` has the same number. */
-enum { CLOCK_READ_NANOS = 250 };
+/* Reading the clock takes a tick, since a loop that waits for it must end. `wire.ts` has the same numbers. */
+enum { TICK_NANOS = 250, CALL_TICKS = 4 };
+/* Calls in a row that need no reply. A loop of them must let the simulation move. */
+enum { UNSENT_CALLS_MAX = 128 };
 
 /* Children share this, so that whoever reads a reply can leave it to the thread that it names. */
 static struct {
@@ -20,13 +22,13 @@ static struct {
 } *shared;
 
 static struct {
-  uint32_t size, clock_reads;
+  uint32_t size, ticks;
   char calls[FRAME_MAX];
 } sent;
 
-static size_t sent_size, call_at;
+static size_t sent_size, call_at, unsent_calls;
 static PER_THREAD int self;
-const Reply *reply;
+Reply *reply;
 unsigned long exchanges;
 
 _Noreturn void end_all(void) {
@@ -47,11 +49,27 @@ static void append(const void *bytes, size_t size) {
 
 void add_input(const void *bytes, size_t size) {
   append(bytes, size);
-  const uint32_t total = (uint32_t)(sent_size - call_at - sizeof(Call));
+  const uint64_t total = sent_size - call_at - sizeof(Call);
   memcpy(sent.calls + call_at + offsetof(Call, size), &total, sizeof total);
 }
 
-static void append_call(int number, const long arguments[6]) {
+void set_result(long result) {
+  const int32_t given = (int32_t)result;
+  memcpy(sent.calls + call_at + offsetof(Call, result), &given, sizeof given);
+}
+
+/* Returns whether another call may do without a reply. */
+int may_go_on(void) { return unsent_calls < UNSENT_CALLS_MAX && sent_size <= TRANSFER_MAX; }
+
+/* For each call that has done without a reply. */
+void count_call(void) {
+  unsent_calls++;
+  sent.ticks += CALL_TICKS;
+}
+
+char *reply_output(void) { return (char *)(reply + 1) + reply->descriptor_count * sizeof(Descriptor); }
+
+void append_call(int number, const long arguments[6]) {
   Call call = {.number = number};
   if (arguments != NULL) memcpy(call.arguments, arguments, sizeof call.arguments);
   call_at = sent_size;
@@ -59,12 +77,7 @@ static void append_call(int number, const long arguments[6]) {
 }
 
 void begin_call(int number, const long arguments[6]) {
-  size_t size = 0;
-  const void *position = changed_position(&size);
-  if (position != NULL) {
-    append_call(CALL_POSITION, NULL);
-    add_input(position, size);
-  }
+  report_position();
   append_call(number, arguments);
 }
 
@@ -80,8 +93,8 @@ static size_t transfer(long number, int fd, const char *bytes, size_t size) {
 static void exchange(void) {
   sent.size = (uint32_t)(offsetof(__typeof__(sent), calls) + sent_size);
   for (size_t at = 0; at < sent.size;) at += transfer(SYS_write, CALLS_FD, (const char *)&sent + at, sent.size - at);
-  sent_size = 0;
-  sent.clock_reads = 0;
+  sent_size = unsent_calls = 0;
+  sent.ticks = 0;
   exchanges++;
   for (size_t at = 0; at < sizeof(Reply) || at < reply->size;)
     at += transfer(SYS_read, REPLIES_FD, shared->received.bytes + at, FRAME_MAX - at);
@@ -111,7 +124,7 @@ long finish_call(void *output) {
     await_baton();
   }
   const long result = (long)reply->result;
-  if (output != NULL) memcpy(output, reply + 1, reply->output_size);
+  if (output != NULL) memcpy(output, reply_output(), reply->output_size);
   if (reply->signal != 0) deliver(reply->signal, NULL, NULL);
   return result;
 }
@@ -131,32 +144,5 @@ _Noreturn void finish_last_call(int is_process) {
 
 int64_t read_clock(int is_wall) {
   const double micros = is_wall ? reply->wall_micros : reply->monotonic_micros;
-  return (int64_t)micros * 1000 + (int64_t)++sent.clock_reads * CLOCK_READ_NANOS;
-}
-
-/* Returns whether the write needs no reply, because the simulator has promised to accept it. */
-int post_write(int fd, const void *bytes, size_t size) {
-  if (fd < 0 || fd >= POSTED_FDS || !(reply->writable[fd / 8] >> (fd % 8) & 1)) return 0;
-  if (size > TRANSFER_MAX || sent_size > TRANSFER_MAX) return 0;
-  begin_call(SYS_write, (const long[6]){fd});
-  add_input(bytes, size);
-  return 1;
-}
-
-/* Reads from the input that came with the last reply. Returns 0 if there is none. */
-long read_ahead(int fd, void *bytes, size_t size) {
-  if (sent_size > TRANSFER_MAX) return 0;
-  Input input;
-  for (size_t at = sizeof(Reply) + reply->output_size; at < reply->size; at += sizeof input + input.size) {
-    char *entry = shared->received.bytes + at;
-    memcpy(&input, entry, sizeof input);
-    if (input.fd != fd || input.consumed == input.size) continue;
-    const uint32_t count = size < input.size - input.consumed ? (uint32_t)size : input.size - input.consumed;
-    memcpy(bytes, entry + sizeof input + input.consumed, count);
-    input.consumed += count;
-    memcpy(entry, &input, sizeof input);
-    begin_call(CALL_CONSUMED, (const long[6]){fd, count});
-    return count;
-  }
-  return 0;
+  return (int64_t)micros * 1000 + (int64_t)++sent.ticks * TICK_NANOS;
 }

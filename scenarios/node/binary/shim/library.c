@@ -10,6 +10,7 @@
 #include <sys/epoll.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
+#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -35,14 +36,39 @@ EXPORTED int epoll_wait(int fd, struct epoll_event *events, int room, int timeou
   return (int)SIMULATED(SYS_epoll_wait, fd, (long)events, room, timeout);
 }
 
+/* Files have no modes here. The names in C differ, since the header declares a third parameter. */
+EXPORTED int open_file(const char *path, int flags) __asm__("open");
+EXPORTED int open_large_file(const char *path, int flags) __asm__("open64");
+
+int open_file(const char *path, int flags) { return (int)SIMULATED(SYS_open, (long)path, flags); }
+int open_large_file(const char *path, int flags) { return (int)SIMULATED(SYS_open, (long)path, flags); }
+
+EXPORTED int epoll_ctl(int fd, int operation, int watched, struct epoll_event *event) {
+  return (int)SIMULATED(SYS_epoll_ctl, fd, operation, watched, (long)event);
+}
+
+EXPORTED ssize_t recv(int fd, void *bytes, size_t size, int flags) {
+  return SIMULATED(SYS_recvfrom, fd, (long)bytes, (long)size, flags);
+}
+
+EXPORTED ssize_t send(int fd, const void *bytes, size_t size, int flags) {
+  return SIMULATED(SYS_sendto, fd, (long)bytes, (long)size, flags);
+}
+
+EXPORTED pid_t waitpid(pid_t pid, int *status, int options) {
+  return (pid_t)SIMULATED(SYS_wait4, pid, (long)status, options);
+}
+
 EXPORTED int clock_gettime(clockid_t clock, struct timespec *time) {
   const int64_t nanos = read_clock(clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE);
   *time = (struct timespec){nanos / NANOS_PER_SECOND, nanos % NANOS_PER_SECOND};
   return 0;
 }
 
-EXPORTED int gettimeofday(struct timeval *restrict time, void *restrict zone) {
-  (void)zone;
+/* Under another name in C, since the type of its second parameter depends on the version of glibc. */
+EXPORTED int time_of_day(struct timeval *time) __asm__("gettimeofday");
+
+int time_of_day(struct timeval *time) {
   const int64_t nanos = read_clock(1);
   *time = (struct timeval){nanos / NANOS_PER_SECOND, nanos % NANOS_PER_SECOND / 1000};
   return 0;

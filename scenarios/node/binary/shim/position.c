@@ -34,15 +34,17 @@ static const char *search(void) {
   return found == NULL || found - server < ID_LENGTH ? NULL : found - ID_LENGTH;
 }
 
-/* Returns null if nothing has changed since the last call. */
-const void *changed_position(size_t *size) {
+/* Adds a call to the frame if anything has changed since the last one. */
+void report_position(void) {
   if (ids == NULL && server_size > 0) ids = search();
-  if (ids == NULL) return NULL;
+  if (ids == NULL) return;
   const int64_t *numbers = (const int64_t *)(((uintptr_t)ids + IDS_SIZE + 7) & ~(uintptr_t)7);
-  if (numbers[0] == last.offset && numbers[1] == last.former_end && memcmp(ids, last.ids, IDS_SIZE) == 0) return NULL;
+  const int has_new_id = memcmp(ids, last.ids, IDS_SIZE) != 0;
+  if (numbers[0] == last.offset && numbers[1] == last.former_end && !has_new_id) return;
   last.offset = numbers[0];
   last.former_end = numbers[1];
+  append_call(CALL_POSITION, (const long[6]){last.offset, last.former_end});
+  if (!has_new_id) return;
   memcpy(last.ids, ids, IDS_SIZE);
-  *size = sizeof last;
-  return &last;
+  add_input(ids, ID_LENGTH);
 }

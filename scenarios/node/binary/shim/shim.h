@@ -22,32 +22,56 @@ enum {
   /* A longer read or write is a short one. */
   TRANSFER_MAX = 256 * 1024,
   FRAME_MAX = 4 * TRANSFER_MAX,
-  /* Writes to higher descriptors always wait for a reply. */
-  POSTED_FDS = 1024,
+  /* Calls on higher descriptors always wait for a reply. */
+  PROMISED_FDS = 1024,
 };
 
 /* Calls that are not system calls. */
-enum { CALL_START = 1000, CALL_CONSUMED, CALL_POSITION, CALL_RESOLVE, CALL_LOAD, CALL_KILLED, CALL_SPINS };
+enum { CALL_START = 1000, CALL_POSITION, CALL_RESOLVE, CALL_LOAD, CALL_KILLED, CALL_SPINS };
 
-/* A call, followed by `size` bytes. A frame is its length, the number of clock reads, and calls. Only the last waits. */
+/*
+ * A call, followed by `size` bytes. A frame is its length, the processor time used in ticks, and calls. Only the last
+ * waits; the server has been given `result` for each of the others.
+ */
 typedef struct {
-  int32_t number;
-  uint32_t size;
+  int32_t number, result;
+  uint64_t size;
   int64_t arguments[6];
 } Call;
 
-/* Followed by `output_size` bytes for the call, then by the unread input of sockets, each as an `Input` and its bytes. */
+enum { NO_CHILD, ALL_RUN, SOME_ENDED };
+
+/*
+ * Followed by a `Descriptor` for each of the lowest descriptors, by `output_size` bytes for the call, and by the unread
+ * input of sockets, each as an `Input` and its bytes.
+ */
 typedef struct {
   uint32_t size;
   int32_t thread, pid, signal;
   double result, monotonic_micros, wall_micros;
-  uint32_t output_size, unused;
-  uint8_t writable[POSTED_FDS / 8];
+  uint32_t output_size;
+  uint16_t descriptor_count, children;
 } Reply;
+
+/* `PROMISE` in `wire.ts` explains them. */
+enum {
+  IS_OPEN = 1,
+  IS_NONBLOCKING = 2,
+  TAKES_WRITES = 4,
+  IS_EPOLL = 8,
+  IS_SOCKET = 16,
+  IS_NEW = 32,
+  IS_CONNECTED = 64,
+  HAS_INPUT = 128,
+};
+
+typedef struct {
+  uint8_t flags, error;
+} Descriptor;
 
 typedef struct {
   int32_t fd;
-  uint32_t size, consumed;
+  uint32_t size, consumed, is_all;
 } Input;
 
 /* gate.c: the only instructions from which system calls reach the kernel. */
@@ -59,22 +83,30 @@ void gate_thread_entry(void);
 #define KERNEL_(number, a, b, c, d, e, f, ...) gate(number, (long)(a), (long)(b), (long)(c), (long)(d), (long)(e), (long)(f))
 
 /* channel.c */
-extern const Reply *reply;
+extern Reply *reply;
 extern unsigned long exchanges;
 void open_channel(void);
 _Noreturn void end_all(void);
+void append_call(int number, const long arguments[6]);
 void begin_call(int number, const long arguments[6]);
 void add_input(const void *bytes, size_t size);
+void set_result(long result);
+int may_go_on(void);
+void count_call(void);
+char *reply_output(void);
 long finish_call(void *output);
 long call_with_text(int number, const char *text, void *output);
 _Noreturn void finish_last_call(int is_process);
 void await_first_turn(int thread);
 int64_t read_clock(int is_wall);
-int post_write(int fd, const void *bytes, size_t size);
-long read_ahead(int fd, void *bytes, size_t size);
 
 /* calls.c */
 long simulate(long number, const long arguments[6]);
+long post(long number, const long arguments[6], long result);
+
+/* promised.c */
+enum { UNANSWERED = INT32_MIN };
+long answer_as_promised(long number, const long arguments[6]);
 
 /* threads.c */
 long start_thread(const long arguments[6], long return_address);
@@ -89,6 +121,6 @@ void deliver(int signal, siginfo_t *information, void *context);
 
 /* position.c */
 void find_position(void);
-const void *changed_position(size_t *size);
+void report_position(void);
 
 #endif

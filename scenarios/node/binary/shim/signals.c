@@ -84,7 +84,7 @@ static void on_tick(int signal, siginfo_t *information, void *context) {
   seen = exchanges;
   if (seconds < SPIN_SECONDS) return;
   const struct {
-    uint32_t size, clock_reads;
+    uint32_t size, ticks;
     Call call;
   } frame = {sizeof frame, 0, {.number = CALL_SPINS}};
   KERNEL(SYS_write, CALLS_FD, &frame, sizeof frame);
