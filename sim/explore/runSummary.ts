@@ -18,6 +18,7 @@ export interface Excuse extends FailureClass, Detail {}
 
 /** `detail`: the report's line about the first failure; empty if there is none. */
 export interface RunSummary extends Detail, Partial<DowntimeLengths> {
+  /** Empty if the run did not reach its planned end. */
   readonly traceHash: string;
   /** Empty if the run was as expected. The earliest failure comes first. */
   readonly failures: readonly FailureClass[];

@@ -116,11 +116,13 @@ export class PlanRunner {
     for (const step of this.steps) if (step.row.isFault) this.end(step);
   }
 
-  /** Whether every step has been taken, every fault has ended, and every action is complete. */
+  /** Whether every step has been taken or no longer can be, every fault has ended, and every action is complete. */
   isOver(): boolean {
     return this.steps.every(
-      ({ atMicros, undo, row, hindrance }) =>
-        atMicros !== null && undo === null && (row.isFault || hindrance?.reach.stands?.() !== true),
+      ({ atMicros, striking, undo, row, hindrance }) =>
+        (atMicros !== null || (striking === null && this.waiting.length === 0)) &&
+        undo === null &&
+        (row.isFault || hindrance?.reach.stands?.() !== true),
     );
   }
 

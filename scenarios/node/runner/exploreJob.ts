@@ -5,6 +5,7 @@ import { type Consequence, consequencesOf } from '../../../sim/explore/consequen
 import type { FailureClass } from '../../../sim/explore/failureClass.ts';
 import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/explore/runSummary.ts';
 import { type Shrunk, shrink } from '../../../sim/explore/shrink.ts';
+import { isExpanded } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { placedMessage } from '../app/js/ownErrors.ts';
 import type { Runner } from './runWith.ts';
@@ -32,9 +33,24 @@ export type ExploreResult =
   /** Null: it did not fail again. */
   | { readonly kind: 'shrink'; readonly shrunk: ShrunkFailure | null };
 
-const summarise = async ({ run }: Runner, scenario: ResolvedScenario, candidate: Candidate): Promise<RunSummary> => {
+/**
+ * The summary of a run that may end once it has converged. Null if the full run is needed: a written plan or a bound
+ * may be about its end, and a failure is saved with the hash that `replay` gets.
+ */
+const earlySummary = ({ runEarly }: Runner, scenario: ResolvedScenario, candidate: Candidate): RunSummary | null => {
+  if (runEarly === null || isExpanded(scenario) || Object.keys(scenario.expects).some((name) => name !== 'verdicts'))
+    return null;
+  const summary = summaryOf(scenario, candidate, runEarly(scenarioOf(scenario, candidate), candidate.seed));
+  if (summary.virtualMs >= scenario.durationMs + scenario.settlingMs) return summary;
+  return summary.failures.length > 0 ? null : { ...summary, traceHash: '' };
+};
+
+const summarise = async (runner: Runner, scenario: ResolvedScenario, candidate: Candidate): Promise<RunSummary> => {
   try {
-    return summaryOf(scenario, candidate, await run(scenarioOf(scenario, candidate), candidate.seed));
+    return (
+      earlySummary(runner, scenario, candidate) ??
+      summaryOf(scenario, candidate, await runner.run(scenarioOf(scenario, candidate), candidate.seed))
+    );
   } catch (error) {
     passApplicationError(error);
     return { ...summaryOfError(error), detail: placedMessage(error) };

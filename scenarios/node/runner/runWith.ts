@@ -19,12 +19,23 @@ export interface RunWith {
 export interface Runner {
   /** A run, judged by the property too. */
   readonly run: (scenario: ResolvedScenario, seed: number) => Promise<RunReport>;
+  /**
+   * A run that ends once it has converged. Null on the engine, whose runs are cheap, and with custom code, which may
+   * count what the rest of the run adds.
+   */
+  readonly runEarly: ((scenario: ResolvedScenario, seed: number) => RunReport) | null;
   /** A run without the property. `sink` gets the trace. */
   readonly trace: (scenario: ResolvedScenario, seed: number, sink: TraceSink) => RunReport;
 }
 
 export const runnerOf = ({ parts, property }: LoadedOwn, bugs: readonly string[]): Runner => ({
   run: async (scenario, seed) => judged(property, runScenario(scenario, seed, { ...parts, bugs })),
+  runEarly:
+    parts.realServers === undefined ||
+    property !== null ||
+    [parts.checks ?? [], parts.workloads ?? []].flat().length > 0
+      ? null
+      : (scenario, seed) => runScenario(scenario, seed, { ...parts, bugs, endsEarly: true }),
   trace: (scenario, seed, sink) => runScenario(scenario, seed, { ...parts, bugs, sink }),
 });
 
