@@ -1,13 +1,14 @@
 /**
  * The CPU time of the command, against released versions and against itself on a smaller cluster. The two sides of each
- * ratio run in turn. A released version is built from the git history into `build/releases`, once.
+ * ratio run in turn.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
+import { release } from './release.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 
@@ -27,16 +28,6 @@ const REPORTER = `data:text/javascript,${encodeURIComponent(`
   import { isMainThread } from 'node:worker_threads';
   if (isMainThread) process.on('exit', () => writeSync(3, String(process.cpuUsage().user + process.cpuUsage().system)));
 `)}`;
-
-const release = (commit: string): string => {
-  const folder = join(ROOT, 'build/releases', commit);
-  if (existsSync(join(folder, 'dist'))) return folder;
-  mkdirSync(folder, { recursive: true });
-  const archive = execFileSync('git', ['archive', commit], { cwd: ROOT, maxBuffer: Infinity });
-  execFileSync('tar', ['-x'], { cwd: folder, input: archive });
-  execFileSync('npm', ['ci', '--no-audit', '--no-fund'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
-  return folder;
-};
 
 const cpuSeconds = (folder: string, words: readonly string[]): number => {
   const { bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { bin: { faultline: string } };

@@ -20,6 +20,7 @@ import { serverBench } from './server.ts';
 import { sizeBench } from './size.ts';
 import { workersBench } from './workers.ts';
 import { binariesBench } from './binaries.ts';
+import { binarySearchBench, hasPerf } from './binarySearch.ts';
 import { missingTools } from '../support/tools.ts';
 import { checkBench } from './check.ts';
 
@@ -72,6 +73,8 @@ const main = async (): Promise<void> => {
   else rows.push(...server, ...(await liveBench(progress)));
   if (server !== null && !missingTools.includes('gcc')) rows.push(...binariesBench(progress));
   else progress('real binaries: skipped, redis-server or gcc is missing');
+  if (server !== null && !missingTools.includes('gcc') && hasPerf()) rows.push(...binarySearchBench(progress));
+  else progress('explore --binary: skipped, redis-server, gcc or perf is missing (apt-get install linux-perf)');
   if (server !== null && hasToolchain(PYTEST)) rows.push(await pytestBench(progress));
   else progress('pytest: skipped, redis-server or the plugin is missing (see .ci/install)');
   if (missingTools.includes('chromium')) progress('web UI: skipped, chromium is missing');
