@@ -83,7 +83,7 @@ const BUILT: readonly string[] = [
   'help',
 ];
 
-const WITH_BINARIES: readonly string[] = ['run', 'replay', 'explore', 'merge', 'shrink', 'check'];
+const WITH_BINARIES: readonly string[] = ['run', 'replay', 'explore', 'worker', 'merge', 'shrink', 'check'];
 
 /**
  * Every command but `server`. `argv` without the program's name. Throws `CommanderError`, `ConfigError` or

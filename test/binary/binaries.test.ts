@@ -324,7 +324,6 @@ const commands = (): void => {
   test.each([
     [['run', name, '--binary', binary, '--data', '1gb'], 'does not support a declared size'],
     [['explore', name, '--binary', binary, '--inject-bug', 'offsetNotAdvanced'], 'cannot be used with --inject-bug'],
-    [['explore', name, '--binary', binary, '--queue', 'redis://127.0.0.1:1'], 'cannot be used with --queue'],
     [['run', name, '--binary', 'package.json'], 'not a Linux binary'],
     [['run', name, '--binary', 'true'], 'does not start as a server'],
     [['run', name, '--binary', ''], 'the path is empty'],

@@ -14,7 +14,7 @@ import { printExplored } from './exploreOutput.ts';
 import type { Explored } from './exploreRun.ts';
 import { mergeRuns } from './mergeRuns.ts';
 import { Outputs, checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
-import { type OwnCode, ownCode, settingsOf } from '../../node/runner/ownCode.ts';
+import { type OwnCode, differentBinaries, ownCode, settingsOf } from '../../node/runner/ownCode.ts';
 import { ownModules } from '../../node/runner/ownModules.ts';
 import { ExploreProgress } from '../output/progress.ts';
 import { hasRuns } from '../run/runsPart.ts';
@@ -43,6 +43,8 @@ export type MergeFlags = Pick<
   | 'instances'
   | 'env'
   | 'standIns'
+  | 'binary'
+  | 'binaryModule'
 >;
 
 type Shards = readonly Told<ShardPart>[];
@@ -88,6 +90,9 @@ const deployedAt = (target: string): readonly Topology[] => {
 const checkOwn = ({ file, own }: Told<ShardPart>, given: readonly OwnCode[]): void => {
   const hashes = (code: readonly OwnCode[]): string => code.map(({ hash }) => hash).join();
   if (hashes(own) === hashes(given)) return;
+  const binaries = differentBinaries(own, given);
+  if (binaries !== null)
+    throw new ConfigError(said`merge: ${file} was created with ${binaries[0]}, but this command has ${binaries[1]}`);
   const flags = own
     .map(({ flag }) => flag)
     .filter((flag) => flag !== '')

@@ -10,7 +10,7 @@ export interface BinaryFlags {
 }
 
 /** Flags that real binaries cannot be used with, by the names under which commands read them. */
-const EXCLUDED = { plant: '--inject-bug', queue: '--queue', app: '--app', world: '--world real' } as const;
+const EXCLUDED = { plant: '--inject-bug', app: '--app', world: '--world real' } as const;
 
 /** Empty without these flags. Throws `ConfigError` if a binary cannot be used. */
 export const binariesOf = (

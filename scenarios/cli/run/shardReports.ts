@@ -4,6 +4,7 @@ import { said } from '../../../engine/core/said.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
+import { type OwnCode, differentBinaries } from '../../node/runner/ownCode.ts';
 import type { Shard } from '../options/options.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { ANYTHING, TEXT, count, record } from '../../../sim/schema/stored.ts';
@@ -21,6 +22,8 @@ export interface ShardHead extends Shard {
   readonly seeds: number;
   /** A hash of the other settings that all shards must share. */
   readonly search: string;
+  /** The custom code and the binaries, if the report lists them. */
+  readonly own?: readonly OwnCode[];
 }
 
 /** A report with the field `shard`, and the file that it stands in. */
@@ -75,7 +78,7 @@ export const shardsOf = <Part extends ShardHead>(
 const inOrder = <Part extends ShardHead>(shards: readonly Told<Part>[]): readonly Told<Part>[] => {
   const first = shards[0] as Told<Part>;
   const build = buildName();
-  for (const { file, build: other, seed, seeds, count, search } of shards) {
+  for (const { file, build: other, seed, seeds, count, search, own = [] } of shards) {
     if (other !== build)
       throw new ConfigError(
         said`${file}: was created by build ${other}, but this is build ${build}; merge with the build that created it`,
@@ -86,9 +89,12 @@ const inOrder = <Part extends ShardHead>(shards: readonly Told<Part>[]): readonl
       );
     if (count !== first.count)
       throw new ConfigError(said`${file}: is one of ${count} shards, but ${first.file} is one of ${first.count}`);
+    const binaries = differentBinaries(own, first.own ?? []);
+    if (binaries !== null)
+      throw new ConfigError(said`${file}: was created with ${binaries[0]}, but ${first.file} with ${binaries[1]}`);
     if (search !== first.search)
       throw new ConfigError(
-        said`${file}: comes from a different search than ${first.file}: the scenario file, --objective, --no-mutate, --no-shrink, --inject-bug, --module, --property or --app differs`,
+        said`${file}: comes from a different search than ${first.file}: the scenario file, --objective, --no-mutate, --no-shrink, --inject-bug, --module, --property, --app or --binary differs`,
       );
   }
   return Array.from({ length: first.count }, (_, place) => {

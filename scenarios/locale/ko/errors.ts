@@ -248,8 +248,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '{0}: has {1} seeds starting at {2}, but {3} has {4} starting at {5}':
     '{0:은} 시드가 {2}부터 {1}개인데 {3:은} {5}부터 {4}개입니다',
   '{0}: is one of {1} shards, but {2} is one of {3}': '{0:은} 샤드 {1}개 중 하나인데 {2:은} {3}개 중 하나입니다',
-  '{0}: comes from a different search than {1}: the scenario file, --objective, --no-mutate, --no-shrink, --inject-bug, --module, --property or --app differs':
-    '{0:은} {1:과} 다른 탐색의 보고서입니다. 시나리오 파일, --objective, --no-mutate, --no-shrink, --inject-bug, --module, --property, --app 중 무언가가 다릅니다',
+  '{0}: comes from a different search than {1}: the scenario file, --objective, --no-mutate, --no-shrink, --inject-bug, --module, --property, --app or --binary differs':
+    '{0:은} {1:과} 다른 탐색의 보고서입니다. 시나리오 파일, --objective, --no-mutate, --no-shrink, --inject-bug, --module, --property, --app, --binary 중 무언가가 다릅니다',
   'merge: shard {0}/{1} is missing': 'merge: 샤드 {0}/{1:이} 없습니다',
   'merge: shard {0}/{1} appears twice: {2} and {3}': 'merge: 샤드 {0}/{1:이} 두 번 있습니다: {2}, {3}',
   'merge: {0} was created without custom code; remove {1}':
@@ -286,6 +286,10 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   'worker {0} was rejected: {1}': '작업자 {0:을} 받지 않습니다: {1}',
   'worker: rejected: {0}': 'worker: 받지 않습니다: {0}',
   'it runs build {0}, but the search requires {1}': '빌드가 {0}인데, 탐색은 {1:을} 요구합니다',
+  'it has {0}, but the search has {1}': '바이너리가 탐색과 다릅니다. 워커: {0}, 탐색: {1}',
+  'no --binary': '--binary 없음',
+  '{0}: was created with {1}, but {2} with {3}': '샤드의 바이너리가 서로 다릅니다. {0}: {1}, {2}: {3}',
+  'merge: {0} was created with {1}, but this command has {2}': 'merge: 바이너리가 다릅니다. {0}: {1}, 이 명령: {2}',
   'the search does not use {0}': '탐색에는 {0:이} 없습니다',
   'the search requires {0}': '탐색은 {0:을} 요구합니다',
   "the code of its {0} differs from the search's {1}": '{0:은} 탐색의 {1:과} 다른 코드입니다',

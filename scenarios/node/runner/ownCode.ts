@@ -6,8 +6,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { type Said, said } from '../../../engine/index.ts';
 import type { AppModule, AppSpec } from '../app/appSpec.ts';
-import { binaryFlags } from '../binary/binaries.ts';
+import { type Binaries, binaryFlags } from '../binary/binaries.ts';
 import { shownPath } from '../io/files.ts';
 import type { OwnModules } from './ownModules.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
@@ -30,8 +31,35 @@ export const ownCode = ({ checks, workloads, property, apps = [], binaries }: Ow
   ...[...new Set([...checks, ...workloads])].map((address) => codeOf('--module', fileURLToPath(address))),
   ...(property === null ? [] : [codeOf('--property', fileURLToPath(property))]),
   ...apps.map(appCode),
-  ...binaryFlags(binaries),
+  ...(binaries === undefined ? [] : binaryCode(binaries)),
 ];
+
+/** A server's hash ends with the process or version that it runs. Its path may differ between machines. */
+const binaryCode = ({ servers, modules }: Binaries): readonly OwnCode[] =>
+  binaryFlags({
+    servers: servers
+      .toSorted((left, right) => (left.name < right.name ? -1 : 1))
+      .map((file) => ({ ...file, sha256: file.sha256 + file.name })),
+    modules,
+  });
+
+/** Null if both have the same binaries and modules. Otherwise the flags of each, with the beginnings of their SHA-256. */
+export const differentBinaries = (
+  one: readonly OwnCode[],
+  other: readonly OwnCode[],
+): readonly [Said | string, Said | string] | null => {
+  const binaries = (own: readonly OwnCode[]): readonly OwnCode[] =>
+    own.filter(({ flag }) => flag.startsWith('--binary'));
+  const key = (own: readonly OwnCode[]): string =>
+    binaries(own)
+      .map(({ hash }) => hash)
+      .join();
+  const text = (own: readonly OwnCode[]): Said | string =>
+    binaries(own)
+      .map(({ flag, hash }) => `${flag} (SHA-256 ${hash.slice(0, DIGITS)})`)
+      .join(' ') || said`no --binary`;
+  return key(one) === key(other) ? null : [text(one), text(other)];
+};
 
 const codeOf = (flag: string, file: string): OwnCode => ({
   flag: `${flag} ${quoteArgument(shownPath(file))}`,

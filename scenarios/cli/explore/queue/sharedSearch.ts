@@ -6,7 +6,7 @@
  *     faultline:setup:HASH        the scenarios, by the hash that jobs name
  *     faultline:refused:QUEUE     workers that were refused, until the search has told its user
  *
- * Always holds: code never travels. Each machine has its own, and both sides compare hashes. A queue belongs to one
+ * Always holds: code and binaries never travel. Each machine names its own, and both sides compare hashes. A queue belongs to one
  * build and one set of code, so nobody else can take from it.
  */
 import { createHash } from 'node:crypto';

@@ -8,8 +8,10 @@ import type { Redis } from 'ioredis';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { appsOf } from '../../options/appFlags.ts';
+import { binariesOf } from '../../options/binaryFlags.ts';
 import { type ExploreFlags, parseExploreFlags } from '../../options/exploreOptions.ts';
 import { say, worded } from '../../../node/io/language.ts';
+import { differentBinaries } from '../../../node/runner/ownCode.ts';
 import { ownModules } from '../../../node/runner/ownModules.ts';
 import { plural } from '../../../node/io/tables.ts';
 import type { QueuedJob } from './queuePool.ts';
@@ -18,7 +20,10 @@ import { RunThread } from './runThread.ts';
 import { type Able, PREFIX, ableWith, attend, queueName, refuse, searchesOn } from './sharedSearch.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
 
-export type WorkerFlags = Pick<ExploreFlags, 'workers' | 'module' | 'property' | 'app' | 'standIns' | 'quiet'>;
+export type WorkerFlags = Pick<
+  ExploreFlags,
+  'workers' | 'module' | 'property' | 'app' | 'standIns' | 'quiet' | 'binary' | 'binaryModule'
+>;
 
 /** So long after a worker's death its runs are given out again, and a little more. */
 const LOCK_MS = 6000;
@@ -30,7 +35,7 @@ const BEAT_MS = 2000;
 export const workerCommand = async (target: string, flags: WorkerFlags): Promise<number> => {
   const address = parseRedisAddress(target, 'worker');
   const { workers, modules, property, quiet } = parseExploreFlags(flags);
-  const own = { ...(await ownModules(modules, property)), apps: await appsOf(flags) };
+  const own = { ...(await ownModules(modules, property)), ...binariesOf(flags), apps: await appsOf(flags) };
   const client = await connectTo(address);
   const tell = (text: string): void => {
     if (!quiet) process.stderr.write(`${text}\n`);
@@ -109,6 +114,8 @@ const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, addr
 /** What keeps a worker from a search. */
 const difference = (able: Able, wanted: Able): Sentence => {
   if (able.build !== wanted.build) return said`it runs build ${able.build}, but the search requires ${wanted.build}`;
+  const binaries = differentBinaries(able.own, wanted.own);
+  if (binaries !== null) return said`it has ${binaries[0]}, but the search has ${binaries[1]}`;
   const plain = (flag: string): string => flag.replace(/^--app [\w.-]+=(?=.)/, '--app ');
   const lacking = wanted.own.find(({ hash }) => !able.own.some((own) => own.hash === hash));
   const surplus = able.own.find(({ hash }) => !wanted.own.some((own) => own.hash === hash));
