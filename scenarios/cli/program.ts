@@ -84,7 +84,7 @@ const BUILT: readonly string[] = [
   'help',
 ];
 
-const WITH_BINARIES: readonly string[] = ['run', 'replay', 'explore', 'merge', 'shrink', 'check'];
+const WITH_BINARIES: readonly string[] = ['run', 'replay', 'explore', 'worker', 'merge', 'shrink', 'check'];
 const WITH_EXCUSES: readonly string[] = ['run', 'explore', 'shrink'];
 
 /**
