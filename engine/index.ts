@@ -58,6 +58,7 @@ export {
   SENTINEL_TEXT,
 } from './protocol/sentinelNames.ts';
 export {
+  CLIENT_TYPE_PRIMARY,
   COMMAND_SLAVEOF,
   INFO_REPLICATION,
   configAlias,

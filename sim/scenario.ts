@@ -2,7 +2,7 @@
  * A scenario is data: topology, workload, plan, duration, settling time, expectations. Scripts build it with helpers, a
  * plain JSON file does too. See `sim/fault` for what `do` can be and `sim/fault/target.ts` for the targets.
  */
-import type { VersionName } from '../engine/versions.ts';
+import type { VersionName } from '../engine/index.ts';
 import type { DatasetSize } from './topology/size.ts';
 import type { OutsideSpec } from './app/outside/arrivals.ts';
 import type { AppTape } from './app/tape.ts';

@@ -27,6 +27,7 @@ import {
 } from './shrinkPlan.ts';
 import { fewerCommands, fewerSettings } from './shrinkSettings.ts';
 import { fewerClients, fewerNodes, plainerClients, shorterRun, shorterSettling } from './shrinkWorld.ts';
+import { REPLICA_DATA_CHECK } from '../verify/inspection/replicaData.ts';
 
 /** Runs a scenario with everything needed to reproduce the failure, such as injected bugs and custom invariants. */
 export type Run = (scenario: ExpandedScenario, seed: number) => RunReport;
@@ -92,7 +93,7 @@ export interface Shrinking {
   readonly scenario: ExpandedScenario;
   /** What became of the entries of its plan. */
   readonly strikes: readonly StrikeReport[];
-  /** The failure has an event during the run, not only a result at its end. */
+  /** The failure has an event during the run, or for another reason needs no time to settle. */
   readonly isOnline: boolean;
   /** Runs the scenario. True: it fails in the same way, and is now the smallest. False also if no runs are left. */
   attempt(scenario: ExpandedScenario): Attempts<boolean>;
@@ -235,6 +236,8 @@ class Work implements Shrinking {
 
   get isOnline(): boolean {
     return (
+      // Only replicas that are in step are compared.
+      this.target.check === REPLICA_DATA_CHECK ||
       this.outcome.report?.verdicts.some(
         ({ name, verdict, event }) => name === this.target.check && verdict === 'violated' && event !== undefined,
       ) === true

@@ -20,9 +20,9 @@ import {
   parseConfigText,
   startSentinel,
   startServer,
+  versionOf,
 } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { versionOf } from '../../engine/versions.ts';
 import { runEntrypoint } from './entrypoint.ts';
 import type { Container } from '../topology/nodeAddresses.ts';
 import { type ProcessSpec, VERSION_DEFAULT, configFileOf } from '../topology/topology.ts';

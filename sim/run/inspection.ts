@@ -9,11 +9,10 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Script } from '../client/cluster/clusterAdmin.ts';
 import { passwordOf } from '../topology/topology.ts';
 import type { FinalState } from '../verify/check.ts';
+import { LISTS_CHECK, MEMBERS_CHECK } from '../verify/checkRows.ts';
 import type { NamedResult } from '../verify/excuses/excuses.ts';
 import {
-  LISTS_CHECK,
   type ListComparison,
-  MEMBERS_CHECK,
   compareMembers,
   compareSentinelLists,
   listsAgree,

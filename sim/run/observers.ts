@@ -18,7 +18,7 @@ import { EverysecWindow } from '../verify/invariants/everysecWindow.ts';
 import { HistoryPrefix } from '../verify/invariants/historyPrefix.ts';
 import { LoadsOwnPrefix } from '../verify/invariants/loadsOwnPrefix.ts';
 import { directiveOf } from '../topology/topology.ts';
-import { ServerExits } from '../verify/invariants/serverExits.ts';
+import { ServerExits } from '../verify/watch/serverExits.ts';
 import { Ledger } from '../verify/ledger/ledger.ts';
 import type { Statements } from '../verify/statements.ts';
 import { HistoryTree } from '../verify/views/historyTree.ts';

@@ -66,6 +66,14 @@ export const runScenario = (resolved: ResolvedScenario, seed: number, options: R
   return step.value;
 };
 
+/** The same, ended once it has converged, unless a verdict needs more time. */
+export const runUntilConverged = (resolved: ResolvedScenario, seed: number, options: RunOptions): RunReport => {
+  const report = runScenario(resolved, seed, { ...options, endsEarly: true });
+  return report.verdicts.some(({ phrase }) => phrase?.code === 'list.tooEarly')
+    ? runScenario(resolved, seed, options)
+    : report;
+};
+
 /**
  * The same in steps of about one virtual second, for callers that have other work or may stop it. Each step returns the
  * virtual ms so far. The first one throws `ScenarioError` if the scenario cannot be set up.

@@ -32,7 +32,9 @@ export const steadyState = (world: World): (() => boolean) => {
     const isQuietSince = (at: number, ms: number): boolean => kernel.now - at >= ms * MICROS_PER_MS;
     if (!plan.isOver() || !isQuietSince(Math.max(plan.changedAt, observers.changedAt), quietMs)) return false;
     const servers = [...[...views, ...sentinels].map(({ process }) => process), ...world.proxies.processes];
-    const primaries = views.filter(({ role }) => role === 'primary');
+    // In a cluster, spare and removed nodes are primaries without slots.
+    const slotless = observers.clusterWatch.views.filter(({ ownsSlots }) => !ownsSlots).map(({ node }) => node);
+    const primaries = views.filter((view) => view.role === 'primary' && !slotless.includes(view));
     return (
       servers.every((process) => world.isSettled(process)) &&
       (servers.every(({ state }) => state === 'running') || isQuietSince(observers.endedAt, detectionMs + QUIET_MS)) &&

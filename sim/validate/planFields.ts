@@ -1,7 +1,7 @@
 /** The description of a plan: when something happens, what, to whom, and for how long. */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { VERSION_NAMES } from '../../engine/versions.ts';
+import { VERSION_NAMES } from '../../engine/index.ts';
 import { checkForm } from '../fault/checkEntry.ts';
 import { EVENT_NAMES } from '../fault/eventPatterns.ts';
 import { CHAOS_BOUNDS } from '../fault/generate/bounds.ts';

@@ -9,6 +9,9 @@ export interface CheckRow {
   readonly of: 'every run' | 'sentinels' | 'a cluster' | 'named alone';
 }
 
+export const MEMBERS_CHECK = 'members-agree';
+export const LISTS_CHECK = 'sentinel-lists-agree';
+
 const rows = (of: CheckRow['of'], named: Readonly<Record<string, string>>): readonly CheckRow[] =>
   Object.entries(named).map(([name, says]) => ({ name, says, of }));
 

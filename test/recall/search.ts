@@ -11,7 +11,7 @@ import { type FailureClass, detailOf } from '../../sim/explore/failureClass.ts';
 import { shrink } from '../../sim/explore/shrink.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import type { RunReport } from '../../sim/report.ts';
-import { runScenario } from '../../sim/run/run.ts';
+import { runScenario, runUntilConverged } from '../../sim/run/run.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../sim/scenario.ts';
 import type { Bug, Family } from './bugs.ts';
 
@@ -25,8 +25,8 @@ export interface Find {
   readonly detail: string;
 }
 
-const runOn = (path: string, scenario: ResolvedScenario, seed: number): RunReport =>
-  runScenario(scenario, seed, { realServers: realServers(testedBinaries([path], [])) });
+const runOn = (path: string, scenario: ResolvedScenario, seed: number, run = runUntilConverged): RunReport =>
+  run(scenario, seed, { realServers: realServers(testedBinaries([path], [])) });
 
 export const scenarioFor = (family: Family, path: string): ResolvedScenario => ({
   ...withBinaryVersions(findScenario(`${family}/random`) as ResolvedScenario, testedBinaries([path], [])),
@@ -72,7 +72,8 @@ export const searchSeed = (
       const shrunk = shrink(scenario, seed, failure, (smaller, at) => runOn(path, smaller, at), {
         runsMax: shrinkRuns,
       });
-      if (bug.symptom?.test(shrunk.detail) !== false && isBug(bug, shrunk.scenario, seed, pathOf))
+      const failsInFull = !runOn(path, shrunk.scenario, seed, runScenario).ok;
+      if (failsInFull && bug.symptom?.test(shrunk.detail) !== false && isBug(bug, shrunk.scenario, seed, pathOf))
         return [{ issue: bug.issue, seed, scenario: shrunk.scenario, detail: shrunk.detail }];
     }
     return [];

@@ -150,6 +150,10 @@ const TITLES: Readonly<Record<string, Pair>> = {
   'replication/chaos': ['Random faults: replication', '무작위 장애: 복제'],
   'persistence/chaos': ['Random faults: persistence', '무작위 장애: 영속성'],
   'sentinel/chaos': ['Random faults: Sentinel', '무작위 장애: 센티널'],
+  'replication/random': ['Random deployments: replication', '무작위 배포: 복제'],
+  'persistence/random': ['Random deployments: persistence', '무작위 배포: 영속성'],
+  'sentinel/random': ['Random deployments: Sentinel', '무작위 배포: 센티널'],
+  'cluster/random': ['Random deployments: Cluster', '무작위 배포: 클러스터'],
   'cluster/chaos': ['Random faults: Cluster', '무작위 장애: 클러스터'],
 };
 

@@ -95,6 +95,21 @@ export const scenariosKorean: Readonly<Record<string, string>> = {
   'The final read matches the result of the surviving writes.': '마지막에 읽은 값이 살아남은 쓰기의 결과와 같습니다.',
   'At the end, clients find a primary, and all running nodes have the same replication history and data as theirs.':
     '마지막에 클라이언트가 프라이머리를 찾고, 실행 중인 모든 노드가 자기 프라이머리와 같은 복제 이력과 데이터를 가집니다.',
+  'At the end, each replica has the values, expiry times and stream groups of its primary. Evaluated with real binaries, without excuses, or if listed.':
+    '끝날 때 각 복제본의 값과 만료 시각, 스트림 그룹이 프라이머리와 같습니다. 실제 바이너리를 쓰거나, 결함을 허용하지 않거나, 이 불변식을 명시했을 때 검사합니다.',
+  'No server fails an assertion, panics or gets a fatal signal, unless a step or a fault explains it.':
+    '단계나 장애로 설명되지 않는 한, 어떤 서버도 어서션 실패나 패닉, 치명적 시그널로 종료하지 않습니다.',
+  'A server starts with the undamaged files that it wrote.':
+    '서버는 자신이 쓴, 손상되지 않은 파일로 시작할 수 있습니다.',
+  'A node that WAITAOF counted still has the write after a restart.':
+    'WAITAOF가 센 노드는 재시작한 뒤에도 그 쓰기를 가지고 있습니다.',
+  'At the end, each sentinel lists every running sentinel and connected replica once. Evaluated with replica-data-matches.':
+    '끝날 때 각 센티널의 목록에 실행 중인 모든 센티널과 연결된 모든 복제본이 한 번씩 있습니다. replica-data-matches와 함께 검사합니다.',
+  'At the end, each node lists every running member with its role. Evaluated with replica-data-matches.':
+    '끝날 때 각 노드의 목록에 실행 중인 모든 구성원이 올바른 역할로 있습니다. replica-data-matches와 함께 검사합니다.',
+  'After the faults, service returns within a bound that follows from the timeouts.':
+    '장애가 끝나면 타임아웃으로 정해지는 한도 안에 서비스가 돌아옵니다.',
+  'After that bound, no replica synchronises repeatedly.': '그 한도가 지나면 동기화를 되풀이하는 복제본이 없습니다.',
   'Replicas apply exactly the stream that their primary produced.':
     '복제본은 프라이머리가 만든 것을 그대로 적용합니다.',
   'Nodes at the same offset of the same replication history have the same data.':

@@ -87,6 +87,8 @@ class RealServers implements BinaryRun {
       start.directives.findLast((one) => one.name === name)?.values[0];
     const guest = new Guest(host, {
       channel,
+      // Old servers seed their random numbers with it, and all containers have the same.
+      pid: process.isContainer ? 1 : host.pid,
       witness: this.witnessOf(start, last),
       directory: process.directory,
       disk: process.machine.disk,

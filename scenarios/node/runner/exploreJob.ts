@@ -41,7 +41,8 @@ const earlySummary = ({ runEarly }: Runner, scenario: ResolvedScenario, candidat
   if (runEarly === null || isExpanded(scenario) || Object.keys(scenario.expects).some((name) => name !== 'verdicts'))
     return null;
   const summary = summaryOf(scenario, candidate, runEarly(scenarioOf(scenario, candidate), candidate.seed));
-  if (summary.virtualMs >= scenario.durationMs + scenario.settlingMs) return summary;
+  const { durationMs, settlingMs } = expandedOf(scenario, candidate);
+  if (summary.virtualMs >= durationMs + settlingMs) return summary;
   return summary.failures.length > 0 ? null : { ...summary, traceHash: '' };
 };
 

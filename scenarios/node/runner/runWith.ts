@@ -4,6 +4,7 @@
  */
 import { runScenario } from '../../../sim/index.ts';
 import type { RunReport } from '../../../sim/report.ts';
+import { runUntilConverged } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { TraceSink } from '../../../sim/trace/traceEvent.ts';
 import { judged } from './judged.ts';
@@ -35,7 +36,7 @@ export const runnerOf = ({ parts, property }: LoadedOwn, bugs: readonly string[]
     property !== null ||
     [parts.checks ?? [], parts.workloads ?? []].flat().length > 0
       ? null
-      : (scenario, seed) => runScenario(scenario, seed, { ...parts, bugs, endsEarly: true }),
+      : (scenario, seed) => runUntilConverged(scenario, seed, { ...parts, bugs }),
   trace: (scenario, seed, sink) => runScenario(scenario, seed, { ...parts, bugs, sink }),
 });
 

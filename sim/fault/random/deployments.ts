@@ -4,7 +4,7 @@
  * Always holds: `n1` is the first primary, and its replicas follow it in the order of names, so `the primary` and `a
  * replica` mean that shard. In a cluster it owns `FOCUS_SLOT`.
  */
-import { SLOTS, type VersionName } from '../../../engine/index.ts';
+import { SENTINEL_DIRECTIVE, SLOTS, type VersionName } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
 import { addressAt } from '../../topology/addresses.ts';
 import { SENTINEL_PORT, sentinelDirectives } from '../../topology/sentinelDirectives.ts';
@@ -88,15 +88,12 @@ const drawReplication = (draws: RandomStream, needs: DeploymentNeeds, settings: 
   );
 };
 
-/** Configurations that were written for older versions use this word. */
-const OLD_KNOWN_REPLICA = 'known-slave';
-
 const drawSentinels = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
   const usesNames = oneIn(draws, 2);
   const nodes = replicated(draws.pick([1, 1, 2, 2, 3]), settings, usesNames, false);
   const count = draws.pick([1, 3, 3, 3, 4, 5]);
   const hostOf = (index: number): string => (usesNames ? nodeName(index) : addressAt(index));
-  const known = draws.pick([null, null, 'known-replica', OLD_KNOWN_REPLICA]);
+  const known = draws.pick([null, null, SENTINEL_DIRECTIVE.knownReplica, SENTINEL_DIRECTIVE.knownReplicaOld]);
   const watch = {
     primaryName: PRIMARY_NAME,
     primaryHost: hostOf(0),

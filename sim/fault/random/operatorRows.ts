@@ -1,6 +1,5 @@
 /** What an operator does in `random`, besides the actions of chaos. Every command is one that the documentation offers. */
-import type { VersionName } from '../../../engine/index.ts';
-import { CLIENT_TYPE_PRIMARY } from '../../../engine/protocol/wireNames.ts';
+import { CLIENT_TYPE_PRIMARY, type VersionName } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
 import type { CommandWord, PlanEntry } from '../../scenario.ts';
 import { addressAt } from '../../topology/addresses.ts';

@@ -8,7 +8,7 @@
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import { clusterExcuse } from './clusterExcuse.ts';
-import { LISTS_CHECK, MEMBERS_CHECK } from '../inspection/memberLists.ts';
+import { LISTS_CHECK, MEMBERS_CHECK } from '../checkRows.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';
 import { IN_TIME_CHECK, SYNCS_CHECK } from '../invariants/recovery.ts';
 import { forgottenByReset } from './eligible.ts';

@@ -16,9 +16,6 @@ import type { Places } from '../views/places.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import { fieldsOf, listOf } from './readDataset.ts';
 
-export const MEMBERS_CHECK = 'members-agree';
-export const LISTS_CHECK = 'sentinel-lists-agree';
-
 export interface ListComparison {
   readonly compared: number;
   readonly differences: readonly Phrase[];

@@ -101,20 +101,23 @@ export const replicaDataMatches = (
   defects: Defects,
 ): NamedResult => {
   const found: Phrase[] = [];
+  const known: Phrase[] = [];
   const excuses: Phrase[] = [];
   for (const pair of compared) {
     for (const difference of pair.differences) {
       const defect = defectOf(pair, difference);
       const values = { node: pair.replica.name, primary: pair.primary.name, key: shownToken(difference.key) };
       const detail = phrase(`copy.${difference.part}`, values);
-      if (defect === null || !defects.excuses(defect, ...nodes.map(({ process }) => process))) found.push(detail);
+      if (defect === null) found.push(detail);
+      else if (!defects.excuses(defect, ...nodes.map(({ process }) => process))) known.push(detail);
       else if (excuses.length === 0) excuses.push(detail, defectPhrase(defect));
     }
   }
   const keys = compared.reduce((sum, pair) => sum + pair.keys, 0);
-  const [first] = found;
+  // A known defect must not hide another difference.
+  const [first] = [...found, ...known];
   const check = { name: REPLICA_DATA_CHECK, isSafety: true };
-  if (first !== undefined) return { ...check, ...violated(first, found.length, keys) };
+  if (first !== undefined) return { ...check, ...violated(first, found.length + known.length, keys) };
   const [, excuse] = excuses;
   if (excuse !== undefined) return { ...check, excuse, ...resultOf('holds', allOf(excuses), 0) };
   return { ...check, ...comparedAll(keys, phrase('compared.keys')), verdict: 'holds' };

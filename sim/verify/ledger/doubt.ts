@@ -24,6 +24,7 @@ const ABOUT: Readonly<Record<string, About>> = {
   'loads-own-prefix': 'positions',
   'always-no-loss': 'positions',
   'everysec-window': 'positions',
+  'waitaof-is-durable': 'positions',
   'model-agrees': 'positions',
   'one-vote-per-epoch': 'promotions',
   'one-leader-per-epoch': 'promotions',

@@ -172,8 +172,7 @@ export class KeyMoves {
       this.edgesOf(write.operation.key).findLast(
         (edge) =>
           places.some(({ id, offset }) => this.follows(id, offset, edge)) &&
-          (this.holds(edge.id, edge.offset - 1, write) ||
-            (isLastBefore(edge, write) && this.follows(edge.id, edge.offset, write))) &&
+          (this.holds(edge.id, edge.offset - 1, write) || this.dropsFirst(edge, write)) &&
           !this.holds(edge.id, edge.offset, write),
       ) ?? null
     );
@@ -189,6 +188,14 @@ export class KeyMoves {
     return this.edgesOf(write.operation.key).filter(
       (edge) => edge.kind === 'arrived' && this.holds(edge.id, edge.offset, write),
     );
+  }
+
+  /** The stream does not hold the deletion of a lost slot's keys, so there may be no place between it and the write. */
+  private dropsFirst(edge: KeyEdge, write: KeyedPlace): boolean {
+    const first = this.edgesOf(write.operation.key).find(
+      (one) => this.follows(edge.id, edge.offset, one) && this.isBehind(one, write),
+    );
+    return edge.kind === 'dropped' && first === edge;
   }
 
   /** The last edge of a key in the history up to that place. */
@@ -212,10 +219,6 @@ export class KeyMoves {
     return this.tree.contains(id, offset, place.id, place.offset);
   }
 }
-
-/** The stream does not hold the deletion of a lost slot's keys, so that has the place of the write before it. */
-const isLastBefore = (edge: KeyEdge, write: KeyedPlace): boolean =>
-  edge.kind === 'dropped' && edge.offset === write.offset;
 
 const listOf = <Item>(lists: Map<Bytes, Item[]>, key: Bytes): Item[] => {
   let list = lists.get(key);

@@ -29,6 +29,7 @@ const WRITES: readonly number[] = [CALL.write, CALL.writev, CALL.sendto];
 export interface GuestOptions extends Pick<System, 'address' | 'directory' | 'disk' | 'cuts'> {
   readonly channel: Channel;
   readonly witness: Witness;
+  readonly pid: number;
   /** Its standard input. */
   readonly input: Bytes;
   /** The libraries that it may load. */
@@ -61,8 +62,8 @@ export class Guest implements System {
 
   constructor(host: Host, options: GuestOptions) {
     const { witness, modules } = options;
-    const task = new Task(host.pid, null);
-    const first: Thread = { slot: 0, id: host.pid, task, wait: null, futex: null };
+    const task = new Task(options.pid, null);
+    const first: Thread = { slot: 0, id: options.pid, task, wait: null, futex: null };
     this.host = host;
     this.address = options.address;
     this.directory = options.directory;

@@ -27,6 +27,7 @@ export const view = (name: string, state: SimProcess['state'] = 'running'): Node
       state,
       machine: { disk },
       directory: { hasLostRename: false },
+      software: { product: 'redis', number: '7.0.15' },
       startedAt: 0,
       erasures: [],
       removals: [],

@@ -36,7 +36,7 @@ test('saved positions by node; a node without a word has none', () => {
   const log = new PositionLog();
   const node = view('node');
   log.note(node, { kind: 'saved', id: A, offset: replOffset(9) }, causeId(4), micros(1));
-  expect(log.saved(node)).toEqual([{ event: 4, id: A, offset: 9 }]);
+  expect(log.saved(node)).toEqual([{ event: 4, at: 1, id: A, offset: 9 }]);
   expect(log.saved(view('other'))).toEqual([]);
   expect(log.changes(view('other'))).toEqual([]);
 });
