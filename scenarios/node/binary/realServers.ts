@@ -48,6 +48,12 @@ const overrides = (
     '',
   ].join('\n');
 
+/** What a server has printed since its start. */
+interface Output {
+  readonly last: string[];
+  hasCrashReport: boolean;
+}
+
 class RealServers implements BinaryRun {
   readonly versions: Set<string> = new Set();
   isMixed = false;
@@ -82,14 +88,16 @@ class RealServers implements BinaryRun {
       '-',
     ]);
     this.channels.add(channel);
-    const last: string[] = [];
+    const output: Output = { last: [], hasCrashReport: false };
+    const { last } = output;
     const valueOf = (name: string): string | undefined =>
       start.directives.findLast((one) => one.name === name)?.values[0];
     const guest = new Guest(host, {
       channel,
       // Old servers seed their random numbers with it, and all containers have the same.
       pid: process.isContainer ? 1 : host.pid,
-      witness: this.witnessOf(start, last),
+      witness: this.witnessOf(start, output),
+      isCrashing: () => output.hasCrashReport,
       directory: process.directory,
       disk: process.machine.disk,
       cuts: process.kernel.streams.named(`cuts/${process.name}`),
@@ -139,8 +147,8 @@ class RealServers implements BinaryRun {
     return named(version);
   }
 
-  /** `last` gets its last lines. */
-  private witnessOf({ host, spec, process, path, directives }: ServerStart, last: string[]): Witness {
+  private witnessOf({ host, spec, process, path, directives }: ServerStart, output: Output): Witness {
+    const { last } = output;
     const { directory } = process;
     const data =
       spec.kind === 'sentinel'
@@ -155,6 +163,7 @@ class RealServers implements BinaryRun {
         this.versions.add(`${productName(software)} ${software.number}`);
         process.software = software;
       }
+      output.hasCrashReport ||= text.includes('BUG REPORT START');
       if (last.push(line.message) > STARTUP_LINES_KEPT) last.shift();
       host.log(line.level, line.message, text);
       node.logged(line);

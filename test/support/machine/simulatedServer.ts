@@ -43,6 +43,7 @@ const startBinary = ({ host, process, version, words, log }: Start): void => {
   process.whenEnded(() => channel.close());
   const guest = new Guest(host, {
     channel,
+    pid: host.pid,
     witness: { printed: log },
     directory: process.directory,
     disk: process.machine.disk,

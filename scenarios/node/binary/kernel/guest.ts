@@ -11,7 +11,7 @@ import type { Disk } from '../../../../sim/disk/disk.ts';
 import type { RandomStream } from '../../../../sim/random/streams.ts';
 import { Printer, descriptorCalls, pipeWith } from './descriptors.ts';
 import { type ConfiguredPaths, fileCalls } from './files.ts';
-import { CALL, ERROR, SIGTERM } from './linux.ts';
+import { CALL, ERROR, SIGTERM, SIGSEGV } from './linux.ts';
 import { machineCalls } from './machine.ts';
 import { pollingCalls } from './polling.ts';
 import { processCalls } from './processes.ts';
@@ -37,6 +37,8 @@ export interface GuestOptions extends Pick<System, 'address' | 'directory' | 'di
   readonly paths: ConfiguredPaths;
   /** Charges processor time, which a slow machine multiplies. */
   work(nanos: number): void;
+  /** Whether it is writing a crash report. With damaged memory, it may die or spin before that is finished. */
+  isCrashing?(): boolean;
   /** The real process has died or spins, which is no event of the simulation. */
   lost(why: 'died' | 'spins'): never;
 }
@@ -135,9 +137,13 @@ export class Guest implements System {
       children: this.childrenOf(task),
       files: task.files,
     };
-    const { ticks, calls } = options.channel.exchange(reply) ?? options.lost('died');
+    const { ticks = 0, calls = [] } = options.channel.exchange(reply) ?? {};
     const last = calls.at(-1);
-    if (last === undefined || last.number === CALL.spins) return options.lost(last === undefined ? 'died' : 'spins');
+    if (last === undefined || last.number === CALL.spins) {
+      if (options.isCrashing?.() !== true) return options.lost(last === undefined ? 'died' : 'spins');
+      this.main.status = SIGSEGV;
+      return null;
+    }
     this.shownMicros = monotonicMicros + Math.ceil((ticks * TICK_NANOS) / 1000);
     options.work((ticks + CALL_TICKS) * TICK_NANOS);
     for (const call of calls) if (call !== last) this.take(call, thread);

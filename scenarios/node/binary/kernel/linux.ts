@@ -137,4 +137,5 @@ export const OPEN = {
 } as const;
 
 export const SIGKILL = 9;
+export const SIGSEGV = 11;
 export const SIGTERM = 15;
