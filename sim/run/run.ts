@@ -119,6 +119,7 @@ export function* finishInSteps(world: World, options: RunOptions): Generator<num
     serving: answers.serving,
     settledFrom,
     now: kernel.now,
+    ...(isOver ? { steadyUntil: micros((scenario.durationMs + scenario.settlingMs) * MICROS_PER_MS) } : {}),
   };
   options.onEnd?.({ history: world.history, read: answers.read, probes: world.probes });
   return reportOf(world, state, answers, {

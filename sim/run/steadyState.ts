@@ -6,7 +6,7 @@
  */
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import type { SentinelView } from '../verify/views/sentinelView.ts';
+import { type SentinelView, believedPrimary } from '../verify/views/sentinelView.ts';
 import { nodeTimeouts, partsOf } from '../topology/clusterSetup.ts';
 import { maxmemoryOf } from '../topology/memorySizes.ts';
 import { type Topology, directiveOf, downAfterMsOf } from '../topology/topology.ts';
@@ -74,12 +74,21 @@ const detectionMsOf = (topology: Topology): number =>
 const isInSync = ({ nodeLog, observers }: World, view: NodeView): boolean =>
   nodeLog.isInSync(view) && view.primary !== null && observers.places.node(view.primary)?.role === 'primary';
 
-const isContent = ({ observers }: World, { isTilted, watched }: SentinelView): boolean =>
+/** Sentinels must also agree on how the primary is named, since they are judged as at the planned end. */
+const isContent = ({ observers, sentinels }: World, { isTilted, watched }: SentinelView): boolean =>
   !isTilted &&
   watched.size > 0 &&
-  [...watched.values()].every(
-    ({ primary, isSdown, isFailingOver }) =>
-      !isSdown && !isFailingOver && primary !== null && observers.places.node(primary)?.role === 'primary',
+  [...watched].every(
+    ([name, { primary, isSdown, isFailingOver }]) =>
+      !isSdown &&
+      !isFailingOver &&
+      primary !== null &&
+      primary ===
+        believedPrimary(
+          sentinels.filter(({ isAlive }) => isAlive),
+          name,
+        ) &&
+      observers.places.node(primary)?.role === 'primary',
   );
 
 /** After a loss, clients write for the planned time, so that the lost percentage is that of the full run. */

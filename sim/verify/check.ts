@@ -27,6 +27,8 @@ export interface FinalState {
    */
   readonly serving: Serving;
   readonly now: Micros;
+  /** The planned end of a run that has ended early, because nothing would have changed until then. */
+  readonly steadyUntil?: Micros;
 }
 
 export interface CheckResult {

@@ -32,15 +32,19 @@ const early = (): void => {
   const seeds = ['sentinel/chaos', 'cluster/chaos'].flatMap((name) =>
     Array.from({ length: 20 }, (_, index) => [name, index + 1] as const),
   );
-  test.each(shareOf(seeds, 2))('%s, seed %i: the verdicts are those of the full run', (name, seed) => {
-    const resultOf = (report: RunReport) => ({
-      failures: failureClasses(report),
-      verdicts: report.verdicts.map((one) => `${one.name} ${one.verdict}`),
-      lost: report.ledger.lost,
-    });
-    const [short, full] = [true, false].map((endsEarly) => resultOf(runScenario(name, seed, { binary, endsEarly })));
-    expect(short).toEqual(full);
-  });
+  // In this one, a sentinel is hindered less than 40 s before the early end.
+  test.each([['sentinel/chaos', 12] as const, ...shareOf(seeds, 1)])(
+    '%s, seed %i: the verdicts are those of the full run',
+    (name, seed) => {
+      const resultOf = (report: RunReport) => ({
+        failures: failureClasses(report),
+        verdicts: report.verdicts.map((one) => `${one.name} ${one.verdict}`),
+        lost: report.ledger.lost,
+      });
+      const [short, full] = [true, false].map((endsEarly) => resultOf(runScenario(name, seed, { binary, endsEarly })));
+      expect(short).toEqual(full);
+    },
+  );
 
   const search = async (name: string, scenario: object, ...more: string[]) => {
     const out = join(directory, name);

@@ -34,9 +34,9 @@ export class SentinelsAgree implements Check {
     if (this.upSince.get(view)?.start !== starts) this.upSince.set(view, { start: starts, at: this.now() });
   }
 
-  finish({ sentinels, now }: FinalState): CheckResult {
+  finish({ sentinels, now, steadyUntil = now }: FinalState): CheckResult {
     const living = sentinels.filter((view) => view.isAlive);
-    const judged = living.filter((view) => this.couldHaveHeard(view, now));
+    const judged = living.filter((view) => this.couldHaveHeard(view, steadyUntil));
     if (judged.length < 2) {
       return resultOf('not exercised', phrase('sentinels.fewUnhindered', { count: judged.length, ms: NEWS_MS_MAX }), 0);
     }
