@@ -1,4 +1,5 @@
 /** What a run says at its end: the JSON document of `faultline run`, with the names that others build on. */
+import type { ExcusedDefect } from './verify/excuses/defects.ts';
 import type { Managed } from './topology/managed.ts';
 import type { Causes } from './why/causes.ts';
 import type { RunExplanation } from './story/step.ts';
@@ -141,19 +142,6 @@ export interface VerdictReport {
    * Set for a custom `sometimes` assertion, which must hold in at least one run of a campaign rather than in every run.
    */
   readonly isSometimes?: true;
-}
-
-/** A known defect of the server's version that the run has met, and that did not fail it. */
-export interface ExcusedDefect {
-  /** The upstream pull request that fixes it, such as `valkey#782`. `null` if no report of it is known. */
-  readonly issue: string | null;
-  readonly url: string | null;
-  /** The servers involved whose version has it. */
-  readonly nodes: readonly string[];
-  /** What the defect does. */
-  readonly detail: string;
-  /** `detail` in localisable form. */
-  readonly phrase: Phrase;
 }
 
 /** A run metric for which the scenario sets bounds. */

@@ -12,17 +12,24 @@ const FOUND_BY_SEARCH = `## A damaged AOF after a full disk
 
 This one comes from \`explore cluster/chaos\` on [real servers](../guides/binaries.md), not from a public report. Redis 7.0 to 8.8 and Valkey 9 open the file that a rewrite creates without \`O_APPEND\`. After a partial write the server truncates it but keeps its position, so the next write leaves zero bytes in between. The server then accepts writes, and its next start fails with "Bad file format". Run \`BGREWRITEAOF\` after the disk has been full, before any restart.
 
-The engine does not model it. To reproduce: \`${FAULTLINE} run scenarios/examples/aof-hole.json --binary redis-server\`.
+No upstream report was found, and the engine does not model it. To reproduce: \`${FAULTLINE} run node_modules/faultline/scenarios/examples/aof-hole.json --binary redis-server\`.
 
 On an ordinary process with \`appendonly yes\` that ignores SIGXFSZ: send \`BGREWRITEAOF\`, limit the file size to a few bytes more than the increment with \`prlimit --fsize\`, write a key, lift the limit, write another, and restart.
 
-## An election won with the votes of one primary
+## A vote counted twice
 
-The same search found that a replica of Valkey 9.1 can count a late vote for an abandoned election towards its next one. A higher epoch resets the election and its count. A vote that arrives before the next election begins is still accepted, so the same primary can vote twice. The replica can then take over without a majority.
+The same search found that a replica of Valkey 9.1 can count a late vote for an abandoned election towards its next one. A higher epoch resets the election and its count. A vote that arrives before the next election begins is still accepted, so the same primary can vote twice. A maintainer describes the missing guard in <https://github.com/valkey-io/valkey/issues/4655>.
 
-The engine does not model it. To reproduce: \`${FAULTLINE} run cluster/chaos --seed 20129 --binary valkey-server\`, which violates \`elected-by-majority\`.
+The engine does not model it. To reproduce: \`${FAULTLINE} run cluster/chaos --seed 20129 --binary valkey-server\`, which violates \`elected-by-majority\`. Two primaries did grant that epoch, so this seed shows a miscount, not a takeover without a majority.
 
 On ordinary processes, start three primaries, two replicas of the first, and a node without slots. Kill the first primary and one replica. When the other replica logs "Start of election delayed", stop both remaining primaries with SIGSTOP. After "Starting a failover election", send \`CLUSTER BUMPEPOCH\` to the node without slots, and continue one primary as soon as the replica has delayed its next election. In one of our three attempts, it voted twice and the replica won.
+
+## Two defects of Sentinel
+
+No upstream report was found for these. They are [excused](../guides/server-bugs.md#known-defects) on all versions, and have not been confirmed on ordinary processes.
+
+- **A failover that never ends.** While the promoted replica is down, the leader does not apply \`failover-timeout\` to the reconfiguration of the other replicas. With a single sentinel, no further failover starts. To reproduce: \`${FAULTLINE} run sentinel/random --seed 88 --no-excuses\`, with or without \`--binary\` for Redis 7.0.15.
+- **Two primaries with one epoch.** A leader that is waiting for its replicas hears of a newer failover back to the primary that it is replacing. It adopts that epoch, and then switches to its own choice under it.
 `;
 
 const TODAY: Readonly<Record<Incident['today'], string>> = {

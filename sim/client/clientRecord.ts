@@ -12,6 +12,8 @@ export const DISCONNECTED = 'disconnected';
 export class ClientRecord {
   /** Error counts, keyed by error prefix. */
   readonly errors: ErrorCounts = new ErrorCounts();
+  /** The number of its operations that got a reply without an error. */
+  answers = 0;
   private readonly pauseMicros: number;
   private outageMicros = 0;
   private lastMicros: number;
@@ -23,6 +25,7 @@ export class ClientRecord {
   }
 
   answered(at: number): void {
+    this.answers++;
     this.outageMicros += this.pauseUntil(at);
     this.lastMicros = at;
   }

@@ -29,7 +29,7 @@ import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { Serving } from '../verify/views/serving.ts';
 import type { World } from './world.ts';
 
-export const INSPECTION_CHECKS: readonly string[] = [REPLICA_DATA_CHECK, MEMBERS_CHECK, LISTS_CHECK];
+const INSPECTION_CHECKS: readonly string[] = [REPLICA_DATA_CHECK, MEMBERS_CHECK, LISTS_CHECK];
 
 /** Filled in while its script runs. */
 export interface Inspection {

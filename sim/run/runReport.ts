@@ -72,7 +72,6 @@ export const reportOf = (
   const strikes = world.plan.reports();
   const { results, ledger } = verdictsOf(world, state, answers, strikes);
   const failovers = failoversOf(world);
-  const defects = observers.defects.report();
   const verdicts = results.map((result) => verdictReport(result, scenario.expects.verdicts));
   const addresses = Object.fromEntries(
     [...world.places].flatMap(([place, name]) => (name === null ? [] : [[place, name]])),
@@ -139,12 +138,11 @@ export const reportOf = (
     nodeHistories: world.nodeLog.histories(),
     addresses,
     verdicts: measured.verdicts,
-    ...(defects.length === 0 ? {} : { defects }),
     ...(bounds.length === 0 ? {} : { bounds }),
     failures: failures.map((failure) => inWords(failure)),
     failurePhrases: failures,
     warnings: [...scenario.topology.warnings, ...neverServed(world.history)],
-    ...otherPrograms(world, apps),
+    ...optionalParts(world, apps),
     ...(sentinels.length === 0 && observers.clusterWatch.views.length === 0 ? {} : { failovers }),
     ...(sentinels.length === 0 ? {} : { sentinels: sentinels.map(sentinelReport) }),
   });
@@ -154,11 +152,12 @@ export const reportOf = (
 const primariesFollowed = ({ views, observers: { places } }: World): ReadonlyMap<string, string | null> =>
   new Map(views.map(({ name, primary }) => [name, primary === null ? null : (places.node(primary)?.name ?? primary)]));
 
-/** The reports of programs that only some runs have. */
-const otherPrograms = (
-  { reconciler, managed }: World,
+/** The parts that only some reports have. */
+const optionalParts = (
+  { reconciler, managed, observers: { defects } }: World,
   apps: readonly AppReport[],
-): Pick<RunReport, 'operator' | 'managed' | 'apps'> => ({
+): Pick<RunReport, 'operator' | 'managed' | 'apps' | 'defects'> => ({
+  ...(defects.report().length === 0 ? {} : { defects: defects.report() }),
   ...(managed === null ? {} : { managed: managed.report() }),
   ...(reconciler === null ? {} : { operator: reconciler.report() }),
   ...(apps.length === 0 ? {} : { apps }),

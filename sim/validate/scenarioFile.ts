@@ -50,6 +50,8 @@ export interface ScenarioFile {
   readonly startUnixSeconds?: number;
   /** 'spread' (default) gives each cluster node's timer a random phase; 'aligned' repeats runs that were saved without this field. */
   readonly timers?: 'spread' | 'aligned';
+  /** False makes the known defects of the servers' versions fail the run (default: true). */
+  readonly excuses?: boolean;
   /** The expected results; safety invariants must hold even if they are not listed. */
   readonly expects?: Expectations;
 }
@@ -709,7 +711,7 @@ interface Client {
   /** Its zone (default: the zone of the first machine). */
   readonly zone?: string;
   /** What it does. */
-  readonly kind?: 'setAdd' | 'register' | 'reader' | 'sharedRegister' | 'queue' | 'counter' | 'lock' | 'multiKey';
+  readonly kind?: 'setAdd' | 'register' | 'reader' | 'sharedRegister' | 'queue' | 'counter' | 'lock' | 'multiKey' | 'commands';
   /** The request rate; in a closed loop, the maximum rate. */
   readonly operationsPerSecond?: number;
   /** The server to connect to; its name is resolved on each connection. */
@@ -736,6 +738,8 @@ interface Client {
   readonly loop?: 'open' | 'closed';
   /** In a closed loop, the delay between a reply and the next operation. */
   readonly thinkMs?: number;
+  /** What it chooses from, such as `HSET <hash> <member> <value>`: `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, any other `<name>` becomes a key, and ` ; ` joins commands that are sent together. */
+  readonly commands?: readonly string[];
   /** The client's role in its queue. */
   readonly queue?: Queue;
   /** How long locks are held (default: 2 s of a 5 s lease). */
@@ -790,6 +794,8 @@ interface Wait {
   readonly replicas: number;
   /** How long the server waits for them; 0 waits forever. */
   readonly timeoutMs: number;
+  /** Send WAITAOF instead, for the AOFs of the primary and of those replicas (Redis 7.2 and later). */
+  readonly onDisk?: boolean;
 }
 
 /** The client's role in its queue. */
@@ -922,8 +928,12 @@ interface AtMicros {
 
 /** A random plan, generated from each seed. */
 interface Chaos {
-  /** The generator. */
-  readonly generate: 'chaos';
+  /** `chaos` draws the plan; `random` also draws the deployment, its settings and the clients. */
+  readonly generate: 'chaos' | 'random';
+  /** For `random`: servers start as the first, and may be upgraded to the others. */
+  readonly versions?: readonly ('redis-6.2' | 'redis-7.0' | 'redis-7.2' | 'redis-7.4' | 'redis-8.2' | 'redis-8.8' | 'valkey-8' | 'valkey-8.1' | 'valkey-9')[];
+  /** For `random`: further commands for its clients, written as a client's `commands`. */
+  readonly commands?: readonly string[];
   /** The kinds to choose from (default: all that apply to this deployment). */
   readonly kinds?: readonly ('power' | 'kill' | 'pause' | 'slow' | 'recreate' | 'newAddress' | 'partition' | 'clog' | 'lossy' | 'bandwidth' | 'reset' | 'clockJump' | 'drift' | 'silentNames' | 'slowNames' | 'wrongName' | 'slowDisk' | 'stuckDisk' | 'fullDisk' | 'ioError' | 'undoneRename' | 'lyingFsync' | 'tornWrites' | 'bitRot' | 'save' | 'rewrite' | 'setting' | 'sentinelFailover' | 'clusterFailover' | 'failover' | 'promote' | 'follow' | 'stop' | 'repair' | 'partitionWhileSyncing' | 'powerInFailover' | 'pauseLeader' | 'clockJumpOnVoter' | 'killAtSave' | 'twoAtOnce' | 'faultInHealing')[];
   /** The maximum number of steps in a plan (default: 14). */

@@ -54,12 +54,19 @@ export const randomScenario = (
   const draws = streams.named('random/focus');
   const firstMs = FIRST_MS[deployment];
   const lastMs = firstMs + draws.pick(WINDOWS_MS);
+  const durationMs = lastMs + draws.pick(TAILS_MS);
   const commands = generator.commands ?? [];
   const scenario = {
     ...given,
     topology,
-    workload: drawWorkload(streams.named('random/workload'), topology, { versions, firstMs, lastMs, commands }),
-    durationMs: lastMs + draws.pick(TAILS_MS),
+    workload: drawWorkload(streams.named('random/workload'), topology, {
+      versions,
+      firstMs,
+      lastMs,
+      durationMs,
+      commands,
+    }),
+    durationMs,
     settlingMs: recoveryMsOf(topology) + QUIET_MS,
   };
   const whole = groundOf(scenario, streams.named('plan/damage'));

@@ -16,6 +16,7 @@ import { FOCUS_TAG, SERVICE } from './deployments.ts';
 const BLOCKED_MS_MAX = 3000;
 
 export interface WorkloadNeeds extends Pick<Ground, 'firstMs' | 'lastMs'> {
+  readonly durationMs: number;
   readonly versions: readonly VersionName[];
   /** Further commands, which every run sends. */
   readonly commands: readonly string[];
@@ -70,7 +71,9 @@ export const drawWorkload = (draws: RandomStream, topology: Topology, needs: Wor
     ...[...ledgerWork(draws, topology, needs), ...commandWork(draws, deployment === 'cluster', needs)].map((work) =>
       idleMs === null ? work : { ...work, untilMs: idleMs },
     ),
-    ...(idleMs === null ? [] : [{ kind: 'setAdd', hashTag: FOCUS_TAG, fromMs: resumesMs } as const]),
+    ...(idleMs === null || resumesMs >= needs.durationMs
+      ? []
+      : [{ kind: 'setAdd', hashTag: FOCUS_TAG, fromMs: resumesMs } as const]),
   ];
   const probes =
     deployment === 'cluster'

@@ -8,7 +8,7 @@ import { type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 
-type Requests = Pick<History, 'operations' | 'reads' | 'calls' | 'finalReads'>;
+type Requests = Pick<History, 'operations' | 'reads' | 'calls' | 'finalReads' | 'clients'>;
 
 interface Asked {
   readonly client: string;
@@ -35,6 +35,9 @@ export const clientsServed = (
   const kinds = requestsOf(history);
   const asked = kinds.reduce((sum, each) => sum + each.length, 0);
   if (asked === 0) {
+    // Clients of the kind `commands` record no requests.
+    const answers = [...history.clients.values()].reduce((sum, record) => sum + record.answers, 0);
+    if (answers > 0 && !probed) return resultOf('holds', phrase('service.served'), answers);
     return probed
       ? resultOf('holds', phrase('service.probesAlone'), 1)
       : resultOf('violated', why() ?? phrase('service.nobodyAsked'));

@@ -6,8 +6,20 @@
  * Source: the pull requests, and the first tags that contain them.
  */
 import type { SimProcess, Software } from '../../machine/simProcess.ts';
-import type { ExcusedDefect } from '../../report.ts';
 import { type Phrase, inWords, phrase, type PhraseCode, type Wording, allOf } from '../../text/phrase.ts';
+
+/** A known defect of the server's version that the run has met, and that did not fail it. */
+export interface ExcusedDefect {
+  /** The upstream pull request that fixes it, such as `valkey#782`. `null` if no report of it is known. */
+  readonly issue: string | null;
+  readonly url: string | null;
+  /** The servers involved whose version has it. */
+  readonly nodes: readonly string[];
+  /** What the defect does. */
+  readonly detail: string;
+  /** `detail` in localisable form. */
+  readonly phrase: Phrase;
+}
 
 interface Defect {
   /** The pull request that fixes it. Null: no report was found, and docs/reference/incidents.md describes it. */

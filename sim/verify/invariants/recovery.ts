@@ -77,13 +77,17 @@ export class SyncsEnd implements Check {
   private readonly boundMs: number;
   /** When each replica began a transfer or continued its stream, in microseconds. */
   private readonly syncs: Map<NodeView, number[]> = new Map();
+  private readonly transferring: Set<NodeView> = new Set();
 
   constructor(boundMs: number) {
     this.boundMs = boundMs;
   }
 
   note(view: NodeView, note: Note): void {
-    if (note.kind !== 'sync' || (note.state !== 'transfer' && note.detail !== 'partial resync')) return;
+    if (note.kind !== 'sync') return;
+    const wasTransferring = this.transferring.delete(view);
+    if (note.state === 'transfer') this.transferring.add(view);
+    else if (note.state !== 'connected' || wasTransferring) return;
     const times = this.syncs.get(view) ?? [];
     times.push(view.process.kernel.now);
     this.syncs.set(view, times);

@@ -16,8 +16,8 @@ import { directiveOf } from '../../topology/topology.ts';
 import { Violations } from '../check.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 
-export const CRASH_CHECK = 'no-crash';
-export const FILES_CHECK = 'loads-own-files';
+const CRASH_CHECK = 'no-crash';
+const FILES_CHECK = 'loads-own-files';
 
 /** A shell gives this status plus the number of the signal. */
 const SIGNALLED = 128;

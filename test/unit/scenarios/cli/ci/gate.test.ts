@@ -7,6 +7,7 @@ import type { Gate, GateRules } from '../../../../../scenarios/cli/ci/gate.ts';
 import { gateText } from '../../../../../scenarios/cli/ci/gateText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { applySize } from '../../../../../sim/importers/deployment/applySize.ts';
+import { phrase } from '../../../../../sim/text/phrase.ts';
 import type { WrittenSize } from '../../../../../sim/topology/sizeFields.ts';
 import { type Harm, type Made, baselineOf, finding, jsonOf, judged, row, topologyOf } from './handBuilt.ts';
 
@@ -260,4 +261,29 @@ test('a baseline of another declared size is compared, with a warning', () => {
     expect(gapsOf(against(then, at(small)))).toEqual({ size: [] });
   expect(gapsOf(against(at(small), at({ ...small, speeds: { disk: '50MB/s' } })))).toEqual({ size: ['disk'] });
   expect(against(at(small), { rows: [row('main/kill', { down: 'never' })] }).ok).toBe(false);
+});
+
+describe('a baseline of 0.9.0', () => {
+  const text = readFileSync(new URL('../../../../compat/v4/baselines/project.json', import.meta.url), 'utf8');
+  const baseline = parseBaseline('project.json', text, topologyOf());
+  const [own] = baseline.report.faults;
+  const violating = (check: string): Made => {
+    const problem = phrase('failure.ofSeed', { seed: 1, failure: phrase('failure.violated', { check, detail: 'x' }) });
+    const more = { problems: ['x'], problemPhrases: [problem] };
+    return { rows: [row('primary/kill', {}, own), row('primary/power', {}, more)] };
+  };
+
+  test('does not fail for an invariant that it did not check', () => {
+    const { gate } = judged(violating('no-crash'), { baseline });
+    expect(gate.reasons).toEqual([]);
+    expect(gapsOf(gate)).toMatchObject({ invariants: ['primary/power'] });
+    expect(judged(violating('ledger-no-bugs'), { baseline }).gate.ok).toBe(false);
+  });
+
+  test('does not fail for a finding that it did not have', () => {
+    const made = { rows: [row('primary/kill', {}, own)], findings: [finding('added-later', 'critical')] };
+    const { gate } = judged(made, { baseline, failOn: 'high' });
+    expect(gate.reasons).toEqual([]);
+    expect(gapsOf(gate)).toMatchObject({ findings: ['added-later'] });
+  });
 });

@@ -1,0 +1,42 @@
+/** Bugs that Redis and Valkey have fixed: each fails a run on a release that has it, and passes on one that does not. */
+import { existsSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { runScenario } from '../../scenarios/api/runScenario.ts';
+import { readScenario } from '../../scenarios/authoring/resolve.ts';
+import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { requireVersions, serverOf } from '../support/versionPrograms.ts';
+
+const OLD = 'build/servers/redis-7.0.0/bin/redis-server';
+
+const run = (name: string, seed: number, binary: string, excuses = false) => {
+  const text = readFileSync(new URL(`cases/${name}.json`, import.meta.url), 'utf8');
+  return runScenario({ ...readScenario(JSON.parse(text), name, noOtherFiles), excuses }, seed, { binary });
+};
+
+requireVersions(() => {
+  test.each([
+    ['lost-slot-digest', 1, 'redis-7.0', 'redis-7.2', 'redis#11084', /^replica-data-matches: .*n4 has the key \{3\}k/],
+    ['votes-reused', 2, 'redis-7.2', 'valkey-9', 'valkey#782', /^elected-by-majority: .*took over again/],
+    ['replica-missed-epoch', 1, 'redis-7.2', 'valkey-9', 'valkey#2178', /^service-restored: violated/],
+  ] as const)(
+    '%s is excused only where it is known, and only if excuses are on',
+    (name, seed, bad, good, issue, failure) => {
+      const unexcused = run(name, seed, serverOf(bad));
+      expect(unexcused.failures).toContainEqual(expect.stringMatching(failure));
+      expect(unexcused.defects).toBeUndefined();
+      expect(run(name, seed, serverOf(bad), true).defects?.map((defect) => defect.issue)).toEqual([issue]);
+      expect(run(name, seed, serverOf(good)).failures).toEqual([]);
+    },
+  );
+
+  test.for([
+    ['expired-key-in-migration', 1, /^no-crash: .*n1 crashed at 7.* s: .*also_propagate/],
+    ['takeover-after-restart', 1, /^one-owner-per-slot-and-epoch/],
+    ['old-aof-not-synced', 2, /^ledger-no-bugs/],
+    ['primary-name-unresolved', 1, /fix-slave-config/],
+  ] as const)('%s fails on Redis 7.0.0 only', ([name, seed, failure], context) => {
+    context.skip(!existsSync(OLD), `needs ${OLD}; run .ci/install`);
+    expect(run(name, seed, OLD).failures).toContainEqual(expect.stringMatching(failure));
+    expect(run(name, seed, serverOf('redis-7.0')).failures).toEqual([]);
+  });
+});

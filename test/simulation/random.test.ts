@@ -1,0 +1,151 @@
+/** The scenarios that draw their deployment, and the checks that they add, each shown to fail. */
+import { describe, expect, test } from 'vitest';
+import { findScenario, readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
+import { topologyOf } from '../../scenarios/authoring/topologies.ts';
+import { shrink } from '../../sim/explore/shrink.ts';
+import { expandScenario } from '../../sim/fault/expandPlan.ts';
+import type { RunReport } from '../../sim/report.ts';
+import { runScenario } from '../../sim/run/run.ts';
+import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import { hasDefect } from '../../sim/verify/excuses/defects.ts';
+import { shareOf } from '../support/shares.ts';
+
+const NAMES = ['replication/random', 'persistence/random', 'sentinel/random', 'cluster/random'];
+const SEEDS = Array.from({ length: 120 }, (_, index) => index + 1);
+const named = (name: string): ResolvedScenario => findScenario(name) as ResolvedScenario;
+
+describe.each(NAMES)('%s', (name) => {
+  test.each(shareOf(SEEDS, 6))('raises no alarm with seed %i', (seed) =>
+    expect(runScenario(named(name), seed).failures).toEqual([]),
+  );
+
+  test('draws many deployments, and each can be saved and read again', () => {
+    const drawn = SEEDS.map((seed) => expandScenario(named(name), seed));
+    for (const scenario of drawn) {
+      const { plan, workload } = readSavedRun(
+        JSON.parse(savedRunText(saveRun(scenario, 1, ''))),
+        'saved.json',
+      ).scenario;
+      expect({ plan, workload }).toEqual({ plan: scenario.plan, workload: scenario.workload });
+    }
+    expect(new Set(drawn.map(({ topology }) => topology.processes.length)).size).toBeGreaterThan(2);
+    expect(new Set(drawn.map(({ topology }) => JSON.stringify(topology))).size).toBe(SEEDS.length);
+  });
+});
+
+test('upgrades are drawn only if several versions are given', () => {
+  const upgrades = (scenario: ResolvedScenario) =>
+    SEEDS.flatMap((seed) => expandScenario(scenario, seed).plan).filter((entry) => entry.do === 'upgrade');
+  const scenario = named('replication/random');
+  expect(upgrades(scenario)).toEqual([]);
+  const steps = upgrades({ ...scenario, plan: { generate: 'random', versions: ['redis-7.0', 'redis-7.2'] } });
+  expect(new Set(steps.map((step) => step.with?.['to']))).toEqual(new Set(['redis-7.2']));
+});
+
+const CLIENT = { name: 'C1', zone: 'zone-a', operationsPerSecond: 10, timeoutMs: 2000, server: 'n1:6379' } as const;
+
+const pair = (client: Partial<ClientSpec>, directives: string[][] = [], plan: PlanEntry[] = []): ResolvedScenario => {
+  const own = [['repl-diskless-sync-delay', '0'], ...directives];
+  const topology = topologyOf('pair', [
+    { name: 'n1', directives: own },
+    { name: 'n2', follows: 'n1', directives: own },
+  ]);
+  return {
+    name: 'pair',
+    teaches: '',
+    topology: {
+      ...topology,
+      processes: topology.processes.map((process) => ({ ...process, version: 'redis-7.2', restart: 'always' })),
+    },
+    workload: { clients: [{ ...CLIENT, kind: 'setAdd', ...client } as ClientSpec], probes: [] },
+    plan,
+    durationMs: 6000,
+    settlingMs: 3000,
+    expects: { verdicts: { 'replica-data-matches': 'holds' } },
+  };
+};
+
+const verdictOf = ({ verdicts }: RunReport, name: string) => verdicts.find((one) => one.name === name);
+
+describe('a check fails', () => {
+  test('replica-data-matches, if a write is not replicated', () => {
+    expect(verdictOf(runScenario(pair({}), 1), 'replica-data-matches')).toMatchObject({
+      verdict: 'holds',
+      comparisons: 1,
+    });
+    expect(verdictOf(runScenario(pair({}), 1, { bugs: ['writeNotPropagated'] }), 'replica-data-matches')).toMatchObject(
+      { verdict: 'violated', detail: 'the value of set:C1 differs between n2 and its primary n1' },
+    );
+  });
+
+  test('waitaof-is-durable, if syncs do nothing', () => {
+    const scenario = pair(
+      { loop: 'closed', wait: { replicas: 1, timeoutMs: 1500, onDisk: true } },
+      [['appendonly', 'yes']],
+      [{ when: { atMs: 5000 }, do: 'power', target: 'n1', forMs: 500 }],
+    );
+    const verdicts = (bugs: string[]) =>
+      [1, 2, 3, 4].map((seed) => verdictOf(runScenario(scenario, seed, { bugs }), 'waitaof-is-durable')?.verdict);
+    expect(verdicts([])).toEqual(['holds', 'holds', 'holds', 'holds']);
+    expect(verdicts(['syncLost'])).toContain('violated');
+  });
+
+  test('syncs-end, if an idle link times out again and again', () => {
+    const verdict = (seconds: string) => {
+      const scenario = pair({}, [
+        ['repl-timeout', '3'],
+        ['repl-ping-replica-period', seconds],
+      ]);
+      const report = runScenario({ ...scenario, settlingMs: 50_000, expects: { verdicts: { 'syncs-end': 'any' } } }, 1);
+      return verdictOf(report, 'syncs-end')?.verdict;
+    };
+    expect([verdict('1'), verdict('60')]).toEqual(['holds', 'violated']);
+  });
+
+  test('recovers-in-time, if writes stay paused beyond the bound', () => {
+    const verdict = (ms: string) => {
+      const pause = {
+        when: { atMs: 5000 },
+        do: 'command',
+        target: 'n1',
+        with: { argv: ['CLIENT', 'PAUSE', ms, 'WRITE'] },
+      };
+      const scenario = pair({}, [['repl-timeout', '15']], [pause]);
+      const workload = { ...scenario.workload, probes: [{ name: 'P1', zone: 'zone-a', server: CLIENT.server }] };
+      const expects = { verdicts: { 'recovers-in-time': 'any' } } as const;
+      return verdictOf(runScenario({ ...scenario, workload, settlingMs: 50_000, expects }, 1), 'recovers-in-time')
+        ?.verdict;
+    };
+    expect([verdict('5000'), verdict('40000')]).toEqual(['holds', 'violated']);
+  });
+});
+
+test('a known defect is excused and listed; without excuses it fails, and shrinks to its commands', () => {
+  const needed = [
+    'XGROUP CREATE <stream> g 0 MKSTREAM',
+    'XADD <stream> * field <value>',
+    'XREADGROUP GROUP g <member> STREAMS <stream> >',
+  ];
+  const commands = ['SET <string> <value>', ...needed, 'MULTI ; INCR <counter> ; EXEC'];
+  const scenario = pair({ kind: 'commands', commands, keys: 1 }, [['rdbcompression', 'no']]);
+  const excused = runScenario(scenario, 1);
+  expect(excused.failures).toEqual([]);
+  expect(excused.defects).toMatchObject([{ issue: 'redis#12898', url: 'https://github.com/redis/redis/pull/12898' }]);
+  const shrunk = shrink({ ...scenario, excuses: false }, 1, null, (smaller, seed) => runScenario(smaller, seed));
+  expect(shrunk.check).toBe('replica-data-matches');
+  expect(shrunk.scenario.workload.clients[0]?.commands).toEqual(needed);
+  expect(JSON.stringify(shrunk.scenario.topology)).not.toContain('rdbcompression');
+});
+
+test.each([
+  ['lostSlotKept', 'redis', '7.0.15', true],
+  ['lostSlotKept', 'redis', '7.2.0', false],
+  ['lostSlotKept', 'valkey', '8.0.1', false],
+  ['votesReused', 'redis', '8.8.0', true],
+  ['votesReused', 'valkey', '7.2.8', true],
+  ['votesReused', 'valkey', '255.255.255', false],
+  ['oldAddress', 'valkey', '7.2.6', true],
+  ['oldAddress', 'valkey', '7.2.7', false],
+] as const)('%s in %s %s: %s', (name, product, number, isThere) =>
+  expect(hasDefect(name, { product, number })).toBe(isThere),
+);
