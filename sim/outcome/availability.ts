@@ -258,9 +258,9 @@ const continued = (client: ClientService, zone: Placed | undefined, partitions: 
 };
 
 /** For how long a zone's probes had their writes lost; 0 if briefly. Unlike clients, they write in the recovery phase too. */
-export const probesLostMs = ({ groups }: Availability): number => {
+export const probesLostMs = ({ groups, endMs }: Availability): number => {
   const lengths = groups
     .filter(({ kind }) => kind === 'zone')
-    .map(({ discarded }) => lengthWithin(discarded, 0, Infinity));
+    .map(({ discarded }) => lengthWithin(discarded, 0, endMs));
   return Math.max(0, ...lengths.filter((ms) => ms >= LATE_MS));
 };

@@ -119,6 +119,7 @@ export const witnessOf = (ended: Ended): Witness => {
       // An application's command may have had nothing to write.
       return (write !== undefined || operation.kind !== 'command') && isGivenUp(ended, write, atMs);
     },
-    isProbeDiscarded: (probe, value, atMs) => isGivenUp(ended, world.probeWrites.find(probe, value), atMs),
+    isProbeDiscarded: (probe, value, atMs) =>
+      probe.spec.leavesNoKey !== true && isGivenUp(ended, world.probeWrites.find(probe, value), atMs),
   };
 };

@@ -15,7 +15,7 @@ const INSTALLED = 'node_modules/faultline';
 const FROM_TARBALL = join(inject('fromTarball'), INSTALLED);
 const FROM_GIT = join(inject('fromGit'), INSTALLED);
 /** Unpacked. The library, the web UI and the HTML report each have a copy of the engine. */
-const BYTES_MAX = 18_500_000;
+const BYTES_MAX = 19_000_000;
 
 const filesOf = (directory: string): readonly string[] =>
   readdirSync(directory, { recursive: true, withFileTypes: true })

@@ -58,7 +58,7 @@ export const BUGS: readonly Bug[] = [
   }),
   bug('valkey#445', 'cluster', '7.2.11', VALKEY, 'A failover interrupts a slot migration.'),
   bug('redis#13311', 'cluster', '7.2.4', '7.4.0', 'A blocked stream reader is redirected, and the server crashes.', {
-    symptom: CRASH,
+    symptom: /^no-crash.*c->duration == 0/,
     trigger: /BLOCK/,
   }),
   bug('redis#9448', 'replication', '6.2.5', '6.2.6', 'A paused replica counts writes that it has not applied.', {

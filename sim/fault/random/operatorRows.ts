@@ -16,7 +16,7 @@ import {
   timeIn,
 } from '../generate/ground.ts';
 import { isAvailable, oneIn } from './choices.ts';
-import { FOCUS_SLOT, FOCUS_TAG } from './deployments.ts';
+import { FOCUS_SLOT } from './deployments.ts';
 import { SETTINGS } from './settings.ts';
 
 const STEP_MS = CHAOS_BOUNDS.gapMsMin;
@@ -81,10 +81,9 @@ const serverRows = (versions: readonly VersionName[]): readonly ChaosRow[] => [
     (shape) => hasReplicas(shape) && !isCluster(shape),
     (at, draws, { nodes }) => {
       const target = draws.pick(nodes.slice(1));
-      const key = `local:{${FOCUS_TAG}}`;
       return [
         command(at, target, 'CONFIG', 'SET', 'replica-read-only', 'no'),
-        command(at + STEP_MS, target, 'SET', key, 'value', ...draws.pick([[], ['PX', '500'], ['EX', '3']])),
+        command(at + STEP_MS, target, 'SET', 'local', 'value', ...draws.pick([[], ['PX', '500'], ['EX', '3']])),
         command(at + 2 * STEP_MS, target, 'CONFIG', 'SET', 'replica-read-only', 'yes'),
       ];
     },

@@ -34,8 +34,12 @@ const DAMAGES: Readonly<Record<string, Damage>> = {
   worst: { isSkewed: true, lacksNodes: true, isCut: true, lacksConfiguration: true },
 };
 
-/** One binary cannot run an upgrade, nor a directive that only the engine has. */
+/**
+ * One binary cannot run an upgrade, nor a directive that only the engine has. The judge knows one fixed deployment, so
+ * scenarios that draw theirs are left out.
+ */
 const isRunnable = (scenario: ResolvedScenario): boolean =>
+  !scenario.name.endsWith('/random') &&
   unsupportedIn(expandScenario(scenario, 1)) === null &&
   !/"upgrade"|end-overtaken-failovers/.test(JSON.stringify(scenario));
 

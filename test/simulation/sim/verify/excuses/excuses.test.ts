@@ -6,6 +6,7 @@ import { sentinelChaos } from '../../../../../scenarios/catalog/sentinel/chaos.t
 import { clusterChaos } from '../../../../../scenarios/catalog/cluster/chaos.ts';
 import type { PlanEntry, RunReport, Scenario, Topology, VerdictReport } from '../../../../../sim/index.ts';
 import type { FinalState } from '../../../../../sim/verify/check.ts';
+import { Defects } from '../../../../../sim/verify/excuses/defects.ts';
 import { sentinelExcuse } from '../../../../../sim/verify/excuses/sentinelExcuse.ts';
 import { SentinelView } from '../../../../../sim/verify/views/sentinelView.ts';
 import type { StalledWorld } from '../../../../../sim/verify/excuses/stalledWorld.ts';
@@ -205,14 +206,23 @@ describe('sentinels that disagree', () => {
     const sentinels = beliefs.map(([primary, configEpoch], index) => {
       const state = isLastDead && index === beliefs.length - 1 ? 'dead' : 'running';
       const view = new SentinelView(
-        { name: `s${index + 1}`, state, kernel: { now: 0 } } as unknown as SimProcess,
+        {
+          name: `s${index + 1}`,
+          state,
+          kernel: { now: 0 },
+          software: { product: 'redis', number: '7.0.15' },
+        } as unknown as SimProcess,
         26379,
       );
       view.note({ kind: 'belief', name: bytes('mymain'), primary: bytes(primary) });
       view.note({ kind: 'epoch', name: bytes('mymain'), current: epoch(configEpoch), config: epoch(configEpoch) });
       return view;
     });
-    const excuse = sentinelExcuse('sentinels-agree', {} as StalledWorld, { sentinels } as unknown as FinalState);
+    const excuse = sentinelExcuse(
+      'sentinels-agree',
+      { defects: new Defects(true) } as StalledWorld,
+      { sentinels } as unknown as FinalState,
+    );
     return excuse === null ? null : inWords(excuse);
   };
 
@@ -226,7 +236,7 @@ describe('sentinels that disagree', () => {
         ['b:1', 2],
       ]),
     ).toBe(
-      's1 sees a:1 as the primary of mymain and s3 sees b:1, both with config epoch 2: hello messages cannot resolve the tie',
+      's1 sees a:1 as the primary of mymain and s3 sees b:1, both with config epoch 2: hello messages cannot resolve the tie; this is a known defect (no upstream report): a leader that hears of a newer failover can finish its own under that epoch',
     );
   });
 
