@@ -88,6 +88,11 @@ export class Disk {
     this.hash = hashText(name);
   }
 
+  /** Whether a fault may have changed what is in its files. */
+  get isDamaged(): boolean {
+    return Object.values(this.trouble).includes(true);
+  }
+
   /** Returns the data directory with the given name, creating it on first use. */
   directory(name: string): DataDirectory {
     let directory = this.directories.get(name);

@@ -238,9 +238,11 @@ class Work implements Shrinking {
     return (
       // Only replicas that are in step are compared.
       this.target.check === REPLICA_DATA_CHECK ||
-      this.outcome.report?.verdicts.some(
-        ({ name, verdict, event }) => name === this.target.check && verdict === 'violated' && event !== undefined,
-      ) === true
+      // A claim has an event, but needs time to spread.
+      (this.target.check !== 'newest-claim-stays' &&
+        this.outcome.report?.verdicts.some(
+          ({ name, verdict, event }) => name === this.target.check && verdict === 'violated' && event !== undefined,
+        ) === true)
     );
   }
 

@@ -126,6 +126,8 @@ export class SimProcess {
   readonly erasures: number[] = [];
   /** The times at which its start script removed a snapshot or an AOF. */
   readonly removals: number[] = [];
+  /** When a start first left its AOF inside a transaction, if that is an excused defect of its version. */
+  transactionOpenSince: number | null = null;
   /** Whether its pod's init container has yet to finish, so that it is neither probed nor ready. */
   isInInit = false;
   /** The start script of its last start, or `null` if it has none. */

@@ -18,6 +18,7 @@ import { EverysecWindow } from '../verify/invariants/everysecWindow.ts';
 import { HistoryPrefix } from '../verify/invariants/historyPrefix.ts';
 import { LoadsOwnPrefix } from '../verify/invariants/loadsOwnPrefix.ts';
 import { directiveOf } from '../topology/topology.ts';
+import { leavesTransactionOpen } from '../verify/watch/openTransaction.ts';
 import { ServerExits } from '../verify/watch/serverExits.ts';
 import { Ledger } from '../verify/ledger/ledger.ts';
 import type { Statements } from '../verify/statements.ts';
@@ -304,6 +305,12 @@ export class Observers {
     view.ended();
     this.clusterWatch.ended(view);
     for (const check of this.checks) check.ended?.(view, end);
+  }
+
+  logged(process: SimProcess, message: string): void {
+    this.exits.logged(process, message);
+    if (leavesTransactionOpen(process, message) && this.defects.excuses('openTransaction', process))
+      process.transactionOpenSince ??= process.kernel.now;
   }
 
   /** The faults since `invokedAt` that could have stopped the client's request or its answer. */

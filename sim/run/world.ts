@@ -400,7 +400,7 @@ export class World {
     process.onLog = (message, line) => {
       for (const one of own) if (message.includes(one.text)) this.logged.set(one, (this.logged.get(one) ?? 0) + 1);
       if (view === undefined) return;
-      this.observers.exits.logged(process, message);
+      this.observers.logged(process, message);
       onServerLine?.(process.name, line('role' in view ? (view.role === 'replica' ? 'S' : 'M') : 'X'));
     };
   }

@@ -31,6 +31,7 @@ const ON_DISK: Readonly<Partial<Record<LossRule, Symptom['is']>>> = {
   'rule.diskLied': 'forgotten',
   'rule.diskDamaged': 'damaged',
   'rule.saveUndone': 'damaged',
+  'rule.openTransaction': 'damaged',
   'rule.writeFailed': 'unwritten',
   'rule.syncFailed': 'unwritten',
   'rule.everysecKill': 'unwritten',

@@ -34,6 +34,8 @@ export const EXCUSES = {
     '{node} took over with votes from the outdated epoch {epoch}, so the other nodes still assign the slots to {owner}: {why}',
   'stall.dividedEpoch':
     '{first} sees {firstPrimary} as the primary of {name} and {second} sees {secondPrimary}, both with config epoch {epoch}: hello messages cannot resolve the tie',
+  'stall.pointed': 'since the change of DNS at {at} s, clients connect to {node}, which is a replica',
+  'stall.leftMigrating': 'the move of slots that began at {at} s failed, and left a slot open',
   'stall.isReplica': '{node} is a replica, but the sentinels report it as the primary',
   'stall.fewSentinels':
     '{left} of {all,} {all|sentinel|sentinels} can vote, but {needed} {needed|is|are} required: {why}',
@@ -60,6 +62,8 @@ export const EXCUSES = {
     'a time to live is replicated as a duration, so the key expires later on a replica that gets it late',
   'defect.renameNotSynced':
     'the directory is not synced after a save, so a power loss can bring back the previous file',
+  'defect.openTransaction':
+    'an AOF that is cut off inside a transaction stays inside it, so the next start discards all later writes',
   'defect.lostSlotKept':
     'a primary deletes the keys of a slot that it has lost, but its replicas and its AOF keep them',
   'defect.entriesRead': 'XREADGROUP does not replicate the entries-read counter of the group',

@@ -87,7 +87,8 @@ export const LOSS_RULES = {
   'rule.aofStopped':
     'the AOF was stopped, by CONFIG SET or until its rewrite after a full sync, so the disk still had the old file',
   'rule.saveUndone':
-    'the power loss brought back the older snapshot: Redis 6.2 does not sync its directory after it renames a new one',
+    'the power loss brought back the older file: the directory had not been synced since the new one was renamed',
+  'rule.openTransaction': 'an earlier start had left the AOF inside a transaction, so this one discarded what followed',
   'rule.diskLied': 'the disk reported an fsync that it did not perform',
   'rule.syncFailed': 'the kernel drops the pages of a failed fsync, and no later fsync covers them',
   'rule.diskDamaged': 'the disk corrupted the file',

@@ -152,7 +152,7 @@ const GENERATOR: ObjectField = object<PlanGenerator>(
       ...text('a fault or an action', CHAOS_KINDS),
       isLookedUp: true,
     }),
-    entriesMax: whole('entries', 'the maximum number of steps in a plan (default: 14)', {
+    entriesMax: whole('entries', 'the maximum number of steps in a plan (default: 14, and 20 for `random`)', {
       max: CHAOS_BOUNDS.entriesMax,
     }),
   },

@@ -160,7 +160,7 @@ const differences = (): void => {
 
   test('the writes of a save that a power loss undoes are explained', () => {
     const plan = [undone('n1'), command(at(2000), 'n1', 'SAVE'), power(at(3000), 'n1', 500), start(at(4000), 'n1')];
-    const causes = (report: RunReport) => JSON.stringify(report).includes('brought back the older snapshot');
+    const causes = (report: RunReport) => JSON.stringify(report).includes('brought back the older file');
     const more = { workload: threeClients('n1:6379'), durationMs: 6000 };
     expect(onBoth(topologyOf('one', [{ name: 'n1' }]), ['redis-6.2'], plan, causes, more)).toEqual([true, true]);
   });

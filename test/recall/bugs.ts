@@ -80,7 +80,7 @@ export const BUGS: readonly Bug[] = [
     trigger: /known-slave/,
   }),
   bug('redis#10197', 'sentinel', '6.2.6', '7.0.0', 'Sentinels in containers split the vote again and again.', {
-    symptom: /recovers-in-time|service-restored/,
+    symptom: /^stall-is-excusable[^(]*\((?:recovers-in-time|service-restored)/,
     trigger: /"isContainer":true/,
   }),
   bug('redis#11004', 'persistence', '7.0.0', '7.0.10', 'The old AOF is not synced when a rewrite starts.', {
@@ -88,10 +88,7 @@ export const BUGS: readonly Bug[] = [
     trigger: /"power"/,
     stillIn: 'redis-7.0.4',
   }),
-  bug('redis#10737', 'persistence', '7.0.0', '7.0.4', 'A power loss undoes the rename of a manifest or snapshot.', {
-    symptom: /^(?:ledger-no-bugs|always-no-loss|loads-own-files)/,
-    trigger: /"power"/,
-  }),
+  bug('redis#10737', 'persistence', '7.0.0', '7.0.4', 'A power loss undoes the rename of a manifest or snapshot.'),
   bug('redis#11973', 'persistence', '7.0.10', '7.0.11', 'Writes before an idle period are never synced.', {
     symptom: /^everysec-window/,
   }),

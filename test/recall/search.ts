@@ -41,10 +41,12 @@ const fails = (path: string, scenario: ExpandedScenario, seed: number): boolean 
 
 const isBug = (bug: Bug, scenario: ExpandedScenario, seed: number, pathOf: PathOf): boolean =>
   bug.trigger?.test(JSON.stringify(scenario)) !== false &&
-  (bug.symptom !== undefined ||
-    runOn(pathOf(bug.affected), { ...scenario, excuses: true }, seed).defects?.some(
-      ({ issue }) => issue === bug.issue,
-    ) === true) &&
+  // A bug without an excuse must not be another known defect.
+  (bug.symptom === undefined
+    ? runOn(pathOf(bug.affected), { ...scenario, excuses: true }, seed).defects?.some(
+        ({ issue }) => issue === bug.issue,
+      ) === true
+    : fails(pathOf(bug.affected), scenario, seed)) &&
   !fails(pathOf(bug.fixed), scenario, seed) &&
   (bug.stillIn === undefined || fails(pathOf(bug.stillIn), scenario, seed));
 

@@ -92,8 +92,8 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'rule.noSync': 'appendfsync no: 커널이 30~35초 뒤에 알아서 디스크에 씀',
   'rule.syncSuspended': 'no-appendfsync-on-rewrite: 자식 프로세스가 쓰는 동안에는 동기화하지 않음',
   'rule.aofStopped': 'CONFIG SET 때문에, 또는 전체 동기화 뒤 다시 쓸 때까지 AOF가 멈춰 디스크에는 이전 파일이 있었음',
-  'rule.saveUndone':
-    '정전으로 이전 스냅샷이 되돌아옴: Redis 6.2는 새 스냅샷의 이름을 바꾼 뒤 디렉터리를 동기화하지 않음',
+  'rule.saveUndone': '정전으로 이전 파일이 되돌아옴: 새 파일의 이름을 바꾼 뒤 디렉터리가 아직 동기화되지 않았음',
+  'rule.openTransaction': '이전 시작에서 AOF가 트랜잭션 도중에 끝난 채로 남아, 이번 시작에서 그 뒤의 내용이 버려짐',
   'rule.diskLied': '디스크가 하지 않은 동기화를 했다고 알렸음',
   'rule.syncFailed': '동기화가 실패했음: 커널이 그 페이지를 포기해서 이후의 동기화에도 들어가지 않음',
   'rule.diskDamaged': '디스크가 파일을 손상시킴',
@@ -479,6 +479,8 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
     '{node:이} 이미 지난 에포크 {epoch}의 표로 승격되어 다른 노드들은 여전히 {owner:을} 슬롯 소유자로 봄: {why}',
   'stall.dividedEpoch':
     '{name}의 프라이머리를 {first:은} {firstPrimary:으로}, {second:은} {secondPrimary:으로} 앎, 설정 에포크가 둘 다 {epoch:이라} 헬로 메시지로는 어느 쪽도 바뀌지 않음',
+  'stall.pointed': '{at}초에 DNS를 바꾼 뒤로 클라이언트가 복제본인 {node}에 연결함',
+  'stall.leftMigrating': '{at}초에 시작한 슬롯 이동이 실패해 슬롯이 열린 채로 남음',
   'stall.isReplica': '센티널은 {node:을} 프라이머리로 알지만 실제로는 복제본임',
   'stall.fewSentinels': '센티널 {all,}개 중 {left}개만 투표할 수 있고 {needed}개가 필요함: {why}',
   'stall.tilt': '{node:이} TILT 상태임',
@@ -499,6 +501,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   defect: '알려진 결함({issue}): {what}',
   'defect.relativeExpiry': 'TTL이 기간으로 복제되어, 늦게 받은 복제본에서는 키가 더 늦게 만료됨',
   'defect.renameNotSynced': '저장한 뒤 디렉터리를 동기화하지 않아, 정전 시 이전 파일로 돌아갈 수 있음',
+  'defect.openTransaction': '트랜잭션 도중에 잘린 AOF가 그대로 남아, 다음 시작에서 이후의 쓰기가 모두 버려짐',
   'defect.lostSlotKept': '프라이머리는 잃은 슬롯의 키를 지우지만 복제본과 AOF에는 남음',
   'defect.entriesRead': 'XREADGROUP이 그룹의 entries-read 카운터를 복제하지 않음',
   'defect.migrationForgotten': '복제본이 슬롯 마이그레이션을 알지 못해 페일오버가 나면 중단됨',

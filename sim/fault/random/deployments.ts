@@ -136,7 +136,10 @@ const slotsOfShards = (shards: number, ownsFew: boolean): readonly ClusterPart[]
 
 const drawCluster = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
   const shards = slotsOfShards(draws.pick([3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 6, 7]), oneIn(draws, 5));
-  const [own, others] = [draws.pick([0, 1, 1, 1, 1, 2, 2, 3]), draws.pick([0, 0, 0, 1, 1, 2])];
+  const [own, others] = [
+    draws.pick([0, 1, 1, 1, 1, 2, 2, 3]),
+    draws.pick(shards.length > 4 ? [0, 0, 1] : [0, 0, 0, 1, 1, 2]),
+  ];
   const parts: ClusterPart[] = [];
   for (const [index, shard] of shards.entries()) {
     const primary = parts.push(shard) - 1;

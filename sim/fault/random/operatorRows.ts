@@ -17,20 +17,28 @@ import {
 } from '../generate/ground.ts';
 import { isAvailable, oneIn } from './choices.ts';
 import { FOCUS_SLOT } from './deployments.ts';
-import { SETTINGS } from './settings.ts';
+import { THE_OTHERS } from '../linkKinds.ts';
+import { SETTINGS, SAVE_DELAY } from './settings.ts';
 
 const STEP_MS = CHAOS_BOUNDS.gapMsMin;
+const SPARE_ADDRESSES = 200;
+/** Long enough for all nodes to hear of it. */
+const PAST_MS = 3000;
 const OWNER = `the primary of slot ${FOCUS_SLOT}`;
 const FOLLOWER = `a replica of slot ${FOCUS_SLOT}`;
 
 const always = (): boolean => true;
 const hasReplicas = ({ replicas }: Shape): boolean => replicas > 0;
+const hasAof = (shape: Shape): boolean => shape.hasAof;
 const isReplication = (shape: Shape): boolean => shape.deployment === 'replication' && hasReplicas(shape);
 const isSentinel = ({ deployment }: Shape): boolean => deployment === 'sentinel';
 const isCluster = ({ deployment }: Shape): boolean => deployment === 'cluster';
 
 const command = (at: number, target: string, ...argv: readonly CommandWord[]): PlanEntry =>
   entry(at, 'command', { target, with: { argv } });
+
+const anyMember = (draws: RandomStream, ground: Ground): string =>
+  oneIn(draws, 2) ? draws.pick(ground.nodes) : anybody(draws, ground);
 
 type Drawing = (at: number, draws: RandomStream, ground: Ground) => PlanEntry | readonly PlanEntry[];
 
@@ -40,15 +48,40 @@ const row = (name: string, fits: ChaosRow['fits'], draw: Drawing): ChaosRow => (
   draw: (draws, ground) => [draw(timeIn(draws, ground), draws, ground)].flat(),
 });
 
-const serverRows = (versions: readonly VersionName[]): readonly ChaosRow[] => [
+/** A child keeps the delay that was set when it started, so this one takes seconds and later ones do not. */
+const slowChild =
+  (name: string): Drawing =>
+  (at, draws, { nodes }) => {
+    const target = draws.pick([nodes[0] ?? '', ...nodes]);
+    const delay = (atMs: number, micros: string): PlanEntry =>
+      command(atMs, target, 'CONFIG', 'SET', SAVE_DELAY, micros);
+    return [
+      delay(at - STEP_MS, draws.pick(['100000', '300000'])),
+      command(at, target, name),
+      delay(at + STEP_MS, '1000'),
+    ];
+  };
+
+/** Most bugs need one of these as well, so they are as likely as the actions of one kind of deployment. */
+const BASIC_ROWS: readonly ChaosRow[] = [
   row('restart', always, (at, draws, ground) =>
-    entry(at, 'terminate', { target: anybody(draws, ground), forMs: draws.pick([100, 200, 1000, 5000]) }),
+    entry(at, 'terminate', { target: anyMember(draws, ground), forMs: draws.pick([100, 200, 1000, 5000]) }),
   ),
   row('powerCycle', always, (at, draws, ground) =>
     entry(at, 'power', { target: anyNode(draws, ground), forMs: draws.pick([500, 1000, 5000]) }),
   ),
+  row('isolate', hasReplicas, (at, draws, { nodes }) =>
+    entry(at, 'partition', {
+      forMs: draws.pick([500, 2000, 5000, 10_000]),
+      with: { groups: [[draws.pick(nodes)], [THE_OTHERS]] },
+    }),
+  ),
+];
+
+const serverRows = (versions: readonly VersionName[]): readonly ChaosRow[] => [
+  row('slowSave', always, slowChild('BGSAVE')),
   row('pauseClients', always, (at, draws, ground) =>
-    command(at, anyNode(draws, ground), 'CLIENT', 'PAUSE', String(lengthFrom(draws)), draws.pick(['WRITE', 'ALL'])),
+    command(at, draws.pick(ground.nodes), 'CLIENT', 'PAUSE', String(lengthFrom(draws)), draws.pick(['WRITE', 'ALL'])),
   ),
   row('killClients', always, (at, draws, ground) =>
     command(
@@ -66,11 +99,6 @@ const serverRows = (versions: readonly VersionName[]): readonly ChaosRow[] => [
     const back = command(at + lengthFrom(draws), target, 'CONFIG', 'SET', 'appendonly', second);
     return [command(at, target, 'CONFIG', 'SET', 'appendonly', first), ...(oneIn(draws, 3) ? [] : [back])];
   }),
-  row(
-    'rewriteAof',
-    ({ hasAof }) => hasAof,
-    (at, draws, ground) => command(at, anyNode(draws, ground), 'BGREWRITEAOF'),
-  ),
   row('changeSetting', always, (at, draws, ground) => {
     const [target, setting] = [anyNode(draws, ground), draws.pick(SETTINGS)];
     const step = command(at, target, 'CONFIG', 'SET', setting.name, draws.pick(setting.values));
@@ -95,6 +123,11 @@ const serverRows = (versions: readonly VersionName[]): readonly ChaosRow[] => [
     (at, draws, ground) =>
       entry(at, 'upgrade', { target: anybody(draws, ground), with: { to: draws.pick(versions.slice(1)) } }),
   ),
+];
+
+const AOF_ROWS: readonly ChaosRow[] = [
+  row('rewriteAof', hasAof, (at, draws, ground) => command(at, anyNode(draws, ground), 'BGREWRITEAOF')),
+  row('slowRewrite', hasAof, slowChild('BGREWRITEAOF')),
 ];
 
 const REPLICATION_ROWS: readonly ChaosRow[] = [
@@ -159,6 +192,13 @@ const clusterRows = ({ cluster, processes }: Topology): readonly ChaosRow[] => {
     failover('forcedFailover', 'FORCE'),
     failover('takeover', 'TAKEOVER'),
     row('primaryLost', isCluster, (at) => entry(at, 'stop', { target: OWNER })),
+    row('reschedule', isCluster, (at, draws, { damaged }) =>
+      entry(at, 'newAddress', {
+        target: damaged.machine,
+        forMs: draws.pick([500, 1000, 5000]),
+        with: { address: addressAt(SPARE_ADDRESSES + draws.below(50)) },
+      }),
+    ),
     row('bumpEpoch', isCluster, (at, draws) =>
       command(at, oneIn(draws, 3) ? otherPrimary(draws) : OWNER, 'CLUSTER', 'BUMPEPOCH'),
     ),
@@ -208,11 +248,20 @@ const clusterRows = ({ cluster, processes }: Topology): readonly ChaosRow[] => {
   ];
 };
 
-/** The rows for all servers, and those for this kind of deployment. */
+/** A new cluster gives the first shard the oldest epoch. In one that has a past, any shard may have the newest. */
+export const drawPast = (draws: RandomStream, ground: Ground): readonly PlanEntry[] =>
+  isCluster(ground) && oneIn(draws, 3) ? [command(ground.firstMs - PAST_MS, OWNER, 'CLUSTER', 'BUMPEPOCH')] : [];
+
+/** The rows that matter most in this kind of deployment, and the others. */
 export const operatorRows = (
   topology: Topology,
   versions: readonly VersionName[],
+  needsAof: boolean,
 ): { readonly general: readonly ChaosRow[]; readonly own: readonly ChaosRow[] } => ({
-  general: serverRows(versions),
-  own: topology.cluster === undefined ? [...REPLICATION_ROWS, ...SENTINEL_ROWS] : clusterRows(topology),
+  general: [...serverRows(versions), ...(needsAof ? [] : AOF_ROWS)],
+  own: [
+    ...BASIC_ROWS,
+    ...(needsAof ? AOF_ROWS : []),
+    ...(topology.cluster === undefined ? [...REPLICATION_ROWS, ...SENTINEL_ROWS] : clusterRows(topology)),
+  ],
 });

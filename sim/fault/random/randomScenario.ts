@@ -2,8 +2,8 @@
  * The generator `random`: the seed draws the deployment, its settings, the clients and the plan. The scenario's own
  * topology gives only the kind of deployment, whether it must have an AOF, and the version.
  *
- * Bugs need several things to happen to one shard at nearly the same time. So the steps of a run fall into one window,
- * which may be short, and most runs aim at the first shard only.
+ * Bugs need several things to happen to one shard at nearly the same time. So the steps of a run come in bursts,
+ * and most runs aim at the first shard only.
  *
  * Always holds: the result depends only on the scenario and the seed.
  */
@@ -12,19 +12,18 @@ import type { Streams } from '../../random/streams.ts';
 import type { ExpandedScenario, PlanGenerator, ResolvedScenario } from '../../scenario.ts';
 import { VERSION_DEFAULT } from '../../topology/topology.ts';
 import { recoveryMsOf } from '../../verify/invariants/recovery.ts';
-import { CHAOS_BOUNDS } from '../generate/bounds.ts';
 import { CHAOS_ROWS } from '../generate/chaosKinds.ts';
 import { drawSteps, planOf } from '../generate/drawPlan.ts';
 import { type ChaosRow, type Deployment, type Ground, groundOf, shapeOf } from '../generate/ground.ts';
+import { drawBursts, inBursts } from './bursts.ts';
 import { oneIn } from './choices.ts';
 import { drawDeployment } from './deployments.ts';
-import { operatorRows } from './operatorRows.ts';
+import { operatorRows, drawPast } from './operatorRows.ts';
 import { drawWorkload } from './workloads.ts';
 
 /** By then replicas have synchronised, a cluster has formed, and sentinels have found the replicas. */
 const FIRST_MS: Readonly<Record<Deployment, number>> = { replication: 5000, sentinel: 12_000, cluster: 8000 };
-const WINDOWS_MS: readonly number[] = [500, 2000, 5000, 10_000, 20_000];
-/** From the end of the window until the faults end. */
+/** From the end of the last burst until the faults end. */
 const TAILS_MS: readonly number[] = [4000, 8000, 20_000];
 /** After the deadline for recovery, long enough to see that syncs have ended. */
 const QUIET_MS = 15_000;
@@ -34,6 +33,9 @@ const DENSITIES = {
   general: [60_000, 120_000, 250_000],
   own: [120_000, 250_000, 400_000],
 } as const;
+
+/** More than in chaos, because many actions have several steps. */
+const ENTRIES_MAX = 20;
 
 /** This kind of chaos changes timeouts, which would move the deadline. `changeSetting` takes its place. */
 const OWN_SETTINGS = 'setting';
@@ -53,19 +55,14 @@ export const randomScenario = (
   const topology = drawDeployment(streams.named('random/deployment'), streams.named('random/settings'), needs);
   const draws = streams.named('random/focus');
   const firstMs = FIRST_MS[deployment];
-  const lastMs = firstMs + draws.pick(WINDOWS_MS);
+  const bursts = drawBursts(draws, firstMs);
+  const lastMs = bursts.at(-1)?.lastMs ?? firstMs;
   const durationMs = lastMs + draws.pick(TAILS_MS);
   const commands = generator.commands ?? [];
   const scenario = {
     ...given,
     topology,
-    workload: drawWorkload(streams.named('random/workload'), topology, {
-      versions,
-      firstMs,
-      lastMs,
-      durationMs,
-      commands,
-    }),
+    workload: drawWorkload(streams.named('random/workload'), topology, { versions, bursts, durationMs, commands }),
     durationMs,
     settlingMs: recoveryMsOf(topology) + QUIET_MS,
   };
@@ -83,10 +80,10 @@ export const randomScenario = (
       ? {}
       : { nodes: shard, damaged: { machine: victim, node: victim } }),
   };
-  const { general, own } = operatorRows(topology, versions);
+  const { general, own } = operatorRows(topology, versions, needsAof);
   const stepsOf = (rows: readonly ChaosRow[], densities: readonly number[]): ReturnType<typeof drawSteps> =>
     drawSteps(
-      rows.filter((row) => row.fits(ground)),
+      rows.filter((row) => row.fits(ground)).map((row) => inBursts(row, bursts)),
       draws.pick(densities),
       ground,
       streams,
@@ -101,5 +98,9 @@ export const randomScenario = (
   ];
   const fallback = draws.pick([...general, ...own].filter((row) => row.fits(ground)));
   const drawn = steps.length > 0 ? steps : drawSteps([fallback], 1_000_000, ground, streams);
-  return { ...scenario, plan: planOf(drawn, generator.entriesMax ?? CHAOS_BOUNDS.entriesMaxDefault) };
+  const past = { entries: drawPast(draws, ground), rank: -Infinity };
+  const plan = planOf([past, ...drawn], generator.entriesMax ?? ENTRIES_MAX);
+  // A step may bring others that follow after its burst.
+  const latestMs = Math.max(0, ...plan.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
+  return { ...scenario, plan, durationMs: Math.max(durationMs, latestMs + Math.min(...TAILS_MS)) };
 };

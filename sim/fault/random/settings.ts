@@ -24,7 +24,8 @@ export const SETTINGS: readonly Setting[] = [
   setting('repl-backlog-ttl', '1', '5'),
   setting('repl-diskless-sync', 'yes', 'no'),
   setting('repl-diskless-load', 'swapdb', 'on-empty-db'),
-  setting('client-output-buffer-limit', 'replica 65536 0 0'),
+  // In Redis 6.2, a backlog above this limit makes every partial resync fail.
+  { ...setting('client-output-buffer-limit', 'replica 65536 0 0'), ...since('redis-7.0') },
   setting('replica-lazy-flush', 'yes', 'no'),
   setting('replica-serve-stale-data', 'no'),
   setting('lazyfree-lazy-expire', 'yes', 'no'),
@@ -59,6 +60,7 @@ const CLUSTER_SETTINGS: readonly Setting[] = [
   setting('cluster-replica-validity-factor', '0', '0', '3'),
 ];
 
+export const SAVE_DELAY = 'rdb-key-save-delay';
 /** By key of a snapshot or a rewrite. They make these take simulated time, also on a real server. */
 const SAVE_DELAYS_MICROS: readonly string[] = ['1000', '5000', '20000'];
 
@@ -73,7 +75,7 @@ export const drawSettings = (draws: RandomStream, { versions, isCluster, needsAo
   const always = [
     ['appendonly', hasAof ? 'yes' : 'no'],
     ['save', ...draws.pick([[''], [''], ['3600', '1'], ['1', '1'], ['5', '20']])],
-    ['rdb-key-save-delay', draws.pick(SAVE_DELAYS_MICROS)],
+    [SAVE_DELAY, draws.pick(SAVE_DELAYS_MICROS)],
     ['repl-timeout', draws.pick(['6', '10', '15'])],
     ['repl-ping-replica-period', draws.pick(['1', '2'])],
     ['repl-diskless-sync-delay', draws.pick(['0', '0', '0', '1', '2'])],

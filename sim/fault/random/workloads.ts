@@ -7,7 +7,8 @@ import { CLIENT_DEFAULTS, clusterClients, locatorOf } from '../../client/usualCl
 import type { RandomStream } from '../../random/streams.ts';
 import type { ClientSpec, ClientWork, Locator, WorkloadSpec } from '../../scenario.ts';
 import { type Topology, directiveOf } from '../../topology/topology.ts';
-import { type Ground, shapeOf, timeIn } from '../generate/ground.ts';
+import { shapeOf, timeIn } from '../generate/ground.ts';
+import { type Burst } from './bursts.ts';
 import { isAvailable, oneIn, since, subsetOf } from './choices.ts';
 import { BLOCKING, type CommandFamily, FAMILIES, STANDALONE } from './commands.ts';
 import { FOCUS_TAG, SERVICE } from './deployments.ts';
@@ -15,7 +16,8 @@ import { FOCUS_TAG, SERVICE } from './deployments.ts';
 /** Longer than the commands of `BLOCKING` block. */
 const BLOCKED_MS_MAX = 3000;
 
-export interface WorkloadNeeds extends Pick<Ground, 'firstMs' | 'lastMs'> {
+export interface WorkloadNeeds {
+  readonly bursts: readonly Burst[];
   readonly durationMs: number;
   readonly versions: readonly VersionName[];
   /** Further commands, which every run sends. */
@@ -65,7 +67,7 @@ const commandWork = (draws: RandomStream, isCluster: boolean, needs: WorkloadNee
 export const drawWorkload = (draws: RandomStream, topology: Topology, needs: WorkloadNeeds): WorkloadSpec => {
   const { deployment } = shapeOf(topology);
   const locator: Locator = deployment === 'replication' ? { server: SERVICE } : locatorOf(topology);
-  const idleMs = oneIn(draws, 3) ? timeIn(draws, needs) : null;
+  const idleMs = oneIn(draws, 3) ? timeIn(draws, draws.pick(needs.bursts)) : null;
   const resumesMs = (idleMs ?? 0) + draws.pick([3000, 10_000, 60_000]);
   const works: readonly Work[] = [
     ...[...ledgerWork(draws, topology, needs), ...commandWork(draws, deployment === 'cluster', needs)].map((work) =>

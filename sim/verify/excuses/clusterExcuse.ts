@@ -34,7 +34,9 @@ export const clusterExcuse = (check: string, world: StalledWorld, state: FinalSt
       unclaimed(state) ??
       removedOwner(world) ??
       oldAddress(world, state) ??
-      (check === 'service-restored' ? (rejoinsLate(world, state) ?? withoutReplicas(world, state)) : null));
+      (check === 'service-restored'
+        ? (rejoinsLate(world, state) ?? withoutReplicas(world, state) ?? leftMigrating(world, state))
+        : null));
 
 /** The owners by the slot map of a living node; dead nodes have no map. */
 const ownersOf = (clusterNodes: readonly ClusterView[]): readonly ClusterView[] => {
@@ -139,6 +141,14 @@ const unclaimed = ({ clusterNodes }: FinalState): Phrase | null => {
     }
   }
   return null;
+};
+
+/** A move that fails leaves the source sending clients to a target that sends them back, until a human closes the slot. */
+const leftMigrating = ({ strikes }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
+  const move = strikes.findLast(({ entry, refused }) => entry.do === 'moveSlots' && refused === true);
+  return move === undefined || clusterNodes.some((view) => view.isAlive && !view.isOutside && !view.isOk)
+    ? null
+    : phrase('stall.leftMigrating', { at: (move.atMs ?? 0) / 1000 });
 };
 
 /** A node was promoted while an operator removed it, and the others have forgotten it with its slots. */

@@ -42,6 +42,8 @@ const DEFECTS: Readonly<Record<DefectName, Defect>> = {
   votesReused: { issue: 'valkey#782', fixedIn: { redis: [], valkey: ['8.0.0'] } },
   oldAddress: { issue: 'valkey#965', fixedIn: { redis: [], valkey: ['7.2.7', '8.0.0'] } },
   missedEpoch: { issue: 'valkey#2178', fixedIn: { redis: [], valkey: ['7.2.10', '8.0.4', '8.1.3'] } },
+  // Merged after 9.1 had branched.
+  openTransaction: { issue: 'valkey#4342', fixedIn: { redis: [], valkey: ['9.2.0'] } },
   dividedEpoch: { issue: null, fixedIn: { redis: [], valkey: [] } },
   failoverNeverEnds: { issue: null, fixedIn: { redis: [], valkey: [] } },
 };

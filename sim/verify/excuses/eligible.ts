@@ -78,7 +78,9 @@ export const forgottenByReset = (
   );
   for (const sentinel of sentinels.filter(({ name }) => reset.includes(name)))
     for (const { name, primary } of sentinel.watched.values()) {
-      const known = [primary ?? bytes(''), ...knownReplicas(sentinel, name)].map((place) => world.find(place));
+      // A reset does not rewrite the file, so that may still list a former primary.
+      const replicas = knownReplicas(sentinel, name).map((place) => world.find(place));
+      const known = [world.find(primary ?? bytes('')), ...replicas.filter((view) => view?.role === 'replica')];
       const node = views.find((view) => view.isAlive && !known.includes(view));
       if (node !== undefined) return phrase('stall.forgotten', { node: node.name, sentinel: sentinel.name });
     }

@@ -16,7 +16,14 @@ import { memoryExcuse } from './memoryExcuse.ts';
 import { missingReplicas, replicasLeftAway } from './missingReplicas.ts';
 import { sizeExcuse } from './sizeExcuse.ts';
 import { sentinelExcuse } from './sentinelExcuse.ts';
-import { type StalledWorld, clockWentBack, humanRoles, lineage, refusesAfterFailedSync } from './stalledWorld.ts';
+import {
+  type StalledWorld,
+  clockWentBack,
+  humanRoles,
+  lineage,
+  refusesAfterFailedSync,
+  pointedAtReplica,
+} from './stalledWorld.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { versionExcuse } from './versionExcuse.ts';
 
@@ -153,7 +160,7 @@ const noServiceAt = (world: StalledWorld, state: FinalState): Phrase | null => {
   const dead = world.deadForGood(entry.process);
   if (dead !== null) return phrase('stall.nobodyReplaces', { why: dead });
   return entry.isAlive && entry.role === 'replica'
-    ? humanRoles(world, entry)
+    ? (humanRoles(world, entry) ?? pointedAtReplica(world, entry))
     : (refusesAfterFailedSync(entry) ?? replicasLeftAway(world, state, entry));
 };
 

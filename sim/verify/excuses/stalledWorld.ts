@@ -113,6 +113,12 @@ export const humanRoles = ({ strikes, topology }: StalledWorld, view: NodeView):
 const isConfigured = (spec: ProcessSpec, view: NodeView): boolean =>
   (directiveOf(spec, 'replicaof') !== null) === (view.role === 'replica');
 
+/** The last change of DNS that a human made leads clients to this replica. Null: there was none. */
+export const pointedAtReplica = ({ strikes }: StalledWorld, { name }: NodeView): Phrase | null => {
+  const last = strikes.findLast(({ entry, resolved }) => entry.do === 'point' && resolved !== null);
+  return last === undefined ? null : phrase('stall.pointed', { node: name, at: (last.atMs ?? 0) / 1000 });
+};
+
 /** The node, its primary, that one's primary, and so on; stops at a node that was seen before. */
 export const lineage = ({ find }: StalledWorld, view: NodeView): readonly NodeView[] => {
   const chain: NodeView[] = [];

@@ -88,7 +88,9 @@ export function* compareSentinelLists(
       for (const { name: other, process } of expected) {
         const count = listed.filter((one) => one === process).length;
         if (count === 0) differences.push(phrase('list.noMember', { node: sentinel.name, other }));
-        else if (count > 1) differences.push(phrase('list.twice', { node: sentinel.name, other, count }));
+        // A node that has lost its configuration announces its address instead of its name.
+        else if (count > 1 && !process.machine.disk.isDamaged)
+          differences.push(phrase('list.twice', { node: sentinel.name, other, count }));
       }
     }
   }

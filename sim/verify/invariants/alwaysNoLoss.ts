@@ -21,11 +21,12 @@ interface Owing {
 
 /**
  * Whether a node that has just started must have found what it synced: its disk is sound, its directory did not go with
- * a container, and this start has read the AOF.
+ * a container, no known defect has spoiled its AOF, and this start has read it.
  */
 export const keptItsAof = ({ process }: NodeView): boolean =>
-  !Object.values(process.machine.disk.trouble).includes(true) &&
+  !process.machine.disk.isDamaged &&
   process.erasures.length === 0 &&
+  process.transactionOpenSince === null &&
   process.startsWithAof !== false &&
   !process.aofLayout.ignoredAt.includes(process.startedAt);
 

@@ -24,11 +24,6 @@ interface NodeHistory {
   hasAof: boolean;
 }
 
-const hasTrouble = ({ process }: NodeView): boolean => {
-  const { rotted, tore, lied, failedSync } = process.machine.disk.trouble;
-  return rotted || tore || lied || failedSync;
-};
-
 export class LoadsOwnPrefix implements Check {
   readonly name = 'loads-own-prefix';
   readonly isSafety = true;
@@ -76,7 +71,7 @@ export class LoadsOwnPrefix implements Check {
       if (formerId !== null) history.places.push({ id: formerId, offset: formerOffset });
     }
     const where = { node: view.name, place: `${parent.slice(0, 8)}:${parentOffset}` };
-    if (hasTrouble(view) || (former !== undefined && hasTrouble(former[0]))) {
+    if (view.process.machine.disk.isDamaged || (former !== undefined && former[0].process.machine.disk.isDamaged)) {
       if (
         view.process.hasRunBinary ||
         this.data.differs(parent, parentOffset, note.digestLo, note.digestHi) !== false
@@ -93,6 +88,7 @@ export class LoadsOwnPrefix implements Check {
     if (
       history.hasAof &&
       !view.lacksSomething &&
+      !view.wasReset &&
       this.data.differs(parent, parentOffset, note.digestLo, note.digestHi) === true
     ) {
       this.violations.add(phrase('disk.otherData', where), cause);

@@ -1,8 +1,9 @@
 /**
  * Invariant: a slot stays with the node that claimed it with the greatest configuration epoch. In the end no living
  * node has an owner for it whose epoch is smaller than that. Exceptions: a node ignores all claims for a slot that it
- * imports; a claim may never have reached it, if the claimant is dead; and a replica that reused its votes to replace a dead primary keeps the slots with its outdated epoch
- * (`electionWins.ts`).
+ * imports; a claim may never have reached it, if the claimant is dead; an operator may take a slot from its claimant; a
+ * node that was removed from the cluster neither makes nor hears claims; and a replica that reused its votes to replace a
+ * dead primary keeps the slots with its outdated epoch (`electionWins.ts`).
  *
  * Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
@@ -37,6 +38,8 @@ export class NewestClaimStays implements Check {
     const view = this.views.find((one) => one.node === node);
     if (view === undefined) return;
     if (view.id !== note.owner) {
+      if (note.byCommand)
+        for (const slot of note.slots) if (this.claims[slot]?.view === view) this.claims[slot] = undefined;
       for (const claim of new Set(note.slots.map((slot) => this.claims[slot])))
         if (claim?.view.id === note.owner) claim.accepted.add(node);
       return;
@@ -45,10 +48,16 @@ export class NewestClaimStays implements Check {
     for (const slot of note.slots) if (note.configEpoch > (this.claims[slot]?.epoch ?? 0)) this.claims[slot] = claim;
   }
 
+  /** A claim that nobody has heard may not have reached the disk. If it has, the next start repeats it. */
+  ended(node: NodeView): void {
+    for (const [slot, claim] of this.claims.entries())
+      if (claim?.view.node === node && claim.accepted.size === 0) this.claims[slot] = undefined;
+  }
+
   finish(): CheckResult {
     const violations = new Violations();
     let compared = 0;
-    for (const view of this.views.filter((one) => one.isAlive)) {
+    for (const view of this.views.filter((one) => one.isAlive && !one.isOutside)) {
       compared++;
       const { importing } = view;
       // Neighbouring slots mostly have one owner, so the last answer is reused.
@@ -62,7 +71,7 @@ export class NewestClaimStays implements Check {
         }
         if (claim === undefined || owner === null || owner.configEpoch >= claim.epoch || importing.includes(slot))
           continue;
-        if (!claim.view.isAlive && !claim.accepted.has(view.node)) continue;
+        if ((!claim.view.isAlive || claim.view.isOutside) && !claim.accepted.has(view.node)) continue;
         if (owner === view && view.reusedEpoch === view.configEpoch && !claim.view.isAlive) continue;
         violations.add(
           phrase('slots.newerClaim', {

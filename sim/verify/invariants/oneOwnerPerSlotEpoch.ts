@@ -3,7 +3,8 @@
  * count: a node that slept reads gossip of several epochs at once, and may tie old slots to a new epoch until it has
  * read to the end. Epoch 0 does not count either: it was neither won in an election nor set. Slots that an operator has
  * moved do not count: both ends of a move may take the same epoch, since nobody votes on that. Nor does the
- * epoch in which a node takes moved slots: its own replica may be elected in the same one.
+ * epoch in which a node takes moved slots: its own replica may be elected in the same one. For the same reason, two
+ * nodes may meet in an epoch that one has just created for itself, if the other did so too or was elected.
  */
 import { type Bytes, type CauseId, type Note, SLOTS, type SlotsNote } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
@@ -14,7 +15,7 @@ import type { NodeView } from '../views/nodeView.ts';
 export class OneOwnerPerSlotEpoch implements Check {
   readonly name = 'one-owner-per-slot-and-epoch';
   readonly isSafety = true;
-  readonly hears: readonly Note['kind'][] = ['slots', 'epoch'];
+  readonly hears: readonly Note['kind'][] = ['slots', 'epoch', 'leader'];
   private readonly views: readonly ClusterView[];
   /** By epoch, then by slot. */
   private readonly owners: Map<number, (Bytes | undefined)[]> = new Map();
@@ -26,6 +27,11 @@ export class OneOwnerPerSlotEpoch implements Check {
   /** The node ID and epoch of each takeover of slots: by a move, and otherwise. */
   private readonly unvoted: Set<string> = new Set();
   private readonly voted: Set<string> = new Set();
+  /** The node ID and epoch of each epoch that a node created for itself without a vote, and of each election won. */
+  private readonly created: Set<string> = new Set();
+  private readonly elected: Set<string> = new Set();
+  /** By node ID. */
+  private readonly currentEpochs: Map<Bytes, number> = new Map();
   /** Judged at the end, because a node reports a new epoch before the slots that it took it for. */
   private readonly disputes: {
     readonly claims: readonly string[];
@@ -42,6 +48,11 @@ export class OneOwnerPerSlotEpoch implements Check {
     const view = this.views.find((one) => one.node === node);
     if (view === undefined || view.id === null) return;
     const { settled } = this;
+    if (note.kind === 'leader' && !note.isForced) this.elected.add(`${view.id} ${note.epoch}`);
+    if (note.kind === 'epoch') {
+      if (note.config > (this.currentEpochs.get(view.id) ?? Infinity)) this.created.add(`${view.id} ${note.config}`);
+      this.currentEpochs.set(view.id, note.current);
+    }
     if (note.kind === 'slots' && note.owner === view.id) {
       this.taken(view.id, note);
       const isUndisputed = this.claimed(view, note.slots, note.configEpoch, cause);
@@ -92,10 +103,17 @@ export class OneOwnerPerSlotEpoch implements Check {
     return other === null;
   }
 
+  private mayCollide(claims: readonly string[]): boolean {
+    const { created, elected, unvoted, voted } = this;
+    return (
+      claims.some((claim) => unvoted.has(claim) && !voted.has(claim)) ||
+      (claims.some((claim) => created.has(claim)) && claims.every((claim) => created.has(claim) || elected.has(claim)))
+    );
+  }
+
   finish(): CheckResult {
     const violations = new Violations();
-    for (const { claims, detail, cause } of this.disputes)
-      if (!claims.some((claim) => this.unvoted.has(claim) && !this.voted.has(claim))) violations.add(detail, cause);
+    for (const { claims, detail, cause } of this.disputes) if (!this.mayCollide(claims)) violations.add(detail, cause);
     return violations.result(this.compared, phrase('compared.mapChanges'));
   }
 }

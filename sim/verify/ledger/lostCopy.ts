@@ -237,21 +237,19 @@ class CopySearch {
     const held = phrase('step.snapshotHeld', { end: what });
     const { isAlive, process } = this.holder;
     if (isAlive && process.startsWithAof === true) return this.is('died', end, held, 'rule.snapshotNotRead');
-    const kept = this.heldByDisk(end, held);
-    if (kept.fate !== 'unexplained' || !process.directory.hasLostRename) return kept;
     // The sync of the directory follows the rename.
     const wasSyncing =
       process.wasHindered || end.at - onDisk.at <= RENAME_MICROS + 2 * process.machine.disk.slowestSyncMicros();
-    return wasSyncing || this.loss.evidence.defects.excuses('renameNotSynced', process)
-      ? this.is('died', end, held, 'rule.saveUndone')
-      : kept;
+    return this.heldByDisk(end, held, wasSyncing);
   }
 
   /** If there is an append-only file, no snapshot is loaded. */
   private leftToAof(end: PositionChange, what: Phrase, aof: AofPosition, hasLostPower: boolean): LostCopy {
     const onDisk = hasLostPower ? aof.synced : aof.written;
+    const held = phrase('step.aofHeld', { end: what });
+    const isInTransaction = (this.holder.process.transactionOpenSince ?? Infinity) < end.at;
     if (!aof.isStopped && onDisk !== null && this.has(onDisk))
-      return this.heldByDisk(end, phrase('step.aofHeld', { end: what }));
+      return isInTransaction ? this.diedBy('rule.openTransaction', end, held) : this.heldByDisk(end, held);
     const isWritten = this.has(aof.written);
     const rule = aofRule({ ...aof, hasFailed: aof.hasFailed && !isWritten }, hasLostPower);
     // An earlier process may have synced what this one only loaded.
@@ -260,12 +258,15 @@ class CopySearch {
 
   /**
    * The write was on the disk. So it can be lost only if its start script removed the file, the node never started
-   * again, or the disk damaged the file.
+   * again, the disk damaged the file, or a power loss undid its rename before the directory was synced.
    */
-  private heldByDisk(end: PositionChange, what: Phrase): LostCopy {
+  private heldByDisk(end: PositionChange, what: Phrase, wasSyncing = false): LostCopy {
     const { isAlive, process } = this.holder;
     if (this.isBeforeStart(process.removals, end, true)) return this.diedBy('rule.removedByScript', end, what);
-    return this.diedBy(isAlive ? diskRule(process.machine.disk.trouble) : 'rule.notStarted', end, what);
+    const rule = isAlive ? diskRule(process.machine.disk.trouble) : 'rule.notStarted';
+    if (rule !== null || !process.directory.hasLostRename) return this.diedBy(rule, end, what);
+    const isUndone = wasSyncing || this.loss.evidence.defects.excuses('renameNotSynced', process);
+    return this.diedBy(isUndone ? 'rule.saveUndone' : null, end, what);
   }
 
   private diedBy(rule: LossRule | null, end: PositionChange, what: Phrase): LostCopy {

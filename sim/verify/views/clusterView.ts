@@ -47,6 +47,12 @@ export class ClusterView {
     return this.id !== null && this.owned.has(this.id);
   }
 
+  /** Whether its slot map has gaps and no other owner, as after an operator has removed it from the cluster. */
+  get isOutside(): boolean {
+    const own = this.id === null ? 0 : (this.owned.get(this.id) ?? 0);
+    return own < SLOTS && this.owned.size === Math.min(own, 1);
+  }
+
   /** The nodes that own slots in this node's slot map. These nodes vote and count towards a majority. */
   get slotOwners(): ReadonlyMap<Bytes, number> {
     return this.owned;

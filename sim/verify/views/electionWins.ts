@@ -9,20 +9,20 @@
  */
 import type { Bytes, LeaderNote } from '../../../engine/index.ts';
 
-/** Tells a first win from a repeated one. */
+/** Tells a first win from a repeated one. A takeover ends an election too: its votes may still arrive, and are kept. */
 export class ElectionWins {
   /** By node ID. */
   private readonly epochs: Map<Bytes, number> = new Map();
 
-  /** Whether this node has won this election before. */
+  /** Whether this node has been promoted since this election began. */
   isRepeated({ leader, epoch, isForced }: LeaderNote): boolean {
-    return !isForced && this.epochs.get(leader) === epoch;
+    return !isForced && epoch <= (this.epochs.get(leader) ?? -1);
   }
 
   /** Keeps the win. Returns whether it is a repeated one. */
   add(note: LeaderNote): boolean {
     const isRepeated = this.isRepeated(note);
-    if (!note.isForced) this.epochs.set(note.leader, note.epoch);
+    if (!isRepeated) this.epochs.set(note.leader, note.epoch);
     return isRepeated;
   }
 }

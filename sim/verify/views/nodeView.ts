@@ -78,6 +78,8 @@ export class NodeView {
    * the keys of a lost slot were deleted on the primary but not on its replicas.
    */
   mayDiffer = false;
+  /** Whether it has left a cluster. CLUSTER RESET empties a replica, but its position stays. */
+  wasReset = false;
   /**
    * FLUSHALL saves the empty dataset with the offset from before the command. If the node has loaded such a snapshot
    * and applied nothing since, this is that position, and the data is ahead of it by the FLUSHALL. Otherwise `null`.

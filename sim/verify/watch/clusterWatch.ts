@@ -77,6 +77,7 @@ export class ClusterWatch {
     const view = this.viewOf.get(node);
     if (view === undefined) return;
     view.note(note);
+    if (note.kind === 'slots' && note.owner === null && view.isOutside) node.wasReset = true;
     this.claims.note(view, note);
   }
 

@@ -126,12 +126,10 @@ const exitOf = (process: SimProcess, reason: string): Exit => ({
   reason,
 });
 
-const isDamaged = ({ machine }: SimProcess): boolean => Object.values(machine.disk.trouble).includes(true);
-
 /** Only DEBUG crashes the engine in any other way, and an application can send it. */
 const isExplained = ({ process, reason }: Exit, steps: readonly StrikeReport[], hasApps: boolean): boolean =>
   DOCUMENTED.test(reason) ||
-  isDamaged(process) ||
+  process.machine.disk.isDamaged ||
   (hasApps && !process.hasRunBinary) ||
   steps.some(({ entry }) => /^debug (?:segfault|panic|assert|oom)/i.test([entry.with?.['argv']].flat().join(' ')));
 
@@ -143,7 +141,8 @@ const isTouched = (
 ): boolean => {
   const spec = topology.processes.find(({ name }) => name === process.name);
   const had = (...kinds: readonly string[]): boolean => steps.some(({ entry }) => kinds.includes(entry.do));
-  if (spec === undefined || isDamaged(process) || had('ioError') || process.predecessor !== null) return true;
+  if (spec === undefined || process.machine.disk.isDamaged || had('ioError') || process.predecessor !== null)
+    return true;
   if (spec.entrypoint?.script !== undefined || process.revision !== null) return true;
   if (CUT_OFF.test(reason)) return process.machine.powerLosses.length > 0;
   if (TAIL_REJECTED.test(reason)) return directiveOf(spec, 'aof-load-truncated')?.[0] === 'no' || had('command');

@@ -44,7 +44,7 @@ export class Writes {
   /** Read since the server's last call, and so executed by its next one, unless they have to wait. */
   private fresh: Request[] = [];
   private isFull = false;
-  /** What reports each write that has no evidence yet, if it was read in this iteration of the event loop. */
+  /** What reports each write that has neither a reply nor other evidence yet. */
   private readonly unproven: Map<Request, () => void> = new Map();
   /** Answered before they were written to the AOF, as happens while a sync is in progress. */
   private postponed: Pick<Request, 'argv' | 'place'>[] = [];
@@ -64,9 +64,15 @@ export class Writes {
     this.fresh = [];
   }
 
+  /** A request that is still unanswered may be waiting, behind a blocking command or a pause, and has no position yet. */
   idle(): void {
     for (const request of this.unproven.keys()) request.place = null;
-    this.unproven.clear();
+  }
+
+  /** The server writes this to a file. The requests in it that had to wait have just been executed. */
+  appending(chunk: Bytes): void {
+    for (const request of this.unproven.keys())
+      if (request.place === null && chunk.includes(encodeCommand(request.argv))) request.place = this.history.wrote();
   }
 
   /** Where the requests since the last write end in a write to the AOF, and their positions. */
@@ -114,6 +120,7 @@ export class Writes {
     };
     const answered = (request: Request, reply: Reply): void => {
       const { name, argv } = request;
+      this.unproven.delete(request);
       const isDone = reply !== null && !(reply instanceof ErrorReply);
       const isRefusedAsFull = reply instanceof ErrorReply && reply.code === 'OOM';
       const refusal = reply instanceof ErrorReply ? REFUSALS[reply.code] : undefined;
