@@ -13,6 +13,7 @@ export type ClusterChange =
   | 'electsBestAtOnce'
   | 'emptiesSlotlessPrimary'
   | 'failsAlone'
+  | 'hidesForeignKeys'
   | 'failsOnOwnReport'
   | 'failsOverAtShutdown'
   | 'failsOverEmptyShard'
@@ -107,6 +108,13 @@ export const CLUSTER_CHANGES: Readonly<Record<ClusterChange, Change>> = {
     valkey: 8,
     source: 'clusterCron',
     noticed: 'The only primary of a cluster marks an unreachable node as failed by itself.',
+  },
+  hidesForeignKeys: {
+    since: '8.8',
+    valkey: null,
+    source: 'clusterCanAccessKeysInSlot',
+    noticed:
+      'CLUSTER COUNTKEYSINSLOT and GETKEYSINSLOT find no keys in a slot that the node neither serves nor imports, so `redis-cli --cluster fix` leaves them behind.',
   },
   failsOnOwnReport: {
     since: null,

@@ -7,6 +7,7 @@ import type { Change } from './change.ts';
 export type Redis7Change =
   | 'countsEntriesRead'
   | 'followsLastSlot'
+  | 'forgetsReplacedSentinel'
   | 'guardsDebug'
   | 'hasRedis7Commands'
   | 'keepsHistoryInTransfer'
@@ -40,6 +41,12 @@ export const REDIS_7_CHANGES: Readonly<Record<Redis7Change, Change>> = {
     source: 'clusterCommand',
     noticed:
       'A primary that gives up its last slot with CLUSTER SETSLOT becomes a replica of the new owner. Previously it did so only if gossip reached it first.',
+  },
+  forgetsReplacedSentinel: {
+    since: '7.0',
+    source: 'sentinelProcessHelloMessage',
+    noticed:
+      'A sentinel with a new ID at a known address replaces the old entry. Previously that entry stayed, with port 0, and counted towards the majority.',
   },
   guardsDebug: {
     since: '7.0',

@@ -63,9 +63,11 @@ export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] 
     row('myid', 2, '3.0.0', OPEN, ({ myself }) => myself.name),
     row('myshardid', 2, '7.2.0', OPEN, ({ myself }) => myself.shard),
     row('keyslot', 3, '3.0.0', OPEN, (_state, argv) => keySlot(argv[2] as Bytes)),
-    row('countkeysinslot', 3, '3.0.0', OPEN, (_state, argv, call) => countKeysInSlot(call.keyspace, argv[2] as Bytes)),
-    row('getkeysinslot', 4, '3.0.0', OPEN, (_state, argv, call) =>
-      getKeysInSlot(call.keyspace, argv[2] as Bytes, argv[3] as Bytes),
+    row('countkeysinslot', 3, '3.0.0', OPEN, (state, argv, call) =>
+      countKeysInSlot(state, call.keyspace, argv[2] as Bytes),
+    ),
+    row('getkeysinslot', 4, '3.0.0', OPEN, (state, argv, call) =>
+      getKeysInSlot(state, call.keyspace, argv[2] as Bytes, argv[3] as Bytes),
     ),
     { ...helpRow('cluster', '5.0.0'), ...(cluster === null ? { handler: (): Reply => NO_CLUSTER } : {}) },
     row('replicas', 3, '5.0.0', ADMIN, listReplicas),

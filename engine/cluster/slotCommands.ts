@@ -84,18 +84,26 @@ const slotOfKeys = (argument: Bytes): number | ErrorReply => {
   return value < 0n || value >= BigInt(SLOTS) ? -1 : Number(value);
 };
 
-export const countKeysInSlot = (keyspace: Keyspace, argument: Bytes): Reply => {
+const hidesKeys = ({ behaviour, owners, myself, importingFrom }: ClusterState, slot: number): boolean =>
+  behaviour.hidesForeignKeys && owners[slot] !== (myself.primary ?? myself) && !importingFrom.has(slot);
+
+export const countKeysInSlot = (state: ClusterState, keyspace: Keyspace, argument: Bytes): Reply => {
   const slot = slotOfKeys(argument);
   if (slot instanceof ErrorReply) return slot;
-  return slot < 0 ? error('ERR Invalid slot') : keyspace.slotKeys.count(slot);
+  if (slot < 0) return error('ERR Invalid slot');
+  return hidesKeys(state, slot) ? 0 : keyspace.slotKeys.count(slot);
 };
 
-export const getKeysInSlot = (keyspace: Keyspace, argument: Bytes, countArgument: Bytes): Reply => {
+export const getKeysInSlot = (
+  state: ClusterState,
+  keyspace: Keyspace,
+  argument: Bytes,
+  countArgument: Bytes,
+): Reply => {
   const slot = slotOfKeys(argument);
   if (slot instanceof ErrorReply) return slot;
   const count = readInt64(countArgument);
   if (count instanceof ErrorReply) return count;
-  return slot < 0 || count < 0n
-    ? error('ERR Invalid slot or number of keys')
-    : keyspace.slotKeys.keys(slot, Number(count));
+  if (slot < 0 || count < 0n) return error('ERR Invalid slot or number of keys');
+  return hidesKeys(state, slot) ? [] : keyspace.slotKeys.keys(slot, Number(count));
 };

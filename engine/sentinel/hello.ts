@@ -141,12 +141,18 @@ const addOrMovePeer = (sentinel: Sentinel, primary: WatchedPrimary, hello: Hello
   return peer;
 };
 
-/** Two sentinels cannot have the same address, so the old one is removed from all primaries. */
+/** Two sentinels cannot have the same address, so the old one is removed from all primaries, or loses its port. */
 const dropOldAtAddress = (sentinel: Sentinel, primary: WatchedPrimary, hello: Hello): void => {
   for (const other of primary.sentinels.values()) {
     if (other.address.port !== hello.port || !sentinel.isAt(other.address, hello.ip)) continue;
     sentinel.event('notice', SENTINEL_EVENT.sentinelInvalidAddress, other);
-    for (const one of sentinel.primaries.values()) forget(one, other.name);
+    if (sentinel.services.settings.version.behaviour.forgetsReplacedSentinel) {
+      for (const one of sentinel.primaries.values()) forget(one, other.name);
+    } else {
+      other.address = { ...other.address, port: 0 };
+      other.link.closeCommands();
+      moveForAllPrimaries(sentinel, other);
+    }
     return;
   }
 };

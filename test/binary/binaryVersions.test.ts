@@ -21,10 +21,12 @@ import {
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
 import { watched } from '../../scenarios/catalog/sentinel/deployment.ts';
+import { expandScenario } from '../../sim/index.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { loaded } from '../gate/causes/search.ts';
+import { resolvedScenario } from '../simulation/resolved.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 
@@ -474,6 +476,21 @@ const differences = (): void => {
       expect.stringContaining('n2 keeps failing to sync with n1. Reason: snapshot cannot be loaded'),
       expect.stringContaining("n2 keeps failing to sync with n1. Reason: Can't handle RDB format version 12"),
     ]);
+  });
+
+  test.each([
+    ['cluster/resharding-crash-target-empty', 'redis-8.8', true],
+    ['cluster/resharding-crash-target-empty', 'redis-7.4', false],
+    ['incidents/redis-6194', 'redis-6.2', true],
+    ['incidents/redis-6194', 'redis-7.4', false],
+  ] as const)('%s on %s loses many writes: %s', { timeout: 120_000 }, (name, version, loses) => {
+    const { topology, plan, workload, durationMs, settlingMs } = expandScenario(resolvedScenario(name), 1);
+    const found = onBoth(topology, [version], plan, ({ ledger }) => ledger.lost > 100, {
+      workload,
+      durationMs,
+      settlingMs,
+    });
+    expect(found).toEqual([loses, loses]);
   });
 
   test('the failover of a shard without slots counts as one', () => {

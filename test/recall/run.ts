@@ -29,7 +29,7 @@ const { values } = flagsOf({
     minutes: { type: 'string', default: '60' },
     state: { type: 'string', default: 'faultline-nightly/recall' },
     only: { type: 'string', multiple: true },
-    'shrink-runs': { type: 'string', default: '100' },
+    'shrink-runs': { type: 'string', default: '60' },
   },
 });
 const budgetMs = positiveOf('minutes', values.minutes) * MS_PER_MINUTE;
