@@ -57,6 +57,7 @@ export type BlockedOn =
   /** WAITAOF: the same for their disks, and for our own if `own` is set. */
   | {
       readonly kind: 'disks';
+      readonly logOffset: number;
       readonly count: number;
       readonly own: boolean;
       readonly offset: number;
@@ -145,6 +146,8 @@ export class Client {
   isSubscriber = false;
   /** The replication offset after the client's last write, for WAIT. */
   writeOffset = 0;
+  /** The same as the AOF counts it, for WAITAOF. */
+  writeLogOffset = 0;
   /** When the client's output exceeded the soft limit, in Unix seconds. `null` if it is within the limit. */
   overSoftLimitSinceSeconds: number | null = null;
   /** Whether the last command was ASKING, so that the next one may use a slot that is being imported. */
@@ -210,6 +213,11 @@ export class Client {
     this.createdMs = nowMs;
     this.lastInteractionMs = nowMs;
     this.pending = pending;
+  }
+
+  wroteUpTo({ offset, logOffset }: { readonly offset: number; readonly logOffset: number }): void {
+    this.writeOffset = offset;
+    this.writeLogOffset = logOffset;
   }
 
   get address(): Bytes {

@@ -66,6 +66,9 @@ export const channelQuestions = (settings: Settings, id: Bytes | null): readonly
     ...['capa', 'eof', 'rdb-only', '1', 'rdb-channel', '1'],
     ...(id === null ? [] : ['main-ch-client-id', id]),
     ...['listening-port', ownPort(settings)],
+    ...(id === null && settings.text('replica-announce-ip') !== EMPTY
+      ? ['ip-address', settings.text('replica-announce-ip')]
+      : []),
     ...(settings.version.behaviour.saysItsVersion ? ['version', settings.version.number] : []),
   ),
 ];

@@ -26,6 +26,8 @@ export class ReplicationHistory {
   backlog: Backlog | null = null;
   /** Bytes written while there was no backlog. They are not in `offset`, but in the positions of notes. */
   bytesWithoutBacklog = 0;
+  /** The same since the process started. The AOF counts them, so that WAITAOF works without replicas. */
+  uncounted = 0;
   /** The data were removed for those of a primary, which have not come yet: `id` and `offset` tell what there was. */
   isEmptied = false;
   private readonly random: Random;
@@ -38,6 +40,11 @@ export class ReplicationHistory {
   /** The position as notes give it. */
   get position(): ReplOffset {
     return replOffset(this.offset + this.bytesWithoutBacklog);
+  }
+
+  /** The position as the AOF counts it. */
+  get logOffset(): number {
+    return this.offset + this.uncounted;
   }
 
   createBacklog(): void {
@@ -96,6 +103,7 @@ export class ReplicationHistory {
     const size = sizeOf(chunk, hasBallast);
     if (this.backlog === null) {
       this.bytesWithoutBacklog += size;
+      this.uncounted += size;
       return false;
     }
     const isLonger = this.backlog.append(chunk, backlogBytesMax, hasBallast);

@@ -298,14 +298,14 @@ export class PrimarySide {
   }
 
   /**
-   * Whether this node has the stream up to `offset` in its append-only file on the disk (null: it has no such file),
-   * and how many replicas have.
+   * Whether this node has its append-only file on the disk up to `logOffset` (null: it has no such file), and how many
+   * replicas have theirs up to `offset`.
    */
-  disksAt(offset: number): DisksAt {
+  disksAt(offset: number, logOffset: number): DisksAt {
     const own = this.services.offsetOnDisk();
     let replicas = 0;
     for (const link of this.links.values()) if (link.state === 'online' && link.diskOffset >= offset) replicas++;
-    return { own: own === null ? null : own >= offset, replicas };
+    return { own: own === null ? null : own >= logOffset, replicas };
   }
 
   /** Asks all replicas for their offsets, with a GETACK in the stream. */

@@ -225,7 +225,8 @@ export class ReplicaSide {
         ? undefined
         : this.services.drop(this.link.client, 'protocol error');
     const onDisk = this.services.offsetOnDisk();
-    const more = onDisk === null ? [] : [bytes('FACK'), bytes(String(onDisk))];
+    const more =
+      onDisk === null ? [] : [bytes('FACK'), bytes(String(Math.max(0, onDisk - this.services.history.uncounted)))];
     this.link.client.push(
       encodeCommand([bytes('REPLCONF'), bytes('ACK'), bytes(String(this.services.history.offset)), ...more]),
     );
@@ -484,6 +485,7 @@ export class ReplicaSide {
     history.createBacklog();
     this.primarySide.noteHistory('full-sync', parent, parentOffset, this.because());
     host.log('notice', 'MASTER <-> REPLICA sync: Finished with success');
+    this.services.adopted();
     this.services.adoptOpenSlots(auxiliary.get(bytes(AUX_OPEN_SLOTS)) ?? EMPTY);
     this.stream(connection, rest, Math.max(0, Number(auxiliary.get(bytes('repl-stream-db')) ?? 0)));
     if (link.isClosed) this.closed(null);

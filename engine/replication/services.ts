@@ -40,10 +40,12 @@ export interface ReplicationServices {
    */
   stopSaving(from: 'a file' | 'the socket'): void;
   /**
-   * The part of the stream that is in the append-only file on the disk; null: there is none, or replicas of this
+   * The `logOffset` up to which the append-only file is on the disk; null: there is none, or replicas of this
    * version do not say.
    */
   offsetOnDisk(): number | null;
+  /** Our primary's snapshot has been loaded, and nothing of the stream yet. */
+  adopted(): void;
   /** The hard output buffer limit for replicas; `Infinity` if there is none. */
   replicaBufferBytesMax(): number;
   /** Whether there are save points or an append-only file. */

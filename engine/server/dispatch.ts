@@ -412,7 +412,7 @@ export class Dispatch {
     // Of keys that were evicted before the command, its client hears before the reply.
     this.parts.tracking.begin(client);
     const reply = this.call(client, command, argv);
-    if (!this.parts.behaviour.waitsForOwnWrites) client.writeOffset = this.parts.state.history.offset;
+    if (!this.parts.behaviour.waitsForOwnWrites) client.wroteUpTo(this.parts.state.history);
     return reply;
   }
 

@@ -147,7 +147,7 @@ export class Propagation {
       connection: { remoteAddress: address, remotePort: port },
       decoder: { returned: request },
     } = client;
-    if (behaviour.waitsForOwnWrites) client.writeOffset = history.offset;
+    if (behaviour.waitsForOwnWrites) client.wroteUpTo(history);
     if (client.kind !== 'normal' || client.imported !== null || ignoresNotes) return;
     for (const { database, argv, target } of unit.commands) {
       if (target !== undefined) continue;

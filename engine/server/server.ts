@@ -197,7 +197,7 @@ class Server implements DataServerHandle {
       retry: (client, blocking, argv, key) => this.dispatch.retry(client, blocking, argv, key),
       released: (client) => this.end.release(client),
       replicasAt: (offset) => this.primarySide.replicasAt(offset),
-      disksAt: (offset) => this.primarySide.disksAt(offset),
+      disksAt: (offset, logOffset) => this.primarySide.disksAt(offset, logOffset),
       waitTimedOut: () => mark(host, 'waitTimedOut'),
       isHeldBack: () => this.state.loading && !this.state.asyncLoading,
     });
@@ -296,6 +296,7 @@ class Server implements DataServerHandle {
       stopSaving: (from) => this.persistence.stopSaving(from),
       offsetOnDisk: () => (config.version.behaviour.waitsForFiles ? this.persistence.aof.offsetOnDisk : null),
       replicaBufferBytesMax: () => networking.replicaBytesMax,
+      adopted: () => this.persistence.reuseAsBase(),
       keepsFiles: () => this.persistence.keepsFiles,
       empty: (progress, done) => this.empty(progress, done),
       load: (path, progress, done) => this.persistence.loadFromPrimary(path, progress, done),

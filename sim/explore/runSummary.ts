@@ -49,6 +49,17 @@ export const excusesOf = (report: RunReport): readonly Excuse[] =>
     return [{ check: name, ...causeOf(excusePhrase, report), detail: inWords(detailPhrase), detailPhrase }];
   });
 
+/** In place of a check, for the known defects of the servers that a run has met. The cause is the upstream issue. */
+export const KNOWN_DEFECT = 'known-defect';
+
+const defectsOf = ({ defects = [] }: RunReport): readonly Excuse[] =>
+  defects.map(({ issue, detail, phrase }) => ({
+    check: KNOWN_DEFECT,
+    cause: issue ?? phrase.code,
+    detail,
+    detailPhrase: phrase,
+  }));
+
 export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, report: RunReport): RunSummary => {
   const failures = candidateFailures(scenario, candidate, report);
   const features = featuresOf(report);
@@ -72,7 +83,7 @@ export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, repo
     coverage: addCoverage(NO_COVERAGE, report),
     features,
     signature: signatureOf(features),
-    excuses: excusesOf(report),
+    excuses: [...excusesOf(report), ...defectsOf(report)],
   };
 };
 

@@ -36,6 +36,8 @@ export const EXCUSES = {
     '{first} sees {firstPrimary} as the primary of {name} and {second} sees {secondPrimary}, both with config epoch {epoch}: hello messages cannot resolve the tie',
   'stall.pointed': 'since the change of DNS at {at} s, clients connect to {node}, which is a replica',
   'stall.leftMigrating': 'the move of slots that began at {at} s failed, and left a slot open',
+  'stall.failedSave':
+    'a disk fault made a save fail on {node}, which rejects writes until one succeeds (stop-writes-on-bgsave-error)',
   'stall.isReplica': '{node} is a replica, but the sentinels report it as the primary',
   'stall.fewSentinels':
     '{left} of {all,} {all|sentinel|sentinels} can vote, but {needed} {needed|is|are} required: {why}',

@@ -29,6 +29,28 @@ requireVersions(() => {
     },
   );
 
+  test('loads-own-files fails for the AOF that Redis damages after a full disk', () => {
+    const text = readFileSync('scenarios/examples/aof-hole.json', 'utf8');
+    const { verdicts } = runScenario(readScenario(JSON.parse(text), 'aof-hole', noOtherFiles), 1, {
+      binary: serverOf('redis-7.2'),
+    });
+    expect(verdicts.find(({ name }) => name === 'loads-own-files')).toMatchObject({
+      verdict: 'violated',
+      detail: expect.stringContaining('Bad file format'),
+    });
+  });
+
+  test.each(['redis-7.0', 'redis-8.8', 'valkey-9'] as const)(
+    '%s leaves a truncated AOF inside a transaction',
+    (version) => {
+      expect(run('transaction-left-open', 1, serverOf(version)).failures).toContainEqual(
+        expect.stringMatching(/^always-no-loss|^ledger-no-bugs/),
+      );
+      const excused = run('transaction-left-open', 1, serverOf(version), true);
+      expect([excused.failures, excused.defects?.map(({ issue }) => issue)]).toEqual([[], ['valkey#4342']]);
+    },
+  );
+
   test.for([
     ['expired-key-in-migration', 1, /^no-crash: .*n1 crashed at 7.* s: .*also_propagate/],
     ['takeover-after-restart', 1, /^one-owner-per-slot-and-epoch/],

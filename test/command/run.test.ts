@@ -122,6 +122,18 @@ describe('faultline', () => {
     expect(said.out).toContain('verified');
   });
 
+  test('run and explore name a known defect, and fail on it with --no-excuses', async () => {
+    const file = 'test/binary/cases/transaction-left-open.json';
+    for (const words of [
+      ['run', file],
+      ['explore', file, '--seeds', '2', '--no-mutate', '--no-shrink', '--out', directory],
+    ]) {
+      const excused = await faultline(...words);
+      expect([excused.status, excused.out]).toEqual([0, expect.stringContaining('valkey#4342')]);
+      expect((await faultline(...words, '--no-excuses')).status).toBe(1);
+    }
+  });
+
   test('writes a trace and a saved run, and replays it', async () => {
     const trace = join(directory, 'trace.jsonl');
     const saved = join(directory, 'saved.json');

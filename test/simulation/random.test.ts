@@ -1,5 +1,6 @@
 /** The scenarios that draw their deployment, and the checks that they add, each shown to fail. */
 import { describe, expect, test } from 'vitest';
+import { command, at } from '../../scenarios/authoring/plan.ts';
 import { findScenario, readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { shrink } from '../../sim/explore/shrink.ts';
@@ -32,6 +33,21 @@ describe.each(NAMES)('%s', (name) => {
     expect(new Set(drawn.map(({ topology }) => JSON.stringify(topology))).size).toBe(SEEDS.length);
   });
 });
+
+// Each failed on the engine, or raised a false alarm, and passes on the binary of its version.
+test.each([
+  ['persistence', 'valkey-9', 2033, 'a snapshot becomes the base of the AOF before the stream is applied'],
+  ['persistence', 'valkey-9', 2025, 'WAITAOF waits for the disk without a backlog'],
+  ['persistence', 'valkey-9', 2092, 'a failed save explains refused writes'],
+  ['sentinel', 'valkey-9', 2029, 'the connection for a snapshot announces the name of its replica'],
+  ['cluster', 'redis-7.0', 160, 'a removed replica is emptied'],
+  ['cluster', 'redis-7.0', 63, 'a removed node claims the slots of its keys'],
+  ['cluster', 'redis-7.0', 128, 'a failed move leaves a slot open'],
+] as const)('%s/random on %s, seed %i: %s', (family, version, seed) =>
+  expect(
+    runScenario({ ...named(`${family}/random`), plan: { generate: 'random', versions: [version] } }, seed).failures,
+  ).toEqual([]),
+);
 
 test('upgrades are drawn only if several versions are given', () => {
   const upgrades = (scenario: ResolvedScenario) =>
@@ -67,6 +83,9 @@ const pair = (client: Partial<ClientSpec>, directives: string[][] = [], plan: Pl
 
 const verdictOf = ({ verdicts }: RunReport, name: string) => verdicts.find((one) => one.name === name);
 
+const verdictAfter = (scenario: ResolvedScenario, name: string) =>
+  verdictOf(runScenario({ ...scenario, expects: { verdicts: { [name]: 'holds' } } }, 1), name);
+
 describe('a check fails', () => {
   test('replica-data-matches, if a write is not replicated', () => {
     expect(verdictOf(runScenario(pair({}), 1), 'replica-data-matches')).toMatchObject({
@@ -75,6 +94,31 @@ describe('a check fails', () => {
     });
     expect(verdictOf(runScenario(pair({}), 1, { bugs: ['writeNotPropagated'] }), 'replica-data-matches')).toMatchObject(
       { verdict: 'violated', detail: 'the value of set:C1 differs between n2 and its primary n1' },
+    );
+  });
+
+  test('replica-data-matches, if the expiry time of a field is not replicated', () => {
+    const fields = Array.from({ length: 8 }, (_, index) => [`m${index}`, 'v']).flat();
+    const base = pair(
+      { kind: 'commands', commands: ['HEXPIRE h 600 FIELDS 1 <member>'], fromMs: 1000 },
+      [],
+      [command(at(500), 'n1', 'HSET', 'h', ...fields)],
+    );
+    const scenario = {
+      ...base,
+      topology: {
+        ...base.topology,
+        processes: base.topology.processes.map((one) => ({ ...one, version: 'redis-7.4' as const })),
+      },
+    };
+    const details = (bugs: string[]) =>
+      [1, 2, 3, 4, 5, 6].flatMap((seed) => {
+        const found = verdictOf(runScenario(scenario, seed, { bugs }), 'replica-data-matches');
+        return found?.verdict === 'holds' ? [] : [found?.detail];
+      });
+    expect(details([])).toEqual([]);
+    expect(details(['writeNotPropagated'])).toContainEqual(
+      expect.stringMatching(/^the expiry times of the fields of h differ/),
     );
   });
 
@@ -88,6 +132,44 @@ describe('a check fails', () => {
       [1, 2, 3, 4].map((seed) => verdictOf(runScenario(scenario, seed, { bugs }), 'waitaof-is-durable')?.verdict);
     expect(verdicts([])).toEqual(['holds', 'holds', 'holds', 'holds']);
     expect(verdicts(['syncLost'])).toContain('violated');
+  });
+
+  test('members-agree, if one node has forgotten another', () => {
+    const verdict = (plan: PlanEntry[]) =>
+      verdictAfter({ ...named('cluster/chaos'), plan, durationMs: 12_000, settlingMs: 45_000 }, 'members-agree');
+    expect(verdict([])).toMatchObject({ verdict: 'holds' });
+    expect(verdict([command(at(11_000), 'n1', 'CLUSTER', 'FORGET', { idOf: 'n6' })])).toMatchObject({
+      verdict: 'violated',
+      detail: expect.stringMatching(/^n1 .* n6/),
+    });
+  });
+
+  test('sentinel-lists-agree, if a replica is known by its address and by its name', () => {
+    const base = named('sentinel/chaos');
+    const resolving = base.topology.processes.map((process) =>
+      process.kind === 'sentinel'
+        ? {
+            ...process,
+            directives: [
+              ['sentinel', 'resolve-hostnames', 'yes'],
+              ['sentinel', 'announce-hostnames', 'yes'],
+              ...process.directives,
+            ],
+          }
+        : process,
+    );
+    const verdict = (plan: PlanEntry[]) =>
+      verdictAfter(
+        { ...base, topology: { ...base.topology, processes: resolving }, plan, durationMs: 25_000, settlingMs: 45_000 },
+        'sentinel-lists-agree',
+      );
+    expect(verdict([])).toMatchObject({ verdict: 'holds' });
+    expect(
+      verdict([
+        command(at(20_000), 'n2', 'CONFIG', 'SET', 'replica-announce-ip', 'n2'),
+        command(at(21_000), 'n1', 'CLIENT', 'KILL', 'TYPE', 'replica'),
+      ]),
+    ).toMatchObject({ verdict: 'violated', detail: expect.stringContaining('lists n2 2 times') });
   });
 
   test('syncs-end, if an idle link times out again and again', () => {

@@ -23,7 +23,7 @@ export interface BlockedEvents {
   /** Counts the replicas that have acknowledged an offset. */
   replicasAt(offset: number): number;
   /** Who has everything up to an offset on the disk. */
-  disksAt(offset: number): DisksAt;
+  disksAt(offset: number, logOffset: number): DisksAt;
   /** A WAIT has timed out. */
   waitTimedOut(): void;
   /** Whether clients must wait although there is something for them: while data are loaded. */
@@ -107,7 +107,14 @@ export class BlockedClients {
 
   blockOnDisks(client: Client, own: boolean, count: number, timeoutMs: number, nowMs: number): void {
     const deadlineMs = timeoutMs === 0 ? Infinity : nowMs + timeoutMs;
-    this.add(client, { kind: 'disks', own, count, offset: client.writeOffset, deadlineMs });
+    this.add(client, {
+      kind: 'disks',
+      own,
+      count,
+      offset: client.writeOffset,
+      logOffset: client.writeLogOffset,
+      deadlineMs,
+    });
     this.wantsAcks = true;
   }
 
@@ -168,8 +175,8 @@ export class BlockedClients {
     }
   }
 
-  private serveDiskWait(client: Client, { own, count, offset }: BlockedOnDisks): void {
-    const reached = this.events.disksAt(offset);
+  private serveDiskWait(client: Client, { own, count, offset, logOffset }: BlockedOnDisks): void {
+    const reached = this.events.disksAt(offset, logOffset);
     if (own && reached.own === null) client.reply(NO_FILE);
     else if (reached.replicas < count || (own && reached.own !== true)) return;
     else client.reply(disksReply(reached));
@@ -180,7 +187,7 @@ export class BlockedClients {
   answerInTime(blocked: TimedBlock): Reply {
     if (blocked.kind === 'keys') return blocked.blocking.timeoutReply;
     return blocked.kind === 'disks'
-      ? disksReply(this.events.disksAt(blocked.offset))
+      ? disksReply(this.events.disksAt(blocked.offset, blocked.logOffset))
       : (blocked.finish?.(false) ?? this.events.replicasAt(blocked.offset));
   }
 

@@ -55,6 +55,8 @@ export class Persistence {
   private savePoints: readonly SavePoint[];
   private lastIgnoredErrorMs = 0;
   private restartTries = 0;
+  /** The file of our primary's snapshot, just after it has been loaded. */
+  private received: Bytes | null = null;
 
   constructor(parts: PersistenceParts) {
     const { host, config, keyspace, state } = parts;
@@ -67,7 +69,7 @@ export class Persistence {
       annotates: keyspace.keepsDigest,
       bugs: parts.bugs,
       position: () => this.position(),
-      offset: () => state.history.offset,
+      offset: () => state.history.logOffset,
     });
     this.savePoints = parseSavePoints(config.text('save'));
     config.onChange('save', () => {
@@ -221,8 +223,10 @@ export class Persistence {
     this.loader.progress = progress;
     this.loader.load(path, null, (result) => {
       this.loader.progress = NOBODY_ASKS;
+      this.received = result.ok ? path : null;
       done(result);
-      if (result.ok && !this.reusesAsBase(path)) this.synchronised();
+      this.received = null;
+      if (result.ok) this.synchronised();
     });
   }
 
@@ -505,13 +509,14 @@ export class Persistence {
     return aof.start(parts.isInTransaction()) ? null : 'Unable to turn on AOF. Check server logs.';
   }
 
-  /** Returns whether the snapshot that our primary sent has become the base of the append-only file. */
-  private reusesAsBase(path: Bytes): boolean {
+  /** Makes the snapshot that our primary sent the base of the AOF. No command of the stream may have been applied yet. */
+  reuseAsBase(): void {
     const { host, config } = this.parts;
+    const path = this.received;
     const isWanted =
       config.version.behaviour.reusesSnapshotAsBase && config.flag('appendonly') && config.flag('aof-use-rdb-preamble');
-    if (!isWanted || this.aof.state !== 'off' || !host.files.exists(path)) return false;
-    return this.aof.startFrom(path, () => host.note({ kind: 'saved', id: NO_ID, offset: replOffset(0) }));
+    if (isWanted && path !== null && this.aof.state === 'off' && host.files.exists(path))
+      this.aof.startFrom(path, () => host.note({ kind: 'saved', id: NO_ID, offset: replOffset(0) }));
   }
 
   private restartAof(): void {

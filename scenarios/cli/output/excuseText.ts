@@ -2,11 +2,43 @@
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
 import { isEnglish, say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
+import { KNOWN_DEFECT } from '../../../sim/explore/runSummary.ts';
 
 const SEEDS_SHOWN_MAX = 12;
 
 /** Empty where nothing was. */
 export const excuseText = (style: Style, excuses: readonly ExcuseGroup[], verbose: boolean): string =>
+  [
+    stallsText(
+      style,
+      excuses.filter(({ check }) => check !== KNOWN_DEFECT),
+      verbose,
+    ),
+    defectsText(
+      style,
+      excuses.filter(({ check }) => check === KNOWN_DEFECT),
+    ),
+  ]
+    .filter((text) => text !== '')
+    .join('\n');
+
+const defectsText = (style: Style, defects: readonly ExcuseGroup[]): string =>
+  defects.length === 0
+    ? ''
+    : [
+        wrap(style, say`These known defects were excused. With --no-excuses, the runs that meet them fail.`),
+        ...defects.map(({ cause, detail, detailPhrase, count }) =>
+          indent(
+            wrap(
+              style,
+              `${cause.includes('#') ? `${cause}, ` : ''}${plural(count, 'run')}: ${worded(detailPhrase, detail)}`,
+              2,
+            ),
+          ),
+        ),
+      ].join('\n');
+
+const stallsText = (style: Style, excuses: readonly ExcuseGroup[], verbose: boolean): string =>
   excuses.length === 0
     ? ''
     : !verbose

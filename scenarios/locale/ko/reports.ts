@@ -554,4 +554,6 @@ export const reportsKorean: Readonly<Record<string, string>> = {
     '해당 Redis 또는 Valkey 버전의 알려진 결함을 만난 실행을 실패로 처리합니다',
   'applies only to the generator random': '생성기 random에만 적용됩니다',
   'is required for this kind': '이 종류에는 필요합니다',
+  'These known defects were excused. With --no-excuses, the runs that meet them fail.':
+    '다음의 알려진 결함은 실패로 치지 않았습니다. --no-excuses를 주면 이 결함을 만난 실행이 실패합니다.',
 };

@@ -14,6 +14,7 @@ import { IN_TIME_CHECK, SYNCS_CHECK } from '../invariants/recovery.ts';
 import { forgottenByReset } from './eligible.ts';
 import { memoryExcuse } from './memoryExcuse.ts';
 import { missingReplicas, replicasLeftAway } from './missingReplicas.ts';
+import { refusing } from './refusing.ts';
 import { sizeExcuse } from './sizeExcuse.ts';
 import { sentinelExcuse } from './sentinelExcuse.ts';
 import {
@@ -94,6 +95,7 @@ const excuse = (check: string, world: StalledWorld, state: FinalState): Wording 
   memoryExcuse(check, world, state) ??
   proxyExcuse(check, world) ??
   clockExcuse(check, world, state) ??
+  saveExcuse(check, world, state) ??
   excuseByRoles(check, world, state);
 
 /** Timers that a clock has delayed until after the last fault do not keep the deadlines. */
@@ -107,6 +109,19 @@ const clockExcuse = (
         .map((view) => clockWentBack({ strikes, nowMs: changedMs + DELAY_MS_MIN }, view))
         .find((why) => why !== null) ?? null)
     : null;
+
+/** After a save has failed, a primary refuses writes until one succeeds, and its save points may be an hour away. */
+const saveExcuse = (check: string, world: StalledWorld, state: FinalState): Phrase | null => {
+  const hadDiskFault = ({ process }: NodeView): boolean =>
+    world.strikes.some(
+      ({ entry, targets = [] }) => ['fullDisk', 'ioError'].includes(entry.do) && targets.includes(process.machine.name),
+    );
+  const primaries = check === 'service-restored' ? refusing(world, state, 'MISCONF') : [];
+  const [first] = primaries;
+  return first !== undefined && primaries.every((view) => hadDiskFault(view) && !view.hasFailedSync)
+    ? phrase('stall.failedSave', { node: first.name })
+    : null;
+};
 
 /** Clients that connect through a proxy have no other way. */
 const proxyExcuse = (check: string, { proxies = [], deadForGood }: StalledWorld): Wording | null => {
