@@ -26,10 +26,13 @@ On ordinary processes, start three primaries, two replicas of the first, and a n
 
 ## Two defects of Sentinel
 
-No upstream report was found for these. They are [excused](../guides/server-bugs.md#known-defects) on all versions, and have not been confirmed on ordinary processes.
+No upstream report was found for these. They are [excused](../guides/server-bugs.md#known-defects) on all versions.
 
-- **A failover that never ends.** While the promoted replica is down, the leader does not apply \`failover-timeout\` to the reconfiguration of the other replicas. With a single sentinel, no further failover starts. To reproduce: \`${FAULTLINE} run sentinel/random --seed 88 --no-excuses\`, with or without \`--binary\` for Redis 7.0.15.
-- **Two primaries with one epoch.** A leader that is waiting for its replicas hears of a newer failover back to the primary that it is replacing. It adopts that epoch, and then switches to its own choice under it.
+**A failover that never ends.** While the promoted replica is down, the leader does not apply \`failover-timeout\` to the reconfiguration of the other replicas. With a single sentinel, no further failover starts. To reproduce: \`npx --no -- faultline run node_modules/faultline/scenarios/examples/failover-never-ends.json\`, with or without \`--binary\`.
+
+On ordinary processes of Redis 8.8.0 or Valkey 9.1.0, start a primary, two replicas and one sentinel with \`down-after-milliseconds 1000\` and \`failover-timeout 3000\`. Kill the primary, and kill the promoted replica as soon as the sentinel logs \`+promoted-slave\`. After 20 s, the sentinel still names the dead replica, and answers \`SENTINEL FAILOVER\` with \`INPROG\`.
+
+**Two primaries with one epoch.** A leader that is waiting for its replicas hears of a newer failover back to the primary that it is replacing. It adopts that epoch, and then switches to its own choice under it. This has not been confirmed on ordinary processes.
 `;
 
 const TODAY: Readonly<Record<Incident['today'], string>> = {

@@ -51,6 +51,17 @@ requireVersions(() => {
     },
   );
 
+  test('a sentinel never ends a failover whose promoted replica is down', () => {
+    const text = readFileSync('scenarios/examples/failover-never-ends.json', 'utf8');
+    const scenario = readScenario(JSON.parse(text), 'example', noOtherFiles);
+    for (const options of [{}, { binary: serverOf('valkey-9') }]) {
+      expect(runScenario(scenario, 1, options).defects).toMatchObject([
+        { detail: expect.stringContaining('never ends a failover') },
+      ]);
+      expect(runScenario({ ...scenario, excuses: false }, 1, options).ok).toBe(false);
+    }
+  });
+
   test.for([
     ['expired-key-in-migration', 1, /^no-crash: .*n1 crashed at 7.* s: .*also_propagate/],
     ['takeover-after-restart', 1, /^one-owner-per-slot-and-epoch/],

@@ -54,7 +54,8 @@ export class SlotEpochsNeverGoBack implements Check {
           cause,
         );
       }
-      epochs[slot] = epoch;
+      // A replica of Valkey gets SETSLOT before the new owner claims the slot, and until then any claim wins.
+      epochs[slot] = note.byCommand && view.role === 'replica' ? UNOWNED : epoch;
     }
   }
 

@@ -239,7 +239,8 @@ class CopySearch {
     if (isAlive && process.startsWithAof === true) return this.is('died', end, held, 'rule.snapshotNotRead');
     // The sync of the directory follows the rename.
     const wasSyncing =
-      process.wasHindered || end.at - onDisk.at <= RENAME_MICROS + 2 * process.machine.disk.slowestSyncMicros();
+      process.directory.hasLostRename &&
+      (process.wasHindered || end.at - onDisk.at <= RENAME_MICROS + 2 * process.machine.disk.slowestSyncMicros());
     return this.heldByDisk(end, held, wasSyncing);
   }
 
