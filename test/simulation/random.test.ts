@@ -34,8 +34,8 @@ describe.each(NAMES)('%s', (name) => {
   });
 });
 
-// Each failed on the engine, or raised a false alarm, and passes on the binary of its version.
-test.each([
+// Seeds that reach a rare situation.
+test.for([
   ['persistence', 'valkey-9', 2033, 'a snapshot becomes the base of the AOF before the stream is applied'],
   ['persistence', 'valkey-9', 2025, 'WAITAOF waits for the disk without a backlog'],
   ['persistence', 'valkey-9', 2092, 'a failed save explains refused writes'],
@@ -43,7 +43,7 @@ test.each([
   ['cluster', 'redis-7.0', 160, 'a removed replica is emptied'],
   ['cluster', 'redis-7.0', 63, 'a removed node claims the slots of its keys'],
   ['cluster', 'redis-7.0', 128, 'a failed move leaves a slot open'],
-] as const)('%s/random on %s, seed %i: %s', (family, version, seed) =>
+] as const)('%s/random on %s, seed %i: %s', ([family, version, seed]) =>
   expect(
     runScenario({ ...named(`${family}/random`), plan: { generate: 'random', versions: [version] } }, seed).failures,
   ).toEqual([]),
