@@ -18,9 +18,11 @@ export const rememberedRuns = (): RunByName => {
   };
 };
 
-/** Then nobody can tell what became of the writes. */
-const endsWithoutService = (name: string): boolean =>
-  resolvedScenario(name).expects.verdicts['service-restored'] === 'violated';
+/** Then nobody can tell what became of the writes. A random plan may stop a shard for good, which is excused. */
+const endsWithoutService = (name: string, { verdicts }: RunReport): boolean =>
+  name.endsWith('/random')
+    ? verdicts.some((one) => one.name === 'service-restored' && one.excuse !== undefined)
+    : resolvedScenario(name).expects.verdicts['service-restored'] === 'violated';
 
 /** A test for each scenario whose name is meant: what it expects comes out, nothing else is violated, and its story is true. */
 export const testEveryScenario = (isMeant: RegExp, seeds: readonly number[], run: RunByName): void => {
@@ -32,7 +34,7 @@ export const testEveryScenario = (isMeant: RegExp, seeds: readonly number[], run
         failures: [],
         problems: [],
       });
-      expect(report.ledger).toMatchObject(endsWithoutService(name) ? { bugs: 0 } : { bugs: 0, unknown: 0 });
+      expect(report.ledger).toMatchObject(endsWithoutService(name, report) ? { bugs: 0 } : { bugs: 0, unknown: 0 });
       expectTrueStory(resolvedScenario(name), report);
     }
   });
