@@ -309,7 +309,7 @@ export class Observers {
 
   logged(process: SimProcess, message: string): void {
     this.exits.logged(process, message);
-    if (leavesTransactionOpen(process, message) && this.defects.excuses('openTransaction', process))
+    if (leavesTransactionOpen(process, message) && this.defects.wouldExcuse('openTransaction', process))
       process.transactionOpenSince ??= process.kernel.now;
   }
 

@@ -51,6 +51,14 @@ requireVersions(() => {
     },
   );
 
+  test('a transaction that is left open is not reported while no later start has lost writes', () => {
+    const text = readFileSync(new URL('cases/transaction-left-open.json', import.meta.url), 'utf8');
+    const file = JSON.parse(text);
+    const scenario = readScenario({ ...file, plan: file.plan.slice(0, 1) }, 'one start', noOtherFiles);
+    expect(runScenario({ ...scenario, excuses: false }, 1).failures).toEqual([]);
+    expect(runScenario(scenario, 1).defects).toBeUndefined();
+  });
+
   test('a sentinel never ends a failover whose promoted replica is down', () => {
     const text = readFileSync('scenarios/examples/failover-never-ends.json', 'utf8');
     const scenario = readScenario(JSON.parse(text), 'example', noOtherFiles);

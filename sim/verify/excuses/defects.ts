@@ -80,10 +80,15 @@ export class Defects {
     this.isExcusing = isExcusing;
   }
 
+  /** Whether the defect would be excused on this server. It is not reported. */
+  wouldExcuse(name: DefectName, { software }: Pick<SimProcess, 'software'>): boolean {
+    return this.isExcusing && software !== null && hasDefect(name, software);
+  }
+
   /** Whether one of these servers has the defect, and it is excused. Call it only once its symptom is proven. */
   excuses(name: DefectName, ...processes: readonly Pick<SimProcess, 'name' | 'software'>[]): boolean {
-    const affected = processes.filter(({ software }) => software !== null && hasDefect(name, software));
-    if (!this.isExcusing || affected.length === 0) return false;
+    const affected = processes.filter((process) => this.wouldExcuse(name, process));
+    if (affected.length === 0) return false;
     this.used.set(name, new Set([...(this.used.get(name) ?? []), ...affected.map((process) => process.name)]));
     return true;
   }

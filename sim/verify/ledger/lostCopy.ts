@@ -250,7 +250,9 @@ class CopySearch {
     const held = phrase('step.aofHeld', { end: what });
     const isInTransaction = (this.holder.process.transactionOpenSince ?? Infinity) < end.at;
     if (!aof.isStopped && onDisk !== null && this.has(onDisk))
-      return isInTransaction ? this.diedBy('rule.openTransaction', end, held) : this.heldByDisk(end, held);
+      return isInTransaction && this.loss.evidence.defects.excuses('openTransaction', this.holder.process)
+        ? this.diedBy('rule.openTransaction', end, held)
+        : this.heldByDisk(end, held);
     const isWritten = this.has(aof.written);
     const rule = aofRule({ ...aof, hasFailed: aof.hasFailed && !isWritten }, hasLostPower);
     // An earlier process may have synced what this one only loaded.
