@@ -75,8 +75,11 @@ export const remove = (sentinel: Sentinel, name: Bytes): Reply =>
 export const reset = (sentinel: Sentinel, pattern: Bytes): Reply => {
   const matching = [...sentinel.primaries.values()].filter(({ name }) => globMatch(pattern, name));
   for (const primary of matching) {
+    const reported = primary.currentAddress;
     resetPrimary(sentinel, primary, true);
     sentinel.event('warning', SENTINEL_EVENT.resetPrimary, primary);
+    // The leader of a failover has reported the promoted replica until now.
+    if (primary.currentAddress !== reported) sentinel.noteBelief(primary);
   }
   return matching.length;
 };

@@ -476,6 +476,10 @@ class Server implements DataServerHandle {
     return [...(this.clusterMode?.cluster.state.importingFrom.keys() ?? [])];
   }
 
+  migratingSlots(): readonly number[] {
+    return [...(this.clusterMode?.cluster.state.migratingTo.keys() ?? [])];
+  }
+
   dataDigest(): number {
     return this.keyspace.digestLo;
   }

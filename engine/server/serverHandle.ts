@@ -25,6 +25,8 @@ export interface DataServerHandle extends ServerHandle {
   isHandingOver?(): boolean;
   /** Returns the slots that this cluster node is importing. */
   importingSlots(): readonly number[];
+  /** Returns the slots that this cluster node is moving to another. */
+  migratingSlots?(): readonly number[];
   /** Returns a number that changes with the data. */
   dataDigest?(): number;
   /** Returns some keys and their values, without any effect on the server. */

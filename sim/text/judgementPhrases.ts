@@ -35,6 +35,9 @@ export const EXCUSES = {
   'stall.dividedEpoch':
     '{first} sees {firstPrimary} as the primary of {name} and {second} sees {secondPrimary}, both with config epoch {epoch}: hello messages cannot resolve the tie',
   'stall.pointed': 'since the change of DNS at {at} s, clients connect to {node}, which is a replica',
+  'stall.withoutSlots': '{node} replicates from {primary}, which has no slots and so is not replaced: {why}',
+  'stall.resetAsLeader':
+    'SENTINEL RESET interrupted the failover that {node} was leading, so it keeps the old primary {primary} under the new epoch',
   'stall.leftMigrating': 'the move of slots that began at {at} s failed, and left a slot open',
   'stall.failedSave':
     'a disk fault made a save fail on {node}, which rejects writes until one succeeds (stop-writes-on-bgsave-error)',

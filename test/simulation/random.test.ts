@@ -43,6 +43,10 @@ test.for([
   ['cluster', 'redis-7.0', 160, 'a removed replica is emptied'],
   ['cluster', 'redis-7.0', 63, 'a removed node claims the slots of its keys'],
   ['cluster', 'redis-7.0', 128, 'a failed move leaves a slot open'],
+  ['cluster', 'redis-7.0', 5004, 'a primary dies after it has lost its last slot'],
+  ['cluster', 'redis-7.0', 5096, 'one slot map lacks the claim of a dead primary'],
+  ['cluster', 'redis-7.0', 5127, 'the first slot map is that of a removed node'],
+  ['sentinel', 'redis-7.0', 5046, 'a leader is reset between the promotion and the end of its failover'],
 ] as const)('%s/random on %s, seed %i: %s', ([family, version, seed]) =>
   expect(
     runScenario({ ...named(`${family}/random`), plan: { generate: 'random', versions: [version] } }, seed).failures,

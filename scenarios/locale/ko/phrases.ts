@@ -480,6 +480,9 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'stall.dividedEpoch':
     '{name}의 프라이머리를 {first:은} {firstPrimary:으로}, {second:은} {secondPrimary:으로} 앎, 설정 에포크가 둘 다 {epoch:이라} 헬로 메시지로는 어느 쪽도 바뀌지 않음',
   'stall.pointed': '{at}초에 DNS를 바꾼 뒤로 클라이언트가 복제본인 {node}에 연결함',
+  'stall.withoutSlots': '{node:은} 슬롯이 없어 교체되지 않는 {primary:을} 복제함: {why}',
+  'stall.resetAsLeader':
+    'SENTINEL RESET으로 {node:이} 이끌던 페일오버가 중단되어, 새 에포크에 이전 프라이머리 주소({primary})가 남음',
   'stall.leftMigrating': '{at}초에 시작한 슬롯 이동이 실패해 슬롯이 열린 채로 남음',
   'stall.failedSave':
     '디스크 장애로 {node}에서 저장이 실패해, 저장이 성공할 때까지 쓰기를 거부함(stop-writes-on-bgsave-error)',

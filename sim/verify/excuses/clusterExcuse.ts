@@ -7,13 +7,14 @@
  * Source: Redis 7.0 cluster.c, clusterUpdateState and clusterHandleSlaveFailover.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { Bytes } from '../../../engine/index.ts';
+import { type Bytes, keySlot } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { nodeTimeouts } from '../../topology/clusterSetup.ts';
 import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { directiveOf } from '../../topology/topology.ts';
+import { whyNotInStep } from '../invariants/convergence.ts';
 import { neededReplicas } from './missingReplicas.ts';
 import { refusing } from './refusing.ts';
 import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
@@ -34,6 +35,7 @@ export const clusterExcuse = (check: string, world: StalledWorld, state: FinalSt
       unclaimed(state) ??
       removedOwner(world) ??
       oldAddress(world, state) ??
+      (check === 'convergence' ? withoutSlots(world, state) : null) ??
       (check === 'service-restored'
         ? (rejoinsLate(world, state) ?? withoutReplicas(world, state) ?? leftMigrating(world, state))
         : null));
@@ -41,8 +43,11 @@ export const clusterExcuse = (check: string, world: StalledWorld, state: FinalSt
 /** The owners by the slot map of a living node; dead nodes have no map. */
 const ownersOf = (clusterNodes: readonly ClusterView[]): readonly ClusterView[] => {
   const living = clusterNodes.filter((view) => view.isAlive && view.slotOwners.size > 0);
-  // The map of a node that imports a slot may be out of date.
-  const witness = living.find(({ importing }) => importing.length === 0) ?? living[0];
+  const assigned = ({ slotOwners }: ClusterView): number => [...slotOwners.values()].reduce((sum, one) => sum + one, 0);
+  // A map with gaps has missed a claim, and that of a node that imports a slot may be out of date.
+  const [witness] = living.sort(
+    (left, right) => assigned(right) - assigned(left) || left.importing.length - right.importing.length,
+  );
   if (witness === undefined) return [];
   const owners = witness.slotOwners;
   return clusterNodes.filter(({ id }) => id !== null && owners.has(id));
@@ -143,8 +148,23 @@ const unclaimed = ({ clusterNodes }: FinalState): Phrase | null => {
   return null;
 };
 
+/** Only a primary with slots is replaced, so the replicas of one that has lost them all keep waiting for it. */
+const withoutSlots = (world: StalledWorld, { clusterNodes, serving }: FinalState): Wording | null => {
+  const owners = ownersOf(clusterNodes);
+  const waiting = clusterNodes.filter(({ node }) => whyNotInStep(serving, node) !== null);
+  const proofs = waiting.flatMap((view) => {
+    const primary = placeOf(world, view);
+    if (primary === null || owners.some(({ node }) => node === primary)) return [];
+    const why = world.deadForGood(primary.process);
+    return why === null ? [] : [phrase('stall.withoutSlots', { node: view.name, primary: primary.name, why })];
+  });
+  return proofs.length > 0 && proofs.length === waiting.length ? allOf(proofs) : null;
+};
+
 /** A move that fails leaves the source sending clients to a target that sends them back, until a human closes the slot. */
-const leftMigrating = ({ strikes }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
+const leftMigrating = ({ strikes, refusals }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
+  const open = new Set(clusterNodes.flatMap(({ migrating, importing }) => [...migrating, ...importing]));
+  if (!refusals().every(({ key }) => open.has(keySlot(key)))) return null;
   const move = strikes.findLast(({ entry, refused }) => entry.do === 'moveSlots' && refused === true);
   return move === undefined || clusterNodes.some((view) => view.isAlive && !view.isOutside && !view.isOk)
     ? null

@@ -19,10 +19,12 @@ import { versionOf } from './versionExcuse.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
- * Living sentinels can agree without a majority, so `sentinels-agree` has one excuse only: two primaries with the same
+ * Living sentinels can agree without a majority, so `sentinels-agree` is excused only by two primaries with the same
  * configuration epoch.
  */
 export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
+  const reset = resetAsLeader(state);
+  if (reset !== null) return reset;
   const divided = check === 'sentinels-agree' || check === 'service-restored' ? dividedEpoch(world, state) : null;
   if (divided !== null || check === 'sentinels-agree') return divided;
   const few = tooFew(world, state);
@@ -30,6 +32,17 @@ export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalS
   if (names.length === 0) return few;
   const proofs = names.map((name) => lostPrimary(world, state, name, few)).filter((proof) => proof !== null);
   return proofs.length === 0 ? null : allOf(proofs);
+};
+
+/**
+ * A leader takes the epoch of its failover at the promotion, and the new address only at the end. If it is reset in
+ * between, it keeps the old address under the new epoch, and no hello changes that. Source: sentinelResetMaster.
+ */
+const resetAsLeader = ({ sentinels }: FinalState): Phrase | null => {
+  for (const { name: node, watched } of sentinels)
+    for (const { resetEpoch, configEpoch, primary } of watched.values())
+      if (resetEpoch === configEpoch) return phrase('stall.resetAsLeader', { node, primary: String(primary) });
+  return null;
 };
 
 /**

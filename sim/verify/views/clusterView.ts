@@ -66,6 +66,11 @@ export class ClusterView {
     return this.node.process.server?.importingSlots() ?? [];
   }
 
+  /** The slots that the node is currently moving to another. */
+  get migrating(): readonly number[] {
+    return this.node.process.server?.migratingSlots?.() ?? [];
+  }
+
   /** Slots whose owner in this node's slot map was set by a command, oldest first. */
   get commanded(): readonly number[] {
     const rankOf = (slot: number): number => this.commandRanks[slot] ?? 0;

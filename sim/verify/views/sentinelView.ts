@@ -28,6 +28,8 @@ export interface Watched {
   known: number;
   /** Whether the sentinel has started a failover that has neither ended nor been aborted. */
   isFailingOver: boolean;
+  /** The epoch of its own failover that SENTINEL RESET interrupted after the promotion, or `null`. */
+  resetEpoch: number | null;
 }
 
 const FAILOVER_ENDS: readonly string[] = [
@@ -121,6 +123,8 @@ export class SentinelView {
     if (name === null) return;
     const watched = this.watched.get(name);
     if (watched === undefined) return;
+    if (event === SENTINEL_EVENT.resetPrimary && watched.isFailingOver && watched.ledEpoch === watched.configEpoch)
+      watched.resetEpoch = watched.ledEpoch;
     if (event === SENTINEL_EVENT.tryFailover) watched.isFailingOver = true;
     else if (FAILOVER_ENDS.includes(event)) watched.isFailingOver = false;
     if (watched.primary !== instance) return;
@@ -148,6 +152,7 @@ export class SentinelView {
         isOdown: false,
         known: 0,
         isFailingOver: false,
+        resetEpoch: null,
       };
       this.watched.set(name, watched);
     }

@@ -45,6 +45,7 @@ const membersIn = (text: string): readonly Member[] =>
 export class ClusterNode {
   readonly rules: Rules;
   importing: readonly number[] = [];
+  migrating: readonly number[] = [];
   private readonly host: Host;
   private readonly directory: DataDirectory;
   private readonly path: Bytes;
@@ -133,6 +134,7 @@ export class ClusterNode {
     const known = new Map(this.members.map(({ id }) => [id, id]));
     this.members = membersIn(text).map((member) => ({ ...member, id: known.get(member.id) ?? member.id }));
     this.importing = [...text.matchAll(/\[(\d+)-<-/g)].map(([, slot]) => Number(slot));
+    this.migrating = [...text.matchAll(/\[(\d+)->-/g)].map(([, slot]) => Number(slot));
     const { self } = this;
     if (self === undefined) return;
     const current = Number(/^vars currentEpoch (\d+)/m.exec(text)?.[1] ?? 0);

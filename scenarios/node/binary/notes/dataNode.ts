@@ -112,6 +112,10 @@ export class DataNode implements Witness {
     return this.cluster?.importing ?? [];
   }
 
+  migratingSlots(): readonly number[] {
+    return this.cluster?.migrating ?? [];
+  }
+
   calling(): void {
     this.writes.calling();
   }

@@ -209,5 +209,6 @@ export class Sentinel implements Witness {
       const unseen = { priority: -1, replOffset: -1, runId: EMPTY };
       host.note({ kind: 'selected', name, replica: bytes(`${words[2]}:${words[3]}`), ...unseen, because: [] });
     } else if (event === SENTINEL_EVENT.switchPrimary) this.believe(watch, `${words[3]}:${words[4]}`);
+    else if (event === SENTINEL_EVENT.resetPrimary) this.believe(watch, `${words[2]}:${words[3]}`);
   }
 }
