@@ -7,12 +7,17 @@ import type { Attempts, Shrinking } from './shrink.ts';
 const STRUCTURAL =
   /^(?:port|bind|dir|replicaof|sentinel|cluster-(?:enabled|node-timeout)|requirepass|user|aclfile|tls-.*|.*auth|.*user|.*-announce-.*|rename-command|protected-mode)$/;
 
+/** The time for settling follows from them, and with their defaults a sound server can be too late. */
+const TIMERS: readonly string[] = ['repl-timeout', 'repl-ping-replica-period'];
+
 /** Removes a setting from all data nodes at once, so that it has its default. */
 export function* fewerSettings(shrinking: Shrinking): Attempts {
   const base = shrinking.scenario;
   const { processes } = base.topology;
   const names = new Set(processes.flatMap(({ directives }) => directives.map(([name = '']) => name)));
-  const optional = [...names].filter((name) => !STRUCTURAL.test(name));
+  const optional = [...names].filter(
+    (name) => !STRUCTURAL.test(name) && (shrinking.isOnline || !TIMERS.includes(name)),
+  );
   yield* minimise(optional, (kept) =>
     shrinking.attempt({
       ...base,

@@ -83,9 +83,10 @@ export function* plainerClients(shrinking: Shrinking): Attempts {
 /** First removes everything that can go at once, then one after the other. */
 export function* fewerNodes(shrinking: Shrinking): Attempts {
   const base = shrinking.scenario;
-  const all = removable(base).flat();
+  const groups = removable(base, shrinking.isOnline);
+  const all = groups.flat();
   if (all.length > 0 && (yield* shrinking.attempt(withoutNodes(base, all)))) return;
-  for (const names of removable(base)) {
+  for (const names of groups) {
     if (names.every((name) => shrinking.scenario.topology.processes.some((process) => process.name === name))) {
       yield* shrinking.attempt(withoutNodes(shrinking.scenario, names));
     }
@@ -94,17 +95,17 @@ export function* fewerNodes(shrinking: Shrinking): Attempts {
 
 /**
  * Groups of processes to remove together: sentinels, replicas without followers, spare nodes, one replica of each
- * primary in a cluster. Clients that ask sentinels keep one: without any they find no server, which looks like many a
- * failure and is none of them.
+ * primary in a cluster. One sentinel stays if clients ask it, or if the failure is about the state at the end: without
+ * any there is no primary to find, which looks like many a failure and is none of them.
  */
-const removable = ({ topology, workload }: ExpandedScenario): readonly (readonly string[])[] => {
+const removable = ({ topology, workload }: ExpandedScenario, isOnline: boolean): readonly (readonly string[])[] => {
   const { cluster, processes } = topology;
   // The hooks of an operator's pods, and the counts that it expects, refer to all of them.
   if (topology.operator !== undefined || topology.managed !== undefined) return [];
   const asksSentinels = [...workload.clients, ...workload.probes].some(
     ({ sentinel, sentinelOnce }) => (sentinel ?? sentinelOnce) !== undefined,
   );
-  const asked = asksSentinels ? processes.find(({ kind }) => kind === 'sentinel') : undefined;
+  const asked = asksSentinels || !isOnline ? processes.find(({ kind }) => kind === 'sentinel') : undefined;
   const spare = processes.filter((process) => process !== asked && cluster?.create.includes(process.name) !== true);
   const single = spare.filter(
     (process) =>

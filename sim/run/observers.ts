@@ -2,6 +2,7 @@
  * Everything that observes a world while it runs: the views of nodes, the logs of failovers, the ledger, the causes of
  * decisions, and the checks. Each note goes to those that need it.
  */
+import { commandText } from '../schema/commandWords.ts';
 import { type Bytes, type CauseId, type Note, type Obstacle, micros, SENTINEL_EVENT } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type ProbeRecord } from '../client/probe.ts';
@@ -78,7 +79,7 @@ const READ_ONLY = 'replica-read-only';
 
 const hasWritableReplicas = ({ topology, plan }: ExpandedScenario): boolean =>
   topology.processes.some((spec) => directiveOf(spec, READ_ONLY)?.[0]?.toLowerCase() === 'no') ||
-  plan.some((entry) => [entry.with?.['argv']].flat().join(' ').toLowerCase().includes(`${READ_ONLY} no`));
+  plan.some((entry) => commandText(entry.with?.['argv']).toLowerCase().includes(`${READ_ONLY} no`));
 
 export class Observers {
   readonly tree: HistoryTree = new HistoryTree();
@@ -161,7 +162,7 @@ export class Observers {
     this.readiedMs = (node) =>
       views.find(({ name }) => name === node)?.process.readiedAt.map((at) => at / MICROS_PER_MS) ?? [];
     const equalData = new EqualOffsetEqualData();
-    this.loads = new LoadsOwnPrefix(this.tree, equalData);
+    this.loads = new LoadsOwnPrefix(this.tree, equalData, this.defects);
     const configured: ConfiguredWorld = { scenario, views, history, ledger: this.ledger, tree: this.tree, now };
     this.checks = [
       new HistoryPrefix(this.tree, scenario.topology.size !== undefined),

@@ -57,6 +57,7 @@ export const FINDINGS = {
   'found.gone': 'missing',
 
   'exit.crashed': '{node} crashed at {at} s: {reason}',
+  'exit.hung': '{node} hung at {at} s: it computed for 5 s without a system call, and was ended',
   'exit.rejected': '{node} rejected a file that it had written, at {at} s: {reason}',
   'copy.missing': '{node} lacks the key {key}, which its primary {primary} has',
   'copy.extra': '{node} has the key {key}, which its primary {primary} lacks',

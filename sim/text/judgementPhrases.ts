@@ -38,6 +38,9 @@ export const EXCUSES = {
   'stall.withoutSlots': '{node} replicates from {primary}, which has no slots and so is not replaced: {why}',
   'stall.resetAsLeader':
     'SENTINEL RESET interrupted the failover that {node} was leading, so it keeps the old primary {primary} under the new epoch',
+  'stall.misled':
+    'the name {node} led to {other} for a while, and a sentinel keeps an address for as long as it answers',
+  'stall.slowSave': 'a step has left rdb-key-save-delay at {micros} on {node}, which slows down its snapshots',
   'stall.leftMigrating': 'the move of slots that began at {at} s failed, and left a slot open',
   'stall.failedSave':
     'a disk fault made a save fail on {node}, which rejects writes until one succeeds (stop-writes-on-bgsave-error)',

@@ -234,9 +234,11 @@ const safety = (): void => {
     expect(lines.join('\n')).toContain("Can't load module");
   });
 
-  test('a server that spins is ended', () => {
+  test('a server that spins is ended, and fails the run', () => {
     const spin = command(at(1000), 'n1', 'EVAL', "return string.find(string.rep('a', 300), 'a*a*a*a*a*a*a*b')", '0');
-    expect(() => runScenario(pair([spin]), 1, { binary })).toThrow(/n1: .* computed for 5 s/);
+    expect(runScenario(pair([spin]), 1, { binary }).failures).toContainEqual(
+      expect.stringMatching(/^no-crash: .*n1 hung at 1\.\d+ s/),
+    );
     expect(() => runScenario(pair([spin], [['io-threads', '2']]), 1, { binary })).toThrow(/set io-threads 1/);
   });
 

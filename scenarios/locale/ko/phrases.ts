@@ -273,6 +273,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'found.gone': '사라진 상태',
 
   'exit.crashed': '{node:이} {at}초에 비정상 종료함: {reason}',
+  'exit.hung': '{node:이} {at}초에 멈춤: 시스템 호출 없이 5초 동안 계산하여 종료됨',
   'exit.rejected': '{node:이} {at}초에 자신이 쓴 파일을 거부함: {reason}',
   'copy.missing': '프라이머리 {primary}에 있는 키 {key:이} {node}에는 없음',
   'copy.extra': '프라이머리 {primary}에 없는 키 {key:이} {node}에는 있음',
@@ -483,6 +484,8 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'stall.withoutSlots': '{node:은} 슬롯이 없어 교체되지 않는 {primary:을} 복제함: {why}',
   'stall.resetAsLeader':
     'SENTINEL RESET으로 {node:이} 이끌던 페일오버가 중단되어, 새 에포크에 이전 프라이머리 주소({primary})가 남음',
+  'stall.misled': '이름 {node:이} 한동안 {other:을} 가리켰고, 센티널은 응답하는 주소를 계속 사용함',
+  'stall.slowSave': '계획 단계가 {node}의 rdb-key-save-delay 값을 {micros}(으)로 남겨 스냅샷이 느려짐',
   'stall.leftMigrating': '{at}초에 시작한 슬롯 이동이 실패해 슬롯이 열린 채로 남음',
   'stall.failedSave':
     '디스크 장애로 {node}에서 저장이 실패해, 저장이 성공할 때까지 쓰기를 거부함(stop-writes-on-bgsave-error)',

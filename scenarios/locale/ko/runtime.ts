@@ -90,8 +90,6 @@ export const binariesKorean: Readonly<Record<string, string>> = {
   'a step that waits for {0}, which a real server does not show':
     '실제 서버에서는 볼 수 없는 {0} 이벤트를 기다리는 단계',
   '{0}: --binary does not support {1}': '{0}: --binary에서 지원하지 않습니다: {1}',
-  '{0}: {1} computed for 5 s without a system call, and was ended; I/O threads and endless scripts do that':
-    '{0}: {1} 프로그램이 시스템 호출 없이 5초 동안 계산하여 종료했습니다. I/O 스레드나 끝나지 않는 스크립트가 원인일 수 있습니다',
   '{0}: {1} was ended from outside the simulation': '{0}: {1} 프로그램이 시뮬레이션 밖에서 종료되었습니다',
   '{0}: directives: {1} rejects {2}': '{0}: 지시어: {1} 프로그램이 거부합니다: {2}',
   '{0} is upgraded to {1}; add --binary {2}=PATH':

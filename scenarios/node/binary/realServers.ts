@@ -106,17 +106,16 @@ class RealServers implements BinaryRun {
       modules: [...OWN_MODULES, ...modules],
       paths: { dir: valueOf('dir'), logFile: valueOf('logfile') },
       work: (nanos) => host.block(ms((nanos * process.slowness) / 1e6)),
-      lost: (why) => {
+      lost: () => {
+        throw new ConfigError(said`${spec.name}: ${program} was ended from outside the simulation`);
+      },
+      hung: () => {
         const threads = valueOf('io-threads') ?? '1';
-        if (why === 'spins' && threads !== '1')
+        if (threads !== '1')
           throw new ConfigError(
             said`${spec.name}: ${program} computed for 5 s without a system call, and was ended. It has io-threads ${threads}, and such threads can spin; set io-threads 1 for --binary`,
           );
-        throw new ConfigError(
-          why === 'spins'
-            ? said`${spec.name}: ${program} computed for 5 s without a system call, and was ended; I/O threads and endless scripts do that`
-            : said`${spec.name}: ${program} was ended from outside the simulation`,
-        );
+        process.hungAt = process.kernel.now;
       },
     });
     // A real server's timer fires as soon as it has started.

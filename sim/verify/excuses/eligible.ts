@@ -2,6 +2,7 @@
  * Why sentinels cannot promote a data node: their own view of it, which they keep in their configuration files, and how
  * old its data were when they lost its primary. Source: sentinelSelectSlave of Redis 7.0.
  */
+import { commandText } from '../../schema/commandWords.ts';
 import { type Bytes, SENTINEL_DIRECTIVE, bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { directiveOf, sentinelTimeoutOf } from '../../topology/topology.ts';
@@ -74,7 +75,7 @@ export const forgottenByReset = (
   { views, sentinels }: Pick<FinalState, 'views' | 'sentinels'>,
 ): Phrase | null => {
   const reset = world.strikes.flatMap(({ entry, targets = [], refused }) =>
-    refused !== true && /^sentinel reset/i.test([entry.with?.['argv']].flat().join(' ')) ? targets : [],
+    refused !== true && /^sentinel reset/i.test(commandText(entry.with?.['argv'])) ? targets : [],
   );
   for (const sentinel of sentinels.filter(({ name }) => reset.includes(name)))
     for (const { name, primary } of sentinel.watched.values()) {

@@ -5,6 +5,8 @@
  *
  * Always holds: an excuse names the processes that it is about; being likely is not enough.
  */
+import { commandText } from '../../schema/commandWords.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import { clusterExcuse } from './clusterExcuse.ts';
@@ -16,7 +18,7 @@ import { memoryExcuse } from './memoryExcuse.ts';
 import { missingReplicas, replicasLeftAway } from './missingReplicas.ts';
 import { refusing } from './refusing.ts';
 import { sizeExcuse } from './sizeExcuse.ts';
-import { sentinelExcuse } from './sentinelExcuse.ts';
+import { misledByName, sentinelExcuse } from './sentinelExcuse.ts';
 import {
   type StalledWorld,
   clockWentBack,
@@ -30,6 +32,9 @@ import { versionExcuse } from './versionExcuse.ts';
 
 /** A shorter delay is within the deadlines. */
 const DELAY_MS_MIN = 5000;
+
+/** By key. A few dozen keys then take longer than a short repl-timeout. */
+const SLOW_SAVE_MICROS = 100_000;
 
 /** Checks of what any server's timers must have done by the end. */
 const BY_TIMERS: readonly string[] = [MEMBERS_CHECK, LISTS_CHECK, IN_TIME_CHECK, SYNCS_CHECK];
@@ -96,6 +101,7 @@ const excuse = (check: string, world: StalledWorld, state: FinalState): Wording 
   proxyExcuse(check, world) ??
   clockExcuse(check, world, state) ??
   saveExcuse(check, world, state) ??
+  slowSaveExcuse(check, world, state) ??
   excuseByRoles(check, world, state);
 
 /** Timers that a clock has delayed until after the last fault do not keep the deadlines. */
@@ -123,6 +129,25 @@ const saveExcuse = (check: string, world: StalledWorld, state: FinalState): Phra
     : null;
 };
 
+/** Replicas give up a snapshot that a step has slowed down, if no later step has undone that. */
+const slowSaveExcuse = (check: string, { strikes }: StalledWorld, { views }: FinalState): Phrase | null => {
+  if (check !== SYNCS_CHECK && check !== 'convergence') return null;
+  for (const { name: node, role, process } of views) {
+    const delays = strikes
+      .filter(
+        ({ resolved, refused, endedMs = 0 }) =>
+          resolved === node && refused !== true && endedMs * MICROS_PER_MS > (process.readiedAt.at(-1) ?? 0),
+      )
+      .sort((left, right) => (left.endedMs ?? 0) - (right.endedMs ?? 0))
+      .flatMap(
+        ({ entry }) => /^config set rdb-key-save-delay (\d+)$/i.exec(commandText(entry.with?.['argv']))?.[1] ?? [],
+      );
+    const micros = Number(delays.at(-1) ?? 0);
+    if (role === 'primary' && micros >= SLOW_SAVE_MICROS) return phrase('stall.slowSave', { node, micros });
+  }
+  return null;
+};
+
 /** Clients that connect through a proxy have no other way. */
 const proxyExcuse = (check: string, { proxies = [], deadForGood }: StalledWorld): Wording | null => {
   const dead = proxies.filter(({ starts }) => starts > 0).map(deadForGood);
@@ -143,7 +168,9 @@ const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): W
     return (
       sentinelExcuse(check, world, state) ??
       missingReplicas(check, world, state) ??
-      (check === 'sentinels-agree' || check === LISTS_CHECK ? null : forgottenByReset(world, state))
+      (check === 'sentinels-agree' || check === LISTS_CHECK
+        ? null
+        : (forgottenByReset(world, state) ?? misledByName(world, state)))
     );
   return manualExcuse(check, world, state);
 };

@@ -13,8 +13,9 @@ import type { FinalState } from '../check.ts';
 import { sentinelTimeoutOf } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type SentinelView, believedPrimary, watchedNames } from '../views/sentinelView.ts';
+import { whyNotInStep } from '../invariants/convergence.ts';
 import { whyNotEligible } from './eligible.ts';
-import type { StalledWorld } from './stalledWorld.ts';
+import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
 import { versionOf } from './versionExcuse.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
@@ -43,6 +44,22 @@ const resetAsLeader = ({ sentinels }: FinalState): Phrase | null => {
     for (const { resetEpoch, configEpoch, primary } of watched.values())
       if (resetEpoch === configEpoch) return phrase('stall.resetAsLeader', { node, primary: String(primary) });
   return null;
+};
+
+/**
+ * A sentinel resolves a name when it adds the node, and keeps the address while something answers there. So it never
+ * notices a former primary whose name led to another node at that moment.
+ */
+export const misledByName = ({ strikes }: StalledWorld, { views, serving }: FinalState): Wording | null => {
+  const strays = views.filter((view) => whyNotInStep(serving, view) !== null);
+  const proofs = strays.flatMap(({ name: node }) => {
+    const lie = strikes.find(
+      ({ entry, targets = [] }) =>
+        entry.do === 'wrongName' && entry.with?.['name'] === node && targets.some((target) => target !== node),
+    );
+    return lie === undefined ? [] : [phrase('stall.misled', { node, other: lie.resolved ?? '' })];
+  });
+  return proofs.length > 0 && proofs.length === strays.length ? allOf(proofs) : null;
 };
 
 /**
@@ -128,13 +145,14 @@ const tooFewLeft = (
   return able >= needed ? null : phrase('stall.fewSentinels', { left: able, all, needed, why: allOf(reasons, 'list') });
 };
 
+/** A sentinel does nothing in TILT mode, and none of its timeouts ends while its clock is behind its last pings. */
 const tilted = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
-  const able = sentinels.filter((view) => view.isAlive && !view.isTilted);
+  const idle = (view: SentinelView): Phrase | null =>
+    view.isTilted ? phrase('stall.tilt', { node: view.name }) : clockWentBack(world, view);
+  const able = sentinels.filter((view) => view.isAlive && idle(view) === null);
   const why = sentinels
     .filter((view) => !able.includes(view))
-    .map(
-      (view) => world.deadForGood(view.process) ?? (view.isTilted ? phrase('stall.tilt', { node: view.name }) : null),
-    );
+    .map((view) => world.deadForGood(view.process) ?? idle(view));
   return why.includes(null)
     ? null
     : tooFewLeft(

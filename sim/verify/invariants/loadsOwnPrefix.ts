@@ -9,6 +9,7 @@ import { bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { EqualOffsetEqualData } from './equalOffsetEqualData.ts';
+import type { Defects } from '../excuses/defects.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
@@ -30,6 +31,7 @@ export class LoadsOwnPrefix implements Check {
   readonly hears: readonly Note['kind'][] = ['sync', 'history', 'logged', 'saved'];
   private readonly tree: HistoryTree;
   private readonly data: EqualOffsetEqualData;
+  private readonly defects: Defects;
   private readonly histories: Map<NodeView, NodeHistory> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
@@ -38,7 +40,8 @@ export class LoadsOwnPrefix implements Check {
    */
   damagedLoad: Phrase | null = null;
 
-  constructor(tree: HistoryTree, data: EqualOffsetEqualData) {
+  constructor(tree: HistoryTree, data: EqualOffsetEqualData, defects: Defects) {
+    this.defects = defects;
     this.tree = tree;
     this.data = data;
   }
@@ -91,6 +94,9 @@ export class LoadsOwnPrefix implements Check {
       !view.wasReset &&
       this.data.differs(parent, parentOffset, note.digestLo, note.digestHi) === true
     ) {
+      // The EXEC of a later transaction also applies the half of one that an earlier start has left in the AOF.
+      const isInTransaction = view.process.transactionOpenSince !== null;
+      if (isInTransaction && this.defects.excuses('openTransaction', view.process)) return;
       this.violations.add(phrase('disk.otherData', where), cause);
     }
   }

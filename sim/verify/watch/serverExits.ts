@@ -1,12 +1,13 @@
 /**
  * Two invariants about servers that end by themselves, judged from their logs and exit statuses.
  *
- *   no-crash          no failed assertion, panic or fatal signal, in a server or in its child
+ *   no-crash          no failed assertion, panic, fatal signal or endless loop, in a server or in its child
  *   loads-own-files   a server starts with the files that it wrote
  *
  * Not judged: what the platform ends, DEBUG commands that crash a server, the documented reactions to a failing disk or
  * to an error in the replication stream, and files that a fault, a start script or another version has touched.
  */
+import { commandText } from '../../schema/commandWords.ts';
 import { type CauseId, MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { type ProcessEnd, type SimProcess, TERMINATED } from '../../machine/simProcess.ts';
 import type { StrikeReport } from '../../report.ts';
@@ -38,6 +39,7 @@ interface Exit {
   readonly event: CauseId;
   /** The line of its log that says why. */
   readonly reason: string;
+  readonly isHang: boolean;
 }
 
 /** What a process has logged since its start. */
@@ -98,8 +100,13 @@ export class ServerExits {
       at: Math.floor(atMs) / 1000,
       reason,
     });
-    for (const exit of this.crashes)
-      if (!isExplained(exit, before(exit), hasApps)) crashed.add(phrase('exit.crashed', valuesOf(exit)), exit.event);
+    for (const exit of this.crashes.filter((one) => !isExplained(one, before(one), hasApps))) {
+      const { node, at, reason } = valuesOf(exit);
+      crashed.add(
+        exit.isHang ? phrase('exit.hung', { node, at }) : phrase('exit.crashed', { node, at, reason }),
+        exit.event,
+      );
+    }
     for (const exit of this.rejections)
       if (!isTouched(exit, before(exit), scenario)) rejected.add(phrase('exit.rejected', valuesOf(exit)), exit.event);
     return [
@@ -124,6 +131,7 @@ const exitOf = (process: SimProcess, reason: string): Exit => ({
   atMs: process.kernel.now / MICROS_PER_MS,
   event: process.kernel.lastId,
   reason,
+  isHang: process.hungAt === process.kernel.now,
 });
 
 /** Only DEBUG crashes the engine in any other way, and an application can send it. */
@@ -131,7 +139,7 @@ const isExplained = ({ process, reason }: Exit, steps: readonly StrikeReport[], 
   DOCUMENTED.test(reason) ||
   process.machine.disk.isDamaged ||
   (hasApps && !process.hasRunBinary) ||
-  steps.some(({ entry }) => /^debug (?:segfault|panic|assert|oom)/i.test([entry.with?.['argv']].flat().join(' ')));
+  steps.some(({ entry }) => /^debug (?:segfault|panic|assert|oom)/i.test(commandText(entry.with?.['argv'])));
 
 /** Whether anything but the server may have decided what is in the file. */
 const isTouched = (

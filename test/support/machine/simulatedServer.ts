@@ -53,8 +53,11 @@ const startBinary = ({ host, process, version, words, log }: Start): void => {
     modules: OWN_MODULES,
     paths: { dir: undefined, logFile: undefined },
     work: (nanos) => host.block(ms(nanos / 1e6)),
-    lost: (why) => {
-      throw new Error(`${process.name} ${why}`);
+    lost: () => {
+      throw new Error(`${process.name} died`);
+    },
+    hung: () => {
+      throw new Error(`${process.name} hung`);
     },
   });
   host.onTurnEnd(() => guest.run());

@@ -11,7 +11,7 @@ import type { Disk } from '../../../../sim/disk/disk.ts';
 import type { RandomStream } from '../../../../sim/random/streams.ts';
 import { Printer, descriptorCalls, pipeWith } from './descriptors.ts';
 import { type ConfiguredPaths, fileCalls } from './files.ts';
-import { CALL, ERROR, SIGTERM, SIGSEGV } from './linux.ts';
+import { CALL, ERROR, SIGKILL, SIGTERM, SIGSEGV } from './linux.ts';
 import { machineCalls } from './machine.ts';
 import { pollingCalls } from './polling.ts';
 import { processCalls } from './processes.ts';
@@ -39,8 +39,10 @@ export interface GuestOptions extends Pick<System, 'address' | 'directory' | 'di
   work(nanos: number): void;
   /** Whether it is writing a crash report. With damaged memory, it may die or spin before that is finished. */
   isCrashing?(): boolean;
-  /** The real process has died or spins, which is no event of the simulation. */
-  lost(why: 'died' | 'spins'): never;
+  /** The real process has died, which is no event of the simulation. */
+  lost(): never;
+  /** The real process has computed for 5 s without a call. It ends as if it was killed. */
+  hung(): void;
 }
 
 export class Guest implements System {
@@ -140,8 +142,9 @@ export class Guest implements System {
     const { ticks = 0, calls = [] } = options.channel.exchange(reply) ?? {};
     const last = calls.at(-1);
     if (last === undefined || last.number === CALL.spins) {
-      if (options.isCrashing?.() !== true) return options.lost(last === undefined ? 'died' : 'spins');
-      this.main.status = SIGSEGV;
+      const isCrashing = options.isCrashing?.() === true;
+      if (!isCrashing) (last === undefined ? options.lost : options.hung)();
+      this.main.status = isCrashing ? SIGSEGV : SIGKILL;
       return null;
     }
     this.shownMicros = monotonicMicros + Math.ceil((ticks * TICK_NANOS) / 1000);
