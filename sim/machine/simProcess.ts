@@ -128,8 +128,8 @@ export class SimProcess {
   readonly removals: number[] = [];
   /** When a start first left its AOF inside a transaction, if that is an excused defect of its version. */
   transactionOpenSince: number | null = null;
-  /** When a real server was last ended because it computed without end. */
-  hungAt: number | null = null;
+  /** The last of its starts in which a real server was ended because it computed without end. */
+  hungStart: number | null = null;
   /** Whether its pod's init container has yet to finish, so that it is neither probed nor ready. */
   isInInit = false;
   /** The start script of its last start, or `null` if it has none. */

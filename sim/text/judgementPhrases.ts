@@ -88,6 +88,8 @@ export const EXCUSES = {
   'stall.tooOld':
     'the data of {node} became too old for an election before it could win one (cluster-replica-validity-factor)',
   'stall.oldAddress': '{node} still connects to {place}, where its primary no longer is',
+  'stall.leaderForgot':
+    '{sentinel} won an election but had no replica to promote, because SENTINEL RESET had made it forget them',
   'stall.forgotten': '{sentinel} has not heard of {node} since SENTINEL RESET',
   'dead.byHand': '{node} was stopped manually and never restarted',
   'dead.noRestart': "{node} is down, and its restart policy is 'no'",

@@ -524,6 +524,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'stall.tooOld':
     '{node:이} 선거에서 이기기 전에 데이터가 너무 오래되어 선출될 수 없음(cluster-replica-validity-factor)',
   'stall.oldAddress': '{node:이} 프라이머리가 더는 없는 {place}에 계속 연결함',
+  'stall.leaderForgot': '{sentinel:이} 선거에서 이겼지만 SENTINEL RESET으로 레플리카를 모두 잊어 승격할 대상이 없었음',
   'stall.forgotten': 'SENTINEL RESET 이후로 {sentinel:이} {node:을} 알지 못함',
   'dead.byHand': '{node:은} 사람이 멈춘 뒤 아무도 다시 시작하지 않음',
   'dead.noRestart': "{node:이} 다운되었고 재시작 정책이 'no'임",

@@ -115,7 +115,7 @@ class RealServers implements BinaryRun {
           throw new ConfigError(
             said`${spec.name}: ${program} computed for 5 s without a system call, and was ended. It has io-threads ${threads}, and such threads can spin; set io-threads 1 for --binary`,
           );
-        process.hungAt = process.kernel.now;
+        process.hungStart = process.starts;
       },
     });
     // A real server's timer fires as soon as it has started.

@@ -72,8 +72,10 @@ const unknownAddress = (
 /** After SENTINEL RESET, a sentinel hears only of the replicas that a running primary lists. */
 export const forgottenByReset = (
   world: StalledWorld,
-  { views, sentinels }: Pick<FinalState, 'views' | 'sentinels'>,
+  { views, sentinels, settledFrom }: Pick<FinalState, 'views' | 'sentinels' | 'settledFrom'>,
 ): Phrase | null => {
+  const leader = sentinels.find(({ watched }) => [...watched.values()].some(({ gaveUpAt }) => gaveUpAt > settledFrom));
+  if (leader !== undefined) return phrase('stall.leaderForgot', { sentinel: leader.name });
   const reset = world.strikes.flatMap(({ entry, targets = [], refused }) =>
     refused !== true && /^sentinel reset/i.test(commandText(entry.with?.['argv'])) ? targets : [],
   );

@@ -13,6 +13,8 @@ import type { NodeView } from '../views/nodeView.ts';
 interface Owing {
   policy: LoggedNote['policy'];
   isOff: boolean;
+  /** When either of them last changed, in microseconds. */
+  changedAt: number;
   syncedId: Bytes;
   syncedOffset: number;
   /** The last write that this node acknowledged as durable since its start. */
@@ -50,7 +52,16 @@ export class AlwaysNoLoss implements Check {
     const promise = this.promises.get(view);
     if (note.kind === 'logged') {
       const isOff = note.state === 'stopped' || note.isSuspended;
-      const next = promise ?? { policy: note.policy, isOff, syncedId: note.id, syncedOffset: 0, owed: null };
+      const { now } = view.process.kernel;
+      const next = promise ?? {
+        policy: note.policy,
+        isOff,
+        changedAt: now,
+        syncedId: note.id,
+        syncedOffset: 0,
+        owed: null,
+      };
+      if (next.policy !== note.policy || next.isOff !== isOff) next.changedAt = now;
       next.policy = note.policy;
       next.isOff = isOff;
       if (note.state === 'synced') {
@@ -75,6 +86,8 @@ export class AlwaysNoLoss implements Check {
     if (write === undefined || promise === undefined || promise.policy !== 'always' || promise.isOff) return;
     this.compared++;
     if (!this.tree.contains(promise.syncedId, promise.syncedOffset, write.id, write.offset)) {
+      // It may have been executed under the former setting.
+      if (operation.invokedAt < promise.changedAt) return;
       this.violations.add(
         phrase('disk.notSynced', { node: write.executedBy.name, place: `${write.id.slice(0, 8)}:${write.offset}` }),
         operation.completedBy,

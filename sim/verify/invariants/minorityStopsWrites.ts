@@ -5,7 +5,7 @@
  * arrive for one more timeout, until the other nodes have closed their links.
  *
  * Who can reach whom is computed from the state of processes, machines and links. Not judged: primaries that were
- * stopped or slowed, or whose clock was changed. The time begins anew when the primary, or a node that it reaches,
+ * stopped or slowed, also by their disk, or whose clock was changed. The time begins anew when the primary, or a node that it reaches,
  * starts: a node takes the load of nodes.conf for a pong from every other, and gossips that. Source: clusterCron,
  * clusterLoadConfig and clusterUpdateState in cluster.c of Redis 7.0.
  */

@@ -54,7 +54,7 @@ export class WaitCountsReplicas implements Check {
 
   private hadIt(view: NodeView, { id, offset, executedBy }: WriteRecord): boolean {
     // A write before the first replica has no offset. The primary counts a replica as soon as it has sent the snapshot.
-    if (view.sync === 'transfer' && executedBy.id !== id) return true;
+    if (view.role === 'replica' && view.sync !== 'connected' && executedBy.id !== id) return true;
     if (view.id !== null && this.tree.contains(view.id, view.offset, id, offset)) return true;
     return this.ledger.positions
       .changes(view)

@@ -256,7 +256,7 @@ class CopySearch {
     const isWritten = this.has(aof.written);
     const rule = aofRule({ ...aof, hasFailed: aof.hasFailed && !isWritten }, hasLostPower);
     // An earlier process may have synced what this one only loaded.
-    return this.diedBy(rule ?? (isWritten ? diskRule(this.holder.process.machine.disk.trouble) : null), end, what);
+    return rule === null && isWritten ? this.heldByDisk(end, what) : this.diedBy(rule, end, what);
   }
 
   /**

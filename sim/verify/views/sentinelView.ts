@@ -30,6 +30,10 @@ export interface Watched {
   isFailingOver: boolean;
   /** The epoch of its own failover that SENTINEL RESET interrupted after the promotion, or `null`. */
   resetEpoch: number | null;
+  /** Whether it has heard of no replica since SENTINEL RESET. */
+  hasForgotten: boolean;
+  /** When it last gave up a failover for that reason, in simulated microseconds. */
+  gaveUpAt: number;
 }
 
 const FAILOVER_ENDS: readonly string[] = [
@@ -123,8 +127,12 @@ export class SentinelView {
     if (name === null) return;
     const watched = this.watched.get(name);
     if (watched === undefined) return;
-    if (event === SENTINEL_EVENT.resetPrimary && watched.isFailingOver && watched.ledEpoch === watched.configEpoch)
-      watched.resetEpoch = watched.ledEpoch;
+    if (event === SENTINEL_EVENT.resetPrimary) {
+      watched.hasForgotten = true;
+      if (watched.isFailingOver && watched.ledEpoch === watched.configEpoch) watched.resetEpoch = watched.ledEpoch;
+    } else if (event === SENTINEL_EVENT.replica) watched.hasForgotten = false;
+    else if (event === SENTINEL_EVENT.abortNoGoodReplica && watched.hasForgotten)
+      watched.gaveUpAt = this.process.kernel.now;
     if (event === SENTINEL_EVENT.tryFailover) watched.isFailingOver = true;
     else if (FAILOVER_ENDS.includes(event)) watched.isFailingOver = false;
     if (watched.primary !== instance) return;
@@ -153,6 +161,8 @@ export class SentinelView {
         known: 0,
         isFailingOver: false,
         resetEpoch: null,
+        hasForgotten: false,
+        gaveUpAt: -Infinity,
       };
       this.watched.set(name, watched);
     }

@@ -31,6 +31,9 @@ export interface ClusteredWorld {
   now(): number;
 }
 
+/** A server that waits so long for its disk runs its timer late, as a paused one does. */
+const BLOCKING_SYNC_MICROS = 100_000;
+
 export class ClusterWatch {
   /** Sorted by name. */
   readonly views: readonly ClusterView[];
@@ -65,7 +68,9 @@ export class ClusterWatch {
               nodeTimeoutMs: (node) => nodes.get(node) ?? 0,
               // Nodes exchange times by gossip, so one wrong clock can keep others from noticing a dead node.
               isJudged: ({ process }) =>
-                !process.wasHindered && views.every(({ node }) => !node.process.machine.clockWasWrong),
+                !process.wasHindered &&
+                process.machine.disk.slowestSyncMicros() < BLOCKING_SYNC_MICROS &&
+                views.every(({ node }) => !node.process.machine.clockWasWrong),
             }),
             new ConfigEpochsUnique(views),
             new SlotMapsAgree(views),

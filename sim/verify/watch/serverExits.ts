@@ -131,7 +131,7 @@ const exitOf = (process: SimProcess, reason: string): Exit => ({
   atMs: process.kernel.now / MICROS_PER_MS,
   event: process.kernel.lastId,
   reason,
-  isHang: process.hungAt === process.kernel.now,
+  isHang: process.hungStart === process.starts,
 });
 
 /** Only DEBUG crashes the engine in any other way, and an application can send it. */
