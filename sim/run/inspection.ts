@@ -69,10 +69,17 @@ export function* inspect(world: World, serving: Serving, inspection: Inspection)
     const compared = yield* compareReplica(primary, replica, placeOf);
     if (compared !== null) inspection.replicas.push(compared);
   }
-  const removed = world.plan.reports().flatMap(({ entry, targets = [] }) => (entry.do === 'removeNode' ? targets : []));
+  // A node whose joining has not ended may know the others, and be unknown to them.
+  const outside = world.plan
+    .reports()
+    .flatMap(({ entry, targets = [], endedMs, refused }) =>
+      entry.do === 'removeNode' || (entry.do === 'addNode' && (endedMs === undefined || refused === true))
+        ? targets
+        : [],
+    );
   if (observers.clusterWatch.views.length > 0)
     inspection.members = yield* compareMembers(
-      running.filter(({ name }) => !removed.includes(name)),
+      running.filter(({ name }) => !outside.includes(name)),
       placeOf,
     );
   inspection.sentinels = yield* compareSentinelLists(

@@ -19,6 +19,7 @@ import { EverysecWindow } from '../verify/invariants/everysecWindow.ts';
 import { HistoryPrefix } from '../verify/invariants/historyPrefix.ts';
 import { LoadsOwnPrefix } from '../verify/invariants/loadsOwnPrefix.ts';
 import { directiveOf } from '../topology/topology.ts';
+import { forcedSlots } from '../verify/excuses/forcedSlots.ts';
 import { leavesTransactionOpen } from '../verify/watch/openTransaction.ts';
 import { ServerExits } from '../verify/watch/serverExits.ts';
 import { Ledger } from '../verify/ledger/ledger.ts';
@@ -142,7 +143,13 @@ export class Observers {
       const timeoutMs = timeouts.get(view.name);
       return timeoutMs === undefined ? [] : [[view, timeoutMs] as const];
     });
-    this.clusterWatch = new ClusterWatch({ nodes: new Map(members), hindrances, defects, now });
+    this.clusterWatch = new ClusterWatch({
+      nodes: new Map(members),
+      hindrances,
+      defects,
+      forced: forcedSlots(scenario.plan),
+      now,
+    });
     this.events.subscribe((event) => {
       this.milestones.add(event);
       this.watch.failovers.add(event);

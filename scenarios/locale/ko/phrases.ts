@@ -486,6 +486,8 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
     'SENTINEL RESET으로 {node:이} 이끌던 페일오버가 중단되어, 새 에포크에 이전 프라이머리 주소({primary})가 남음',
   'stall.misled': '이름 {node:이} 한동안 {other:을} 가리켰고, 센티널은 응답하는 주소를 계속 사용함',
   'stall.slowSave': '계획 단계가 {node}의 rdb-key-save-delay 값을 {micros}(으)로 남겨 스냅샷이 느려짐',
+  'stall.forcedSlot':
+    '계획 단계가 마이그레이션 없이 CLUSTER SETSLOT으로 슬롯 {slot}의 소유자를 지정했고, 이런 슬롯에는 노드들이 합의하지 못할 수 있음',
   'stall.leftMigrating': '{at}초에 시작한 슬롯 이동이 실패해 슬롯이 열린 채로 남음',
   'stall.failedSave':
     '디스크 장애로 {node}에서 저장이 실패해, 저장이 성공할 때까지 쓰기를 거부함(stop-writes-on-bgsave-error)',
@@ -524,7 +526,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'stall.tooOld':
     '{node:이} 선거에서 이기기 전에 데이터가 너무 오래되어 선출될 수 없음(cluster-replica-validity-factor)',
   'stall.oldAddress': '{node:이} 프라이머리가 더는 없는 {place}에 계속 연결함',
-  'stall.leaderForgot': '{sentinel:이} 선거에서 이겼지만 SENTINEL RESET으로 레플리카를 모두 잊어 승격할 대상이 없었음',
+  'stall.leaderForgot': '{sentinel:이} 선거에서 이겼지만 SENTINEL RESET으로 복제본을 모두 잊어 승격할 대상이 없었음',
   'stall.forgotten': 'SENTINEL RESET 이후로 {sentinel:이} {node:을} 알지 못함',
   'dead.byHand': '{node:은} 사람이 멈춘 뒤 아무도 다시 시작하지 않음',
   'dead.noRestart': "{node:이} 다운되었고 재시작 정책이 'no'임",

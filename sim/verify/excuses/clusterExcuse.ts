@@ -15,6 +15,7 @@ import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { directiveOf } from '../../topology/topology.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';
+import { forcedSlotExcuse } from './forcedSlots.ts';
 import { neededReplicas } from './missingReplicas.ts';
 import { refusing } from './refusing.ts';
 import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
@@ -33,6 +34,7 @@ export const clusterExcuse = (check: string, world: StalledWorld, state: FinalSt
       uncovered(world, state) ??
       stillImporting(check, world, state) ??
       unclaimed(state) ??
+      forcedSlotExcuse(world, state) ??
       removedOwner(world) ??
       oldAddress(world, state) ??
       (check === 'convergence' ? withoutSlots(world, state) : null) ??

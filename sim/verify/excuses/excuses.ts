@@ -102,7 +102,8 @@ const excuse = (check: string, world: StalledWorld, state: FinalState): Wording 
   clockExcuse(check, world, state) ??
   saveExcuse(check, world, state) ??
   slowSaveExcuse(check, world, state) ??
-  excuseByRoles(check, world, state);
+  excuseByRoles(check, world, state) ??
+  pauseExcuse(check, world, state);
 
 /** Timers that a clock has delayed until after the last fault do not keep the deadlines. */
 const clockExcuse = (
@@ -115,6 +116,16 @@ const clockExcuse = (
         .map((view) => clockWentBack({ strikes, nowMs: changedMs + DELAY_MS_MIN }, view))
         .find((why) => why !== null) ?? null)
     : null;
+
+/** CLIENT PAUSE ends by the wall clock. */
+const pauseExcuse = (check: string, world: StalledWorld, { views }: FinalState): Phrase | null => {
+  const isPaused = ({ name }: NodeView): boolean =>
+    world.strikes.some(
+      ({ entry, resolved }) => resolved === name && /^client pause/i.test(commandText(entry.with?.['argv'])),
+    );
+  const paused = check === 'convergence' || check === 'service-restored' ? views.filter(isPaused) : [];
+  return paused.map((view) => clockWentBack(world, view)).find((why) => why !== null) ?? null;
+};
 
 /** After a save has failed, a primary refuses writes until one succeeds, and its save points may be an hour away. */
 const saveExcuse = (check: string, world: StalledWorld, state: FinalState): Phrase | null => {

@@ -21,7 +21,7 @@ export interface ListComparison {
   readonly differences: readonly Phrase[];
 }
 
-/** `views`: the running nodes that no step has tried to remove. */
+/** `views`: the running nodes that no step has tried to remove, or has failed to add. */
 export function* compareMembers(
   views: readonly NodeView[],
   placeOf: (view: NodeView) => Bytes,

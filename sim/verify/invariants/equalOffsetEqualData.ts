@@ -1,7 +1,7 @@
 /**
  * Invariant: two nodes at the same replication ID and offset have the same data, compared by digest. A node that goes
  * on under a new ID keeps its data. Nodes are not compared that had no memory for a part of the stream, nor what others
- * have under an ID of theirs, nor a node that has just loaded the snapshot of a FLUSHALL.
+ * have under an ID of theirs, nor a node that has just loaded the snapshot of a FLUSHALL or of a node that CLUSTER RESET has emptied.
  */
 import type { Bytes, CauseId, HistoryNote, Note, StreamNote } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -16,6 +16,12 @@ class Digests {
   private offsets: number[] = [];
   private lo: number[] = [];
   private hi: number[] = [];
+  /** The node that writes under this ID. */
+  readonly leader: NodeView;
+
+  constructor(leader: NodeView) {
+    this.leader = leader;
+  }
 
   /** If there are several at one offset, the last one counts. */
   add(offset: number, lo: number, hi: number): void {
@@ -103,7 +109,7 @@ export class EqualOffsetEqualData implements Check {
         this.compare(view, note, this.histories.get(note.parent), note.parent, note.parentOffset, cause);
       }
       if (digests === undefined) {
-        digests = new Digests();
+        digests = new Digests(view);
         this.histories.set(note.id, digests);
       }
       digests.add(note.offset, note.digestLo, note.digestHi);
@@ -120,7 +126,7 @@ export class EqualOffsetEqualData implements Check {
     offset: number,
     cause: CauseId,
   ): void {
-    if (view.flushedAt !== null) return;
+    if (view.flushedAt !== null || digests?.leader.wasReset === true) return;
     const differs = digests?.differs(offset, note.digestLo, note.digestHi) ?? null;
     if (differs === null) return;
     this.compared++;

@@ -1,7 +1,7 @@
 /**
  * Invariant: a slot stays with the node that claimed it with the greatest configuration epoch. In the end no living
  * node has an owner for it whose epoch is smaller than that. Exceptions: a node ignores all claims for a slot that it
- * imports; a claim may never have reached it, if the claimant is dead; an operator may take a slot from its claimant; a
+ * imports; a claim may never have reached it, if the claimant is dead; an operator may take a slot from its claimant, or assign it without a migration; a
  * node that was removed from the cluster neither makes nor hears claims; and a replica that reused its votes to replace a
  * dead primary keeps the slots with its outdated epoch (`electionWins.ts`).
  *
@@ -29,7 +29,10 @@ export class NewestClaimStays implements Check {
   /** By slot: the claim with the greatest epoch. */
   private readonly claims: (Claim | undefined)[] = new Array<Claim | undefined>(SLOTS).fill(undefined);
 
-  constructor(views: readonly ClusterView[]) {
+  private readonly forced: ReadonlySet<number>;
+
+  constructor(views: readonly ClusterView[], forced: ReadonlySet<number> = new Set()) {
+    this.forced = forced;
     this.views = views;
   }
 
@@ -71,6 +74,7 @@ export class NewestClaimStays implements Check {
         }
         if (claim === undefined || owner === null || owner.configEpoch >= claim.epoch || importing.includes(slot))
           continue;
+        if (this.forced.has(slot)) continue;
         if ((!claim.view.isAlive || claim.view.isOutside) && !claim.accepted.has(view.node)) continue;
         if (owner === view && view.reusedEpoch === view.configEpoch && !claim.view.isAlive) continue;
         violations.add(

@@ -24,6 +24,8 @@ interface Place {
   readonly id: Bytes;
   /** The end of the write or edge, or the node's offset. */
   readonly offset: number;
+  /** Only of dropped keys, which may take no room in the stream: the histories that had branched off here before. */
+  readonly spares?: readonly Bytes[];
 }
 
 /** A key as one MIGRATE read it. */
@@ -91,6 +93,9 @@ export class KeyMoves {
   /** `views`: the nodes that may hold what arrived. */
   note(node: NodeView, note: MovedNote, event: CauseId, at: Micros, views: readonly NodeView[]): void {
     const { stage, id, offset } = note;
+    const spares = (stage === 'dropped' ? views : []).flatMap((view) =>
+      view.id !== null && view.id !== id && this.follows(view.id, view.offset, note) ? [view.id] : [],
+    );
     for (const [index, key] of note.keys.entries()) {
       if (stage === 'sent') {
         listOf(this.sendings, key).push({ by: node, id, offset, checksum: note.checksums[index] as Bytes });
@@ -108,6 +113,7 @@ export class KeyMoves {
         offset,
         event,
         at,
+        spares,
         sending,
         replaces: false,
         holders: [],
@@ -216,6 +222,7 @@ export class KeyMoves {
   }
 
   private follows(id: Bytes, offset: number, place: Place): boolean {
+    if (place.spares?.some((spared) => this.tree.path(id).includes(spared)) === true) return false;
     return this.tree.contains(id, offset, place.id, place.offset);
   }
 }

@@ -27,6 +27,8 @@ export interface ClusteredWorld {
   readonly nodes: ReadonlyMap<NodeView, number>;
   readonly hindrances: Hindrances;
   readonly defects: Defects;
+  /** The slots that the plan assigns without a migration. */
+  readonly forced: ReadonlySet<number>;
   /** The simulated time, in microseconds. */
   now(): number;
 }
@@ -45,7 +47,7 @@ export class ClusterWatch {
   private readonly claims: SlotClaims = new SlotClaims();
   private readonly viewOf: Map<NodeView, ClusterView>;
 
-  constructor({ nodes, hindrances, defects, now }: ClusteredWorld) {
+  constructor({ nodes, hindrances, defects, forced, now }: ClusteredWorld) {
     this.viewOf = new Map([...nodes.keys()].map((node) => [node, new ClusterView(node)]));
     this.views = [...this.viewOf.values()];
     const { views } = this;
@@ -54,7 +56,7 @@ export class ClusterWatch {
         ? []
         : [
             new OneOwnerPerSlotEpoch(views),
-            new NewestClaimStays(views),
+            new NewestClaimStays(views, forced),
             new SlotEpochsNeverGoBack(),
             new OneClusterVotePerEpoch(),
             new OneElectedPerEpoch(),

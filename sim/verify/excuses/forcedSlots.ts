@@ -1,0 +1,29 @@
+/**
+ * Slots that a step gives to a node with CLUSTER SETSLOT … NODE alone, without a migration. The former owner is not told,
+ * and the claim may have an older epoch than its own, so the cluster does not promise to agree on such a slot.
+ */
+import { SLOTS } from '../../../engine/index.ts';
+import type { PlanEntry } from '../../scenario.ts';
+import { commandText } from '../../schema/commandWords.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
+import type { FinalState } from '../check.ts';
+import type { StalledWorld } from './stalledWorld.ts';
+
+const SET_SLOT = /^cluster setslot (\d+) (node|importing)\b/i;
+
+export const forcedSlots = (plan: readonly PlanEntry[]): ReadonlySet<number> => {
+  const orders = plan.map((entry) => SET_SLOT.exec(commandText(entry.with?.['argv'])));
+  const slotsOf = (action: string): readonly number[] =>
+    orders.flatMap((order) => (order?.[2]?.toLowerCase() === action ? [Number(order[1])] : []));
+  const imported = slotsOf('importing');
+  return new Set(slotsOf('node').filter((slot) => !imported.includes(slot)));
+};
+
+/** Null unless the slot maps differ, and only in such slots. */
+export const forcedSlotExcuse = ({ strikes }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
+  const forced = forcedSlots(strikes.filter(({ atMs }) => atMs !== null).map(({ entry }) => entry));
+  const maps = clusterNodes.filter((view) => view.isAlive && !view.isOutside).map(({ owners }) => owners);
+  const disputed = [...Array(SLOTS).keys()].filter((slot) => maps.some((map) => map[slot] !== maps[0]?.[slot]));
+  const [slot] = disputed;
+  return slot !== undefined && disputed.every((one) => forced.has(one)) ? phrase('stall.forcedSlot', { slot }) : null;
+};
