@@ -1,5 +1,6 @@
 /** The verdicts of all checks at the end of a run, with the ledger and the excuses for stalls. */
 import { type Bytes, bytes } from '../../engine/index.ts';
+import type { Operation } from '../client/history.ts';
 import { type CheckResult, type FinalState, resultOf } from '../verify/check.ts';
 import { APPS_CHECK, appsServed } from '../verify/evidence/appsServed.ts';
 import { clientsServed } from '../verify/evidence/clientsServed.ts';
@@ -52,7 +53,9 @@ export const verdictsOf = (
   );
   const others = new Set([...judgedByOthers(scenario), ...evicted]);
   const isChanged = (key: Bytes): boolean => ledger.commands.hasChanged(key);
-  const compared = modelAgrees(surviving, history, read, others, isChanged);
+  const isLocal = (operation: Operation): boolean =>
+    ledger.hasWritableReplicas && ledger.write(operation) === undefined;
+  const compared = modelAgrees(surviving, history, read, others, isChanged, isLocal);
   const agreement = seen({ name: 'model-agrees', isSafety: true, ...unlessDamaged(compared, loads.damagedLoad) });
   const inPlace =
     inventory === null

@@ -71,7 +71,13 @@ export const withExcuses = (
 ): readonly NamedResult[] => {
   const stalls = results.filter(({ name, verdict }) => verdict === 'violated' && STALLS.includes(name));
   const proofs = new Map(
-    stalls.map((stall) => [stall, excuse(stall.name, world, state) ?? operatorExcuse(stall, world, state)] as const),
+    stalls.map(
+      (stall) =>
+        [
+          stall,
+          excuse(stall.name, world, state) ?? clockExcuse(stall, world, state) ?? operatorExcuse(stall, world, state),
+        ] as const,
+    ),
   );
   const open = stalls.filter((stall) => proofs.get(stall) === null);
   const result =
@@ -99,19 +105,21 @@ const excuse = (check: string, world: StalledWorld, state: FinalState): Wording 
   versionExcuse(check, world, state) ??
   memoryExcuse(check, world, state) ??
   proxyExcuse(check, world) ??
-  clockExcuse(check, world, state) ??
   saveExcuse(check, world, state) ??
   slowSaveExcuse(check, world, state) ??
   excuseByRoles(check, world, state) ??
   pauseExcuse(check, world, state);
 
+/** All was well in the end, but not in time. */
+const isLate = (stall: NamedResult): boolean => stall.phrase?.code.endsWith('.late') === true;
+
 /** Timers that a clock has delayed until after the last fault do not keep the deadlines. */
 const clockExcuse = (
-  check: string,
+  stall: NamedResult,
   { strikes, changedMs }: StalledWorld,
   { views, sentinels }: FinalState,
 ): Phrase | null =>
-  BY_TIMERS.includes(check)
+  BY_TIMERS.includes(stall.name) || isLate(stall)
     ? ([...views, ...sentinels]
         .map((view) => clockWentBack({ strikes, nowMs: changedMs + DELAY_MS_MIN }, view))
         .find((why) => why !== null) ?? null)
@@ -169,9 +177,7 @@ const proxyExcuse = (check: string, { proxies = [], deadForGood }: StalledWorld)
 
 /** A Kubernetes operator repairs at its own pace, and not everything. */
 const operatorExcuse = (stall: NamedResult, { reconciler }: StalledWorld, state: FinalState): Wording | null =>
-  (stall.phrase?.code.endsWith('.late') === true
-    ? reconciler?.actedAfter(state.settledFrom)
-    : reconciler?.whyStuck()) ?? null;
+  (isLate(stall) ? reconciler?.actedAfter(state.settledFrom) : reconciler?.whyStuck()) ?? null;
 
 const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (state.clusterNodes.length > 0) return clusterExcuse(check, world, state);

@@ -3,11 +3,11 @@
  * them. A difference means that our model of histories is wrong, or that the engine lost data without a note.
  *
  * A request that its client gave up on may still be in the network, and be executed after the final read was sent: such
- * a write may be there or not. For keys that the ledger does not follow (`others`) the check is only that somebody
+ * a write may be there or not, as may one that a writable replica has taken (`isLocal`). For keys that the ledger does not follow (`others`) the check is only that somebody
  * wrote what they hold. Keys whose values the plan has changed (`isChanged`) are not compared.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type History, shownToken } from '../../client/history.ts';
+import { type History, type Operation, shownToken } from '../../client/history.ts';
 import { type Phrase, type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import { inventedValues } from '../consistency/inventedValues.ts';
@@ -20,6 +20,7 @@ export const modelAgrees = (
   read: FinalReadResult,
   others: ReadonlySet<Bytes> = new Set(),
   isChanged: (key: Bytes) => boolean = () => false,
+  isLocal: (operation: Operation) => boolean = () => false,
 ): CheckResult => {
   if (!read.done || !read.isPrimary) return resultOf('unknown', phrase('ledger.noAnswer'));
   const keys = new Map<Bytes, Expected>();
@@ -30,6 +31,7 @@ export const modelAgrees = (
     if (executedAt < read.askedAt) expected?.sure.push(operation.token);
     else expected?.late.push(operation.token);
   }
+  for (const { key, token } of history.operations.filter(isLocal)) keys.get(key)?.late.push(token);
   const invented = inventedValues(history, isChanged);
   if (invented.problem !== null) return resultOf('violated', invented.problem);
   let compared = invented.compared;
@@ -55,7 +57,7 @@ export const modelAgrees = (
 /** Values of the surviving writes to one key, in order. */
 interface Expected {
   readonly sure: Bytes[];
-  /** Values of writes that were executed after the final read was sent. */
+  /** Values of writes that were executed after the final read was sent, or by a replica. */
   readonly late: Bytes[];
 }
 

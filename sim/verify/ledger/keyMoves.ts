@@ -14,8 +14,9 @@
  *
  * Always holds: a key that was never moved has no edges, and costs one look-up in an empty map.
  */
-import type { Bytes, CauseId, Micros, MovedNote, WriteNote } from '../../../engine/index.ts';
+import type { Bytes, CauseId, HistoryNote, Micros, MovedNote, WriteNote } from '../../../engine/index.ts';
 import { lower } from '../../../engine/index.ts';
+import { hasDefect } from '../excuses/defects.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Evictions } from './evictions.ts';
@@ -24,7 +25,7 @@ interface Place {
   readonly id: Bytes;
   /** The end of the write or edge, or the node's offset. */
   readonly offset: number;
-  /** Only of dropped keys, which may take no room in the stream: the histories that had branched off here before. */
+  /** Only of dropped keys, which may take no room in the stream: the histories of nodes that kept them. */
   readonly spares?: readonly Bytes[];
 }
 
@@ -73,6 +74,8 @@ export class KeyMoves {
   private readonly edges: Map<Bytes, KeyEdge[]> = new Map();
   private readonly sendings: Map<Bytes, Sending[]> = new Map();
   private readonly evictions: Evictions;
+  /** The deletions of lost slots that were not replicated. */
+  private readonly untold: { readonly keepers: Set<NodeView>; readonly spares: Bytes[] }[] = [];
   private movedCount = 0;
 
   constructor(tree: HistoryTree, evictions: Evictions) {
@@ -96,6 +99,9 @@ export class KeyMoves {
     const spares = (stage === 'dropped' ? views : []).flatMap((view) =>
       view.id !== null && view.id !== id && this.follows(view.id, view.offset, note) ? [view.id] : [],
     );
+    const { software } = node.process;
+    if (stage === 'dropped' && note.keys.length > 0 && software !== null && hasDefect('lostSlotKept', software))
+      this.untold.push({ keepers: new Set(views.filter((view) => view !== node)), spares });
     for (const [index, key] of note.keys.entries()) {
       if (stage === 'sent') {
         listOf(this.sendings, key).push({ by: node, id, offset, checksum: note.checksums[index] as Bytes });
@@ -127,6 +133,13 @@ export class KeyMoves {
         );
       }
     }
+  }
+
+  /** A node that was not told of dropped keys takes them into each history of its own, until its data are replaced. */
+  historyBegan(node: NodeView, { reason, id, parent }: HistoryNote): void {
+    for (const { keepers, spares } of this.untold)
+      if (reason === 'full-sync' || reason === 'emptied') keepers.delete(node);
+      else if (reason !== 'partial-sync' && parent !== id && keepers.has(node)) spares.push(id);
   }
 
   /** A RESTORE was executed. */

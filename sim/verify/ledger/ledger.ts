@@ -105,7 +105,10 @@ export class Ledger {
   }
 
   note(view: NodeView, note: Note, cause: CauseId, now: Micros): void {
-    if (note.kind === 'history') this.commands.historyBegan(view, note);
+    if (note.kind === 'history') {
+      this.commands.historyBegan(view, note);
+      this.moves.historyBegan(view, note);
+    }
     if (note.kind === 'write') this.executed(view, note, cause, now);
     else if (note.kind === 'evicted') this.evictions.note(view, note, cause, now);
     else if (note.kind === 'moved') this.moves.note(view, note, cause, now, this.views);
