@@ -50,6 +50,7 @@ export const finalQueries = (world: World, read: FinalReadResult): LastAnswers =
   const inspection = isInspected(world) ? takeInspection(world, serving) : null;
   if (serving.primaries.length > 0) awaitAgreement(world, serving);
   const inventory = takeInventory(world);
+  if (inventory !== null && serving.primaries.length > 0) awaitAgreement(world, serving);
   // A server may have been killed meanwhile.
   return { read, serving: servingAfter(world, read), inventory, inspection };
 };

@@ -49,7 +49,12 @@ export const verdictsOf = (
   const isReal = world.servers.some(({ hasRunBinary }) => hasRunBinary);
   const seen = (result: NamedResult): NamedResult => (isReal ? ofRealServers(scenario, result) : result);
   const checked = checks.map((check) =>
-    seen(unlessMayDiffer(world, { name: check.name, isSafety: check.isSafety, ...check.finish(state) })),
+    seen(
+      unlessHalfForgotten(
+        strikes,
+        unlessMayDiffer(world, { name: check.name, isSafety: check.isSafety, ...check.finish(state) }),
+      ),
+    ),
   );
   const others = new Set([...judgedByOthers(scenario), ...evicted]);
   const isChanged = (key: Bytes): boolean => ledger.commands.hasChanged(key);
@@ -160,6 +165,16 @@ const unlessMayDiffer = ({ scenario, observers }: World, result: NamedResult): N
       ? phrase('copy.rewritten')
       : null;
   return reason === null ? result : { name, isSafety, ...resultOf('unknown', reason, 0) };
+};
+
+/** A removal that has failed leaves a node that some members have forgotten, and whose claims they ignore. */
+const unlessHalfForgotten = (strikes: readonly StrikeReport[], result: NamedResult): NamedResult => {
+  const { name, isSafety, verdict } = result;
+  if (verdict !== 'violated' || name !== 'newest-claim-stays') return result;
+  const node = strikes.find(({ entry, refused }) => entry.do === 'removeNode' && refused === true)?.resolved ?? null;
+  return node === null
+    ? result
+    : { name, isSafety, ...resultOf('unknown', phrase('slots.halfForgotten', { node }), 0) };
 };
 
 /** Adds why the platform ended the process, if it did. */

@@ -121,6 +121,7 @@ export const FINDINGS = {
   'election.noDataNode': '{node} selected {replica}, which is not a data node',
   'election.stranger': '{node} selected {replica}, which was never a replica of any primary of {name}',
 
+  'slots.halfForgotten': 'the removal of {node} failed, so some nodes may have forgotten it',
   'slots.newerClaim':
     '{node} sees {owner} as the owner of slot {slot} with epoch {epoch}, but {claimant} had claimed it with epoch {claimed}',
   'slots.twoOwners':

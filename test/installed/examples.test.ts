@@ -12,6 +12,7 @@ test('the package has the examples, without build output', () => {
   expect(entries.flatMap((entry) => (entry.isFile() ? [entry.name] : [])).sort()).toEqual([
     'FailoverTest.java',
     'aof-hole.json',
+    'aof-misses-sync.json',
     'failover-never-ends.json',
     'failover_test.go',
     'go.mod',

@@ -185,9 +185,8 @@ const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): W
     return (
       sentinelExcuse(check, world, state) ??
       missingReplicas(check, world, state) ??
-      (check === 'sentinels-agree' || check === LISTS_CHECK
-        ? null
-        : (forgottenByReset(world, state) ?? misledByName(world, state)))
+      (check === 'sentinels-agree' || check === LISTS_CHECK ? null : forgottenByReset(world, state)) ??
+      (check === 'sentinels-agree' ? null : misledByName(check, world, state))
     );
   return manualExcuse(check, world, state);
 };

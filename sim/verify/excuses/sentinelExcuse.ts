@@ -13,6 +13,7 @@ import type { FinalState } from '../check.ts';
 import { sentinelTimeoutOf } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type SentinelView, believedPrimary, watchedNames } from '../views/sentinelView.ts';
+import { LISTS_CHECK } from '../checkRows.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';
 import { whyNotEligible } from './eligible.ts';
 import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
@@ -47,11 +48,16 @@ const resetAsLeader = ({ sentinels }: FinalState): Phrase | null => {
 };
 
 /**
- * A sentinel resolves a name when it adds the node, and keeps the address while something answers there. So it never
- * notices a former primary whose name led to another node at that moment.
+ * A sentinel resolves a name when it adds the node, and keeps the address while something answers there. So it
+ * watches the wrong node if the name led there at that moment, and hears nothing of the right one or its replicas.
  */
-export const misledByName = ({ strikes }: StalledWorld, { views, serving }: FinalState): Wording | null => {
-  const strays = views.filter((view) => whyNotInStep(serving, view) !== null);
+export const misledByName = (
+  check: string,
+  { strikes }: StalledWorld,
+  { views, serving }: FinalState,
+): Wording | null => {
+  const isOfLists = check === LISTS_CHECK;
+  const strays = isOfLists ? views : views.filter((view) => whyNotInStep(serving, view) !== null);
   const proofs = strays.flatMap(({ name: node }) => {
     const lie = strikes.find(
       ({ entry, targets = [] }) =>
@@ -59,7 +65,7 @@ export const misledByName = ({ strikes }: StalledWorld, { views, serving }: Fina
     );
     return lie === undefined ? [] : [phrase('stall.misled', { node, other: lie.resolved ?? '' })];
   });
-  return proofs.length > 0 && proofs.length === strays.length ? allOf(proofs) : null;
+  return proofs.length > 0 && (isOfLists || proofs.length === strays.length) ? allOf(proofs) : null;
 };
 
 /**

@@ -3,9 +3,10 @@
  * expiry times and stream groups.
  *
  * The two are read one after the other, so a difference counts only if a second read shows it too. Not compared: keys
- * that expire meanwhile by either clock, and replicas that are writable or evict on their own.
+ * that expire meanwhile by either clock, replicas that are writable or evict on their own, and the keys of a slot that
+ * the primary is importing, which the replicas of Redis 8.8 do not list.
  */
-import type { Bytes } from '../../../engine/index.ts';
+import { type Bytes, keySlot } from '../../../engine/index.ts';
 import { type Script, rest } from '../../client/cluster/clusterAdmin.ts';
 import { shownToken } from '../../client/history.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
@@ -72,12 +73,14 @@ export function* compareReplica(
   placeOf: (view: NodeView) => Bytes,
 ): Script<ComparedReplica | null> {
   const toleranceMs = [primary, replica].some(replicatesDurations) ? RELATIVE_EXPIRY_MS : 0;
+  const importing = primary.process.server?.importingSlots() ?? [];
+  const counts = ({ key, part }: Difference): boolean => part !== 'missing' || !importing.includes(keySlot(key));
   function* read(): Script<ComparedReplica | null> {
     const own = yield* readDataset(placeOf(primary));
     const copy = yield* readDataset(placeOf(replica));
     return own === null || copy === null
       ? null
-      : { primary, replica, keys: own.keys.size, differences: differencesOf(own, copy, toleranceMs) };
+      : { primary, replica, keys: own.keys.size, differences: differencesOf(own, copy, toleranceMs).filter(counts) };
   }
   const first = yield* read();
   if (first === null || first.differences.length === 0) return first;

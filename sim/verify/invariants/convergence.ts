@@ -33,9 +33,17 @@ export class Convergence implements Check {
   readonly name = 'convergence';
   readonly isSafety = false;
 
-  finish({ serving, views }: FinalState): CheckResult {
+  finish({ serving, views, steadyUntil }: FinalState): CheckResult {
     if (serving.primaries.length === 0) return resultOf('violated', phrase('primary.none'));
     const problems = views.map((view) => whyNotInStep(serving, view)).filter((problem) => problem !== null);
+    const [first] = problems;
+    // A run that has ended early may have left a paused replica no time to catch up.
+    if (
+      steadyUntil !== undefined &&
+      first !== undefined &&
+      problems.every(({ code }) => code === 'primary.otherOffset')
+    )
+      return resultOf('unknown', phrase('list.tooEarly', { first }), 0);
     if (problems.length > 0) return resultOf('violated', allOf(problems));
     const living = views.filter((view) => view.isAlive);
     const dead = views.filter((view) => !view.isAlive).map((view) => view.name);

@@ -10,6 +10,8 @@ import type { SentinelView } from '../views/sentinelView.ts';
 
 /** What one sentinel knows of one primary. */
 interface Finding {
+  /** The primary of its first switch since ODOWN. A switch to a name that does not resolve is logged, but fails. */
+  left?: Bytes | null | undefined;
   /** How many agree that it is down; null: it is not objectively down. */
   agreeing: number | null;
   /** The same at the start of the last failover. */
@@ -27,7 +29,7 @@ export class FailoverNeedsQuorum implements Check {
 
   sentinelNote(view: SentinelView, note: Note, cause: CauseId): void {
     if (note.kind === 'odown') this.finding(view, note.name).agreeing = note.agreeing;
-    else if (note.kind === 'sentinel' && note.name !== null) this.event(view, note.name, note.event);
+    else if (note.kind === 'sentinel' && note.name !== null) this.event(view, note.name, note);
     else if (note.kind === 'vote') {
       const key = ballot(note.name, note.epoch, note.candidate);
       this.voters.set(key, (this.voters.get(key) ?? new Set<SentinelView>()).add(view));
@@ -38,10 +40,19 @@ export class FailoverNeedsQuorum implements Check {
     return this.violations.result(this.compared, phrase('compared.counted'));
   }
 
-  private event(view: SentinelView, name: Bytes, event: string): void {
+  private event(
+    view: SentinelView,
+    name: Bytes,
+    { event, instance }: { readonly event: string; readonly instance: Bytes | null },
+  ): void {
     const finding = this.finding(view, name);
-    if (event === SENTINEL_EVENT.noOdown || event === SENTINEL_EVENT.switchPrimary) finding.agreeing = null;
-    else if (event === SENTINEL_EVENT.tryFailover) finding.atStart = finding.agreeing;
+    if (event === SENTINEL_EVENT.noOdown) finding.agreeing = null;
+    else if (event === SENTINEL_EVENT.odown) finding.left = undefined;
+    else if (event === SENTINEL_EVENT.switchPrimary) finding.left ??= instance;
+    else if (event === SENTINEL_EVENT.tryFailover) {
+      const hasSwitched = finding.left !== undefined && (instance === null || finding.left !== instance);
+      finding.atStart = hasSwitched ? null : finding.agreeing;
+    }
   }
 
   private elected(

@@ -90,6 +90,7 @@ export class LoadsOwnPrefix implements Check {
     }
     if (
       history.hasAof &&
+      view.process.startsWithAof !== false &&
       !view.lacksSomething &&
       !view.wasReset &&
       this.data.differs(parent, parentOffset, note.digestLo, note.digestHi) === true

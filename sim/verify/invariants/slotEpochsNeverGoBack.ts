@@ -1,6 +1,6 @@
 /**
  * Invariant: while a node runs, the configuration epoch of a slot's owner on its map never goes back. Exceptions: an
- * operator may set any owner (SETSLOT and the like ignore epochs), a slot without an owner may get any, and a replica
+ * operator may set any owner (SETSLOT and the like ignore epochs), a slot without an owner may get any, as may one that was assigned without a migration (`forcedSlots.ts`), and a replica
  * that wins an election again takes the slots with the epoch of that election (`electionWins.ts`).
  *
  * Notes tell the owner's epoch at the time of the change; it may have grown since. So the compared value is a lower
@@ -25,7 +25,12 @@ export class SlotEpochsNeverGoBack implements Check {
   /** The nodes that have just won again and are about to take the slots, with their IDs. */
   private readonly repeating: Map<NodeView, Bytes> = new Map();
   private readonly violations: Violations = new Violations();
+  private readonly forced: ReadonlySet<number>;
   private compared = 0;
+
+  constructor(forced: ReadonlySet<number> = new Set()) {
+    this.forced = forced;
+  }
 
   note(view: NodeView, note: Note, cause: CauseId): void {
     if (note.kind === 'leader' && this.wins.add(note)) this.repeating.set(view, note.leader);
@@ -40,7 +45,7 @@ export class SlotEpochsNeverGoBack implements Check {
       const known = epochs[slot] as number;
       if (known !== UNOWNED && epoch !== UNOWNED) {
         this.compared++;
-        if (epoch < known && !note.byCommand && !isRepeated) gone ??= slot;
+        if (epoch < known && !note.byCommand && !isRepeated && !this.forced.has(slot)) gone ??= slot;
       }
       if (gone === slot) {
         this.violations.add(

@@ -57,7 +57,7 @@ export class ClusterWatch {
         : [
             new OneOwnerPerSlotEpoch(views),
             new NewestClaimStays(views, forced),
-            new SlotEpochsNeverGoBack(),
+            new SlotEpochsNeverGoBack(forced),
             new OneClusterVotePerEpoch(),
             new OneElectedPerEpoch(),
             new ElectedByMajority(defects),

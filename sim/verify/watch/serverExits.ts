@@ -59,7 +59,8 @@ export class ServerExits {
 
   logged(process: SimProcess, message: string): void {
     const life = this.lifeOf(process);
-    life.last = message;
+    // The engine finishes its turn before it exits.
+    if (!DOCUMENTED.test(life.last)) life.last = message;
     const [, ...reasons] = CRASH.exec(message) ?? [];
     const reason = reasons.find((one) => one !== undefined);
     if (reason !== undefined && !life.hasCrashed) {
