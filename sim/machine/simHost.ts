@@ -38,6 +38,9 @@ import { SimScripts } from './simScripts.ts';
 import { SimTimer } from './simTimer.ts';
 import { HANDSHAKE_NANOS, type TlsParty, acceptTls, connectTls } from './tls.ts';
 
+/** A real server does nothing else during a lookup, so one that takes longer is like a pause. */
+const BLOCKING_LOOKUP_MICROS = 100_000;
+
 const NO_IDS: readonly CauseId[] = [];
 const LOG_LEVELS: readonly LogLevel[] = ['debug', 'verbose', 'notice', 'warning'];
 
@@ -99,6 +102,8 @@ export class SimHost implements Host {
 
   resolve(name: Bytes, done: (addresses: readonly Bytes[]) => void): void {
     const { addresses, delayMicros } = this.running.machine.resolver.lookup(name);
+    const { process } = this.running;
+    if (process.hasRunBinary && delayMicros > BLOCKING_LOOKUP_MICROS) process.wasHindered = true;
     this.callBack(KIND.resolved, addresses.length, delayMicros, () => done(this.inAnyOrder(name, addresses)));
   }
 

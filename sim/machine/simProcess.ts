@@ -126,6 +126,8 @@ export class SimProcess {
   readonly erasures: number[] = [];
   /** The times at which its start script removed a snapshot or an AOF. */
   readonly removals: number[] = [];
+  /** The times at which `rdb-del-sync-files` removed its snapshot. */
+  readonly syncFileRemovals: number[] = [];
   /** When a start first left its AOF inside a transaction, if that is an excused defect of its version. */
   transactionOpenSince: number | null = null;
   /** The last of its starts in which a real server was ended because it computed without end. */

@@ -76,6 +76,7 @@ const RECONNECTIONS: readonly string[] = [SENTINEL_EVENT.commandLink, SENTINEL_E
 
 /** Why a vote is denied if the candidate claims slots with an older epoch than their owner has. */
 const OUTDATED = /^slot \d+ epoch/;
+const SYNC_FILE_REMOVED = 'Removing the RDB file ';
 const READ_ONLY = 'replica-read-only';
 
 const hasWritableReplicas = ({ topology, plan }: ExpandedScenario): boolean =>
@@ -317,6 +318,7 @@ export class Observers {
 
   logged(process: SimProcess, message: string): void {
     this.exits.logged(process, message);
+    if (message.startsWith(SYNC_FILE_REMOVED)) process.syncFileRemovals.push(process.kernel.now);
     if (leavesTransactionOpen(process, message) && this.defects.wouldExcuse('openTransaction', process))
       process.transactionOpenSince ??= process.kernel.now;
   }

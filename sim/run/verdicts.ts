@@ -60,7 +60,10 @@ export const verdictsOf = (
   const isChanged = (key: Bytes): boolean => ledger.commands.hasChanged(key);
   const isLocal = (operation: Operation): boolean =>
     ledger.hasWritableReplicas && ledger.write(operation) === undefined;
-  const compared = modelAgrees(surviving, history, read, others, isChanged, isLocal);
+  const found = modelAgrees(surviving, history, read, others, isChanged, isLocal);
+  // From outside, a write that a replica has taken looks like one of its primary's.
+  const isUnsure = isReal && ledger.hasWritableReplicas && found.verdict === 'violated';
+  const compared = isUnsure ? resultOf('unknown', phrase('copy.writable'), 0) : found;
   const agreement = seen({ name: 'model-agrees', isSafety: true, ...unlessDamaged(compared, loads.damagedLoad) });
   const inPlace =
     inventory === null

@@ -3,6 +3,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
+import { findScenario } from '../../scenarios/index.ts';
+import { readBinaries } from '../../scenarios/node/binary/binaries.ts';
+import { realServers } from '../../scenarios/node/binary/realServers.ts';
+import { runUntilConverged } from '../../sim/run/run.ts';
+import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 
@@ -69,6 +74,43 @@ requireVersions(() => {
       expect(runScenario({ ...scenario, excuses: false }, 1, options).ok).toBe(false);
     }
   });
+
+  test('the AOF of a replica of Valkey 9.1 lacks the writes of a dual-channel sync', () => {
+    const text = readFileSync('scenarios/examples/aof-misses-sync.json', 'utf8');
+    const scenario = readScenario(JSON.parse(text), 'example', noOtherFiles);
+    expect(runScenario(scenario, 1).failures).toEqual([]);
+    expect(runScenario(scenario, 1, { binary: serverOf('valkey-9') }).failures).toContainEqual(
+      expect.stringMatching(/^model-agrees: .* is missing/),
+    );
+  });
+
+  const drawn = (family: string, version: 'redis-8.8' | 'valkey-9', seed: number) =>
+    runUntilConverged(
+      { ...(findScenario(`${family}/random`) as ResolvedScenario), plan: { generate: 'random', versions: [version] } },
+      seed,
+      { realServers: realServers(readBinaries([serverOf(version)], [])) },
+    ).failures;
+
+  test.for([
+    ['replication', 'redis-8.8', 20_448, /^replica-data-matches: .*hash/],
+    ['cluster', 'valkey-9', 10_139, /^no-crash: .*c->conn/],
+    ['sentinel', 'valkey-9', 10_081, /^no-crash: .*PAUSE_ACTION_REPLICA/],
+    ['sentinel', 'valkey-9', 10_196, /^waitaof-is-durable/],
+  ] as const)('%s/random finds a bug of %s with seed %i', ([family, version, seed, failure]) =>
+    expect(drawn(family, version, seed)).toContainEqual(expect.stringMatching(failure)),
+  );
+
+  test.for([
+    ['cluster', 'redis-8.8', 20_155, 'a replica does not list the keys of a slot that is being imported'],
+    ['replication', 'redis-8.8', 20_375, 'rdb-del-sync-files removes the snapshot'],
+    ['replication', 'redis-8.8', 20_451, 'a former primary takes writes as a writable replica'],
+    ['sentinel', 'redis-8.8', 20_164, 'a server restarts from the snapshot that it has received'],
+    ['replication', 'valkey-9', 10_517, 'a replica is still paused when all else is steady'],
+    ['replication', 'valkey-9', 10_819, 'a lookup blocks the server, and delays its sync'],
+    ['sentinel', 'valkey-9', 10_162, 'a switch to a name that does not resolve is logged'],
+  ] as const)('%s/random on %s, seed %i, raises no alarm when %s', ([family, version, seed]) =>
+    expect(drawn(family, version, seed)).toEqual([]),
+  );
 
   test.for([
     ['expired-key-in-migration', 1, /^no-crash: .*n1 crashed at 7.* s: .*also_propagate/],

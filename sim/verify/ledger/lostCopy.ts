@@ -234,8 +234,9 @@ class CopySearch {
     // There is one snapshot file, and each save replaces it.
     const onDisk = this.loss.evidence.positions.saved(this.holder).findLast(({ event }) => event < end.event);
     if (onDisk === undefined || !this.has(onDisk)) return this.is('died', end, what, rule);
-    const held = phrase('step.snapshotHeld', { end: what });
     const { isAlive, process } = this.holder;
+    if (process.syncFileRemovals.some((at) => at >= onDisk.at && at <= end.at)) return this.is('died', end, what, rule);
+    const held = phrase('step.snapshotHeld', { end: what });
     if (isAlive && process.startsWithAof === true) return this.is('died', end, held, 'rule.snapshotNotRead');
     // The sync of the directory follows the rename.
     const wasSyncing =

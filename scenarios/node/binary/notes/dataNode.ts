@@ -43,6 +43,7 @@ export const settingIn =
   (name: string): string | undefined =>
     directives.findLast((directive) => directive.name === name)?.values[0]?.toLowerCase();
 
+const FULL_RESYNC = /^\n*\+FULLRESYNC ([0-9a-f]{40}) (\d+)/;
 const SUSPENDS = 'no-appendfsync-on-rewrite';
 
 const WRONG_FORMAT = "Can't handle RDB format";
@@ -193,7 +194,12 @@ export class DataNode implements Witness {
   private outgoing(connection: Connection): ConnectionWitness {
     let witness: ConnectionWitness | null | undefined;
     return {
-      read: (chunk) => witness?.read(chunk),
+      read: (chunk) => {
+        // Redis 8 does not log this reply if it comes on the connection for the snapshot.
+        const [, id, offset] = FULL_RESYNC.exec(chunk) ?? [];
+        if (id !== undefined) this.storage.announced = { id: bytes(id), offset: Number(offset) };
+        witness?.read(chunk);
+      },
       wrote: (chunk) => {
         if (witness === undefined)
           witness = chunk.startsWith('*')
