@@ -43,7 +43,8 @@ export const settingIn =
   (name: string): string | undefined =>
     directives.findLast((directive) => directive.name === name)?.values[0]?.toLowerCase();
 
-const FULL_RESYNC = /^\n*\+FULLRESYNC ([0-9a-f]{40}) (\d+)/;
+const FULL_RESYNC = /\+FULLRESYNC ([0-9a-f]{40}) (\d+)\r\n$/;
+const HANDSHAKE_BYTES_MAX = 512;
 const SUSPENDS = 'no-appendfsync-on-rewrite';
 
 const WRONG_FORMAT = "Can't handle RDB format";
@@ -193,11 +194,15 @@ export class DataNode implements Witness {
   /** What the server first writes tells what the connection is for. */
   private outgoing(connection: Connection): ConnectionWitness {
     let witness: ConnectionWitness | null | undefined;
+    let replies = '';
     return {
       read: (chunk) => {
         // Redis 8 does not log this reply if it comes on the connection for the snapshot.
-        const [, id, offset] = FULL_RESYNC.exec(chunk) ?? [];
-        if (id !== undefined) this.storage.announced = { id: bytes(id), offset: Number(offset) };
+        if (replies.length < HANDSHAKE_BYTES_MAX) {
+          replies += chunk;
+          const [, id, offset] = FULL_RESYNC.exec(replies) ?? [];
+          if (id !== undefined) this.storage.announced = { id: bytes(id), offset: Number(offset) };
+        }
         witness?.read(chunk);
       },
       wrote: (chunk) => {
