@@ -30,6 +30,7 @@ export const view = (name: string, state: SimProcess['state'] = 'running'): Node
       software: { product: 'redis', number: '7.0.15' },
       startedAt: 0,
       erasures: [],
+      syncFileRemovals: [],
       removals: [],
       successions: [],
       orders: [],
