@@ -24,7 +24,7 @@ The engine does not model that reset, but can count a vote that a slow disk has 
 
 On ordinary processes, start three primaries, two replicas of the first, and a node without slots. Kill the first primary and one replica. When the other replica logs "Start of election delayed", stop both remaining primaries with SIGSTOP. After "Starting a failover election", send \`CLUSTER BUMPEPOCH\` to the node without slots, and continue one primary as soon as the replica has delayed its next election. In one of our three attempts, it voted twice and the replica won.
 
-## Four bugs from the random scenarios
+## Five bugs from the random scenarios
 
 The [\`*/random\` scenarios](../guides/server-bugs.md) found these. Each is confirmed on ordinary processes, and no upstream report was found. The engine does not model them.
 
@@ -39,6 +39,12 @@ The [\`*/random\` scenarios](../guides/server-bugs.md) found these. Each is conf
 1. Send \`HSET h f v g w\` to a primary, and stop its replica with SIGSTOP.
 2. Send \`HPEXPIRE h 500 FIELDS 1 f\` and \`HPERSIST h FIELDS 1 f\`.
 3. Continue the replica after one second. \`HGETALL h\` has \`f\` only on the primary.
+
+**A replica that changes its primary during a pause applies nothing more** (Redis 7.4.7 and 8.8.0). Seed 20699 of \`replication/random\` shows it.
+
+1. Start a primary and two replicas. Send \`CLIENT PAUSE 2000 ALL\` to the first replica.
+2. During the pause, send it \`REPLICAOF\` with the address of the second, and then write to the primary.
+3. The replica resynchronises partially and reports its link as connected, but its offset stays where it was.
 
 **A takeover is replicated, and crashes the other replica** (Valkey 9.1.0). The new primary deletes the keys of a slot that its shard has lost, and then sends \`CLUSTER FAILOVER TAKEOVER\` itself to its replicas. Seed 10139 of \`cluster/random\` shows it.
 

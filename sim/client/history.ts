@@ -101,6 +101,8 @@ export class History {
   readonly requests: Map<Bytes, Requests> = new Map();
   /** Client records, keyed by client name. A client is absent until it starts. */
   readonly clients: Map<string, ClientRecord> = new Map();
+  /** The commands of `commands` clients that a server did not know. */
+  readonly unknownCommands: Set<string> = new Set();
   private readonly byToken: Map<Bytes, Operation> = new Map();
   private readonly completed: OperationListener[] = [];
   private readonly waitedFor: OperationListener[] = [];

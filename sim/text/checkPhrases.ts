@@ -209,6 +209,8 @@ export const FINDINGS = {
   'ledger.explained': '{count,} lost, {count|and|each} explained',
 
   'service.probesAlone': 'the workload has only probes',
+  'service.unknownCommand':
+    'a server does not know the command {command}, so it was not tested; check its spelling, or load its module with --binary-module',
   'service.nobodyAsked': 'no client sent a request',
   'service.served': 'clients were served before the first fault',
   'service.tooEarly': 'the first fault was injected at {seconds} s, before any client had been served: inject it later',

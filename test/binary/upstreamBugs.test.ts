@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
 import { findScenario } from '../../scenarios/index.ts';
-import { readBinaries } from '../../scenarios/node/binary/binaries.ts';
+import { checkBinaryNames, readBinaries } from '../../scenarios/node/binary/binaries.ts';
 import { realServers } from '../../scenarios/node/binary/realServers.ts';
 import { runUntilConverged } from '../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
@@ -84,6 +84,13 @@ requireVersions(() => {
     );
   });
 
+  test('a drawn deployment takes binaries by version, since its servers have no fixed names', () => {
+    const binaries = readBinaries([`redis-main=${serverOf('redis-8.8')}`], []);
+    expect(() => checkBinaryNames(binaries, findScenario('replication/random') as ResolvedScenario)).toThrow(
+      /no server or version named 'redis-main'/,
+    );
+  });
+
   const drawn = (family: string, version: 'redis-8.8' | 'valkey-9', seed: number) =>
     runUntilConverged(
       { ...(findScenario(`${family}/random`) as ResolvedScenario), plan: { generate: 'random', versions: [version] } },
@@ -93,6 +100,7 @@ requireVersions(() => {
 
   test.for([
     ['replication', 'redis-8.8', 20_448, /^replica-data-matches: .*hash/],
+    ['replication', 'redis-8.8', 20_699, /replica-data-matches|convergence/],
     ['cluster', 'valkey-9', 10_139, /^no-crash: .*c->conn/],
     ['sentinel', 'valkey-9', 10_081, /^no-crash: .*PAUSE_ACTION_REPLICA/],
     ['sentinel', 'valkey-9', 10_196, /^waitaof-is-durable/],

@@ -111,6 +111,13 @@ const verdictAfter = (scenario: ResolvedScenario, name: string) =>
   verdictOf(runScenario({ ...scenario, expects: { verdicts: { [name]: 'holds' } } }, 1), name);
 
 describe('a check fails', () => {
+  test('clients-served, if the server does not know a listed command', () => {
+    const verdict = (name: string) =>
+      verdictOf(runScenario(pair({ kind: 'commands', commands: ['SET <a> 1', `${name} <b> f`] }), 1), 'clients-served');
+    expect(verdict('HDEL')).toMatchObject({ verdict: 'holds' });
+    expect(verdict('HDELL')).toMatchObject({ verdict: 'violated', detail: expect.stringContaining('command HDELL') });
+  });
+
   test('replica-data-matches, if a write is not replicated', () => {
     expect(verdictOf(runScenario(pair({}), 1), 'replica-data-matches')).toMatchObject({
       verdict: 'holds',

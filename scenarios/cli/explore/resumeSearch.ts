@@ -162,7 +162,7 @@ const resumed = async (
 
 const ofOtherSearch = (file: string, name: string): ConfigError =>
   new ConfigError(
-    said`--resume: ${file} was saved by a different search of ${name}: --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --chart, --as or the size has changed`,
+    said`--resume: ${file} was saved by a different search of ${name}: --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --binary, --chart, --as or the size has changed`,
   );
 
 const checkSources = (before: SearchSources, now: SearchSources, file: string, name: string): void => {

@@ -51,6 +51,8 @@ export interface Input {
   readonly appFiles?: readonly string[];
   /** Why a saved run cannot be judged here. */
   readonly unjudged?: Sentence | null;
+  /** It was saved with a real server, and none is given now. */
+  readonly lacksBinary?: boolean;
   /** The text of its file, then of those that its import looked for, by name; null: it could not be read. */
   readonly texts?: ReadonlyMap<string, string | null>;
   /** The files that it was made from, by the paths that reports show. */
@@ -76,6 +78,7 @@ export const savedInput = (
   own: ownFor(argument, own, given),
   appFiles: (own.apps ?? []).map((file) => shownPath(join(dirname(argument), file))),
   unjudged: unjudged(own, given, seed),
+  lacksBinary: (own.binaries ?? []).length > 0 && given.binaries === undefined,
 });
 
 /**

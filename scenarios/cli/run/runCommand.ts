@@ -104,6 +104,10 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
   const own = { ...(await ownModules(flags.module ?? [], flags.property ?? null)), ...real };
   const variation = flags.vary === undefined ? null : variationFor(flags.vary, options);
   const inputs = await loadInputs(targets, apps.length === 0 ? own : { ...own, apps }, flags);
+  for (const { argument } of inputs.filter(({ lacksBinary }) => lacksBinary === true))
+    process.stderr.write(
+      `${say`${argument} was saved with a real server, but runs on the built-in engine now; add --binary PATH to test a server`}\n`,
+    );
   if (flags.inspect === true) waitForDebugger();
   // A saved run has its seed, but what is typed counts.
   const seeded = flags.seed === undefined ? inputs : inputs.map((input): Input => ({ ...input, seed: null }));

@@ -421,6 +421,8 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'ledger.explained': '유실 {count,}건, 모두 설명됨',
 
   'service.probesAlone': '프로브만 있음',
+  'service.unknownCommand':
+    '서버가 {command} 명령을 알지 못해 시험하지 못했음. 철자를 확인하거나 --binary-module로 모듈을 불러오세요',
   'service.nobodyAsked': '요청한 클라이언트가 없음',
   'service.served': '장애 전에 클라이언트의 요청이 처리됨',
   'service.tooEarly': '첫 장애가 {seconds}초에 일어남, 아직 처리된 요청이 없었음: 더 늦게 일어나게 하세요',

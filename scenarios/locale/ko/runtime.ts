@@ -104,6 +104,8 @@ export const binariesKorean: Readonly<Record<string, string>> = {
     '--binary: {0} 디렉터리를 쓸 수 없습니다. 본인만 쓸 수 있고 경로에 공백이나 콜론이 없는 디렉터리를 XDG_CACHE_HOME에 지정하세요',
   '--binary: works only on Linux with glibc on x86-64': '--binary: glibc를 쓰는 x86-64 Linux에서만 동작합니다',
   'the engine': '엔진',
+  '{0} was saved with a real server, but runs on the built-in engine now; add --binary PATH to test a server':
+    '{0:은} 실제 서버로 저장했지만 지금은 내장 엔진에서 실행합니다. 서버를 시험하려면 --binary PATH를 추가하세요',
   'saved with {0}, but replayed with {1}': '저장할 때는 {0}, 재생할 때는 {1}',
   'needs state that a real server does not show': '실제 서버가 보여 주지 않는 상태가 필요함',
   'a real server does not show which keys it evicts': '실제 서버는 어떤 키를 축출했는지 보여 주지 않음',

@@ -8,6 +8,7 @@ import { accessSync, constants, readFileSync, statSync } from 'node:fs';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { ConfigError, said } from '../../../engine/index.ts';
 import { VERSION_NAMES, type VersionName } from '../../../engine/versions.ts';
+import { drawsDeployment } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
@@ -81,9 +82,14 @@ export const readBinaries = (servers: readonly string[], modules: readonly strin
   return { servers: files, modules: modules.map((path) => fileAt('--binary-module', path)) };
 };
 
-/** Throws `ConfigError` if a binary is for neither a version nor a server of the scenario. */
-export const checkBinaryNames = ({ servers }: Binaries, { topology }: Pick<ResolvedScenario, 'topology'>): void => {
-  const processes = allProcesses(topology).filter(({ kind }) => kind === 'redis' || kind === 'sentinel');
+/** Throws `ConfigError` if a binary is for neither a version nor a server of the scenario. Drawn servers go by version. */
+export const checkBinaryNames = (
+  { servers }: Binaries,
+  { topology, plan = [] }: Pick<ResolvedScenario, 'topology'> & Partial<Pick<ResolvedScenario, 'plan'>>,
+): void => {
+  const processes = (drawsDeployment({ plan }) ? [] : allProcesses(topology)).filter(
+    ({ kind }) => kind === 'redis' || kind === 'sentinel',
+  );
   const known = [...processes.map(({ name }) => name), ...VERSION_NAMES];
   const unknown = servers.find(({ name }) => name !== '' && !known.includes(name));
   if (unknown !== undefined)

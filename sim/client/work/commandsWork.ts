@@ -5,7 +5,7 @@
  * Always holds: removing a command from the list changes only the operations that would have used it, so a failure
  * survives shrinking.
  */
-import { type Bytes, bytes } from '../../../engine/index.ts';
+import { type Bytes, ErrorReply, bytes } from '../../../engine/index.ts';
 import { hashText, mix32 } from '../../../engine/core/hash.ts';
 import type { ClientSpec } from '../../scenario.ts';
 import { type ServerClient, pinnedTo } from '../serverClient.ts';
@@ -49,7 +49,12 @@ export class CommandsWork implements Work {
     const below = (count: number): number => ((draw = mix32(draw + 1)) >>> 0) % count;
     const filled = commands.map((words) => words.map((word) => bytes(this.filled(word, ordinal, below))));
     const key = bytes(this.prefix);
-    return { key, complete: () => undefined, send: (client, over) => sendAll(client, key, filled, over) };
+    const { unknownCommands } = this.worker.recorder.history;
+    return {
+      key,
+      complete: () => undefined,
+      send: (client, over) => sendAll(client, key, filled, unknownCommands, over),
+    };
   }
 
   private filled(word: string, ordinal: number, below: (count: number) => number): string {
@@ -79,6 +84,7 @@ const sendAll = (
   client: ServerClient,
   key: Bytes,
   commands: readonly (readonly Bytes[])[],
+  unknown: Set<string>,
   over: (end: ErrandEnd) => void,
 ): void => {
   const sender = commands.length === 1 && commands[0]?.[1]?.startsWith(key) === true ? client : pinnedTo(client, key);
@@ -86,6 +92,7 @@ const sendAll = (
   const ends: ErrandEnd[] = [];
   for (const argv of commands)
     sender.send(argv, (reply) => {
+      if (reply instanceof ErrorReply && reply.text.startsWith('ERR unknown command')) unknown.add(argv[0] ?? '');
       if (ends.push(endOfReply(reply)) === commands.length) over(ends.includes('refused') ? 'refused' : 'ok');
     });
 };

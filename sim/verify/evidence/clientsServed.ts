@@ -1,6 +1,6 @@
 /**
  * Whether any client was served before the first fault. If none was, the run says nothing about failures, even if all
- * other checks hold.
+ * other checks hold. Nor does it say anything about a command that the server does not know.
  */
 import type { Micros } from '../../../engine/index.ts';
 import type { History, Outcome } from '../../client/history.ts';
@@ -8,7 +8,8 @@ import { type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 
-type Requests = Pick<History, 'operations' | 'reads' | 'calls' | 'finalReads' | 'clients'>;
+type Requests = Pick<History, 'operations' | 'reads' | 'calls' | 'finalReads' | 'clients'> &
+  Partial<Pick<History, 'unknownCommands'>>;
 
 interface Asked {
   readonly client: string;
@@ -32,6 +33,8 @@ export const clientsServed = (
   probed: boolean,
   why: () => Wording | null,
 ): CheckResult => {
+  const [command] = history.unknownCommands ?? [];
+  if (command !== undefined) return resultOf('violated', phrase('service.unknownCommand', { command }));
   const kinds = requestsOf(history);
   const asked = kinds.reduce((sum, each) => sum + each.length, 0);
   if (asked === 0) {
