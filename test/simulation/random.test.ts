@@ -43,6 +43,7 @@ test.for([
   ['cluster', 'redis-7.0', 160, 'a removed replica is emptied'],
   ['cluster', 'redis-7.0', 63, 'a removed node claims the slots of its keys'],
   ['cluster', 'redis-7.0', 128, 'a failed move leaves a slot open'],
+  ['persistence', 'redis-7.0', 7111, 'a primary whose save has failed rejects the PING of a replica'],
   ['cluster', 'valkey-9', 200_023, 'a node that some have forgotten takes over'],
   ['replication', 'valkey-9', 220_129, 'a server that had an AOF restarts from its snapshot'],
   ['replication', 'redis-8.8', 320_127, 'a replica exits after a disk error, and logs more before it does'],
@@ -72,6 +73,14 @@ test.for([
     runScenario({ ...named(`${family}/random`), plan: { generate: 'random', versions: [version] } }, seed).failures,
   ).toEqual([]),
 );
+
+test('a replica that cannot read the snapshots of its upgraded primary may synchronise again and again', () =>
+  expect(
+    runScenario(
+      { ...named('replication/random'), plan: { generate: 'random', versions: ['redis-6.2', 'redis-7.4'] } },
+      7302,
+    ).failures,
+  ).toEqual([]));
 
 test('upgrades are drawn only if several versions are given', () => {
   const upgrades = (scenario: ResolvedScenario) =>

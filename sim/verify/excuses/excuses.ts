@@ -135,13 +135,13 @@ const pauseExcuse = (check: string, world: StalledWorld, { views }: FinalState):
   return paused.map((view) => clockWentBack(world, view)).find((why) => why !== null) ?? null;
 };
 
-/** After a save has failed, a primary refuses writes until one succeeds, and its save points may be an hour away. */
+/** After a save has failed, a primary refuses writes and new replicas until one succeeds, and its save points may be an hour away. */
 const saveExcuse = (check: string, world: StalledWorld, state: FinalState): Phrase | null => {
   const hadDiskFault = ({ process }: NodeView): boolean =>
     world.strikes.some(
       ({ entry, targets = [] }) => ['fullDisk', 'ioError'].includes(entry.do) && targets.includes(process.machine.name),
     );
-  const primaries = check === 'service-restored' ? refusing(world, state, 'MISCONF') : [];
+  const primaries = check === 'service-restored' || check === 'convergence' ? refusing(world, state, 'MISCONF') : [];
   const [first] = primaries;
   return first !== undefined && primaries.every((view) => hadDiskFault(view) && !view.hasFailedSync)
     ? phrase('stall.failedSave', { node: first.name })
@@ -205,9 +205,7 @@ const manualExcuse = (check: string, world: StalledWorld, state: FinalState): Wo
 
 /** Replicas that follow each other get no pings, so their links time out again and again. */
 const inCycle = (world: StalledWorld, { views }: FinalState): Phrase | null => {
-  const view = views.find(
-    (one) => one.sync === 'connected' && lineage(world, one).every(({ role }) => role === 'replica'),
-  );
+  const view = views.find((one) => one.primary !== null && lineage(world, one).every(({ role }) => role === 'replica'));
   return view === undefined ? null : humanRoles(world, view);
 };
 

@@ -3,6 +3,7 @@ import { type VersionName, readsSnapshotsOf } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';
+import { SYNCS_CHECK } from '../invariants/recovery.ts';
 import { VERSION_DEFAULT } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { StalledWorld } from './stalledWorld.ts';
@@ -12,7 +13,7 @@ export const versionOf = ({ topology }: Pick<StalledWorld, 'topology'>, { name, 
 
 /** Null: some node is behind for another reason. */
 export const versionExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
-  if (check !== 'convergence' && check !== 'one-writable-primary') return null;
+  if (check !== 'convergence' && check !== 'one-writable-primary' && check !== SYNCS_CHECK) return null;
   const reasons = state.views
     .filter((view) => whyNotInStep(state.serving, view) !== null)
     .map((view) => newerSnapshots(world, view));
