@@ -286,8 +286,8 @@ const commands = (): void => {
   });
 
   longTest('--why runs its experiments on it', async () => {
-    const why = (await faultline('run', name, '--binary', binary, '--why')).out;
-    expect(why).toMatch(/min-replicas-to-write.*writes are lost instead of/);
+    const why = (await faultline('run', name, '--binary', binary, '--why', '--verbose')).out;
+    expect(why).toMatch(/as it ran +180 .*\n +min-replicas-to-write 1 +102 /);
     expect(why).toMatch(/--binary \S+redis-server --change/);
   });
 

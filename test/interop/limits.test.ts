@@ -19,7 +19,7 @@ const bulk = (size: number): string => `$${size}\r\n${'x'.repeat(size)}\r\n`;
 let servers: Readonly<Record<ServerKind, ServerProcess>>;
 
 /** What comes back until the server closes, or says nothing more for a while. A reset is a close. */
-const answer = (port: number, input: string, host = '127.0.0.1'): Promise<string> =>
+const answer = (port: number, input: string, host = '127.0.0.1', quietMs = QUIET_MS): Promise<string> =>
   new Promise((resolve) => {
     let text = '';
     // The silence begins when all is written, which takes its time where it is much.
@@ -28,7 +28,7 @@ const answer = (port: number, input: string, host = '127.0.0.1'): Promise<string
       socket.destroy();
       resolve(`${text.slice(0, 200)}${how}`);
     };
-    const quiet = setTimeout(() => (socket.writableLength > 0 ? quiet.refresh() : end('')), QUIET_MS);
+    const quiet = setTimeout(() => (socket.writableLength > 0 ? quiet.refresh() : end('')), quietMs);
     socket.setEncoding('latin1').on('data', (chunk: string) => {
       text += chunk;
       quiet.refresh();
@@ -119,7 +119,8 @@ describe('limits beside redis-server 7.0', () =>
       const heard = await Promise.all(
         KINDS.map(async (kind) => {
           const { port, cli } = servers[kind];
-          const listening = answer(port, 'SUBSCRIBE c\r\n');
+          // The subscriber must stay until the server closes it, however long redis-cli takes.
+          const listening = answer(port, 'SUBSCRIBE c\r\n', '127.0.0.1', 20_000);
           await eventually(
             () => cli('PUBSUB', 'NUMSUB', 'c'),
             (said) => said.endsWith('1'),
