@@ -1,10 +1,10 @@
 /**
  * A sentinel whose failover is still open while the others fail over once more, back to the old primary:
- * `incidents/redis-7145`, on real servers. Real sentinels make two nodes follow each other; ours do the same, and with
+ * `incidents/redis-7145`, on real servers. Real sentinels can make two nodes follow each other; ours do the same, and with
  * `end-overtaken-failovers` they do not.
  */
-import { describe, expect } from 'vitest';
-import { simulatedTest } from '../support/machine/simulatedTest.ts';
+import { describe, expect, test } from 'vitest';
+import { onMachines, simulatedTest } from '../support/machine/simulatedTest.ts';
 import { sleep } from '../support/machine/testMachine.ts';
 import { type ServerKind, type ServerProcess, eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
@@ -62,12 +62,12 @@ const failInTurn = async (sentinels: ServerKind, lines: readonly string[]): Prom
 
 requireRedis(() =>
   describe('a failover that others have overtaken', () => {
-    simulatedTest('leaves two nodes that follow each other', async () => {
-      expect(await failInTurn('redis', [])).toEqual(['slave', 'slave']);
+    test('can leave two nodes that follow each other', async () => {
+      expect(await onMachines(4, () => failInTurn('redis', []))).toContainEqual(['slave', 'slave']);
     });
 
-    simulatedTest('does the same with our sentinels', async () => {
-      expect(await failInTurn('faultline', [])).toEqual(['slave', 'slave']);
+    test('can do the same with our sentinels', async () => {
+      expect(await onMachines(4, () => failInTurn('faultline', []))).toContainEqual(['slave', 'slave']);
     });
 
     simulatedTest('ends with end-overtaken-failovers', async () => {

@@ -7,9 +7,9 @@ import { useMachine } from './testMachine.ts';
 type Body = (...given: never[]) => unknown;
 
 const simulated =
-  (body: Body) =>
+  (body: Body, seed = SEED) =>
   async (...given: never[]): Promise<void> => {
-    const machine = new SimulatedMachine(SEED);
+    const machine = new SimulatedMachine(seed);
     useMachine(machine);
     try {
       await machine.run(() => body(...given));
@@ -22,3 +22,10 @@ export const simulatedTest = Object.assign((name: string, body: () => unknown): 
   each: ((rows: readonly never[]) => (name: string, body: Body) =>
     test.each(rows)(name, simulated(body))) as unknown as TestAPI['each'],
 });
+
+/** What `body` returns on new machines with `count` seeds, for an outcome that a race decides. */
+export const onMachines = async <Value>(count: number, body: () => Promise<Value>): Promise<readonly Value[]> => {
+  const values: Value[] = [];
+  for (let index = 0; index < count; index++) await simulated(async () => values.push(await body()), SEED + index)();
+  return values;
+};
