@@ -166,7 +166,7 @@ const withoutSlots = (world: StalledWorld, { clusterNodes, serving }: FinalState
 /** A move that fails leaves the source sending clients to a target that sends them back, until a human closes the slot. */
 const leftMigrating = ({ strikes, refusals }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
   const open = new Set(clusterNodes.flatMap(({ migrating, importing }) => [...migrating, ...importing]));
-  if (!refusals().every(({ key }) => open.has(keySlot(key)))) return null;
+  if (open.size === 0 || !refusals().every(({ key }) => open.has(keySlot(key)))) return null;
   const move = strikes.findLast(({ entry, refused }) => entry.do === 'moveSlots' && refused === true);
   return move === undefined || clusterNodes.some((view) => view.isAlive && !view.isOutside && !view.isOk)
     ? null
