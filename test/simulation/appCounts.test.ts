@@ -135,6 +135,17 @@ test.each(['bull', 'bullmq'])('jobs of %s', (library) =>
   }),
 );
 
+test('a job of Bull that is lost between its ID and its data is lost, although the worker is called', async () => {
+  const env = { LIBRARY: 'bull', PATTERN: '', PAYLOAD: 'unique', TIMES: '1000,5000,44900' };
+  const plan: PlanEntry[] = [{ ...SLOW, with: { ...SLOW.with, delayMs: 8 } }, ...FAULTS.restart(2005)];
+  const { apps = [] } = runScenario({ ...scenario, plan, durationMs: 45_000 }, 1, {
+    workloads: appWorkloads(await loadApp(FILE, { env })),
+  });
+  const own = JSON.parse(apps[0]?.output.at(-1)?.text ?? '');
+  expect(own).toMatchObject({ empty: 1, missed: 1 });
+  expect(apps[0]?.jobs).toMatchObject({ run: own.received, lost: 1, neverRun: 1 });
+});
+
 describe.each(['ioredis', 'redis'])('an outage that outlasts the run, with %s', (library) => {
   const downtimeOf = async (untilMs: number) => {
     const env = {

@@ -48,7 +48,7 @@ const PAYLOADS = {
 };
 const textsIn = (reply) => (typeof reply === 'string' ? [reply] : Object.values(reply ?? {}).flatMap(textsIn));
 
-const own = { calls: 0, failed: 0, acknowledged: [], received: [], conflicts: 0, longestGapMs: 0 };
+const own = { calls: 0, failed: 0, acknowledged: [], received: [], empty: 0, conflicts: 0, longestGapMs: 0 };
 const FAILED = Symbol('failed');
 const counted = (call) =>
   call.catch(() => {
@@ -164,19 +164,22 @@ const repeats = (texts) => texts.length - new Set(texts).size;
 
 setTimeout(() => {
   const { acknowledged, received, stored, ...counts } = own;
-  const heard = new Set(received);
+  const distinct = new Set(received);
   console.log(
     JSON.stringify({
       ...counts,
       acknowledged: acknowledged.length,
       received: received.length,
       receivedTwice: repeats(received),
-      missed: acknowledged.filter((text) => !heard.has(text)).length,
+      missed: acknowledged.filter((text) => !distinct.has(text)).length,
       stored: stored?.length,
       storedTwice: stored && repeats(stored),
     }),
   );
 }, COUNT_MS);
 
-if (LIBRARY in QUEUES) void produce(QUEUES[LIBRARY](({ data }) => void own.received.push(data.payload)));
+// If a job is lost between its ID and its data, Bull calls the worker with an empty job, which nobody has added.
+const work = ({ data }) => void (data.payload === undefined ? own.empty++ : own.received.push(data.payload));
+
+if (LIBRARY in QUEUES) void produce(QUEUES[LIBRARY](work));
 else void connect().then(PATTERNS[PATTERN]);
