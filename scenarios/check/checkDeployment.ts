@@ -4,6 +4,7 @@
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
+import { withWarnings } from '../../sim/importers/warnings.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 import {
   type DeploymentChoice,
@@ -23,6 +24,7 @@ import { type FindingsTools, type Found, findFindings } from './findings/findFin
 import { type Finding, type Rollout } from './findings/finding.ts';
 import { type Judgement, judgeRequirements, needsPairs, parseRequirements, type Requirements } from './requirements.ts';
 import { findHeadroom } from './headroom.ts';
+import { skippedFileWarnings, withSupervisor } from './skippedFiles.ts';
 import type { CheckReport } from './table.ts';
 import { type CheckProgress, FaultTable, type TablePlan } from './faultTable.ts';
 import { type CheckRunner, Runs } from './runs.ts';
@@ -43,6 +45,12 @@ export interface LoadOptions extends DeploymentChoice, SizeChoice {
   readonly place?: DeploymentFile & { readonly isExcerpt?: true };
   /** Place each container of a Compose project on a separate host. Default: all containers share one host. */
   readonly spread?: boolean;
+  /** A supervisor, such as systemd, restarts the servers of configuration files. Default: nothing does. */
+  readonly supervised?: boolean;
+  /** A file that Compose reads by default, but that is not among the files. The report and its rollouts warn of it. */
+  readonly unreadOverride?: string | undefined;
+  /** Other files that may belong to the deployment. The report names those that the given ones do not refer to. */
+  readonly unreadFiles?: readonly string[];
   /** How DNS behaves: its time to live, and how long it takes to deny a name. Default: no cache and no delay. */
   readonly dns?: Dns;
   /** Services that are run as applications in the simulation. */
@@ -86,8 +94,6 @@ export interface CheckDeploymentOptions extends LoadOptions {
   readonly cache?: boolean;
   /** The names of the `variables` that come from the environment. Printed commands never show their values. */
   readonly inherited?: readonly string[];
-  /** An override file that Compose reads by default, but that is not among the files. Rollouts warn of it. */
-  readonly unreadOverride?: string | undefined;
   /** Requirements, such as `survives=1machine,rpo<=1s,rto<=15s`. */
   readonly require?: string;
   /** Unmodelled parts of the deployment to accept, so that they do not cause the requirements to fail. */
@@ -227,10 +233,15 @@ const withSideEffects = async (
 /** The topology that a check runs, with placeholders for its passwords. Throws `ScenarioError`. */
 export const loadDeployment = ({ files, place, variables }: Deployment, options: LoadOptions): Topology => {
   const choice = { ...options, variables: { ...options.variables, ...variables } };
-  const imported = applySize(
-    formedInTime(redactTopology(importDeployment(files, options.read ?? noOtherFiles, options.services, choice))),
-    options,
-  );
+  const { read = noOtherFiles, unreadFiles = [], unreadOverride } = options;
+  const unread = new Set(unreadFiles);
+  const reading: ReadText = (file) => {
+    unread.delete(file);
+    return read(file);
+  };
+  const given = redactTopology(importDeployment(files, reading, options.services, choice));
+  const told = withWarnings(given, skippedFileWarnings(files, [...unread], unreadOverride));
+  const imported = applySize(formedInTime(withSupervisor(told, options.supervised === true)), options);
   const placed = place === null ? imported : applyPlacement(imported, place, options.place?.file ?? 'placement');
   const { unplaced: _unplaced, ...spread } = placed;
   return withDns(options.spread === true ? spread : placed, options.dns);

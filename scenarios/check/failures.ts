@@ -115,7 +115,9 @@ const isPossible = (fault: FailureFault, component: Component, topology: Topolog
     case 'partition with clients':
       return nodes.length > 0;
     case 'drain':
-      return topology.machines.some(({ name, pod }) => pod !== undefined && component.machines.includes(name));
+      return topology.machines.some(
+        ({ name, pod }) => pod !== undefined && pod.isPinned !== true && component.machines.includes(name),
+      );
     case 'replace':
       return [...nodes, ...proxies].some(({ isContainer }) => isContainer === true);
     case 'restart':

@@ -32,6 +32,8 @@ const statusOf = async (error: unknown): Promise<number> => {
     const problems =
       error instanceof ScenarioError ? (await import('../../sim/schema/problems.ts')).problemsOf(error) : [error.said];
     for (const problem of problems) await fail(problem, 2);
+    const { ImportError } = await import('../../sim/importers/warnings.ts');
+    for (const warning of error instanceof ImportError ? error.warnings : []) await fail(said`note: ${warning}`, 2);
     process.stderr.write(place);
     return 2;
   }

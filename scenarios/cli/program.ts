@@ -479,6 +479,7 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
     .option('--no-baseline', say`Ignore the baseline in faultline.yaml`)
     .option('--spread', say`Put each container of a Compose project on its own host (default: one shared host)`)
     .option('--no-spread', say`Ignore spread in faultline.yaml`)
+    .option('--supervised', say`Assume that systemd or another supervisor restarts the servers of configuration files`)
     .option('--slow-dns <time>', say`Assume that DNS takes this long to deny a stopped container's name, such as 3s`)
     .option('--dns-ttl <time>', say`Assume that the names of pods and containers are cached this long, such as 30s`)
     .option('--place <file>', say`Assign processes to machines and machines to zones from this YAML file`)

@@ -115,7 +115,16 @@ const textWithout = (setup: unknown, fields: readonly string[]): string =>
   JSON.stringify(setup, (name, value: unknown) => (fields.includes(name) ? undefined : value));
 
 /** Fields of a topology that describe the scope of a result or an application's `localhost`, and change no other run. */
-const OF_SCOPE: readonly string[] = ['omissions', 'chart', 'chartVersion', 'chartAssumed', 'unplaced', 'published'];
+const OF_SCOPE: readonly string[] = [
+  'omissions',
+  'chart',
+  'chartVersion',
+  'chartAssumed',
+  'unplaced',
+  'published',
+  'substitutedImages',
+  'dataDirectory',
+];
 
 /** Whether a state was begun with exactly this setup. Releases 7248f32 and fa176cb hashed the prose too. */
 export const isOfSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean =>

@@ -7,7 +7,7 @@
 import { VERSION_NAMES, type VersionName } from '../../engine/index.ts';
 import { type Said, type Sentence, said } from '../../engine/core/said.ts';
 import type { KnownImage } from './images/images.ts';
-import type { ProcessSpec } from '../topology/topology.ts';
+import type { ProcessSpec, Topology } from '../topology/topology.ts';
 import { VERSION_DEFAULT } from '../topology/topology.ts';
 import { olderNotes, versionNotes } from './versionNotes.ts';
 
@@ -89,6 +89,20 @@ export class ImageVersions {
   /** Whether the import reproduces that of an earlier release, which knew neither these notes nor versions of charts. */
   get isEarlier(): boolean {
     return this.without.length > 0;
+  }
+
+  /** The images whose tags name a version that is not supported, as a topology has them. */
+  get substituted(): Pick<Topology, 'substitutedImages'> {
+    const images = this.images.flatMap((image) => {
+      const [release, minor] = /^\d+(\.\d+)?(?:\.\d+)?/.exec(image.tag) ?? [];
+      const version = this.versionOf(image);
+      const supported = SIMULATED_AS[TITLES[version]] ?? [TITLES[version]];
+      const named = `${image.product} ${Number.parseInt(image.tag, 10)}${minor ?? '.'}`;
+      const isSupported = supported.some((title) => title.toLowerCase().startsWith(named));
+      return release === undefined || isSupported ? [] : [{ image: `${image.product} ${release}`, version }];
+    });
+    const distinct = [...new Map(images.map((one) => [one.image, one])).values()];
+    return this.as !== null || this.isEarlier || distinct.length === 0 ? {} : { substitutedImages: distinct };
   }
 
   /** One for each release in a tag that is not among the supported versions. */

@@ -2,15 +2,15 @@
  * Probes and hooks that people write themselves, as far as they are understood: `redis-cli ping` with whatever stands
  * around it, and `sleep`.
  *
- * Always holds: a probe that only connects is none here, since a server that hangs still takes connections. What is not
- * understood is a warning.
+ * Always holds: a probe that only connects never fails, since a server that hangs still takes connections; it only
+ * delays readiness. What is not understood is a warning.
  * Source: Kubernetes, "Configure Liveness, Readiness and Startup Probes" (defaults of the fields) and "Container
  * Lifecycle Hooks"; redis-cli of Redis 7.0, which ends with 0 whatever the answer is.
  */
 import { said } from '../../engine/core/said.ts';
 import type { ComposeReader } from './compose/composeReader.ts';
 import type { HealthProbe, HealthQuestion, PreStop } from '../topology/platform.ts';
-import { type YamlEntry, type YamlValue, entryAt, itemsAt, textAt } from './yamlTree.ts';
+import { type YamlEntry, type YamlValue, entryAt, itemsAt, textAt, markRead } from './yamlTree.ts';
 import { omitted } from './omitted.ts';
 
 export const SECONDS_MAX = 3600;
@@ -30,9 +30,14 @@ export type PlaceReader = Pick<ComposeReader, 'warn' | 'integer'>;
 
 /** Undefined: it asks nobody. */
 export const readProbe = (reader: PlaceReader, entry: YamlEntry, path: string): HealthProbe | undefined => {
-  if (entry.value.kind !== 'map' || entryAt(entry.value, 'exec') === null) return undefined;
+  if (entryAt(entry.value, 'tcpSocket') !== null) {
+    const timing = probeTiming(reader, entry, path);
+    return /liveness/i.test(path) ? undefined : { asks: [], ...timing };
+  }
+  if (entryAt(entry.value, 'exec') === null) return undefined;
   const ping = pingIn(commandIn(entry.value));
   if (ping === null) {
+    markRead(entry.value);
     reader.warn(
       entry.line,
       path,
@@ -74,6 +79,7 @@ export const readPreStop = (reader: PlaceReader, hook: YamlEntry, path: string):
   if (/^(?:.* )?(?:redis|valkey)-cli\b[^|&;]*\b(?:shutdown|save)\b[^|&;]*$/i.test(command)) return null;
   if (/^\d{1,4}$/.test(slept))
     return Number(slept) === 0 ? null : { sleepMs: Math.min(Number(slept), SECONDS_MAX) * 1000 };
+  markRead(hook.value);
   reader.warn(hook.line, path, omitted('script', said`is not supported and has no effect in the simulation`));
   return null;
 };

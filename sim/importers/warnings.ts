@@ -2,11 +2,42 @@
  * What an importer tells of a deployment: its warnings, each once, and notes on the model; in English, and for other
  * languages.
  */
+import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, Said, said } from '../../engine/core/said.ts';
-import { type Phrase, inWords } from '../text/phrase.ts';
+import { type Phrase, type Wording, inWords } from '../text/phrase.ts';
 import { omissionIn, omitted } from './omitted.ts';
 import { asLine } from './placed.ts';
 import type { Topology } from '../topology/topology.ts';
+
+const ROUTINE = '{routine}';
+
+/** The same warning, marked as one that most deployments get and that needs no attention. A short report counts it. */
+export const routine = (message: Sentence): Said => new Said(ROUTINE, { routine: message });
+
+export const isRoutine = (warning: Wording | number | undefined): boolean =>
+  typeof warning === 'object' && (warning.code === ROUTINE || Object.values(warning.values).some(isRoutine));
+
+/** An error for deployment files, with what had been skipped or assumed until then, which may be its reason. */
+export class ImportError extends ScenarioError {
+  readonly warnings: readonly Sentence[];
+
+  constructor(message: Sentence, warnings: readonly Sentence[]) {
+    super(message);
+    this.warnings = warnings;
+  }
+}
+
+/** Calls `load`, and adds the warnings so far to its `ScenarioError`. */
+export const recording = <Result>(warnings: () => readonly Sentence[], load: () => Result): Result => {
+  try {
+    return load();
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    const all = [...warnings(), ...(error instanceof ImportError ? error.warnings : [])];
+    const distinct = new Map(all.filter((one) => !isRoutine(one)).map((one) => [String(one), one]));
+    throw distinct.size === 0 ? error : new ImportError(error.said, [...distinct.values()]);
+  }
+};
 
 export class Warnings {
   private readonly lines: Map<string, Sentence> = new Map();

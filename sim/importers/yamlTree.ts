@@ -1,6 +1,6 @@
 /**
  * YAML text as a plain tree that remembers the line of everything, for importers whose messages name file, line and
- * key.
+ * key. A scalar also remembers whether its value was read, so that `unread/` can name the rest.
  *
  * The text comes from strangers, so it is bounded before and while it is read: its size, its depth, and the number of
  * nodes after aliases are expanded (which stops "billion laughs"). Aliases that contain themselves are errors, and so
@@ -29,8 +29,48 @@ const BRACKETS_MAX = 128;
 
 export type YamlScalar = string | number | boolean | null;
 
+export interface YamlLeaf {
+  readonly kind: 'scalar';
+  readonly line: number;
+  readonly value: YamlScalar;
+}
+
+/** A scalar of a file. One that an importer makes up is a plain object, and counts as read. */
+class WatchedLeaf implements YamlLeaf {
+  readonly kind = 'scalar';
+  readonly line: number;
+  /** Shared with its copies. */
+  readonly state: { readonly value: YamlScalar; isRead: boolean };
+
+  constructor(line: number, state: WatchedLeaf['state']) {
+    this.line = line;
+    this.state = state;
+  }
+
+  get value(): YamlScalar {
+    this.state.isRead = true;
+    return this.state.value;
+  }
+}
+
+/** Its value, which does not count as read. */
+export const peek = (leaf: YamlLeaf): YamlScalar => (leaf instanceof WatchedLeaf ? leaf.state.value : leaf.value);
+
+export const isUnread = (leaf: YamlLeaf): boolean => leaf instanceof WatchedLeaf && !leaf.state.isRead;
+
+/** The same scalar on another line. */
+export const leafAt = (leaf: YamlLeaf, line: number): YamlLeaf =>
+  leaf instanceof WatchedLeaf ? new WatchedLeaf(line, leaf.state) : { ...leaf, line };
+
+/** Everything in it counts as read: the importer has accounted for it as a whole. */
+export const markRead = (value: YamlValue | undefined): void => {
+  if (value instanceof WatchedLeaf) value.state.isRead = true;
+  else if (value?.kind === 'list') for (const item of value.items) markRead(item);
+  else if (value?.kind === 'map') for (const entry of value.entries.values()) markRead(entry.value);
+};
+
 export type YamlValue =
-  | { readonly kind: 'scalar'; readonly line: number; readonly value: YamlScalar }
+  | YamlLeaf
   | { readonly kind: 'list'; readonly line: number; readonly items: readonly YamlValue[] }
   | YamlMap;
 
@@ -199,7 +239,7 @@ class TreeBuilder {
       const items = node.items.map((item, index) => this.build(item, `${key}[${index}]`, depth + 1));
       return { kind: 'list', line, items };
     }
-    if (isScalar(node)) return { kind: 'scalar', line, value: scalar(node.value) };
+    if (isScalar(node)) return new WatchedLeaf(line, { value: scalar(node.value), isRead: false });
     return { kind: 'scalar', line, value: null };
   }
 
@@ -283,7 +323,7 @@ export const entryAt = (from: YamlValue | undefined, ...path: readonly string[])
 
 /** The text there; '' if there is none. */
 export const textAt = (from: YamlValue | undefined, ...path: readonly string[]): string => {
-  const value = entryAt(from, ...path)?.value;
+  const value = path.length === 0 ? from : entryAt(from, ...path)?.value;
   return value?.kind === 'scalar' && value.value !== null ? String(value.value) : '';
 };
 

@@ -139,7 +139,7 @@ export const OUTCOME = {
   'why.sentences': '{first} {second}',
   'why.blocked': 'Recovery is blocked: {why}.',
   'account.spent': 'The downtime consists of {phases}.',
-  'because.noVolume': 'the primary has no volume',
+  'because.noVolume': "the primary's data directory is not on a volume",
   'because.script': "the primary's start script removes its data files",
   'because.noAof': 'the primary has no AOF',
   'because.everysec': 'appendfsync everysec had not yet synced them',

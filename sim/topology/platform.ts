@@ -32,7 +32,7 @@ export interface HealthQuestion {
 }
 
 export interface HealthProbe {
-  /** The commands to send, in order. Each must return an expected reply. */
+  /** The commands to send, in order. Each must return an expected reply. Empty for a probe that only connects. */
   readonly asks: readonly HealthQuestion[];
   /** Delay between the container's start and the first probe. */
   readonly delayMs: number;
@@ -157,6 +157,8 @@ export interface Pod {
    * host.
    */
   readonly mayShare?: boolean;
+  /** Whether the pod can run only on its host, so that `check` does not drain its node. */
+  readonly isPinned?: boolean;
   /** Whether the pod exists only after its set is scaled up, or updated with a surge. */
   readonly isSpare?: boolean;
   /** How the set is updated. Default: one pod at a time, as in a StatefulSet. */

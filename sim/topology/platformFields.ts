@@ -46,7 +46,13 @@ const QUESTION: ObjectField = object<HealthQuestion>('HealthQuestion', 'a comman
 });
 
 const PROBE: ObjectField = object<HealthProbe>('HealthProbe', 'a health check that the platform runs on a container', {
-  asks: needed(list('the commands, run in order; each must get its expected reply', QUESTIONS_MAX, QUESTION, 1)),
+  asks: needed(
+    list(
+      'the commands, run in order; each must get its expected reply; none for a probe that only connects',
+      QUESTIONS_MAX,
+      QUESTION,
+    ),
+  ),
   delayMs: needed(whole('ms', "the delay between the container's start and the first probe", { max: MS_MAX })),
   everyMs: needed(whole('ms', 'the interval between probes', { min: 100, max: MS_MAX })),
   timeoutMs: needed(whole('ms', 'the timeout for all commands together', { min: 1, max: MS_MAX })),
@@ -146,6 +152,7 @@ export const POD: ObjectField = object<Pod>('Pod', 'makes the machine a Kubernet
     { max: PODS_MAX },
   ),
   mayShare: flag('it may share a Kubernetes node with another pod of its set'),
+  isPinned: flag('it can run only on its host, so check does not drain its node'),
   isSpare: flag('it does not exist until its set is scaled up'),
   update: UPDATE,
   inDeployment: flag('its set is a Deployment, which replaces a pod that is evicted from a lost node'),

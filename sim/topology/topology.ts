@@ -173,6 +173,8 @@ export interface ProcessSpec {
    * Whether the data directory is on a volume that outlives the container. It always survives a reboot of the machine.
    */
   readonly persistentData: boolean;
+  /** Where the data is if it is not on a volume, for use in messages. */
+  readonly dataDirectory?: DataDirectory;
   /**
    * Whether this is the main process of a container, which stops when the process exits. If absent or `false`, a child
    * process that is saving a snapshot keeps running for a while after `kill -9`.
@@ -197,6 +199,19 @@ export interface ProcessSpec {
   readonly services?: readonly string[];
   /** The definition that takes effect when its container or pod is next replaced. Default: it stays the same. */
   readonly next?: Revision;
+}
+
+/** A data directory that is not on a volume. */
+export interface DataDirectory {
+  readonly path: string;
+  /** Where the container has a writable volume instead, if it has one. */
+  readonly unusedMount?: string;
+}
+
+/** An image of an unsupported version, such as `redis 5.0.14`, and the nearest version, as which it runs. */
+export interface SubstitutedImage {
+  readonly image: string;
+  readonly version: VersionName;
 }
 
 /** The changed definition of a process. */
@@ -287,6 +302,8 @@ export interface PublishedPort {
   readonly port: number;
   /** The name of the process. */
   readonly process: string;
+  /** Whether the port is published only on the loopback. Default: on all interfaces. */
+  readonly isLocal?: boolean;
 }
 
 /** The machines and processes of a deployment. */
@@ -320,6 +337,7 @@ export interface Topology {
   readonly warnings: readonly string[];
   readonly leftOut?: readonly LeftOut[];
   readonly omissions?: readonly Omission[];
+  readonly substitutedImages?: readonly SubstitutedImage[];
   /** The Helm chart whose behaviour is modelled. */
   readonly chart?: string;
   /** The chart's version. */

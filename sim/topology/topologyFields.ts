@@ -44,6 +44,8 @@ import {
   TOPOLOGY_MACHINES_MAX,
   TOPOLOGY_PROCESSES_MAX,
   type Revision,
+  type DataDirectory,
+  type SubstitutedImage,
 } from './topology.ts';
 import { PROXY } from './writtenProxies.ts';
 import { START_SCRIPT } from './startScript.ts';
@@ -154,6 +156,12 @@ const REVISION: ObjectField = object<Revision>(
   },
 );
 
+const DATA_DIRECTORY: ObjectField = object<DataDirectory>(
+  'DataDirectory',
+  'a data directory that is not on a volume, for use in messages',
+  { path: needed(text('its path')), unusedMount: text('where the container has a volume instead') },
+);
+
 const PROCESS: ObjectField = object<WrittenProcess>(
   'Process',
   'a data node or a sentinel',
@@ -177,6 +185,7 @@ const PROCESS: ObjectField = object<WrittenProcess>(
     restart: or('no', text("its container's restart policy", RESTART_POLICIES)),
     restartsMax: whole('times', 'the maximum number of restarts (default: unlimited)', { min: 1, max: RESTARTS_MAX }),
     persistentData: or(true, flag('its data is on a volume, which outlives the container')),
+    dataDirectory: DATA_DIRECTORY,
     isContainer: flag('it is the main process of a container, which exits with it'),
     dockerDns: DOCKER_DNS,
     origin: text('where it was defined, for use in messages'),
@@ -313,7 +322,17 @@ const LEFT_OUT: ObjectField = object<LeftOut>('LeftOut', 'a service that was ign
 const PUBLISHED_PORT: ObjectField = object<PublishedPort>(
   'PublishedPort',
   'a port of the Docker host that is forwarded to a server',
-  { port: needed(whole('', 'the port of the host', { min: 1, max: PORT_MAX })), process: needed(name('the server')) },
+  {
+    port: needed(whole('', 'the port of the host', { min: 1, max: PORT_MAX })),
+    process: needed(name('the server')),
+    isLocal: flag('it is published only on the loopback'),
+  },
+);
+
+const SUBSTITUTED_IMAGE: ObjectField = object<SubstitutedImage>(
+  'SubstitutedImage',
+  'an image of an unsupported version, which runs as the nearest one',
+  { image: needed(text('its product and version')), version: needed(VERSION_FIELD) },
 );
 
 const OMISSION: ObjectField = object<Omission>(
@@ -340,6 +359,7 @@ const FIELDS: Described<WrittenTopology> = {
   omissions: list('what an importer could not model', WARNINGS_MAX, OMISSION),
   chart: text('the Helm chart whose behaviour is modelled'),
   chartVersion: text('the version of that chart'),
+  substitutedImages: list('the images that run as another version', TOPOLOGY_PROCESSES_MAX, SUBSTITUTED_IMAGE),
   chartAssumed: text('what the files do not identify: the chart, or only its version', ['chart', 'version']),
   refusesOldAddresses: flag("whether connections to a deleted pod's address are refused instead of dropped"),
   isLocal: flag('whether the servers accept only clients on their own machine'),

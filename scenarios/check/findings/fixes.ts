@@ -28,10 +28,14 @@ export interface Loaded {
 
 /** Null if these files cannot express the fix, or no longer load with it. */
 export const withFix = ({ deployment, topology }: Loaded, fix: Fix, load: Load): Loaded | null => {
+  // A placement file cannot move pods that their manifests pin to a node.
+  if (fix.kind === 'place' && topology.machines.some(({ pod }) => pod?.isPinned === true)) return null;
+  const edit: Fix =
+    fix.kind === 'volume' && fix.mount !== undefined ? { kind: 'directive', words: ['dir', fix.mount] } : fix;
   const files =
     fix.kind === 'place'
       ? deployment.files
-      : editFiles(deployment.files, fix, chartChoiceOf(topology), { topology, read: deployment.read });
+      : editFiles(deployment.files, edit, chartChoiceOf(topology), { topology, read: deployment.read });
   if (files === null) return null;
   const edited = {
     ...deployment,

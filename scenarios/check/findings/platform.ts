@@ -4,10 +4,12 @@
  * Always holds: a command repeats every file, profile and variable that the check was given, and shows no secret.
  */
 import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
+import { ComposeReader } from '../../../sim/importers/compose/composeReader.ts';
 import {
   type DeploymentChoice,
   type DeploymentFile,
   projectsOf,
+  noOtherFiles,
 } from '../../../sim/importers/deployment/importDeployment.ts';
 import { deploymentKind } from '../../../sim/importers/deployment/deploymentFile.ts';
 import { isKustomization } from '../../../sim/importers/kubernetes/kustomize.ts';
@@ -15,7 +17,7 @@ import { type Manifest, isManifest, readManifests } from '../../../sim/importers
 import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
 import { isSecretName } from '../../../sim/importers/secrets/secretNames.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
-import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
+import type { ProcessSpec, ReadText, Topology } from '../../../sim/topology/topology.ts';
 import { isPod, serviceOf } from './change.ts';
 
 export interface Platform {
@@ -30,6 +32,7 @@ export interface Invocation extends DeploymentChoice {
   /** The names of the `variables` that come from the environment. Their values are never printed. */
   readonly inherited?: readonly string[];
   readonly unreadOverride?: string | undefined;
+  readonly read?: ReadText;
 }
 
 export const platformOf = (
@@ -55,7 +58,7 @@ export const platformOf = (
       .filter(({ services }) => services.length > 0 || owned.every((other) => other.services.length === 0))
       .map(({ own, services }) =>
         [
-          ...variablesIn(own, invocation, redactor),
+          ...variablesIn(own, isSwarm ? withEnvFile(own, invocation) : invocation, redactor),
           ...(isSwarm
             ? ['docker stack deploy', ...flagged('-c', own), 'STACK']
             : [
@@ -93,6 +96,19 @@ const restart = (processes: readonly ProcessSpec[]): Sentence => {
 const flagged = (flag: string, files: readonly DeploymentFile[]): readonly string[] =>
   files.map(({ file }) => `${flag} ${/^<.*>$/.test(file) ? '-' : quoteArgument(file)}`);
 
+/** `docker stack deploy` does not read `.env`, so its variables must come from the environment. */
+const withEnvFile = (files: readonly DeploymentFile[], invocation: Invocation): Invocation => {
+  const { variables = {}, inherited = [], read = noOtherFiles } = invocation;
+  const ofFile = new ComposeReader([files[0]?.file ?? ''], read, {}).valueOf;
+  const names = files
+    .flatMap(({ text }) => [...text.matchAll(/\$\{?(\w+)/g)].map(([, name = '']) => name))
+    .filter((name) => !Object.hasOwn(variables, name) && ofFile(name) !== undefined);
+  return {
+    variables: { ...variables, ...Object.fromEntries(names.map((name) => [name, ''])) },
+    inherited: [...inherited, ...names],
+  };
+};
+
 /** Every shell has these. */
 const OF_SHELL: readonly string[] = ['PWD', 'HOME', 'USER', 'PATH', 'SHELL'];
 
@@ -129,14 +145,20 @@ const ofKubernetes = (files: readonly DeploymentFile[], topology: Topology): Pla
   const own = files.filter((file) => isManifest(file) || isKustomization(file));
   if (own.length === 0) {
     const version = topology.chartAssumed === undefined ? topology.chartVersion : undefined;
-    const command = ['helm upgrade RELEASE CHART --version', version ?? 'VERSION', ...flagged('-f', files)].join(' ');
-    return helm(said`Run ${command}, with what helm list shows for your release: another version changes more.`);
+    const command = [
+      'helm upgrade RELEASE CHART -n NAMESPACE --version',
+      version ?? 'VERSION',
+      ...flagged('-f', files),
+    ].join(' ');
+    return helm(
+      said`Check that helm get values RELEASE -n NAMESPACE shows nothing but your files, since an upgrade drops any other values, such as those of --set. Run ${command}, with what helm list -A shows for your release: another version changes more.`,
+    );
   }
   const plain = own.filter((file) => !isKustomization(file));
   const apply = allOf([
     ...own
       .filter(isKustomization)
-      .map(({ file }) => `kubectl apply -k ${quoteArgument(file.replace(/\/?[^/]*$/, '') || '.')}`),
+      .map(({ file }) => `kubectl apply -k ${quoteArgument(file.replace(/[/\\]?[^/\\]*$/, '') || '.')}`),
     ...(plain.length === 0 ? [] : [['kubectl apply', ...flagged('-f', plain)].join(' ')]),
   ]);
   const deploy: Platform['deploy'] = (processes) => {

@@ -73,6 +73,9 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
     read,
     services: servicesIn(programs),
     spread: flags.spread === true,
+    supervised: flags.supervised === true,
+    unreadOverride: unreadOverride(settings.paths),
+    unreadFiles: settings.paths.below ?? [],
     dns: dnsOf(flags),
     ...(place === null ? {} : { place }),
   };
@@ -99,13 +102,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const baseline = options.baseline === null ? null : readBaseline(options.baseline, topology);
   const page = options.html === null ? null : readSinglePage();
   const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), own });
-  const asked = {
-    ...loading,
-    ...options.asked,
-    apps: placesOf(apps),
-    inherited: inheritedNames(flags),
-    unreadOverride: unreadOverride(settings.paths),
-  };
+  const asked = { ...loading, ...options.asked, apps: placesOf(apps), inherited: inheritedNames(flags) };
   const result = await checkDeployment(
     files,
     { ...asked, runner: runs.runner, onProgress: showRows(options) },
@@ -176,6 +173,7 @@ const commandLine = (settings: CheckSettings, given: CheckFlags, own: OwnModules
     ...configWords(settings),
     ...(given.place === undefined ? [] : [`--place ${quoteArgument(given.place)}`]),
     ...(given.spread === undefined ? [] : [given.spread ? '--spread' : '--no-spread']),
+    ...(given.supervised === true ? ['--supervised'] : []),
     ...(given.within === undefined ? [] : [`--within ${given.within}`]),
     ...dnsWords(given),
     ...ownFlags(own),

@@ -55,10 +55,17 @@ export const inputsOf = (
   { topology, report }: Pick<DeploymentCheck, 'topology' | 'report'>,
   { firstSeed = 1, findings, apps = [] }: CheckDeploymentOptions,
 ): CheckInputs => {
-  const { warnings: _warnings, notes: _notes, phrases: _phrases, name: _name, ...simulated } = topology;
+  const {
+    warnings: _warnings,
+    notes: _notes,
+    phrases: _phrases,
+    name: _name,
+    substitutedImages: _images,
+    ...simulated
+  } = topology;
   const model = {
     ...simulated,
-    processes: topology.processes.map(({ origin: _origin, ...process }) => process),
+    processes: topology.processes.map(({ origin: _origin, dataDirectory: _directory, ...process }) => process),
     ...proxiesWithoutOrigins(topology),
     omissions: topology.omissions?.map(({ name }) => name),
   };

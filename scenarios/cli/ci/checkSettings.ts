@@ -56,7 +56,9 @@ export const checkSettings = (named: readonly string[], given: CheckFlags): Chec
 
 /** Replaces each folder by the deployment in it. Throws `ConfigError`. */
 export const withFoldersSearched = ({ files, overrides }: DeploymentPaths): DeploymentPaths => {
-  const found = files.map((path) => (isFolder(path) ? findDeployment(path) : { files: [path], overrides: [] }));
+  const found = files.map((path): DeploymentPaths =>
+    isFolder(path) ? findDeployment(path) : { files: [path], overrides: [] },
+  );
   const early = found.slice(0, -1).find((one) => one.overrides.length > 0);
   // Overrides apply to the last project only.
   if (early !== undefined)
@@ -64,6 +66,7 @@ export const withFoldersSearched = ({ files, overrides }: DeploymentPaths): Depl
   return {
     files: found.flatMap((one) => one.files),
     overrides: [...found.flatMap((one) => one.overrides), ...overrides],
+    below: found.flatMap((one) => one.below ?? []),
   };
 };
 
@@ -91,8 +94,8 @@ const flagsOf = (config: ConfigFile, given: CheckFlags): CheckFlags => {
   const place =
     typeof placement === 'string' && given.place === undefined ? existing(config, 'placement', placement) : undefined;
   const info = given.info ?? config.values.info?.map((path, index) => existing(config, `info[${index}]`, path));
-  const { slowDns, dnsTtl, cache } = config.values;
-  const ofRuns = { profile: profiles, chart, as, place, spread, within, info, slowDns, dnsTtl };
+  const { slowDns, dnsTtl, cache, supervised } = config.values;
+  const ofRuns = { profile: profiles, chart, as, place, spread, supervised, within, info, slowDns, dnsTtl };
   const ofGate = {
     require: require === undefined ? undefined : [require].flat().join(','),
     accept: accept?.omissions,

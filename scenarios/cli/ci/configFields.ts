@@ -51,6 +51,7 @@ export interface Config {
   readonly as?: string;
   readonly placement?: string | Placement;
   readonly spread?: boolean;
+  readonly supervised?: boolean;
   readonly size?: Partial<WrittenSize>;
   readonly info?: readonly string[];
   readonly slowDns?: string;
@@ -175,6 +176,7 @@ export const CONFIG: ObjectField = object<Config>(
     placement: either('Where the processes run (--place).', [PLACEMENT_FILE, PLACEMENT], (value) =>
       typeof value === 'string' ? PLACEMENT_FILE : PLACEMENT,
     ),
+    supervised: flag('Whether a supervisor restarts the servers of configuration files (--supervised).'),
     spread: flag('Whether each container of a Compose project has its own host (--spread).'),
     size: { ...PARTIAL_SIZE, says: 'The dataset size and write rate (--data, --write-rate, --keys, --speeds).' },
     info: list('Saved output of INFO, from which the size is taken (--info).', ITEMS_MAX, filled('A file.')),

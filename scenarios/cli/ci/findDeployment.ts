@@ -1,11 +1,11 @@
 /**
- * Finds the deployment among the files of one folder. Subfolders are not searched.
+ * Finds the deployment among the files of one folder. Of those in subfolders, it only gives the names.
  *
  * Always holds: of several deployments none is chosen, and the copies that `--fix` writes are never considered.
  * Source: compose-go, the default names of a project's file and of its override file, in order of preference.
  */
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
@@ -14,11 +14,14 @@ import { isKustomization } from '../../../sim/importers/kubernetes/kustomize.ts'
 import { isManifest } from '../../../sim/importers/kubernetes/manifests.ts';
 import { readTextFile, reasonOf } from '../../node/io/files.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
+import { composeFilesOf } from './composeFileVariable.ts';
 
 /** The paths of one deployment. `overrides` are merged into `files`, as with `-f`. */
 export interface DeploymentPaths {
   readonly files: readonly string[];
   readonly overrides: readonly string[];
+  /** Files in the subfolders of a searched folder that appear to describe Redis too. */
+  readonly below?: readonly string[];
 }
 
 interface Candidate {
@@ -49,16 +52,22 @@ const LISTED_MAX = 6;
 export const pathWords = ({ files, overrides }: DeploymentPaths): string =>
   [...files.map(quoteArgument), ...overrides.map((path) => `-f ${quoteArgument(path)}`)].join(' ');
 
-/** The override file that Compose would read by default, beside a single file with a default name. */
+/** A file that Compose would read by default: one of `COMPOSE_FILE`, or the override of a file with a default name. */
 export const unreadOverride = ({ files, overrides }: DeploymentPaths): string | undefined => {
   const [file = '', ...others] = [...files, ...overrides];
+  const given = [file, ...others].map((path) => resolve(path));
+  const named = composeFilesOf(dirname(file));
+  if (named.some((path) => given.includes(resolve(path)))) return named.find((path) => !given.includes(resolve(path)));
   if (others.length > 0 || !COMPOSE_NAMES.some((name) => name === basename(file))) return undefined;
   return OVERRIDE_NAMES.map((name) => join(dirname(file), name).split(sep).join('/')).find((path) => existsSync(path));
 };
 
 /** Throws `ConfigError` if the folder has no deployment, or several. */
 export const findDeployment = (folder: string): DeploymentPaths => {
+  const [base, ...changes] = composeFilesOf(folder);
+  if (base !== undefined) return { files: [base], overrides: changes };
   const all = candidatesIn(filesIn(folder));
+  const below = filesBelow(folder);
   const likely = all.filter(({ isLikely }) => isLikely);
   const found = (likely.length > 0 ? likely : all).map(({ files, overrides = [] }) => ({
     files: files.map(({ file }) => file),
@@ -66,11 +75,15 @@ export const findDeployment = (folder: string): DeploymentPaths => {
   }));
   const [first] = found;
   const where = folder === '.' ? said`the current folder` : folder;
+  if (first === undefined && below.length > 0)
+    throw new ConfigError(
+      said`no deployment found in ${where}, and subfolders are not searched; specify files such as ${below.slice(0, LISTED_MAX).join(', ')}`,
+    );
   if (first === undefined)
     throw new ConfigError(
       said`no deployment found in ${where}; specify its files or its folder: a Compose file, Helm values, Kubernetes manifests, redis.conf or sentinel.conf`,
     );
-  if (found.length === 1) return first;
+  if (found.length === 1) return below.length === 0 ? first : { ...first, below };
   const listed = [...found.slice(0, LISTED_MAX).map(pathWords), ...(found.length > LISTED_MAX ? ['…'] : [])];
   throw new ConfigError(
     said`${found.length} deployments found in ${where} (${listed.join('; ')}); specify one as an argument, or under 'files' in faultline.yaml`,
@@ -91,6 +104,42 @@ const filesIn = (folder: string): readonly DeploymentFile[] => {
     .map((file) => ({ file, text: orElse('', () => readTextFile(file)) }));
 };
 
+const DEPTH_MAX = 3;
+const FOLDERS_MAX = 200;
+const NOT_SEARCHED = /^(?:\..*|node_modules|vendor|venv|target|dist)$/;
+
+/** The nearest first. */
+const filesBelow = (top: string): readonly string[] => {
+  const folders = [{ path: top, depth: 0 }];
+  const found: string[] = [];
+  for (const { path, depth } of folders) {
+    try {
+      const names = readdirSync(path, { withFileTypes: true })
+        .filter((one) => one.isDirectory())
+        .map(({ name }) => name);
+      for (const name of names.sort())
+        if (depth < DEPTH_MAX && folders.length < FOLDERS_MAX && !NOT_SEARCHED.test(name))
+          folders.push({ path: join(path, name), depth: depth + 1 });
+      if (depth > 0)
+        found.push(
+          ...filesIn(path)
+            .filter(describesRedis)
+            .map(({ file }) => file),
+        );
+    } catch (error) {
+      // A folder that cannot be read is somebody's data, such as a mounted volume.
+      if (!(error instanceof ConfigError) && !(error instanceof Error && 'code' in error)) throw error;
+    }
+  }
+  return found;
+};
+
+const isRedisConf = ({ file, text }: DeploymentFile): boolean =>
+  /\.conf$/i.test(file) && (CONF_NAME.test(basename(file)) || CONF_LINE.test(text));
+
+const describesRedis = (file: DeploymentFile): boolean =>
+  isRedisConf(file) || /^\s*(?:- )?(?:image|chart|kind):.*(?:redis|valkey)/im.test(file.text);
+
 /** An unrelated file that cannot be read must not stop the search. A chosen file is read again, with its errors. */
 const orElse = <Value>(otherwise: Value, read: () => Value): Value => {
   try {
@@ -106,9 +155,7 @@ const candidatesIn = (all: readonly DeploymentFile[]): readonly Candidate[] => {
   const manifests = yaml.filter((file) => orElse(false, () => isManifest(file)));
   const others = yaml.filter((file) => !manifests.includes(file));
   const described = [...composeIn(others), ...valuesIn(others), ...kubernetesIn(yaml, manifests)];
-  const confs = all.filter(
-    ({ file, text }) => /\.conf$/i.test(file) && (CONF_NAME.test(basename(file)) || CONF_LINE.test(text)),
-  );
+  const confs = all.filter(isRedisConf);
   const proxies = all.filter(({ file }) => /\.cfg$/i.test(file));
   // Configuration files that a deployment mounts, or builds into an image, are a part of it.
   const areUsed = described

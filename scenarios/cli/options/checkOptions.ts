@@ -28,6 +28,7 @@ export interface CheckFlags extends AppFlags, BinaryFlags, DnsFlags {
   readonly baseline?: string | false;
   readonly place?: string;
   readonly spread?: boolean;
+  readonly supervised?: boolean;
   readonly only?: string;
   readonly show?: string;
   readonly why?: boolean;

@@ -33,13 +33,13 @@ import {
   readNode,
 } from './composeNode.ts';
 import { entrypointOf, followDirective } from './composePrimary.ts';
-import { type ComposeProject, readProject } from './composeProject.ts';
+import { type ComposeProject, readProject, type ReadProject } from './composeProject.ts';
 import { reachableByVersion, servedLines, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { checkSentinels, watchDirectives } from './composeSentinels.ts';
-import { type ComposeService, readService } from './composeService.ts';
+import { type ComposeService, readService, warnOfUnreadKeys } from './composeService.ts';
 import { withExtraHosts } from './extraHosts.ts';
-import { told } from '../warnings.ts';
+import { told, recording } from '../warnings.ts';
 import { hasTls } from '../images/bitnamiVariables.ts';
 import { withTls } from '../tlsLines.ts';
 import { proxyServices, withComposeProxies } from './composeProxies.ts';
@@ -56,18 +56,38 @@ export const importCompose = (
   applications: readonly string[],
   versions: ImageVersions,
 ): Topology => {
-  const { reader, tree } = readProject(project, read);
+  const whole = readProject(project, read);
+  return recording(
+    () => whole.reader.warnings,
+    () => deployProject(whole, read, applications, versions),
+  );
+};
+
+const deployProject = (
+  project: ReadProject,
+  read: ReadText,
+  applications: readonly string[],
+  versions: ImageVersions,
+): Topology => {
+  const { reader, tree } = project;
   const { file } = reader;
   const proxies = proxyServices(reader, tree, read, applications, project.profiles);
   const {
     nodes: found,
     tools,
     leftOut,
+    dormant,
   } = readNodes(reader, tree, read, [...applications, ...proxies.names], project.profiles);
   const nodes = found.map((node) => reachableByVersion(node, versions));
   const { machines, processes } = deployNodes(reader, nodes, versions);
   checkNames(reader, nodes);
   if (processes.length === 0) {
+    const [profile] = dormant[0]?.profiles ?? [];
+    if (profile !== undefined)
+      throw reader.errorAt(
+        profile,
+        said`${dormant[0]?.name ?? ''} runs Redis, but only in the profile ${profile.text}: add --profile ${profile.text}`,
+      );
     const built =
       leftOut.length === 0
         ? ''
@@ -111,7 +131,11 @@ const publishedBy = (node: ComposeNode): readonly PublishedPort[] => {
     .filter(
       ({ port, target, text }) => port > 0 && port <= PORT_MAX && target === servedPort(node) && text.endsWith('/tcp'),
     )
-    .map(({ port }) => ({ port, process }));
+    .map(({ port, text }) => ({
+      port,
+      process,
+      ...(/^(?:127\.|\[?::1\b|localhost)/.test(text) ? { isLocal: true } : {}),
+    }));
 };
 
 /** The machines and processes of nodes whose primaries are all among them. Throws `ScenarioError`. */
@@ -150,6 +174,8 @@ export interface ReadServices {
   readonly nodes: readonly ComposeNode[];
   readonly tools: readonly ClusterTool[];
   readonly leftOut: readonly LeftOut[];
+  /** The services of profiles that were not chosen. */
+  readonly dormant: readonly ComposeService[];
 }
 
 /** Throws `ScenarioError` if the input is invalid. */
@@ -173,12 +199,16 @@ export const readNodes = (
     bystanders.map(({ name }) => name),
   );
   const installation = new Installation(reader);
-  for (const service of services) {
-    const [profile] = service.profiles;
-    if (profile !== undefined && !service.profiles.some(({ text }) => profiles.includes(text))) {
-      reader.warnAt(profile, said`${service.name} belongs to the profile '${profile.text}' and is not started`);
-      continue;
-    }
+  const isChosen = (profile: string): boolean => profiles.includes(profile) || profiles.includes('*');
+  const dormant = services.filter(
+    (service) => service.profiles.length > 0 && !service.profiles.some(({ text }) => isChosen(text)),
+  );
+  const started = services.filter((service) => !dormant.includes(service));
+  // Without any other server, the error names the profile.
+  for (const { name, profiles: own } of started.length === 0 ? [] : dormant)
+    for (const profile of own.slice(0, 1))
+      reader.warnAt(profile, said`${name} belongs to the profile '${profile.text}' and is not started`);
+  for (const service of started) {
     const unbuilt = built.get(service);
     const giveUp =
       unbuilt &&
@@ -186,8 +216,12 @@ export const readNodes = (
     installation.add({ ...memberOf(reader, service, services, read), giveUp });
   }
   const found = installation.finish().filter((one) => one !== null);
+  const nodes = found.filter((one) => one.kind !== 'tool');
+  const hasPeers = nodes.flatMap(({ service }) => containerNames(service)).length > 1;
+  for (const { service } of nodes) warnOfUnreadKeys(reader, service, hasPeers);
   return {
-    nodes: found.filter((one) => one.kind !== 'tool'),
+    nodes,
+    dormant,
     tools: found.filter((one) => one.kind === 'tool'),
     leftOut: bystanders.flatMap(({ leftOut }) => (leftOut === null ? [] : [leftOut])),
   };
@@ -303,7 +337,10 @@ const scriptOf = (
   return {};
 };
 
-type Deployed = Pick<ProcessSpec, 'kind' | 'directives' | 'configFile' | 'entrypoint' | 'persistentData'>;
+type Deployed = Pick<
+  ProcessSpec,
+  'kind' | 'directives' | 'configFile' | 'entrypoint' | 'persistentData' | 'dataDirectory'
+>;
 
 /** The process in each container of the service. */
 const deploy = (reader: ComposeReader, node: ComposeNode, nodes: readonly ComposeNode[]): Deployed => {
@@ -317,8 +354,15 @@ const deploy = (reader: ComposeReader, node: ComposeNode, nodes: readonly Compos
     const { configFile, persistentData } = node.sentinel;
     return { kind: 'sentinel', directives: watchDirectives(reader, node, nodes), configFile, persistentData };
   }
-  const { configFile, persistentData } = node.redis;
+  const { configFile, persistentData, dataDirectory } = node.redis;
   const directives = [...node.redis.directives, ...followDirective(reader, node, nodes)];
   const entrypoint = entrypointOf(reader, node, nodes);
-  return { kind: 'redis', directives, configFile, ...(entrypoint === null ? {} : { entrypoint }), persistentData };
+  return {
+    kind: 'redis',
+    directives,
+    configFile,
+    ...(entrypoint === null ? {} : { entrypoint }),
+    persistentData,
+    ...(dataDirectory && { dataDirectory }),
+  };
 };

@@ -8,6 +8,7 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { isLikeRedis, isProxy, knownImage, mayProxyRedis } from '../images/images.ts';
 import type { LeftOut, ProcessKind, ReadText } from '../../topology/topology.ts';
+import { routine } from '../warnings.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import { contextOf, dockerfileOf, plainText } from './composeBuild.ts';
 import { interpolate } from '../shell/interpolation.ts';
@@ -33,10 +34,11 @@ export const tellBystanders = (reader: ComposeReader, bystanders: readonly Bysta
     reader.warn(
       first.line,
       'services',
-      said`${plain.length} do not run Redis and are ignored: ${plain.map(({ name }) => name).join(', ')}`,
+      routine(said`${plain.length} do not run Redis and are ignored: ${plain.map(({ name }) => name).join(', ')}`),
     );
   else
-    for (const { name, line, runs } of plain) reader.warn(line, `services.${name}`, said`runs ${runs} and is ignored`);
+    for (const { name, line, runs } of plain)
+      reader.warn(line, `services.${name}`, routine(said`runs ${runs} and is ignored`));
 };
 
 /** Null: the service runs Redis, or it is unknown what it runs. Services that do not run Redis get a note. */
@@ -82,7 +84,7 @@ export const leftOut = (
   const kind = builtKind(reader, name, map, build, read);
   const left =
     kind === null
-      ? said`is built from source and is ignored`
+      ? routine(said`is built from source and is ignored`)
       : kind === 'sentinel'
         ? omitted(
             'service',

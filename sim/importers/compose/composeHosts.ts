@@ -13,7 +13,7 @@ import type { ImageVersions } from '../imageVersions.ts';
 import type { Directives } from '../images/containers.ts';
 import { type Placed, placedError } from '../placed.ts';
 import type { ReadText, Topology } from '../../topology/topology.ts';
-import { Warnings } from '../warnings.ts';
+import { Warnings, recording } from '../warnings.ts';
 import { readNodes } from './compose.ts';
 import { type ComposeNode, namesOf, portOf } from './composeNode.ts';
 import { type ComposeProject, readProject } from './composeProject.ts';
@@ -31,8 +31,11 @@ export const importComposeHosts = (
   const warnings = new Warnings();
   const servers: ConfServer[] = [];
   for (const [index, project] of projects.entries()) {
-    const { reader, tree } = readProject(project, read);
-    const { nodes } = readNodes(reader, tree, read, [], project.profiles);
+    const { reader, tree, profiles } = readProject(project, read);
+    const { nodes } = recording(
+      () => reader.warnings,
+      () => readNodes(reader, tree, read, [], profiles),
+    );
     const machine = machineName(
       reader.file,
       projects.slice(0, index).map(({ files: [first] }) => first?.file ?? ''),

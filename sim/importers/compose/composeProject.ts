@@ -9,7 +9,7 @@
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import type { ReadText } from '../../topology/topology.ts';
-import { type YamlMap, type YamlValue, readStrictYaml } from '../yamlTree.ts';
+import { type YamlMap, type YamlValue, readStrictYaml, leafAt } from '../yamlTree.ts';
 import { withIncluded } from './composeInclude.ts';
 import { mergeMaps } from './composeMerge.ts';
 import { ComposeReader, FILE_LINES } from './composeReader.ts';
@@ -29,10 +29,13 @@ export interface ComposeProject {
 export interface ReadProject {
   readonly reader: ComposeReader;
   readonly tree: YamlMap;
+  /** Those that were given, or else those of `COMPOSE_PROFILES`. */
+  readonly profiles: readonly string[];
 }
 
 /** Throws `ScenarioError` if the input is invalid. */
-export const readProject = ({ files, variables, neighbours = [] }: ComposeProject, read: ReadText): ReadProject => {
+export const readProject = (project: ComposeProject, read: ReadText): ReadProject => {
+  const { files, variables, neighbours = [] } = project;
   const projects = [files, ...neighbours];
   const all = projects.flat();
   const reader = new ComposeReader(
@@ -48,9 +51,12 @@ export const readProject = ({ files, variables, neighbours = [] }: ComposeProjec
   };
   const merged = (own: readonly DeploymentFile[]): YamlMap =>
     own.map(treeOf).reduce((before, tree) => ({ ...mergeMaps(before, tree), line: before.line }));
-  if (neighbours.length === 0) return { reader, tree: merged(files) };
+  const needsVariable = project.profiles.length === 0 && all.some(({ text }) => text.includes('profiles'));
+  const profiles =
+    (needsVariable ? reader.valueOf('COMPOSE_PROFILES')?.split(/\s*,\s*/) : undefined) ?? project.profiles;
+  if (neighbours.length === 0) return { reader, tree: merged(files), profiles };
   const trees = projects.map((own) => ({ file: own[0]?.file ?? '', tree: merged(own) }));
-  return { reader, tree: joinProjects(reader, trees, read) };
+  return { reader, tree: joinProjects(reader, trees, read), profiles };
 };
 
 /** The projects as one if they share a Docker host through their networks; otherwise unchanged. */
@@ -69,7 +75,7 @@ export const movedBy = <Value extends YamlValue>(value: Value, lines: number): V
 const moved = (value: YamlValue, lines: number): YamlValue => {
   if (lines === 0) return value;
   const line = value.line + lines;
-  if (value.kind === 'scalar') return { ...value, line };
+  if (value.kind === 'scalar') return leafAt(value, line);
   if (value.kind === 'list') return { ...value, line, items: value.items.map((item) => moved(item, lines)) };
   return {
     ...value,

@@ -28,7 +28,7 @@ import { withExtended } from './composeExtends.ts';
 import { interpolate } from '../shell/interpolation.ts';
 import { containerNames, namesOf } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
-import { type ComposeService, readService } from './composeService.ts';
+import { type ComposeService, readService, warnOfUnreadKeys } from './composeService.ts';
 import { readDockerfile } from './dockerfile.ts';
 
 /** Where the images look for their configuration. */
@@ -128,6 +128,7 @@ type Placed = Deployed & Required<Pick<Topology, 'unplaced' | 'published'>>;
 
 /** The servers with the proxies, which are on the Docker host too, and publish ports. */
 export const withComposeProxies = (reader: ComposeReader, servers: Placed, { found }: ProxyServices): Placed => {
+  for (const { service } of found) warnOfUnreadKeys(reader, service, true);
   const groups = found.map(({ service, ...configured }): ProxyGroup => ({
     ...configured,
     probedPorts: [],

@@ -8,7 +8,7 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Place, type Placed, besideFile, placeOf, placedError } from '../placed.ts';
 import { type ReadText, UnreadableFileError } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
-import { Warnings } from '../warnings.ts';
+import { Warnings, routine } from '../warnings.ts';
 import { type ValueOf, type Variables, interpolate } from '../shell/interpolation.ts';
 import { readEnvFile } from './envFile.ts';
 
@@ -123,7 +123,7 @@ export class ComposeReader {
     }
     for (const name of defaulted.filter((one) => !this.defaulted.has(one))) {
       this.defaulted.add(name);
-      this.warn(line, key, said`variable ${name} is not set; using its default`);
+      this.warn(line, key, routine(said`variable ${name} is not set; using its default`));
     }
     return text;
   }

@@ -2,8 +2,7 @@
  * One service of a Compose file as data: everything that Compose says about the container, whatever its image does with
  * it (for that see `bitnamiRedis.ts`, `officialImage.ts` and others).
  *
- * A key that would change what runs, and is not modelled, is an error. A key without effect here is ignored: silently
- * if it is common (`logging`), with a warning for the file if it is unknown.
+ * A key that would change what runs, and is not modelled, is an error. Other keys that are not read are in `unread`.
  *
  * Source: compose-spec, "Services".
  */
@@ -13,6 +12,7 @@ import type { FirstStart } from '../shell/firstStart.ts';
 import { splitShellWords } from '../../shell/shellWords.ts';
 import type { Placed } from '../placed.ts';
 import type { ReadText, RestartPolicy } from '../../topology/topology.ts';
+import { type UnreadKey, unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
 import type { YamlEntry, YamlMap } from '../yamlTree.ts';
 import { type Care, readCare } from './composeCare.ts';
 import {
@@ -74,7 +74,11 @@ export interface ComposeService {
   readonly workingDirectory?: string;
   /** Its containers are tasks of a swarm. */
   readonly isTask?: true;
+  /** Outside its mounts, it cannot write. */
+  readonly isReadOnly: boolean;
   readonly hostPorts: readonly HostPort[];
+  /** Missing for a pod, whose manifest is accounted for as a whole. */
+  readonly unread?: readonly UnreadKey[];
 }
 
 interface InPod {
@@ -92,75 +96,6 @@ export interface PlacedWords {
   readonly at: Placed;
   readonly words: readonly string[];
 }
-
-/** Keys without effect in a simulation. */
-const HARMLESS: readonly string[] = [
-  'logging',
-  'user',
-  'ulimits',
-  'cap_add',
-  'cap_drop',
-  'security_opt',
-  'sysctls',
-  'platform',
-  'pull_policy',
-  'stop_signal',
-  'init',
-  'expose',
-  'tty',
-  'stdin_open',
-  'mem_reservation',
-  'memswap_limit',
-  'cpus',
-  'cpu_shares',
-  'cpuset',
-  'read_only',
-  'shm_size',
-  'privileged',
-  'group_add',
-  'annotations',
-  'oom_score_adj',
-  'oom_kill_disable',
-  'runtime',
-  'devices',
-  'dns',
-  'pid',
-  'ipc',
-  'develop',
-  'attach',
-];
-
-const UNDERSTOOD: readonly string[] = [
-  'dns_opt',
-  'dns_search',
-  'image',
-  'build',
-  'command',
-  'entrypoint',
-  'working_dir',
-  'container_name',
-  'hostname',
-  'environment',
-  'env_file',
-  'deploy',
-  'scale',
-  'labels',
-  'profiles',
-  'depends_on',
-  'networks',
-  'network_mode',
-  'volumes',
-  'tmpfs',
-  'configs',
-  'secrets',
-  'ports',
-  'restart',
-  'links',
-  'extra_hosts',
-  'mem_limit',
-  'healthcheck',
-  'stop_grace_period',
-];
 
 /** Keys that would change what runs, or who can reach whom. */
 const NOT_BUILT: readonly string[] = ['external_links', 'volumes_from'];
@@ -224,19 +159,22 @@ export const readService = (
       ? {}
       : { workingDirectory: reader.text(directory.value, directory.line, `${path}.working_dir`, false) }),
     ...(swarmKeyOf(tree, map) === null ? {} : { isTask: true }),
+    isReadOnly: reader.optionalText(map, 'read_only', path)?.text === 'true',
+    // Last, when everything else has been read.
+    unread: unreadIn(map, 'compose'),
   };
 };
 
+/** `hasPeers`: there are several servers. */
+export const warnOfUnreadKeys = (
+  reader: ComposeReader,
+  { path, unread = [] }: ComposeService,
+  hasPeers: boolean,
+): void => warnOfUnread(unread, hasPeers, ({ line, key }, message) => reader.warn(line, `${path}.${key}`, message));
+
 const checkKeys = (reader: ComposeReader, map: YamlMap, path: string): void => {
-  const unknown: string[] = [];
-  let first = map.line;
-  for (const [key, entry] of map.entries) {
+  for (const [key, entry] of map.entries)
     if (NOT_BUILT.includes(key)) throw reader.error(entry.line, `${path}.${key}`, said`not supported yet`);
-    if (UNDERSTOOD.includes(key) || HARMLESS.includes(key) || key.startsWith('x-')) continue;
-    if (unknown.length === 0) first = entry.line;
-    unknown.push(key);
-  }
-  if (unknown.length > 0) reader.warn(first, path, said`ignored: ${unknown.join(', ')}`);
   const alias = reader.names(map, 'links', path).find(({ text }) => new Set(text.split(':')).size > 1);
   if (alias !== undefined) {
     throw reader.errorAt(

@@ -6,7 +6,7 @@ import { said } from '../../../engine/core/said.ts';
 import { readOrRefuse } from '../images/mounts.ts';
 import { type Placed, besideFile, pathFrom } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
-import { type YamlEntry, type YamlMap, type YamlValue, readStrictYaml } from '../yamlTree.ts';
+import { type YamlEntry, type YamlMap, type YamlValue, readStrictYaml, leafAt } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
 export const treeOf = (reader: ComposeReader, file: string, read: ReadText, place: Placed): YamlMap => {
@@ -22,7 +22,7 @@ export const relocated = (map: YamlMap, from: string, to: string): YamlMap => {
   const inText = (value: YamlValue, pattern: RegExp): YamlValue =>
     value.kind !== 'scalar' || typeof value.value !== 'string'
       ? value
-      : { ...value, value: value.value.replace(pattern, moved) };
+      : { kind: 'scalar', line: value.line, value: value.value.replace(pattern, moved) };
   const inItem = (value: YamlValue, pattern: RegExp, key: string): YamlValue => {
     const entry = value.kind === 'map' ? value.entries.get(key) : undefined;
     if (value.kind !== 'map' || entry === undefined) return inText(value, pattern);
@@ -60,7 +60,7 @@ export const movedTo = (entry: YamlEntry, line: number | null): YamlEntry =>
   line === null ? entry : { line, value: movedValue(entry.value, line) };
 
 const movedValue = (value: YamlValue, line: number): YamlValue => {
-  if (value.kind === 'scalar') return { ...value, line };
+  if (value.kind === 'scalar') return leafAt(value, line);
   if (value.kind === 'list') return { kind: 'list', line, items: value.items.map((item) => movedValue(item, line)) };
   return {
     kind: 'map',

@@ -9,7 +9,7 @@ import { type Directive, ConfigError, parseConfigText, utf8 } from '../../../eng
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Placed, placedError } from '../placed.ts';
-import { ASSUMED_PASSWORDS, UnreadableFileError } from '../../topology/topology.ts';
+import { UnreadableFileError } from '../../topology/topology.ts';
 import { canonical } from '../../startup/serverLines.ts';
 
 /** One directive. `at.key` is its name, or the place of the command that has it; `at.text` its values. */
@@ -92,8 +92,8 @@ const includedLines = (
   if (/[*?[]/.test(path))
     throw placedError(at, file, said`'${path}': wildcards are not supported; list the files by name`);
   const found = namesUsers(line) ? foundOrUnknown(() => find(path, file)) : find(path, file);
-  // Whoever checks the lines says that these users are not known. A missing Secret has a placeholder for its text.
-  if (namesUsers(line) && (found === 'unknown' || found?.text.trim() === ASSUMED_PASSWORDS.ofSecret)) return [line];
+  // Whoever checks the lines says that these users are not known.
+  if (namesUsers(line) && found === 'unknown') return [line];
   if (found === null || found === 'unknown') throw placedError(at, file, said`'${path}' not found`);
   if (open.includes(found.file)) throw placedError(at, file, said`'${path}' includes itself`);
   if (open.length > INCLUDE_DEPTH_MAX) throw placedError(at, file, said`includes are nested too deeply`);

@@ -16,6 +16,7 @@ import { ImageVersions } from '../imageVersions.ts';
 import { importKubernetes } from './importKubernetes.ts';
 import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
+import { withPinnedPods } from '../pinnedNode.ts';
 import { asLine, doesNotGo, placeOf } from '../placed.ts';
 import { SourceTexts } from '../secrets/sourceTexts.ts';
 import { type ReadText, type Topology, VERSION_DEFAULT } from '../../topology/topology.ts';
@@ -47,26 +48,30 @@ export const importDeployment = (
   choice: DeploymentChoice = {},
 ): Topology => {
   const texts = new SourceTexts(files, read, choice.variables);
-  const topology = texts.guarded(() => withSettings(importOrExplain(files, texts.read, applications, choice), choice));
+  const versions = new ImageVersions(choice.as ?? null, choice.newest, choice.without);
+  const topology = texts.guarded(() =>
+    withSettings(importOrExplain(files, texts.read, applications, choice, versions), choice),
+  );
   if (choice.chart !== undefined && topology.chart === undefined)
     throw new ScenarioError(said`--chart: ${topology.name} has no Helm values`);
-  return texts.withCleanWarnings(topology);
+  return texts.withCleanWarnings({ ...topology, ...versions.substituted });
 };
 
 /** Earlier releases, which `without` stands for, knew only the settings of Redis 7.0. */
 const withSettings = (topology: Topology, { without }: DeploymentChoice): Topology =>
   without === undefined
-    ? withNodesFilesInData(withUnmodelledSettings(withKnownDirectives(topology)))
+    ? withPinnedPods(withNodesFilesInData(withUnmodelledSettings(withKnownDirectives(topology))))
     : withKnownDirectives(topology, VERSION_DEFAULT);
 
 /** The error of a file in another format says nothing about that file. */
-const importOrExplain: typeof importFiles = (files, read, applications, choice) => {
+const importOrExplain: typeof importFiles = (files, read, applications, choice, versions) => {
   try {
     return importFiles(
       files.map((one) => ({ ...one, text: withoutPrompts(one.text) })),
       read,
       applications,
       choice,
+      versions,
     );
   } catch (error) {
     if (!(error instanceof ScenarioError) || files.some((one) => isTerraform(one) || isAnsible(one))) throw error;
@@ -84,6 +89,7 @@ const importFiles = (
   read: ReadText,
   applications: readonly string[],
   choice: DeploymentChoice,
+  versions: ImageVersions,
 ): Topology => {
   const [first] = files;
   if (first === undefined) throw new ScenarioError(said`no deployment file was given`);
@@ -98,7 +104,6 @@ const importFiles = (
   const nodes = files.filter((file) => deploymentKind(file) === 'nodes');
   const confs = files.filter((file) => deploymentKind(file) === 'conf');
   const [document] = yaml;
-  const versions = new ImageVersions(choice.as ?? null, choice.newest, choice.without);
   const proxies = files.filter((file) => deploymentKind(file) === 'proxy');
   if (proxies.length === files.length)
     throw new ScenarioError(

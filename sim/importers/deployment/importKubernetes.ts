@@ -4,7 +4,7 @@ import type { DeploymentFile } from './deploymentFile.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { ReadText, Topology } from '../../topology/topology.ts';
 import { doesNotGo } from '../placed.ts';
-import { Warnings } from '../warnings.ts';
+import { Warnings, recording } from '../warnings.ts';
 import { importRelease } from '../kubernetes/importRelease.ts';
 import { importOperated } from '../kubernetes/importOperated.ts';
 import { importPods } from '../kubernetes/importPods.ts';
@@ -40,9 +40,13 @@ export const importKubernetes = (
   const objects = objectsOf(files, read, manifests);
   for (const warning of warnings.all) objects.reader.note(warning);
   return withProxies(
-    importOperated(objects, versions) ??
-      importRendered(objects, versions) ??
-      importRenderedOfficial(objects, versions) ??
-      importPods(objects, read, applications, versions),
+    recording(
+      () => objects.reader.warnings,
+      () =>
+        importOperated(objects, versions) ??
+        importRendered(objects, versions) ??
+        importRenderedOfficial(objects, versions) ??
+        importPods(objects, read, applications, versions),
+    ),
   );
 };

@@ -17,8 +17,8 @@ export type Fix =
   | { readonly kind: 'replicas'; readonly count: number }
   /** The restart policy. */
   | { readonly kind: 'restart' }
-  /** Puts the data directory of every data node on a volume. */
-  | { readonly kind: 'volume' }
+  /** Puts the data directory of every data node on a volume: a new one, or the one that is mounted at `mount`. */
+  | { readonly kind: 'volume'; readonly mount?: string }
   /** A password from a variable or a Secret. `password` is a placeholder for files that can refer to neither. */
   | { readonly kind: 'password'; readonly password: string }
   /** Gives each data node its own `requirepass` as `masterauth`. */
@@ -116,7 +116,7 @@ export const describeFix = (fix: Fix): Sentence => {
     case 'restart':
       return said`restart policy unless-stopped`;
     case 'volume':
-      return said`a volume for the data directory`;
+      return fix.mount === undefined ? said`a volume for the data directory` : `dir ${fix.mount}`;
     case 'password':
       return said`a password`;
     case 'masterauth':

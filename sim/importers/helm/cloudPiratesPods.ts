@@ -26,7 +26,7 @@ import {
   confLines,
   extraFlags,
   linesOfText,
-  placeZones,
+  placesWithoutPreset,
   readName,
   readPassword,
   readQuorum,
@@ -94,7 +94,7 @@ export const cloudPiratesPods = (
 ): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
   const release = releaseOf(reader, chart);
   const { name, pods, ask } = release;
-  const { zones, mayShare } = placeZones(reader, '');
+  const { places, mayShare } = placesWithoutPreset(reader, '');
   const budget = reader.boolean('pdb.enabled', false) ? budgetOf(reader, 'pdb', pods.length, pods.length - 1) : null;
   const update = readUpdate(
     reader,
@@ -117,7 +117,7 @@ export const cloudPiratesPods = (
     mayShare && pods.length > 1,
   );
   return {
-    machines: pods.map((own, index) => ({ name: own, zone: zones(index), address: addressAt(index), ...pod })),
+    machines: pods.map((own, index) => ({ name: own, ...places(index), address: addressAt(index), ...pod })),
     processes: pods.flatMap((own) => [dataNode(release, own), ...(ask === null ? [] : [sentinel(release, ask, own)])]),
     ...(release.architecture === 'cluster' ? { cluster: clusterOf(release) } : {}),
   };
@@ -357,6 +357,4 @@ const checkSupported = (reader: HelmReader, product: Chart['product'], architect
       'customScripts.postStart',
       omitted('script', said`is not supported and has no effect in the simulation`),
     );
-  const unknown = reader.unknown('', CLOUDPIRATES_KEYS);
-  if (unknown[0] !== undefined) reader.warn(unknown[0], said`ignored: ${unknown.join(', ')}`);
 };

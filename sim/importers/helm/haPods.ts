@@ -32,7 +32,7 @@ import {
   updateOf,
 } from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, podZones, readName, readPassword } from './helmPods.ts';
+import { NAMESPACE, podPlaces, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { MS_MAX, PODS_MAX, PORT_MAX } from './helmValues.ts';
 import { SECONDS_MAX } from '../ownProbes.ts';
@@ -40,57 +40,6 @@ import type { Deployed } from '../proxy/deployProxies.ts';
 import { withHaProxies } from './haProxies.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
-const KNOWN: readonly string[] = [
-  'global',
-  'image',
-  'fullnameOverride',
-  'nameOverride',
-  'imagePullSecrets',
-  'replicas',
-  'podManagementPolicy',
-  'ro_replicas',
-  'priorityClassName',
-  'labels',
-  'serviceLabels',
-  'configmap',
-  'configmapTest',
-  'serviceAccount',
-  'haproxy',
-  'rbac',
-  'sysctlImage',
-  'schedulerName',
-  'redis',
-  'sentinel',
-  'securityContext',
-  'containerSecurityContext',
-  'nodeSelector',
-  'tolerations',
-  'hardAntiAffinity',
-  'additionalAffinities',
-  'affinity',
-  'topologySpreadConstraints',
-  'exporter',
-  'podDisruptionBudget',
-  'auth',
-  'redisPassword',
-  'authSecretAnnotations',
-  'existingSecret',
-  'authKey',
-  'persistentVolume',
-  'init',
-  'hostPath',
-  'emptyDir',
-  'tls',
-  'restore',
-  'prometheusRule',
-  'extraInitContainers',
-  'extraContainers',
-  'extraVolumes',
-  'extraLabels',
-  'networkPolicy',
-  'splitBrainDetection',
-  'enabled',
-];
 /** The chart's `redis.config`, to which the values add theirs. */
 const CONFIG: Readonly<Record<string, string>> = {
   maxmemory: '0',
@@ -152,7 +101,7 @@ export const haPods = (reader: HelmReader, chart: Chart): Deployed => {
     persistentData: reader.boolean('persistentVolume.enabled', true) || reader.text('hostPath.path', '') !== '',
   };
   const config = configLines(reader);
-  const zones = podZones(reader, '', (path) =>
+  const places = podPlaces(reader, '', (path) =>
     path === 'affinity'
       ? /topologyKey:\s*\S*zone/.test(reader.text(path, ''))
       : reader.boolean(`${path}.enabled`, false) && /^$|zone$/.test(reader.text(`${path}.topologyKey`, '')),
@@ -168,7 +117,7 @@ export const haPods = (reader: HelmReader, chart: Chart): Deployed => {
   const servers: Deployed = {
     machines: pods.map((pod, index): MachineSpec => ({
       name: pod,
-      zone: zones(index),
+      ...places(index),
       address: addressAt(index),
       pod: { ...common, keepsAddress: true },
     })),
@@ -177,7 +126,7 @@ export const haPods = (reader: HelmReader, chart: Chart): Deployed => {
       sentinel(reader, ha, pod, index),
     ]),
   };
-  return withHaProxies(reader, ha, servers, zones);
+  return withHaProxies(reader, ha, servers, places);
 };
 
 const dataNode = (
@@ -350,7 +299,4 @@ const checkSupported = (reader: HelmReader): void => {
     if (reader.texts(path).length > 0)
       throw reader.error(path, said`changes what is started, which is not supported yet`);
   }
-  const unknown = reader.unknown('', KNOWN);
-  const [first] = unknown;
-  if (first !== undefined) reader.warn(first, said`ignored: ${unknown.join(', ')}`);
 };

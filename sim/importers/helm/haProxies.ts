@@ -20,7 +20,7 @@ import { type Deployed, type ProxyInstance, bypassed, deployProxies, httpQuestio
 import { type ProxyLine, proxyLines } from '../proxy/proxyFile.ts';
 import type { Ha } from './haPods.ts';
 import { budgetOf, podOf, preStopOf, updateOf } from './helmHealth.ts';
-import { NAMESPACE } from './helmPods.ts';
+import { NAMESPACE, type PodPlaces } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { PODS_MAX, PORT_MAX } from './helmValues.ts';
 
@@ -42,13 +42,8 @@ const PROBE: HealthProbe = {
   successes: 1,
 };
 
-/** `zoneOf`: by the index of a pod. */
-export const withHaProxies = (
-  reader: HelmReader,
-  ha: Ha,
-  servers: Deployed,
-  zoneOf: (index: number) => string,
-): Deployed => {
+/** `placeOf`: by the index of a pod. */
+export const withHaProxies = (reader: HelmReader, ha: Ha, servers: Deployed, placeOf: PodPlaces): Deployed => {
   if (!reader.boolean('haproxy.enabled', false)) return servers;
   const at = reader.placed('haproxy.enabled');
   const custom = reader.text('haproxy.customConfig', '');
@@ -67,11 +62,11 @@ export const withHaProxies = (
         ]
       : linesAt(reader, ha, servers, 'haproxy.customConfig');
   const tag = reader.text('haproxy.image.tag', TAG);
-  const group = { at, lines, tag, probedPorts: [HEALTH_PORT], instances: instancesOf(reader, ha, zoneOf) };
+  const group = { at, lines, tag, probedPorts: [HEALTH_PORT], instances: instancesOf(reader, ha, placeOf) };
   return deployProxies(servers, [group], (warning) => reader.note(warning));
 };
 
-const instancesOf = (reader: HelmReader, ha: Ha, zoneOf: (index: number) => string): readonly ProxyInstance[] => {
+const instancesOf = (reader: HelmReader, ha: Ha, placeOf: PodPlaces): readonly ProxyInstance[] => {
   const set = `${ha.name}-haproxy`;
   const count = reader.integer('haproxy.replicas', 3, 0, PODS_MAX);
   const { pod } = podOf(
@@ -89,7 +84,7 @@ const instancesOf = (reader: HelmReader, ha: Ha, zoneOf: (index: number) => stri
     );
   return Array.from({ length: count }, (_, index) => ({
     name: `${set}-${index}`,
-    machine: { name: `${set}-${index}`, zone: zoneOf(index), pod },
+    machine: { name: `${set}-${index}`, ...placeOf(index), pod },
     aliases: names,
     services: names,
     restart: 'always',

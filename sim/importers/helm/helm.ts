@@ -7,7 +7,8 @@ import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
-import { told } from '../warnings.ts';
+import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
+import { told, recording } from '../warnings.ts';
 import { chartNotes, namingOf } from './chartNaming.ts';
 import { cloudPiratesPods } from './cloudPiratesPods.ts';
 import { haPods } from './haPods.ts';
@@ -35,9 +36,17 @@ export const importHelmValues = (
 
 /** `warnings`: what is to be said of the values already. */
 export const importChart = (chart: Chart, warnings: readonly Sentence[], versions: ImageVersions): Topology => {
-  const known = knownChart(chart.kind, chart.product);
-  const defaults = versions.isEarlier ? {} : defaultsOf(known, chart.version);
+  const defaults = versions.isEarlier ? {} : defaultsOf(knownChart(chart.kind, chart.product), chart.version);
   const reader = new HelmReader(chart.place, defaults);
+  for (const warning of warnings) reader.note(warning);
+  return recording(
+    () => reader.warnings,
+    () => deployChart(reader, chart, defaults['image.tag'] ?? '', versions),
+  );
+};
+
+/** `tag`: that of the chart's default image. */
+const deployChart = (reader: HelmReader, chart: Chart, tag: string, versions: ImageVersions): Topology => {
   if (chart.isGuessed) {
     reader.warn('', said`does not identify its chart; assuming Bitnami's ${GUESSED[chart.kind] ?? chart.product}`);
   }
@@ -51,11 +60,12 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
     )
       reader.warn(`${path}.medium`, IN_MEMORY);
   }
-  const version = versions.of({
-    product: chart.product,
-    tag: reader.text('image.tag', '') || (defaults['image.tag'] ?? ''),
-  });
+  const version = versions.of({ product: chart.product, tag: reader.text('image.tag', '') || tag });
   const secured = reader.boolean('tls.enabled', false) ? processes.map(withTls) : processes;
+  const notes = [...versions.notes, ...(versions.isEarlier ? [] : chartNotes(reader, chart))];
+  warnOfUnread(unreadIn(chart.place.root, 'chart'), pods.machines.length > 1, ({ key }, message) =>
+    reader.warn(key, message),
+  );
   return {
     name: reader.file,
     ...namingOf(chart),
@@ -67,10 +77,7 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
       ...version,
     })),
     ...(proxies === undefined ? {} : { proxies }),
-    ...told(
-      [...warnings, ...reader.warnings],
-      [...versions.notes, ...(versions.isEarlier ? [] : chartNotes(reader, chart))],
-    ),
+    ...told(reader.warnings, notes),
   };
 };
 

@@ -7,7 +7,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { unknownName } from '../../text/nearest.ts';
-import { type YamlEntry, type YamlMap, yamlError } from '../yamlTree.ts';
+import { type YamlEntry, type YamlMap, yamlError, peek } from '../yamlTree.ts';
 import { OF_CLOUDPIRATES_VALKEY, chartByKeys, hasAt, refuseOtherChart, refuseUnknownKeys } from './chartKeys.ts';
 import type { ChartPlace } from './helmReader.ts';
 import { CHART_NAMES, type ChartKind, type KnownChart, RENDER_IT, chartsNamed, isPinned } from './knownCharts.ts';
@@ -255,7 +255,7 @@ const assumed = (kind: ChartKind, isGuessed: boolean = false): Told => ({ kind, 
 const kindBelow = (name: string, entry: YamlEntry): Told | null => {
   const { value } = entry;
   if (WEAK.includes(name) || ['global', 'image', 'metrics', 'cluster', 'haproxy'].includes(name)) return null;
-  const isNull = value.kind === 'scalar' && value.value === null;
+  const isNull = value.kind === 'scalar' && peek(value) === null;
   if (value.kind !== 'map' && !(isNull && CHART_NAME.test(name))) return null;
   const map = mapOf(entry);
   const isNamed = /redis|valkey/i.test(`${name} ${repositoryOf(map)}`);

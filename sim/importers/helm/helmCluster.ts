@@ -15,60 +15,12 @@ import type { ClusterSetup, MachineSpec, ProcessSpec, Topology } from '../../top
 import type { Chart } from './helmChart.ts';
 import { LIVES, PING, budgetOf, graceMsOf, preStopOf, podOf as podIn, probesOf, updateOf } from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, confLines, podZones, readName, readPassword, yesOrNo } from './helmPods.ts';
+import { NAMESPACE, confLines, podPlaces, readName, readPassword, yesOrNo } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { PODS_MAX, PORT_MAX, isOwnStart } from './helmValues.ts';
 
-const KNOWN: readonly string[] = [
-  'global',
-  'kubeVersion',
-  'nameOverride',
-  'fullnameOverride',
-  'namespaceOverride',
-  'clusterDomain',
-  'commonAnnotations',
-  'commonLabels',
-  'extraDeploy',
-  'diagnosticMode',
-  'image',
-  'networkPolicy',
-  'serviceAccount',
-  'rbac',
-  'podSecurityContext',
-  'podDisruptionBudget',
-  'pdb',
-  'minAvailable',
-  'maxUnavailable',
-  'containerSecurityContext',
-  'usePassword',
-  'password',
-  'existingSecret',
-  'existingSecretPasswordKey',
-  'usePasswordFile',
-  'usePasswordFiles',
-  'tls',
-  'service',
-  'persistence',
-  'persistentVolumeClaimRetentionPolicy',
-  'volumePermissions',
-  'podSecurityPolicy',
-  'redis',
-  'updateJob',
-  'cluster',
-  'metrics',
-  'sysctlImage',
-  'secretAnnotations',
-  'serviceBindings',
-  'enabled',
-];
-
-const OF_CLUSTER: readonly string[] = ['init', 'nodes', 'replicas', 'externalAccess', 'update'];
-
 export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
   checkSupported(reader);
-  const unknown = [...reader.unknown('', KNOWN), ...reader.unknown('cluster', OF_CLUSTER)];
-  const [first] = unknown;
-  if (first !== undefined) reader.warn(first, said`ignored: ${unknown.join(', ')}`);
   const name = readName(reader, chart.name);
   const nodes = reader.integer('cluster.nodes', 6, 1, PODS_MAX);
   const pods = Array.from({ length: nodes }, (_, index) => `${name}-${index}`);
@@ -80,7 +32,7 @@ export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'm
     PORT_MAX,
   );
   const domain = `${NAMESPACE}.svc.${reader.text('clusterDomain', 'cluster.local')}`;
-  const zones = podZones(reader, 'redis');
+  const places = podPlaces(reader, 'redis');
   // The image replaces lines by what it sets from the environment.
   const set = [
     ['port', String(port)],
@@ -111,7 +63,7 @@ export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'm
   });
   const limits = { ...memoryOf(reader, 'redis', 'nano'), ...preStopOf(reader, 'redis.lifecycleHooks', null) };
   return {
-    machines: pods.map((name, index): MachineSpec => ({ name, zone: zones(index), address: addressAt(index), ...pod })),
+    machines: pods.map((name, index): MachineSpec => ({ name, ...places(index), address: addressAt(index), ...pod })),
     processes: pods.map((pod): ProcessSpec => ({
       name: pod,
       kind: 'redis',

@@ -9,10 +9,12 @@ import { said } from '../../../engine/core/said.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { lineOfWords, readConf } from '../conf/redisConf.ts';
 import { PRIMARY_NAME_DEFAULT } from '../images/bitnamiDefaults.ts';
+import { pinnedHost } from '../pinnedNode.ts';
 import { movedToLine } from '../placed.ts';
-import type { YamlMap, YamlValue } from '../yamlTree.ts';
+import { routine } from '../warnings.ts';
+import { type YamlMap, type YamlValue, peek } from '../yamlTree.ts';
 import type { HelmReader } from './helmReader.ts';
-import { ASSUMED_PASSWORDS } from '../../topology/topology.ts';
+import { ASSUMED_PASSWORDS, type MachineSpec } from '../../topology/topology.ts';
 
 export const NAMESPACE = 'default';
 const ZONE_LABEL = /(?:^|\/)zone$/;
@@ -23,35 +25,39 @@ const QUORUM_MAX = 999_999_999;
 /** Replaces a password that the chart generates or takes from a secret. All clients here use it. */
 const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofChart;
 
+/** The zone of the pod with that index, and its node if it can run on only one. */
+export type PodPlaces = (index: number) => Pick<MachineSpec, 'zone' | 'host'>;
+
 /**
- * The zone of the pod with that index: spread if `section` asks for it, otherwise one zone for all. A chart with one
+ * The places of pods: spread over zones if `section` asks for it, otherwise one zone for all. A chart with one
  * kind of pods has these values at its top, and `section` is ''.
  */
-export const podZones = (
+export const podPlaces = (
   reader: HelmReader,
   section: string,
   asksForZones = (path: string): boolean => hasZone(reader.find(path)?.value),
-): ((index: number) => string) => {
+): PodPlaces => {
   const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
+  const pinned = pinnedHost((key) => (key === 'nodeName' ? undefined : reader.find(at(key))?.value));
   const fixed = selectedZone(reader, at('nodeSelector'));
   const spread = ['topologySpreadConstraints', 'affinity'].map(at).find(asksForZones);
-  if (fixed !== null) return () => fixed;
+  if (fixed !== null || pinned.host !== undefined) return () => ({ zone: fixed ?? 'zone-a', ...pinned });
   if (spread !== undefined) {
     reader.warn(spread, said`spreads the pods across zones; assuming ${ZONES.length} zones`);
-    return (index) => ZONES[index % ZONES.length] ?? 'zone-a';
+    return (index) => ({ zone: ZONES[index % ZONES.length] ?? 'zone-a' });
   }
   if (mayShareNodes(reader, section)) {
     reader.warn(at('podAntiAffinityPreset'), said`is off, so pods may share a machine; assuming one machine per pod`);
   }
-  return () => 'zone-a';
+  return () => ({ zone: 'zone-a' });
 };
 
 /** The same for a chart that has no anti-affinity of its own. */
-export const placeZones = (
+export const placesWithoutPreset = (
   reader: HelmReader,
   section: string,
-): { readonly zones: (index: number) => string; readonly mayShare: boolean } => ({
-  zones: podZones(reader, section),
+): { readonly places: PodPlaces; readonly mayShare: boolean } => ({
+  places: podPlaces(reader, section),
   mayShare: mayShareNodes(reader, section, 'none'),
 });
 
@@ -83,7 +89,7 @@ export const mayShareNodes = (reader: HelmReader, section: string, preset: strin
         ? value.entries.size > 0
         : value.kind === 'list'
           ? value.items.length > 0
-          : value.value !== '')
+          : peek(value) !== '')
     );
   });
   return !isSaid && ['', 'none'].includes(reader.text(at('podAntiAffinityPreset'), preset));
@@ -109,7 +115,7 @@ const hasZone = (value: YamlValue | undefined): boolean => {
 
 const hasZoneKey = (map: YamlMap): boolean => {
   const key = map.entries.get('topologyKey')?.value;
-  return key?.kind === 'scalar' && ZONE_LABEL.test(String(key.value));
+  return key?.kind === 'scalar' && ZONE_LABEL.test(String(peek(key)));
 };
 
 /**
@@ -144,9 +150,11 @@ export const readPassword = (reader: HelmReader, at: string, secretAt: string): 
   if (password !== '') return utf8(password);
   reader.warn(
     secret === '' ? at : secretAt,
-    secret === ''
-      ? said`is empty, so the chart generates a random password; using '${STAND_IN_PASSWORD}' as a placeholder`
-      : said`cannot be read; using '${STAND_IN_PASSWORD}' as a placeholder password`,
+    routine(
+      secret === ''
+        ? said`is empty, so the chart generates a random password`
+        : said`names a Secret that is not read; assuming that it has a password`,
+    ),
   );
   return STAND_IN_PASSWORD;
 };

@@ -7,7 +7,7 @@ import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Placed, placeOf, placedError } from '../placed.ts';
 import { Warnings } from '../warnings.ts';
-import type { YamlEntry, YamlMap, YamlScalar, YamlValue } from '../yamlTree.ts';
+import { type YamlEntry, type YamlMap, type YamlScalar, type YamlValue, peek } from '../yamlTree.ts';
 import type { Values } from './valuesFiles.ts';
 
 /** The place of a chart's values among those of a release. */
@@ -75,7 +75,7 @@ export class HelmReader {
   /** The value at `path`; null if it is missing or `null`. */
   find(path: string): YamlEntry | null {
     const { entry, isWhole } = this.walk(path);
-    return entry === null || !isWhole || (entry.value.kind === 'scalar' && entry.value.value === null) ? null : entry;
+    return entry === null || !isWhole || (entry.value.kind === 'scalar' && peek(entry.value) === null) ? null : entry;
   }
 
   /** Whether the values say anything there, be it `null`. */
@@ -116,19 +116,11 @@ export class HelmReader {
     });
   }
 
-  /** The keys at `path` that are in none of the lists. */
-  unknown(path: string, known: readonly string[]): readonly string[] {
+  /** The keys at the top that are not in the list, in any spelling. */
+  keysBesides(known: readonly string[]): readonly string[] {
     const { root, spelled } = this.place;
-    const map = path === '' ? root : this.find(path)?.value;
-    if (map === undefined) return [];
-    if (map.kind !== 'map') throw this.error(path, said`must be a map`);
-    const names = known.map(
-      (name) =>
-        spelled(path === '' ? name : `${path}.${name}`)
-          .split('.')
-          .at(-1) ?? name,
-    );
-    return [...map.entries.keys()].filter((name) => !known.includes(name) && !names.includes(name));
+    const names = known.flatMap((name) => [name, spelled(name)]);
+    return [...root.entries.keys()].filter((name) => !names.includes(name));
   }
 
   /** Undefined: nothing is said. */

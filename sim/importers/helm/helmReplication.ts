@@ -25,9 +25,9 @@ import {
   updateOf,
 } from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, confLines, sectionOptions, podZones, readName, readPassword } from './helmPods.ts';
+import { NAMESPACE, confLines, sectionOptions, podPlaces, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
-import { COMMON_CONFIGURATION, PODS_MAX, PORT_MAX, checkSupported, warnOfUnknown } from './helmValues.ts';
+import { COMMON_CONFIGURATION, PODS_MAX, PORT_MAX, checkSupported, warnOfUnused } from './helmValues.ts';
 
 /** One of the chart's two sets of pods. */
 interface PodSet {
@@ -42,7 +42,7 @@ const PORT = 6379;
 
 export const replicatedPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes'> => {
   checkSupported(reader);
-  warnOfUnknown(reader);
+  warnOfUnused(reader);
   const name = readName(reader, chart.name);
   if (reader.integer('master.count', 1, 0, PODS_MAX) !== 1)
     throw reader.error('master.count', said`values other than 1 are not supported yet`);
@@ -73,7 +73,7 @@ export const replicatedPods = (reader: HelmReader, chart: Chart): Pick<Topology,
   const machines: MachineSpec[] = [];
   const processes: ProcessSpec[] = [];
   for (const set of sets) {
-    const zones = podZones(reader, set.section);
+    const places = podPlaces(reader, set.section);
     const pod = podIn(
       set.name,
       graceMsOf(reader, `${set.section}.terminationGracePeriodSeconds`),
@@ -87,7 +87,7 @@ export const replicatedPods = (reader: HelmReader, chart: Chart): Pick<Topology,
     for (let index = 0; index < set.count; index++) {
       const machine: MachineSpec = {
         name: `${set.name}-${index}`,
-        zone: zones(index),
+        ...places(index),
         address: addressAt(machines.length),
         ...pod,
       };

@@ -32,7 +32,7 @@ import {
   updateOf,
 } from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, mayShareNodes, podZones } from './helmPods.ts';
+import { NAMESPACE, mayShareNodes, podPlaces } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import type { HelmValues } from './helmValues.ts';
 import { readHelmValues } from './helmValues.ts';
@@ -63,7 +63,7 @@ interface Pod {
 
 export const sentinelPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes'> => {
   const values = readHelmValues(reader, chart);
-  const zones = podZones(reader, 'replica');
+  const places = podPlaces(reader, 'replica');
   const pods = Array.from({ length: values.pods }, (_, index) => podOf(values, index));
   const [first] = pods;
   if (first !== undefined) {
@@ -83,7 +83,7 @@ export const sentinelPods = (reader: HelmReader, chart: Chart): Pick<Topology, '
   return {
     machines: pods.map(({ name, address }, index): MachineSpec => ({
       name,
-      zone: zones(index),
+      ...places(index),
       address,
       ...podIn(`${values.name}-node`, graceMs, budget, update, mayShareNodes(reader, 'replica')),
     })),

@@ -1,15 +1,15 @@
 /**
  * Reads the values of the Bitnami chart `redis` that decide what runs, with the chart's defaults.
  *
- * Always holds: a value that would change what runs, and is not modelled, is an error or a warning; values without
- * effect here are ignored; unknown ones are listed in one warning.
+ * Always holds: a value that would change what runs, and is not modelled, is an error or a warning.
  *
  * Source: bitnami/charts, bitnami/redis README, "Parameters", and `values.yaml`.
  */
 import { said } from '../../../engine/core/said.ts';
 import { confLines, sectionOptions, readName, readPassword, readQuorum } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
-import type { YamlValue } from '../yamlTree.ts';
+import { routine } from '../warnings.ts';
+import { type YamlValue, markRead } from '../yamlTree.ts';
 import { omitted } from '../omitted.ts';
 
 export interface HelmValues {
@@ -46,158 +46,24 @@ export const PODS_MAX = 100;
 /** The chart's default for `commonConfiguration`. */
 export const COMMON_CONFIGURATION: string = 'appendonly yes\nsave ""';
 
-/** Keys without effect in a simulation. */
-const HARMLESS: readonly string[] = [
-  'global',
-  'kubeVersion',
-  'commonLabels',
-  'commonAnnotations',
-  'secretAnnotations',
-  'extraDeploy',
-  'diagnosticMode',
-  'image',
-  'serviceBindings',
-  'networkPolicy',
-  'podSecurityPolicy',
-  'rbac',
-  'serviceAccount',
-  'pdb',
-  'metrics',
-  'volumePermissions',
-  'sysctl',
-  'kubectl',
-  'useExternalDNS',
-  'nameResolutionThreshold',
-  'nameResolutionTimeout',
-  'namespaceOverride',
-  'revisionHistoryLimit',
-  'configmapChecksumAnnotations',
-  'secretChecksumAnnotations',
-  'apiVersions',
-  'podDisruptionBudget',
-  'defaultInitContainers',
-  'pdbs',
-  'enabled',
-];
-const UNDERSTOOD: readonly string[] = [
-  'nameOverride',
-  'fullnameOverride',
-  'clusterDomain',
-  'useHostnames',
-  'architecture',
-  'auth',
-  'commonConfiguration',
-  'existingConfigmap',
-  'master',
-  'replica',
-  'sentinel',
-  'tls',
-];
-
 /** All keys at the top of the values. */
-export const BITNAMI_KEYS: readonly string[] = [...UNDERSTOOD, ...HARMLESS];
+export const BITNAMI_KEYS: readonly string[] = `
+  nameOverride fullnameOverride clusterDomain useHostnames architecture auth commonConfiguration existingConfigmap
+  master replica sentinel tls global kubeVersion commonLabels commonAnnotations secretAnnotations extraDeploy
+  diagnosticMode image serviceBindings networkPolicy podSecurityPolicy rbac serviceAccount pdb metrics volumePermissions
+  sysctl kubectl useExternalDNS nameResolutionThreshold nameResolutionTimeout namespaceOverride revisionHistoryLimit
+  configmapChecksumAnnotations secretChecksumAnnotations apiVersions podDisruptionBudget defaultInitContainers pdbs
+  enabled`
+  .trim()
+  .split(/\s+/);
 
-const AUTH: readonly string[] = [
-  'enabled',
-  'sentinel',
-  'password',
-  'existingSecret',
-  'existingSecretPasswordKey',
-  'usePasswordFiles',
-  'usePasswordFileFromSecret',
-  'acl',
-];
-/** Keys of any pod's container that decide where it runs, its rights, its probes and its network. */
-const POD: readonly string[] = [
-  'image',
-  'resources',
-  'resourcesPreset',
-  'containerSecurityContext',
-  'podSecurityContext',
-  'startupProbe',
-  'livenessProbe',
-  'readinessProbe',
-  'customStartupProbe',
-  'customLivenessProbe',
-  'customReadinessProbe',
-  'lifecycleHooks',
-  'extraVolumes',
-  'extraVolumeMounts',
-  'extraEnvVars',
-  'extraEnvVarsCM',
-  'extraEnvVarsSecret',
-  'service',
-  'terminationGracePeriodSeconds',
-  'annotations',
-  'persistence',
-  'containerPorts',
-  'configuration',
-  'revisionHistoryLimit',
-  'extraPodSpec',
-  'persistentVolumeClaimRetentionPolicy',
-];
-const REPLICA: readonly string[] = [
-  ...POD,
-  'kind',
-  'count',
-  'replicaCount',
-  'disableCommands',
-  'extraFlags',
-  'updateStrategy',
-  'minReadySeconds',
-  'priorityClassName',
-  'hostAliases',
-  'podLabels',
-  'podAnnotations',
-  'shareProcessNamespace',
-  'podAffinityPreset',
-  'podAntiAffinityPreset',
-  'nodeAffinityPreset',
-  'affinity',
-  'nodeSelector',
-  'tolerations',
-  'topologySpreadConstraints',
-  'dnsPolicy',
-  'dnsConfig',
-  'sidecars',
-  'initContainers',
-  'persistentVolumeClaimRetentionPolicy',
-  'schedulerName',
-  'serviceAccount',
-  'pdb',
-  'automountServiceAccountToken',
-  'externalMaster',
-  'podManagementPolicy',
-  'autoscaling',
-  'command',
-  'args',
-  'preExecCmds',
-  'enableServiceLinks',
-];
-const SENTINEL: readonly string[] = [
-  ...POD,
-  'enabled',
-  'masterSet',
-  'quorum',
-  'getMasterTimeout',
-  'automateClusterRecovery',
-  'redisShutdownWaitFailover',
-  'downAfterMilliseconds',
-  'failoverTimeout',
-  'parallelSyncs',
-  'command',
-  'args',
-  'preExecCmds',
-  'externalMaster',
-  'enableServiceLinks',
-  'externalAccess',
-  'masterService',
-  'replicaSyncCheck',
-];
+/** Keys of a pod's section, which people often put at the top. */
+const OF_SECTION =
+  /^(?:\w+Probe|extra\w+|persistence|resources\w*|service|nodeSelector|tolerations|affinity|pod[A-Z]\w+|\w*ecurityContext|configuration|disableCommands|updateStrategy)$/;
 
 export const readHelmValues = (reader: HelmReader, chart: { readonly name: string }): HelmValues => {
   checkSupported(reader);
-  warnOfUnknown(reader);
+  warnOfUnused(reader);
   warnOfUnmodelled(reader);
   const pods = reader.integer('replica.replicaCount', 3, 1, PODS_MAX);
   const quorum = readQuorum(reader, 'sentinel.masterSet', pods);
@@ -267,15 +133,34 @@ export const isOwnStart = (value: YamlValue): boolean => {
   );
 };
 
-export const warnOfUnknown = (reader: HelmReader): void => {
-  const unknown = [
-    ...reader.unknown('', BITNAMI_KEYS),
-    ...reader.unknown('auth', AUTH).map((name) => `auth.${name}`),
-    ...['master', 'replica'].flatMap((part) => reader.unknown(part, REPLICA).map((name) => `${part}.${name}`)),
-    ...reader.unknown('sentinel', SENTINEL).map((name) => `sentinel.${name}`),
-  ];
-  const first = unknown[0];
-  if (first !== undefined) reader.warn(first, said`ignored: ${unknown.join(', ')}`);
+/** Values that the real chart does not use either. */
+export const warnOfUnused = (reader: HelmReader): void => {
+  const hasSentinels = reader.boolean('sentinel.enabled', false);
+  const isAlone = reader.text('architecture', 'replication') === 'standalone';
+  for (const path of ['auth', 'master', 'replica', 'sentinel'])
+    if ((reader.find(path)?.value.kind ?? 'map') !== 'map') throw reader.error(path, said`must be a map`);
+  const foreign = reader.keysBesides(BITNAMI_KEYS);
+  const unused = hasSentinels ? 'master' : isAlone ? 'replica' : null;
+  if (unused !== null && reader.find(unused) !== null)
+    reader.warn(
+      unused,
+      routine(
+        hasSentinels
+          ? said`is not used: with sentinels, all pods use replica`
+          : said`is not used in the architecture standalone`,
+      ),
+    );
+  for (const path of [...foreign, ...(unused === null ? [] : [unused]), ...(hasSentinels ? [] : ['sentinel'])])
+    markRead(reader.find(path)?.value);
+  const misplaced = foreign.filter((key) => OF_SECTION.test(key));
+  const others = foreign.filter((key) => !misplaced.includes(key));
+  const section = reader.key(hasSentinels ? 'replica' : 'master');
+  for (const first of misplaced.slice(0, 1))
+    reader.warn(
+      first,
+      said`the chart ignores ${misplaced.join(', ')} at the top, and reads such keys only under ${section}`,
+    );
+  for (const first of others.slice(0, 1)) reader.warn(first, said`ignored: ${others.join(', ')}`);
   if (!reader.boolean('enabled', true))
     reader.warn('enabled', said`is false, so Helm would not install it; assuming true`);
   if (reader.boolean('replica.autoscaling.enabled', false)) {

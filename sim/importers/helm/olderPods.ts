@@ -17,41 +17,10 @@ import type { Chart } from './helmChart.ts';
 import { LIVES, PING, type ProbeDefaults, podOf as podIn, probesOf } from './helmHealth.ts';
 import { readUpdate } from '../podUpdate.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, confLines, sectionOptions, podZones, readName, readPassword } from './helmPods.ts';
+import { NAMESPACE, confLines, sectionOptions, podPlaces, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { COMMON_CONFIGURATION, MS_MAX, PODS_MAX, PORT_MAX, isOwnStart } from './helmValues.ts';
 
-const KNOWN: readonly string[] = [
-  'global',
-  'image',
-  'nameOverride',
-  'fullnameOverride',
-  'cluster',
-  'sentinel',
-  'clusterDomain',
-  'networkPolicy',
-  'serviceAccount',
-  'rbac',
-  'securityContext',
-  'containerSecurityContext',
-  'usePassword',
-  'password',
-  'usePasswordFile',
-  'existingSecret',
-  'existingSecretPasswordKey',
-  'persistence',
-  'redisPort',
-  'tls',
-  'master',
-  'slave',
-  'metrics',
-  'volumePermissions',
-  'configmap',
-  'sysctlImage',
-  'podSecurityPolicy',
-  'podDisruptionBudget',
-  'enabled',
-];
 const REPLICAS = 2;
 const GRACE_MS = 30_000;
 const PROBED: ProbeDefaults = { delay: 5, every: 5, timeout: 5, failures: 5 };
@@ -90,14 +59,18 @@ export const olderPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'mac
         ...(isReplicated ? [{ section: 'slave', name: `${name}-slave`, count: replicas } as const] : []),
       ];
   const pods = sets.flatMap((set) => {
-    const zones = podZones(reader, set.section);
-    return Array.from({ length: set.count }, (_, index) => ({ set, pod: `${set.name}-${index}`, zone: zones(index) }));
+    const places = podPlaces(reader, set.section);
+    return Array.from({ length: set.count }, (_, index) => ({
+      set,
+      pod: `${set.name}-${index}`,
+      place: places(index),
+    }));
   });
   const hosts = pods.map((_, index) => addressAt(index));
   return {
-    machines: pods.map(({ set, pod, zone }, index): MachineSpec => ({
+    machines: pods.map(({ set, pod, place }, index): MachineSpec => ({
       name: pod,
-      zone,
+      ...place,
       address: addressAt(index),
       ...podIn(set.name, GRACE_MS, null, updateOf(reader, set)),
     })),
@@ -270,7 +243,4 @@ const checkSupported = (reader: HelmReader): void => {
     if (entry !== null && !isOwnStart(entry.value))
       throw reader.error(path, said`changes what is started, which is not supported yet`);
   }
-  const unknown = reader.unknown('', KNOWN);
-  const [first] = unknown;
-  if (first !== undefined) reader.warn(first, said`ignored: ${unknown.join(', ')}`);
 };

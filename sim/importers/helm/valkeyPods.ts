@@ -16,58 +16,11 @@ import { LIVES, type ProbeDefaults, budgetOf, graceMsOf, podOf as podIn, probesO
 import { omitted } from '../omitted.ts';
 import { readUpdate } from '../podUpdate.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, confLines, podZones, readName, readPassword } from './helmPods.ts';
+import { NAMESPACE, confLines, podPlaces, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { PODS_MAX, PORT_MAX } from './helmValues.ts';
 import { withSentinels } from './valkeySentinels.ts';
 
-const KNOWN: readonly string[] = [
-  'global',
-  'image',
-  'imagePullSecrets',
-  'nameOverride',
-  'fullnameOverride',
-  'clusterDomain',
-  'serviceAccount',
-  'podAnnotations',
-  'podLabels',
-  'workloadAnnotations',
-  'commonLabels',
-  'podSecurityContext',
-  'priorityClassName',
-  'runtimeClassName',
-  'securityContext',
-  'service',
-  'networkPolicy',
-  'resources',
-  'initResources',
-  'startupProbe',
-  'livenessProbe',
-  'readinessProbe',
-  'extraInitContainers',
-  'extraContainers',
-  'dataStorage',
-  'extraValkeySecrets',
-  'extraValkeyConfigs',
-  'extraVolumes',
-  'extraVolumeMounts',
-  'valkeyConfig',
-  'auth',
-  'replica',
-  'tls',
-  'nodeSelector',
-  'tolerations',
-  'affinity',
-  'deploymentStrategy',
-  'topologySpreadConstraints',
-  'podDisruptionBudget',
-  'valkeyLogLevel',
-  'env',
-  'metrics',
-  'enabled',
-  'terminationGracePeriodSeconds',
-  'extraSecretValkeyConfigs',
-];
 /** Before version 1.0, the servers always listen here. */
 const PORT = 6379;
 const REPLICAS = 2;
@@ -78,7 +31,7 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
   const name = readName(reader, chart.name);
   const isReplicated = reader.boolean('replica.enabled', false);
   const count = isReplicated ? podCount(reader, chart) : 1;
-  const zones = podZones(reader, '');
+  const places = podPlaces(reader, '');
   const port = chart.kind === 'valkey' ? PORT : reader.integer('service.port', PORT, 1, PORT_MAX);
   const users = readUsers(reader);
   const own = confLines(reader, 'valkeyConfig', '');
@@ -111,7 +64,7 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
   });
   const memory = memoryOf(reader, '');
   const servers = {
-    machines: pods.map((name, index): MachineSpec => ({ name, zone: zones(index), address: addressAt(index), ...pod })),
+    machines: pods.map((name, index): MachineSpec => ({ name, ...places(index), address: addressAt(index), ...pod })),
     processes: pods.map((pod, index): ProcessSpec => ({
       name: pod,
       kind: 'redis',
@@ -258,10 +211,4 @@ const checkSupported = (reader: HelmReader, { kind }: Chart): void => {
       'service.port',
       said`is ${port}, so replicas connect to that port, but the primary listens on ${PORT}: they never reach it`,
     );
-  const unknown = [
-    ...reader.unknown('', [...KNOWN, ...(kind === 'valkey1' ? ['sentinel', 'haproxy'] : [])]),
-    ...(reader.text('extraSecretValkeyConfigs', 'false') === 'false' ? [] : ['extraSecretValkeyConfigs']),
-  ];
-  const [first] = unknown;
-  if (first !== undefined) reader.warn(first, said`ignored: ${unknown.join(', ')}`);
 };

@@ -17,7 +17,7 @@ import { checkLines } from '../conf/checkLines.ts';
 import { SECONDS_MAX } from '../ownProbes.ts';
 import { LIVES, budgetOf, podOf, probesOf } from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
-import { confLines, placeZones, podZones, readPassword, readQuorum } from './helmPods.ts';
+import { confLines, placesWithoutPreset, podPlaces, readPassword, readQuorum } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { MS_MAX, PODS_MAX, PORT_MAX } from './helmValues.ts';
 
@@ -56,10 +56,10 @@ export const withSentinels = (reader: HelmReader, servers: ValkeyServers): Pods 
   };
   const minReadyMs = msOf(reader, 'minReadySeconds', 15);
   const update = minReadyMs === 0 ? {} : { update: { strategy: 'rolling', minReadyMs } as const };
-  const { zones, mayShare } = placeZones(reader, 'sentinel');
+  const { places, mayShare } = placesWithoutPreset(reader, 'sentinel');
   // Without a nodeSelector of their own, the sentinels use that of the servers.
   const isInherited = mayShare && reader.find('sentinel.nodeSelector') === null;
-  const zoneOf = isInherited ? podZones(reader, '', () => false) : zones;
+  const placeOf = isInherited ? podPlaces(reader, '', () => false) : places;
   const budget = reader.boolean('sentinel.podDisruptionBudget.enabled', false)
     ? budgetOf(reader, 'sentinel.podDisruptionBudget', count, 1)
     : null;
@@ -70,7 +70,7 @@ export const withSentinels = (reader: HelmReader, servers: ValkeyServers): Pods 
       ),
       ...pods.map((pod, index): MachineSpec => ({
         name: pod,
-        zone: zoneOf(index),
+        ...placeOf(index),
         address: addressAt(machines.length + index),
         ...podOf(`${name}-sentinel`, GRACE_MS, budget, {}, mayShare),
       })),

@@ -4,7 +4,7 @@
  */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Place, Placed } from '../placed.ts';
-import type { ConfigFileKeeping, Entrypoint, ProcessSpec } from '../../topology/topology.ts';
+import type { ConfigFileKeeping, Entrypoint, ProcessSpec, DataDirectory } from '../../topology/topology.ts';
 
 export type Directives = ProcessSpec['directives'];
 
@@ -46,6 +46,7 @@ export interface DataContainer {
   readonly unreachable: Unreachable | null;
   /** The data outlive the container. */
   readonly persistentData: boolean;
+  readonly dataDirectory?: DataDirectory;
   /** The same text for containers that write the same data files; null or absent: they are its own. */
   readonly dataFiles?: string | null;
 }

@@ -8,6 +8,7 @@ import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
 import type { Mount } from './mounts.ts';
 import { groupBy } from '../../groupBy.ts';
+import type { DataDirectory } from '../../topology/topology.ts';
 
 /** Where a directory of a container is. */
 export interface Storage {
@@ -47,10 +48,10 @@ export const keepsData = (reader: ComposeReader, service: ComposeService, storag
         said`the data directory is not on a volume, so every container restart empties it; in the simulation, only a new pod does`,
       ),
     );
-  if (mount?.isReadOnly === true)
+  if (mount?.isReadOnly ?? (service.isReadOnly && (service.isPod === true || !storage.hasOwnVolume)))
     reader.warn(
-      mount.line,
-      mount.key,
+      mount?.line ?? service.line,
+      mount?.key ?? service.path,
       omitted(
         'setting',
         said`the data directory is read-only, so Redis cannot write its files and may not start; in the simulation, it is writable`,
@@ -58,6 +59,19 @@ export const keepsData = (reader: ComposeReader, service: ComposeService, storag
     );
   if (mount?.isInMemory === true) reader.warn(mount.line, mount.key, IN_MEMORY);
   return outlivesContainer(service, storage);
+};
+
+/** For messages about data at `path` that does not outlive its container. */
+export const unkeptDirectory = ({ mounts }: ComposeService, path: string): DataDirectory => {
+  const unused = mounts.find(
+    ({ target, volume, hostPath, isReadOnly, isTemporary }) =>
+      (volume ?? hostPath) !== null &&
+      !isReadOnly &&
+      !isTemporary &&
+      /data|\/var\/lib\//.test(target) &&
+      !/\.\w+$/.test(target),
+  );
+  return { path: path.replace(/(.)\/$/, '$1'), ...(unused === undefined ? {} : { unusedMount: unused.target }) };
 };
 
 export const IN_MEMORY: Said = omitted(

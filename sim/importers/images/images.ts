@@ -5,7 +5,7 @@
  * differently without it. Any other image (an application, an exporter) is left out with a note.
  * Source: the documentation of each image; Bitnami's older tags moved to `bitnamilegacy`.
  */
-import type { YamlValue } from '../yamlTree.ts';
+import { type YamlValue, peek } from '../yamlTree.ts';
 
 type ImageKind = 'bitnami' | 'bitnamiSentinel' | 'bitnamiCluster' | 'official';
 
@@ -83,7 +83,7 @@ export const mayProxyRedis = (image: string, definition: YamlValue): boolean =>
 
 const mentions = (value: YamlValue, words: RegExp): boolean =>
   value.kind === 'scalar'
-    ? words.test(String(value.value))
+    ? words.test(String(peek(value)))
     : value.kind === 'list'
       ? value.items.some((item) => mentions(item, words))
       : [...value.entries].some(

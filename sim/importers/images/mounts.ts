@@ -3,7 +3,8 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import { type Place, type Placed, besideFile } from '../placed.ts';
-import { type ReadText, UnreadableFileError } from '../../topology/topology.ts';
+import { type ReadText, UnreadableFileError, ASSUMED_PASSWORDS } from '../../topology/topology.ts';
+import { mayNamePassword } from '../secrets/secretNames.ts';
 
 export interface Mount {
   readonly target: string;
@@ -22,6 +23,8 @@ export interface Mount {
   readonly isOfImage: boolean;
   /** It is a file that an init container has written. */
   readonly isWritten?: true;
+  /** The name of the Secret that it comes from, if that is not in the files. */
+  readonly missingSecret?: string;
   /** The directory of a pod's volume that is mounted; missing or empty: all of it. */
   readonly subPath?: string;
   readonly line: number;
@@ -60,6 +63,15 @@ export const findMounted = (
   const access = mount.isReadOnly ? 'readOnly' : isFile && !mount.isOfImage ? 'file' : 'directory';
   if (mount.content !== null)
     return { file: reader.placed<Place>(mount).file ?? reader.file, text: mount.content, access };
+  if (mount.missingSecret !== undefined) {
+    // One password behaves like another.
+    if (mayNamePassword(path.replace(/.*\//, '')))
+      return { file: reader.file, text: ASSUMED_PASSWORDS.ofSecret, access };
+    // A script may only look for a file that need not be there.
+    if (isFirst && !isFile && !path.endsWith('.conf')) return null;
+    const message = said`${path} comes from the Secret ${mount.missingSecret}, which is not in these files: pass it too`;
+    throw new UnreadableFileError(reader.errorAt(place, message).said);
+  }
   if (mount.hostPath === null) {
     if (isFirst) return null;
     throw new UnreadableFileError(

@@ -32,7 +32,14 @@ import type {
 import type { KnownImage } from './images.ts';
 import { type MountedFile, findMounted } from './mounts.ts';
 import { type ServerCommand, readServerCommand } from './serverCommand.ts';
-import { type Storage, dataFilesOf, keepsData, outlivesContainer, storageOf } from './dataDirectory.ts';
+import {
+  type Storage,
+  dataFilesOf,
+  keepsData,
+  outlivesContainer,
+  storageOf,
+  unkeptDirectory,
+} from './dataDirectory.ts';
 
 export type OfficialContainer =
   | { readonly kind: 'redis'; readonly redis: DataContainer }
@@ -182,7 +189,8 @@ export const readOfficialImage = (
   const names = ['dir', 'dbfilename', 'appenddirname', 'appendfilename'].map(
     (name) => lastValue(checked, name)?.text ?? '',
   );
-  return { kind: 'redis', redis: { ...redis, dataFiles: dataFilesOf(storage, names) } };
+  const unkept = persistentData ? {} : { dataDirectory: unkeptDirectory(service, dataPath(service, checked, layout)) };
+  return { kind: 'redis', redis: { ...redis, ...unkept, dataFiles: dataFilesOf(storage, names) } };
 };
 
 /** What the entrypoint of Redis Stack starts. */
@@ -311,12 +319,14 @@ const sentinelOf = (
 
 const directivesOf = (lines: readonly ConfLine[]): Directives => lines.map(({ words }) => words);
 
-const dataStorage = (service: ComposeService, lines: readonly ConfLine[], layout: Layout): Storage => {
+const dataPath = (service: ComposeService, lines: readonly ConfLine[], layout: Layout): string => {
   const directory = lastValue(lines, 'dir')?.text ?? '.';
   const working = service.workingDirectory ?? layout.workingDirectory;
-  const path = directory.startsWith('/')
-    ? directory
-    : `${working.replace(/\/$/, '')}/${directory.replace(/^\.\/?/, '')}`;
+  return directory.startsWith('/') ? directory : `${working.replace(/\/$/, '')}/${directory.replace(/^\.\/?/, '')}`;
+};
+
+const dataStorage = (service: ComposeService, lines: readonly ConfLine[], layout: Layout): Storage => {
+  const path = dataPath(service, lines, layout);
   return storageOf(service, (target) => `${path}/`.startsWith(`${target.replace(/\/$/, '')}/`), layout.volumes);
 };
 

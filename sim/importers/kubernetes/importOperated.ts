@@ -5,9 +5,11 @@ import { withOperatedPods } from '../../topology/kubeOperator.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
+import { warnOfUnreadObjects } from '../unread/unreadObjects.ts';
 import { told } from '../warnings.ts';
 import { withTls } from '../tlsLines.ts';
 import { entryAt, textAt } from '../yamlTree.ts';
+import { checkApplied } from './appliedSettings.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
 import type { Operated } from './operatorPods.ts';
@@ -48,6 +50,9 @@ export const importOperated = (objects: Objects, versions: ImageVersions): Topol
     reader.warnAt(placeIn(first, 'spec', 'kubernetesConfig', 'image'), NOT_ITS_IMAGE);
   const tag = /:v?([\w.-]+)$/.exec(image)?.[1] ?? (first.group === SPOTAHOME ? '6.2.6-alpine' : '');
   const version = versions.of({ product: knownImage(image)?.product ?? 'redis', tag });
+  checkApplied(objects, first, version.version);
+  const own = manifests.filter(({ group }) => group === first.group);
+  warnOfUnreadObjects(objects, own, 'manifest', processes.length > 1);
   return {
     name: reader.file,
     ...pods,

@@ -22,7 +22,8 @@ import {
 } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { readUpdate, strategyAt } from '../podUpdate.ts';
-import { told } from '../warnings.ts';
+import { warnOfUnreadObjects } from '../unread/unreadObjects.ts';
+import { told, routine } from '../warnings.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
 import { Installation } from '../images/installation.ts';
 import { podServiceHosts, serviceHosts } from './clusterServices.ts';
@@ -31,7 +32,7 @@ import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
 import { type PodContainer, pathOf, serviceOf } from './podContainer.ts';
 import { preStopOf, probesOf } from './podHealth.ts';
-import { fieldsOf, memberOf, warnOfSharing, zonesOf } from './podPlacement.ts';
+import { fieldsOf, memberOf, warnOfSharing, zonesOf, hostOfPods } from './podPlacement.ts';
 import { checkNamed } from './podReach.ts';
 import { isSentinel, runsRedis, serversIn } from './podServers.ts';
 import { type Pod, type Workload, podsOf, workloadOf } from './workloads.ts';
@@ -84,9 +85,12 @@ export const importPods = (
   const { machines, processes } = deployNodes(reader, nodes, versions);
   const cluster = clusterOf(reader, nodes, tools);
   const specs = processes.map((process, index) => ofPod(reader, process, found[index] as PodNode, found));
+  const pods = machines.map((machine) => machineOf(objects, machine, found, specs));
+  const sets = new Set(found.map(({ workload }) => workload.manifest));
+  warnOfUnreadObjects(objects, [...sets], 'manifest', pods.length > 1);
   return {
     name: reader.file,
-    machines: machines.map((machine) => machineOf(objects, machine, found, specs)),
+    machines: pods,
     processes: specs,
     ...(cluster === null ? {} : { cluster: withParts(cluster, specs) }),
     ...told(reader.warnings, versions.notes),
@@ -118,14 +122,14 @@ const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], appli
     reader.warn(
       first.line,
       'containers',
-      said`${images.length} do not run Redis and are ignored: ${images.join(', ')}`,
+      routine(said`${images.length} do not run Redis and are ignored: ${images.join(', ')}`),
     );
   else
     for (const container of others)
       reader.warn(
         container.line,
         `containers.${textAt(container, 'name')}`,
-        said`runs ${textAt(container, 'image')} and is ignored`,
+        routine(said`runs ${textAt(container, 'image')} and is ignored`),
       );
 };
 
@@ -230,6 +234,7 @@ const machineOf = (
   });
   return {
     ...machine,
+    ...hostOfPods(own.workload),
     pod: { ...memberOf(objects, own.workload), ...update, ...(own.keepsAddress ? { keepsAddress: true } : {}) },
   };
 };

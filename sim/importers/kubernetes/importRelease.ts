@@ -7,7 +7,9 @@ import type { FilesBeside } from '../helm/namedValueFiles.ts';
 import { type Values, mergeValues } from '../helm/valuesFiles.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
-import { itemsAt } from '../yamlTree.ts';
+import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
+import { withWarnings, Warnings } from '../warnings.ts';
+import { itemsAt, entryAt, markRead } from '../yamlTree.ts';
 import { placeOf } from '../placed.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { type Manifest, placeIn, refuse } from './manifests.ts';
@@ -77,7 +79,16 @@ export const importRelease = (
             said`${placeOf(placeIn(manifest, 'spec', 'postRenderers'), manifest.file)}: is not applied; to include it, pass the output of 'helm get manifest'`,
           ),
         ];
-  return importChart(first.chart, [...warnings, ...left, ...patched], versions);
+  const topology = importChart(first.chart, [...warnings, ...left, ...patched], versions);
+  // The chart has accounted for its values.
+  for (const { tree } of first.release.values) markRead(tree);
+  markRead(entryAt(manifest.tree, 'spec', 'postRenderers')?.value);
+  const unread = new Warnings();
+  if (!others.some((other) => other.manifest === manifest))
+    warnOfUnread(unreadIn(manifest.tree, 'release'), false, (at, message) =>
+      unread.add(said`${placeOf(at, manifest.file)}: ${message}`),
+    );
+  return withWarnings(topology, unread.all);
 };
 
 const chartIn = (release: Release, wanted?: string): Chart | null => {

@@ -2,7 +2,7 @@
  * What pods take from other objects beside them: texts of ConfigMaps and Secrets, and the namespace.
  *
  * Always holds: a ConfigMap that is missing is an error, since its pods would not start. Secrets are often kept
- * elsewhere: a text stands for each, with a warning.
+ * elsewhere: a password of one is assumed, and any other value is unknown.
  * Source: Kubernetes, "ConfigMaps", "Secrets" and "DNS for Services and Pods".
  */
 import { said } from '../../../engine/core/said.ts';
@@ -11,12 +11,19 @@ import { ComposeReader, FILE_LINES } from '../compose/composeReader.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import type { Placed } from '../placed.ts';
 import { ASSUMED_PASSWORDS, type ReadText } from '../../topology/topology.ts';
+import { routine } from '../warnings.ts';
 import { type YamlEntry, entryAt } from '../yamlTree.ts';
 import { fromBase64 } from '../../topology/base64.ts';
 import { type Manifest, readManifests } from './manifests.ts';
 
-/** Stands for what is in a secret that is not there. All clients here use it. */
-const STAND_IN: string = ASSUMED_PASSWORDS.ofSecret;
+/** The value of a Secret that is not in the files. */
+export class MissingSecret {
+  readonly name: string;
+
+  constructor(name: string) {
+    this.name = name;
+  }
+}
 
 export type HolderKind = 'ConfigMap' | 'Secret';
 
@@ -67,18 +74,20 @@ export class Objects {
   }
 
   /** The text of one key; null: it is missing and need not be there. */
-  text(kind: HolderKind, name: string, key: string, at: Placed, isOptional: boolean): string | null {
+  text(kind: HolderKind, name: string, key: string, at: Placed, isOptional: boolean): string | MissingSecret | null {
     const texts = this.textsOf(kind, name);
     const found = texts?.get(key);
     if (found !== undefined) return this.valueOf(kind, name, key, found);
     if (isOptional) return null;
     if (texts !== null) throw this.reader.errorAt(at, said`${kind} ${name} has no '${key}'`);
     if (kind === 'ConfigMap') throw this.missing(name, at);
-    this.reader.warnAt(
-      at,
-      said`Secret ${name} is not in these files; using '${STAND_IN}' as a placeholder for its value`,
-    );
-    return STAND_IN;
+    return new MissingSecret(name);
+  }
+
+  /** One password behaves like another. */
+  assumedPassword({ name }: MissingSecret, at: Placed): string {
+    this.reader.warnAt(at, routine(said`Secret ${name} is not in these files; assuming that it has a password`));
+    return ASSUMED_PASSWORDS.ofSecret;
   }
 
   /**

@@ -13,10 +13,10 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { KUBE_OPERATOR_NAME, type KubeOperator, PONG_PROBE } from '../../topology/kubeOperator.ts';
 import { type HealthProbe, KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import type { MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
-import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
+import { entryAt, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
-import type { Objects } from './objects.ts';
-import { fieldsOf, memberOf, warnOfSharing, zonesOf } from './podPlacement.ts';
+import { MissingSecret, type Objects } from './objects.ts';
+import { fieldsOf, memberOf, warnOfSharing, zonesOf, hostOfPods } from './podPlacement.ts';
 import { valuesWith } from './setValues.ts';
 import { type Pod, type Workload, checkName, labelsIn, podsOf } from './workloads.ts';
 
@@ -143,7 +143,13 @@ export const setOf = (
   return {
     workload,
     pods,
-    machines: pods.map((one, index) => ({ name: one.name, zone: zoneOf(index), address: one.address, pod: member })),
+    machines: pods.map(({ name: own, address }, index) => ({
+      name: own,
+      zone: zoneOf(index),
+      address,
+      ...hostOfPods(workload),
+      pod: member,
+    })),
   };
 };
 
@@ -184,7 +190,8 @@ export const passwordIn = (
 ): string | null => {
   const name = textAt(manifest.tree, ...path) || textAt(manifest.tree, ...path, 'name');
   const at = placeIn(manifest, ...path);
-  const password = name === '' ? null : objects.text('Secret', name, key, at, false);
+  const held = name === '' ? null : objects.text('Secret', name, key, at, false);
+  const password = held instanceof MissingSecret ? objects.assumedPassword(held, at) : held;
   if (/[\u0000-\u001f\u007f]/.test(password ?? ''))
     throw objects.reader.errorAt(
       at,
@@ -192,18 +199,6 @@ export const passwordIn = (
     );
   return password;
 };
-
-/** Directives in a list of texts, each `name value`. */
-export const linesIn = (
-  objects: Objects,
-  manifest: Manifest,
-  path: readonly string[],
-): readonly (readonly string[])[] =>
-  itemsAt(manifest.tree, ...path).flatMap((item) => {
-    const at = { ...placeIn(manifest, ...path), line: item.line };
-    if (item.kind !== 'scalar') throw objects.reader.errorAt(at, said`must be a list of strings`);
-    return confLinesOf(objects, String(item.value ?? ''), at);
-  });
 
 /** Directives in a text; its first line is that of its key. */
 export const confLinesOf = ({ reader }: Objects, text: string, given: Placed): readonly (readonly string[])[] => {

@@ -44,6 +44,7 @@ export const serviceOf = (given: PodContainer): ComposeService => {
   if (beside !== null) checkName(reader, name, { line, key: path });
   const environment = environmentOf(objects, container, path, pod);
   const own = reader.placed<Placed>({ line, key: path, text: pod.name });
+  const directory = textAt(container, 'workingDir');
   return {
     name,
     path,
@@ -75,6 +76,8 @@ export const serviceOf = (given: PodContainer): ComposeService => {
     networkAliases: [...pod.ownNames, ...pod.sharedNames],
     addresses: [{ ...own, text: pod.address }],
     mounts: mountsOf(objects, workload, pod, container, path, written),
+    ...(directory === '' ? {} : { workingDirectory: directory }),
+    isReadOnly: textAt(container, 'securityContext', 'readOnlyRootFilesystem') === 'true',
     hostPorts: [],
   };
 };

@@ -5,9 +5,11 @@
  * "Expose Pod Information to Containers Through Environment Variables".
  */
 import { said } from '../../../engine/core/said.ts';
+import { omitted } from '../omitted.ts';
 import type { Placed } from '../placed.ts';
+import { mayNamePassword } from '../secrets/secretNames.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import type { HolderKind, Objects } from './objects.ts';
+import { type HolderKind, MissingSecret, type Objects } from './objects.ts';
 import type { Pod } from './workloads.ts';
 import { OWN_INDEX } from '../../topology/startScript.ts';
 
@@ -53,7 +55,7 @@ export const expanded = (text: string, variables: Environment): string =>
     escaped === undefined ? (variables.get(name)?.text ?? whole) : whole.slice(1),
   );
 
-/** Null: it is optional, and missing. */
+/** Null: its value is not known. */
 const referred = (objects: Objects, item: YamlValue, key: string, pod: Pod): string | null => {
   const at = { line: item.line, key, text: '' };
   for (const [field, kind] of [
@@ -61,14 +63,16 @@ const referred = (objects: Objects, item: YamlValue, key: string, pod: Pod): str
     ['secretKeyRef', 'Secret'],
   ] as const satisfies readonly (readonly [string, HolderKind])[]) {
     const reference = entryAt(item, 'valueFrom', field)?.value;
-    if (reference !== undefined)
-      return objects.text(
-        kind,
-        textAt(reference, 'name'),
-        textAt(reference, 'key'),
-        at,
-        textAt(reference, 'optional') === 'true',
-      );
+    if (reference === undefined) continue;
+    const [name, part] = [textAt(reference, 'name'), textAt(reference, 'key')];
+    const held = objects.text(kind, name, part, at, textAt(reference, 'optional') === 'true');
+    if (!(held instanceof MissingSecret)) return held;
+    if ([textAt(item, 'name'), part].some(mayNamePassword)) return objects.assumedPassword(held, at);
+    objects.reader.warnAt(
+      at,
+      omitted('file', said`comes from the Secret ${name}, which is not in these files, so it is not set`),
+    );
+    return null;
   }
   return podField(objects, textAt(item, 'valueFrom', 'fieldRef', 'fieldPath'), at, pod);
 };

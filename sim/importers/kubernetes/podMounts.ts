@@ -9,8 +9,9 @@ import { FILE_LINES } from '../compose/composeReader.ts';
 import type { Mount } from '../images/mounts.ts';
 import { type Placed, movedToLine } from '../placed.ts';
 import type { StartFile } from '../../shell/shellFiles.ts';
+import { mayNamePassword } from '../secrets/secretNames.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import type { HeldText, HolderKind, Objects } from './objects.ts';
+import { type HolderKind, MissingSecret, type Objects } from './objects.ts';
 import { podField } from './podEnvironment.ts';
 import type { Pod, Workload } from './workloads.ts';
 
@@ -49,13 +50,17 @@ export const mountsOf = (
       throw objects.reader.errorAt(at, said`the pod has no volume named '${name}'`);
     const held = volume === undefined ? null : heldTexts(objects, volume, at, pod);
     // The files of a Secret that is managed elsewhere are there, but cannot be read.
-    if (held?.size === 0) return [{ ...NONE, target, volume: name, isReadOnly: true, line: item.line, key: at.key }];
+    const missingSecret = volume === undefined ? undefined : missingSecretOf(objects, volume);
+    const unreadable: Mount = { ...NONE, target, volume: name, isReadOnly: true, line: item.line, key: at.key };
+    if (held?.size === 0) return [missingSecret === undefined ? unreadable : { ...unreadable, missingSecret }];
     if (held !== null)
       return [...held].flatMap(([key, { text, line }]) =>
         fileAt(target, subPath, key, {
           ...NONE,
           target,
-          content: movedToLine(text, line % FILE_LINES),
+          ...(text instanceof MissingSecret
+            ? { missingSecret: text.name }
+            : { content: movedToLine(text, line % FILE_LINES) }),
           isReadOnly: true,
           line,
           key: at.key,
@@ -90,6 +95,12 @@ export const mountsOf = (
   return [...new Map(mounts.map((mount) => [mount.target, mount])).values()];
 };
 
+const missingSecretOf = (objects: Objects, volume: YamlValue): string | undefined =>
+  [
+    textAt(volume, 'secret', 'secretName'),
+    ...itemsAt(volume, 'projected', 'sources').map((one) => textAt(one, 'secret', 'name')),
+  ].find((name) => name !== '' && objects.textsOf('Secret', name) === null);
+
 const isOfPod = (volume: YamlValue): boolean =>
   ['emptyDir', 'ephemeral'].some((kind) => entryAt(volume, kind) !== null);
 
@@ -100,8 +111,13 @@ const fileAt = (target: string, subPath: string, file: string, mount: Mount): re
   return file.startsWith(`${subPath}/`) ? [{ ...mount, target: `${target}/${file.slice(subPath.length + 1)}` }] : [];
 };
 
+interface HeldFile {
+  readonly text: string | MissingSecret;
+  readonly line: number;
+}
+
 /** The files of a ConfigMap, a Secret or the downward API, by their paths; null: the volume is none. */
-const heldTexts = (objects: Objects, volume: YamlValue, at: Placed, pod: Pod): ReadonlyMap<string, HeldText> | null => {
+const heldTexts = (objects: Objects, volume: YamlValue, at: Placed, pod: Pod): ReadonlyMap<string, HeldFile> | null => {
   const parts = [volume, ...itemsAt(volume, 'projected', 'sources')];
   const fields = parts
     .flatMap((part) => itemsAt(part, 'downwardAPI', 'items'))
@@ -120,20 +136,19 @@ const heldTexts = (objects: Objects, volume: YamlValue, at: Placed, pod: Pod): R
   if (sources.length === 0 && ['projected', 'downwardAPI'].every((kind) => entryAt(volume, kind) === null)) return null;
   return new Map([
     ...fields,
-    ...sources.flatMap(({ reference, kind, name }) => {
+    ...sources.flatMap(({ reference, kind, name }): readonly (readonly [string, HeldFile])[] => {
       const texts = objects.textsOf(kind, name);
       if (texts === null && kind === 'ConfigMap' && textAt(reference, 'optional') !== 'true')
         throw objects.missing(name, at);
       const items = itemsAt(reference, 'items');
       if (texts === null) {
         // Only the paths that are named are known.
-        return items.map(
-          (item) =>
-            [
-              textAt(item, 'path'),
-              { text: objects.text(kind, name, textAt(item, 'key'), at, false) ?? '', line: item.line },
-            ] as const,
-        );
+        return items.map((item) => {
+          const key = textAt(item, 'key');
+          const held = objects.text(kind, name, key, at, false) ?? '';
+          const text = held instanceof MissingSecret && mayNamePassword(key) ? objects.assumedPassword(held, at) : held;
+          return [textAt(item, 'path'), { text, line: item.line }];
+        });
       }
       if (items.length === 0) return [...texts];
       return items.map((item) => {

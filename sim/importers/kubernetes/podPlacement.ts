@@ -7,9 +7,11 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
+import { pinnedHost } from '../pinnedNode.ts';
 import { type Placed, placeOf } from '../placed.ts';
 import type { UpdateReader } from '../podUpdate.ts';
 import type { Pod as Member } from '../../topology/platform.ts';
+import type { MachineSpec } from '../../topology/topology.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
@@ -34,6 +36,10 @@ export const zonesOf = (reader: ComposeReader, { pod }: Workload): ((index: numb
   return (index) => ZONES[index % ZONES.length] ?? 'zone-a';
 };
 
+/** The only node on which the pods can run, if there is one. */
+export const hostOfPods = ({ pod }: Pick<Workload, 'pod'>): Pick<MachineSpec, 'host'> =>
+  pinnedHost((key) => entryAt(pod, key)?.value);
+
 /**
  * Says where two pods of the set may share a node, and so its power. `isPreferred`: somebody wishes for them that they
  * do not.
@@ -43,7 +49,7 @@ export const warnOfSharing = (
   { name, manifest, pod, labels, replicas }: Workload,
   isPreferred: boolean = false,
 ): void => {
-  if (replicas < 2) return;
+  if (replicas < 2 || hostOfPods({ pod }).host !== undefined) return;
   const own = apartBy({ pod, labels });
   if (own.some(({ isRequired }) => isRequired)) return;
   const [preferred] = own;

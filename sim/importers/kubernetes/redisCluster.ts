@@ -10,6 +10,7 @@ import { said } from '../../../engine/core/said.ts';
 import { CLUSTER_PRIMARIES_MIN, clusterParts } from '../../topology/clusterSetup.ts';
 import type { ClusterPart, ProcessSpec } from '../../topology/topology.ts';
 import { textAt } from '../yamlTree.ts';
+import { appliedLines } from './appliedSettings.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
 import {
@@ -22,7 +23,7 @@ import {
   setOf,
 } from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
-import { budgetOf, dynamicLines, serverLines } from './redisReplication.ts';
+import { budgetOf, serverLines } from './redisReplication.ts';
 
 const PODS_MAX = 50;
 const PORT_MAX = 65_535;
@@ -97,6 +98,6 @@ export const redisCluster = (objects: Objects, manifest: Manifest): Operated => 
     machines: sets.flatMap(({ machines }) => machines),
     processes,
     cluster: { create: processes.map((process) => process.name), replicas: Math.ceil(followers / leaders), parts },
-    operator: operatorOf('RedisCluster', dynamicLines(objects, manifest)),
+    operator: operatorOf('RedisCluster', appliedLines(objects, manifest)),
   };
 };

@@ -20,12 +20,12 @@ import type { HealthProbes } from '../../topology/platform.ts';
 import type { ProcessKind, ProcessSpec } from '../../topology/topology.ts';
 import { readProbe } from '../ownProbes.ts';
 import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
+import { appliedLines } from './appliedSettings.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
 import {
   type Operated,
   integerIn,
-  linesIn,
   operatorOf,
   passwordIn,
   processIn,
@@ -81,7 +81,7 @@ export const redisFailover = (objects: Objects, manifest: Manifest): Operated =>
   const data = setOf(objects, order('redis', 'rfr', replicas), 0);
   const watch = setOf(objects, order('sentinel', 'rfs', count('sentinel')), replicas);
   const primary = data.pods[0]?.address ?? '';
-  const custom = linesIn(objects, manifest, ['spec', 'redis', 'customConfig']);
+  const custom = appliedLines(objects, manifest);
   const renames = itemsAt(tree, 'spec', 'redis', 'customCommandRenames').map((item) => [
     'rename-command',
     textAt(item, 'from'),

@@ -12,6 +12,7 @@ import { roleWord } from '../../../engine/index.ts';
 import { SENTINEL_PORT, sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import { entryAt, textAt } from '../yamlTree.ts';
+import { appliedLines } from './appliedSettings.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
 import {
@@ -19,7 +20,6 @@ import {
   type OperatedSet,
   confLinesOf,
   integerIn,
-  linesIn,
   operatorOf,
   passwordIn,
   pongProbes,
@@ -72,7 +72,7 @@ export const redisReplication = (objects: Objects, manifest: Manifest, sentinel:
   const nodes = withService(objects, servers, service);
   const operator = operatorOf(
     sentinel === null ? 'RedisReplication' : 'RedisSentinel',
-    dynamicLines(objects, manifest),
+    appliedLines(objects, manifest),
     service,
   );
   if (entryAt(tree, 'spec', 'TLS') !== null) objects.reader.warnAt(placeIn(manifest, 'spec', 'TLS'), BY_ADDRESS);
@@ -91,10 +91,6 @@ const BY_ADDRESS = omitted(
   'setting',
   said`makes the operator use the host name of the primary; the simulation uses its address, which changes with its pod`,
 );
-
-/** The settings that the operator applies to running servers. */
-export const dynamicLines = (objects: Objects, manifest: Manifest): ProcessSpec['directives'] =>
-  linesIn(objects, manifest, ['spec', 'redisConfig', 'dynamicConfig']);
 
 /** What the image writes into redis.conf. `path`: that of the pods' description. */
 export const serverLines = (
@@ -136,8 +132,10 @@ export const serverLines = (
           ['appendonly', 'yes'],
         ]
       : []),
-    ...(more === null || additional === undefined ? [] : confLinesOf(objects, more, placeIn(manifest, ...additional))),
-    ...dynamicLines(objects, manifest),
+    ...(typeof more !== 'string' || additional === undefined
+      ? []
+      : confLinesOf(objects, more, placeIn(manifest, ...additional))),
+    ...appliedLines(objects, manifest),
   ];
 };
 

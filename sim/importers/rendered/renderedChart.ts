@@ -7,13 +7,16 @@
  */
 import { importChart } from '../helm/helm.ts';
 import type { ImageVersions } from '../imageVersions.ts';
-import { type ReleasedChart, chartOfRelease } from '../helm/helmChart.ts';
+import { type ReleasedChart, chartOfRelease, type Chart } from '../helm/helmChart.ts';
 import type { Topology } from '../../topology/topology.ts';
-import { type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
+import { serversIn } from '../kubernetes/podServers.ts';
+import { warnOfUnreadObjects } from '../unread/unreadObjects.ts';
+import { withWarnings } from '../warnings.ts';
+import { type YamlValue, entryAt, itemsAt, textAt, peek } from '../yamlTree.ts';
 import type { Manifest } from '../kubernetes/manifests.ts';
 import type { HeldText, Objects } from '../kubernetes/objects.ts';
 import { RenderedValues } from './renderedValues.ts';
-import { isSelected, labelsIn } from '../kubernetes/workloads.ts';
+import { isSelected, labelsIn, SETS } from '../kubernetes/workloads.ts';
 import { putHaHooks, putHaProxy } from './renderedHa.ts';
 
 const IMAGES = /(?:^|\/)bitnami\w*\//;
@@ -29,9 +32,27 @@ export const importRendered = (objects: Objects, versions: ImageVersions): Topol
     if (!versions.isEarlier || read === ofBitnami) putTag(values, set);
     read(objects, set, values);
     const found = chartOfRelease(values.merged(), chart);
-    if (found !== null) return importChart(found, objects.reader.warnings, versions);
+    if (found !== null) return importRenderedChart(objects, set, found, versions);
   }
   return null;
+};
+
+/** `set`: one of the chart's sets of pods. */
+export const importRenderedChart = (
+  objects: Objects,
+  set: Manifest,
+  chart: Chart,
+  versions: ImageVersions,
+): Topology => {
+  const topology = importChart(chart, objects.reader.warnings, versions);
+  const sets = objects.manifests.filter(
+    (one) =>
+      SETS.includes(one.kind) &&
+      chartNamedBy(one)?.name === chartNamedBy(set)?.name &&
+      serversIn(entryAt(one.tree, 'spec', 'template', 'spec')?.value).length > 0,
+  );
+  warnOfUnreadObjects(objects, sets, 'rendered', topology.machines.length > 1);
+  return withWarnings(topology, objects.reader.warnings);
 };
 
 /** `redis-20.1.0` in a label. */
@@ -83,9 +104,7 @@ const putPlace = (values: RenderedValues, { tree }: Manifest, section: string): 
 /** The chart writes keys without a value, too. */
 export const hasContent = (value: YamlValue | undefined): boolean => {
   if (value?.kind === 'map') return [...value.entries.values()].some((entry) => hasContent(entry.value));
-  return value?.kind === 'list'
-    ? value.items.length > 0
-    : value !== undefined && value.value !== null && value.value !== '';
+  return value?.kind === 'list' ? value.items.length > 0 : value !== undefined && (peek(value) ?? '') !== '';
 };
 
 /** How many pods may be away. `path`: the key of the budget's values. */

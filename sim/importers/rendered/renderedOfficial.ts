@@ -7,7 +7,6 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import type { Topology } from '../../topology/topology.ts';
-import { importChart } from '../helm/helm.ts';
 import { chartOfRelease } from '../helm/helmChart.ts';
 import { chartsNamed } from '../helm/knownCharts.ts';
 import type { ImageVersions } from '../imageVersions.ts';
@@ -25,6 +24,7 @@ import {
   putTag,
   textsOf,
   without,
+  importRenderedChart,
 } from './renderedChart.ts';
 import { RenderedValues } from './renderedValues.ts';
 
@@ -47,7 +47,7 @@ export const importRenderedOfficial = (objects: Objects, versions: ImageVersions
     putCommon(rendered);
     (maker === 'valkey' ? ofProject : ofCloudPirates)(rendered);
     const found = chartOfRelease(values.merged(), { ...chart, repository: '' }, `${maker}/${chart.name}`);
-    if (found !== null) return importChart(found, objects.reader.warnings, versions);
+    if (found !== null) return importRenderedChart(objects, set, found, versions);
   }
   return null;
 };

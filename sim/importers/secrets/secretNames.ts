@@ -12,4 +12,8 @@ export const isSecretName = (name: string): boolean => {
   return SECRET_NAME.test(words) && !OTHER_NAME.test(words);
 };
 
+/** Whether a key of a Secret, or the file or variable that gets its value, is likely to hold a password. */
+export const mayNamePassword = (name: string): boolean =>
+  !/\.(?:conf|acl|sh|env)$/.test(name) && (isSecretName(name) || /pass|pwd/i.test(name));
+
 export const REDACTED = '[redacted]';

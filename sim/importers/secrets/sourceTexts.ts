@@ -6,7 +6,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { Phrase } from '../../../engine/core/message.ts';
 import type { Sentence } from '../../../engine/core/said.ts';
 import { ASSUMED_PASSWORDS, type ReadText, type Topology } from '../../topology/topology.ts';
-import { phrasesOf } from '../warnings.ts';
+import { phrasesOf, ImportError } from '../warnings.ts';
 import { namesInFiles, passwordsInText, secretsInFiles } from './findSecrets.ts';
 import { passwordsOf } from './passwordPlaces.ts';
 import { realPasswords } from './placeholders.ts';
@@ -50,7 +50,13 @@ export class SourceTexts {
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       // A script may have computed the password that the message quotes.
-      const redacted = this.redactor(null, quotationsIn(error.said).flatMap(passwordsInText)).sentence(error.said);
+      const redactor = this.redactor(null, quotationsIn(error.said).flatMap(passwordsInText));
+      const redacted = redactor.sentence(error.said);
+      if (error instanceof ImportError)
+        throw new ImportError(
+          redacted,
+          error.warnings.map((warning) => redactor.sentence(warning)),
+        );
       throw String(redacted) === error.message ? error : new ScenarioError(redacted);
     }
   }

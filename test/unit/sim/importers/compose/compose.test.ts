@@ -179,7 +179,7 @@ services:
   test('unknown keys are named once', () => {
     const topology = load(compose(redis('a', ['frobnicate: 1', 'healthcheck: {}', 'mem_swappiness: 2'])));
     expect(topology.warnings.filter((warning) => warning.includes('ignored'))).toEqual([
-      'a.yaml:4: services.a: ignored: frobnicate, mem_swappiness',
+      'a.yaml:4: services.a.frobnicate: is ignored',
     ]);
   });
 

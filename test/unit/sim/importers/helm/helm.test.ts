@@ -67,7 +67,7 @@ describe('importHelmValues', () => {
       ['replicaof', hostOf(0), '6379'],
     ]);
     expect(processOf(topology, 'redis-node-0').directives.some(([name]) => name === 'replicaof')).toBe(false);
-    expect(topology.warnings).toEqual([]);
+    expect(topology.warnings).toEqual([expect.stringContaining('redis.master: is not used')]);
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
 
@@ -206,11 +206,9 @@ sentinel:
   test('a password that the chart draws or finds elsewhere is stood in for', () => {
     const drawn = load('sentinel: { enabled: true }\n');
     expect(processOf(drawn, 'redis-node-0').directives).toContainEqual(['requirepass', 'drawn-by-the-chart']);
-    expect(drawn.warnings[0]).toBe(
-      "v.yaml:1: auth.password: is empty, so the chart generates a random password; using 'drawn-by-the-chart' as a placeholder",
-    );
+    expect(drawn.warnings[0]).toBe('v.yaml:1: auth.password: is empty, so the chart generates a random password');
     const secret = load('auth: { existingSecret: mine }\nsentinel: { enabled: true }\n');
-    expect(secret.warnings[0]).toMatch(/^v\.yaml:1: auth\.existingSecret: cannot be read; /);
+    expect(secret.warnings[0]).toMatch(/^v\.yaml:1: auth\.existingSecret: names a Secret that is not read; /);
   });
 
   test('what is ignored or not modelled is said once, with its place', () => {
@@ -226,7 +224,8 @@ metrics: { enabled: true }
       ),
     );
     expect(warnings).toEqual([
-      'v.yaml:5: frobnicate: ignored: frobnicate, replica.mistyped',
+      'v.yaml:7: master: is not used: with sentinels, all pods use replica',
+      'v.yaml:5: frobnicate: ignored: frobnicate',
       'v.yaml:6: replica.autoscaling.enabled: is not modelled: the number of pods is fixed at replicaCount',
       "v.yaml:3: sentinel.service.createMaster: is not modelled: simulated clients query the sentinels instead of using the primary pod's label",
       'v.yaml:3: sentinel.persistence.enabled: is not modelled: a sentinel loses its saved state on every start',
@@ -234,6 +233,7 @@ metrics: { enabled: true }
       'v.yaml:6: replica.podManagementPolicy: is not modelled: the first rollout is assumed to start the pods in order',
       'v.yaml:7: master.persistence.enabled: is not used: with sentinels, all pods use replica.persistence',
       'v.yaml:7: master.configuration: is not used: with sentinels, all pods use replica.configuration',
+      'v.yaml:6: replica.mistyped: is ignored',
     ]);
   });
 

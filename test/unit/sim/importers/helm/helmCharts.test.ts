@@ -90,9 +90,7 @@ describe('the chart redis-cluster', () => {
         ['masterauth', 'drawn-by-the-chart'],
       ],
     });
-    expect(topology.warnings).toEqual([
-      "v.yaml:1: password: is empty, so the chart generates a random password; using 'drawn-by-the-chart' as a placeholder",
-    ]);
+    expect(topology.warnings).toEqual(['v.yaml:1: password: is empty, so the chart generates a random password']);
   });
 
   test('as a subchart under another name, with its own settings', () => {

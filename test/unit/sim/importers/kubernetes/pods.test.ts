@@ -98,7 +98,7 @@ volumeMounts: [{ name: config, mountPath: /etc/redis }]
     const without = load(text, config('cache', { 'redis.conf': 'maxmemory 100mb\n' }));
     expect(passwordOf(of(without, 'cache-0'))).toBe('from-a-secret');
     expect(without.warnings).toContain(
-      "a.yaml:15: containers.redis.env.PASSWORD: Secret cache is not in these files; using 'from-a-secret' as a placeholder for its value",
+      'a.yaml:15: containers.redis.env.PASSWORD: Secret cache is not in these files; assuming that it has a password',
     );
     expect(refusalOf(() => load(text, config('cache', { 'redis.conf': 'maxmemory 100mb\nnonsense 1\n' })))).toMatch(
       /^b\.yaml:7: /,
@@ -184,6 +184,7 @@ lifecycle: { preStop: { exec: { command: [sh, -c, "sleep 15"] } } }
     const topology = load(together(set('cache', 1, container, 'terminationGracePeriodSeconds: 60\n'), budget));
     const probe = { delayMs: 0, failures: 3, successes: 1 };
     expect(of(topology, 'cache-0').probes).toEqual({
+      startup: { ...probe, everyMs: 10_000, timeoutMs: 1000, asks: [] },
       liveness: {
         ...probe,
         everyMs: 5000,

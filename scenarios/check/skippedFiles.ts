@@ -1,0 +1,56 @@
+/** Warnings of a check for files that were not read, and for what plain configuration files cannot say. */
+import { type Sentence, said } from '../../engine/core/said.ts';
+import { type DeploymentFile, deploymentKind } from '../../sim/importers/deployment/deploymentFile.ts';
+import { isManifest } from '../../sim/importers/kubernetes/manifests.ts';
+import { omitted } from '../../sim/importers/omitted.ts';
+import { withWarnings } from '../../sim/importers/warnings.ts';
+import { listed } from '../../sim/text/wording.ts';
+import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
+
+const NAMED_MAX = 4;
+
+/**
+ * `below`: files in subfolders that mention Redis. Configuration files and manifests may be further servers of the same
+ * deployment. Compose files and values describe one of their own.
+ */
+export const skippedFileWarnings = (
+  files: readonly DeploymentFile[],
+  below: readonly string[],
+  override: string | undefined,
+): readonly Sentence[] => {
+  const isConf = files.every((file) => deploymentKind(file) !== 'yaml');
+  const mayBelong = (path: string): boolean =>
+    isConf ? /\.conf$/i.test(path) : files.some(isManifest) && /\.ya?ml$/i.test(path);
+  const [parts, others] = [below.filter(mayBelong), below.filter((path) => !mayBelong(path))];
+  return [
+    ...(override === undefined
+      ? []
+      : [said`${override} was not read, although docker compose reads it; add it with -f`]),
+    ...(parts.length === 0
+      ? []
+      : [
+          omitted(
+            'file',
+            said`subfolders are not searched, which leaves out ${listed(parts, NAMED_MAX)}; pass the files of your deployment by name`,
+          ),
+        ]),
+    ...(others.length === 0 ? [] : [said`other files in subfolders were not checked: ${listed(others, NAMED_MAX)}`]),
+  ];
+};
+
+/** Whether nothing restarts it only because its configuration file cannot say what does. */
+export const isAssumedUnsupervised = ({ restart, isContainer }: ProcessSpec): boolean =>
+  restart === 'no' && isContainer !== true;
+
+/** `isSupervised`: the user has said that something restarts the servers of configuration files. */
+export const withSupervisor = (topology: Topology, isSupervised: boolean): Topology => {
+  const { processes, proxies } = topology;
+  if (!processes.some(isAssumedUnsupervised)) return topology;
+  if (!isSupervised)
+    return withWarnings(topology, [
+      said`assuming that nothing restarts a server that exits; if systemd or another supervisor does, add --supervised`,
+    ]);
+  const supervised = (process: ProcessSpec): ProcessSpec =>
+    isAssumedUnsupervised(process) ? { ...process, restart: 'always' } : process;
+  return { ...topology, processes: processes.map(supervised), ...(proxies && { proxies: proxies.map(supervised) }) };
+};

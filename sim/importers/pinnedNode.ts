@@ -1,0 +1,55 @@
+/**
+ * Pods that can run on only one node. They share its power, and nothing moves them elsewhere.
+ *
+ * Source: Kubernetes, "Assigning Pods to Nodes": `nodeName`, `nodeSelector`, and required node affinity, of whose terms
+ * one must hold.
+ */
+import { said } from '../../engine/core/said.ts';
+import { groupBy } from '../groupBy.ts';
+import { TOLERATES_MS_MAX } from '../topology/platformFields.ts';
+import type { MachineSpec, Topology } from '../topology/topology.ts';
+import { withWarnings } from './warnings.ts';
+import { type YamlValue, entryAt, itemsAt, markRead, peek, textAt } from './yamlTree.ts';
+
+const HOSTNAME = 'kubernetes.io/hostname';
+const REQUIRED = ['nodeAffinity', 'requiredDuringSchedulingIgnoredDuringExecution', 'nodeSelectorTerms'];
+
+/** `valueOf` finds a key of the pod's description. */
+export const pinnedHost = (valueOf: (key: string) => YamlValue | undefined): Pick<MachineSpec, 'host'> => {
+  const host =
+    textAt(valueOf('nodeName')) || textAt(valueOf('nodeSelector'), HOSTNAME) || onlyNode(valueOf('affinity'));
+  return host === '' ? {} : { host: host.replace(/[^A-Za-z0-9._-]/g, '-').slice(0, 63) };
+};
+
+/** A rule that leaves a choice of nodes stays unread. */
+const onlyNode = (affinity: YamlValue | undefined): string => {
+  const [term, other] = itemsAt(affinity, ...REQUIRED);
+  const holds = (rule: YamlValue, key: string, text: string): boolean => {
+    const value = entryAt(rule, key)?.value;
+    return value?.kind === 'scalar' && peek(value) === text;
+  };
+  const rule = itemsAt(term, 'matchExpressions').find(
+    (one) => holds(one, 'key', HOSTNAME) && holds(one, 'operator', 'In') && itemsAt(one, 'values').length === 1,
+  );
+  if (rule === undefined || other !== undefined) return '';
+  markRead(rule);
+  return textAt(itemsAt(rule, 'values')[0]);
+};
+
+/** The topology in which pods with a host are pinned to it. */
+export const withPinnedPods = (topology: Topology): Topology => {
+  const isPinned = ({ host, pod }: MachineSpec): boolean => host !== undefined && pod !== undefined;
+  const zoneOf = (host: string | undefined): string => topology.machines.find((one) => one.host === host)?.zone ?? '';
+  const machines = topology.machines.map((machine): MachineSpec => {
+    if (machine.host === undefined || machine.pod === undefined) return machine;
+    const { mayShare: _mayShare, ...pod } = machine.pod;
+    return { ...machine, zone: zoneOf(machine.host), pod: { ...pod, isPinned: true, toleratesMs: TOLERATES_MS_MAX } };
+  });
+  return withWarnings(
+    { ...topology, machines },
+    groupBy(machines.filter(isPinned), ({ host = '' }) => host).map(
+      (here) =>
+        said`${topology.name}: ${here.map(({ name }) => name).join(', ')} can run only on ${here[0].host ?? ''}, so a drain of that node is not simulated: it is an outage until the node is back`,
+    ),
+  );
+};

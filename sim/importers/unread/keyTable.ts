@@ -1,0 +1,221 @@
+/**
+ * What a value means that no importer has read: it is harmless, it may change the results, or it is unknown.
+ *
+ * A pattern is a run of keys, such as `lifecycle.postStart`, anywhere in a path, and stands for everything below it. A
+ * leading `/` ties it to the top, a trailing `$` to a single value, and `*` stands for any characters of one key.
+ *
+ * Source: compose-spec; Kubernetes API reference; the `values.yaml` of the known charts; the operators' resources.
+ */
+
+/**
+ * `chart`: Helm values. `release`: an object that installs a chart. `rendered`: the pods that a known chart made.
+ * `manifest`: any other object of Kubernetes.
+ */
+export type KeyFormat = 'compose' | 'manifest' | 'chart' | 'release' | 'rendered';
+
+interface Row {
+  readonly formats: readonly KeyFormat[];
+  /** Patterns, separated by white space. */
+  readonly keys: string;
+  /** The row does not apply if `path=value` matches. */
+  readonly unless?: RegExp;
+}
+
+const COMPOSE: readonly KeyFormat[] = ['compose'];
+const KUBERNETES: readonly KeyFormat[] = ['manifest', 'chart', 'release', 'rendered'];
+const ALL: readonly KeyFormat[] = [...COMPOSE, ...KUBERNETES];
+
+/** Values without effect on data loss or downtime, each with the reason. */
+const HARMLESS_KEYS: readonly (Row & { readonly why: string })[] = [
+  {
+    why: 'They only describe the object.',
+    formats: ALL,
+    keys: `x-* *abels *nnotations /metadata template.metadata volumeClaimTemplates.metadata /apiVersion /kind /status
+      kubeVersion apiVersions namespaceOverride revisionHistoryLimit containers.name initContainers.name develop attach`,
+  },
+  {
+    why: 'Logs, terminals and monitoring do not change what a server does.',
+    formats: ALL,
+    keys: `logging tty stdin* terminationMessage* *LogLevel metrics *xporter prometheusRule serviceMonitor podMonitor
+      configmapTest serviceBindings`,
+  },
+  {
+    why: 'The image is assumed to be available.',
+    formats: ALL,
+    keys: 'platform pull_policy imagePull* imageRegistry image *Image /build kubectl',
+  },
+  {
+    why: 'A server is assumed to have the permissions that it needs.',
+    formats: ALL,
+    keys: `/user cap_add cap_drop security_opt privileged group_add userns_mode runtime devices pid ipc init uid gid
+      configs.mode secrets.mode runAs* fsGroup* supplementalGroups* capabilities allowPrivilegeEscalation seccompProfile
+      seLinuxOptions appArmorProfile procMount *ecurityContext.enabled defaultMode items.mode rbac serviceAccount*
+      automountServiceAccountToken podSecurityPolicy volumePermissions shareProcessNamespace runtimeClassName hostPID
+      hostIPC hostUsers`,
+  },
+  {
+    why: 'A chart mounts a volume wherever its servers write. For other containers, the importers read the key.',
+    formats: ['chart', 'rendered'],
+    keys: 'readOnlyRootFilesystem',
+  },
+  {
+    why: 'A machine is assumed to have enough processors, memory and file descriptors. Only a memory limit is modelled.',
+    formats: ALL,
+    keys: `ulimits cpu* mem_reservation mem_swappiness memswap_limit shm_size oom_* pids_limit blkio_config reservations
+      requests limits.pids limits.ephemeral-storage limits.hugepages-* resizePolicy *nitResources priorityClassName
+      priority preemptionPolicy`,
+  },
+  {
+    why: "Only the kernel's TCP timers change what a fault does.",
+    formats: ALL,
+    keys: 'sysctl*',
+    unless: /tcp_(?:keepalive|retries|syn_retries)/,
+  },
+  {
+    why: 'Redis saves and exits on these signals.',
+    formats: ALL,
+    keys: 'stop_signal stopSignal',
+    unless: /=(?!(?:SIG)?(?:TERM|INT)$)/,
+  },
+  {
+    why: 'Servers start in order. Unless a swarm or autoheal acts on a health check, it only delays the first start.',
+    formats: COMPOSE,
+    keys: '/depends_on /healthcheck',
+  },
+  {
+    why: 'A swarm replaces the tasks of a service one at a time, and one that fails to start is not simulated.',
+    formats: COMPOSE,
+    keys: `update_config rollback_config restart_policy.window endpoint_mode`,
+    unless: /order=start-first|parallelism=(?!1$)/,
+  },
+  {
+    why: 'Clients and servers are assumed to reach each other.',
+    formats: ALL,
+    keys: `expose /dns /domainname /links /ports containers.ports spec.ports spec.type clusterIP* ipFamil* loadBalancer*
+      sessionAffinity* *TrafficPolicy externalIPs allocateLoadBalancerNodePorts service kubernetesService *ortName
+      useExternalDNS enableServiceLinks subdomain nameResolution* *etworkPolicy.enabled *etworkPolicy.allowExternal*
+      *etworkPolicy.ingress* *etworkPolicy.extra* *etworkPolicy.addExternalClientAccess ipv6_address priority
+      mac_address`,
+  },
+  {
+    why: 'This is the default.',
+    formats: KUBERNETES,
+    keys: 'dnsPolicy schedulerName restartPolicy kind$',
+    unless: /=(?!(?:ClusterFirst\w*|default-scheduler|Always|StatefulSet|PersistentVolumeClaim)$)/,
+  },
+  {
+    why: 'They select a group of nodes, which is assumed to have a node for each pod.',
+    formats: KUBERNETES,
+    keys: 'nodeSelector nodeAffinity* tolerations',
+    unless: /^(?!.*preferred).*\/hostname(?:=|$)|matchFields/,
+  },
+  {
+    why: 'Pods are assumed to be on separate nodes, unless they must share one.',
+    formats: KUBERNETES,
+    keys: `podAntiAffinity* hardAntiAffinity topologySpreadConstraints podAffinity.preferred*`,
+  },
+  {
+    why: 'A volume is assumed to be large enough, and to follow its pod.',
+    formats: ALL,
+    keys: `volumeClaimTemplate* persistentVolumeClaim* *torageClass* accessMode* volumeMode sizeLimit dataSource *laimName
+      existingClaim volumes.name volumes.ephemeral keepAfterDelet* mountPropagation nfs csi awsElasticBlockStore
+      gcePersistentDisk azureDisk azureFile volumes.bind volumes.volume volumes.tmpfs volumes.consistency
+      persistence.enabled persistence.size persistence.selector persistence.matchLabels persistence.matchExpressions persistence.path
+      persistence.mountPath persistence.subPath* persistentVolume.size requestedSize`,
+  },
+  {
+    why: 'The first start is in order, and later ones do not depend on these.',
+    formats: KUBERNETES,
+    keys: 'podManagementPolicy progressDeadlineSeconds spec.selector updateJob cluster.update unhealthyPodEvictionPolicy',
+  },
+  {
+    why: 'A probe that only connects succeeds while the server runs, whatever its port is called.',
+    formats: KUBERNETES,
+    keys: 'tcpSocket',
+  },
+  {
+    why: 'Any password or certificate behaves like another.',
+    formats: ['chart', 'manifest'],
+    keys: 'existingSecret* *assword *asswordKey authKey usePasswordFile* tls TLS',
+  },
+  {
+    why: "The chart's model includes what its own templates do.",
+    formats: ['rendered'],
+    keys: `/spec.replicas /spec.serviceName /spec.*trategy spec.volumes initContainers containers.command containers.args
+      containers.env* containers.volumeMounts *Probe preStop resources terminationGracePeriodSeconds minReadySeconds`,
+  },
+  {
+    why: 'They decide when and from where a chart is installed, not what it installs.',
+    formats: ['release'],
+    keys: `interval timeout sourceRef chartRef reconcileStrategy install upgrade rollback uninstall test dependsOn suspend
+      maxHistory driftDetection *amespace project destination syncPolicy ignoreDifferences generators repo repoURL ref
+      targetRevision helm.version passCredentials skipCrds`,
+  },
+  { why: 'They are for the other charts of a release.', formats: ['chart'], keys: '/global' },
+];
+
+/** Values that may change the results. `needsPeers`: only if there are several servers. */
+const DECISIVE_KEYS: readonly (Row & { readonly needsPeers?: true })[] = [
+  // Placement.
+  { formats: ALL, keys: '*ffinit* nodeSelector nodeName placement schedulerName', needsPeers: true },
+  // Networking.
+  {
+    formats: ALL,
+    keys: 'hostNetwork hostAliases dnsConfig dnsPolicy *etworkPolicy externalAccess sysctl*',
+    needsPeers: true,
+  },
+  // Hooks and commands.
+  {
+    formats: ALL,
+    keys: `lifecycle* post_start pre_stop stop_signal stopSignal diagnosticMode command args workingDir *Probe restartPolicy
+      *nitContainers extraEnvVars* extraPodSpec restore spec.activeDeadlineSeconds update_config`,
+  },
+  // Security contexts.
+  { formats: ALL, keys: '*ecurityContext' },
+  // Storage.
+  {
+    formats: ALL,
+    keys: 'volumes volumeMounts volumeDevices extraVolumeMounts hostPath persistence storage dataStorage',
+  },
+];
+
+const patternOf = (keys: string): RegExp => {
+  const sources = keys
+    .trim()
+    .split(/\s+/)
+    .map((key) => {
+      const run = key
+        .replace(/^\/|\$$/g, '')
+        .replaceAll('.', '\\.')
+        .replaceAll('*', '[^.]*');
+      return `${key.startsWith('/') ? '^' : '(?:^|\\.)'}${run}${key.endsWith('$') ? '$' : '(?:\\.|$)'}`;
+    });
+  return new RegExp(sources.join('|'));
+};
+
+const matcherOf = <One extends Row>(
+  rows: readonly One[],
+): ((format: KeyFormat, path: string, value: string) => One | undefined) => {
+  const patterns = rows.map(({ keys }) => patternOf(keys));
+  return (format, path, value) =>
+    rows.find(
+      ({ formats, unless }, index) =>
+        formats.includes(format) && patterns[index]?.test(path) === true && unless?.test(`${path}=${value}`) !== true,
+    );
+};
+
+const harmlessRow = matcherOf(HARMLESS_KEYS);
+const decisiveRow = matcherOf(DECISIVE_KEYS);
+
+/** `decisiveWithPeers`: it may change the results of a deployment with several servers. */
+export type KeyEffect = 'harmless' | 'unknown' | 'decisiveWithPeers' | 'decisive';
+
+/** `path`: the keys from the top, joined by dots, without the positions in lists. */
+export const effectOf = (format: KeyFormat, path: string, value: string): KeyEffect => {
+  if (harmlessRow(format, path, value) !== undefined) return 'harmless';
+  const row = decisiveRow(format, path, value);
+  if (row === undefined) return 'unknown';
+  // A feature that is switched off does nothing.
+  if (value === 'false') return 'harmless';
+  return row.needsPeers === true ? 'decisiveWithPeers' : 'decisive';
+};

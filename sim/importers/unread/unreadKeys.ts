@@ -1,0 +1,69 @@
+/**
+ * The keys of a server, its pod or its chart that an import has not read, and the warnings that name them.
+ *
+ * Always holds: each value is read, empty, harmless according to `keyTable.ts`, or named.
+ */
+import { type Said, said } from '../../../engine/core/said.ts';
+import { omitted } from '../omitted.ts';
+import type { Place } from '../placed.ts';
+import { type YamlValue, entryAt, isUnread, peek } from '../yamlTree.ts';
+import { type KeyEffect, type KeyFormat, effectOf } from './keyTable.ts';
+
+export interface UnreadKey extends Place {
+  readonly effect: KeyEffect;
+}
+
+const EFFECTS: readonly KeyEffect[] = ['harmless', 'unknown', 'decisiveWithPeers', 'decisive'];
+
+/** A key stands for everything below it if nothing there is accounted for. */
+export const unreadIn = (tree: YamlValue, format: KeyFormat): readonly UnreadKey[] => {
+  const visit = (value: YamlValue, key: string, line: number): { keys: readonly UnreadKey[]; isWhole: boolean } => {
+    if (value.kind === 'scalar') {
+      const text = String(peek(value) ?? '');
+      if (text === '') return { keys: [], isWhole: true };
+      const effect = isUnread(value) ? effectOf(format, key, text) : 'harmless';
+      return effect === 'harmless' ? { keys: [], isWhole: false } : { keys: [{ line, key, effect }], isWhole: true };
+    }
+    if (format === 'chart' && key !== '' && isSwitchedOff(value)) return { keys: [], isWhole: false };
+    const parts =
+      value.kind === 'list'
+        ? value.items.map((item) => visit(item, key, item.line))
+        : [...value.entries].map(([name, entry]) =>
+            visit(entry.value, key === '' ? name : `${key}.${name}`, entry.line),
+          );
+    const keys = parts.flatMap((part) => part.keys);
+    const isWhole = parts.every((part) => part.isWhole);
+    if (!isWhole || keys.length < 2 || key === '') return { keys, isWhole };
+    const effect = EFFECTS.findLast((one) => keys.some((other) => other.effect === one)) ?? 'unknown';
+    return { keys: [{ line, key, effect }], isWhole };
+  };
+  return [...new Map(visit(tree, '', tree.line).keys.map((one) => [one.key, one])).values()];
+};
+
+/** A section of a chart's values with `enabled: false`. */
+const isSwitchedOff = (section: YamlValue): boolean =>
+  ['enabled', 'create'].some((name) => {
+    const value = entryAt(section, name)?.value;
+    return value?.kind === 'scalar' && peek(value) === false;
+  });
+
+/** So many keys are named in one warning. */
+const NAMED_MAX = 8;
+
+/** `hasPeers`: there are several servers. `warn` gets the key at whose place the warning is. */
+export const warnOfUnread = (
+  keys: readonly UnreadKey[],
+  hasPeers: boolean,
+  warn: (at: UnreadKey, message: Said) => void,
+): void => {
+  const isDecisive = ({ effect }: UnreadKey): boolean =>
+    effect === 'decisive' || (effect === 'decisiveWithPeers' && hasPeers);
+  for (const one of keys.filter(isDecisive))
+    warn(one, omitted('setting', said`is not modelled, and may change the results`));
+  const others = keys.filter((one) => !isDecisive(one));
+  for (const [index, first] of others.entries()) {
+    if (index % NAMED_MAX !== 0) continue;
+    const more = others.slice(index + 1, index + NAMED_MAX).map(({ key }) => key);
+    warn(first, more.length === 0 ? said`is ignored` : said`is ignored, like ${more.join(', ')}`);
+  }
+};

@@ -1,0 +1,75 @@
+/** Names what an import has not read of the servers' manifests, and the objects beside them that it does not know. */
+import { said } from '../../../engine/core/said.ts';
+import { type Manifest, placeIn } from '../kubernetes/manifests.ts';
+import type { Objects } from '../kubernetes/objects.ts';
+import { serversIn } from '../kubernetes/podServers.ts';
+import { SETS, isSelected, labelsIn } from '../kubernetes/workloads.ts';
+import { omitted } from '../omitted.ts';
+import { routine } from '../warnings.ts';
+import { type YamlValue, entryAt, itemsAt, markRead, textAt } from '../yamlTree.ts';
+import type { KeyFormat } from './keyTable.ts';
+import { unreadIn, warnOfUnread } from './unreadKeys.ts';
+
+/** Kinds that importers read, or that concern only permissions, storage, monitoring and other services. */
+const USUAL =
+  /^(?:ConfigMap|Service|\w*Secret|PodDisruptionBudget|Namespace|PersistentVolume\w*|StorageClass|ServiceAccount|\w*Role(?:Binding)?|\w+Monitor|PrometheusRule|Ingress|Certificate|PriorityClass|Redis\w*)$/;
+
+/** `own`: the objects that make the servers' pods. `hasPeers`: there are several servers. */
+export const warnOfUnreadObjects = (
+  { reader, manifests }: Objects,
+  own: readonly Manifest[],
+  format: KeyFormat,
+  hasPeers: boolean,
+): void => {
+  const labels = own.map(({ tree }) => labelsIn(entryAt(templateOf(tree), 'metadata', 'labels')?.value));
+  const selects = ({ tree }: Manifest, key: string): boolean =>
+    labels.some((one) => isSelected(entryAt(tree, 'spec', key)?.value, one));
+  for (const { tree } of own) skipOthers(entryAt(templateOf(tree), 'spec')?.value);
+  const used = manifests.filter(
+    (one) => /^(?:Service|PodDisruptionBudget)$/.test(one.kind) && selects(one, 'selector'),
+  );
+  for (const { tree } of [...own, ...(format === 'rendered' ? [] : used)])
+    warnOfUnread(
+      unreadIn(tree, format).map((one) => ({ ...one, key: one.key.replace(/^spec\.template\.spec\./, '') })),
+      hasPeers,
+      (at, message) => reader.warnAt(at, message),
+    );
+  for (const other of manifests.filter(({ kind }) => !USUAL.test(kind) && !SETS.includes(kind))) {
+    const { kind, name, tree } = other;
+    const isAboutServers =
+      kind === 'NetworkPolicy'
+        ? hasPeers && format !== 'rendered' && (selects(other, 'podSelector') || selectsAll(tree))
+        : ['scaleTargetRef', 'targetRef'].some((key) =>
+            own.some((set) => set.name === textAt(tree, 'spec', key, 'name')),
+          );
+    reader.warnAt(
+      placeIn(other, 'kind'),
+      isAboutServers
+        ? omitted('setting', said`${kind} ${name} is not modelled, and may change the results`)
+        : routine(said`${kind} ${name} is ignored`),
+    );
+  }
+};
+
+/** A `Pod` is its own template. */
+const templateOf = (tree: YamlValue): YamlValue => entryAt(tree, 'spec', 'template')?.value ?? tree;
+
+const selectsAll = (policy: YamlValue): boolean => {
+  const selector = entryAt(policy, 'spec', 'podSelector')?.value;
+  return selector?.kind !== 'map' || selector.entries.size === 0;
+};
+
+/**
+ * Other containers are named as a whole, and `initContainers.ts` runs those that can reach the servers. Volumes that no
+ * server mounts are theirs.
+ */
+const skipOthers = (pod: YamlValue | undefined): void => {
+  const servers: readonly YamlValue[] = serversIn(pod);
+  const mounted = servers.flatMap((server) => itemsAt(server, 'volumeMounts')).map((mount) => textAt(mount, 'name'));
+  const others = [
+    ...itemsAt(pod, 'containers').filter((container) => !servers.includes(container)),
+    ...itemsAt(pod, 'initContainers'),
+    ...itemsAt(pod, 'volumes').filter((volume) => !mounted.includes(textAt(volume, 'name'))),
+  ];
+  for (const other of others) markRead(other);
+};

@@ -1,0 +1,171 @@
+/** Every key of a deployment's files is read, known to be harmless, or named. */
+import { readFileSync, readdirSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { type Scalar, type YAMLMap, isMap, isPair, isScalar, parseAllDocuments, visit } from 'yaml';
+import { ScenarioError } from '../../engine/index.ts';
+import { readerBeside } from '../../scenarios/node/io/files.ts';
+import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
+import { effectOf } from '../../sim/importers/unread/keyTable.ts';
+
+const textOf = (file: string) => readFileSync(file, 'utf8');
+const imported = (file: string, text: string) => {
+  try {
+    return importDeployment([{ file, text }], readerBeside('.'));
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
+};
+
+const PODS = 'test/gate/deployments/hardened-pods.yaml';
+const FILES = ['scenarios/seeds', 'test/gate/cases', 'test/gate/deployments']
+  .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
+  .filter(
+    (file) => /\.ya?ml$/.test(file) && !file.endsWith('kustomization.yaml') && imported(file, textOf(file)) !== null,
+  );
+
+interface Variant {
+  path: string[];
+  kind: unknown;
+  value: string;
+  text: string;
+}
+
+/** Changes each node of a kind in turn, and returns the changes that the import does not show. */
+const variantsOf = <Kind>(
+  file: string,
+  change: { applies: (node: unknown) => node is Kind; apply: (node: Kind) => void },
+) => {
+  // An alias would repeat the change in other places.
+  const plain = parseAllDocuments(textOf(file), { merge: true }).map((document) => JSON.stringify(document.toJS()));
+  const text = plain.join('\n---\n');
+  const variants: Variant[] = [];
+  for (let wanted = 0, isFound = true; isFound; wanted++) {
+    const documents = parseAllDocuments(text);
+    let count = 0;
+    isFound = false;
+    for (const document of documents)
+      visit(document, (key, node, parents) => {
+        if (key === 'key' || !change.applies(node) || count++ !== wanted) return undefined;
+        isFound = true;
+        change.apply(node);
+        const path = parents.filter(isPair).map((pair) => String(pair.key));
+        const changed = documents.map((one) => JSON.stringify(one.toJS())).join('\n---\n');
+        variants.push({ path, kind: document.get('kind'), value: String(node), text: changed });
+        return visit.BREAK;
+      });
+  }
+  const before = JSON.stringify(imported(file, text));
+  return {
+    all: variants.length,
+    silent: variants.filter((one) => JSON.stringify(imported(file, one.text)) === before),
+  };
+};
+
+const isHarmless = (file: string, { path, kind, value }: Variant, key: string[] = []) => {
+  const isCompose = path[0] === 'services' || /^services:/m.test(textOf(file));
+  const format = kind === 'HelmRelease' ? 'release' : kind !== undefined ? 'manifest' : isCompose ? 'compose' : 'chart';
+  return effectOf(format, [...path.slice(isCompose ? 2 : 0), ...key].join('.'), value) === 'harmless';
+};
+
+/** Maps whose keys are names that the user chooses, and what is declared but not a server's own. */
+const FREE = /^(?:x-|networks|volumes$|volumes\.[^.]+|configs|secrets|data$|stringData$)|\.(?:environment|networks)$/;
+
+/** A part that is named as a whole or switched off, and what is beside a subchart or a ConfigMap's data. */
+const isOutside = (file: string, { path, kind, text }: Variant) => {
+  const { warnings = [] } = imported(file, text) ?? {};
+  const sections = path.map((_, index) => path.slice(0, index + 1).join('.'));
+  const [values] = parseAllDocuments(text);
+  return (
+    sections.some((key) => warnings.some((one) => one.includes(` ${key}: `) && /is ignored$|is not used/.test(one))) ||
+    values?.getIn([...path, 'enabled']) === false ||
+    (path.length === 0 && (kind === 'ConfigMap' || values?.has('redis')))
+  );
+};
+
+test('the fixtures have every format', () => {
+  const topologies = FILES.map((file) => imported(file, textOf(file)));
+  expect(FILES.length).toBeGreaterThan(20);
+  expect(topologies.some((one) => one?.chart !== undefined)).toBe(true);
+  expect(topologies.some((one) => one?.operator !== undefined)).toBe(true);
+});
+
+describe.each(FILES)('%s', (file) => {
+  test('an unknown key is named, in any map', () => {
+    const { all, silent } = variantsOf<YAMLMap>(file, { applies: isMap, apply: (map) => map.set('unheardOf', 7) });
+    expect(all).toBeGreaterThan(0);
+    const unexplained = silent.filter(
+      (one) => !isHarmless(file, one, ['unheardOf']) && !FREE.test(one.path.join('.')) && !isOutside(file, one),
+    );
+    expect(unexplained.map(({ kind = '', path }) => `${String(kind)} ${path.join('.')}`)).toEqual([]);
+  });
+
+  test('another value changes the result, unless the key is harmless', () => {
+    const other = (value: unknown) =>
+      typeof value === 'number' ? value + 1 : typeof value === 'boolean' ? !value : `z${String(value)}`;
+    const { silent } = variantsOf(file, {
+      applies: (node): node is Scalar => isScalar(node) && node.value !== null,
+      apply: (node) => void (node.value = other(node.value)),
+    });
+    const unexplained = silent.filter(
+      (one) => !isHarmless(file, one) && !SAME_MEANING.test(one.path.join('.')) && !isOutside(file, one),
+    );
+    expect(unexplained.map(({ kind = '', path }) => `${String(kind)} ${path.join('.')}`)).toEqual([]);
+  });
+});
+
+/** Values that are read, and of which most mean the same. */
+const SAME_MEANING = /^(?:x-|version$|name$|networks)|\.environment$|Probe\.exec\.command$/;
+
+const planted = (file: string, path: unknown[], value: unknown) => {
+  const documents = parseAllDocuments(textOf(file));
+  documents.at(-1)?.setIn(path, value);
+  return imported(file, documents.map(String).join('')) ?? expect.fail('refused');
+};
+const POD = ['spec', 'template', 'spec'];
+const SERVER = [...POD, 'containers', 0];
+const VALUES = 'scenarios/seeds/kubernetes.values.yaml';
+const COMPOSE = 'scenarios/seeds/sentinel.compose.yaml';
+const onNodes = (values: string[]) => ({
+  requiredDuringSchedulingIgnoredDuringExecution: {
+    nodeSelectorTerms: [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values }] }],
+  },
+});
+
+test.each([
+  [PODS, [...SERVER, 'lifecycle', 'postStart'], { exec: { command: ['redis-cli', 'flushall'] } }],
+  [PODS, [...SERVER, 'volumeMounts', 0, 'subPathExpr'], '$(POD_UID)'],
+  [PODS, [...SERVER, 'livenessProbe'], { httpGet: { path: '/', port: 9121 } }],
+  [PODS, [...POD, 'hostNetwork'], true],
+  [PODS, [...POD, 'hostAliases'], [{ ip: '10.0.0.9', hostnames: ['store-0.store'] }]],
+  [PODS, [...POD, 'affinity', 'nodeAffinity'], onNodes(['a', 'b'])],
+  [
+    PODS,
+    [...POD, 'affinity', 'podAffinity'],
+    { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'kubernetes.io/hostname' }] },
+  ],
+  [PODS, [...POD, 'volumes', 1], { name: 'data', hostPath: { path: '/srv/redis' } }],
+  [PODS, [...POD, 'securityContext', 'sysctls'], [{ name: 'net.ipv4.tcp_keepalive_time', value: '5' }]],
+  [VALUES, ['redis', 'diagnosticMode'], { enabled: true }],
+  [VALUES, ['redis', 'networkPolicy'], { enabled: true, egress: [{ to: [{ ipBlock: { cidr: '10.0.0.0/24' } }] }] }],
+  [VALUES, ['redis', 'replica', 'lifecycleHooks'], { postStart: { exec: { command: ['true'] } } }],
+  [VALUES, ['redis', 'replica', 'podAffinityPreset'], 'hard'],
+  [COMPOSE, ['services', 'redis-main', 'stop_signal'], 'SIGKILL'],
+  [COMPOSE, ['services', 'redis-main', 'post_start'], [{ command: 'redis-cli flushall' }]],
+  [COMPOSE, ['services', 'redis-main', 'read_only'], true],
+])('%s: %j blocks a pass', (file, path, value) => {
+  expect(imported(file, textOf(file))?.omissions).toBeUndefined();
+  expect(planted(file, path, value).omissions).toMatchObject([{ name: 'setting' }]);
+});
+
+test.each([
+  [PODS, [...POD, 'nodeName'], 'node-1'],
+  [PODS, [...POD, 'nodeSelector'], { 'kubernetes.io/hostname': 'node-1' }],
+  [PODS, [...POD, 'affinity', 'nodeAffinity'], onNodes(['node-1'])],
+  [VALUES, ['redis', 'replica', 'nodeSelector'], { 'kubernetes.io/hostname': 'node-1' }],
+  [VALUES, ['redis', 'replica', 'affinity'], { nodeAffinity: onNodes(['node-1']) }],
+])('%s: %j puts every pod on one node', (file, path, value) => {
+  const { machines, omissions } = planted(file, path, value);
+  expect(new Set(machines.map(({ host }) => host))).toEqual(new Set(['node-1']));
+  expect(omissions).toBeUndefined();
+});
