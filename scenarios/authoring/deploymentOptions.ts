@@ -15,6 +15,7 @@ export const DEPLOYMENT_TEXT: Field = fitting('{ file, text }', isDeploymentText
 
 export const DEPLOYMENT_OPTIONS: Described<Omit<CheckDeploymentOptions, 'apps' | 'services'>> = {
   accept: listOf(FREE_TEXT),
+  acceptedFindings: listOf(FREE_TEXT),
   as: VERSION_FIELD,
   cache: FLAG,
   chart: FREE_TEXT,

@@ -21,6 +21,7 @@ import { type DowntimeCategory, rowFiguresOf } from '../../sim/outcome/releasedF
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import { statusOf } from '../../sim/text/planPhrases.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { listed } from '../../sim/text/wording.ts';
 import { APPS_CHECK } from '../../sim/verify/evidence/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
 import type { Statement } from '../../sim/outcome/outcome.ts';
@@ -84,6 +85,8 @@ export interface CaseOutcome {
   readonly harms?: Harms;
   /** Why no client was served, or why no server is available at the end. `null` if neither is the case. */
   readonly unserved: Unserved | null;
+  /** For a run without faults: the first server that has not taken its place. Absent if all have. */
+  readonly unformed?: Unserved;
   /** The nodes that accept writes at the end of the run. */
   readonly primaries: readonly string[];
   /** Data nodes that are down at the end of the run, or cannot read their primary's snapshots. */
@@ -245,6 +248,7 @@ const outcomeOf = (
     }),
     problems: failurePhrases,
     unserved: unservedIn(report),
+    ...(report.strikes.length === 0 ? unformedIn(report) : {}),
     primaries: report.nodes
       .filter(({ state, role }) => state === 'running' && role === 'primary')
       .map(({ name }) => name),
@@ -292,6 +296,20 @@ const unservedIn = (report: RunReport): Unserved | null => {
   if (excuse !== undefined && !detail.includes(excuse))
     return statement(phrase('both', { first: found.phrase ?? detail, second: excusePhrase ?? excuse }));
   return { text: detail, ...(found.phrase === undefined ? {} : { phrase: found.phrase }) };
+};
+
+const unformedIn = ({ nodes, sentinels = [], verdicts, outcome }: RunReport): Pick<CaseOutcome, 'unformed'> => {
+  const redundancy = outcome?.redundancy.measured === true ? outcome.redundancy.value : null;
+  const dead = [...nodes, ...sentinels].filter(({ state }) => state === 'dead').map(({ name }) => name);
+  const missing = redundancy?.state === 'degraded' ? redundancy.missing : [];
+  const stall = verdicts.find(
+    ({ name, verdict }) => verdict === 'violated' && ['convergence', 'sentinels-agree'].includes(name),
+  );
+  const why = stall && (stall.excusePhrase ?? stall.phrase ?? stall.detail);
+  if (dead.length > 0) return { unformed: statement(said`${listed(dead)} exited`) };
+  if (missing.length === 0) return why === undefined ? {} : { unformed: statement(said`${why}`) };
+  const unsynced = said`${listed(missing)} never got in sync`;
+  return { unformed: statement(why === undefined ? unsynced : said`${unsynced}: ${why}`) };
 };
 
 /** What caused the harm of a run. Each is absent if there was no such harm, or if the run does not show its cause. */

@@ -16,6 +16,7 @@ import { type SizeChoice, applySize } from '../../sim/importers/deployment/apply
 import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import { redactTopology } from '../../sim/importers/secrets/placeholders.ts';
 import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
+import { type DecisionTools, decideFixes } from './findings/decisions.ts';
 import { formedInTime } from './largeClusters.ts';
 import { type Dns, withDns } from '../../sim/topology/dns.ts';
 import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
@@ -26,7 +27,7 @@ import { type Judgement, judgeRequirements, needsPairs, parseRequirements, type 
 import { findHeadroom } from './headroom.ts';
 import { skippedFileWarnings, withSupervisor } from './skippedFiles.ts';
 import type { CheckReport } from './table.ts';
-import { type CheckProgress, FaultTable, type TablePlan } from './faultTable.ts';
+import { type CheckProgress, FaultTable, type TablePlan, type Seeds, selectedFaults } from './faultTable.ts';
 import { type CheckRunner, Runs } from './runs.ts';
 import { type Deployment, withFixes } from './findings/fixes.ts';
 import { FINDING_RULES } from './findings/findingRules.ts';
@@ -34,7 +35,6 @@ import type { RequirementSearch } from './findings/meetRequirements.ts';
 import { platformOf } from './findings/platform.ts';
 import type { ShownLoss } from './findings/rollout.ts';
 import { type SideEffect, sideEffectsOf } from './findings/sideEffects.ts';
-import type { Fix } from '../../sim/importers/fix/fix.ts';
 import { chooseFixes } from './findings/chooseFixes.ts';
 
 /** Options for loading deployment files. */
@@ -85,8 +85,10 @@ export interface CheckDeploymentOptions extends LoadOptions {
   readonly fix?: boolean;
   /** With `fix`: include the fixes that need a migration. Default: `false`. */
   readonly migrate?: boolean;
-  /** The ID of a finding whose fix is also compared with the whole table: see `mend.worse`. */
+  /** The ID of a finding whose fix is compared with the whole table, with all the seeds that it needs: see `mend.worse`. */
   readonly finding?: string;
+  /** The IDs of findings that are accepted, and so are not proposed as the first change. */
+  readonly acceptedFindings?: readonly string[];
   /**
    * Declare that the data can be rebuilt. Data loss is still measured and counts for requirements, but raises no
    * finding. Default: `false`.
@@ -170,10 +172,15 @@ export const checkDeployment = async (
     placeFile: options.place === undefined || options.place.isExcerpt === true ? null : options.place.file,
   };
   const given = { deployment, topology };
-  const found = wantsFindings ? await findFindings(deployment, tools) : NOTHING_FOUND;
-  const findings = await withSideEffects(found, options.finding, table, (fixes) =>
-    new FaultTable(withFixes(given, fixes, load).topology, plan).run(),
-  );
+  const found = wantsFindings
+    ? await decideFixes(await findFindings(deployment, tools), {
+        table,
+        tableWith: (fixes, scope) => tableOf(withFixes(given, fixes, load).topology, plan, scope),
+        asked: options.finding,
+        accepted: options.acceptedFindings ?? [],
+      })
+    : NOTHING_FOUND;
+  const { findings } = found;
   const { fixed, search } =
     options.fix === true && wantsFindings
       ? await chooseFixes({ ...given, report: table.report() }, found, options.migrate === true, plan, tools)
@@ -181,7 +188,7 @@ export const checkDeployment = async (
   const worse = fixed === null ? [] : await sideEffectsOf(table, fixed.report);
   const wantsHeadroom = options.headroom === true && table.unserved === null;
   const report = {
-    ...table.report({ ...found, findings }, wantsHeadroom ? await findHeadroom(topology, plan.runs) : undefined),
+    ...table.report(found, wantsHeadroom ? await findHeadroom(topology, plan.runs) : undefined),
     ...(files.length > 1 ? { files: files.length } : {}),
   };
   const judged = (one: CheckReport, { cells }: FaultTable): Judgement | null =>
@@ -211,23 +218,16 @@ const lossesIn = ({ faults }: CheckReport): readonly ShownLoss[] =>
     data.measured && data.value.extent !== 'none' ? [{ fault: cell, loss: data.value }] : [],
   );
 
-/** The findings. The fix of the one with this ID is compared with the whole table. */
-const withSideEffects = async (
-  { findings, fixes }: Found,
-  id: string | undefined,
-  table: FaultTable,
-  tableWith: (fixes: readonly Fix[]) => Promise<CheckReport>,
-): Promise<readonly Finding[]> => {
-  const fix = fixes.find((one) => one.id === id);
-  if (fix === undefined) return findings;
-  const after = await tableWith(fix.fixes);
-  const worse = await sideEffectsOf(table, after);
-  return findings.map((finding) => {
-    const { mend, proof } = finding;
-    if (finding.id !== id || mend === null) return finding;
-    const own = after.faults.some(({ cell }) => cell === proof.failure) ? [] : (mend.worse ?? []);
-    return { ...finding, mend: { ...mend, worse: [...own, ...worse], compared: after.faults.length } };
-  });
+/** Null if the topology has none of the faults. A number of seeds that was given stays. */
+const tableOf = async (
+  topology: Topology,
+  { onProgress: _onProgress, ...plan }: TablePlan,
+  { names, isThorough = false }: Parameters<DecisionTools['tableWith']>[1],
+): Promise<CheckReport | null> => {
+  const few = (seeds: Seeds): Seeds =>
+    isThorough || seeds.isExact ? seeds : { ...seeds, max: Math.min(1, seeds.max) };
+  const own = { ...plan, singles: few(plan.singles), pairs: few(plan.pairs), ...(names && { names }) };
+  return selectedFaults(topology, own).length === 0 ? null : new FaultTable(topology, own).run();
 };
 
 /** The topology that a check runs, with placeholders for its passwords. Throws `ScenarioError`. */

@@ -12,7 +12,14 @@ import type { CaseApp, CaseOutcome, Unserved } from './caseRun.ts';
 import { caseScenario, wholeScenario, withinOf } from './caseScenario.ts';
 import { checkOutcomeOf } from './summary/checkOutcome.ts';
 import { COMPONENT_KINDS } from './components.ts';
-import { type FaultCase, type PlacedApp, operatorFailures, pairedFailures, singleFailures } from './failures.ts';
+import {
+  type FaultCase,
+  type PlacedApp,
+  operatorFailures,
+  pairedFailures,
+  singleFailures,
+  type FailureFault,
+} from './failures.ts';
 import type { Found } from './findings/findFindings.ts';
 import { type Twin, twinsOf } from './interchangeable.ts';
 import { findMarginal } from './marginal.ts';
@@ -63,9 +70,31 @@ const RARE = 1 / 3;
 const likeliness = ({ failures }: FaultCase): number =>
   failures.reduce((sum, { component: { kind } }) => sum + COMPONENT_KINDS.indexOf(kind), 0);
 
+/** After these faults of a primary, data is lost most often. */
+const LOSING: readonly FailureFault[] = ['lag then crash', 'partition with clients', 'replace', 'restart'];
+
+/** If time runs out, the faults of the primaries have been run, and of them those that usually lose data. */
+const urgency = ({ failures }: FaultCase, primaries: readonly string[]): number => {
+  const [only, other] = failures;
+  if (other !== undefined || only?.component.processes.some((name) => primaries.includes(name)) !== true) return 2;
+  return LOSING.includes(only.fault) && only.component.kind !== 'zone' ? 0 : 1;
+};
+
+const allFaults = (topology: Topology, { pairs }: TablePlan): readonly FaultCase[] => [
+  ...singleFailures(topology),
+  ...operatorFailures(topology),
+  ...(pairs.max === 0 ? [] : pairedFailures(topology)),
+];
+
+const isSelected = ({ name }: FaultCase, { only = '', names }: TablePlan): boolean =>
+  name.includes(only) && names?.includes(name) !== false;
+
+export const selectedFaults = (topology: Topology, plan: TablePlan): readonly FaultCase[] =>
+  allFaults(topology, plan).filter((faultCase) => isSelected(faultCase, plan));
+
 export class FaultTable {
   readonly cells: readonly FaultCase[];
-  /** Why no client is served even without a fault. */
+  /** Why the deployment does not form, or serves no client, even without a fault. */
   unserved: Unserved | null = null;
   private readonly topology: Topology;
   private readonly plan: TablePlan;
@@ -73,19 +102,16 @@ export class FaultTable {
   private readonly withinMs: number;
   private readonly twins: Map<FaultCase, Twin>;
   private readonly samples: Map<FaultCase, RaceSample> = new Map();
+  private primaries: readonly string[] = [];
   private marginal: readonly FaultCase[] = [];
 
   constructor(topology: Topology, plan: TablePlan) {
-    const all = [
-      ...singleFailures(topology),
-      ...operatorFailures(topology),
-      ...(plan.pairs.max === 0 ? [] : pairedFailures(topology)),
-    ];
+    const all = allFaults(topology, plan);
     this.topology = topology;
     this.plan = plan;
     this.all = all.length;
     this.withinMs = plan.withinMs ?? withinOf(topology);
-    this.cells = all.filter(({ name }) => name.includes(plan.only ?? '') && plan.names?.includes(name) !== false);
+    this.cells = all.filter((faultCase) => isSelected(faultCase, plan));
     if (this.cells.length === 0) throw new ConfigError(said`--only: no fault name contains '${plan.only ?? ''}'`);
     // An application may prefer some nodes.
     const comparable =
@@ -99,7 +125,8 @@ export class FaultTable {
     this.notify('baseline');
     const [whole] = await plan.runs.sample([{ scenario: wholeScenario(topology), seeds: () => 1 }], 'baseline');
     const baseline = whole?.outcomes[0];
-    this.unserved = baseline?.unserved ?? null;
+    this.unserved = baseline?.unserved ?? baseline?.unformed ?? null;
+    this.primaries = baseline?.primaries ?? [];
     if (baseline === undefined || this.unserved !== null) return this.report();
     checkApps(baseline, plan.apps ?? []);
     // Which proxy a client uses depends on the seed.
@@ -212,7 +239,10 @@ export class FaultTable {
     seeds: (faultCase: FaultCase, outcomes: readonly CaseOutcome[]) => number,
   ): Promise<void> {
     const { plan, samples } = this;
-    const ordered = [...faultCases].sort((left, right) => likeliness(left) - likeliness(right));
+    const ordered = [...faultCases].sort(
+      (left, right) =>
+        urgency(left, this.primaries) - urgency(right, this.primaries) || likeliness(left) - likeliness(right),
+    );
     for (const faultCase of ordered) samples.set(faultCase, { outcomes: [], planned: seeds(faultCase, []) });
     const done = await sampleRaces(
       plan.runs,

@@ -8,13 +8,17 @@ import { compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity } f
 /** What a table shows for zero. */
 export const NOTHING = '-';
 
-/** A verdict as it is shown. A row with an unknown quantity is neither available nor recovered. */
-export type ShownVerdict = CheckVerdict | 'not measured';
+/**
+ * A verdict as it is shown. A row with an unknown quantity is neither available nor recovered, and one that recovers
+ * when its fault ends needs nobody.
+ */
+export type ShownVerdict = CheckVerdict | 'not measured' | 'down meanwhile';
 
 export const SHOWN_VERDICTS: readonly ShownVerdict[] = [
   'serves on',
   'recovers',
   'not measured',
+  'down meanwhile',
   'needs a hand',
   'loses data',
 ];
@@ -25,7 +29,9 @@ export const shownVerdict = ({
 }: Pick<CheckRow, 'verdict' | 'outcome'>): ShownVerdict =>
   (verdict === 'serves on' || verdict === 'recovers') && !(data.measured && downtime.measured)
     ? 'not measured'
-    : verdict;
+    : verdict === 'needs a hand' && !(downtime.measured && downtime.value.recovery === 'never')
+      ? 'down meanwhile'
+      : verdict;
 
 /** The worse row first. */
 export const byHarm = (left: CheckRow, right: CheckRow): number =>
@@ -43,6 +49,7 @@ const VERDICT_CODES = {
   'serves on': 'label.available',
   recovers: 'label.recovers',
   'not measured': 'label.unmeasured',
+  'down meanwhile': 'label.meanwhile',
   'needs a hand': 'label.manual',
   'loses data': 'label.loses',
 } as const;

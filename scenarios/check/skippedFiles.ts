@@ -4,10 +4,14 @@ import { type DeploymentFile, deploymentKind } from '../../sim/importers/deploym
 import { isManifest } from '../../sim/importers/kubernetes/manifests.ts';
 import { omitted } from '../../sim/importers/omitted.ts';
 import { withWarnings } from '../../sim/importers/warnings.ts';
-import { listed } from '../../sim/text/wording.ts';
 import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
 
 const NAMED_MAX = 4;
+
+const named = (paths: readonly string[]): Sentence =>
+  paths.length <= NAMED_MAX
+    ? paths.join(', ')
+    : said`${paths.slice(0, NAMED_MAX).join(', ')} and ${paths.length - NAMED_MAX} more`;
 
 /**
  * `below`: files in subfolders that mention Redis. Configuration files and manifests may be further servers of the same
@@ -31,10 +35,10 @@ export const skippedFileWarnings = (
       : [
           omitted(
             'file',
-            said`subfolders are not searched, which leaves out ${listed(parts, NAMED_MAX)}; pass the files of your deployment by name`,
+            said`subfolders are not searched, which leaves out ${named(parts)}; pass the files of your deployment by name`,
           ),
         ]),
-    ...(others.length === 0 ? [] : [said`other files in subfolders were not checked: ${listed(others, NAMED_MAX)}`]),
+    ...(others.length === 0 ? [] : [said`other files in subfolders were not checked: ${named(others)}`]),
   ];
 };
 

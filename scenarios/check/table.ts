@@ -320,7 +320,7 @@ export interface CheckReport {
   /** Names of the faults that were skipped because the time budget ran out. */
   readonly leftOut?: readonly string[];
   /**
-   * Why the deployment serves no clients even without faults. If set, no faults were injected and there are no rows.
+   * Why the deployment does not form, or serves no clients, even without faults. If set, no faults were injected and there are no rows.
    */
   readonly unserved?: string;
   /** The sizes and write rates that the deployment can sustain. Present only if it was asked for. */

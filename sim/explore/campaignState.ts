@@ -124,6 +124,7 @@ const OF_SCOPE: readonly string[] = [
   'published',
   'substitutedImages',
   'dataDirectory',
+  'exposure',
 ];
 
 /** Whether a state was begun with exactly this setup. Releases 7248f32 and fa176cb hashed the prose too. */

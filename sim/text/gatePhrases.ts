@@ -8,8 +8,8 @@ export const GATE = {
     'These suspected problems are undecided, because time ran out or a run violated an invariant: {names}.',
   'gate.incomplete': '{count} {count|fault was|faults were} not run with all seeds',
   'gate.omissions': 'Not modelled: {names}. The results apply only to the deployment without these; see the warnings.',
-  'gate.unserved': 'no client is served, even without a fault: {why}',
-  'gate.notChecked': 'NOT CHECKED: no client is served, even without a fault: {why}',
+  'gate.unserved': 'the deployment does not work even without a fault: {why}',
+  'gate.notChecked': 'NOT CHECKED: the deployment does not work even without a fault: {why}',
   'gate.survives':
     'Writes continue or recover in {count} of {all} {all|fault|faults}, with at most {time} of downtime ({fault}).',
   'gate.uninterrupted': 'Writes continue or recover in {count} of {all} {all|fault|faults}, without downtime.',
@@ -89,6 +89,7 @@ export const GATE = {
 
   'label.available': 'available',
   'label.recovers': 'recovers',
+  'label.meanwhile': 'down meanwhile',
   'label.manual': 'manual recovery',
   'label.loses': 'loses data',
   'label.unmeasured': 'not measured',
@@ -100,8 +101,8 @@ export const GATE = {
   'label.scattered': 'scattered writes',
   'label.shard': 'a whole shard',
   'label.dataset': 'whole dataset',
-  'label.afterRepair': 'outlasts fault',
-  'label.never': 'never recovers',
+  'label.afterRepair': 'while it lasts',
+  'label.never': 'stays down',
   'label.resyncedAfterRepair': 'after repair',
   'label.degraded': 'never',
 } as const;

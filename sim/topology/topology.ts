@@ -302,8 +302,6 @@ export interface PublishedPort {
   readonly port: number;
   /** The name of the process. */
   readonly process: string;
-  /** Whether the port is published only on the loopback. Default: on all interfaces. */
-  readonly isLocal?: boolean;
 }
 
 /** The machines and processes of a deployment. */
@@ -351,6 +349,8 @@ export interface Topology {
   readonly unplaced?: readonly string[];
   /** Whether the servers accept only clients on their own machine. `check` never separates the two. */
   readonly isLocal?: boolean;
+  /** Whether a Compose project publishes a server on all interfaces of its host, or keeps all in its networks. */
+  readonly exposure?: 'published' | 'internal';
   /** The ports at which an application alongside the deployment reaches servers as `localhost`. */
   readonly published?: readonly PublishedPort[];
   /**

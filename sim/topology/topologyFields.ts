@@ -322,11 +322,7 @@ const LEFT_OUT: ObjectField = object<LeftOut>('LeftOut', 'a service that was ign
 const PUBLISHED_PORT: ObjectField = object<PublishedPort>(
   'PublishedPort',
   'a port of the Docker host that is forwarded to a server',
-  {
-    port: needed(whole('', 'the port of the host', { min: 1, max: PORT_MAX })),
-    process: needed(name('the server')),
-    isLocal: flag('it is published only on the loopback'),
-  },
+  { port: needed(whole('', 'the port of the host', { min: 1, max: PORT_MAX })), process: needed(name('the server')) },
 );
 
 const SUBSTITUTED_IMAGE: ObjectField = object<SubstitutedImage>(
@@ -361,6 +357,7 @@ const FIELDS: Described<WrittenTopology> = {
   chartVersion: text('the version of that chart'),
   substitutedImages: list('the images that run as another version', TOPOLOGY_PROCESSES_MAX, SUBSTITUTED_IMAGE),
   chartAssumed: text('what the files do not identify: the chart, or only its version', ['chart', 'version']),
+  exposure: text('whether Compose publishes a server on all interfaces', ['published', 'internal']),
   refusesOldAddresses: flag("whether connections to a deleted pod's address are refused instead of dropped"),
   isLocal: flag('whether the servers accept only clients on their own machine'),
   unplaced: list(

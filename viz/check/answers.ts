@@ -8,7 +8,7 @@ export const answersOf = (
   document: CheckDocument,
 ): Readonly<Record<'answers' | 'further' | 'read', readonly OpeningLine[]>> => {
   const { faults, isCache } = document.report;
-  const opening = document.opening ?? openingOf({ ...document, isInPage: true });
+  const opening = document.opening ?? openingOf(document);
   const about = (...topics: readonly OpeningLine['topic'][]): readonly OpeningLine[] =>
     topics.flatMap((topic) => opening.filter((line) => line.topic === topic));
   const count = (holds: (row: CheckRow) => boolean): number => faults.filter((row) => holds(row)).length;

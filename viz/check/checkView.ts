@@ -40,6 +40,7 @@ const SIGN: Readonly<Record<ShownVerdict, string>> = {
   'serves on': '●',
   recovers: '◐',
   'not measured': '?',
+  'down meanwhile': '△',
   'needs a hand': '▲',
   'loses data': '✖',
 };
@@ -47,6 +48,7 @@ const CLASS: Readonly<Record<ShownVerdict, string>> = {
   'serves on': 'serves',
   recovers: 'recovers',
   'not measured': 'hand',
+  'down meanwhile': 'down',
   'needs a hand': 'down',
   'loses data': 'loses',
 };

@@ -4,6 +4,7 @@ import { directiveOf, hostOf, passwordOf, type Topology } from '../../../sim/top
 import type { CaseOutcome } from '../caseRun.ts';
 import { FAULT_MS } from '../caseScenario.ts';
 import { isPod } from './change.ts';
+import { sharedHosts } from '../components.ts';
 import type { FindingRule } from './finding.ts';
 import {
   caseProof,
@@ -24,6 +25,7 @@ import {
 } from './proofs.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { replicationsOf } from '../replications.ts';
+import { isAssumedUnsupervised } from '../skippedFiles.ts';
 
 /** Of what was acknowledged before the failure: what no replication lag explains. */
 const SHARE_OF_EMPTIED = 0.5;
@@ -53,16 +55,18 @@ const restartsEmpty: FindingRule = {
   meaning: 'A primary that crashes restarts empty or from an old snapshot, and its replicas copy that state.',
   fix: 'Set `appendonly yes`.',
   suspect: (topology) => {
-    const primary = primariesOf(topology).find((one) => !keepsData(one) && one.restart !== 'no');
+    const primary = primariesOf(topology).find(
+      (one) => !keepsData(one) && (one.restart !== 'no' || isAssumedUnsupervised(one)),
+    );
     if (primary === undefined) return null;
     const hasReplicas = replicationsOf(topology).some((link) => link.primary === primary);
     const comesBack = savesSnapshots(primary)
-      ? said`AOF is off and a restart policy is set: the primary restarts from its last snapshot, which may be stale or missing`
-      : said`AOF is off and a restart policy is set: the primary restarts with no data`;
+      ? said`AOF is off, so after a crash the primary restarts from its last snapshot, if it has one`
+      : said`AOF and snapshots are off, so after a crash the primary restarts empty`;
     return {
       says: !hasReplicas ? comesBack : said`${comesBack}, and its replicas then copy that state`,
       where: originsOf([primary]),
-      proof: caseProof(`${primary.name}/kill`),
+      proof: caseProof(`${primary.name}/${primary.restart === 'no' && hasReplicas ? 'restart' : 'kill'}`),
       isBad: isEmptiedIn(topology),
       shows: showsEmptied,
       mend: { kind: 'appendOnly' },
@@ -83,10 +87,17 @@ const noVolume: FindingRule = {
     if (primary === undefined || (topology.operator?.resource === 'RedisCluster' && keepsData(primary))) return null;
     // A pod may hand over to a replica before it is replaced.
     const areAllHit = isPod(topology, primary) && replicationsOf(topology).some((link) => link.primary === primary);
+    const { path, unusedMount } = primary.dataDirectory ?? {};
+    const unkept =
+      path === undefined
+        ? said`the data directory is not on a lasting volume`
+        : unusedMount === undefined
+          ? said`the data directory ${path} is not on a lasting volume`
+          : said`Redis writes to ${path}, not to the volume on ${unusedMount}`;
     return {
       says: areAllHit
-        ? said`the data directory is not on a volume that outlives its pod: if all pods are lost together, so is the dataset`
-        : said`the data directory is not on a volume: replacing the container, for example in an update, deletes its data`,
+        ? said`${unkept}, so if all pods are lost together, so is the dataset`
+        : said`${unkept}, so a new container starts empty`,
       where: originsOf(dataNodesOf(topology).filter(({ persistentData }) => !persistentData)),
       proof: areAllHit
         ? planProof(said`all pods with data are deleted at the same time`, (one) =>
@@ -95,7 +106,7 @@ const noVolume: FindingRule = {
         : caseProof(`${primary.name}/replace`),
       isBad: isEmptiedIn(topology),
       shows: showsEmptied,
-      mend: { kind: 'volume' },
+      mend: { kind: 'volume', ...(unusedMount === undefined ? {} : { mount: unusedMount }) },
     };
   },
 };
@@ -116,7 +127,7 @@ const minReplicasUnset: FindingRule = {
     if (primary === null || replicas.length === 0 || sentinelsOf(topology).length === 0 || Number(words?.[0] ?? 0) > 0)
       return null;
     return {
-      says: said`min-replicas-to-write is not set: a primary that is partitioned together with some clients keeps accepting their writes, and all of those writes are lost`,
+      says: said`a primary that is cut off keeps accepting writes, which are all lost`,
       where: originsOf(dataNodesOf(topology)),
       proof: caseProof(`${hostOf(topology, primary)}/partition-with-clients`),
       // With one replica, the fix also blocks the new primary, so that even a short loss is a large share.
@@ -145,7 +156,7 @@ const minReplicasNeedsAll: FindingRule = {
     const wanted = primary === null ? 0 : Number(directiveOf(primary, 'min-replicas-to-write')?.[0] ?? 0);
     if (primary === null || replicas.length === 0 || wanted < replicas.length) return null;
     return {
-      says: said`min-replicas-to-write is ${wanted} with ${replicas.length} {1|replica|replicas}: losing one replica blocks all writes`,
+      says: said`min-replicas-to-write ${wanted} needs every replica, so writes stop whenever any data node is down`,
       where: originsOf([primary]),
       proof: caseProofOf((one) =>
         replicasOf(one)
@@ -155,6 +166,7 @@ const minReplicasNeedsAll: FindingRule = {
       isBad: isDown,
       shows: showsOutage,
       mend: { kind: 'replicas', count: wanted + 1 },
+      advice: wanted === 1 ? said`add a second replica` : said`run ${wanted + 1} replicas`,
     };
   },
 };
@@ -170,7 +182,7 @@ const singleNode: FindingRule = {
     const primary = primaryOf(topology);
     if (primary === null || replicasOf(topology).length > 0) return null;
     return {
-      says: said`there is a single node with no replicas: nothing can take over if it fails`,
+      says: said`there is only one server, so nothing can take over if it fails`,
       where: originsOf([primary]),
       proof: caseProof(`${hostOf(topology, primary)}/power`),
       isBad: isDown,
@@ -185,17 +197,26 @@ const singleNode: FindingRule = {
 const noRestartPolicy: FindingRule = {
   id: 'no-restart-policy',
   severity: 'high',
-  meaning: 'Without a restart policy or automatic failover, a server that exits stays down.',
+  meaning:
+    'Without a restart policy, a server that exits stays down, and nothing starts after a reboot of the Docker host.',
   fix: 'Set `restart: unless-stopped`, or use a supervisor such as systemd.',
   lacks: 'sentinel',
+  isAdvisory: (topology) => primariesOf(topology).some(isAssumedUnsupervised),
   suspect: (topology) => {
-    const primary = primaryOf(topology);
-    if (primary === null || primary.restart !== 'no' || sentinelsOf(topology).length > 0) return null;
+    const [primary] = primariesOf(topology);
+    if (primary === undefined || primary.restart !== 'no') return null;
+    const failsOver = sentinelsOf(topology).length > 0 || topology.cluster !== undefined;
+    const host = sharedHosts(topology).find(({ processes }) => processes.includes(primary.name));
+    if (failsOver && host === undefined) return null;
     return {
-      says: said`there is no restart policy and no automatic failover: a server that exits stays down until it is restarted manually`,
+      says: failsOver
+        ? said`there is no restart policy, so nothing starts after a reboot`
+        : primary.isContainer === true
+          ? said`there is no restart policy, so a server that exits stays down`
+          : said`unless a supervisor restarts it, a server that exits stays down`,
       where: originsOf(topology.processes.filter(({ restart }) => restart === 'no')),
-      proof: caseProof(`${primary.name}/kill`),
-      isBad: isDown,
+      proof: caseProof(failsOver ? `${host?.name}/power` : `${primary.name}/kill`),
+      isBad: (outcome) => (failsOver ? outcome.availability === 'not even repaired' : isDown(outcome)),
       shows: showsOutage,
       mend: { kind: 'restart' },
       ...(primary.isContainer === true
@@ -211,7 +232,8 @@ const STRANGER = ['CONFIG', 'SET', 'maxclients', '10000'] as const;
 const emptyPassword: FindingRule = {
   id: 'empty-password',
   severity: 'medium',
-  meaning: 'Anyone who can reach the port can read, change or delete all data.',
+  meaning:
+    'Anyone who can reach the port can read, change or delete all data. The severity is low if the port is open only to a Docker network or the loopback.',
   fix: 'Set `requirepass` and `masterauth` on every node, and `sentinel auth-pass` on every sentinel.',
   suspect: (topology) => {
     const open = dataNodesOf(topology).filter((process) => passwordOf(process) === null);
@@ -219,7 +241,11 @@ const emptyPassword: FindingRule = {
     if (first === undefined) return null;
     const answer = ({ strikes }: CaseOutcome): string => strikes[0] ?? '';
     return {
-      says: said`no password is set: anyone who can reach the port can read, change or delete all data and reconfigure the server`,
+      ...(topology.exposure === 'internal' || topology.isLocal === true ? { severity: 'low' } : {}),
+      says:
+        topology.exposure === 'published'
+          ? said`port ${first.port} is published beyond this host without a password`
+          : said`without a password, anyone who reaches the port can read or delete all`,
       where: originsOf(open),
       proof: planProof(said`an unauthenticated client sends ${STRANGER.join(' ')} to ${first.name}`, () => [
         { do: 'command', target: first.name, with: { argv: STRANGER, stranger: true }, mayMiss: true },

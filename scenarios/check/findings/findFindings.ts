@@ -7,6 +7,7 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { editsOf } from '../../../sim/importers/fix/editFiles.ts';
 import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
+import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
 import { unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
 import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
@@ -113,7 +114,7 @@ class Search {
       findings: [...problems]
         .sort((left, right) => rank(left) - rank(right) || problems.indexOf(left) - problems.indexOf(right))
         .map((problem) => this.findingOf(problem, rollouts[good.indexOf(problem)] ?? null)),
-      fixes: fixes.filter((_, index) => !bringsUpWorse(good[index] as Problem)),
+      fixes,
       unfinished: [...this.unfinished],
       shown,
     };
@@ -250,15 +251,17 @@ class Search {
       after: hidden(after),
     }));
     const change: Sentence = fixes.map(describeFix).reduce((all, one) => said`${all}; ${one}`);
+    const instruction = instructionOfFixes(fixes);
     const cost = fixes.map(costOfFix).reduce((all, one) => said`${all} ${one}`);
     return {
       ...finding,
       phrases: Object.assign(
-        { ...finding.phrases, ...phrasesOf([change, fixed.evidence, cost]) },
+        { ...finding.phrases, ...phrasesOf([change, instruction, fixed.evidence, cost]) },
         ...folded.map((problem) => problem.finding.phrases),
       ),
       mend: {
         change: inWords(change),
+        instruction: inWords(instruction),
         edits: editsOf(
           shown.map(({ file, before }) => ({ file, text: before ?? '' })),
           shown.map(({ file, after }) => ({ file, text: after })),
@@ -275,11 +278,13 @@ class Search {
   }
 }
 
-/** Whether its fix brings up a grave problem that has none. `--fix` does not write such a fix. */
-const bringsUpWorse = ({ folded }: Problem): boolean =>
-  folded.some((problem) => problem.suspect.severity === 'high' && !isFixed(problem));
-
 const foldedOf = (problem: Problem): FoldedFinding => {
   const { id, says, advice } = problem.finding;
-  return { id, says, isFixed: isFixed(problem), ...(advice === undefined ? {} : { advice }) };
+  return {
+    id,
+    says,
+    severity: problem.suspect.severity,
+    isFixed: isFixed(problem),
+    ...(advice === undefined ? {} : { advice }),
+  };
 };

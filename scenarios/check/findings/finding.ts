@@ -22,6 +22,8 @@ export interface Proof {
 export interface Suspicion {
   /** What is wrong, and what it brings about, in one sentence. */
   readonly says: Sentence;
+  /** In place of the rule's own. */
+  readonly severity?: FindingSeverity;
   /** Origins of the processes that it is about. */
   readonly where: readonly string[];
   /** Null where the fixed deployment has nothing left of what would be struck: then nothing is shown. */
@@ -96,9 +98,21 @@ export interface Rollout {
 export interface FoldedFinding {
   readonly id: string;
   readonly says: string;
+  /** Absent in reports from earlier versions. */
+  readonly severity?: FindingSeverity;
   /** Whether the fix includes a change that prevents it. */
   readonly isFixed: boolean;
   readonly advice?: string;
+}
+
+/** Whether to make a change, and why. Its text is a clause, such as "it makes none of 24 faults worse". */
+export interface FixDecision extends Statement {
+  /**
+   * - `recommended`: it removes the problem, and no run with it was worse.
+   * - `trade-off`: it removes the problem, but some fault does more harm with it.
+   * - `rejected`: it does not help, or it causes a grave problem. `--fix` does not write it.
+   */
+  readonly kind: 'recommended' | 'trade-off' | 'rejected';
 }
 
 /** A problem in the configuration that a run has demonstrated, and its fix. */
@@ -142,12 +156,17 @@ export interface Finding {
    * only at half the speeds, at which its proof was run.
    */
   readonly marginal?: 'faster' | 'slower';
+  /** Set on the finding to deal with first. `helps`: a fault of the table that does less harm with its fix. */
+  readonly first?: { readonly helps?: string };
   /** What to do manually when `mend` is `null`. */
   readonly advice?: string;
   /** The fix, or `null` if no change to these files is known to fix the problem. */
   readonly mend: {
     /** The change, in words. */
     readonly change: string;
+    /** The same as an instruction. Absent in reports from earlier versions, as is `decision`. */
+    readonly instruction?: string;
+    readonly decision?: FixDecision;
     /** The changed lines. */
     readonly edits: readonly Edit[];
     /** Whether the proof, repeated on the fixed files, never shows the problem and loses no more data. */
@@ -157,9 +176,9 @@ export interface Finding {
     readonly diff?: string;
     /** What the fix gives up or uses. */
     readonly cost?: string;
-    /** What the fix makes worse: in the run of its proof, and with the option `finding` in the whole table. */
+    /** What the fix makes worse: in the run of its proof, and in the whole table if that was `compared`. */
     readonly worse?: readonly Statement[];
-    /** With the option `finding`: the number of faults that were run again with the fix. */
+    /** The number of faults that were run again with the fix: for the first finding, and that of the option `finding`. */
     readonly compared?: number;
     /** Problems that arise only from this fix. */
     readonly folded?: readonly FoldedFinding[];

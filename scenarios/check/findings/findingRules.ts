@@ -1,6 +1,6 @@
 /** All rules, and what becomes of a suspicion once it has been run. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { describeFix } from '../../../sim/importers/fix/fix.ts';
+import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import type { CaseOutcome } from '../caseRun.ts';
@@ -65,7 +65,7 @@ export const suspectsOf = (topology: Topology, isCache: boolean = false): readon
     return [
       {
         id,
-        severity,
+        severity: suspicion.severity ?? severity,
         isAdvisory: isAdvisory(id, topology),
         isAboutLoss: rule.isAboutLoss === true,
         suspicion,
@@ -110,7 +110,7 @@ export const findingOf = (suspect: Suspect, outcomes: readonly VariedOutcome[]):
   const bad = badRuns(suspect, outcomes);
   const [first] = bad;
   if (first === undefined) return null;
-  const advice = suspicion.advice ?? (suspicion.mend === null ? null : describeFix(suspicion.mend));
+  const advice = suspicion.advice ?? (suspicion.mend === null ? null : instructionOfFixes([suspicion.mend]));
   const evidence = shownBy(suspect, first);
   return {
     id,

@@ -2,7 +2,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Statement } from '../../../sim/outcome/outcome.ts';
 import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
-import { type Finding, type Rollout, type FindingSeverity } from './finding.ts';
+import { type Finding, type Rollout, type FindingSeverity, type FixDecision } from './finding.ts';
 
 /** Paragraphs, followed by numbered steps. */
 export interface FixWords {
@@ -16,6 +16,10 @@ export const wordsIn =
   (english: string): Wording =>
     Object.hasOwn(phrases, english) ? (phrases[english] as Phrase) : english;
 
+/** Whether a fix is recommended or a trade-off. Earlier releases stored no decision. */
+export const isUsable = (mend: Finding['mend']): mend is NonNullable<Finding['mend']> =>
+  mend !== null && mend.verified && mend.decision?.kind !== 'rejected';
+
 export const fixWords = (finding: Finding): FixWords => {
   const { paragraphs, steps } = remedyWords(finding);
   const margins = {
@@ -28,6 +32,12 @@ export const fixWords = (finding: Finding): FixWords => {
   };
 };
 
+const DECIDED: Readonly<Record<FixDecision['kind'], (reason: Phrase) => Said>> = {
+  recommended: (reason) => said`Recommended: ${reason}.`,
+  'trade-off': (reason) => said`A trade-off: ${reason}.`,
+  rejected: (reason) => said`Rejected: ${reason}.`,
+};
+
 const remedyWords = ({ mend, advice, phrases = {} }: Finding): FixWords => {
   const words = wordsIn(phrases);
   const only = (paragraph: Said): FixWords => ({ paragraphs: [paragraph], steps: [] });
@@ -37,25 +47,28 @@ const remedyWords = ({ mend, advice, phrases = {} }: Finding): FixWords => {
         ? said`Fix: none verified for these files`
         : said`Fix: none verified for these files. Suggestion: ${words(advice)}`,
     );
-  const { change, evidence, cost, folded = [], rollout, worse = [], compared } = mend;
+  const { change, evidence, cost, folded = [], rollout, worse = [] } = mend;
   if (!mend.verified) {
     const attempt = said`Attempted fix (not effective): ${words(change)}. Result: ${words(evidence)}`;
     return { paragraphs: [attempt, ...worseWords(worse)], steps: [] };
   }
-  const applying =
-    rollout === undefined
+  const decided = mend.decision === undefined ? [] : [DECIDED[mend.decision.kind](mend.decision.phrase)];
+  const applying = !isUsable(mend)
+    ? { paragraphs: [], steps: [] }
+    : rollout === undefined
       ? only(said`Rollout: not simulated, so deploying this fix may lose data.`)
       : rolloutWords(rollout);
   return {
     paragraphs: [
       said`Fix: ${words(change)}. Result: ${words(evidence)}`,
+      ...decided,
       ...folded.map(({ id, says, isFixed, advice: more }) => {
         if (isFixed) return said`Included, because the fix would otherwise cause ${id}: ${words(says)}`;
         const remains = said`This fix brings up ${id}: ${words(says)}`;
         return more === undefined ? remains : said`${remains}. Suggestion: ${words(more)}`;
       }),
       ...(cost === undefined ? [] : [said`Cost: ${words(cost)}`]),
-      ...worseWords(worse, compared),
+      ...worseWords(worse.length > 1 || mend.decision === undefined ? worse : []),
       ...applying.paragraphs,
     ],
     steps: applying.steps,
@@ -68,30 +81,44 @@ export const worseWords = (worse: readonly Statement[], compared?: number): read
     ? [said`Worse: nothing, in ${compared} {0|fault|faults} with the change.`]
     : worse.map(({ phrase }) => said`Worse: this change ${phrase}.`);
 
-/** The fix in one line, with a warning unless it can be deployed directly. */
-export const briefFixWords = ({ mend, advice, phrases = {} }: Finding): Said => {
+/** What to do: the fix, or what is suggested if there is none that can be used. */
+export const instructionWords = ({ mend, advice, phrases = {} }: Finding): Wording => {
   const words = wordsIn(phrases);
-  if (mend?.verified !== true)
-    return advice === undefined
-      ? said`Fix: none verified for these files`
-      : said`Suggestion, not verified: ${words(advice)}`;
-  const fix = said`Fix: ${words(mend.change)}.`;
-  const warning = rolloutWarning(mend.rollout);
-  return [...(warning === null ? [] : [warning]), ...worseWords(mend.worse ?? [])].reduce(
-    (all, one) => said`${all} ${one}`,
-    fix,
-  );
+  if (mend === null || !mend.verified)
+    return advice === undefined ? said`none is known for these files` : words(advice);
+  const instruction = words(mend.instruction ?? mend.change);
+  const before = mend.folded?.find(({ isFixed }) => !isFixed)?.advice;
+  return mend.decision?.kind === 'rejected' && before !== undefined
+    ? said`${words(before)}, then ${instruction}`
+    : instruction;
+};
+
+/** The decision in brackets. Null for a fix that is simply recommended. */
+export const decisionWords = (mend: Finding['mend']): Said | null => {
+  if (mend === null) return said`(not simulated)`;
+  const { kind = mend.verified ? 'recommended' : 'rejected', phrase = mend.evidence } = mend.decision ?? {};
+  if (kind === 'recommended') return null;
+  return kind === 'trade-off' ? said`(a trade-off: ${phrase})` : said`(the fix alone is rejected, because ${phrase})`;
+};
+
+/** The fix in one line, with its decision, and a caution unless it can be deployed directly. */
+export const briefFixWords = (finding: Finding): Said => {
+  const { mend } = finding;
+  const [instruction, decision] = [instructionWords(finding), decisionWords(mend)];
+  const whole = decision === null ? instruction : said`${instruction} ${decision}`;
+  if (!isUsable(mend)) return said`Suggestion: ${whole}.`;
+  const caution = cautionWords(mend.rollout);
+  return caution === null ? said`Fix: ${whole}.` : said`Fix: ${whole}. CAUTION: ${caution}`;
 };
 
 /** Null if the change can be deployed directly. */
-const rolloutWarning = (rollout: Rollout | undefined): Said | null => {
+export const cautionWords = (rollout: Rollout | undefined): Said | null => {
   if (rollout?.safety === 'direct') return null;
   if (rollout === undefined || (rollout.isSimulated === false && rollout.hazard === null))
-    return said`Rollout: not simulated, so deploying this fix may lose data.`;
+    return said`the rollout was not simulated, so deploying it may lose data.`;
   const { safety, hazard, phrases } = rollout;
-  if (hazard === null && safety === 'steps') return said`DO NOT DEPLOY DIRECTLY: it needs steps first.`;
-  const harm = wordsIn(phrases)(hazard ?? rollout.evidence);
-  return safety === 'steps' ? said`DO NOT DEPLOY DIRECTLY, or ${harm}.` : said`NEEDS A MIGRATION, or ${harm}.`;
+  if (hazard === null && safety === 'steps') return said`its rollout has steps that come before the deployment.`;
+  return said`a plain deployment replaces the servers, and ${wordsIn(phrases)(hazard ?? rollout.evidence)}. Follow the rollout instead.`;
 };
 
 export const rolloutWords = (rollout: Rollout): FixWords => {

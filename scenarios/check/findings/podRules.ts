@@ -7,8 +7,18 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
 import { FAULT_MS, replacedWithinMs, wholeScenario, withinOf } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
-import { isDown, originsOf, planProof, primaryOf, sentinelsOf, showsOutage, showsSwitches } from './proofs.ts';
-import { downAfterMsOf } from '../../../sim/topology/topology.ts';
+import {
+  isDown,
+  originsOf,
+  planProof,
+  primaryOf,
+  sentinelsOf,
+  showsOutage,
+  showsSwitches,
+  caseProof,
+  runningNodesOf,
+} from './proofs.ts';
+import { downAfterMsOf, hostOf } from '../../../sim/topology/topology.ts';
 
 /** So many pods come and go. */
 const ADDED = 2;
@@ -194,7 +204,31 @@ const probeEndsSlowNodes: FindingRule = {
   },
 };
 
+/** Replicas on the primary's node are no help when that node fails. */
+const podsPinned: FindingRule = {
+  id: 'pods-pinned-to-one-node',
+  severity: 'high',
+  meaning: '`nodeSelector`, `nodeName` or a node affinity puts all data pods on one node, whose loss ends the service.',
+  fix: 'Manually: select a group of nodes, and require a separate node for each pod.',
+  suspect: (topology) => {
+    const nodes = runningNodesOf(topology);
+    const [host, other] = new Set(nodes.map((node) => hostOf(topology, node)));
+    const isPinned = topology.machines.some((machine) => machine.host === host && machine.pod?.isPinned === true);
+    if (nodes.length < 2 || other !== undefined || !isPinned) return null;
+    return {
+      says: said`all ${nodes.length} pods can run only on ${host ?? ''}, so its loss ends the service`,
+      where: originsOf(nodes),
+      proof: caseProof(`${host}/power`),
+      isBad: isDown,
+      shows: showsOutage,
+      mend: null,
+      advice: said`remove the nodeSelector, nodeName or affinity that names ${host ?? ''}, and require a separate node for each pod`,
+    };
+  },
+};
+
 export const POD_RULES: readonly FindingRule[] = [
+  podsPinned,
   podsMayShareNode,
   budgetTooWide,
   probeEndsSlowNodes,

@@ -3,6 +3,7 @@ import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import { dataNodeAt } from '../../../sim/importers/services.ts';
+import { inWords } from '../../../sim/text/phrase.ts';
 import { type ProcessSpec, type Topology, directiveOf, hostOf } from '../../../sim/topology/topology.ts';
 import { described, extentPhrase } from '../../../sim/text/wording.ts';
 import { at } from '../../authoring/plan.ts';
@@ -47,7 +48,7 @@ export const planProof =
       name,
       scenario: {
         ...scenario,
-        name: `${topology.name}: ${name}`,
+        name: `${topology.name}: ${inWords(name)}`,
         plan: entries(topology).map((entry) => ({ when: at(FAULT_MS), ...entry })),
       },
     };

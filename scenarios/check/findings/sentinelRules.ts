@@ -242,7 +242,7 @@ const noSentinels: FindingRule = {
     const primary = primaryOf(topology);
     if (primary === null || replicasOf(topology).length === 0 || sentinelsOf(topology).length > 0) return null;
     return {
-      says: said`there are replicas but no sentinels: if the primary fails, a replica must be promoted manually`,
+      says: said`there are no sentinels, so nothing promotes a replica if the primary fails`,
       where: originsOf([primary]),
       isBad: isDown,
       shows: showsOutage,

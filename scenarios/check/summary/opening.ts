@@ -1,5 +1,5 @@
 /**
- * The first lines of every report of a check: the verdict, what was read, the worst loss, the worst downtime, the first
+ * The first lines of every report of a check: the outcome, what was read, the worst loss, the worst downtime, the first
  * thing to change, and what limits the result.
  *
  * Always holds: there are at most six, and each restates a row, a finding or the scope.
@@ -11,10 +11,13 @@ import { type Phrase, type Wording, allOf } from '../../../sim/text/phrase.ts';
 import { amountText, chartPhrases, duration, extentPhrase, listed } from '../../../sim/text/wording.ts';
 import { type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
-import { wordsIn } from '../findings/fixWords.ts';
+import { instructionWords, isUsable } from '../findings/fixWords.ts';
 import { clusterPrimariesOf, isSpare } from '../findings/proofs.ts';
 import { assuming } from '../variants.ts';
-import { type CheckReport, type CheckRow, isSurvived, runsIn } from '../table.ts';
+import { type CheckReport, type CheckRow, isSurvived } from '../table.ts';
+import { HARM, harmOf, isUnmeasured } from './harms.ts';
+import { headlineOf } from './headline.ts';
+import { faultClause, outageWords, mayBeSupervised } from './rowWords.ts';
 
 export type OpeningLine = SummaryLine<'verdict' | 'read' | 'loss' | 'downtime' | 'change' | 'limits'>;
 
@@ -24,10 +27,8 @@ export interface OpeningFacts {
   readonly findings: readonly Finding[];
   /** What decides the exit status. Absent if nothing was asked that could fail, and nothing failed. */
   readonly decision?: { readonly ok: boolean; readonly why: Wording } | undefined;
-  /** The findings that should not be proposed, because they are accepted. */
-  readonly accepted?: readonly string[];
-  /** The reader has no command line. */
-  readonly isInPage?: boolean;
+  /** Whether findings were looked for. Default: if there are any. */
+  readonly wasSearched?: boolean;
   /** What to say if no finding proposes a change. */
   readonly otherwise?: Said | undefined;
 }
@@ -42,7 +43,7 @@ export const openingOf = (facts: OpeningFacts): readonly OpeningLine[] => {
   const { report } = facts;
   const [unserved] = report.unserved === undefined ? [] : report.outcome.summary;
   if (unserved !== undefined) return [{ ...unserved, topic: 'verdict' }, readLine(facts), ...limitLines(report)];
-  const harms = report.faults.length === 0 ? [] : [lossLine(facts), downtimeLine(report)];
+  const harms = report.faults.length === 0 ? [] : [lossLine(facts), downtimeLine(facts)];
   return [
     verdictLine(facts),
     readLine(facts),
@@ -52,40 +53,22 @@ export const openingOf = (facts: OpeningFacts): readonly OpeningLine[] => {
   ];
 };
 
-const isUnknown = ({ outcome: { data, downtime } }: CheckRow): boolean => !data.measured || !downtime.measured;
-
-const staysDown = (row: CheckRow): boolean =>
-  !isSurvived(row) && (row.outcome.downtime.measured || row.availability === 'when repaired');
-
-const verdictLine = ({ report: { faults, isCache, outcome }, decision }: OpeningFacts): OpeningLine => {
-  const isIncomplete = outcome.coverage.notRun.length > 0;
-  const count = (holds: (row: CheckRow) => boolean): number => faults.filter(holds).length;
-  const losing = isCache === true ? 0 : count(({ verdict }) => verdict === 'loses data');
-  const [down, unknown] = [count(staysDown), count(isUnknown)];
-  const both = isCache === true ? 0 : count((fault) => fault.verdict === 'loses data' && staysDown(fault));
-  const parts = [
-    ...(losing === 0 ? [] : [said`${losing} {0|loses|lose} data`]),
-    ...(down === 0
-      ? []
-      : [
-          both === 0
-            ? said`${down} {0|needs|need} manual recovery`
-            : said`${down} {0|needs|need} manual recovery (${both} of both kinds)`,
-        ]),
-    ...(unknown === 0 ? [] : [said`${unknown} {0|was|were} not measured`]),
-  ];
-  const harmless = isCache === true ? said`none needs manual recovery` : said`none loses data or needs manual recovery`;
-  const counted = said`${faults.length} {0|fault|faults} (${runsIn(faults)} {1|run|runs})`;
-  const result =
-    faults.length === 0
-      ? said`no fault was run`
-      : said`of ${counted}, ${parts.length === 0 ? harmless : allOf(parts, 'list')}`;
-  const tone = losing + down > 0 ? 'bad' : unknown > 0 || isIncomplete || faults.length === 0 ? 'warning' : 'good';
-  if (decision === undefined)
-    return line('verdict', tone, isIncomplete ? said`Verdict so far: ${result}.` : said`Verdict: ${result}.`);
+const verdictLine = ({ report, topology, decision }: OpeningFacts): OpeningLine => {
+  const { faults, outcome } = report;
+  const worst = Math.max(HARM.none, ...faults.map((row) => harmOf(row, report)));
+  const loses = report.isCache !== true && faults.some(({ verdict }) => verdict === 'loses data');
+  const isOpen = faults.length === 0 || outcome.coverage.notRun.length > 0 || faults.some(isUnmeasured);
+  const tone =
+    worst > HARM.outage || !faults.every(isSurvived)
+      ? 'bad'
+      : isOpen || loses || worst > HARM.small
+        ? 'warning'
+        : 'good';
+  const headline = headlineOf(report, topology);
+  if (decision === undefined) return line('verdict', tone, headline);
   return decision.ok
-    ? line('verdict', tone === 'good' ? tone : 'warning', said`PASSED: ${decision.why}; ${result}.`)
-    : line('verdict', 'bad', said`FAILED: ${decision.why}; ${result}.`);
+    ? line('verdict', tone === 'good' ? tone : 'warning', said`PASSED: ${decision.why}. ${headline}`)
+    : line('verdict', 'bad', said`FAILED: ${decision.why}. ${headline}`);
 };
 
 const readLine = ({ topology, report }: OpeningFacts): OpeningLine => {
@@ -102,11 +85,18 @@ const readLine = ({ topology, report }: OpeningFacts): OpeningLine => {
     topology.cluster === undefined
       ? said`${primaries} {0|primary|primaries}`
       : said`a cluster of ${primaries} {0|primary|primaries}`,
-    said`${replicas} {0|replica|replicas}`,
-    ...(topology.cluster === undefined ? [said`${sentinels} {0|sentinel|sentinels}`] : []),
+    replicas === 0 ? said`no replica` : said`${replicas} {0|replica|replicas}`,
+    ...(topology.cluster === undefined
+      ? [sentinels === 0 ? said`no sentinel` : said`${sentinels} {0|sentinel|sentinels}`]
+      : []),
     ...(proxies === 0 ? [] : [said`${proxies} {0|proxy|proxies}`]),
   ];
-  const software = allOf([...scope.versions, ...chartPhrases(scope)], 'list');
+  const substituted = scope.hasBinaries === true ? [] : (topology.substitutedImages ?? []);
+  const versions = [
+    ...substituted.map(({ image, version }) => said`${image}, simulated as ${version}`),
+    ...scope.versions.filter((name) => substituted.every(({ version }) => version !== name)),
+  ];
+  const software = allOf([...versions, ...chartPhrases(scope)], 'list');
   const data = scope.size === undefined ? said`a tiny dataset` : said`${amountText(scope.size.data)} of data`;
   const more = (report.files ?? 1) - 1;
   const name = more === 0 ? report.topology : said`${report.topology} and ${more} more {1|file|files}`;
@@ -119,10 +109,18 @@ const because = (harm: Said, cause: Statement | undefined): Said =>
 /** A fault that was run has the causes of its twins. */
 const ownRows = ({ faults }: CheckReport): readonly CheckRow[] => faults.filter(({ sameAs }) => sameAs === undefined);
 
-const withUnknown = (known: Wording | null, rows: readonly CheckRow[], of: 'data' | 'downtime'): Wording => {
+const withUnknown = (
+  known: Wording | null,
+  { faults: rows, outcome }: CheckReport,
+  of: 'data' | 'downtime',
+): Wording => {
+  const { notRun, partlyRun, only } = outcome.coverage;
+  const open = [...notRun, ...partlyRun];
+  if (open.length > 0)
+    return known === null ? said`not known, because time ran out before ${listed(open, 2)}` : said`so far ${known}`;
   const unknown = rows.flatMap(({ cell, outcome: { [of]: value } }) => (value.measured ? [] : [{ cell, ...value }]));
   const [first] = unknown;
-  if (first === undefined) return known ?? said`none`;
+  if (first === undefined) return known ?? (only === null ? said`none` : said`none in the selected faults`);
   const names = listed(
     unknown.map(({ cell }) => cell),
     1,
@@ -148,14 +146,14 @@ const lossLine = ({ report, findings }: OpeningFacts): OpeningLine => {
         ? harm?.losesData === true
         : harm?.losesAll === true && !['shard', 'dataset'].includes(worst.loss.extent)),
   );
-  const inTable = withUnknown(told ?? null, report.faults, 'data');
+  const inTable = withUnknown(told ?? null, report, 'data');
   const all =
     beyond === undefined
       ? inTable
       : beyond.harm?.losesAll === true
         ? said`${inTable}; beyond the table, everything (${beyond.id})`
         : said`${inTable}; beyond the table, some writes (${beyond.id})`;
-  const isKnown = report.faults.every(({ outcome }) => outcome.data.measured);
+  const isKnown = report.outcome.data.measured;
   if (report.isCache === true) return line('loss', 'neutral', said`Worst loss (declared a cache): ${all}.`);
   return line(
     'loss',
@@ -180,53 +178,73 @@ const lossAfter = ({ cell, race, outcome: { data } }: CheckRow, extent: Phrase):
   return assuming(said`${extent}, after ${cell}`, race?.variant);
 };
 
-const downtimeLine = (report: CheckReport): OpeningLine => {
+const downtimeLine = ({ report, topology }: OpeningFacts): OpeningLine => {
   const worstIn = (rows: readonly CheckRow[]): CheckRow | undefined =>
     worstOf(
       rows.filter(({ outcome }) => outcome.downtime.measured && outcome.downtime.value.recovery !== 'uninterrupted'),
       ({ outcome }) => downtimeSeverity(outcome.downtime),
     );
-  const lengthOf = ({ cell, race, outcome: { downtime, application } }: CheckRow): Said => {
+  const lengthOf = (row: CheckRow): Said => {
+    const { cell, race } = row;
+    const { downtime, application } = row.outcome;
     const harm =
       downtime.measured && 'totalMs' in downtime.value
         ? said`${duration(downtime.value.totalMs)}, after ${cell}`
         : downtime.measured && downtime.value.recovery === 'never'
-          ? said`permanent, after ${cell}`
+          ? mayBeSupervised(row, topology)
+            ? said`${outageWords(row, topology) ?? ''}, after ${cell}, assuming that nothing restarts it`
+            : said`${outageWords(row, topology) ?? ''}, after ${cell}`
           : said`as long as ${cell} lasts (over ${duration(report.withinMs)})`;
     return assuming(application === null ? harm : said`${harm}, for ${application}`, race?.downtimeVariant);
   };
   const worst = worstIn(ownRows(report));
-  const cause = worst?.outcome.downtimeCause;
-  const told = worst && (cause === undefined ? because(lengthOf(worst), undefined) : lengthOf(worst));
-  const isKnown = report.faults.every(({ outcome }) => outcome.downtime.measured);
+  const isAssumed = worst !== undefined && mayBeSupervised(worst, topology);
+  const cause = isAssumed ? undefined : worst?.outcome.downtimeCause;
+  const told = worst && (cause === undefined && !isAssumed ? because(lengthOf(worst), undefined) : lengthOf(worst));
+  const isKnown = report.outcome.downtime.measured;
   const tone = worst !== undefined && !isSurvived(worst) ? 'bad' : worst === undefined && isKnown ? 'good' : 'warning';
-  const sentence = said`Worst downtime: ${withUnknown(told ?? null, report.faults, 'downtime')}.`;
+  const sentence = said`Worst downtime: ${withUnknown(told ?? null, report, 'downtime')}.`;
   return line('downtime', tone, cause === undefined ? sentence : said`${sentence} ${cause.phrase}`);
 };
 
 const changeLines = ({
   report,
   findings,
-  accepted = [],
   otherwise,
-  isInPage,
+  wasSearched = findings.length > 0,
 }: OpeningFacts): readonly OpeningLine[] => {
-  const first = findings.find(
-    ({ id, isAdvisory, afterMends }) => isAdvisory !== true && afterMends !== true && !accepted.includes(id),
+  // Earlier releases stored no decisions, and proposed the most severe finding.
+  const isOlder = findings.some(({ mend }) => mend !== null && mend.decision === undefined);
+  const first = findings.find((one) =>
+    isOlder ? one.isAdvisory !== true && one.afterMends !== true : one.first !== undefined,
   );
-  if (first === undefined)
-    return otherwise === undefined || report.outcome.coverage.unfinishedFindings.length > 0
-      ? []
-      : [line('change', 'neutral', said`Change first: ${otherwise}.`)];
-  const { id, mend, advice, says, phrases = {} } = first;
-  const words = wordsIn(phrases);
+  if (first !== undefined) return [line('change', 'neutral', changeOf(first, report))];
+  const { unfinishedFindings, notRun } = report.outcome.coverage;
+  if (!wasSearched || unfinishedFindings.length + notRun.length > 0) return [];
+  if (otherwise !== undefined) return [line('change', 'neutral', said`Change first: ${otherwise}.`)];
+  const isSound = report.faults.every((row) => harmOf(row, report) <= HARM.outage && !isUnmeasured(row));
+  if (!isSound || report.outcome.coverage.only !== null)
+    return [line('change', 'neutral', said`No finding proposes a change.`)];
+  return findings.some(({ id }) => id === 'single-node')
+    ? [line('change', 'good', said`Nothing to change, unless Redis must keep serving while this one server is down.`)]
+    : [line('change', 'good', said`Nothing to change.`)];
+};
+
+const changeOf = (finding: Finding, { faults }: CheckReport): Said => {
+  const { id, mend, first } = finding;
+  const instruction = instructionWords(finding);
+  const { kind, phrase = '' } = mend?.decision ?? {};
+  const row = faults.find(({ cell }) => cell === first?.helps);
   const change =
-    mend?.verified !== true
-      ? said`${words(advice ?? says)} (${id}; no fix was verified, and deploying one untested can lose data)`
-      : mend.rollout?.safety === 'direct'
-        ? said`${words(mend.change)} (${id})`
-        : said`${words(mend.change)}, but do not deploy it directly (${isInPage === true ? id : `--finding ${id}`})`;
-  return [line('change', 'neutral', said`Change first: ${change}.`)];
+    kind === 'trade-off'
+      ? said`Change first: ${instruction} [${id}], but ${phrase}.`
+      : isUsable(mend)
+        ? said`Change first: ${instruction} [${id}].`
+        : said`Change first: ${instruction} [${id}], which was not simulated.`;
+  if (kind === 'rejected') return said`${change} The fix alone is rejected, because ${phrase}.`;
+  const sentence = row === undefined ? change : said`${change} It helps if ${faultClause(row)}.`;
+  if (!isUsable(mend) || mend.rollout?.safety === 'direct') return sentence;
+  return said`${sentence} Do not deploy it directly.`;
 };
 
 const limitLines = ({ outcome: { coverage, scope } }: CheckReport): readonly OpeningLine[] => {

@@ -102,7 +102,13 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const baseline = options.baseline === null ? null : readBaseline(options.baseline, topology);
   const page = options.html === null ? null : readSinglePage();
   const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), own });
-  const asked = { ...loading, ...options.asked, apps: placesOf(apps), inherited: inheritedNames(flags) };
+  const asked = {
+    ...loading,
+    ...options.asked,
+    apps: placesOf(apps),
+    inherited: inheritedNames(flags),
+    acceptedFindings: (config?.values.accept?.findings ?? []).map(({ id }) => id),
+  };
   const result = await checkDeployment(
     files,
     { ...asked, runner: runs.runner, onProgress: showRows(options) },
@@ -115,8 +121,12 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   }));
   const gate = judgeCheck(result, asked, { failOn: options.failOn, acceptances, baseline });
   const { report, findings, fixed } = result;
+  const locator = new Locator(files, read);
   const printed: Printed = {
     ...result,
+    again,
+    isGated: asked.require !== undefined || gate.failOn !== null || gate.comparison !== null || !gate.ok,
+    locate: ({ id, where }) => where.map((origin) => locator.locate(origin, id)),
     opening: gateOpening(result, gate, asked.require),
     written: targets === null ? NOTHING_WRITTEN : writeFixed(deployment, result, targets),
     show: (cell) => `${again} --show '${report.faults.filter((row) => row.cell === cell).map(shownNameOf)[0] ?? cell}'`,
@@ -129,7 +139,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
         opening: printed.opening,
       }),
     );
-  const sources = { locator: new Locator(files, read), config, root: repositoryRoot() };
+  const sources = { locator, config, root: repositoryRoot() };
   const annotations = writeReports(printed, gate, sources, options, outputs);
   print(printed, gate, options, annotations);
   return outputs.finish(gate.ok ? 0 : 1);

@@ -1,18 +1,20 @@
 /** What `faultline check` prints: the opening, a row for each fault, the findings, and the rows that fixes changed. */
+import type { Finding } from '../../check/findings/finding.ts';
+import type { Location } from '../ci/locations.ts';
 import { binaryNote } from '../output/runTables.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type CheckTopic, summaryTexts } from '../../check/summary/checkOutcome.ts';
 import type { OpeningLine } from '../../check/summary/opening.ts';
-import { unmodelledPhrases } from '../../../sim/text/wording.ts';
-import { byDowntime, shownVerdict, byHarm } from '../../check/rowLabels.ts';
+import { shownVerdict, byHarm } from '../../check/rowLabels.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Style, fitted, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import { countsText, faultsText } from './faultsText.ts';
-import { briefFindingsText, findingText, findingsText } from './findingsText.ts';
+import { findingText, findingsText } from './findingsText.ts';
 import type { Written } from './fixedFiles.ts';
 import { fixedText } from './fixedText.ts';
 import type { CheckResults } from '../output/jsonDocuments.ts';
+import { shortReport } from './shortReport.ts';
 
 export interface Printed extends DeploymentCheck {
   readonly opening: readonly OpeningLine[];
@@ -20,6 +22,12 @@ export interface Printed extends DeploymentCheck {
   readonly written: Written;
   /** The command that shows one run of a fault, without its seed. */
   readonly show: (cell: string) => string;
+  /** The command that checks the same deployment. */
+  readonly again: string;
+  /** Whether anything was asked that decides the exit status, or the check has failed. */
+  readonly isGated: boolean;
+  /** The lines that a finding is about. */
+  readonly locate: (finding: Finding) => readonly Location[];
 }
 
 /** How much is printed. `finding`: the ID of the only finding to show. */
@@ -79,21 +87,12 @@ const partsOf = (style: Style, result: Printed, detail: Detail): readonly string
     case 'quiet':
       return [summaryText(style, report, (topic) => unserved !== undefined || QUALIFYING.includes(topic)), lastLines];
     case 'brief':
-      return [
-        opening,
-        ...faultsText(style, report, false),
-        [
-          summaryText(style, report, (topic) => BEYOND_TABLE.includes(topic)),
-          briefWarnings(style, report),
-          notRunText(style, report),
-        ]
-          .filter((part) => part !== '')
-          .join('\n'),
-        findings.length === 0 ? '' : briefFindingsText(style, findings),
+      return shortReport(style, result, [
+        summaryText(style, report, (topic) => BEYOND_TABLE.includes(topic)),
+        notRunText(style, report),
         reasons.join('\n'),
         fixedText(style, result),
-        moreText(style, result),
-      ];
+      ]);
     case 'verbose':
       return [
         opening,
@@ -132,33 +131,6 @@ const oneFinding = (style: Style, { findings, report }: Printed, id: string): st
   const others = findings.map((one) => one.id).join(', ');
   const none = say`The check of ${report.topology} has no finding ${id}.`;
   return others === '' ? none : `${none} ${say`Its findings: ${others}`}`;
-};
-
-/** Warnings beyond this number are only counted, unless they are omissions. */
-const WARNINGS_MAX = 3;
-
-const briefWarnings = (style: Style, { warnings, outcome: { scope }, phrases = {} }: CheckReport): string => {
-  const omissions = scope.omissions.map(({ text }) => text);
-  const others = warnings.filter((warning) => !omissions.includes(warning));
-  const lines = [
-    ...[...new Set([...omissions, ...others.slice(0, WARNINGS_MAX)])].map((text) => inTheirWords(text, phrases)),
-    ...unmodelledPhrases(scope).map((phrase) => worded(phrase)),
-    ...(others.length > WARNINGS_MAX ? [say`and ${others.length - WARNINGS_MAX} more, which --verbose lists`] : []),
-  ];
-  return lines.map((line) => fitted(style, `! ${line}`, 2)).join('\n');
-};
-
-const moreText = (style: Style, { report: { faults, isCache }, findings, show }: Printed): string => {
-  const [row] = faults.filter(({ sameAs }) => sameAs === undefined).sort(isCache === true ? byDowntime : byHarm);
-  if (row === undefined) return '';
-  return [
-    ...(shownVerdict(row) === 'serves on' ? [] : [say`Worst run: ${`${show(row.cell)} --seed ${row.seed}`}`]),
-    style.colours.dim(
-      findings.length === 0
-        ? say`Add --verbose for the assumptions and all details.`
-        : say`Add --finding ID for a fix's diff and rollout, or --verbose for all details.`,
-    ),
-  ].join('\n');
 };
 
 const assumptions = (style: Style, { warnings, notes, phrases = {}, outcome }: CheckReport): string =>
@@ -202,7 +174,7 @@ const reasonLines = (style: Style, { report: { faults }, required }: Printed): r
 
 /** The commands that show the worst of each verdict. */
 const worst = (style: Style, rows: readonly CheckRow[], show: (cell: string) => string): string => {
-  const shown = (['loses data', 'needs a hand', 'not measured'] as const).flatMap((verdict) =>
+  const shown = (['loses data', 'needs a hand', 'down meanwhile', 'not measured'] as const).flatMap((verdict) =>
     rows
       .filter((row) => shownVerdict(row) === verdict && row.sameAs === undefined)
       .sort(byHarm)

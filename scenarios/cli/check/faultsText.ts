@@ -25,6 +25,7 @@ export const verdictText = (colours: Colours, row: Pick<CheckRow, 'verdict' | 'o
     'serves on': colours.green,
     recovers: colours.cyan,
     'not measured': colours.yellow,
+    'down meanwhile': colours.yellow,
     'needs a hand': colours.yellow,
     'loses data': colours.red,
   };
@@ -38,7 +39,9 @@ export const downtimeText = ({ outcome }: Pick<CheckRow, 'outcome'>): string => 
 export const countsText = (rows: readonly CheckRow[]): string =>
   `${plural(rows.length, 'fault')}: ${SHOWN_VERDICTS.flatMap((verdict) => {
     const count = rows.filter((row) => shownVerdict(row) === verdict).length;
-    return count === 0 && verdict === 'not measured' ? [] : [`${worded(verdictLabel(verdict))} ${count}`];
+    return count === 0 && (verdict === 'not measured' || verdict === 'down meanwhile')
+      ? []
+      : [`${worded(verdictLabel(verdict))} ${count}`];
   }).join(', ')}`;
 
 /** The tables of single faults and of pairs. Without `hasLegend`, only their signs are explained. */
@@ -175,7 +178,7 @@ const legend = (style: Style, { faults }: CheckReport): string =>
         say`available: no write got an error reply, and writes never failed for more than a second.`,
         ...signs(faults),
         ...(faults.some(({ outcome: { downtime } }) => downtime.measured && downtime.value.recovery === 'afterRepair')
-          ? [say`outlasts fault: writes recovered only after the fault had ended.`]
+          ? [say`while it lasts: writes recovered by themselves, but only after the fault had ended.`]
           : []),
         ...(faults.every(({ app }) => app === undefined)
           ? []

@@ -1,28 +1,19 @@
 /** Findings in the terminal: each with its severity, its evidence, and its fix as a diff. */
-import { listed } from '../../../sim/text/wording.ts';
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
-import { type FixWords, briefFixWords, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
+import { type FixWords, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
-import { type Colours, type Style, fitted, wrap } from '../../node/io/tables.ts';
+import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 
 export const findingsText = (style: Style, findings: readonly Finding[]): string =>
   `${style.colours.bold(say`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding)).join('\n\n')}`;
 
-/** Three lines for each. */
-export const briefFindingsText = (style: Style, findings: readonly Finding[]): string =>
-  [
-    style.colours.bold(say`Findings (each reproduced in a run)`),
-    ...findings.flatMap((finding) => {
-      const { where, says, phrases = {} } = finding;
-      const narrower = { ...style, width: style.width - 2 };
-      return [
-        `${titleText(style, finding)}  ${style.colours.dim(worded(listed(where, 1)))}`,
-        ...[inTheirWords(says, phrases), worded(briefFixWords(finding))].map((line) =>
-          fitted(narrower, line, 2).replace(/^/gm, '    '),
-        ),
-      ];
-    }),
-  ].join('\n');
+/** Why `--fix` does not write some fixes. */
+export const rejectedLines = (findings: readonly Finding[]): readonly string[] =>
+  findings.flatMap(({ id, mend }) =>
+    mend?.decision?.kind === 'rejected'
+      ? [say`The fix for ${id} is rejected, because ${worded(mend.decision.phrase)}`]
+      : [],
+  );
 
 const titleText = ({ colours }: Style, { id, severity, isAdvisory }: Finding): string =>
   `  ${colours.bold(id)}${severity === undefined ? '' : `  ${severityText(colours, severity)}`}${isAdvisory === true ? `  ${say`(advisory: fails no check)`}` : ''}`;
@@ -54,7 +45,7 @@ export const fixText = (style: Style, { paragraphs, steps }: FixWords, columns: 
 const indented = (style: Style, text: string, columns: number, hanging = 2): string =>
   wrap({ ...style, width: style.width - columns + 2 }, text, hanging).replace(/^/gm, ' '.repeat(columns));
 
-const severityText = ({ red, yellow, dim }: Colours, severity: FindingSeverity): string =>
+export const severityText = ({ red, yellow, dim }: Colours, severity: FindingSeverity): string =>
   ({ critical: red, high: red, medium: yellow, low: dim })[severity](worded(severityLabel(severity)));
 
 const diffLine = ({ red, green, dim }: Colours, line: string): string => {

@@ -6,13 +6,13 @@ import { said } from '../../../engine/core/said.ts';
 import { type ChangedFile, unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
 import { type DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type Deployment, changedFiles, newPlaceFile } from '../../check/findings/fixes.ts';
-import { rolloutWords } from '../../check/findings/fixWords.ts';
+import { rolloutWords, isUsable } from '../../check/findings/fixWords.ts';
 import { pathFrom } from '../../node/io/files.ts';
 import { say } from '../../node/io/language.ts';
 import { checkOutput, writeTextFiles } from '../../node/io/outputs.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { styleFor } from '../../node/io/tables.ts';
-import { fixText } from './findingsText.ts';
+import { fixText, rejectedLines } from './findingsText.ts';
 
 /** Where the results of `--fix` go. */
 export interface FixTargets {
@@ -49,13 +49,15 @@ export const fixTargets = (files: readonly string[], place: string | null): FixT
 
 /** Writes all of the files or none. */
 export const writeFixed = (before: Deployment, result: DeploymentCheck, targets: FixTargets): Written => {
-  const { fixed, report, findings } = result;
+  const { fixed, report } = result;
+  const findings = result.findings.filter(({ mend }) => isUsable(mend));
   // On the other stream: a JSON document is alone on its own.
   const warn = (line: string): void => void process.stderr.write(`faultline: ${line}\n`);
   if (fixed === null) {
+    const rejected = rejectedLines(result.findings);
     const isOutOfTime =
       [...(report.leftOut ?? []), ...report.outcome.coverage.unfinishedFindings].length > 0 ||
-      findings.some(({ mend }) => mend?.verified === true && mend.rollout === undefined);
+      findings.some(({ mend }) => mend?.rollout === undefined);
     if (isOutOfTime) warn(say`--fix: --budget ran out before a fix was ready; nothing was written`);
     else if (findings.some(({ mend }) => mend?.rollout?.isSimulated === false))
       warn(
@@ -65,7 +67,9 @@ export const writeFixed = (before: Deployment, result: DeploymentCheck, targets:
       warn(
         say`--fix: no fix can be applied without a migration; nothing was written. Add --migrate to write them anyway`,
       );
+    else if (rejected.length > 0) warn(say`--fix: every fix is rejected; nothing was written`);
     else if (report.unserved === undefined) warn(say`--fix: no fix was found for these files; nothing was written`);
+    for (const line of rejected) warn(line);
     return NOTHING_WRITTEN;
   }
   const changed = changedFiles(before, fixed.deployment, targets.place);

@@ -1,12 +1,12 @@
 /** What `check --fix` prints: the changes that it wrote, how to apply them, and what they make better and worse. */
-import { rolloutWords, worseWords } from '../../check/findings/fixWords.ts';
+import { rolloutWords, worseWords, isUsable } from '../../check/findings/fixWords.ts';
 import { NOTHING, SHOWN_VERDICTS, shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckRow } from '../../check/table.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, table, toned, wrap } from '../../node/io/tables.ts';
 import type { Printed } from './checkText.ts';
 import { countsText, downtimeText, lossText, verdictText } from './faultsText.ts';
-import { fixText } from './findingsText.ts';
+import { fixText, rejectedLines } from './findingsText.ts';
 
 type Fixed = NonNullable<Printed['fixed']>;
 
@@ -80,7 +80,7 @@ const appliedText = (
   { findings, written: { patch }, requirementSearch }: Printed,
   { included, rollout }: Fixed,
 ): readonly string[] => {
-  const others = findings.filter(({ id, mend }) => mend?.verified === true && !included.includes(id));
+  const others = findings.filter(({ id, mend }) => isUsable(mend) && !included.includes(id));
   const lines = [
     ...(included.length === 0 ? [] : [say`Included: ${included.join(', ')}`]),
     ...(requirementSearch?.added ?? []).map(({ phrase }) => say`Added for the requirements: ${worded(phrase)}`),
@@ -89,6 +89,7 @@ const appliedText = (
       : [
           say`Not included, because no safe rollout was found (--migrate includes them): ${others.map(({ id }) => id).join(', ')}`,
         ]),
+    ...rejectedLines(findings),
   ];
   return [
     ...lines.map((line) => indent(wrap(style, line, 2))),

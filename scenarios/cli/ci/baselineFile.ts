@@ -61,6 +61,7 @@ export const inputsOf = (
     phrases: _phrases,
     name: _name,
     substitutedImages: _images,
+    exposure: _exposure,
     ...simulated
   } = topology;
   const model = {

@@ -10,8 +10,8 @@ export const gateOpening = (result: DeploymentCheck, gate: Gate, require: string
   openingOf({
     ...result,
     decision: decisionOf(gate, require),
-    accepted: gate.findings.flatMap(({ finding, accepted }) => (accepted === null ? [] : [finding.id])),
-    otherwise: otherwiseOf(result, gate),
+    wasSearched: gate.inputs.rules.length > 0,
+    otherwise: otherwiseOf(result),
   });
 
 const decisionOf = (gate: Gate, require: string | undefined): OpeningFacts['decision'] => {
@@ -27,10 +27,10 @@ const decisionOf = (gate: Gate, require: string | undefined): OpeningFacts['deci
   return passed.length === 0 ? undefined : { ok, why: allOf(passed) };
 };
 
-const otherwiseOf = ({ required, requirementSearch, fixed }: DeploymentCheck, { inputs }: Gate): Said | undefined => {
-  if (inputs.rules.length === 0) return undefined;
+const otherwiseOf = ({ required, requirementSearch, fixed }: DeploymentCheck): Said | undefined => {
   if (fixed !== null) return said`see the fixes below`;
-  return (required?.broken.length ?? 0) > 0 && requirementSearch === undefined
+  if ((required?.broken.length ?? 0) === 0) return undefined;
+  return requirementSearch === undefined
     ? said`no finding proposes a change; --fix looks for settings that meet the requirements`
     : said`no finding proposes a change`;
 };

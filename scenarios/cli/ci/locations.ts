@@ -27,6 +27,7 @@ const SETTINGS: readonly (readonly [rule: RegExp, setting: RegExp])[] = [
   [/^no-volume$/, /^\s*(?:persistence|persistentVolume|tmpfs|-?\s*emptyDir)\s*:/],
   [/^restarts-empty$/, /appendonly|AOF_ENABLED/],
   [/^memory-limit-/, /maxmemory\s|mem_limit|^\s*limits\s*:/],
+  [/^pods-pinned-/, /nodeName|nodeSelector|nodeAffinity/],
   [/^pods-may-share-/, /AntiAffinity/],
   [/^disruption-budget-/, /^\s*(?:pdb|podDisruptionBudget|maxUnavailable|minAvailable)\s*:/],
   [/^probe-ends-/, /livenessProbe/],

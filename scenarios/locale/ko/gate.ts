@@ -83,6 +83,7 @@ export const gateKorean: Readonly<Record<keyof typeof GATE, string>> = {
 
   'label.available': '가용',
   'label.recovers': '자동 복구',
+  'label.meanwhile': '장애 중에만 중단',
   'label.manual': '수동 복구 필요',
   'label.loses': '데이터 유실',
   'label.unmeasured': '측정 못 함',

@@ -118,11 +118,21 @@ const deployProject = (
     ...(leftOut.length === 0 ? {} : { leftOut }),
     ...(unplaced.length < 2 ? {} : { unplaced }),
     ...(published.length === 0 ? {} : { published }),
+    ...(proxies.found.length === 0 ? exposureOf(nodes) : {}),
     ...told(reader.warnings, [...versions.notes, ...placementNotes(nodes), ...announceNotes(nodes, processes)]),
   };
 };
 
 const PORT_MAX = 65_535;
+
+/** On the host's network, `bind` decides. */
+const exposureOf = (nodes: readonly ComposeNode[]): Pick<Topology, 'exposure'> => {
+  const data = nodes.filter(({ kind }) => kind !== 'sentinel');
+  if (data.some((node) => node.service.openPorts?.includes(portOf(node)))) return { exposure: 'published' };
+  return data.some(({ service }) => service.place.isOnHost || service.place.beside !== null)
+    ? {}
+    : { exposure: 'internal' };
+};
 
 /** In a swarm, several replicas may share a port; the first is taken to get the connections. */
 const publishedBy = (node: ComposeNode): readonly PublishedPort[] => {
@@ -131,11 +141,7 @@ const publishedBy = (node: ComposeNode): readonly PublishedPort[] => {
     .filter(
       ({ port, target, text }) => port > 0 && port <= PORT_MAX && target === servedPort(node) && text.endsWith('/tcp'),
     )
-    .map(({ port, text }) => ({
-      port,
-      process,
-      ...(/^(?:127\.|\[?::1\b|localhost)/.test(text) ? { isLocal: true } : {}),
-    }));
+    .map(({ port }) => ({ port, process }));
 };
 
 /** The machines and processes of nodes whose primaries are all among them. Throws `ScenarioError`. */

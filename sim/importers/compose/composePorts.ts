@@ -4,7 +4,7 @@
  * Source: compose-spec, "ports", short and long form.
  */
 import { said } from '../../../engine/core/said.ts';
-import type { Placed } from '../placed.ts';
+import type { Place, Placed } from '../placed.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
@@ -14,21 +14,31 @@ export interface HostPort extends Placed {
   readonly target: number;
 }
 
-export const readHostPorts = (reader: ComposeReader, map: YamlMap, path: string): readonly HostPort[] => {
-  const entry = map.entries.get('ports');
-  if (entry === undefined) return [];
-  const key = `${path}.ports`;
-  return reader.list(entry, key).flatMap((item) => {
-    const { address, host, container, protocol } =
-      item.kind === 'map' ? longPort(reader, item, key) : shortPort(reader, item, key);
-    return portsOf(host, container).map((port, index): HostPort => ({
+export const readHostPorts = (reader: ComposeReader, map: YamlMap, path: string): readonly HostPort[] =>
+  mappingsOf(reader, map, path).flatMap(({ address, host, container, protocol, line, key }) =>
+    portsOf(host, container).map((port, index): HostPort => ({
       port,
       target: Number.parseInt(container, 10) + index,
-      line: item.line,
+      line,
       key,
       text: `${address ?? '0.0.0.0'}:${port}/${protocol ?? 'tcp'}`,
-    }));
-  });
+    })),
+  );
+
+/** The container's ports that are published beyond the loopback, also at a port that Docker chooses. */
+export const readOpenPorts = (reader: ComposeReader, map: YamlMap, path: string): readonly number[] =>
+  mappingsOf(reader, map, path)
+    .filter(({ address = '' }) => !/^(?:127\.|\[?::1\b|localhost)/.test(address))
+    .flatMap(({ container }) => portsOf(container, container));
+
+const mappingsOf = (reader: ComposeReader, map: YamlMap, path: string): readonly (PortMapping & Place)[] => {
+  const entry = map.entries.get('ports');
+  const key = `${path}.ports`;
+  return (entry === undefined ? [] : reader.list(entry, key)).map((item) => ({
+    ...(item.kind === 'map' ? longPort(reader, item, key) : shortPort(reader, item, key)),
+    line: item.line,
+    key,
+  }));
 };
 
 /** Ports of the host and of the container; each may be a range: `7001-7006`. */

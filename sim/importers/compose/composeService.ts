@@ -26,7 +26,7 @@ import {
 import { readEnvironment } from './composeEnvironment.ts';
 import { readExtraHosts } from './extraHosts.ts';
 import { readMounts } from './composeMounts.ts';
-import { type HostPort, readHostPorts } from './composePorts.ts';
+import { type HostPort, readHostPorts, readOpenPorts } from './composePorts.ts';
 import type { ComposeReader } from './composeReader.ts';
 
 export interface ComposeService {
@@ -77,6 +77,8 @@ export interface ComposeService {
   /** Outside its mounts, it cannot write. */
   readonly isReadOnly: boolean;
   readonly hostPorts: readonly HostPort[];
+  /** Its own ports that are published beyond the host's loopback. */
+  readonly openPorts?: readonly number[];
   /** Missing for a pod, whose manifest is accounted for as a whole. */
   readonly unread?: readonly UnreadKey[];
 }
@@ -139,6 +141,7 @@ export const readService = (
     containerName,
     replicas,
     hostPorts,
+    openPorts: readOpenPorts(reader, map, path),
     build: build === undefined ? null : { line: build.line, key: `${path}.build`, text: '' },
     entrypoint: readWords(reader, map, 'entrypoint', path),
     command: readWords(reader, map, 'command', path),

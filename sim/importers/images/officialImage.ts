@@ -157,6 +157,8 @@ export const readOfficialImage = (
         said`sets no dir, so the server saves to /, which the image's default user cannot write to; in the simulation, it is writable. Add --dir /bitnami/${product}/data`,
       ),
     );
+  if (isStack === true && layout.workingDirectory === '' && lastValue(checked, 'dir') === null)
+    reader.warnAt(command.at, said`replaces the image's start script, which would pass --dir ${DATA_DIRECTORY}`);
   const storage = dataStorage(service, checked, layout);
   const persistentData = keepsData(reader, service, storage);
   const isAssumed = kind === 'official' && isStack !== true && layout.volumes.length === 0 && service.isPod !== true;

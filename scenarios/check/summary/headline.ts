@@ -1,0 +1,78 @@
+/**
+ * The first sentence of a check's report: the worst harm of a likely fault, or else of any.
+ *
+ * Always holds: it says that no data is lost only if every selected fault was run and measured.
+ */
+import { type Said, said } from '../../../engine/core/said.ts';
+import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
+import { listed } from '../../../sim/text/wording.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import type { CheckReport, CheckRow } from '../table.ts';
+import { assuming } from '../variants.ts';
+import { HARM, downtimeHarm, harmOf, isLikely, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
+import { faultClause, lossClause, outageWords, roughly, mayBeSupervised } from './rowWords.ts';
+
+const join = (first: Said, second: Said): Said => said`${first} ${second}`;
+
+export const headlineOf = (report: CheckReport, topology: Topology): Said => {
+  const { faults, isCache, outcome } = report;
+  if (faults.length === 0) return said`No fault was run.`;
+  const ranked = rankedRows(report);
+  const [lead] = ranked;
+  const isOpen = outcome.coverage.notRun.length + outcome.coverage.partlyRun.length > 0;
+  const unknown = faults.filter(isUnmeasured).map(({ cell }) => cell);
+  const doubts = [
+    ...(isOpen ? [said`Time ran out, so the worst loss and downtime are not known.`] : []),
+    ...(unknown.length > 0 && !isOpen ? [said`The harm of ${listed(unknown, 1)} could not be measured.`] : []),
+  ];
+  if (lead === undefined || harmOf(lead, report) <= HARM.small)
+    return doubts.length === 0 ? boundsOf(report) : doubts.reduce(join);
+  const isOfLoss = isCache !== true && lossHarm(lead) > downtimeHarm(lead);
+  const endless = ranked.find((row) => row !== lead && isLikely(row) && downtimeHarm(row) === HARM.endless);
+  const second = isOfLoss && downtimeHarm(lead) < HARM.endless && endless !== undefined ? [endless] : [];
+  return [...[lead, ...second].map((row) => sentenceOf(row, report, topology)), ...doubts].reduce(join);
+};
+
+const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology): Said => {
+  const { data, downtime, application, lossCause } = row.outcome;
+  const loss = isCache !== true && data.measured && data.value.extent !== 'none' ? lossClause(data.value) : null;
+  // The downtime of a loss includes the writes that were lost.
+  const isBrief = downtimeHarm(row) < HARM.endless && lossHarm(row) > HARM.small && loss !== null;
+  const outage = isBrief ? null : outageWords(row, topology);
+  const during =
+    outage && (application === null ? said`writes fail ${outage}` : said`the writes of ${application} fail ${outage}`);
+  const fails =
+    during &&
+    (downtime.measured && downtime.value.recovery === 'afterRepair'
+      ? said`${during}, then resume by themselves`
+      : during);
+  const both = loss !== null && fails !== null ? said`${loss}, and ${fails}` : (loss ?? fails ?? said`writes are lost`);
+  const harm = mayBeSupervised(row, topology) ? said`${both}, assuming that nothing restarts it` : both;
+  const told = assuming(said`If ${faultClause(row)}, ${harm}`, row.race?.variant ?? row.race?.downtimeVariant);
+  // That the data is gone has a finding of its own.
+  return isBrief && lossHarm(row) < HARM.emptied && lossCause !== undefined
+    ? said`${told}: ${lossCause.phrase}.`
+    : said`${told}.`;
+};
+
+/** For rows that are all measured, and do no serious harm. */
+const boundsOf = ({ faults, isCache, outcome: { coverage } }: CheckReport): Said => {
+  const [, lossMs] = worstOf(
+    faults.map(({ outcome }) => lossSeverity(outcome.data)),
+    (one) => one,
+  ) ?? [0, 0];
+  const [, downMs] = worstOf(
+    faults.map(({ outcome }) => downtimeSeverity(outcome.downtime)),
+    (one) => one,
+  ) ?? [0, 0];
+  const which = coverage.only === null ? said`After any fault that was tried` : said`After the selected faults`;
+  const outage = downMs === 0 ? said`writes continue` : said`writes fail for at most ${roughly(downMs)}`;
+  if (isCache === true) return said`${which}, ${outage}.`;
+  const loses = faults.some(({ verdict }) => verdict === 'loses data');
+  const loss = !loses
+    ? said`no data is lost`
+    : lossMs === 0
+      ? said`some writes are lost`
+      : said`at most ${roughly(lossMs)} of writes are lost`;
+  return said`${which}, ${outage}, and ${loss}.`;
+};

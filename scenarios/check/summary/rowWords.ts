@@ -1,0 +1,106 @@
+/** The fault and the harm of a row in an operator's words, for sentences and for the short table. */
+import { Said, type Sentence, said } from '../../../engine/core/said.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import type { DataLoss } from '../../../sim/outcome/outcome.ts';
+import type { Wording } from '../../../sim/text/phrase.ts';
+import { duration, extentPhrase } from '../../../sim/text/wording.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { SETTLING_MS } from '../caseScenario.ts';
+import { type FailureFault, RESTART_MS } from '../failures.ts';
+import { dataNodesOf, sentinelsOf } from '../findings/proofs.ts';
+import { isAssumedUnsupervised } from '../skippedFiles.ts';
+import type { CheckRow } from '../table.ts';
+import { HARM, downtimeHarm } from './harms.ts';
+
+const WHOLE_SECONDS_FROM = 10;
+const MINUTES_FROM_SECONDS = 180;
+
+/** `0.6 s`, `24 s`, `5 minutes`. */
+export const roughly = (ms: number): Wording => {
+  const seconds = ms / MS_PER_SECOND;
+  if (seconds < WHOLE_SECONDS_FROM) return duration(ms);
+  return seconds < MINUTES_FROM_SECONDS ? said`${Math.round(seconds)} s` : said`${Math.round(seconds / 60)} minutes`;
+};
+
+const EVENTS: Readonly<Record<FailureFault, Said>> = {
+  kill: said`crashes`,
+  restart: said`crashes and is back within ${duration(RESTART_MS)}`,
+  replace: said`is replaced, as in an update`,
+  'rolling update': said`is updated`,
+  drain: said`is evicted by a drain`,
+  power: said`loses power`,
+  pause: said`hangs`,
+  'lag then crash': said`loses power while replicas lag`,
+  partition: said`is cut off`,
+  'partition with clients': said`is cut off with some clients`,
+};
+
+/** What fails, and what happens to it: `redis-main` and `crashes`. A pair of faults has two. */
+export const eventsOf = ({
+  component,
+  fault,
+  kinds,
+  isSharedHost,
+}: CheckRow): readonly (readonly [Sentence, Sentence])[] =>
+  component.split(' + ').map((name, index) => {
+    const [one = '', other = ''] = name.split(' - ');
+    if (kinds[index] === 'links') return [said`the link between ${one} and ${other}`, said`is cut`];
+    const own = fault.split(' + ')[index] ?? '';
+    return [
+      isSharedHost === true && name === 'docker-host' ? said`the Docker host` : name,
+      Object.hasOwn(EVENTS, own) ? EVENTS[own as FailureFault] : own,
+    ];
+  });
+
+/** `redis-main crashes`. */
+export const faultClause = (row: CheckRow): Said =>
+  eventsOf(row)
+    .map(([subject, event]) => new Said('{subject} {event}', { subject, event }))
+    .reduce((first, second) => said`${first} while ${second}`);
+
+/** Whether nothing can start a server or promote another: the fault has ended the only primary, or all servers. */
+const needsOperator = ({ fault, isSharedHost }: CheckRow, topology: Topology): boolean =>
+  ['kill', 'power', 'lag then crash'].includes(fault) &&
+  dataNodesOf(topology).every(({ restart }) => restart === 'no') &&
+  (isSharedHost === true || (sentinelsOf(topology).length === 0 && topology.cluster === undefined));
+
+/** Whether that rests on an assumption: configuration files cannot say what restarts a server. */
+export const mayBeSupervised = (row: CheckRow, topology: Topology): boolean =>
+  downtimeHarm(row) === HARM.endless && dataNodesOf(topology).some(isAssumedUnsupervised);
+
+/** It continues "writes fail". Null if they do not, or if that is not known. */
+export const outageWords = (row: CheckRow, topology: Topology): Said | null => {
+  const { downtime } = row.outcome;
+  if (!downtime.measured) return row.availability === 'when repaired' ? said`while that lasts` : null;
+  const { value } = downtime;
+  if ('totalMs' in value) return value.totalMs === 0 ? null : said`for ${roughly(value.totalMs)}`;
+  if (value.recovery === 'afterRepair') return said`while that lasts`;
+  return needsOperator(row, topology) ? said`until someone steps in` : said`even ${roughly(SETTLING_MS)} after it ends`;
+};
+
+/** For the column "data lost". */
+export const lostWords = ({ extent, rpoMs, spanMs }: DataLoss): Said => {
+  const time = roughly(rpoMs ?? spanMs);
+  return {
+    none: said`none`,
+    recent: said`the last ${time}`,
+    isolated: rpoMs === null ? said`all that they write` : said`${time} of their writes`,
+    snapshot: rpoMs === null ? said`all since a snapshot` : said`up to ${time}`,
+    evicted: said`evicted keys`,
+    scattered: said`scattered writes`,
+    shard: said`A WHOLE SHARD`,
+    dataset: said`EVERYTHING`,
+  }[extent];
+};
+
+/** `all data is lost`. */
+export const lossClause = (loss: DataLoss): Said => {
+  const { extent, rpoMs, atSize } = loss;
+  if (atSize === undefined && extent === 'dataset') return said`all data is lost`;
+  if (atSize === undefined && rpoMs !== null && extent === 'recent') return said`${roughly(rpoMs)} of writes are lost`;
+  if (atSize === undefined && rpoMs !== null && extent === 'snapshot')
+    return said`up to ${roughly(rpoMs)} of writes are lost`;
+  if (atSize === undefined && extent === 'isolated')
+    return rpoMs === null ? said`all their writes are lost` : said`${roughly(rpoMs)} of their writes are lost`;
+  return said`you lose ${extentPhrase(loss)}`;
+};

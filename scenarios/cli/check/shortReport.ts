@@ -1,0 +1,127 @@
+/**
+ * What `faultline check` prints by default: the outcome, a short table, the findings with their places, each caution
+ * once, the assumptions, and the next commands.
+ */
+import { isRoutine } from '../../../sim/importers/warnings.ts';
+import { groupBy } from '../../../sim/groupBy.ts';
+import { quoteArgument } from '../../../sim/text/command.ts';
+import { unmodelledPhrases } from '../../../sim/text/wording.ts';
+import type { Finding } from '../../check/findings/finding.ts';
+import { cautionWords, decisionWords, instructionWords, isUsable } from '../../check/findings/fixWords.ts';
+import { rankedRows } from '../../check/summary/harms.ts';
+import { type CheckReport, shownNameOf } from '../../check/table.ts';
+import { inTheirWords, say, worded } from '../../node/io/language.ts';
+import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
+import type { Printed } from './checkText.ts';
+import { faultsText } from './faultsText.ts';
+import { severityText } from './findingsText.ts';
+import { shortTable } from './shortTable.ts';
+
+const WIDTH = 100;
+/** Later findings get one line each if the report would be longer. */
+const LINES_MAX = 40;
+/** Warnings beyond this number are only counted, unless they are omissions. */
+const WARNINGS_MAX = 3;
+const PLACES_MAX = 4;
+
+/** `more`: what was asked for besides, such as the requirements. It does not count towards the length. */
+export const shortReport = (given: Style, result: Printed, more: readonly string[]): readonly string[] => {
+  const style = { ...given, width: Math.min(given.width, WIDTH) };
+  const { report, findings, opening, topology } = result;
+  const hasApps = report.faults.some(({ app }) => app !== undefined);
+  const before = [
+    opening
+      .filter(({ topic }) => topic !== 'loss' && topic !== 'downtime')
+      .map(({ tone, phrase }) => toned(style, tone, wrap(style, worded(phrase), 2)))
+      .join('\n'),
+    ...(hasApps ? faultsText(given, report, false) : [shortTable(style, report, topology)]),
+  ];
+  const notes = [...cautionLines(style, findings), ...warningLines(style, report)].join('\n');
+  const next = nextLines(style, result).join('\n');
+  const ordered = findings.toSorted(
+    (left, right) => Number(right.first !== undefined) - Number(left.first !== undefined),
+  );
+  const partsWith = (count: number): readonly string[] =>
+    [...before, ordered.map((one, index) => findingText(style, one, result, index < count)).join('\n'), notes].filter(
+      (part) => part !== '',
+    );
+  let count = ordered.length;
+  while (count > 1 && [...partsWith(count), next].join('\n\n').split('\n').length > LINES_MAX) count--;
+  return [...partsWith(count), ...more, next];
+};
+
+const findingText = (style: Style, finding: Finding, { locate }: Printed, isWhole: boolean): string => {
+  const { id, says, severity = 'medium', isAdvisory, mend, phrases = {} } = finding;
+  const label = `${severityText(style.colours, severity)}${isAdvisory === true ? ` ${say`(advisory)`}` : ''}`;
+  const places = placesText(locate(finding));
+  const reason = finding.first === undefined ? decisionWords(mend) : null;
+  const fix = [worded(instructionWords(finding)), ...(reason === null ? [] : [worded(reason)])].join(' ');
+  const title = isUsable(mend) ? say`fix: ${fix}` : say`suggestion: ${fix}`;
+  if (!isWhole) return wrap(style, `${label}: ${style.colours.bold(id)} --> ${places}; ${title}`, 2);
+  return [
+    wrap(style, `${label}: ${inTheirWords(says, phrases)} ${style.colours.bold(`[${id}]`)}`, 2),
+    indent(style.colours.dim(wrap(style, `--> ${places}`, 4))),
+    indent(wrap(style, title, 2)),
+  ].join('\n');
+};
+
+/** `compose.yaml:3, :13`. */
+const placesText = (places: ReturnType<Printed['locate']>): string => {
+  const distinct = [...new Map(places.map((place) => [`${place.file}:${place.line}`, place])).values()];
+  return [
+    ...distinct
+      .slice(0, PLACES_MAX)
+      .map(({ file, line }, index) => `${file === distinct[index - 1]?.file ? '' : file}:${line}`),
+    ...(distinct.length > PLACES_MAX ? ['…'] : []),
+  ].join(', ');
+};
+
+const cautionLines = (style: Style, findings: readonly Finding[]): readonly string[] => {
+  const usable = findings.filter(({ mend }) => isUsable(mend));
+  const cautions = usable.flatMap(({ id, mend }) => {
+    const caution = cautionWords(mend?.rollout);
+    return caution === null ? [] : [{ id, text: worded(caution) }];
+  });
+  return groupBy(cautions, ({ text }) => text).map((same) => {
+    const which =
+      same.length === usable.length && same.length > 1 ? say`all of these fixes` : same.map(({ id }) => id).join(', ');
+    return style.colours.yellow(wrap(style, say`CAUTION for ${which}: ${same[0].text}`, 2));
+  });
+};
+
+const warningLines = (style: Style, { warnings, outcome: { scope }, phrases = {} }: CheckReport): readonly string[] => {
+  const omissions = scope.omissions.map(({ text }) => text);
+  const others = warnings.filter((warning) => !omissions.includes(warning));
+  const shown = others
+    .filter((text) => !isRoutine(Object.hasOwn(phrases, text) ? phrases[text] : undefined))
+    .slice(0, WARNINGS_MAX);
+  const left = others.length - shown.length;
+  return [
+    ...[...new Set([...omissions, ...shown])].map((text) => inTheirWords(text, phrases)),
+    ...unmodelledPhrases(scope).map((phrase) => worded(phrase)),
+    ...(left > 0 ? [say`--verbose has ${left} more {0|note|notes} on the files`] : []),
+  ].map((line) => wrap(style, `! ${line}`, 2));
+};
+
+const nextLines = (style: Style, { report, findings, again, isGated, opening }: Printed): readonly string[] => {
+  const first =
+    findings.find(({ first: own, mend }) => own !== undefined && isUsable(mend)) ??
+    findings.find(({ mend }) => isUsable(mend));
+  const [row] = rankedRows(report);
+  const command = (purpose: string, flags: string): string => {
+    const line = `${purpose} ${again} ${flags}`;
+    if (line.length <= style.width) return line;
+    return `${again} ${flags}`.length + 2 <= style.width
+      ? `${purpose}\n  ${again} ${flags}`
+      : `${purpose} ${again} \\\n  ${flags}`;
+  };
+  return [
+    ...(isGated || opening[0]?.tone !== 'bad'
+      ? []
+      : [style.colours.dim(say`The exit status is 0, since neither --require nor --fail-on was given.`)]),
+    ...(first === undefined ? [] : [command(say`Diff and rollout:`, `--finding ${first.id}`)]),
+    ...(row === undefined
+      ? []
+      : [command(say`Worst run:`, `--show ${quoteArgument(shownNameOf(row))} --seed ${row.seed}`)]),
+  ];
+};

@@ -1,0 +1,34 @@
+/** A fix as an instruction to the reader of a report: `set min-replicas-to-write 1`. */
+import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
+import { type Fix, describeFix } from './fix.ts';
+
+/** Further changes are left to the diff. */
+const NAMED_MAX = 2;
+
+export const instructionOfFixes = (fixes: readonly Fix[]): Sentence =>
+  fixes.length > NAMED_MAX
+    ? said`${allOf(fixes.slice(0, 1).map(instructionOf))}, and the settings in the diff`
+    : fixes.map(instructionOf).reduce((first, second) => said`${first}; also ${second}`);
+
+const instructionOf = (fix: Fix): Sentence => {
+  switch (fix.kind) {
+    case 'appendOnly':
+      return said`run CONFIG SET appendonly yes, then set it in your files`;
+    case 'sentinels':
+      return said`run ${fix.count} sentinels with quorum ${fix.quorum}`;
+    case 'replicas':
+      return said`run ${fix.count} replicas`;
+    case 'restart':
+      return said`set ${'restart: unless-stopped'}`;
+    case 'volume':
+      return fix.mount === undefined ? said`mount a volume on the data directory` : said`set ${describeFix(fix)}`;
+    case 'resolver':
+      return said`set ${'dns_opt ndots:1'} and no search domain`;
+    case 'apart':
+      return said`require a separate node for each pod`;
+    case 'place':
+      return said`move the servers as the diff shows`;
+    default:
+      return said`set ${describeFix(fix)}`;
+  }
+};
