@@ -25,6 +25,7 @@ import { listed } from '../../sim/text/wording.ts';
 import { APPS_CHECK } from '../../sim/verify/evidence/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
 import type { Statement } from '../../sim/outcome/outcome.ts';
+import { lengthWithin } from '../../sim/outcome/spans.ts';
 import { usualError } from '../../sim/story/downtimeAccount.ts';
 import { FAULT_MS, WAITING_CLIENT } from './caseScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -37,6 +38,8 @@ export type Availability = DowntimeCategory;
 /** The part of a run's outcome that is shown in a table row. */
 export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted' | 'size'>, Causes {
   readonly downtime: Measurement<Downtime>;
+  /** The part of this downtime in which writes were acknowledged and later lost. Absent if there is none. */
+  readonly discardedMs?: number;
   /** The client group that had this downtime, if that group is an application. */
   readonly application: string | null;
   /** Clients that were cut off by the fault and did not recover while it was active. */
@@ -220,6 +223,7 @@ const outcomeOf = (
   } = outcome;
   const { durationMs } = size ?? scenario;
   const worst = worstGroup(groups);
+  const discardedMs = lengthWithin(worst?.discarded ?? [], 0, outcome.availability.endMs);
   const stranded = groups
     .filter((group) => group.isCutOff && group.downtime.measured && !('totalMs' in group.downtime.value))
     .map(({ name }) => name);
@@ -229,6 +233,7 @@ const outcomeOf = (
       data,
       downtime:
         isSplit(report) && worst?.outages.at(-1)?.toMs !== null ? notMeasured(phrase('unmeasured.split')) : downtime,
+      ...(discardedMs === 0 ? {} : { discardedMs }),
       application: worst?.kind === 'application' ? worst.name : null,
       stranded,
       redundancy,

@@ -230,7 +230,7 @@ const worstOutcome = (runs: readonly CaseOutcome[], shown: CaseOutcome): RowOutc
   const outcomes = [...runs.filter((run) => run === shown), ...runs].map(({ outcome }) => outcome);
   const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome =>
     worstOf(outcomes, severityOf) ?? shown.outcome;
-  const { downtime, application, downtimeCause } = worst((outcome) => downtimeSeverity(outcome.downtime));
+  const { downtime, discardedMs, application, downtimeCause } = worst((outcome) => downtimeSeverity(outcome.downtime));
   // Unverified writes must not disappear behind a known loss, unless nothing can be worse than that.
   const { data, lossCause } =
     (isEmptying(shown) ? undefined : outcomes.find((one) => !one.data.measured)) ?? shown.outcome;
@@ -243,6 +243,7 @@ const worstOutcome = (runs: readonly CaseOutcome[], shown: CaseOutcome): RowOutc
     data,
     ...(lossCause === undefined ? {} : { lossCause }),
     downtime,
+    ...(discardedMs === undefined ? {} : { discardedMs }),
     ...(downtimeCause === undefined ? {} : { downtimeCause }),
     application,
     stranded: [...new Set(outcomes.flatMap(({ stranded }) => stranded))],

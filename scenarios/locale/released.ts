@@ -20,25 +20,9 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     '{0} of {1} primaries are in {2}: when it goes dark the others are no majority, and replicas cannot elect each other',
   '{0} of the {1} writes from the {2} s before the fault were lost':
     '{0} of the {1} writes of the {2} s before it lost',
-  'AOF is off and a restart policy is set: the primary restarts from its last snapshot, which may be stale or missing':
-    'no append-only file and a restart policy: the primary comes back with its last snapshot, which may be old, or none',
-  'AOF is off and a restart policy is set: the primary restarts with no data':
-    'no append-only file and a restart policy: the primary comes back empty',
   '{0}, and its replicas then copy that state': '{0}, and its replicas take that over',
-  'the data directory is not on a volume: replacing the container, for example in an update, deletes its data':
-    'the data directory is on no volume: what replaces the container, such as an update, brings it back empty',
-  'min-replicas-to-write is not set: a primary that is partitioned together with some clients keeps accepting their writes, and all of those writes are lost':
-    'min-replicas-to-write is not set: a primary that is cut off with some clients accepts their writes, and all of them are lost',
-  'min-replicas-to-write is {0} with {1} {1|replica|replicas}: losing one replica blocks all writes':
-    'min-replicas-to-write {0} with {1} replicas: one replica less, and nothing can be written',
-  'there is a single node with no replicas: nothing can take over if it fails':
-    'one node without replicas: nothing takes its place',
   'add two replicas, and three sentinels on separate machines':
     'two replicas, and three sentinels on machines of their own',
-  'there is no restart policy and no automatic failover: a server that exits stays down until it is restarted manually':
-    'no restart policy, and nobody to promote a replica: a server that ends stays ended until somebody starts it',
-  'no password is set: anyone who can reach the port can read, change or delete all data and reconfigure the server':
-    'no password: whoever reaches the port may read, change and delete everything, and reconfigure the server',
   'an unauthenticated client sends {0} to {1}': 'a stranger sends {1} {0}',
   "an unauthenticated client got the reply '{0}'": "a client that never authenticated was answered '{0}'",
   'set requirepass and masterauth on every node, and sentinel auth-pass on every sentinel':
@@ -95,8 +79,6 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     'down-after-milliseconds {0}: for that long nobody does anything about a dead primary',
   'every replica has replica-priority 0: none can be promoted, so a failed primary is not replaced':
     'every replica has replica-priority 0: none may be promoted, and a dead primary is not replaced',
-  'there are replicas but no sentinels: if the primary fails, a replica must be promoted manually':
-    'replicas without sentinels: after the primary has died nothing is promoted until somebody does it by hand',
   '{0}: contains {1} independent primaries; this run covers {2}. Put {3} in a separate file':
     '{0}: has {1} primaries that know nothing of each other; this run is of {2}. Give {3} in a file of its own',
   '{0}: contains {1} independent primaries; this run covers {2}. Put {3} in separate files':
@@ -208,9 +190,6 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
   'spreads the pods across zones; assuming {0} zones': 'spreads the pods over zones; taken to be {0} of them',
   'is off, so pods may share a machine; assuming one machine per pod':
     'is off, so pods may share a machine; taken to have one each',
-  "is empty, so the chart generates a random password; using '{0}' as a placeholder":
-    "is empty: the chart draws one; '{0}' stands for the password",
-  "cannot be read; using '{0}' as a placeholder password": "cannot be read here; '{0}' stands for the password",
   'is {0}, but there is only 1 sentinel: the quorum can never be reached':
     'is {0}, but there is 1 sentinel: they can never agree that the primary is down',
   'is {0}, but there are only {1} sentinels: the quorum can never be reached':
@@ -248,17 +227,11 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
   "{0}: is not applied; to include it, pass the output of 'kubectl kustomize'":
     "{0}: is not applied; what 'kubectl kustomize' makes has it",
   "{0}: '{1}' is not fetched, so its contents are missing": "{0}: '{1}' is not looked up, and missing here",
-  "Secret {0} is not in these files; using '{1}' as a placeholder for its value":
-    "Secret {0} is not in these files; '{1}' stands for what it has",
   'assumed to be a copy of the official {0} image': 'taken to be a copy of the official image {0}',
   'Secret {0} is not in these files, so its variables are not set':
     'Secret {0} is not in these files, and its variables are missing here',
   'has a value that is only known in the running pod, so it is not set':
     'has a value that only the running pod knows, and is missing here',
-  '{0}: nothing keeps the pods of {1} apart, so two may share a node and lose power together; assuming one node per pod (use check --place to test a shared node)':
-    '{0}: nothing keeps the pods of {1} apart: two may share a node and lose power together; taken to have one each, and check --place shows the other case',
-  '{0}: only prefers a separate node for each pod of {1}: if nodes are scarce, two share one and lose power together; assuming one node per pod (use check --place to test a shared node)':
-    '{0}: only prefers a node for each pod of {1}: where nodes are few, two share one and lose power together; taken to have one each, and check --place shows the other case',
   'is not true, so a node loses nodes.conf at each restart and the cluster does not recognise it; the simulation loses that file only with the pod, and the data with it':
     'is not true, so nodes.conf ends with its pod: one that is made anew is a stranger to its cluster',
   '{0}: {1} {2} is not in these files, so its values are missing; pass its file too':

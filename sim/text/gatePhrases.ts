@@ -14,6 +14,7 @@ export const GATE = {
     'Writes continue or recover in {count} of {all} {all|fault|faults}, with at most {time} of downtime ({fault}).',
   'gate.uninterrupted': 'Writes continue or recover in {count} of {all} {all|fault|faults}, without downtime.',
   'gate.survivesNone': 'Writes continue or recover in {count} of {all} {all|fault|faults}.',
+  'gate.fault': '{subject} {event}',
   'gate.down': 'Writes do not recover within {within} after {faults}.',
   'gate.appDown': 'The application {app} does not recover within {within} after {faults}.',
   'gate.downtimeUnknown': 'Downtime is not measured after {faults}: {why}.',

@@ -92,8 +92,12 @@ interface Topology {
   readonly chart?: string;
   /** The version of that chart. */
   readonly chartVersion?: string;
+  /** The images that run as another version. */
+  readonly substitutedImages?: readonly SubstitutedImage[];
   /** What the files do not identify: the chart, or only its version. */
   readonly chartAssumed?: 'chart' | 'version';
+  /** Whether Compose publishes a server on all interfaces. */
+  readonly exposure?: 'published' | 'internal';
   /** Whether connections to a deleted pod's address are refused instead of dropped. */
   readonly refusesOldAddresses?: boolean;
   /** Whether the servers accept only clients on their own machine. */
@@ -134,6 +138,8 @@ interface Process {
   readonly restartsMax?: number;
   /** Its data is on a volume, which outlives the container. */
   readonly persistentData?: boolean;
+  /** A data directory that is not on a volume, for use in messages. */
+  readonly dataDirectory?: DataDirectory;
   /** It is the main process of a container, which exits with it. */
   readonly isContainer?: boolean;
   /** It is a container in a Docker network, so its names resolve only while it runs. */
@@ -322,6 +328,14 @@ interface ScriptSecret {
   readonly password: string;
 }
 
+/** A data directory that is not on a volume, for use in messages. */
+interface DataDirectory {
+  /** Its path. */
+  readonly path: string;
+  /** Where the container has a volume instead. */
+  readonly unusedMount?: string;
+}
+
 /** It is a container in a Docker network, so its names resolve only while it runs. */
 interface DockerDns {
   /** The names in its /etc/hosts, which always resolve for it. */
@@ -354,7 +368,7 @@ interface HealthProbes {
 
 /** A health check that the platform runs on a container. */
 interface HealthProbe {
-  /** The commands, run in order; each must get its expected reply. */
+  /** The commands, run in order; each must get its expected reply; none for a probe that only connects. */
   readonly asks: readonly HealthQuestion[];
   /** The delay between the container's start and the first probe. */
   readonly delayMs: number;
@@ -484,6 +498,8 @@ interface Pod {
   readonly awayMax?: number;
   /** It may share a Kubernetes node with another pod of its set. */
   readonly mayShare?: boolean;
+  /** It can run only on its host, so check does not drain its node. */
+  readonly isPinned?: boolean;
   /** It does not exist until its set is scaled up. */
   readonly isSpare?: boolean;
   /** How `rollingUpdate` replaces the pods of the set (default: one at a time, as in a StatefulSet). */
@@ -676,6 +692,14 @@ interface Omission {
   readonly name: 'proxy' | 'operator' | 'patch' | 'sidecar' | 'service' | 'script' | 'setting' | 'storage' | 'file' | 'client';
   /** The warning that reports it. */
   readonly text: string;
+}
+
+/** An image of an unsupported version, which runs as the nearest one. */
+interface SubstitutedImage {
+  /** Its product and version. */
+  readonly image: string;
+  /** The Redis or Valkey version (default: `redis-7.0`). */
+  readonly version: 'redis-6.2' | 'redis-7.0' | 'redis-7.2' | 'redis-7.4' | 'redis-8.2' | 'redis-8.8' | 'valkey-8' | 'valkey-8.1' | 'valkey-9';
 }
 
 /** A port of the Docker host that is forwarded to a server. */

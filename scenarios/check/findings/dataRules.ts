@@ -1,11 +1,11 @@
 /** What is wrong with data nodes: what they keep, what they accept, and from whom. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { directiveOf, hostOf, passwordOf, type Topology } from '../../../sim/topology/topology.ts';
+import { directiveOf, hostOf, passwordOf, type Topology, type DataDirectory } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { FAULT_MS } from '../caseScenario.ts';
 import { isPod } from './change.ts';
 import { sharedHosts } from '../components.ts';
-import type { FindingRule } from './finding.ts';
+import type { FindingRule, Suspicion } from './finding.ts';
 import {
   caseProof,
   caseProofOf,
@@ -106,9 +106,18 @@ const noVolume: FindingRule = {
         : caseProof(`${primary.name}/replace`),
       isBad: isEmptiedIn(topology),
       shows: showsEmptied,
-      mend: { kind: 'volume', ...(unusedMount === undefined ? {} : { mount: unusedMount }) },
+      ...volumeFix(primary.dataDirectory),
     };
   },
+};
+
+/** Nothing can be mounted at the root. */
+const volumeFix = (directory: DataDirectory | undefined): Pick<Suspicion, 'mend' | 'alongWith'> => {
+  if (directory === undefined) return { mend: { kind: 'volume' } };
+  if (directory.unusedMount !== undefined) return { mend: { kind: 'volume', mount: directory.unusedMount } };
+  return directory.path === '/'
+    ? { mend: { kind: 'volume' }, alongWith: [{ kind: 'directive', words: ['dir', '/data'] }] }
+    : { mend: { kind: 'volume', directory: directory.path } };
 };
 
 const isUnbounded = ({ outcome: { data } }: CaseOutcome): boolean => !data.measured || data.value.rpoMs === null;

@@ -170,8 +170,8 @@ class Search {
       return loaded === null || proof === null ? [] : [{ ...problem.suspect, proof, problem, loaded }];
     });
     // A problem that not every seed shows can be missed by a few.
-    const samples = await this.sample(tried, ({ problem: { finding } }, outcomes) =>
-      finding.proof.bad < finding.proof.runs ? PROOF_SEEDS : seedsNeeded(outcomes, { max: PROOF_SEEDS }),
+    const samples = await this.sample(tried, ({ problem: { finding }, seedsMax = PROOF_SEEDS }, outcomes) =>
+      finding.proof.bad < finding.proof.runs ? PROOF_SEEDS : seedsNeeded(outcomes, { max: seedsMax }),
     );
     for (const [index, { problem, loaded }] of tried.entries()) {
       const sample = samples[index] as RaceSample;

@@ -66,6 +66,8 @@ export interface FindingRule {
   readonly isAboutLoss?: true;
   /** It is about a declared size. One seed decides it, and it is also tried at half and twice the speeds. */
   readonly dependsOnSpeeds?: true;
+  /** The seeds that verify its fix, if its proof is long and has no race. Default: as many as the outcomes need. */
+  readonly seedsMax?: number;
   /** Whether it rests on an assumption about the environment that the user has not confirmed. */
   readonly isAdvisory?: (topology: Topology) => boolean;
   readonly suspect: (topology: Topology) => Suspicion | null;

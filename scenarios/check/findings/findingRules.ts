@@ -39,6 +39,7 @@ export interface Suspect {
   readonly severity: FindingSeverity;
   readonly isAdvisory: boolean;
   readonly isAboutLoss: boolean;
+  readonly seedsMax?: number | undefined;
   readonly suspicion: Suspicion;
   readonly proof: Proof;
   /** For a rule that depends on speeds: the same suspect on machines that are so many times as fast, if there is one. */
@@ -68,6 +69,7 @@ export const suspectsOf = (topology: Topology, isCache: boolean = false): readon
         severity: suspicion.severity ?? severity,
         isAdvisory: isAdvisory(id, topology),
         isAboutLoss: rule.isAboutLoss === true,
+        seedsMax: rule.seedsMax,
         suspicion,
         proof,
         ...(dependsOnSpeeds === true ? { atSpeed } : {}),

@@ -33,6 +33,7 @@ const showsReads = (outcome: CaseOutcome): Said =>
 const memoryLimitKills: FindingRule = {
   id: 'memory-limit-kills',
   severity: 'high',
+  seedsMax: 2,
   meaning:
     "`maxmemory` is unset or too close to the container's memory limit, so the server is OOM-killed as the dataset grows.",
   fix: `Set \`maxmemory\` to ${SHARE_OF_DATA * 100}% of the limit, if the dataset fits.`,

@@ -66,7 +66,7 @@ const boundsOf = ({ faults, isCache, outcome: { coverage } }: CheckReport): Said
     (one) => one,
   ) ?? [0, 0];
   const which = coverage.only === null ? said`After any fault that was tried` : said`After the selected faults`;
-  const outage = downMs === 0 ? said`writes continue` : said`writes fail for at most ${roughly(downMs)}`;
+  const outage = downMs === 0 ? said`writes continue` : said`the downtime is at most ${roughly(downMs)}`;
   if (isCache === true) return said`${which}, ${outage}.`;
   const loses = faults.some(({ verdict }) => verdict === 'loses data');
   const loss = !loses

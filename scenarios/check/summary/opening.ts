@@ -247,10 +247,10 @@ const changeOf = (finding: Finding, { faults }: CheckReport): Said => {
   return said`${sentence} Do not deploy it directly.`;
 };
 
-const limitLines = ({ outcome: { coverage, scope } }: CheckReport): readonly OpeningLine[] => {
+const limitLines = ({ unserved, outcome: { coverage, scope } }: CheckReport): readonly OpeningLine[] => {
   const { only, all, selected, notRun, partlyRun, unfinishedFindings } = coverage;
   const omitted = [...new Set(scope.omissions.map(({ name }) => name))];
-  const unfinished = notRun.length + partlyRun.length;
+  const unfinished = unserved === undefined ? notRun.length + partlyRun.length : 0;
   const limits = [
     ...(unfinished === 0 ? [] : [said`INCOMPLETE, ${unfinished} of ${selected} faults {0|was|were} not run in full`]),
     ...(omitted.length === 0 ? [] : [said`not modelled: ${omitted.join(', ')}`]),

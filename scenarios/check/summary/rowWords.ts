@@ -1,11 +1,10 @@
 /** The fault and the harm of a row in an operator's words, for sentences and for the short table. */
-import { Said, type Sentence, said } from '../../../engine/core/said.ts';
+import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { DataLoss } from '../../../sim/outcome/outcome.ts';
-import type { Wording } from '../../../sim/text/phrase.ts';
+import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
 import { duration, extentPhrase } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { SETTLING_MS } from '../caseScenario.ts';
 import { type FailureFault, RESTART_MS } from '../failures.ts';
 import { dataNodesOf, sentinelsOf } from '../findings/proofs.ts';
 import { isAssumedUnsupervised } from '../skippedFiles.ts';
@@ -25,7 +24,7 @@ export const roughly = (ms: number): Wording => {
 const EVENTS: Readonly<Record<FailureFault, Said>> = {
   kill: said`crashes`,
   restart: said`crashes and is back within ${duration(RESTART_MS)}`,
-  replace: said`is replaced, as in an update`,
+  replace: said`is replaced (as in an update)`,
   'rolling update': said`is updated`,
   drain: said`is evicted by a drain`,
   power: said`loses power`,
@@ -53,9 +52,9 @@ export const eventsOf = ({
   });
 
 /** `redis-main crashes`. */
-export const faultClause = (row: CheckRow): Said =>
+export const faultClause = (row: CheckRow): Phrase =>
   eventsOf(row)
-    .map(([subject, event]) => new Said('{subject} {event}', { subject, event }))
+    .map(([subject, event]) => phrase('gate.fault', { subject, event }))
     .reduce((first, second) => said`${first} while ${second}`);
 
 /** Whether nothing can start a server or promote another: the fault has ended the only primary, or all servers. */
@@ -70,12 +69,13 @@ export const mayBeSupervised = (row: CheckRow, topology: Topology): boolean =>
 
 /** It continues "writes fail". Null if they do not, or if that is not known. */
 export const outageWords = (row: CheckRow, topology: Topology): Said | null => {
-  const { downtime } = row.outcome;
+  const { downtime, discardedMs = 0 } = row.outcome;
   if (!downtime.measured) return row.availability === 'when repaired' ? said`while that lasts` : null;
   const { value } = downtime;
-  if ('totalMs' in value) return value.totalMs === 0 ? null : said`for ${roughly(value.totalMs)}`;
+  if ('totalMs' in value)
+    return value.totalMs <= discardedMs ? null : said`for ${roughly(value.totalMs - discardedMs)}`;
   if (value.recovery === 'afterRepair') return said`while that lasts`;
-  return needsOperator(row, topology) ? said`until someone steps in` : said`even ${roughly(SETTLING_MS)} after it ends`;
+  return needsOperator(row, topology) ? said`until someone steps in` : said`to the end of the run`;
 };
 
 /** For the column "data lost". */
@@ -97,6 +97,7 @@ export const lostWords = ({ extent, rpoMs, spanMs }: DataLoss): Said => {
 export const lossClause = (loss: DataLoss): Said => {
   const { extent, rpoMs, atSize } = loss;
   if (atSize === undefined && extent === 'dataset') return said`all data is lost`;
+  if (atSize === undefined && extent === 'shard') return said`all data of its shard is lost`;
   if (atSize === undefined && rpoMs !== null && extent === 'recent') return said`${roughly(rpoMs)} of writes are lost`;
   if (atSize === undefined && rpoMs !== null && extent === 'snapshot')
     return said`up to ${roughly(rpoMs)} of writes are lost`;

@@ -38,13 +38,16 @@ export const shortReport = (given: Style, result: Printed, more: readonly string
   ];
   const notes = [...cautionLines(style, findings), ...warningLines(style, report)].join('\n');
   const next = nextLines(style, result).join('\n');
-  const ordered = findings.toSorted(
-    (left, right) => Number(right.first !== undefined) - Number(left.first !== undefined),
-  );
+  const rank = ({ first, isAdvisory }: Finding): number => (first !== undefined ? 0 : isAdvisory === true ? 2 : 1);
+  const ordered = findings.toSorted((left, right) => rank(left) - rank(right));
   const partsWith = (count: number): readonly string[] =>
-    [...before, ordered.map((one, index) => findingText(style, one, result, index < count)).join('\n'), notes].filter(
-      (part) => part !== '',
-    );
+    [
+      ...before,
+      ordered
+        .map((one, index) => findingText(style, one, result, index < count || one.severity === 'critical'))
+        .join('\n'),
+      notes,
+    ].filter((part) => part !== '');
   let count = ordered.length;
   while (count > 1 && [...partsWith(count), next].join('\n\n').split('\n').length > LINES_MAX) count--;
   return [...partsWith(count), ...more, next];
@@ -95,11 +98,10 @@ const warningLines = (style: Style, { warnings, outcome: { scope }, phrases = {}
   const shown = others
     .filter((text) => !isRoutine(Object.hasOwn(phrases, text) ? phrases[text] : undefined))
     .slice(0, WARNINGS_MAX);
-  const left = others.length - shown.length;
+  const left = others.length - shown.length + unmodelledPhrases(scope).length;
   return [
     ...[...new Set([...omissions, ...shown])].map((text) => inTheirWords(text, phrases)),
-    ...unmodelledPhrases(scope).map((phrase) => worded(phrase)),
-    ...(left > 0 ? [say`--verbose has ${left} more {0|note|notes} on the files`] : []),
+    ...(left > 0 ? [say`--verbose has ${left} more {0|note|notes} on what is assumed or not modelled`] : []),
   ].map((line) => wrap(style, `! ${line}`, 2));
 };
 

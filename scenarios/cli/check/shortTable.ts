@@ -1,6 +1,7 @@
 /** The faults of a check in an operator's words: what fails, what is lost, and for how long writes fail. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
+import type { Wording } from '../../../sim/text/phrase.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { HARM, downtimeHarm, isUnmeasured, lossHarm, rankedRows } from '../../check/summary/harms.ts';
 import { eventsOf, faultClause, lostWords, outageWords } from '../../check/summary/rowWords.ts';
@@ -80,7 +81,9 @@ const eventsText = (rows: Line['rows']): string => {
   const has = (fault: string): boolean => rows.some((row) => row.fault === fault);
   const events = rows
     .filter(({ fault }) => !Object.hasOwn(VARIANT_OF, fault) || !has(VARIANT_OF[fault] ?? ''))
-    .flatMap((row) => (row.kinds.length > 1 ? [faultClause(row)] : eventsOf(row).map(([, event]) => event)));
+    .flatMap((row): readonly Wording[] =>
+      row.kinds.length > 1 ? [faultClause(row)] : eventsOf(row).map(([, event]) => event),
+    );
   const text = worded(
     events.reduce((before, next, index) =>
       index === events.length - 1 ? said`${before} or ${next}` : said`${before}, ${next}`,

@@ -82,24 +82,8 @@ export const checksKorean: Readonly<Record<string, string>> = {
   '{0} of {1} primaries are in {2}: if that zone fails, the remaining primaries are not a majority, and replicas cannot vote':
     '프라이머리 {1}개 중 {0}개가 {2}에 있습니다. 이 존의 전원이 끊기면 나머지는 과반수가 아니고, 복제본끼리는 서로를 선출할 수 없습니다',
   '{0} of the {1} writes from the {2} s before the fault were lost': '장애 전 {2}초 동안의 쓰기 {1,}건 중 {0,}건 유실',
-  'AOF is off and a restart policy is set: the primary restarts from its last snapshot, which may be stale or missing':
-    'AOF가 없는데 재시작 정책이 있습니다. 프라이머리가 오래됐거나 없을 수도 있는 마지막 스냅샷으로 돌아옵니다',
-  'AOF is off and a restart policy is set: the primary restarts with no data':
-    'AOF가 없는데 재시작 정책이 있습니다. 프라이머리가 빈 채로 돌아옵니다',
   '{0}, and its replicas then copy that state': '{0}. 복제본들도 그 데이터를 그대로 복제합니다',
-  'the data directory is not on a volume: replacing the container, for example in an update, deletes its data':
-    '데이터 디렉터리가 볼륨에 없습니다. 업데이트처럼 컨테이너를 교체하면 빈 채로 돌아옵니다',
-  'min-replicas-to-write is not set: a primary that is partitioned together with some clients keeps accepting their writes, and all of those writes are lost':
-    'min-replicas-to-write가 설정되지 않았습니다. 일부 클라이언트와 함께 고립된 프라이머리가 계속 쓰기를 받고, 그 쓰기는 모두 유실됩니다',
-  'min-replicas-to-write is {0} with {1} {1|replica|replicas}: losing one replica blocks all writes':
-    '복제본이 {1}개인데 min-replicas-to-write가 {0}입니다. 복제본이 하나만 줄어도 쓸 수 없습니다',
-  'there is a single node with no replicas: nothing can take over if it fails':
-    '복제본 없이 노드가 하나입니다. 다운되면 대신할 노드가 없습니다',
   'add two replicas, and three sentinels on separate machines': '복제본 2개와, 서로 다른 서버에 있는 센티널 3개',
-  'there is no restart policy and no automatic failover: a server that exits stays down until it is restarted manually':
-    '재시작 정책도, 복제본을 승격할 센티널도 없습니다. 종료된 노드는 누가 다시 시작할 때까지 그대로입니다',
-  'no password is set: anyone who can reach the port can read, change or delete all data and reconfigure the server':
-    '비밀번호가 없습니다. 포트에 접속할 수 있으면 누구나 모든 데이터를 읽고, 바꾸고, 지우고, 서버 설정까지 바꿀 수 있습니다',
   'an unauthenticated client sends {0} to {1}': '인증하지 않은 클라이언트가 {1}에 {0} 실행',
   "an unauthenticated client got the reply '{0}'": "인증하지 않은 클라이언트가 '{0}' 응답을 받음",
   'set requirepass and masterauth on every node': '모든 노드에 requirepass와 masterauth를 설정하세요',
@@ -133,8 +117,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
     'down-after-milliseconds가 {0}입니다. 프라이머리가 다운되어도 그동안은 아무 일도 일어나지 않습니다',
   'every replica has replica-priority 0: none can be promoted, so a failed primary is not replaced':
     '모든 복제본의 replica-priority가 0입니다. 승격할 수 있는 복제본이 없어 다운된 프라이머리가 교체되지 않습니다',
-  'there are replicas but no sentinels: if the primary fails, a replica must be promoted manually':
-    '복제본은 있지만 센티널이 없습니다. 프라이머리가 다운되면 사람이 직접 승격할 때까지 그대로입니다',
   'quorum {0}': '쿼럼 {0}',
   '{0} sentinels, quorum {1}': '센티널 {0}개, 쿼럼 {1}',
   '{0} replicas': '복제본 {0}개',
@@ -187,18 +169,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'Fixed: {0}': '고친 파일: {0}',
   'writes were rejected with {0}': '쓰기가 {0} 오류로 거부됨',
   '--finding: {0}': '--finding: {0}',
-  '{0} {0|loses|lose} data': '데이터 유실 {0}가지',
-  '{0} {0|needs|need} manual recovery ({1} of both kinds)': '수동 복구 필요 {0}가지({1}가지는 양쪽 모두)',
-  '{0} {0|needs|need} manual recovery': '수동 복구 필요 {0}가지',
-  '{0} {0|was|were} not measured': '측정하지 못함 {0}가지',
-  'none needs manual recovery': '수동 복구가 필요한 것 없음',
-  'none loses data or needs manual recovery': '데이터가 유실되거나 수동 복구가 필요한 것 없음',
-  '{0} {0|fault|faults} ({1} {1|run|runs})': '장애 {0}가지(실행 {1}회)',
-  'no fault was run': '실행한 장애가 없음',
-  'of {0}, {1}': '{0} 중 {1}',
-  'Verdict: {0}.': '판정: {0}.',
-  'PASSED: {0}; {1}.': '통과: {0}. {1}.',
-  'FAILED: {0}; {1}.': '실패: {0}. {1}.',
   '{0} {0|primary|primaries}': '프라이머리 {0}개',
   'a cluster of {0} {0|primary|primaries}': '클러스터 프라이머리 {0}개',
   '{0} {0|replica|replicas}': '복제본 {0}개',
@@ -216,14 +186,10 @@ export const checksKorean: Readonly<Record<string, string>> = {
   '{0} of writes to the isolated primary': '고립된 프라이머리에 {0} 동안 쓴 것',
   '{0} of writes': '{0} 동안의 쓰기',
   '{0}, after {1}': '{1} 뒤 {0}',
-  'permanent, after {0}': '{0} 뒤 복구되지 않음',
   'as long as {0} lasts (over {1})': '{0} 장애가 이어지는 내내({1} 이상)',
   '{0}, for {1}': '{0}({1})',
   'Worst downtime: {0}.': '최대 중단: {0}.',
   'Change first: {0}.': '가장 먼저 바꿀 것: {0}.',
-  '{0} ({1}; no fix was verified, and deploying one untested can lose data)':
-    '{0}({1}, 검증된 수정 없음. 시험하지 않고 배포하면 데이터가 유실될 수 있음)',
-  '{0}, but do not deploy it directly ({1})': '{0}. 단, 바로 배포하지 마세요({1})',
   'INCOMPLETE, {0} of {1} faults {0|was|were} not run in full':
     '미완료, 장애 {1}가지 중 {0}가지를 끝까지 실행하지 못함',
   'not modelled: {0}': '모델링하지 않음: {0}',
@@ -233,11 +199,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
   '{0}, if a server takes {1} to start': '{0}(서버 시작에 {1} 걸릴 때)',
   'The check of {0} has no finding {1}.': '{0}의 검사 결과에는 {1} 문제점이 없습니다.',
   'Its findings: {0}': '발견한 문제점: {0}',
-  'and {0} more, which --verbose lists': '그 밖에 {0}건은 --verbose로 볼 수 있습니다',
-  'Worst run: {0}': '최악의 실행: {0}',
-  'Add --verbose for the assumptions and all details.': '가정과 모든 세부 내용은 --verbose로 볼 수 있습니다.',
-  "Add --finding ID for a fix's diff and rollout, or --verbose for all details.":
-    '수정의 diff와 배포 절차는 --finding ID로, 모든 세부 내용은 --verbose로 볼 수 있습니다.',
   'these findings are undecided, because time ran out or a run violated an invariant: {0}':
     '시간이 모자라거나 실행이 불변 조건을 위반해 판정하지 못한 문제점: {0}',
   '{0} is not met, as in the baseline': '기준선과 마찬가지로 {0} 미충족',
@@ -272,4 +233,146 @@ export const checksKorean: Readonly<Record<string, string>> = {
     '{0}. {1:은} 읽지 않습니다. docker compose처럼 포함하려면 -f {2:을} 추가하세요',
   "{0} servers write the same data files, so they can overwrite each other's; in the simulation, each has its own. Give each a separate volume":
     '서버 {0}개가 같은 데이터 파일에 쓰므로 서로의 파일을 덮어쓸 수 있습니다. 시뮬레이션에서는 각자 자기 파일을 씁니다. 서버마다 별도의 볼륨을 주세요',
+  '{0} exited': '{0} 종료됨',
+  '{0} never got in sync': '{0} 동기화되지 않음',
+  'AOF is off, so after a crash the primary restarts from its last snapshot, if it has one':
+    'AOF가 꺼져 있어, 크래시 후 프라이머리는 마지막 스냅샷이 있으면 그 상태로 재시작합니다',
+  'AOF and snapshots are off, so after a crash the primary restarts empty':
+    'AOF와 스냅샷이 꺼져 있어, 크래시 후 프라이머리는 빈 상태로 재시작합니다',
+  'the data directory is not on a lasting volume': '데이터 디렉터리가 영구 볼륨에 있지 않습니다',
+  'the data directory {0} is not on a lasting volume': '데이터 디렉터리 {0:이} 영구 볼륨에 있지 않습니다',
+  'Redis writes to {0}, not to the volume on {1}': 'Redis가 {1}의 볼륨이 아니라 {0}에 씁니다',
+  '{0}, so if all pods are lost together, so is the dataset': '{0}. 파드를 한꺼번에 모두 잃으면 데이터도 사라집니다',
+  '{0}, so a new container starts empty': '{0}. 새 컨테이너는 빈 상태로 시작합니다',
+  'a primary that is cut off keeps accepting writes, which are all lost':
+    '단절된 프라이머리가 계속 쓰기를 받고, 그 쓰기는 모두 유실됩니다',
+  'min-replicas-to-write {0} needs every replica, so writes stop whenever any data node is down':
+    'min-replicas-to-write {0}에는 모든 복제본이 필요해, 데이터 노드가 하나만 다운되어도 쓰기가 멈춥니다',
+  'add a second replica': '두 번째 복제본 추가',
+  'run {0} replicas': '복제본 {0}개 운영',
+  'there is only one server, so nothing can take over if it fails':
+    '서버가 하나뿐이어서 장애 시 이어받을 서버가 없습니다',
+  'there is no restart policy, so nothing starts after a reboot':
+    '재시작 정책이 없어 재부팅 후 아무것도 시작되지 않습니다',
+  'there is no restart policy, so a server that exits stays down':
+    '재시작 정책이 없어 종료된 서버는 다운된 채로 남습니다',
+  'unless a supervisor restarts it, a server that exits stays down':
+    '슈퍼바이저가 재시작하지 않으면 종료된 서버는 다운된 채로 남습니다',
+  'port {0} is published beyond this host without a password':
+    '포트 {0:이} 비밀번호 없이 호스트 밖으로 공개되어 있습니다',
+  'without a password, anyone who reaches the port can read or delete all':
+    '비밀번호가 없어, 포트에 닿는 누구나 모든 데이터를 읽거나 지울 수 있습니다',
+  'all {0} pods can run only on {1}, so its loss ends the service':
+    '파드 {0}개가 모두 {1}에서만 실행될 수 있어, 그 노드를 잃으면 서비스가 중단됩니다',
+  'remove the nodeSelector, nodeName or affinity that names {0}, and require a separate node for each pod':
+    '{0:을} 지정하는 nodeSelector, nodeName, affinity를 없애고 파드마다 다른 노드를 요구',
+  'there are no sentinels, so nothing promotes a replica if the primary fails':
+    '센티널이 없어 프라이머리에 장애가 나도 복제본이 승격되지 않습니다',
+  '{0} was not read, although docker compose reads it; add it with -f':
+    '{0:은} docker compose가 읽는 파일이지만 읽지 않았습니다. -f로 추가하세요',
+  'subfolders are not searched, which leaves out {0}; pass the files of your deployment by name':
+    '하위 폴더는 검색하지 않아 {0:이} 빠졌습니다. 배포 파일을 이름으로 지정하세요',
+  'other files in subfolders were not checked: {0}': '검사하지 않은 하위 폴더의 파일: {0}',
+  'assuming that nothing restarts a server that exits; if systemd or another supervisor does, add --supervised':
+    '종료된 서버를 아무것도 재시작하지 않는다고 가정합니다. systemd 같은 슈퍼바이저가 재시작한다면 --supervised를 추가하세요',
+  'No fault was run.': '실행한 장애가 없습니다.',
+  'Time ran out, so the worst loss and downtime are not known.':
+    '시간이 모자라 최악의 유실과 중단 시간은 알 수 없습니다.',
+  'The harm of {0} could not be measured.': '{0}의 피해는 측정하지 못했습니다.',
+  'writes fail {0}': '{0} 쓰기 실패',
+  'the writes of {0} fail {1}': '{1} {0}의 쓰기 실패',
+  '{0}, then resume by themselves': '{0}, 이후 자동 재개',
+  'writes are lost': '쓰기 유실',
+  '{0}, assuming that nothing restarts it': '{0}(아무것도 재시작하지 않는다고 가정)',
+  'If {0}, {1}': '{0}: {1}',
+  'After any fault that was tried': '시도한 모든 장애에서',
+  'After the selected faults': '선택한 장애에서',
+  'the downtime is at most {0}': '중단 시간은 최대 {0}',
+  'no data is lost': '데이터 유실 없음',
+  'some writes are lost': '일부 쓰기 유실',
+  'at most {0} of writes are lost': '최대 {0} 분량의 쓰기 유실',
+  '{0}, {1}, and {2}.': '{0} {1}, {2}.',
+  'PASSED: {0}. {1}': '통과: {0}. {1}',
+  'FAILED: {0}. {1}': '실패: {0}. {1}',
+  'no sentinel': '센티널 없음',
+  '{0}, simulated as {1}': '{0}({1:으로} 시뮬레이션)',
+  'not known, because time ran out before {0}': '알 수 없음({0} 전에 시간이 다 됨)',
+  'so far {0}': '지금까지 {0}',
+  'none in the selected faults': '선택한 장애에서는 없음',
+  '{0}, after {1}, assuming that nothing restarts it': '{1} 후 {0}(아무것도 재시작하지 않는다고 가정)',
+  'No finding proposes a change.': '변경을 제안하는 발견 사항이 없습니다.',
+  'Nothing to change, unless Redis must keep serving while this one server is down.':
+    '이 서버 한 대가 다운된 동안에도 서비스해야 하는 것이 아니라면 바꿀 것이 없습니다.',
+  'Nothing to change.': '바꿀 것이 없습니다.',
+  'Change first: {0} [{1}], but {2}.': '먼저 바꿀 것: {0} [{1}]. 대가: {2}.',
+  'Change first: {0} [{1}].': '먼저 바꿀 것: {0} [{1}].',
+  'Change first: {0} [{1}], which was not simulated.': '먼저 바꿀 것: {0} [{1}] (시뮬레이션하지 않음).',
+  '{0} The fix alone is rejected, because {1}.': '{0} 이 수정만으로는 기각: {1}.',
+  '{0} It helps if {1}.': '{0} {1} 도움이 됩니다.',
+  '{0} Do not deploy it directly.': '{0} 바로 배포하지 마세요.',
+  '{0} minutes': '{0}분',
+  crashes: '크래시될 때',
+  'crashes and is back within {0}': '크래시되고 {0} 안에 돌아올 때',
+  'is replaced (as in an update)': '업데이트 등으로 교체될 때',
+  'is updated': '업데이트될 때',
+  'is evicted by a drain': '드레인으로 축출될 때',
+  'loses power': '전원을 잃을 때',
+  hangs: '멈출 때',
+  'loses power while replicas lag': '복제가 뒤처진 채 전원을 잃을 때',
+  'is cut off': '단절될 때',
+  'is cut off with some clients': '일부 클라이언트와 함께 단절될 때',
+  'the link between {0} and {1}': '{0:과} {1} 사이의 연결',
+  'is cut': '끊길 때',
+  'the Docker host': 'Docker 호스트',
+  '{0} while {1}': '{0}, 동시에 {1}',
+  'while that lasts': '장애가 이어지는 동안',
+  'for {0}': '{0} 동안',
+  'until someone steps in': '운영자가 개입할 때까지',
+  'to the end of the run': '실행이 끝날 때까지',
+  'the last {0}': '마지막 {0}',
+  'all that they write': '그들의 쓰기 전부',
+  '{0} of their writes': '그들의 쓰기 {0} 분량',
+  'all since a snapshot': '스냅샷 이후 전부',
+  'evicted keys': '축출된 키',
+  'scattered writes': '흩어진 쓰기',
+  'A WHOLE SHARD': '샤드 전체',
+  EVERYTHING: '전부',
+  'all data is lost': '모든 데이터 유실',
+  'all data of its shard is lost': '그 샤드의 모든 데이터 유실',
+  '{0} of writes are lost': '{0} 분량의 쓰기 유실',
+  'up to {0} of writes are lost': '최대 {0} 분량의 쓰기 유실',
+  'all their writes are lost': '그 클라이언트의 쓰기 전부 유실',
+  '{0} of their writes are lost': '그 클라이언트의 쓰기 {0} 분량 유실',
+  'you lose {0}': '유실: {0}',
+  'while it lasts: writes recovered by themselves, but only after the fault had ended.':
+    '장애 동안: 쓰기가 자동으로 복구되었지만 장애가 끝난 뒤였습니다.',
+  'The fix for {0} is rejected, because {1}': '{0}의 수정은 기각됨: {1}',
+  '--fix: every fix is rejected; nothing was written': '--fix: 모든 수정이 기각되어 아무것도 쓰지 않았습니다',
+  '(advisory)': '(참고)',
+  'fix: {0}': '수정: {0}',
+  'suggestion: {0}': '제안: {0}',
+  'all of these fixes': '위의 모든 수정',
+  'CAUTION for {0}: {1}': '주의({0}): {1}',
+  '--verbose has {0} more {0|note|notes} on what is assumed or not modelled':
+    '가정하거나 모델링하지 않은 것 {0}건이 --verbose에 더 있습니다',
+  'The exit status is 0, since neither --require nor --fail-on was given.':
+    '--require와 --fail-on이 없으므로 종료 코드는 0입니다.',
+  'Diff and rollout:': '변경 내용과 롤아웃:',
+  'Worst run:': '최악의 실행:',
+  'data lost': '유실 데이터',
+  'writes fail': '쓰기 실패',
+  'If two faults come together...': '장애 둘이 겹쳐...',
+  'If {0}...': '{0:이}...',
+  'If {0}, or one of {1} like it...': '{0} 또는 같은 역할의 {1}개 중 하나가...',
+  'with unlucky timing': '타이밍이 나쁠 때',
+  'depends on the assumed speeds': '가정한 속도에 따라 다름',
+  'none so far': '지금까지 없음',
+  '{0} {0|fault|faults} in {1} {1|run|runs}.': '장애 {0}가지, 실행 {1}회.',
+  '--verbose shows {0} more that do harm.': '피해가 있는 {0}가지가 --verbose에 더 있습니다.',
+  'Writes survive the other {0}.': '나머지 {0}가지에서는 쓰기가 무사합니다.',
+  'After {0} of these, a replica stays down or out of sync.':
+    '그중 {0}가지에서는 복제본이 다운되거나 동기화되지 않은 채 남습니다.',
+  'no deployment found in {0}, and subfolders are not searched; specify files such as {1}':
+    '{0}에 배포가 없고 하위 폴더는 검색하지 않습니다. {1} 같은 파일을 지정하세요',
+  'note: {0}': '참고: {0}',
 };

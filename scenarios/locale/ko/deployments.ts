@@ -420,9 +420,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "'{0}' is not a valid Kubernetes name of at most {1} characters":
     "'{0}'{:은} {1}자 이하의 Kubernetes 이름이 아닙니다",
   'is not used: {0} overrides it': '쓰이지 않습니다. {0:이} 우선합니다',
-  "is empty, so the chart generates a random password; using '{0}' as a placeholder":
-    "비어 있어서 차트가 무작위로 정합니다. 여기서는 비밀번호를 '{0}'{:으로} 대신합니다",
-  "cannot be read; using '{0}' as a placeholder password": "여기서는 읽을 수 없어서 비밀번호를 '{0}'{:으로} 대신합니다",
   'contains a template, which the importer does not render': '템플릿이 들어 있는데, 템플릿은 실행하지 않습니다',
   "'{0}' is not preceded by an --option": "'{0}' 앞에 --옵션이 없습니다",
   "must be yes or no, not '{0}'": "'{0}'{:이} 아니라 yes나 no여야 합니다",

@@ -70,8 +70,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '무해한 장애 {0}개: 데이터 유실, 중단, 동기화되지 않고 남은 복제본이 없음 ({1})',
   '(+N): the row also stands for N interchangeable faults, which --json lists.':
     '(+N): 이 행은 서로 바꿔도 같은 장애 N개도 대표하며, 목록은 --json에 있습니다.',
-  'outlasts fault: writes recovered only after the fault had ended.':
-    '장애보다 오래: 장애가 끝난 뒤에야 쓰기가 복구되었습니다.',
   '--fix: no fix can be applied without a migration; nothing was written. Add --migrate to write them anyway':
     '--fix: 마이그레이션 없이 적용할 수 있는 수정이 없어 아무것도 쓰지 않았습니다. 그래도 쓰려면 --migrate를 추가하세요',
   '--fix: a patch cannot change {0}; use {1} instead': '--fix: {0:은} 패치로 바꿀 수 없습니다. 대신 {1:을} 사용하세요',
@@ -103,15 +101,9 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'At {0}, the server evicts keys or rejects writes, as its maxmemory-policy specifies.':
     '{0}에 이르면 서버가 maxmemory-policy에 따라 키를 내보내거나 쓰기를 거부합니다.',
   'Any replica can become the primary.': '어느 복제본이든 프라이머리가 될 수 있습니다.',
-  'the data directory is not on a volume that outlives its pod: if all pods are lost together, so is the dataset':
-    '데이터 디렉터리가 파드보다 오래 남는 볼륨에 있지 않습니다: 모든 파드가 한꺼번에 사라지면 데이터도 모두 사라집니다',
   'all pods with data are deleted at the same time': '데이터가 있는 모든 파드가 동시에 삭제됨',
   'Worse: this change {0}.': '나빠지는 것: 이 변경은 {0}.',
-  'Suggestion, not verified: {0}': '제안(검증하지 않음): {0}',
   'Fix: {0}.': '수정: {0}.',
-  'DO NOT DEPLOY DIRECTLY: it needs steps first.': '바로 배포하지 마세요: 먼저 거칠 단계가 있습니다.',
-  'DO NOT DEPLOY DIRECTLY, or {0}.': '바로 배포하지 마세요. 그 결과: {0}.',
-  'NEEDS A MIGRATION, or {0}.': '마이그레이션이 필요합니다. 바로 배포한 결과: {0}.',
   'Rollout: NOT SIMULATED, because {0}. These steps are advice:':
     '배포: 시뮬레이션하지 않았습니다({0}). 다음 단계는 권고입니다:',
   'If these containers are replaced, {0}.': '이 컨테이너를 교체한 결과: {0}.',
@@ -134,8 +126,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '변경을 커밋하고 푸시하세요. 그러면 Flux가 {0} 릴리스를 업그레이드합니다.',
   'Commit and push the change. Unless Argo CD syncs automatically, then run argocd app sync {0}.':
     '변경을 커밋하고 푸시하세요. Argo CD가 자동으로 동기화하지 않으면 이어서 argocd app sync {0} 명령을 실행하세요.',
-  'Run {0}, with what helm list shows for your release: another version changes more.':
-    'helm list에 나오는 릴리스의 값을 넣어 {0} 명령을 실행하세요. 버전이 다르면 더 많은 것이 바뀝니다.',
   'Run {0}. If that replaces no pod, run {1}.': '{0} 명령을 실행하세요. 교체되는 파드가 없으면 {1} 명령을 실행하세요.',
   'Run {0}, then kubectl rollout restart for the pods that it did not replace.':
     '{0} 명령을 실행한 뒤, 교체되지 않은 파드에는 kubectl rollout restart를 실행하세요.',
@@ -208,4 +198,38 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '모든 센티널에 {0} 설정과 새 이름을 추가하세요. 새 이름은 모든 데이터 노드에서 같아야 합니다',
   'One sentinel that loses sight of a healthy primary starts a failover.':
     '센티널 하나만 정상 프라이머리를 놓쳐도 페일오버가 시작됩니다.',
+  'it does not help: {0}': '효과가 없음: {0}',
+  'it {0}': '{0}',
+  'with it, {0}': '적용하면 {0}',
+  'it removes the problem from the run that showed it': '문제를 보인 실행에서 문제가 사라짐',
+  'the deployment does not work with it: {0}': '적용하면 배포가 동작하지 않음: {0}',
+  'it makes none of {0} {0|fault|faults} worse': '장애 {0}가지 중 나빠지는 것 없음',
+  'it {0}, and also makes {1} worse': '{0}, {1}도 나빠짐',
+  '{0}; time ran out before {1} more were run with it': '{0}; 나머지 {1}가지는 시간이 모자라 실행하지 못함',
+  'Recommended: {0}.': '권장: {0}.',
+  'A trade-off: {0}.': '득실이 있음: {0}.',
+  'Rejected: {0}.': '기각: {0}.',
+  'none is known for these files': '이 파일에 대해 알려진 것이 없음',
+  '{0}, then {1}': '{0} 후 {1}',
+  '(not simulated)': '(시뮬레이션하지 않음)',
+  '(a trade-off: {0})': '(득실이 있음: {0})',
+  '(the fix alone is rejected, because {0})': '(이 수정만으로는 기각: {0})',
+  'Suggestion: {0}.': '제안: {0}.',
+  'Fix: {0}. CAUTION: {1}': '수정: {0}. 주의: {1}',
+  'the rollout was not simulated, so deploying it may lose data.':
+    '롤아웃을 시뮬레이션하지 않았으므로 배포하면 데이터가 유실될 수 있습니다.',
+  'its rollout has steps that come before the deployment.': '배포 전에 거칠 단계가 있습니다.',
+  'a plain deployment replaces the servers, and {0}. Follow the rollout instead.':
+    '그냥 배포하면 서버가 교체됩니다. 결과: {0}. 롤아웃 절차를 따르세요.',
+  'Check that helm get values RELEASE -n NAMESPACE shows nothing but your files, since an upgrade drops any other values, such as those of --set. Run {0}, with what helm list -A shows for your release: another version changes more.':
+    'helm get values RELEASE -n NAMESPACE에 파일에 없는 값이 없는지 확인하세요. 업그레이드는 --set으로 준 값 같은 다른 값을 버립니다. helm list -A에 나오는 릴리스 정보로 {0:을} 실행하세요. 버전이 다르면 더 많은 것이 바뀝니다.',
+  '{0}, and the settings in the diff': '{0}, 그리고 diff의 설정',
+  '{0}; also {1}': '{0}; 그리고 {1}',
+  'run CONFIG SET appendonly yes, then set it in your files': 'CONFIG SET appendonly yes를 실행한 뒤 파일에도 설정',
+  'run {0} sentinels with quorum {1}': '센티널 {0}개를 쿼럼 {1:으로} 운영',
+  'set {0}': '{0} 설정',
+  'mount a volume on the data directory': '데이터 디렉터리에 볼륨 마운트',
+  'set {0} and no search domain': '{0} 설정, 검색 도메인 없음',
+  'require a separate node for each pod': '파드마다 다른 노드 요구',
+  'move the servers as the diff shows': 'diff대로 서버 이동',
 };

@@ -279,4 +279,6 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Run this many seeds per Sentinel case, and a fifth as many per Cluster case (default: 1, and more where one failure decides)':
     '센티널은 경우마다 이만큼, 클러스터는 그 5분의 1만큼 시드를 실행합니다(기본값: 1, 장애 하나로 결과가 갈리는 경우에는 더 많이)',
   'Also list what was never reached, and all distributions': '도달하지 못한 상황과 모든 분포도 출력합니다',
+  'Assume that systemd or another supervisor restarts the servers of configuration files':
+    '설정 파일의 서버를 systemd 같은 슈퍼바이저가 재시작한다고 가정',
 };

@@ -69,8 +69,6 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
   "'{0}' contains the runtime output of '{1}', which the importer cannot determine":
     "'{0}'에 '{1}'의 실행 결과가 들어가는데 여기서는 알 수 없습니다",
   "{0} {1} has no '{2}'": "{0} {1}에 '{2}'{:이} 없습니다",
-  "Secret {0} is not in these files; using '{1}' as a placeholder for its value":
-    "Secret {0:이} 이 파일들에 없습니다. 그 값 대신 '{1}'{:을} 씁니다",
   'ConfigMap {0} is not in these files; pass its file too':
     'ConfigMap {0:이} 이 파일들에 없습니다. 그 파일도 함께 주세요',
   'is not valid Base64 text': 'Base64로 된 문자열이 아닙니다',
@@ -82,10 +80,6 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
     '이해할 수 없어 아무에게도 묻지 않습니다. redis-cli ping만 이해합니다',
   'is not supported and has no effect in the simulation': '이해할 수 없어 아무 일도 하지 않습니다',
   "the pod has no volume named '{0}'": "이 파드에 '{0}' 볼륨이 없습니다",
-  '{0}: nothing keeps the pods of {1} apart, so two may share a node and lose power together; assuming one node per pod (use check --place to test a shared node)':
-    '{0}: {1}의 파드를 떼어 놓는 규칙이 없어 둘이 한 노드에서 함께 전원을 잃을 수 있습니다. 노드를 하나씩 쓴다고 보며, 다른 경우는 check --place로 볼 수 있습니다',
-  '{0}: only prefers a separate node for each pod of {1}: if nodes are scarce, two share one and lose power together; assuming one node per pod (use check --place to test a shared node)':
-    '{0}: {1}의 파드마다 노드를 따로 쓰는 것은 선호일 뿐이라, 노드가 적으면 둘이 한 노드에서 함께 전원을 잃습니다. 노드를 하나씩 쓴다고 보며, 다른 경우는 check --place로 볼 수 있습니다',
   "'{0}' resolves to any of {1} pods: specify one, such as {2}":
     "'{0}'{:은} 파드 {1}개 중 아무 데로나 이어집니다. {2}처럼 하나를 지정하세요",
   "'{0}' is a pod without a DNS name: it needs a Service":
@@ -122,4 +116,36 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
   'the provider chooses its nodes': '노드 구성을 공급자가 정합니다',
   'it acknowledges a write only after storing it in several zones, so a failover loses none':
     '쓰기를 여러 존에 저장한 뒤에만 응답하므로 페일오버로 유실되는 쓰기가 없습니다',
+  '{0} runs Redis, but only in the profile {1}: add --profile {2}':
+    '{0:은} Redis를 실행하지만 {1} 프로필에서만 시작됩니다. --profile {2:을} 추가하세요',
+  'is empty, so the chart generates a random password': '비어 있어 차트가 임의의 비밀번호를 만듭니다',
+  'names a Secret that is not read; assuming that it has a password':
+    '읽지 않은 Secret을 가리킵니다. 비밀번호가 들어 있다고 가정합니다',
+  'is not used: with sentinels, all pods use replica': '쓰이지 않습니다. 센티널이 있으면 모든 파드가 replica를 씁니다',
+  'is not used in the architecture standalone': 'standalone 구조에서는 쓰이지 않습니다',
+  'the chart ignores {0} at the top, and reads such keys only under {1}':
+    '차트는 최상위의 {0:을} 무시하며, 이런 키는 {1} 아래에서만 읽습니다',
+  '{0} comes from the Secret {1}, which is not in these files: pass it too':
+    '{0:은} Secret {1}에서 오는데 이 파일들에 없습니다. 함께 지정하세요',
+  "replaces the image's start script, which would pass --dir {0}":
+    '--dir {0:을} 넘겨주는 이미지의 시작 스크립트를 대체합니다',
+  'the operator applies {0} with CONFIG SET, which Redis rejects, so it never sets up the sentinels; remove or correct this line. The reply is: ERR {1}':
+    '오퍼레이터는 {0:을} CONFIG SET으로 적용하는데 Redis가 거부하므로 센티널이 끝내 설정되지 않습니다. 이 줄을 지우거나 고치세요. 응답: ERR {1}',
+  'the operator applies {0} with CONFIG SET, which Redis rejects, so it never finishes the deployment; move this line to additionalRedisConfig. The reply is: ERR {1}':
+    '오퍼레이터는 {0:을} CONFIG SET으로 적용하는데 Redis가 거부하므로 배포가 끝나지 않습니다. 이 줄을 additionalRedisConfig로 옮기세요. 응답: ERR {1}',
+  'Secret {0} is not in these files; assuming that it has a password':
+    'Secret {0:이} 이 파일들에 없습니다. 비밀번호가 들어 있다고 가정합니다',
+  'comes from the Secret {0}, which is not in these files, so it is not set':
+    '이 파일들에 없는 Secret {0}에서 오므로 설정되지 않습니다',
+  '{0}: nothing keeps the pods of {1} apart; assuming one node per pod (check --place tests a shared node)':
+    '{0}: {1}의 파드를 떼어 놓는 규칙이 없습니다. 파드마다 노드가 하나라고 가정합니다(노드 공유는 check --place로 시험)',
+  '{0}: only prefers a separate node for each pod of {1}; assuming one node per pod (check --place tests a shared node)':
+    '{0}: {1}의 파드마다 다른 노드를 선호할 뿐입니다. 파드마다 노드가 하나라고 가정합니다(노드 공유는 check --place로 시험)',
+  '{0}: {1} can run only on {2}, so a drain of that node is not simulated: it is an outage until the node is back':
+    '{0}: {1:은} {2}에서만 실행될 수 있어 그 노드의 드레인은 시뮬레이션하지 않습니다. 노드가 돌아올 때까지 중단됩니다',
+  'is not modelled, and may change the results': '모델링되지 않았으며 결과를 바꿀 수 있습니다',
+  'is ignored': '무시합니다',
+  'is ignored, like {0}': '무시합니다. {0}도 마찬가지입니다',
+  '{0} {1} is not modelled, and may change the results': '{0} {1:은} 모델링되지 않았으며 결과를 바꿀 수 있습니다',
+  '{0} {1} is ignored': '{0} {1:은} 무시합니다',
 };

@@ -64,4 +64,78 @@ export const retiredKorean: Readonly<Record<string, string>> = {
     '이 설정은 서버가 다시 시작할 때까지만 유지됩니다. 바뀐 파일의 배포가 안전한지는 알 수 없습니다. 이 단계 없이 배포한 결과: {0}.',
   'A primary that is unresponsive for {0} s is replaced, and none sooner.':
     '프라이머리는 {0}초 동안 응답하지 않으면 교체되고, 그보다 일찍 교체되지는 않습니다.',
+  'AOF is off and a restart policy is set: the primary restarts from its last snapshot, which may be stale or missing':
+    'AOF가 없는데 재시작 정책이 있습니다. 프라이머리가 오래됐거나 없을 수도 있는 마지막 스냅샷으로 돌아옵니다',
+  'no append-only file and a restart policy: the primary comes back with its last snapshot, which may be old, or none':
+    'AOF가 없는데 재시작 정책이 있습니다. 프라이머리가 오래됐거나 없을 수도 있는 마지막 스냅샷으로 돌아옵니다',
+  'AOF is off and a restart policy is set: the primary restarts with no data':
+    'AOF가 없는데 재시작 정책이 있습니다. 프라이머리가 빈 채로 돌아옵니다',
+  'no append-only file and a restart policy: the primary comes back empty':
+    'AOF가 없는데 재시작 정책이 있습니다. 프라이머리가 빈 채로 돌아옵니다',
+  'the data directory is not on a volume: replacing the container, for example in an update, deletes its data':
+    '데이터 디렉터리가 볼륨에 없습니다. 업데이트처럼 컨테이너를 교체하면 빈 채로 돌아옵니다',
+  'the data directory is on no volume: what replaces the container, such as an update, brings it back empty':
+    '데이터 디렉터리가 볼륨에 없습니다. 업데이트처럼 컨테이너를 교체하면 빈 채로 돌아옵니다',
+  'min-replicas-to-write is not set: a primary that is partitioned together with some clients keeps accepting their writes, and all of those writes are lost':
+    'min-replicas-to-write가 설정되지 않았습니다. 일부 클라이언트와 함께 고립된 프라이머리가 계속 쓰기를 받고, 그 쓰기는 모두 유실됩니다',
+  'min-replicas-to-write is not set: a primary that is cut off with some clients accepts their writes, and all of them are lost':
+    'min-replicas-to-write가 설정되지 않았습니다. 일부 클라이언트와 함께 고립된 프라이머리가 계속 쓰기를 받고, 그 쓰기는 모두 유실됩니다',
+  'min-replicas-to-write is {0} with {1} {1|replica|replicas}: losing one replica blocks all writes':
+    '복제본이 {1}개인데 min-replicas-to-write가 {0}입니다. 복제본이 하나만 줄어도 쓸 수 없습니다',
+  'min-replicas-to-write {0} with {1} replicas: one replica less, and nothing can be written':
+    '복제본이 {1}개인데 min-replicas-to-write가 {0}입니다. 복제본이 하나만 줄어도 쓸 수 없습니다',
+  'there is a single node with no replicas: nothing can take over if it fails':
+    '복제본 없이 노드가 하나입니다. 다운되면 대신할 노드가 없습니다',
+  'one node without replicas: nothing takes its place':
+    '복제본 없이 노드가 하나입니다. 다운되면 대신할 노드가 없습니다',
+  'there is no restart policy and no automatic failover: a server that exits stays down until it is restarted manually':
+    '재시작 정책도, 복제본을 승격할 센티널도 없습니다. 종료된 노드는 누가 다시 시작할 때까지 그대로입니다',
+  'no restart policy, and nobody to promote a replica: a server that ends stays ended until somebody starts it':
+    '재시작 정책도, 복제본을 승격할 센티널도 없습니다. 종료된 노드는 누가 다시 시작할 때까지 그대로입니다',
+  'no password is set: anyone who can reach the port can read, change or delete all data and reconfigure the server':
+    '비밀번호가 없습니다. 포트에 접속할 수 있으면 누구나 모든 데이터를 읽고, 바꾸고, 지우고, 서버 설정까지 바꿀 수 있습니다',
+  'no password: whoever reaches the port may read, change and delete everything, and reconfigure the server':
+    '비밀번호가 없습니다. 포트에 접속할 수 있으면 누구나 모든 데이터를 읽고, 바꾸고, 지우고, 서버 설정까지 바꿀 수 있습니다',
+  'there are replicas but no sentinels: if the primary fails, a replica must be promoted manually':
+    '복제본은 있지만 센티널이 없습니다. 프라이머리가 다운되면 사람이 직접 승격할 때까지 그대로입니다',
+  'replicas without sentinels: after the primary has died nothing is promoted until somebody does it by hand':
+    '복제본은 있지만 센티널이 없습니다. 프라이머리가 다운되면 사람이 직접 승격할 때까지 그대로입니다',
+  '{0} {0|loses|lose} data': '데이터 유실 {0}가지',
+  '{0} {0|needs|need} manual recovery ({1} of both kinds)': '수동 복구 필요 {0}가지({1}가지는 양쪽 모두)',
+  '{0} {0|needs|need} manual recovery': '수동 복구 필요 {0}가지',
+  '{0} {0|was|were} not measured': '측정하지 못함 {0}가지',
+  'none needs manual recovery': '수동 복구가 필요한 것 없음',
+  'none loses data or needs manual recovery': '데이터가 유실되거나 수동 복구가 필요한 것 없음',
+  '{0} {0|fault|faults} ({1} {1|run|runs})': '장애 {0}가지(실행 {1}회)',
+  'no fault was run': '실행한 장애가 없음',
+  'of {0}, {1}': '{0} 중 {1}',
+  'Verdict: {0}.': '판정: {0}.',
+  'PASSED: {0}; {1}.': '통과: {0}. {1}.',
+  'FAILED: {0}; {1}.': '실패: {0}. {1}.',
+  'permanent, after {0}': '{0} 뒤 복구되지 않음',
+  '{0} ({1}; no fix was verified, and deploying one untested can lose data)':
+    '{0}({1}, 검증된 수정 없음. 시험하지 않고 배포하면 데이터가 유실될 수 있음)',
+  '{0}, but do not deploy it directly ({1})': '{0}. 단, 바로 배포하지 마세요({1})',
+  'the data directory is not on a volume that outlives its pod: if all pods are lost together, so is the dataset':
+    '데이터 디렉터리가 파드보다 오래 남는 볼륨에 있지 않습니다: 모든 파드가 한꺼번에 사라지면 데이터도 모두 사라집니다',
+  'Run {0}, with what helm list shows for your release: another version changes more.':
+    'helm list에 나오는 릴리스의 값을 넣어 {0} 명령을 실행하세요. 버전이 다르면 더 많은 것이 바뀝니다.',
+  "is empty, so the chart generates a random password; using '{0}' as a placeholder":
+    "비어 있어서 차트가 무작위로 정합니다. 여기서는 비밀번호를 '{0}'{:으로} 대신합니다",
+  "is empty: the chart draws one; '{0}' stands for the password":
+    "비어 있어서 차트가 무작위로 정합니다. 여기서는 비밀번호를 '{0}'{:으로} 대신합니다",
+  "cannot be read; using '{0}' as a placeholder password": "여기서는 읽을 수 없어서 비밀번호를 '{0}'{:으로} 대신합니다",
+  "cannot be read here; '{0}' stands for the password": "여기서는 읽을 수 없어서 비밀번호를 '{0}'{:으로} 대신합니다",
+  "Secret {0} is not in these files; using '{1}' as a placeholder for its value":
+    "Secret {0:이} 이 파일들에 없습니다. 그 값 대신 '{1}'{:을} 씁니다",
+  "Secret {0} is not in these files; '{1}' stands for what it has":
+    "Secret {0:이} 이 파일들에 없습니다. 그 값 대신 '{1}'{:을} 씁니다",
+  '{0}: nothing keeps the pods of {1} apart, so two may share a node and lose power together; assuming one node per pod (use check --place to test a shared node)':
+    '{0}: {1}의 파드를 떼어 놓는 규칙이 없어 둘이 한 노드에서 함께 전원을 잃을 수 있습니다. 노드를 하나씩 쓴다고 보며, 다른 경우는 check --place로 볼 수 있습니다',
+  '{0}: nothing keeps the pods of {1} apart: two may share a node and lose power together; taken to have one each, and check --place shows the other case':
+    '{0}: {1}의 파드를 떼어 놓는 규칙이 없어 둘이 한 노드에서 함께 전원을 잃을 수 있습니다. 노드를 하나씩 쓴다고 보며, 다른 경우는 check --place로 볼 수 있습니다',
+  '{0}: only prefers a separate node for each pod of {1}: if nodes are scarce, two share one and lose power together; assuming one node per pod (use check --place to test a shared node)':
+    '{0}: {1}의 파드마다 노드를 따로 쓰는 것은 선호일 뿐이라, 노드가 적으면 둘이 한 노드에서 함께 전원을 잃습니다. 노드를 하나씩 쓴다고 보며, 다른 경우는 check --place로 볼 수 있습니다',
+  '{0}: only prefers a node for each pod of {1}: where nodes are few, two share one and lose power together; taken to have one each, and check --place shows the other case':
+    '{0}: {1}의 파드마다 노드를 따로 쓰는 것은 선호일 뿐이라, 노드가 적으면 둘이 한 노드에서 함께 전원을 잃습니다. 노드를 하나씩 쓴다고 보며, 다른 경우는 check --place로 볼 수 있습니다',
 };

@@ -48,7 +48,7 @@ export const editCompose = (services: readonly Service[], fix: Fix, primaries: r
     case 'volume':
       return each(
         data.filter((service) => countOf(service) === 1),
-        addVolume,
+        (service) => addVolume(service, fix.directory),
       );
     case 'password':
       return (
@@ -155,9 +155,9 @@ const addSentinels = (data: readonly Service[], { count, quorum }: Extract<Fix, 
 };
 
 /** A service keeps a volume that it has there, unless that is one that it shares through an anchor. */
-const addVolume = (service: Service): boolean => {
+const addVolume = (service: Service, given: string | undefined): boolean => {
   const { name, image, own, document } = service;
-  const directory = image === null || image.kind === 'official' ? '/data' : `/bitnami/${image.product}/data`;
+  const directory = given ?? (image === null || image.kind === 'official' ? '/data' : `/bitnami/${image.product}/data`);
   const volume = `${name}-data`;
   const mounts = own.items(['volumes']);
   const isThere = (mount: string): boolean => mount.split(':').slice(0, 2).at(-1)?.replace(/\/$/, '') === directory;

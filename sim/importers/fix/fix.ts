@@ -17,8 +17,11 @@ export type Fix =
   | { readonly kind: 'replicas'; readonly count: number }
   /** The restart policy. */
   | { readonly kind: 'restart' }
-  /** Puts the data directory of every data node on a volume: a new one, or the one that is mounted at `mount`. */
-  | { readonly kind: 'volume'; readonly mount?: string }
+  /**
+   * Puts the data directory of every data node on a volume: the one that is mounted at `mount`, or a new one.
+   * `directory`: where the data is, if the image's default may not apply.
+   */
+  | { readonly kind: 'volume'; readonly mount?: string; readonly directory?: string }
   /** A password from a variable or a Secret. `password` is a placeholder for files that can refer to neither. */
   | { readonly kind: 'password'; readonly password: string }
   /** Gives each data node its own `requirepass` as `masterauth`. */

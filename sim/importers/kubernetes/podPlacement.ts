@@ -57,8 +57,8 @@ export const warnOfSharing = (
   const at = placeOf(reader.placed(place), reader.file);
   reader.note(
     preferred === undefined && !isPreferred
-      ? said`${at}: nothing keeps the pods of ${name} apart, so two may share a node and lose power together; assuming one node per pod (use check --place to test a shared node)`
-      : said`${at}: only prefers a separate node for each pod of ${name}: if nodes are scarce, two share one and lose power together; assuming one node per pod (use check --place to test a shared node)`,
+      ? said`${at}: nothing keeps the pods of ${name} apart; assuming one node per pod (check --place tests a shared node)`
+      : said`${at}: only prefers a separate node for each pod of ${name}; assuming one node per pod (check --place tests a shared node)`,
   );
 };
 

@@ -118,7 +118,20 @@ const printedOf = (made: Made): Printed => {
       ? null
       : judgeRequirements(parseRequirements(asked.require), report, cells as unknown as readonly FaultCase[]);
   const show = (cell: string): string => `npx faultline check compose.yaml --show '${cell}'`;
-  return { ok: true, topology, report, findings, required, opening: [], fixed: null, written: NOTHING_WRITTEN, show };
+  return {
+    ok: true,
+    topology,
+    report,
+    findings,
+    required,
+    opening: [],
+    fixed: null,
+    written: NOTHING_WRITTEN,
+    show,
+    again: 'npx faultline check compose.yaml',
+    isGated: true,
+    locate: () => [],
+  };
 };
 
 export const judged = (made: Made, rules: Partial<GateRules> = {}): { printed: Printed; gate: Gate } => {

@@ -1,0 +1,71 @@
+/** The first recommendation of a check, applied to generated deployments and compared with their whole table. */
+import { applyPatch } from 'diff';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { NodeCheckOptions } from '../../scenarios/api/libraryCheck.ts';
+import { openingOf } from '../../scenarios/check/summary/opening.ts';
+import type { CheckRow } from '../../scenarios/check/table.ts';
+import type { DeploymentFile } from '../../sim/index.ts';
+import { checkDeployment } from '../support/inProcess.ts';
+import { shareOf } from '../support/shares.ts';
+import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
+
+const tableOf = async (file: DeploymentFile, options: NodeCheckOptions = {}) =>
+  (await checkDeployment([file], { findings: false, variables: { REDIS_PASSWORD: 'example' }, ...options })).report;
+
+/** Lost and unavailable seconds; a large number for what has no bound. */
+const harmsOf = ({ outcome: { data, downtime } }: CheckRow): number[] => {
+  if (!data.measured || !downtime.measured) return [Number.NaN, Number.NaN];
+  const unbounded = { dataset: 4e6, shard: 3e6 }[data.value.extent as string] ?? 2e6;
+  return [
+    data.value.extent === 'none' ? 0 : (data.value.rpoMs ?? unbounded),
+    'totalMs' in downtime.value ? downtime.value.totalMs : downtime.value.recovery === 'never' ? 4e6 : 2e6,
+  ];
+};
+
+const isWorse = (before: CheckRow, after: CheckRow): boolean =>
+  harmsOf(after).some((harm, index) => harm > 1.2 * (harmsOf(before)[index] ?? 0) + 2500);
+
+/** The defects that the settings have, of those that the files can fix. */
+const plantedIn = ({ kind, persistence, hasVolumes, restart, replicas, needsReplica }: Settings): string[] => [
+  ...(persistence === 'none' && restart === 'always' ? ['restarts-empty'] : []),
+  ...(!hasVolumes && persistence !== 'none' ? ['no-volume'] : []),
+  ...(restart === 'no' ? ['no-restart-policy'] : []),
+  ...(kind === 'sentinel' && needsReplica === false ? ['min-replicas-unset'] : []),
+  ...(kind !== 'cluster' && needsReplica === true && replicas === 1 ? ['min-replicas-needs-every-replica'] : []),
+];
+
+const holds = async (settings: Settings): Promise<void> => {
+  const file = composeFile(settings);
+  const result = await checkDeployment([file]);
+  const { findings, report } = result;
+  const usable = findings.filter(({ mend }) => mend?.decision !== undefined && mend.decision.kind !== 'rejected');
+  expect(usable.map(({ id }) => id)).toEqual(expect.arrayContaining(plantedIn(settings)));
+  for (const { mend } of findings) expect(mend === null || mend.decision !== undefined).toBe(true);
+
+  const sentence = openingOf({ ...result, wasSearched: true }).find(({ topic }) => topic === 'change')?.text ?? '';
+  const first = usable.find(({ id }) => sentence.includes(`[${id}]`));
+  if (first === undefined) return expect(plantedIn(settings)).toEqual([]);
+  const text = applyPatch(file.text, first.mend?.diff ?? '') || expect.fail('the diff does not apply');
+  const fixed = { ...file, text };
+  const after = await tableOf(fixed);
+  expect(after.unserved).toBeUndefined();
+  for (const row of after.faults.filter(({ sameAs, cell }) => sameAs === undefined && !sentence.includes(cell))) {
+    const before = report.faults.find(({ cell }) => cell === row.cell);
+    if (before === undefined || !isWorse(before, row)) continue;
+    // The row may only have had more seeds.
+    const same = await tableOf(file, { only: row.cell, seeds: Math.max(row.runs, before.runs) });
+    const matched = same.faults.find(({ cell }) => cell === row.cell) ?? before;
+    expect(isWorse(matched, row), `${row.cell}: ${harmsOf(matched)} to ${harmsOf(row)}, but: ${sentence}`).toBe(false);
+  }
+};
+
+test.each(['standalone', ...shareOf(['sentinel', 'replication', 'cluster'] as const)] as const)(
+  'each planted defect gets a recommendation, and the first makes nothing worse without saying so: %s',
+  (kind) =>
+    fc.assert(fc.asyncProperty(anySettings(kind), holds), {
+      ...sampled(`decisions ${kind}`, kind === 'cluster' ? 3 : 8, 1),
+      includeErrorInReport: true,
+    }),
+  3_600_000,
+);

@@ -1,0 +1,174 @@
+/** Small deployments on which a check once printed something false, each with what it must say. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { faultlineAt } from '../support/inProcess.ts';
+import { shareOf } from '../support/shares.ts';
+
+const checkIn = async (cwd: string, line: string) => {
+  const {
+    status,
+    out: stdout,
+    errors: stderr,
+  } = await faultlineAt({ cwd }, 'check', ...line.split(' ').filter((word) => word !== ''));
+  return { status, stdout, text: `${stdout}\n${stderr}`.replace(/\s+/g, ' ') };
+};
+
+const check = (folder: string, line: string) =>
+  checkIn(fileURLToPath(new URL(`deployments/${folder}`, import.meta.url)), line);
+
+const checkFiles = (files: Record<string, string>, line: string) => {
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-case-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return checkIn(folder, line);
+};
+
+const QUICK = '--seeds 1 --no-findings';
+
+test.each([
+  [
+    'operator-immutable-setting',
+    'failover.yaml',
+    2,
+    /failover\.yaml:9: .* applies io-threads with CONFIG SET, which Redis rejects/,
+  ],
+  [
+    'service-behind-profile',
+    'compose.yaml',
+    2,
+    /queue runs Redis, but only in the profile full: add --profile full.* note: .*nginx/,
+  ],
+  [
+    'config-in-missing-secret',
+    'store.yaml',
+    2,
+    /\/conf\/server\.conf comes from the Secret store-settings, which is not in these files/,
+  ],
+  [
+    'self-healing-called-manual',
+    `compose.yaml --only pause ${QUICK}`,
+    0,
+    /^If store hangs, writes fail while that lasts, then resume by themselves\./,
+  ],
+  ['self-healing-called-manual', 'compose.yaml', 0, /Nothing to change, unless/],
+  ['old-image-unannounced', `compose.yaml --only kill ${QUICK}`, 0, /redis 5\.0\.14, simulated as redis-6\.2/],
+  [
+    'volume-beside-data-directory',
+    'compose.yaml --only replace',
+    0,
+    /set dir \/data.*Redis writes to \/, not to the volume on \/data.*start script/,
+  ],
+  [
+    'folder-skips-subfolders',
+    `. --only kill ${QUICK} --require rpo<=1s`,
+    1,
+    /^FAILED.*leaves out node-a\/redis\.conf, node-b\/redis\.conf/,
+  ],
+  [
+    'plain-files-restart-policy',
+    `redis.conf --only kill ${QUICK}`,
+    0,
+    /assuming that nothing restarts it\..*add --supervised/,
+  ],
+  ['plain-files-restart-policy', `redis.conf --only kill ${QUICK} --supervised`, 0, /crashes .* for 0\.1 s/],
+  [
+    'pods-pinned-to-one-node',
+    `pinned.yaml --only power ${QUICK} --require survives=1machine`,
+    1,
+    /^FAILED.* If node-1 loses power/,
+  ],
+  ['pods-pinned-to-one-node', 'pinned.yaml --only node-1/power', 0, /all 3 pods can run only on node-1/],
+])('%s: %s', async (folder, line, status, says) => {
+  const printed = await check(folder, line);
+  expect(printed.text).toMatch(says);
+  expect(printed.text).not.toMatch(/manual recovery|permanent|from-a-secret|has no volume/);
+  expect(printed.status).toBe(status);
+});
+
+test('a fix that would defeat the failover is rejected, in the opening, the finding and --fix alike', async () => {
+  const { text } = await check(
+    'first-change-defeats-failover',
+    'compose.yaml --only one/partition-with-clients --seeds 1 --fix',
+  );
+  expect(text).toContain('Change first: add a second replica, then set min-replicas-to-write 1');
+  expect(text).toContain(
+    'The fix for min-replicas-unset is rejected, because with it, min-replicas-to-write 1 needs every replica',
+  );
+  expect(text).not.toMatch(/no fix was found|no safe rollout|fix: set min-replicas/);
+});
+
+test('a check that runs out of time claims no absence of loss, and has begun with the faults that lose data', async () => {
+  const { stdout } = await check('unfinished-run-says-no-loss', 'values.yaml --budget 3s --workers 1 --json');
+  const { opening, faults } = JSON.parse(stdout) as { opening: { text: string }[]; faults: { fault: string }[] };
+  const text = opening.map((line) => line.text).join(' ');
+  expect(text).toMatch(/are not known|No fault was run/);
+  expect(text).not.toMatch(/Worst loss: none|no data is lost/);
+  const losing = faults.filter(({ fault }) => /lag then crash|with clients|replace|restart/.test(fault));
+  expect(losing.length).toBeGreaterThanOrEqual(Math.min(4, faults.length));
+});
+
+const server = (more: string): string => `services:\n  db:\n    image: redis:7.2\n    restart: always\n${more}`;
+
+test('COMPOSE_FILE and COMPOSE_PROFILES in .env choose what is checked', async () => {
+  const files = {
+    '.env': 'COMPOSE_FILE=compose.yaml:compose.prod.yaml\nCOMPOSE_PROFILES=full\n',
+    'compose.yaml': server('    profiles: [full]\n    command: redis-server --save 900 1\n'),
+    'compose.prod.yaml': 'services:\n  db:\n    volumes: ["/srv/redis:/data"]\n',
+  };
+  const { text } = await checkFiles(files, '--only kill --finding restarts-empty');
+  expect(text).toContain('docker compose -f compose.yaml -f compose.prod.yaml up -d');
+  expect((await checkFiles(files, `compose.yaml --only kill ${QUICK}`)).text).toContain(
+    'compose.prod.yaml was not read',
+  );
+});
+
+test("a swarm's command requires the variables of .env, which docker stack deploy does not read", async () => {
+  const stack = server('    deploy: { mode: replicated }\n    command: redis-server --requirepass "${PW}"\n');
+  const { text } = await checkFiles(
+    { '.env': 'PW=hunter2hunter2\n', 'stack.yaml': stack },
+    'stack.yaml --only kill --finding restarts-empty',
+  );
+  expect(text).toContain('PW="${PW:?}" docker stack deploy -c stack.yaml');
+  expect(text).not.toContain('hunter2');
+});
+
+test('a deployment whose replica never gets in sync is not checked', async () => {
+  const text = `${server('').replace('7.2', '7.4')}  copy: { image: 'redis:6.2', command: redis-server --replicaof db 6379 }\n`;
+  expect(await checkFiles({ 'compose.yaml': text }, 'compose.yaml')).toMatchObject({
+    status: 1,
+    text: expect.stringMatching(/^NOT CHECKED: .* copy never got in sync: copy cannot read snapshots/),
+  });
+});
+
+test.each([
+  ['127.0.0.1:6379:6379', 'low: without a password'],
+  ['6379', 'medium: port 6379 is published'],
+])('the severity of a missing password depends on the published port: %s', async (port, says) => {
+  const { text } = await checkFiles(
+    { 'compose.yaml': server(`    ports: ['${port}']\n`) },
+    'compose.yaml --only pause',
+  );
+  expect(text).toContain(says);
+});
+
+test.each(
+  shareOf([
+    'sentinel.compose.yaml',
+    'kubernetes.values.yaml',
+    'cluster.compose.yaml',
+    'replication.compose.yaml',
+    'standalone.compose.yaml',
+  ]),
+)(
+  'the report of %s has at most 40 lines of 100 columns',
+  async (file) => {
+    const lines = (await checkIn('.', `scenarios/seeds/${file}`)).stdout.trimEnd().split('\n');
+    expect(lines.length).toBeLessThanOrEqual(40);
+    expect(lines.filter((line) => line.length > 100)).toEqual([]);
+    expect(lines.join('\n')).toMatch(new RegExp(`^If .*--> scenarios/seeds/${file}:\\d+`, 's'));
+  },
+  600_000,
+);
