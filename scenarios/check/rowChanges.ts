@@ -42,7 +42,7 @@ const signOf = ([kindThen, then]: Severity, [kindNow, now]: Severity, toleranceM
 const downtimeWords = (row: CheckRow): Wording => {
   const [kind, ms] = downtimeRank(row);
   if (kind === 0) return ms === 0 ? said`none` : duration(ms);
-  return kind === OUTLASTS ? said`the whole length of the fault` : said`a permanent outage`;
+  return kind === OUTLASTS ? said`the whole length of the fault` : said`an outage that does not end`;
 };
 
 const lossWords = ({ outcome: { data }, verdict }: CheckRow): Wording => {

@@ -12,7 +12,11 @@ import { withWarnings } from './warnings.ts';
 import { type YamlValue, entryAt, itemsAt, markRead, peek, textAt } from './yamlTree.ts';
 
 const HOSTNAME = 'kubernetes.io/hostname';
-const REQUIRED = ['nodeAffinity', 'requiredDuringSchedulingIgnoredDuringExecution', 'nodeSelectorTerms'];
+const REQUIRED: readonly string[] = [
+  'nodeAffinity',
+  'requiredDuringSchedulingIgnoredDuringExecution',
+  'nodeSelectorTerms',
+];
 
 /** `valueOf` finds a key of the pod's description. */
 export const pinnedHost = (valueOf: (key: string) => YamlValue | undefined): Pick<MachineSpec, 'host'> => {

@@ -40,7 +40,7 @@ describe('check', () => {
     });
     const { status, out } = await faultline('.', 'check', 'closed.yaml', '--require', 'survives=1machine', '--quiet');
     expect(out).toMatch(
-      /^NOT CHECKED: no client is served, even without a fault: the cluster was never created: n1\s+listens/,
+      /^NOT CHECKED: the deployment does not work even without a fault: the cluster was never created:\s+n1\s+listens/,
     );
     expect(status).toBe(1);
   });
@@ -171,7 +171,7 @@ describe('a declared size', () => {
       '--no-findings',
     ];
     const { status, out } = await faultline('sized', 'check', 'values.yaml', ...size, '--require', 'rto<=10m');
-    expect([status, out]).toEqual([1, expect.stringContaining('never recovers')]);
+    expect([status, out]).toEqual([1, expect.stringContaining('to the end of the run')]);
   });
 
   test('is reported by run', async () => {

@@ -21,13 +21,25 @@ const NARROWED = countOf<NodeCheckOptions>({}, { only: '/replace', seeds: 1 });
 /** The findings whose fix replaces the primary. */
 const OF_PRIMARY = ['restarts-empty', 'no-volume', 'no-restart-policy', 'min-replicas-unset', 'memory-limit-kills'];
 
+const expectHeadlineAgrees = (headline: string, faults: DeploymentCheck['report']['faults']): void => {
+  const extentOf = ({ outcome: { data } }: (typeof faults)[number]) => (data.measured ? data.value.extent : 'unknown');
+  const recoveries = faults.map(({ outcome: { downtime } }) => downtime.measured && downtime.value.recovery);
+  const everyday = faults.filter(({ fault }) => ['kill', 'restart', 'replace', 'rolling update'].includes(fault));
+  if (headline.includes('no data is lost')) expect(new Set(faults.map(extentOf))).toEqual(new Set(['none']));
+  if (headline.includes('all data is lost')) expect(faults.map(extentOf)).toContain('dataset');
+  if (everyday.map(extentOf).includes('dataset')) expect(headline).toMatch(/all data|whole dataset/);
+  if (/until someone steps in|to the end of the run/.test(headline)) expect(recoveries).toContain('never');
+  if (headline.includes('resume by themselves')) expect(recoveries).toContain('afterRepair');
+  if (headline.includes('the downtime is at most')) expect(faults.every(isSurvived)).toBe(true);
+};
+
 const expectOpeningAgrees = (result: DeploymentCheck): void => {
   const { faults, outcome } = result.report;
   const opening = openingOf(result);
   const said = (topic: string): string => opening.find((line) => line.topic === topic)?.text ?? '';
   const losing = faults.filter(({ verdict }) => verdict === 'loses data');
   expect(opening.length).toBeLessThanOrEqual(6);
-  expect(Number(/(\d+) loses? data/.exec(said('verdict'))?.[1] ?? 0)).toBe(losing.length);
+  expectHeadlineAgrees(said('verdict'), faults);
   const summary = outcome.summary.map(({ text }) => text).join('\n');
   expect(Number(/are lost in (\d+) of/.exec(summary)?.[1] ?? 0)).toBe(losing.length);
   expect(said('loss').startsWith('Worst loss: none')).toBe(
@@ -40,7 +52,7 @@ const expectOpeningAgrees = (result: DeploymentCheck): void => {
     for (const row of known) expect(compareSeverity(worst, lossSeverity(row.outcome.data))).toBeGreaterThanOrEqual(0);
   }
   const staysDown = faults.some((row) => row.outcome.downtime.measured && !isSurvived(row));
-  expect(/permanent|as long as/.test(said('downtime'))).toBe(staysDown);
+  expect(/until someone steps in|to the end of the run|as long as/.test(said('downtime'))).toBe(staysDown);
 };
 
 const expectFindingsAgree = ({ report: { faults }, findings, topology }: DeploymentCheck): void => {

@@ -127,7 +127,7 @@ describe('the table', () => {
     const { report, said } = await check(compose(text), { size, only: 'copy1/partition-', findings: false, seeds: 1 });
     expect(report.faults).toMatchObject([{ verdict: 'needs a hand', problems: [] }]);
     expect(said('loss')).toMatch(/not measured after .* still loading on main/);
-    expect(said('downtime')).toMatch(/permanent, .* exceeds its memory limit/);
+    expect(said('downtime')).toMatch(/to the end of the run, .* exceeds its memory limit/);
   });
 });
 
@@ -155,7 +155,7 @@ describe('the causes in the opening', () => {
       'downtime',
       /main rejects writes with NOREPLICAS\. min-replicas-to-write requires more replicas in sync/,
     ],
-    [{ ...SENTINEL, restart: 'no' }, 'docker-host', 'downtime', /permanent.* none has a restart policy/],
+    [{ ...SENTINEL, restart: 'no' }, 'docker-host', 'downtime', /until someone steps in.* none has a restart policy/],
     [{ ...SENTINEL, kind: 'replication' }, 'main/pause', 'downtime', /as long as main\/pause lasts .* no sentinels/],
     [{ ...SENTINEL, sentinels: 1, kind: 'standalone' }, 'main/pause', 'downtime', /no replica to take over/],
   ] as const)('%j, %s', async (settings, only, topic, cause) => {

@@ -43,5 +43,5 @@ test('from init to a regression against the baseline', { timeout: 300_000 }, () 
   writeFileSync(join(FOLDER, 'compose.yaml'), read('compose.yaml').replace('    restart: always\n', ''));
   const regressed = type('npx faultline check --baseline baseline.json');
   expect(regressed.status).toBe(1);
-  expect(regressed.out).toMatch(/raises the downtime of store\/kill from 0\.\d s to a permanent outage/);
+  expect(regressed.out).toMatch(/raises the downtime of store\/kill from 0\.\d s to an outage that does not end/);
 });

@@ -18,7 +18,9 @@ const MINUTES_FROM_SECONDS = 180;
 export const roughly = (ms: number): Wording => {
   const seconds = ms / MS_PER_SECOND;
   if (seconds < WHOLE_SECONDS_FROM) return duration(ms);
-  return seconds < MINUTES_FROM_SECONDS ? said`${Math.round(seconds)} s` : said`${Math.round(seconds / 60)} minutes`;
+  return seconds < MINUTES_FROM_SECONDS
+    ? said`${Math.floor(seconds + 0.5)} s`
+    : said`${Math.floor(seconds / 60 + 0.5)} minutes`;
 };
 
 const EVENTS: Readonly<Record<FailureFault, Said>> = {

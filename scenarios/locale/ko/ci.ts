@@ -112,7 +112,7 @@ export const ciKorean: Readonly<Record<string, string>> = {
     '워크플로는 {0}에서 Faultline을 설치합니다. 이 파일도 커밋하세요.',
   'init: {0} already exists; pass --force to replace it': 'init: {0:이} 이미 있습니다. 덮어쓰려면 --force를 지정하세요',
   'the whole length of the fault': '장애가 지속되는 내내',
-  'a permanent outage': '영구 중단',
+  'an outage that does not end': '영구 중단',
   'some acknowledged writes': 'OK로 응답한 쓰기 일부',
   'makes the downtime of {0} unknown (before: {1})': '{0}의 중단 시간을 알 수 없게 됨(이전: {1})',
   'raises the downtime of {0} from {1} to {2}': '{0}의 중단 시간 증가: {1} → {2}',

@@ -433,7 +433,6 @@ export const logsKorean: Readonly<Record<string, string>> = {
     '{0}에 있던 모든 것: {1:이} 첫 전체 동기화를 마치기 전에 승격되었습니다.',
   '{0} had no earlier copy, and no other is left': '{0}에 이전 사본이 없었고 다른 사본도 남아 있지 않음',
   'It changes who may connect, and what they may do.': '누가 접속해서 무엇을 할 수 있는지가 바뀝니다.',
-  'Verdict so far: {0}.': '현재까지의 판정: {0}.',
   'The manual failover timed out at {0}.': '수동 페일오버가 {0}에 시간 초과되었습니다.',
   'pauses writes for {0}': '{0:을} 위해 쓰기를 멈춤',
   'a lost majority': '과반수 상실',

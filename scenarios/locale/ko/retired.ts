@@ -138,4 +138,5 @@ export const retiredKorean: Readonly<Record<string, string>> = {
     '{0}: {1}의 파드마다 노드를 따로 쓰는 것은 선호일 뿐이라, 노드가 적으면 둘이 한 노드에서 함께 전원을 잃습니다. 노드를 하나씩 쓴다고 보며, 다른 경우는 check --place로 볼 수 있습니다',
   '{0}: only prefers a node for each pod of {1}: where nodes are few, two share one and lose power together; taken to have one each, and check --place shows the other case':
     '{0}: {1}의 파드마다 노드를 따로 쓰는 것은 선호일 뿐이라, 노드가 적으면 둘이 한 노드에서 함께 전원을 잃습니다. 노드를 하나씩 쓴다고 보며, 다른 경우는 check --place로 볼 수 있습니다',
+  'Verdict so far: {0}.': '현재까지의 판정: {0}.',
 };

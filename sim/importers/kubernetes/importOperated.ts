@@ -5,7 +5,7 @@ import { withOperatedPods } from '../../topology/kubeOperator.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
-import { warnOfUnreadObjects } from '../unread/unreadObjects.ts';
+import { warnOfUnreadObjects } from './unreadObjects.ts';
 import { told } from '../warnings.ts';
 import { withTls } from '../tlsLines.ts';
 import { entryAt, textAt } from '../yamlTree.ts';

@@ -22,7 +22,7 @@ import {
 } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { readUpdate, strategyAt } from '../podUpdate.ts';
-import { warnOfUnreadObjects } from '../unread/unreadObjects.ts';
+import { warnOfUnreadObjects } from './unreadObjects.ts';
 import { told, routine } from '../warnings.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
 import { Installation } from '../images/installation.ts';

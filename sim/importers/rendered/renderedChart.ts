@@ -10,7 +10,7 @@ import type { ImageVersions } from '../imageVersions.ts';
 import { type ReleasedChart, chartOfRelease, type Chart } from '../helm/helmChart.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { serversIn } from '../kubernetes/podServers.ts';
-import { warnOfUnreadObjects } from '../unread/unreadObjects.ts';
+import { warnOfUnreadObjects } from '../kubernetes/unreadObjects.ts';
 import { withWarnings } from '../warnings.ts';
 import { type YamlValue, entryAt, itemsAt, textAt, peek } from '../yamlTree.ts';
 import type { Manifest } from '../kubernetes/manifests.ts';

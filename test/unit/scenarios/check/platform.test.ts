@@ -70,11 +70,11 @@ describe('Kubernetes', () => {
   });
 
   test.each([
-    [[VALUES], {}, 'helm upgrade RELEASE CHART --version VERSION -f values.yaml,'],
+    [[VALUES], {}, 'helm upgrade RELEASE CHART -n NAMESPACE --version VERSION -f values.yaml,'],
     [
       [VALUES, { file: 'prod.yaml', text: 'auth: { enabled: false }\n' }],
       { chart: 'bitnami/redis@20.6.0' },
-      'helm upgrade RELEASE CHART --version 20.6.0 -f values.yaml -f prod.yaml,',
+      'helm upgrade RELEASE CHART -n NAMESPACE --version 20.6.0 -f values.yaml -f prod.yaml,',
     ],
     [
       [

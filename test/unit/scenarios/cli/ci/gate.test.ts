@@ -69,7 +69,7 @@ describe('a fault against its baseline', () => {
     [{ down: 6000 }, { down: 63_000 }, 'the downtime of main/power from 6.0 s to 63.0 s'],
     [{ down: 0 }, { down: 1500 }, 'the downtime of main/power from none to 1.5 s'],
     [{ down: 6000 }, { down: 'afterRepair' }, 'the downtime of main/power from 6.0 s to the whole length'],
-    [{ down: 'afterRepair' }, { down: 'never' }, 'to a permanent outage'],
+    [{ down: 'afterRepair' }, { down: 'never' }, 'to an outage that does not end'],
     [{}, { loss: 20 }, 'the data loss of main/power from none to 20 ms of writes on main'],
     [{ loss: 500 }, { loss: 5000 }, 'from 0.5 s of writes on main to 5.0 s'],
     [{ loss: 'shard' }, { loss: 'dataset' }, 'to the whole dataset'],

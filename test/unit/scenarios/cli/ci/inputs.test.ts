@@ -102,7 +102,11 @@ describe('faultline.yaml', () => {
         profile: ['ha'],
       },
     });
-    expect(checkSettings(['other.yaml'], { config }).paths).toEqual({ files: ['other.yaml'], overrides: [] });
+    expect(checkSettings(['other.yaml'], { config }).paths).toEqual({
+      files: ['other.yaml'],
+      overrides: [],
+      below: [],
+    });
     const { flags } = checkSettings([], { config, show: 'main/kill' });
     expect([flags.within, flags.failOn, flags.baseline]).toEqual(['90s', undefined, undefined]);
   });

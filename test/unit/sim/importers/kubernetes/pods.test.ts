@@ -204,7 +204,7 @@ lifecycle: { preStop: { exec: { command: [sh, -c, "sleep 15"] } } }
   const cluster = 'args: [--cluster-enabled, "yes"]\n';
 
   test.each<[string, string, RegExp | null]>([
-    ['nothing', '', /^a\.yaml:10: affinity: nothing keeps the pods of cache apart, so two may share a node/],
+    ['nothing', '', /^a\.yaml:10: affinity: nothing keeps the pods of cache apart; assuming one node per pod/],
     [
       'a wish',
       `affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: { ${term('kubernetes.io/hostname')} } }] } }\n`,

@@ -1,14 +1,14 @@
 /** Names what an import has not read of the servers' manifests, and the objects beside them that it does not know. */
 import { said } from '../../../engine/core/said.ts';
-import { type Manifest, placeIn } from '../kubernetes/manifests.ts';
-import type { Objects } from '../kubernetes/objects.ts';
-import { serversIn } from '../kubernetes/podServers.ts';
-import { SETS, isSelected, labelsIn } from '../kubernetes/workloads.ts';
+import { type Manifest, placeIn } from './manifests.ts';
+import type { Objects } from './objects.ts';
+import { serversIn } from './podServers.ts';
+import { SETS, isSelected, labelsIn } from './workloads.ts';
 import { omitted } from '../omitted.ts';
 import { routine } from '../warnings.ts';
 import { type YamlValue, entryAt, itemsAt, markRead, textAt } from '../yamlTree.ts';
-import type { KeyFormat } from './keyTable.ts';
-import { unreadIn, warnOfUnread } from './unreadKeys.ts';
+import type { KeyFormat } from '../unread/keyTable.ts';
+import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
 
 /** Kinds that importers read, or that concern only permissions, storage, monitoring and other services. */
 const USUAL =
