@@ -18,7 +18,7 @@ export const GATE = {
   'gate.down': 'Writes do not recover within {within} after {faults}.',
   'gate.appDown': 'The application {app} does not recover within {within} after {faults}.',
   'gate.downtimeUnknown': 'Downtime is not measured after {faults}: {why}.',
-  'gate.stranded': 'Clients partitioned by a fault ({clients}) do not recover while it lasts: {faults}.',
+  'gate.stranded': 'Clients partitioned by a fault ({clients}) do not recover while that lasts: {faults}.',
   'gate.proxy': 'The proxy {proxy} is a single point of failure: writes stop after {faults}.',
   'gate.blindProxy':
     'The proxy {proxy} sends writes to replicas. The simulated clients reconnect after READONLY; others fail even without a fault.',
@@ -102,7 +102,7 @@ export const GATE = {
   'label.scattered': 'scattered writes',
   'label.shard': 'a whole shard',
   'label.dataset': 'whole dataset',
-  'label.afterRepair': 'while it lasts',
+  'label.afterRepair': 'while that lasts',
   'label.never': 'stays down',
   'label.resyncedAfterRepair': 'after repair',
   'label.degraded': 'never',

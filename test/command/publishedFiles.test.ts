@@ -136,7 +136,7 @@ networks: { shop: { name: shop } }
   const found = await rows(files, 'main/kill');
   expect(found).toEqual({ 'main/kill': ['recovers', between(3000, 6000)] });
   expect(await summary(files, 'main/kill', '-f', 'servers.yaml', '-f', 'sentinels.yaml')).toContain(
-    `Worst downtime: ${((found['main/kill']?.[1] ?? 0) / 1000).toFixed(1)} s`,
+    `the downtime is at most ${((found['main/kill']?.[1] ?? 0) / 1000).toFixed(1)} s`,
   );
 });
 

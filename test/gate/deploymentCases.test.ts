@@ -84,7 +84,7 @@ test.each([
 ])('%s: %s', async (folder, line, status, says) => {
   const printed = await check(folder, line);
   expect(printed.text).toMatch(says);
-  expect(printed.text).not.toMatch(/manual recovery|permanent|from-a-secret|has no volume/);
+  expect(printed.text).not.toMatch(/pause: manual recovery|permanent|from-a-secret|has no volume/);
   expect(printed.status).toBe(status);
 });
 

@@ -75,7 +75,7 @@ describe('the table', () => {
       (await check(given, { only: 'localhost/partition', findings: false, seeds: 1 })).report.faults.map(shownVerdict);
     expect(await verdicts(files)).toEqual(['serves on', 'serves on']);
     const open = files.map(({ file, text }) => ({ file, text: text.replace('bind 127.0.0.1', 'protected-mode no') }));
-    expect((await verdicts(open))[0]).toBe('needs a hand');
+    expect((await verdicts(open))[0]).toBe('down meanwhile');
   });
 
   test('a script that tests for nodes.conf runs again, and may refuse every restart', async () => {
@@ -140,13 +140,18 @@ describe('the causes in the opening', () => {
       /^Worst downtime: \d\.\d s, .* 2\.\d s to detect the failure \(down-after-milliseconds 2000\)/,
     ],
     [SENTINEL, 'main/lag', 'loss', /: 0\.5 s .*: a replica that lacked them was promoted/],
-    [SENTINEL, 'main/partition-with', 'loss', /all writes to the isolated primary.*: it kept accepting writes/],
+    [
+      SENTINEL,
+      'main/partition-with',
+      'loss',
+      /all writes to the isolated primary.*: the old primary kept accepting writes/,
+    ],
     [SENTINEL, 'docker-host', 'loss', /appendfsync everysec had not yet synced them/],
     [
       { ...SENTINEL, hasVolumes: false },
       'main/replace',
       'loss',
-      /whole dataset.*has no volume, and the replicas resynced/,
+      /whole dataset.*is not on a volume, and the replicas resynced/,
     ],
     [{ ...SENTINEL, persistence: 'none' }, 'main/kill', 'loss', /whole dataset.*has no AOF, and the replicas resynced/],
     [
@@ -210,7 +215,7 @@ describe('findings and rollouts', () => {
     expect(finding.proof.failure).toBe('all pods with data are deleted at the same time');
     expect(finding.says).not.toContain('update');
     expect(openingOf({ topology, report, findings: [{ ...finding, mend: null }] })[2]?.text).toBe(
-      'Worst loss: none; beyond the table, everything (no-volume).',
+      'Worst loss: none in the selected faults; beyond the table, everything (no-volume).',
     );
   });
 

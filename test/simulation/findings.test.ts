@@ -75,6 +75,11 @@ const FIXTURES: Readonly<Record<string, Fixture>> = {
     file: 'values.yaml',
     text: HELM.replace('replicaCount: 3', 'replicaCount: 3\n    podAntiAffinityPreset: ""'),
   },
+  'pods-pinned-to-one-node': {
+    file: 'values.yaml',
+    text: HELM.replace('replicaCount: 3', 'replicaCount: 3\n    nodeSelector: { kubernetes.io/hostname: node-1 }'),
+    isHopeless: true,
+  },
   // This chart writes no budget by itself, and its hook comes too late: the sentinel beside it is gone.
   'disruption-budget-too-wide': { file: 'values.yaml', text: 'replicas: 3\nredis: { masterGroupName: mymaster }\n' },
   'probe-ends-slow-nodes': {

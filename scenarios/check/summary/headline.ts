@@ -7,6 +7,7 @@ import { type Said, said } from '../../../engine/core/said.ts';
 import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
 import { listed } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Finding } from '../findings/finding.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { assuming } from '../variants.ts';
 import { HARM, downtimeHarm, harmOf, isLikely, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
@@ -14,7 +15,7 @@ import { faultClause, lossClause, outageWords, roughly, mayBeSupervised } from '
 
 const join = (first: Said, second: Said): Said => said`${first} ${second}`;
 
-export const headlineOf = (report: CheckReport, topology: Topology): Said => {
+export const headlineOf = (report: CheckReport, topology: Topology, findings: readonly Finding[]): Said => {
   const { faults, isCache, outcome } = report;
   if (faults.length === 0) return said`No fault was run.`;
   const ranked = rankedRows(report);
@@ -26,12 +27,23 @@ export const headlineOf = (report: CheckReport, topology: Topology): Said => {
     ...(unknown.length > 0 && !isOpen ? [said`The harm of ${listed(unknown, 1)} could not be measured.`] : []),
   ];
   if (lead === undefined || harmOf(lead, report) <= HARM.small)
-    return doubts.length === 0 ? boundsOf(report) : doubts.reduce(join);
+    return [...(doubts.length === 0 ? [boundsOf(report)] : doubts), ...beyondTable(findings)].reduce(join);
   const isOfLoss = isCache !== true && lossHarm(lead) > downtimeHarm(lead);
   const endless = ranked.find((row) => row !== lead && isLikely(row) && downtimeHarm(row) === HARM.endless);
   const second = isOfLoss && downtimeHarm(lead) < HARM.endless && endless !== undefined ? [endless] : [];
   return [...[lead, ...second].map((row) => sentenceOf(row, report, topology)), ...doubts].reduce(join);
 };
+
+/** A finding has runs of its own, with faults that the table may lack. */
+const beyondTable = (findings: readonly Finding[]): readonly Said[] =>
+  findings
+    .filter(({ isAdvisory, harm }) => isAdvisory !== true && (harm?.losesAll === true || harm?.staysDown === true))
+    .slice(0, 1)
+    .map(({ id, harm }) =>
+      harm?.losesAll === true
+        ? said`The finding ${id} shows how data is lost all the same.`
+        : said`The finding ${id} shows a longer outage.`,
+    );
 
 const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology): Said => {
   const { data, downtime, application, lossCause } = row.outcome;
@@ -65,7 +77,7 @@ const boundsOf = ({ faults, isCache, outcome: { coverage } }: CheckReport): Said
     faults.map(({ outcome }) => downtimeSeverity(outcome.downtime)),
     (one) => one,
   ) ?? [0, 0];
-  const which = coverage.only === null ? said`After any fault that was tried` : said`After the selected faults`;
+  const which = coverage.only === null ? said`After each fault of the table` : said`After the selected faults`;
   const outage = downMs === 0 ? said`writes continue` : said`the downtime is at most ${roughly(downMs)}`;
   if (isCache === true) return said`${which}, ${outage}.`;
   const loses = faults.some(({ verdict }) => verdict === 'loses data');

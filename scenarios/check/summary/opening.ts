@@ -53,7 +53,7 @@ export const openingOf = (facts: OpeningFacts): readonly OpeningLine[] => {
   ];
 };
 
-const verdictLine = ({ report, topology, decision }: OpeningFacts): OpeningLine => {
+const verdictLine = ({ report, topology, findings, decision }: OpeningFacts): OpeningLine => {
   const { faults, outcome } = report;
   const worst = Math.max(HARM.none, ...faults.map((row) => harmOf(row, report)));
   const loses = report.isCache !== true && faults.some(({ verdict }) => verdict === 'loses data');
@@ -64,7 +64,7 @@ const verdictLine = ({ report, topology, decision }: OpeningFacts): OpeningLine 
       : isOpen || loses || worst > HARM.small
         ? 'warning'
         : 'good';
-  const headline = headlineOf(report, topology);
+  const headline = headlineOf(report, topology, findings);
   if (decision === undefined) return line('verdict', tone, headline);
   return decision.ok
     ? line('verdict', tone === 'good' ? tone : 'warning', said`PASSED: ${decision.why}. ${headline}`)

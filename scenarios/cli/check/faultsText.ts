@@ -178,7 +178,7 @@ const legend = (style: Style, { faults }: CheckReport): string =>
         say`available: no write got an error reply, and writes never failed for more than a second.`,
         ...signs(faults),
         ...(faults.some(({ outcome: { downtime } }) => downtime.measured && downtime.value.recovery === 'afterRepair')
-          ? [say`while it lasts: writes recovered by themselves, but only after the fault had ended.`]
+          ? [say`while that lasts: writes recovered by themselves, but only after the fault had ended.`]
           : []),
         ...(faults.every(({ app }) => app === undefined)
           ? []

@@ -285,7 +285,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'writes are lost': '쓰기 유실',
   '{0}, assuming that nothing restarts it': '{0}(아무것도 재시작하지 않는다고 가정)',
   'If {0}, {1}': '{0}: {1}',
-  'After any fault that was tried': '시도한 모든 장애에서',
   'After the selected faults': '선택한 장애에서',
   'the downtime is at most {0}': '중단 시간은 최대 {0}',
   'no data is lost': '데이터 유실 없음',
@@ -344,7 +343,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'all their writes are lost': '그 클라이언트의 쓰기 전부 유실',
   '{0} of their writes are lost': '그 클라이언트의 쓰기 {0} 분량 유실',
   'you lose {0}': '유실: {0}',
-  'while it lasts: writes recovered by themselves, but only after the fault had ended.':
+  'while that lasts: writes recovered by themselves, but only after the fault had ended.':
     '장애 동안: 쓰기가 자동으로 복구되었지만 장애가 끝난 뒤였습니다.',
   'The fix for {0} is rejected, because {1}': '{0}의 수정은 기각됨: {1}',
   '--fix: every fix is rejected; nothing was written': '--fix: 모든 수정이 기각되어 아무것도 쓰지 않았습니다',
@@ -375,4 +374,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'no deployment found in {0}, and subfolders are not searched; specify files such as {1}':
     '{0}에 배포가 없고 하위 폴더는 검색하지 않습니다. {1} 같은 파일을 지정하세요',
   'note: {0}': '참고: {0}',
+  'The finding {0} shows how data is lost all the same.': '그래도 데이터가 유실되는 경우를 {0:이} 보여 줍니다.',
+  'The finding {0} shows a longer outage.': '더 긴 중단을 {0:이} 보여 줍니다.',
+  'After each fault of the table': '표의 모든 장애에서',
 };

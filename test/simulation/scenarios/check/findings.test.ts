@@ -68,7 +68,7 @@ describe('findings', () => {
     const text = (save: string): string =>
       `services:\n  cache:\n    image: redis:7.0\n    command: redis-server ${save}\n    restart: always\n`;
     const says = (save: string): string => String(suspect(load(text(save)), 'restarts-empty').suspicion.says);
-    expect(says('')).toMatch(/restarts from its last snapshot, which may be stale or missing$/);
+    expect(says('')).toMatch(/restarts from its last snapshot, if it has one/);
     expect(says('--save 60 1')).toContain('snapshot');
     expect(says('--save ""')).toMatch(/restarts with no data$/);
   });
