@@ -3,8 +3,8 @@
  * command, the library and the web UI all call this; they differ only in the runner that makes the runs.
  */
 import { ConfigError } from '../../engine/core/errors.ts';
-import { said } from '../../engine/core/said.ts';
-import { withWarnings } from '../../sim/importers/warnings.ts';
+import { said, type Sentence } from '../../engine/core/said.ts';
+import { withWarnings, recording } from '../../sim/importers/warnings.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 import {
   type DeploymentChoice,
@@ -239,8 +239,9 @@ export const loadDeployment = ({ files, place, variables }: Deployment, options:
     unread.delete(file);
     return read(file);
   };
-  const given = redactTopology(importDeployment(files, reading, options.services, choice));
-  const told = withWarnings(given, skippedFileWarnings(files, [...unread], unreadOverride));
+  const skipped = (): readonly Sentence[] => skippedFileWarnings(files, [...unread], unreadOverride);
+  const given = recording(skipped, () => redactTopology(importDeployment(files, reading, options.services, choice)));
+  const told = withWarnings(given, skipped());
   const imported = applySize(formedInTime(withSupervisor(told, options.supervised === true)), options);
   const placed = place === null ? imported : applyPlacement(imported, place, options.place?.file ?? 'placement');
   const { unplaced: _unplaced, ...spread } = placed;

@@ -27,6 +27,8 @@ export class ImportError extends ScenarioError {
   }
 }
 
+const RECORDED_MAX = 10;
+
 /** Calls `load`, and adds the warnings so far to its `ScenarioError`. */
 export const recording = <Result>(warnings: () => readonly Sentence[], load: () => Result): Result => {
   try {
@@ -35,7 +37,7 @@ export const recording = <Result>(warnings: () => readonly Sentence[], load: () 
     if (!(error instanceof ScenarioError)) throw error;
     const all = [...warnings(), ...(error instanceof ImportError ? error.warnings : [])];
     const distinct = new Map(all.filter((one) => !isRoutine(one)).map((one) => [String(one), one]));
-    throw distinct.size === 0 ? error : new ImportError(error.said, [...distinct.values()]);
+    throw distinct.size === 0 ? error : new ImportError(error.said, [...distinct.values()].slice(0, RECORDED_MAX));
   }
 };
 

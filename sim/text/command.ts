@@ -14,6 +14,11 @@ export const unguarded = (command: string): string => command.replace(FAULTLINE,
 /** Such a command, to be printed. */
 export const guarded = (command: string): string => command.replace(UNGUARDED, FAULTLINE);
 
+/** A path of Windows. Within double quotes, it means the same to cmd.exe, PowerShell and sh. */
+const WINDOWS_PATH = /^[\w .:-]*(?:\\[\w .-]+)+$/;
+
 /** A word of a command, as a shell takes it. */
-export const quoteArgument = (argument: string): string =>
-  /^[\w./:-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", "'\\''")}'`;
+export const quoteArgument = (argument: string): string => {
+  if (/^[\w./:-]+$/.test(argument)) return argument;
+  return WINDOWS_PATH.test(argument) ? `"${argument}"` : `'${argument.replaceAll("'", "'\\''")}'`;
+};

@@ -72,11 +72,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
     ...sizeIn(settings),
     read,
     services: servicesIn(programs),
-    spread: flags.spread === true,
-    supervised: flags.supervised === true,
-    unreadOverride: unreadOverride(settings.paths),
-    unreadFiles: settings.paths.below ?? [],
-    dns: dnsOf(flags),
+    ...environmentOf(settings),
     ...(place === null ? {} : { place }),
   };
   const topology = loadDeployment(deployment, loading);
@@ -144,6 +140,15 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   print(printed, gate, options, annotations);
   return outputs.finish(gate.ok ? 0 : 1);
 };
+
+/** What the files cannot say about the place where they run, and what is beside them. */
+const environmentOf = ({ flags, paths }: CheckSettings): LoadOptions => ({
+  spread: flags.spread === true,
+  supervised: flags.supervised === true,
+  dns: dnsOf(flags),
+  unreadOverride: unreadOverride(paths),
+  unreadFiles: paths.below ?? [],
+});
 
 /** Shows each row on standard error as soon as its runs are complete. With `--json`, only a terminal gets them. */
 const showRows =

@@ -14,6 +14,7 @@ import { quoteArgument } from '../../../sim/text/command.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
 import type { SavedBinary } from '../../authoring/savedRun.ts';
+import { checkPlatform } from './toolchain.ts';
 
 export interface ProgramFile {
   /** Absolute. */
@@ -50,6 +51,7 @@ const isExecutable = (path: string): boolean => {
 const fileAt = (flag: string, given: string, path: string = resolve(given)): ProgramFile => {
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true)
     throw new ConfigError(said`${flag}: ${given}: file not found`);
+  checkPlatform();
   const content = readFileSync(path);
   if (content.toString('latin1', 0, ELF.length) !== ELF)
     throw new ConfigError(

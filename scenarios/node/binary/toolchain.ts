@@ -22,14 +22,14 @@ const sourceDirectory = (): string => join(packageRoot(), 'scenarios', 'node', '
 
 /** Compiles into `directory`. Throws `ConfigError` with the compiler's message. */
 const compileTools = (directory: string): void => {
-  const compiler = process.env['CC'] ?? 'cc';
+  const [compiler = '', ...options] = (process.env['CC']?.trim() || 'cc').split(/\s+/);
   const sources = readdirSync(sourceDirectory()).filter((name) => name.endsWith('.c') && name !== `${LAUNCHER}.c`);
   const shared = ['-shared', '-fPIC', '-fvisibility=hidden', '-Wl,-z,initfirst,-z,now'];
   for (const words of [
     [...shared, '-o', join(directory, SHIM), ...sources.sort(), '-ldl'],
     ['-o', join(directory, LAUNCHER), `${LAUNCHER}.c`],
   ]) {
-    const { error, status, stderr } = spawnSync(compiler, [...FLAGS, ...words], {
+    const { error, status, stderr } = spawnSync(compiler, [...options, ...FLAGS, ...words], {
       cwd: sourceDirectory(),
       encoding: 'utf8',
     });
@@ -57,9 +57,14 @@ const cacheDirectory = (): string => {
 };
 
 /** Throws `ConfigError` where real servers cannot be run. */
-export const builtTools = (): Tools => {
+export const checkPlatform = (): void => {
   if (process.platform !== 'linux' || process.arch !== 'x64' || !existsSync('/lib64/ld-linux-x86-64.so.2'))
     throw new ConfigError(said`--binary: works only on Linux with glibc on x86-64`);
+};
+
+/** Throws `ConfigError`. */
+export const builtTools = (): Tools => {
+  checkPlatform();
   const hash = createHash('sha256').update(FLAGS.join());
   for (const name of readdirSync(sourceDirectory()).sort()) hash.update(readFileSync(join(sourceDirectory(), name)));
   const directory = join(cacheDirectory(), `shim-${hash.digest('hex').slice(0, 16)}`);

@@ -21,11 +21,18 @@ import { type ConfMachines, placeServers } from './confMachines.ts';
 import { type ConfServer, type HostedContainer, readConfServer } from './confServer.ts';
 import { ON_ONE_MACHINE, atAddress, isLocal, openedAt } from './oneMachine.ts';
 import { lastValue } from './redisConf.ts';
-import { Warnings, told } from '../warnings.ts';
+import { Warnings, told, recording } from '../warnings.ts';
 
 /** Throws `ScenarioError`. The topology is named after the first file. */
 export const importConf = (files: readonly DeploymentFile[], read: ReadText, versions: ImageVersions): Topology => {
   const warnings = new Warnings();
+  return recording(
+    () => warnings.all,
+    () => joinServers(readServers(files, read, warnings), warnings, versions),
+  );
+};
+
+const readServers = (files: readonly DeploymentFile[], read: ReadText, warnings: Warnings): readonly ConfServer[] => {
   const warn = (warning: Sentence): void => warnings.add(warning);
   const servers: ConfServer[] = [];
   for (const { file, text } of files) {
@@ -35,7 +42,7 @@ export const importConf = (files: readonly DeploymentFile[], read: ReadText, ver
     if (text.trim() === '') warn(said`${file}: is empty; using the Redis defaults`);
     servers.push(readConfServer(file, text, read, new Set(servers.map(({ name }) => name)), warn));
   }
-  return joinServers(servers, warnings, versions);
+  return servers;
 };
 
 /** One deployment of them all. Throws `ScenarioError`. */
