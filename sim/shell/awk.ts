@@ -2,25 +2,31 @@
  * `awk`, as far as start scripts use it to pick values from replies: patterns, comparisons, variables, `if`, `print`,
  * `getline`, `sub` and `gsub`. It has no loops, so its work is bounded by its input.
  *
- * Source: POSIX, "awk". As in BusyBox, a carriage return separates fields like a blank.
+ * Source: POSIX, "awk". Debian has mawk. Only in BusyBox does a carriage return separate fields like a blank.
  */
 import { type Expression, expressionOf } from './shellExpressions.ts';
 import { escaped, linesOf, textOf } from './shellText.ts';
 import type { ShellWork } from './shellWork.ts';
-import { Options, type Tool, printed, withText } from './tool.ts';
+import { Options, type Tool, type ToolPlace, printed, withText } from './tool.ts';
 
 type Value = string | number;
 type Term = () => Value;
 type Action = () => void;
 
 const SIGNS_MAX = 300;
+const INTEGER_MAX = 2_147_483_647;
 /** A slash begins a regular expression unless it follows a value. */
 const SIGN = /"(?:\\.|[^"\\])*"|(?<![\w)"] *)\/(?:\\.|[^/\\\n])+\/|\w+|[=!<>+]=|!~|&&|\|\||\+\+|[^ \t]/g;
 const KEYWORDS =
-  /^(?:BEGIN|END|if|else|print|printf|exit|next|getline|g?sub|for|while|do|in|function|delete|length|RS|ORS|FNR)$/;
+  /^(?:BEGIN|END|if|else|print|printf|exit|next|getline|g?sub|for|while|do|in|function|delete|length|RS|ORS|FNR|FILENAME|ENVIRON|IGNORECASE)$/;
 
-const isNumber = (value: Value): boolean => /^\s*-?\d+(?:\.\d+)?\s*$/.test(String(value));
+const isNumber = (value: Value): boolean => /^[ \t]*-?\d+(?:\.\d+)?[ \t]*$/.test(String(value));
 const numberOf = (value: Value): number => Number.parseFloat(String(value)) || 0;
+/** The result of a calculation. Implementations print fractions and large numbers differently. */
+const exact = (number: number): number => {
+  if (!Number.isInteger(number) || Math.abs(number) > INTEGER_MAX) throw new SyntaxError('unsupported number');
+  return number;
+};
 const isTrue = (value: Value): boolean => (isNumber(value) ? numberOf(value) !== 0 : value !== '');
 
 /** Whether a comparison holds, by the sign of the difference. */
@@ -43,6 +49,7 @@ class Awk {
   private readonly left: string[];
   private readonly variables: Map<string, Value>;
   private readonly work: ShellWork;
+  private readonly blanks: RegExp;
   private readonly output: string[] = [];
   private lines: readonly string[] = [];
   private count = 0;
@@ -50,7 +57,8 @@ class Awk {
   private fields: string[] = [];
   private end: 'next' | 'exit' | null = null;
 
-  constructor(program: string, variables: Map<string, Value>, work: ShellWork) {
+  constructor(program: string, variables: Map<string, Value>, { work, isBusyBox }: ToolPlace) {
+    this.blanks = isBusyBox ? /[ \t\r]+/ : /[ \t]+/;
     this.left = [...(program.match(SIGN) ?? [])].reverse();
     this.variables = variables;
     this.work = work;
@@ -98,7 +106,7 @@ class Awk {
     }
     const separator = String(this.variables.get('FS') ?? ' ');
     this.line = text;
-    if (separator === ' ') this.fields = text.split(/\s+/).filter((field) => field !== '');
+    if (separator === ' ') this.fields = text.split(this.blanks).filter((field) => field !== '');
     else if (separator.length === 1) this.fields = text === '' ? [] : text.split(separator);
     else
       this.fields = this.expression(separator)
@@ -136,7 +144,7 @@ class Awk {
   }
 
   private expression(pattern: string): Expression {
-    const expression = expressionOf(pattern, true, false, this.work);
+    const expression = expressionOf(pattern, { program: 'awk', isExtended: true }, this.work);
     if (expression === null) throw new SyntaxError('unsupported expression');
     return expression;
   }
@@ -182,7 +190,7 @@ class Awk {
       throw new SyntaxError('unsupported statement');
     const term = operator === '++' ? () => 1 : this.either();
     return () => {
-      const value = operator === '=' ? term() : numberOf(this.variables.get(word) ?? 0) + numberOf(term());
+      const value = operator === '=' ? term() : exact(numberOf(this.variables.get(word) ?? 0) + numberOf(term()));
       this.work.kept(String(value).length);
       this.variables.set(word, value);
     };
@@ -244,15 +252,19 @@ class Awk {
   }
 
   private sum(): Term {
-    let term = this.single();
-    while (/^[-+%]$/.test(this.left.at(-1) ?? '')) {
-      const [left, sign, right] = [term, this.left.pop(), this.single()];
-      term = () =>
-        sign === '%'
-          ? numberOf(left()) % numberOf(right())
-          : numberOf(left()) + numberOf(right()) * (sign === '+' ? 1 : -1);
+    let term = this.remainder();
+    while (/^[-+]$/.test(this.left.at(-1) ?? '')) {
+      const [left, sign, right] = [term, this.left.pop(), this.remainder()];
+      term = () => exact(numberOf(left()) + numberOf(right()) * (sign === '+' ? 1 : -1));
     }
     return term;
+  }
+
+  private remainder(): Term {
+    const left = this.single();
+    if (!this.takes('%')) return left;
+    const right = this.single();
+    return () => exact(numberOf(left()) % numberOf(right()));
   }
 
   private single(): Term {
@@ -291,7 +303,7 @@ export const awk: Tool = (args, input, place) => {
   return withText(paths, input, place, (text) => {
     if (place.unknown.sourceIn(text) !== null) return printed(text);
     try {
-      return printed(new Awk(program, variables, place.work).run(text));
+      return printed(new Awk(program, variables, place).run(text));
     } catch (error) {
       if (error instanceof SyntaxError) return null;
       throw error;

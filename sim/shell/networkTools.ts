@@ -72,7 +72,7 @@ export class NetworkTools {
       waits,
       input,
       connect: (host, port) => this.connect(host, port),
-      variable: (variable) => place.values.get(variable),
+      variable: (variable) => place.values.exported(variable),
     });
   }
 
@@ -167,6 +167,6 @@ export class NetworkTools {
     if (link !== null && typeof link !== 'string') link.close();
     yield* this.waits.sleep(Math.max(0, Number(options.value('c')) - 1 || 0) * 1000);
     const isUp = link === REFUSED || (link !== null && typeof link !== 'string');
-    return printed(`PING ${host} (${address}): 56 data bytes\n${this.place.unknown.mark('ping')}\n`, Number(!isUp));
+    return printed(`PING ${host} (${address}): 56 data bytes\n${this.place.unknown.markWord('ping')}\n`, Number(!isUp));
   }
 }

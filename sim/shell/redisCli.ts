@@ -125,7 +125,7 @@ function* converse(
   { options }: Call,
   commands: readonly (readonly string[])[],
   { waits, variable }: CliPlace,
-): Running<Required<ToolResult> | null> {
+): Running<(ToolResult & { readonly errors: string }) | null> {
   const { version } = waits.around;
   const ofValkey = versionOf(version).product === 'valkey' ? variable('VALKEYCLI_AUTH') : undefined;
   const password = options.get('-a') ?? ofValkey ?? variable('REDISCLI_AUTH');

@@ -4,15 +4,18 @@
  *
  * Source: POSIX, "sed"; GNU sed for its usual options.
  */
-import { type Match, expressionOf } from './shellExpressions.ts';
-import { escaped, linesOf, textOf } from './shellText.ts';
+import { type Expression, type Match, expressionOf } from './shellExpressions.ts';
+import { escaped, linesOf } from './shellText.ts';
 import type { ShellWork } from './shellWork.ts';
-import { DONE, Options, type Tool, printed, withText } from './tool.ts';
+import { DONE, Options, type Tool, type ToolPlace, failure, printed, withText } from './tool.ts';
 
 /** The editor at one line of its input. */
 interface Cycle {
   readonly lines: readonly string[];
+  /** Each with its line end. */
   readonly output: string[];
+  /** That of the last line, which may be missing. */
+  lastEnd: string;
   readonly isQuiet: boolean;
   index: number;
   line: string;
@@ -25,15 +28,23 @@ type Edit = (cycle: Cycle) => void;
 type IsChosen = (cycle: Cycle) => boolean;
 
 const ADDRESS = /^\s*(\$|\d+|\/(?:\\.|[^/\\])*\/)/;
-const SUBSTITUTION = /^s([^\w\s\\])((?:\\[^]|(?!\1)[^\\])*)\1((?:\\[^]|(?!\1)[^\\])*)\1([giIp]*)(?=[\s;}]|$)/s;
+const SUBSTITUTION = /^s([^\w\s\\])((?:\\[^]|(?!\1)[^\\])*)\1((?:\\[^]|(?!\1)[^\\])*)\1([giIp]*|[1-9]\d?)(?=[\s;}]|$)/s;
 const BRACES_MAX = 8;
+
+/** `isEnded`: with a line end, even if the input has none. */
+const print = ({ output, line, lines, index, lastEnd }: Cycle, isEnded: boolean = false): void =>
+  void output.push(line + (index === lines.length - 1 && !isEnded ? lastEnd : '\n'));
 
 class SedReader {
   private left: string;
   private readonly isExtended: boolean;
+  private readonly isBusyBox: boolean;
   private readonly work: ShellWork;
+  /** Whether the command that is being read has two addresses. */
+  private hasRange = false;
 
-  constructor(script: string, isExtended: boolean, work: ShellWork) {
+  constructor(script: string, isExtended: boolean, { work, isBusyBox }: ToolPlace) {
+    this.isBusyBox = isBusyBox;
     this.left = script;
     this.isExtended = isExtended;
     this.work = work;
@@ -65,15 +76,18 @@ class SedReader {
 
   private range(): IsChosen | null {
     const [, from] = this.take(ADDRESS) ?? [];
+    this.hasRange = this.left.startsWith(',');
     if (from === undefined) return () => true;
     const first = this.address(from);
-    if (this.take(/^,/) === null) return first;
+    if (this.take(/^,/) === null) return from === '0' ? null : first;
     const [, to = ''] = this.take(ADDRESS) ?? [];
     const last = to === '' ? null : this.address(to);
     if (first === null || last === null) return null;
+    // In GNU's `0,/a/`, the range has begun before the first line.
+    if (from === '0' && (this.isBusyBox || !to.startsWith('/'))) return null;
     let isInside = false;
     return (cycle) => {
-      const wasInside = isInside && cycle.index > 0;
+      const wasInside = cycle.index > 0 ? isInside : from === '0';
       if (!wasInside && !first(cycle)) return (isInside = false);
       isInside = /^\d/.test(to) ? cycle.index + 1 < Number(to) : !wasInside || !last(cycle);
       return true;
@@ -83,8 +97,14 @@ class SedReader {
   private address(text: string): IsChosen | null {
     if (text === '$') return ({ index, lines }) => index === lines.length - 1;
     if (/^\d+$/.test(text)) return ({ index }) => index === Number(text) - 1;
-    const expression = expressionOf(text.slice(1, -1), this.isExtended, false, this.work);
+    const expression = this.expression(text.slice(1, -1), false);
     return expression === null ? null : ({ line }) => expression.find(line) !== null;
+  }
+
+  /** An empty one would stand for the last that was used. */
+  private expression(pattern: string, ignoresCase: boolean): Expression | null {
+    const { isExtended, work } = this;
+    return pattern === '' ? null : expressionOf(pattern, { program: 'sed', isExtended, ignoresCase }, work);
   }
 
   private command(depth: number): Edit | null {
@@ -92,26 +112,38 @@ class SedReader {
     const substitution = this.take(SUBSTITUTION);
     if (substitution !== null) return this.substitution(substitution);
     const [, letter, added = ''] =
-      this.take(/^([dpqn])(?=\s*(?:[;\n}]|$))/) ?? this.take(/^([aic])\s*\\?\s*([^\n]*)/) ?? [];
-    if (letter === undefined) return null;
+      this.take(/^([dpqn])(?=\s*(?:[;\n}]|$))/) ?? this.take(/^([aic])[ \t]*(?:\\\n?)?((?:\\[^]|[^\n\\])+)/) ?? [];
+    if (
+      letter === undefined ||
+      (this.hasRange && (this.isBusyBox ? /[aicq]/ : /[cq]/).test(letter)) ||
+      /\\[^ntr\\\n]/.test(added)
+    )
+      return null;
+    const text = `${escaped(added.replaceAll('\\\n', '\n'))}\n`;
     return (cycle) => {
       this.work.made(added.length + 1);
-      if (letter === 'a') cycle.appended.push(escaped(added));
-      else if (letter === 'i' || letter === 'c') cycle.output.push(escaped(added));
-      else if (letter === 'p') cycle.output.push(cycle.line);
+      if (letter === 'a') cycle.appended.push(text);
+      else if (letter === 'i' || letter === 'c') cycle.output.push(text);
+      else if (letter === 'p') print(cycle, this.isBusyBox);
       else if (letter === 'q' || (letter === 'n' && cycle.index + 1 === cycle.lines.length)) cycle.end = 'quit';
       else if (letter === 'n') {
-        if (!cycle.isQuiet) cycle.output.push(cycle.line);
+        if (!cycle.isQuiet) print(cycle);
+        for (const line of cycle.appended.splice(0)) cycle.output.push(line);
         cycle.line = cycle.lines[++cycle.index] ?? '';
       }
+      if (letter === 'q' && !this.isBusyBox) cycle.lastEnd = '\n';
       if (letter === 'd' || letter === 'c') cycle.end = 'deleted';
     };
   }
 
   private substitution([, sign = '', from = '', to = '', flags = '']: RegExpExecArray): Edit | null {
     const { work } = this;
-    const expression = expressionOf(from.replaceAll(`\\${sign}`, sign), this.isExtended, /i/i.test(flags), work);
-    if (expression === null) return null;
+    const expression = this.expression(from.replaceAll(`\\${sign}`, sign), /i/i.test(flags));
+    const groups = from.match(this.isExtended ? /(?<!\\)\(/g : /\\\(/g)?.length ?? 0;
+    const isSupported = ([, sign = '']: string): boolean =>
+      /\d/.test(sign) ? Number(sign) <= groups : !/[^\Wntr]/.test(sign);
+    if (expression === null || !(to.match(/\\[^]/g) ?? []).every(isSupported)) return null;
+    const ordinal = Number.parseInt(flags) || null;
     // A number is that of a group.
     const pieces = (to.match(/\\[^]|&|[^\\&]+/g) ?? []).map((piece) =>
       piece === '&'
@@ -123,47 +155,64 @@ class SedReader {
             : piece.replace(/^\\/, ''),
     );
     return (cycle) => {
-      let isFound = false;
-      cycle.line = expression.replaced(cycle.line, flags.includes('g'), ({ texts }: Match) => {
-        isFound = true;
+      let count = 0;
+      cycle.line = expression.replaced(cycle.line, flags.includes('g') || ordinal !== null, ({ texts }: Match) => {
+        if (++count !== (ordinal ?? count)) return texts[0] ?? '';
         const text = pieces.map((piece) => (typeof piece === 'number' ? (texts[piece] ?? '') : piece));
         for (const one of text) work.looked(one.length + 1);
         return text.join('');
       });
-      if (isFound && flags.includes('p')) cycle.output.push(cycle.line);
+      if (count > 0 && flags.includes('p')) print(cycle);
     };
   }
 }
 
-const edited = (text: string, edit: Edit, isQuiet: boolean): string => {
+/** An unknown text may have any lines, so the result is unknown too. The container's own address is only passed on. */
+const edited = (text: string, edit: Edit, isQuiet: boolean, { unknown }: ToolPlace): string => {
+  if (unknown.sourceIn(text) !== null && !unknown.isOwnAddress(text)) return text;
   const lines = linesOf(text);
-  const cycle: Cycle = { lines, output: [], isQuiet, index: 0, line: '', appended: [], end: null };
+  const lastEnd = text.endsWith('\n') ? '\n' : '';
+  const cycle: Cycle = { lines, lastEnd, output: [], isQuiet, index: 0, line: '', appended: [], end: null };
   for (; cycle.index < lines.length && cycle.end !== 'quit'; cycle.index++) {
     Object.assign(cycle, { line: lines[cycle.index], appended: [], end: null });
     edit(cycle);
-    if (!isQuiet && cycle.end !== 'deleted') cycle.output.push(cycle.line);
+    if (!isQuiet && cycle.end !== 'deleted') print(cycle);
     for (const line of cycle.appended) cycle.output.push(line);
   }
-  return textOf(cycle.output);
+  const { output } = cycle;
+  return output
+    .map((line, index) => (index === output.length - 1 || line.endsWith('\n') ? line : `${line}\n`))
+    .join('');
 };
 
 const LONG = { 'in-place': 'i', expression: 'e', quiet: 'n', 'regexp-extended': 'E', 'follow-symlinks': 'u' };
 
 export const sed: Tool = (args, input, place) => {
-  // A suffix after -i names a backup, which no server reads.
-  const given = args.filter((word) => word !== '').map((word) => word.replace(/^-i[.~].*/, '-i'));
-  const options = Options.of(given, 'nEriue:', LONG);
+  // What follows -i in the same word is the suffix of a backup.
+  const inPlace = /^(-[nEr]*i)(.+)$/;
+  const suffix = args.map((word) => inPlace.exec(word)?.[2]).find((found) => found !== undefined);
+  const options = Options.of(
+    args.map((word) => word.replace(inPlace, '$1')),
+    'nEriue:',
+    LONG,
+  );
   if (options === null) return null;
   const script = options.has('e') ? options.values('e').join('\n') : (options.operands.shift() ?? '');
-  const edit = new SedReader(script, options.has('Er'), place.work).edits();
+  const edit = new SedReader(script, options.has('Er'), place).edits();
   const { operands: paths } = options;
   if (edit === null) return null;
-  if (!options.has('i')) return withText(paths, input, place, (text) => printed(edited(text, edit, options.has('n'))));
+  const result = (text: string): string => edited(text, edit, options.has('n'), place);
+  if (!options.has('i')) return withText(paths, input, place, (text) => printed(result(text)), place.isBusyBox ? 1 : 2);
+  if (paths.length === 0 || paths.some((path) => place.files.isDirectory(path))) return null;
+  let done = DONE;
   for (const path of paths) {
     const file = place.files.at(path);
-    if (file === null) return printed('', 2);
+    if (file === null && !place.files.isComplete(path) && !place.isLive) return null;
+    if (file === null) done = failure(place.isBusyBox ? 1 : 2);
+    if (file === null) continue;
     place.work.looked(file.text.length);
-    place.files.write(path, edited(file.text, edit, options.has('n')));
+    if (suffix !== undefined) place.files.copy(path, path + suffix);
+    place.files.write(path, result(file.text));
   }
-  return paths.length === 0 ? null : DONE;
+  return done;
 };

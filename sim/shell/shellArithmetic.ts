@@ -1,105 +1,170 @@
 /**
- * Integer arithmetic: `$(( … ))`, `(( … ))` and `let`.
+ * Arithmetic with integers of 64 bits: `$(( … ))`, `(( … ))` and `let`.
  *
  * Source: POSIX, "Arithmetic Expansion"; Bash, "Shell Arithmetic".
  */
 
 export interface Variables {
+  /** The shell has `**`, `++`, `--`, the comma and `base#digits`. */
+  readonly isExtended: boolean;
   get(name: string): string | undefined;
   set(name: string, value: string): void;
 }
 
 const SIGNS_MAX = 200;
-const SIGN = /\d+#\d+|\w+|\+\+|--|&&|\|\||[-+*/%<>=!]=|\S/g;
+const SIGN = /\d+#\w+|\w+|\+\+|--|&&|\|\||\*\*|(?:<<|>>|[-+*/%<>=!&|^])=?|\S/g;
+const BITS = 64;
 
-type Operation = (left: number, right: number) => number;
+type Term = () => bigint;
+type Operation = (left: bigint, right: Term) => bigint | boolean;
 
-/** From the weakest binding to the strongest. */
-const LEVELS: readonly Readonly<Record<string, Operation>>[] = [
-  { '||': (left, right) => Number(left !== 0 || right !== 0) },
-  { '&&': (left, right) => Number(left !== 0 && right !== 0) },
-  { '==': (left, right) => Number(left === right), '!=': (left, right) => Number(left !== right) },
-  {
-    '<': (left, right) => Number(left < right),
-    '<=': (left, right) => Number(left <= right),
-    '>': (left, right) => Number(left > right),
-    '>=': (left, right) => Number(left >= right),
-  },
-  { '+': (left, right) => left + right, '-': (left, right) => left - right },
-  {
-    '*': (left, right) => left * right,
-    '/': (left, right) => Math.trunc(left / right),
-    '%': (left, right) => left % right,
-  },
-];
+const shiftOf = (right: Term): bigint => BigInt.asUintN(6, right());
 
-const operationOf = (level: Readonly<Record<string, Operation>>, sign: string = ''): Operation | undefined =>
-  Object.hasOwn(level, sign) ? level[sign] : undefined;
+/** From the weakest binding to the strongest. A division by zero throws `RangeError`. */
+const LEVELS: readonly ReadonlyMap<string, Operation>[] = (
+  [
+    { '||': (left, right) => left !== 0n || right() !== 0n },
+    { '&&': (left, right) => left !== 0n && right() !== 0n },
+    { '|': (left, right) => left | right() },
+    { '^': (left, right) => left ^ right() },
+    { '&': (left, right) => left & right() },
+    { '==': (left, right) => left === right(), '!=': (left, right) => left !== right() },
+    {
+      '<': (left, right) => left < right(),
+      '<=': (left, right) => left <= right(),
+      '>': (left, right) => left > right(),
+      '>=': (left, right) => left >= right(),
+    },
+    { '<<': (left, right) => left << shiftOf(right), '>>': (left, right) => left >> shiftOf(right) },
+    { '+': (left, right) => left + right(), '-': (left, right) => left - right() },
+    {
+      '*': (left, right) => left * right(),
+      '/': (left, right) => left / right(),
+      '%': (left, right) => left % right(),
+    },
+  ] as readonly Record<string, Operation>[]
+).map((level) => new Map(Object.entries(level)));
 
+const wrapped = (value: bigint | boolean): bigint => BigInt.asIntN(BITS, BigInt(value));
 const isName = (sign: string = ''): boolean => /^[A-Za-z_]\w*$/.test(sign);
 
-/** Null: it is not understood, or is an error such as a division by zero. */
-export const calculated = (text: string, variables: Variables): number | null => {
-  const left = [...(text.match(SIGN) ?? ['0'])].reverse();
-  if (left.length > SIGNS_MAX) return null;
-  let isWrong = false;
-  const checked = (value: number): number => {
-    isWrong ||= !Number.isSafeInteger(value);
+/** A decimal, octal or hexadecimal integer as C writes it; null: it is none. */
+export const integerOf = (text: string): bigint | null => {
+  const [, sign, digits] = /^[ \t\n]*([-+]?)(0[xX][\da-fA-F]{1,15}|0[0-7]{0,20}|[1-9]\d{0,18})$/.exec(text) ?? [];
+  if (digits === undefined) return null;
+  const value = BigInt(digits.replace(/^0(?=\d)/, '0o')) * (sign === '-' ? -1n : 1n);
+  return wrapped(value) === value ? value : null;
+};
+
+/** Reads an expression into closures, so that a branch that is not taken has no effect. Throws `SyntaxError`. */
+class Calculation {
+  private readonly left: string[];
+  private readonly variables: Variables;
+
+  constructor(text: string, variables: Variables) {
+    this.left = [...(text.match(SIGN) ?? [])].reverse();
+    this.variables = variables;
+    const isExtension = (sign: string): boolean => /^(?:\*\*|\+\+|--|,)$|#/.test(sign);
+    if (this.left.length > SIGNS_MAX || (!variables.isExtended && this.left.some(isExtension))) throw new SyntaxError();
+  }
+
+  value(): bigint {
+    const term = this.left.length === 0 && this.variables.isExtended ? () => 0n : this.list();
+    if (this.left.length > 0) throw new SyntaxError();
+    return term();
+  }
+
+  private takes(sign: string): boolean {
+    return this.left.at(-1) === sign && this.left.pop() !== undefined;
+  }
+
+  private valueOf(name: string): bigint {
+    const value = integerOf(this.variables.get(name)?.replace(/[ \t\n]$/, '') || '0');
+    if (value === null) throw new SyntaxError();
     return value;
-  };
-  const takes = (sign: string): boolean => left.at(-1) === sign && left.pop() !== undefined;
-  const valueOf = (name: string): number => checked(Number(variables.get(name) ?? 0));
-  const assigned = (name: string, value: number): number => {
-    variables.set(name, String(checked(value)));
-    return value;
-  };
-  const single = (): number => {
-    const sign = left.pop() ?? '';
-    if (sign === '-' || sign === '+') return sign === '-' ? -single() : single();
-    if (sign === '!') return Number(single() === 0);
-    if ((sign === '++' || sign === '--') && isName(left.at(-1))) {
-      const name = left.pop() ?? '';
-      return assigned(name, valueOf(name) + (sign === '++' ? 1 : -1));
+  }
+
+  private assigned(name: string, value: bigint | boolean): bigint {
+    this.variables.set(name, String(wrapped(value)));
+    return wrapped(value);
+  }
+
+  private list(): Term {
+    const terms = [this.assignment()];
+    while (this.takes(',')) terms.push(this.assignment());
+    return () => terms.reduce((_last, term) => term(), 0n);
+  }
+
+  private assignment(): Term {
+    const [, operator] =
+      (isName(this.left.at(-1)) ? /^([-+*/%&|^]?|<<|>>)=$/.exec(this.left.at(-2) ?? '') : null) ?? [];
+    if (operator !== undefined) {
+      const [, name = ''] = this.left.splice(-2);
+      const operation = LEVELS.find((level) => level.has(operator))?.get(operator);
+      const term = this.assignment();
+      return () => this.assigned(name, operation?.(this.valueOf(name), term) ?? term());
+    }
+    const condition = this.joined(0);
+    if (!this.takes('?')) return condition;
+    const one = this.list();
+    if (!this.takes(':')) throw new SyntaxError();
+    const other = this.assignment();
+    return () => (condition() === 0n ? other() : one());
+  }
+
+  private joined(rank: number): Term {
+    const level = LEVELS[rank];
+    if (level === undefined) return this.power();
+    let term = this.joined(rank + 1);
+    while (level.has(this.left.at(-1) ?? '')) {
+      const [left, operation, right] = [term, level.get(this.left.pop() ?? '') as Operation, this.joined(rank + 1)];
+      term = () => wrapped(operation(left(), right));
+    }
+    return term;
+  }
+
+  private power(): Term {
+    const base = this.single();
+    if (!this.takes('**')) return base;
+    const exponent = this.power();
+    return () => {
+      const [factor, count] = [base(), exponent()];
+      if (count < 0n || count > BITS) throw new RangeError();
+      return Array.from({ length: Number(count) }).reduce<bigint>((product) => wrapped(product * factor), 1n);
+    };
+  }
+
+  private single(): Term {
+    const sign = this.left.pop() ?? '';
+    if (/^[-+!~]$/.test(sign)) {
+      const term = this.single();
+      return () => wrapped(sign === '-' ? -term() : sign === '+' ? term() : sign === '~' ? ~term() : term() === 0n);
+    }
+    if ((sign === '++' || sign === '--') && isName(this.left.at(-1))) {
+      const name = this.left.pop() ?? '';
+      return () => this.assigned(name, this.valueOf(name) + (sign === '++' ? 1n : -1n));
     }
     if (sign === '(') {
-      const inner = whole();
-      return checked(takes(')') ? inner : Number.NaN);
+      const term = this.list();
+      if (!this.takes(')')) throw new SyntaxError();
+      return term;
     }
-    if (!isName(sign))
-      return checked(/^(?:0|[1-9]\d*|10#\d+)$/.test(sign) ? Number(sign.replace('10#', '')) : Number.NaN);
-    const value = valueOf(sign);
-    if (takes('++')) assigned(sign, value + 1);
-    else if (takes('--')) assigned(sign, value - 1);
-    return value;
-  };
-  const joined = (rank: number): number => {
-    const level = LEVELS[rank];
-    if (level === undefined) return single();
-    let value = joined(rank + 1);
-    for (
-      let operation = operationOf(level, left.at(-1));
-      operation !== undefined;
-      operation = operationOf(level, left.at(-1))
-    ) {
-      left.pop();
-      value = checked(operation(value, joined(rank + 1)));
+    if (isName(sign)) {
+      const step = this.takes('++') ? 1n : this.takes('--') ? -1n : 0n;
+      return () => (step === 0n ? this.valueOf(sign) : this.assigned(sign, this.valueOf(sign) + step) - step);
     }
-    return value;
-  };
-  const whole = (): number => {
-    const [, operator] = (isName(left.at(-1)) ? /^([-+*/%]?)=$/.exec(left.at(-2) ?? '') : null) ?? [];
-    if (operator !== undefined) {
-      const [, name = ''] = left.splice(-2);
-      const operation = LEVELS.map((level) => operationOf(level, operator)).find((one) => one !== undefined);
-      const value = whole();
-      return assigned(name, operation?.(valueOf(name), value) ?? value);
-    }
-    const value = joined(0);
-    if (!takes('?')) return value;
-    const one = whole();
-    const other = checked(takes(':') ? whole() : Number.NaN);
-    return value === 0 ? other : one;
-  };
-  const value = whole();
-  return isWrong || left.length > 0 ? null : value;
+    const value = integerOf(sign.replace(/^10#0*(?=\d+$)/, '').replace(/^16#/, '0x'));
+    if (value === null) throw new SyntaxError();
+    return () => value;
+  }
+}
+
+/** Null: it is not understood, or is an error such as a division by zero. */
+export const calculated = (text: string, variables: Variables): bigint | null => {
+  try {
+    return new Calculation(text, variables).value();
+  } catch (error) {
+    if (error instanceof SyntaxError || error instanceof RangeError) return null;
+    throw error;
+  }
 };

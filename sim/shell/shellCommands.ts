@@ -1,60 +1,47 @@
 /**
  * The single commands of a script: functions, other scripts, the shell's own commands, programs, and the server.
  *
- * Always holds: with surroundings, a command that is not understood is reported to them, and its output is unknown.
- * Without them it is a `ShellProblem`.
+ * Always holds: a command that is not understood is reported, and its output is unknown.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
+import type { ImageShell } from '../topology/startScript.ts';
+import { DIALECTS, type Dialect, dialectOf } from './dialects.ts';
 import { ASKING, NetworkTools, durationMsOf } from './networkTools.ts';
 import { SERVER_PROGRAM, TOOL_PROGRAM, prefixed } from './programs.ts';
+import { BUILTINS, Leaving, setOptions } from './shellBuiltins.ts';
 import type { ShellExpansion } from './shellExpansion.ts';
 import { type ContainerFiles, ShellFiles, type StartFile } from './shellFiles.ts';
+import { ShellStreams } from './shellStreams.ts';
 import { ShellProblem, readScript } from './shellSyntax.ts';
-import { isTrue } from './shellTest.ts';
-import { UnknownTexts } from './shellText.ts';
-import { TOOLS, UNPREDICTABLE } from './shellTools.ts';
+import { tested } from './shellTest.ts';
+import { type Status, UnknownStatus, UnknownTexts } from './shellText.ts';
+import { QUERIES, TOOLS, WITHOUT_EFFECT } from './shellTools.ts';
 import type { Script, Step } from './shellTree.ts';
-import { NO_OPTIONS, type ShellOptions, ShellValues } from './shellValues.ts';
+import { BLANKS, ShellValues } from './shellValues.ts';
 import { ShellWork } from './shellWork.ts';
 import type { Running, Surroundings } from './surroundings.ts';
-import { DONE, FAILED, Options, type ToolPlace, type ToolResult, printed } from './tool.ts';
+import { DONE, type ToolPlace, type ToolResult, failure, printed } from './tool.ts';
 import { Waits } from './waits.ts';
 
 export interface Container extends ContainerFiles {
   readonly variables: ReadonlyMap<string, string>;
+  /** Whether the platform adds this variable, whose value is not known yet. */
+  hasVariableLater?(name: string): boolean;
   readonly ownName: string;
   /** With its domain, as `hostname -f` prints it; missing: it has none. */
   readonly fullName?: string;
   /** The server that the image's own entrypoint starts. */
   readonly program: string;
+  /** The image's `/bin/sh`; missing: it is not known. */
+  readonly sh?: ImageShell | undefined;
   /** Missing: other servers are assumed to be there, and their replies are unknown. */
   readonly surroundings?: Surroundings;
 }
 
-/** The streams of a command, and what its caller does with the result. */
-export interface Io {
-  /** What has not been read yet. */
-  readonly input: { text: string };
-  readonly out: (text: string) => void;
-  readonly err: (text: string) => void;
-  /** The output goes to a variable, a file or a pipe. */
-  readonly isRead: boolean;
-  /** The status is a condition. */
-  readonly isTested: boolean;
-}
-
-/** Ends a shell, a function or so many loops. */
-export class Leaving extends Error {
-  readonly what: 'exit' | 'return' | 'break' | 'continue';
-  readonly status: number;
-  readonly loops: number;
-
-  constructor(what: Leaving['what'], status: number, loops: number = 1) {
-    super();
-    this.what = what;
-    this.status = status;
-    this.loops = loops;
-  }
+/** A construct that is not supported, and that the script has continued without. */
+export interface Skipped {
+  readonly construct: string;
+  readonly line: number;
 }
 
 /** Only the server is left: ends every script that led to it. */
@@ -63,17 +50,20 @@ export class Ended extends Error {}
 /** Ends a job in the background. */
 class Abandoned extends Error {}
 
-/** What commands need of the shell that calls them. */
+/** What commands need of the shell that calls them. `isTested`: the status is a condition, so `set -e` does not apply. */
 interface Shell {
-  script(script: Script, io: Io): Running<number>;
+  script(script: Script, isTested: boolean): Running<Status>;
+  subshell(running: Running<Status>): Running<Status>;
   words(): ShellExpansion;
 }
 
 /** Commands that run the command behind them: `exec`, `env`, `eval`. */
 const CALLS_MAX = 150;
+const CONSTRUCT_LENGTH_MAX = 80;
+const SKIPPED_MAX = 100;
 const TIMED_OUT = 124;
+const NOT_FOUND = 127;
 
-const SHELL = /^(?:\/\S*\/)?(?:sh|bash|ash|dash)$/;
 /** The image's own entrypoint. */
 const OWN_ENTRYPOINT = /(?:^|\/)docker-entrypoint\.sh$/;
 const WAIT_FOR = /(?:^|\/)wait[-_]?for(?:[-_]?it)?(?:\.sh)?$/;
@@ -85,8 +75,18 @@ const WRAPPERS: ReadonlyMap<string, number> = new Map([
   ['gosu', 1],
   ['su-exec', 1],
 ]);
+/** Their options that have a value. */
+const WITH_VALUE = /^(?:exec -a|nice -n|sudo -[ug]|setpriv --re[ug]id)$/;
 /** Directories in which programs are looked for. */
 const PROGRAMS: readonly string[] = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
+/** A script may wait for them, so they are assumed to succeed even where that decides something. */
+const ASSUMED: readonly string[] = ['curl', 'kill'];
+/** They take any arguments, also unknown ones. */
+const PASSING: readonly string[] = [...WITHOUT_EFFECT, 'echo', 'printf', 'chown', 'chgrp', 'chmod'];
+const SETTINGS_FILE = /^[\w./-]+\.(?:conf|acl)$/;
+/** Variables of the shell and of the image whose values are not modelled. */
+const UNKNOWN_VARIABLE = /^(?:[$!-]|HOME|PPID|LINENO|(?:REDIS|VALKEY)_VERSION)$/;
+const UNKNOWN_IN_BASH = /^(?:BASH_VERSION|BASHPID|FUNCNAME|PIPESTATUS|OSTYPE|EPOCHSECONDS|SECONDS)$/;
 
 /** The files in which a container finds its own name. */
 const providedFiles = ({ ownName, fullName = ownName, surroundings }: Container): ReadonlyMap<string, string> => {
@@ -104,63 +104,48 @@ const providedFiles = ({ ownName, fullName = ownName, surroundings }: Container)
   );
 };
 
-/** The options after these words of `set` or `sh`. */
-const optionsAfter = (options: ShellOptions, words: readonly string[]): ShellOptions =>
-  words.reduce((before, word, index) => {
-    const isSet = (letter: string, name: string, otherwise: boolean): boolean =>
-      new RegExp(`^[-+][a-z]*${letter}`).test(word) || (/^[-+][a-z]*o$/.test(word) && words[index + 1] === name)
-        ? word.startsWith('-')
-        : otherwise;
-    return {
-      exitsOnError: isSet('e', 'errexit', before.exitsOnError),
-      refusesUnset: isSet('u', 'nounset', before.refusesUnset),
-      hasPipefail: isSet('!', 'pipefail', before.hasPipefail),
-    };
-  }, options);
-
-/** The index of the first word after the options of `set` or `sh`; -1: there is none. */
-const firstOperand = (args: readonly string[]): number =>
-  args.findIndex(
-    (word, index) => word === '--' || (!/^[-+]/.test(word) && !/^[-+][a-z]*o$/.test(args[index - 1] ?? '')),
-  );
-
 export class ShellCommands {
   readonly place: ToolPlace;
-  readonly functions: Map<string, Script> = new Map();
-  /** By their texts. */
-  readonly scripts: Map<string, Script | null> = new Map();
+  readonly streams: ShellStreams;
+  /** The texts of the scripts that have been run, also of those that could not be read. */
+  readonly scripts: Set<string> = new Set();
+  readonly skipped: Skipped[] = [];
   server: readonly string[] | null = null;
+  /** Those of the shell that has started the server. */
+  variables: ReadonlyMap<string, string> = new Map();
   order: readonly string[] | null = null;
   looksUp = false;
   private readonly container: Container;
   private readonly shell: Shell;
   private readonly network: NetworkTools | null;
-  /** For each function that runs, the variables that its `local` ones hide. */
-  private readonly hidden: Map<string, readonly string[]>[] = [];
+  /** By their dialects and texts. */
+  private readonly trees: Map<string, Script> = new Map();
+  private readonly sinceMs: number;
   private calls = 0;
+  private jobs = 0;
   private isInBackground = false;
 
   constructor(container: Container, files: ReadonlyMap<string, StartFile>, shell: Shell) {
-    const { ownName, fullName = ownName, surroundings: around } = container;
+    const { ownName, fullName = ownName, surroundings: around, sh } = container;
     const work = new ShellWork();
-    const sinceMs = around?.nowMs() ?? 0;
-    const computed = (name: string): string | undefined => {
-      if (around === undefined) return undefined;
-      if (name === 'RANDOM') return String(around.random());
-      return name === 'SECONDS' ? String(Math.floor((around.nowMs() - sinceMs) / 1000)) : undefined;
-    };
+    const skip = (construct: string): string => this.skip(construct);
+    const environment = new Map([['HOSTNAME', ownName], ...container.variables]);
+    this.sinceMs = around?.nowMs() ?? 0;
     this.container = container;
     this.shell = shell;
     this.place = {
       ownName,
       fullName,
       work,
+      skip,
       address: around?.address ?? null,
-      isExact: around !== undefined,
+      isLive: around !== undefined,
+      isBusyBox: sh === 'ash',
       unknown: new UnknownTexts(),
-      files: new ShellFiles(container, files, providedFiles(container), work),
-      values: new ShellValues(new Map([['HOSTNAME', ownName], ...container.variables]), computed),
+      files: new ShellFiles(container, files, providedFiles(container), work, skip),
+      values: new ShellValues(environment, DIALECTS[sh ?? 'sh'], { skip, computed: (name) => this.computed(name) }),
     };
+    this.streams = new ShellStreams(this.place);
     this.network = around === undefined ? null : new NetworkTools(new Waits(around, work), this.place);
   }
 
@@ -174,63 +159,140 @@ export class ShellCommands {
     );
   }
 
-  /** Reports a program that is not understood, and returns the text that stands for its output. */
-  skip(program: string): string {
-    this.container.surroundings?.skipped(program, this.place.work.line);
-    return this.place.unknown.mark(program);
-  }
-
-  localise(names: readonly string[]): void {
-    const { values } = this.place;
-    const hidden = this.hidden.at(-1);
-    for (const name of names) if (hidden?.has(name) === false) hidden.set(name, values.listOf(name));
+  /** Nothing that follows will ever run. */
+  waitForever(): never {
+    if (this.jobs > 0) throw new Abandoned();
+    if (this.server !== null || this.order !== null) throw new Ended();
+    throw this.problem(said`waits forever, and starts no server`);
   }
 
   *isOpen(host: string, port: number): Running<boolean> {
+    this.place.unknown.assumptions++;
     return this.network === null || (yield* this.network.isOpen(host, port));
   }
 
   /** Runs a job that ends with `&`. With surroundings, it is followed up to its first wait. */
-  *inBackground({ commands: [first] }: Step, job: Running<number>): Running<number> {
+  *inBackground({ commands: [first] }: Step, job: Running<Status>): Running<Status> {
     const was = this.isInBackground;
-    this.isInBackground = this.place.isExact || first?.kind === 'simple';
+    this.isInBackground = this.place.isLive || first?.kind === 'simple';
+    this.jobs++;
     try {
-      yield* job;
+      yield* this.shell.subshell(job);
     } catch (error) {
-      if (!(error instanceof Abandoned || error instanceof Leaving)) throw error;
+      if (!(error instanceof Abandoned)) throw error;
     } finally {
+      this.jobs--;
       this.isInBackground = was;
     }
     return 0;
   }
 
-  *call(words: readonly string[], io: Io): Running<number> {
+  /** `mayBeFunction`: false behind `command`, `exec` and their likes. */
+  *call(words: readonly string[], isTested: boolean, mayBeFunction: boolean = true): Running<Status> {
     if (++this.calls > CALLS_MAX) throw this.endless();
     try {
+      const { values } = this.place;
       const [name = '', ...args] = words;
-      const defined = this.functions.get(name);
-      if (defined !== undefined) return yield* this.invoke(defined, args, io);
+      const defined = mayBeFunction ? values.functions.get(name) : undefined;
+      if (defined !== undefined) return yield* this.invoke(defined, args, isTested);
+      if (values.dialect.missing.includes(name)) return this.emit(words, failure(NOT_FOUND));
       if (SERVER_PROGRAM.test(name) && !/^(?:-v|--version)$/.test(args[0] ?? '')) return this.start(words);
-      if (SHELL.test(name) || name === '.' || name === 'source') return yield* this.interpreter(name, args, io);
-      if (name === 'eval') return yield* this.shell.script(this.read(args.join(' ')), io);
-      if (WAIT_FOR.test(name)) return yield* this.waitFor(name, args, io);
-      if (/(?:^|\/)timeout$/.test(name)) return yield* this.timeout(args, io);
+      const dialect = dialectOf(name, this.container.sh);
+      if (dialect !== null) return yield* this.shell.subshell(this.interpreter(dialect, words));
+      if (name === '.' || name === 'source') return yield* this.source(words, isTested);
+      if (name === 'eval') return yield* this.evaluate(args.join(' '), isTested);
+      if (WAIT_FOR.test(name)) return yield* this.waitFor(name, args);
+      if (/(?:^|\/)timeout$/.test(name)) return yield* this.timeout(args);
+      if (/(?:^|\/)env$/.test(name)) return yield* this.shell.subshell(this.withVariables(args));
       const wrapped = this.wrapped(name, args);
-      if (wrapped === null) return this.builtin(words, io) ?? (yield* this.program(words, io));
-      const status = wrapped.length === 0 ? 0 : yield* this.call(wrapped, io);
-      if (name === 'exec' && wrapped.length > 0) throw new Leaving('exit', status);
+      if (wrapped === null) return yield* this.completed(words, this.resultOf(words));
+      const status = wrapped.length === 0 ? 0 : yield* this.call(wrapped, isTested, false);
+      if (name === 'exec' && wrapped.length > 0) throw new Leaving('exec', status);
       return status;
     } finally {
       this.calls--;
     }
   }
 
-  private read(text: string): Script {
-    const known = this.scripts.get(text) ?? null;
-    // A text that is no script is remembered too. Empty lines before a mounted one only give it its place in a file.
-    this.scripts.set(text, known);
-    const script = known ?? readScript(this.place.isExact ? text.replace(/^\n+/, '') : text);
-    this.scripts.set(text, script);
+  *evaluate(text: string, isTested: boolean): Running<Status> {
+    // An unknown word is passed on like any other, but any other unknown text could be any command.
+    if (this.place.unknown.doubtIn(text) !== null) return this.emit(['eval', text], null);
+    return yield* this.shell.script(this.read(text), isTested);
+  }
+
+  /** Emits the result of a command. One that needs an unknown text has an unknown output and status. */
+  *completed(words: readonly string[], running: Running<ToolResult | null>): Running<Status> {
+    try {
+      return this.emit(words, yield* running);
+    } catch (error) {
+      if (!(error instanceof UnknownStatus)) throw error;
+      const isSilent = /^(?:\[\[?|\(\(|test|let)$/.test(words[0] ?? '') || words.some((word) => /^-\w*q/.test(word));
+      return this.emit(words, { status: error, output: isSilent ? '' : `${this.place.unknown.mark(error.message)}\n` });
+    }
+  }
+
+  /** Writes the result of a command, and returns its status. `result`: null if the command is not understood. */
+  emit(words: readonly string[], result: ToolResult | null): Status {
+    const { status, output, errors = '' } = result ?? this.unsupported(words);
+    this.streams.write(2, errors ?? `${this.place.unknown.mark(`${words[0]} 2>&1`)}\n`);
+    this.streams.write(1, output);
+    return status;
+  }
+
+  private skip(given: string): string {
+    const { unknown, work } = this.place;
+    const { line } = work;
+    const [text = ''] = unknown.spelled(given).split('\n', 1);
+    const construct = text.length > CONSTRUCT_LENGTH_MAX ? `${text.slice(0, CONSTRUCT_LENGTH_MAX)}…` : text;
+    const isNew = !this.skipped.some((one) => one.construct === construct && one.line === line);
+    if (isNew && this.skipped.length < SKIPPED_MAX) {
+      this.skipped.push({ construct, line });
+      this.container.surroundings?.skipped(construct, line);
+    }
+    unknown.assumptions++;
+    return unknown.mark(construct);
+  }
+
+  /** Arguments may be passwords, so the report has only the options. A configuration file that it names may have changed. */
+  private unsupported([name = '', ...args]: readonly string[]): ToolResult {
+    const { files, isLive } = this.place;
+    const isOwn = BUILTINS.has(name) || TOOLS.has(name) || /^(?:declare|local|export)$/.test(name);
+    const shown = name === 'shopt' ? args : isOwn ? args.filter((word) => /^-[A-Za-z]{1,3}$/.test(word)) : [];
+    const construct = [name, ...shown].join(' ');
+    const output = `${this.skip(construct)}\n`;
+    const mayWrite = !isOwn || /^(?:cp|mv|ln|tee|install|dos2unix|sed .*-\w*i\w*)\b/.test(construct);
+    for (const path of mayWrite ? args.filter((word) => SETTINGS_FILE.test(word)) : [])
+      if (!files.isDirectory(path)) files.write(path, `${files.at(path)?.text ?? ''}${output}`);
+    return { output, status: isLive || ASSUMED.includes(name) ? 0 : new UnknownStatus(construct) };
+  }
+
+  private computed(name: string): string | undefined {
+    const { values, files, unknown } = this.place;
+    const { surroundings: around } = this.container;
+    const { isBash, isExtended } = values.dialect;
+    if (name === '?')
+      return typeof values.status === 'number' ? String(values.status) : unknown.mark(values.status.message);
+    if (name === 'PWD') return files.directory;
+    if (name === 'PATH') return PROGRAMS.join(':');
+    if (name === 'RANDOM' && isExtended) return String(around?.random() ?? unknown.markWord('$RANDOM'));
+    if (name === 'SECONDS' && isBash && around !== undefined)
+      return String(Math.floor((around.nowMs() - this.sinceMs) / 1000));
+    if (isBash && /^E?UID$/.test(name)) return '0';
+    if (isBash && name === 'BASH_SOURCE') return values.name;
+    const isUnknown = UNKNOWN_VARIABLE.test(name) || (isBash && UNKNOWN_IN_BASH.test(name));
+    return isUnknown || this.container.hasVariableLater?.(name) === true ? unknown.markWord(`$${name}`) : undefined;
+  }
+
+  private read(given: string): Script {
+    const { values, isLive } = this.place;
+    this.scripts.add(given);
+    // A real shell takes the CR for a part of the last word, but the copy that is deployed may not have it.
+    if (/^.*\r\n/.test(given.replace(/^\n+/, ''))) this.skip('CR LF');
+    // Empty lines before a mounted script only give it its place in a file.
+    const text = (isLive ? given.replace(/^\n+/, '') : given).replaceAll('\r\n', '\n');
+    const key = `${values.dialect.name} ${text}`;
+    const script = this.trees.get(key) ?? readScript(text, values.dialect);
+    this.trees.set(key, script);
     return script;
   }
 
@@ -238,199 +300,190 @@ export class ShellCommands {
   private wrapped(name: string, args: readonly string[]): readonly string[] | null {
     const short = name.replace(/^.*\//, '');
     if (OWN_ENTRYPOINT.test(name) && this.scriptAt(name) === null) return prefixed(args, this.container.program);
-    if (short === 'env') {
-      const first = args.findIndex((word) => !word.includes('=') && !word.startsWith('-'));
-      this.place.values.setAll(first < 0 ? args : args.slice(0, first));
-      return args.length === 0 && this.place.isExact ? null : first < 0 ? [] : args.slice(first);
-    }
     const before = WRAPPERS.get(short);
     if (before === undefined || (name === 'command' && /^-[vV]$/.test(args[0] ?? ''))) return null;
-    const first = args.findIndex((word) => !word.startsWith('-') || word === '--');
+    const first = args.findIndex(
+      (word, index) => word === '--' || !(word.startsWith('-') || WITH_VALUE.test(`${short} ${args[index - 1]}`)),
+    );
     return first < 0 ? [] : args.slice(first + before + (args[first] === '--' ? 1 : 0));
   }
 
-  private *timeout(args: readonly string[], io: Io): Running<number> {
+  /** `env`, in a subshell. */
+  private *withVariables(args: readonly string[]): Running<Status> {
+    const { values } = this.place;
+    values.execute();
+    let at = 0;
+    for (let word = args[at]; word !== undefined && /^-|=/.test(word); word = args[++at]) {
+      const [, name, value = ''] = /^(\w+)=(.*)$/s.exec(word) ?? [];
+      if (name !== undefined) values.restore(name, { members: new Map([['0', value]]), isExported: true });
+      else if (word === '-u') values.unset(args[++at] ?? '');
+      else if (word === '-i') for (const one of values.all.keys()) values.unset(one);
+      else if (word !== '--') this.skip(`env ${word.replace(/=.*/s, '')}`);
+    }
+    return at < args.length ? yield* this.call(args.slice(at), false) : this.emit(['env'], this.local('env', []));
+  }
+
+  private *timeout(args: readonly string[]): Running<Status> {
     const at = args.findIndex((word, index) => !word.startsWith('-') && !/^-[sk]$/.test(args[index - 1] ?? ''));
     const [limit = '', ...words] = at < 0 ? [] : args.slice(at);
     const limitMs = durationMsOf(limit);
-    if (this.network === null) return words.length === 0 ? 0 : yield* this.call(words, io);
-    if (limitMs === null || words.length === 0) return 125;
-    return (yield* this.network.waits.within(limitMs, this.call(words, io))) ?? TIMED_OUT;
+    if (limitMs === null || words.length === 0) return this.emit(['timeout'], null);
+    const running = this.call(words, false, false);
+    if (this.network !== null) return (yield* this.network.waits.within(limitMs, running)) ?? TIMED_OUT;
+    this.jobs++;
+    try {
+      return yield* running;
+    } catch (error) {
+      if (!(error instanceof Abandoned)) throw error;
+      return TIMED_OUT;
+    } finally {
+      this.jobs--;
+    }
   }
 
   /** Unless it is strict, wait-for-it runs its command even if the port stays closed. */
-  private *waitFor(name: string, args: readonly string[], io: Io): Running<number> {
+  private *waitFor(name: string, args: readonly string[]): Running<Status> {
     const end = args.includes('--') ? args.indexOf('--') : args.length;
     const [own, words] = [args.slice(0, end), args.slice(end + 1)];
     const isOpen = this.network === null || (yield* this.network.waitFor(own));
     if (isOpen === null) this.skip(name);
     const isStrict = !/it(?:\.sh)?$/.test(name) || own.includes('-s') || own.includes('--strict');
     if (isOpen === false && (isStrict || words.length === 0)) return TIMED_OUT;
-    return words.length === 0 ? 0 : yield* this.call(words, io);
+    return words.length === 0 ? 0 : yield* this.call(words, false, false);
   }
 
-  private *invoke(body: Script, args: readonly string[], io: Io): Running<number> {
-    const hidden = new Map<string, readonly string[]>();
-    this.hidden.push(hidden);
+  private *invoke(body: Script, args: readonly string[], isTested: boolean): Running<Status> {
+    const { values } = this.place;
+    const { scopes, loops } = values;
+    scopes.push(new Map());
+    values.loops = 0;
     try {
-      const status = yield* this.nested(body, args, io, 'return');
-      for (const [name, value] of hidden) this.place.values.setList(name, value);
-      return status;
+      return yield* this.nested(body, args, isTested);
     } finally {
-      this.hidden.pop();
+      for (const [name, variable] of scopes.pop() ?? []) values.restore(name, variable);
+      values.loops = loops;
     }
   }
 
-  private *nested(script: Script, args: readonly string[], io: Io, end: 'return' | 'exit'): Running<number> {
+  private *source([name, path = '', ...args]: readonly string[], isTested: boolean): Running<Status> {
+    const text = this.place.files.at(path)?.text;
+    if (text === undefined)
+      throw this.problem(said`'${[name, path, ...args].join(' ')}' runs a script that is not in this file`);
+    if (this.place.unknown.doubtIn(text) !== null) return this.emit([`${name} ${path}`], null);
+    const hasArguments = args.length > 0 && this.place.values.dialect.isExtended;
+    return yield* this.nested(this.read(text), hasArguments ? args : null, isTested);
+  }
+
+  /** A script that `return` ends. `args`: null if it shares those of its caller. */
+  private *nested(script: Script, args: readonly string[] | null, isTested: boolean): Running<Status> {
     const { values } = this.place;
-    const [before, wasInBackground] = [values.args, this.isInBackground];
-    values.args = args;
-    // Without surroundings nothing happens after the start, so a script in the background is followed to its server.
-    this.isInBackground &&= this.place.isExact;
+    const { args: before, mayReturn } = values;
+    Object.assign(values, { args: args ?? before, mayReturn: true });
     try {
-      return yield* this.shell.script(script, io);
+      return yield* this.followed(script, isTested);
     } catch (error) {
-      if (!(error instanceof Leaving) || error.what !== end) throw error;
+      if (!(error instanceof Leaving) || error.what !== 'return') throw error;
       return error.status;
     } finally {
-      values.args = before;
-      this.isInBackground = wasInBackground;
+      Object.assign(values, { args: args === null ? values.args : before, mayReturn });
     }
   }
 
-  /** A script in a shell of its own. It is given all variables, whether or not they are exported. */
-  private *child(text: string, args: readonly string[], flags: readonly string[], io: Io): Running<number> {
-    const { values } = this.place;
-    const { options } = values;
-    values.options = optionsAfter(NO_OPTIONS, flags);
+  /** Without surroundings nothing happens after the start, so a script in the background is followed to its server. */
+  private *followed(script: Script, isTested: boolean): Running<Status> {
+    const was = this.isInBackground;
+    this.isInBackground &&= this.place.isLive;
     try {
-      return yield* this.nested(this.read(text), args, { ...io, isTested: false }, 'exit');
+      return yield* this.shell.script(script, isTested);
     } finally {
-      values.options = options;
+      this.isInBackground = was;
     }
   }
 
-  /** `sh -c TEXT`, `sh FILE`, `. FILE`, and a script that is piped into a shell. */
-  private *interpreter(name: string, args: readonly string[], io: Io): Running<number> {
-    const isShell = SHELL.test(name);
-    const found = firstOperand(args);
-    const first = args[found] === '--' ? found + 1 : found;
-    const [flags, [operand, ...rest]] = first < 0 ? [args, []] : [args.slice(0, first), args.slice(first)];
-    if (isShell && operand !== undefined && flags.some((word) => /^-[a-z]*c/.test(word)))
-      return yield* this.child(operand, rest.slice(1), flags, io);
-    if (operand === undefined && io.input.text !== '') return yield* this.child(takeInput(io), [], flags, io);
-    const script = operand === undefined ? null : this.place.files.at(operand);
-    if (script === null)
-      throw this.problem(said`'${[name, ...args].join(' ')}' runs a script that is not in this file`);
-    if (isShell) return yield* this.child(script.text, rest, flags, io);
-    return yield* this.nested(this.read(script.text), rest.length > 0 ? rest : this.place.values.args, io, 'return');
+  /** `sh -c TEXT`, `sh FILE`, and a script that is piped into a shell. It runs in a subshell. */
+  private *interpreter(dialect: Dialect, words: readonly string[]): Running<Status> {
+    const { values, files, unknown } = this.place;
+    const [name = '', ...given] = words;
+    const args = given.filter((word, index) => index > 1 || !/^--(?:login|norc|noprofile)$/.test(word));
+    values.execute();
+    values.dialect = dialect;
+    values.restore('IFS', { members: new Map([['0', BLANKS]]) });
+    const operands = setOptions(args, this.place, 'cl') ?? [];
+    const isInline = args.slice(0, args.length - operands.length).some((word) => /^-\w*c/.test(word));
+    const [operand, ...rest] = operands;
+    const text = isInline
+      ? operand
+      : operand === undefined
+        ? this.streams.takeInput() || undefined
+        : files.at(operand)?.text;
+    if (text === undefined) throw this.problem(said`'${words.join(' ')}' runs a script that is not in this file`);
+    values.name = (isInline ? rest.shift() : operand) ?? name;
+    values.args = rest;
+    if (unknown.doubtIn(text) !== null) return this.emit([name], null);
+    return yield* this.followed(this.read(text), false);
   }
 
-  /** Null: it is not one of the shell's own commands. */
-  private builtin(words: readonly string[], io: Io): number | null {
+  /** A builtin, a script of the container, or a program. Null: it is not understood. */
+  private *resultOf(words: readonly string[]): Running<ToolResult | null> {
+    const { place, streams } = this;
     const [name = '', ...args] = words;
-    const { values, files, work } = this.place;
-    switch (name) {
-      case 'exit':
-      case 'return':
-        throw new Leaving(name, Number(args[0] ?? values.status) || 0);
-      case 'break':
-      case 'continue':
-        throw new Leaving(name, 0, Number(args[0] ?? 1));
-      case 'unset':
-        for (const word of args) values.set(word, undefined);
-        return 0;
-      case 'set': {
-        const first = firstOperand(args);
-        values.options = optionsAfter(values.options, first < 0 ? args : args.slice(0, first));
-        if (first >= 0) values.args = args.slice(first + (args[first] === '--' ? 1 : 0));
-        return 0;
-      }
-      case 'shift':
-        work.looked(values.args.length);
-        values.args = values.args.slice(Number(args[0] ?? 1));
-        values.changes++;
-        return 0;
-      case 'cd':
-        files.directory = files.absolute(args[0] ?? '/');
-        return 0;
-      case 'let':
-        return Number(args.map((text) => this.shell.words().calculate(text)).at(-1) === '0');
-      case 'read':
-        return this.emit(words, this.readLine(args, io), io);
-      case '[':
-      case 'test':
-      case '[[': {
-        const found = isTrue(name === 'test' ? args : args.slice(0, -1), name === '[[', this.place);
-        return this.emit(words, found === null ? null : found ? DONE : FAILED, io);
-      }
-      default:
-        return null;
-    }
-  }
-
-  private readLine(args: readonly string[], { input }: Io): ToolResult | null {
-    const { values, work } = this.place;
-    const options = Options.of(args, 'ra:');
-    if (options === null) return null;
-    const end = input.text.indexOf('\n');
-    const line = end < 0 ? input.text : input.text.slice(0, end);
-    input.text = input.text.slice(line.length + 1);
-    work.looked(line.length);
-    const separators = values.get('IFS') ?? ' \t';
-    let rest = separators.includes(' ') ? line.replace(/^[ \t]+|(?<![ \t])[ \t]+$/g, '') : line;
-    if (options.has('a')) values.setList(options.value('a') ?? '', rest === '' ? [] : this.shell.words().split(rest));
-    const names = options.operands.length === 0 ? ['REPLY'] : options.operands;
-    for (const [index, name] of names.entries()) {
-      const [field = ''] = index === names.length - 1 ? [rest] : this.shell.words().split(rest);
-      values.set(name, field);
-      rest = rest.slice(field.length + 1).replace(separators.includes(' ') ? /^[ \t]+/ : /^/, '');
-    }
-    return end < 0 ? FAILED : DONE;
-  }
-
-  /** A script of the container, or a program. */
-  private *program(words: readonly string[], io: Io): Running<number> {
-    const [name = '', ...args] = words;
+    const builtin = BUILTINS.get(name);
+    if (builtin !== undefined) return builtin(args, { place, streams, words: this.shell.words() });
+    if (name === '[' || name === '[[' || name === 'test') return yield* tested(words, place);
     const script = TOOL_PROGRAM.test(name) ? null : this.scriptAt(name);
-    if (script !== null) return yield* this.child(script, args, /^\n*#!.*/.exec(script)?.[0].split(' ') ?? [], io);
+    if (script !== null) return yield* this.executed(script, args);
     const short = name.replace(/^\/(?:usr\/)?(?:local\/)?s?bin\//, '');
-    this.place.work.looked(io.input.text.length);
+    place.work.looked(streams.input.text.length);
     // Behind a server in the background only waiting is left.
-    if (this.server !== null && (short === 'wait' || /^(?:tail .*-[fF]|sleep inf)/.test([short, ...args].join(' '))))
-      throw new Ended();
+    const isEndless = /^(?:tail .*-[fF]\b|sleep inf)/.test([short, ...args].join(' '));
+    if (this.server !== null && (short === 'wait' || isEndless) && this.jobs === 0) throw new Ended();
+    if (isEndless && !place.isLive) this.waitForever();
     if (TOOL_PROGRAM.test(name) && args.some((word, index) => word === 'create' && args[index - 1] === '--cluster')) {
       this.order = args;
-      if (!this.place.isExact) return 0;
+      if (!place.isLive) return DONE;
     }
-    const input = (): string => takeInput(io);
-    if (!NetworkTools.has(short)) return this.emit(words, this.local(short, args, input, io), io);
-    if (this.network === null) return this.emit(words, this.assumed(short, args), io);
-    if (!this.isInBackground) return this.emit(words, yield* this.network.run(short, args, input), io);
+    if (!NetworkTools.has(short)) return this.local(short, args);
+    if (this.network === null) return this.assumed(short, args);
+    if (!this.isInBackground) return yield* this.network.run(short, args, () => streams.takeInput());
     this.skip(`${short} … &`);
     throw new Abandoned();
   }
 
-  private local(name: string, args: readonly string[], input: () => string, io: Io): ToolResult | null {
-    const { isExact } = this.place;
+  /** A file is run by the program that its first line names, or else by the current shell. */
+  private *executed(path: string, args: readonly string[]): Running<ToolResult | null> {
+    const [, line] = /^\n*#! *(?:\S*\/env +(?:-S +)?)?(.*)/.exec(this.place.files.at(path)?.text ?? '') ?? [];
+    const [program = '', ...flags] = line?.trim().split(/ +/) ?? [this.place.values.dialect.name];
+    const dialect = dialectOf(program, this.container.sh);
+    if (dialect === null) return null;
+    return {
+      output: '',
+      status: yield* this.shell.subshell(this.interpreter(dialect, [program, ...flags, path, ...args])),
+    };
+  }
+
+  private local(name: string, args: readonly string[]): ToolResult | null {
+    const { unknown, values } = this.place;
     const around = this.container.surroundings;
     if (around !== undefined && name === 'date' && args.join() === '+%s')
       return printed(`${Math.floor(around.nowMs() / 1000)}\n`);
     const asked = args.at(-1) ?? '';
-    if (
-      isExact &&
-      /^(?:command|which|type|hash)$/.test(name) &&
-      (TOOLS.has(asked) || NetworkTools.has(asked) || SERVER_PROGRAM.test(asked))
-    )
-      return printed(`${asked}\n`);
-    const result = TOOLS.get(name)?.(args, input, this.place) ?? null;
-    if (result !== null || !(UNPREDICTABLE.includes(name) || name === 'env' || SERVER_PROGRAM.test(name)))
-      return result;
-    return isExact && (io.isRead || io.isTested || name === 'kill' || args.includes('-delete')) ? null : DONE;
+    const isCertain = values.functions.has(asked) || SERVER_PROGRAM.test(asked) || TOOL_PROGRAM.test(asked);
+    if (/^(?:command|which)$/.test(name) && isCertain)
+      return printed(`${/^\w+-(?:server|sentinel|cli)$/.test(asked) ? '/usr/local/bin/' : ''}${asked}\n`);
+    const isClear = PASSING.includes(name) || unknown.doubtIn(args.join('')) === null;
+    const result = isClear ? (TOOLS.get(name)?.(args, () => this.streams.takeInput(), this.place) ?? null) : null;
+    if (result !== null || !(QUERIES.includes(name) || SERVER_PROGRAM.test(name))) return result;
+    // The official entrypoint has `find . ! -user redis -exec chown redis {} +`.
+    if (/(?:^| )-(?:delete|exec(?:dir)? (?!ch(?:own|mod|grp) ))/.test(args.join(' '))) return null;
+    const source = /^(?:command|which|type|hash)$/.test(name) ? [name, ...args].join(' ') : name;
+    return { status: new UnknownStatus(source, true), output: `${unknown.mark(source)}\n` };
   }
 
   /** Other servers are there and reply, but nobody knows what. An address stands as the name that it belongs to. */
   private assumed(name: string, args: readonly string[]): ToolResult | null {
+    const { unknown } = this.place;
+    if (name === 'sleep') return DONE;
+    unknown.assumptions++;
     if (name === 'getent' || name === 'dig') {
       const [first = '', second = ''] = args.filter((word) => !/^[-+@]/.test(word));
       this.looksUp = true;
@@ -440,37 +493,31 @@ export class ShellCommands {
           ? printed(`${second} ${second}\n`)
           : null;
     }
-    if (name === 'sleep' || ASKING.includes(name))
-      return /^(?:nslookup|host)$/.test(name) ? printed(this.place.unknown.mark(name)) : DONE;
+    if (ASKING.includes(name)) return /^(?:nslookup|host)$/.test(name) ? printed(unknown.markWord(name)) : DONE;
     const text = args.join(' ');
     if (/(?:^| )ping$/i.test(text)) return printed('PONG\n');
     const [, setting, value] = /(?:^| )config set (\S+) (\S+)$/i.exec(text) ?? [];
     if (this.server !== null && setting !== undefined && value !== undefined && !args.includes('-h'))
       this.server = [...this.server, `--${setting}`, value];
-    return printed(this.place.unknown.mark(`redis-cli ${text}`));
+    return printed(unknown.markWord(`redis-cli ${text}`));
   }
 
-  /** Writes the result of a command, and returns its status. `result`: null if the command is not understood. */
-  private emit(words: readonly string[], result: ToolResult | null, io: Io): number {
-    if (result === null && !this.place.isExact)
-      throw this.problem(said`the importer cannot interpret '${words.join(' ')}'; specify the server command directly`);
-    const { status, output, errors = '' } = result ?? printed(`${this.skip(words[0] ?? '')}\n`);
-    io.err(errors);
-    io.out(output);
-    return status;
-  }
-
+  /** The path of the container's script with this name; null: there is none. */
   private scriptAt(name: string): string | null {
     const paths = name.includes('/') ? [name] : PROGRAMS.map((directory) => `${directory}/${name}`);
-    return paths.map((path) => this.place.files.at(path)).find((file) => file !== null)?.text ?? null;
+    return paths.find((path) => this.place.files.at(path) !== null) ?? null;
   }
 
   /** A server in the foreground is the container's own process from then on. */
-  private start(words: readonly string[]): number {
+  private start(given: readonly string[]): number {
+    const { files, values } = this.place;
     if (this.server !== null)
-      throw this.problem(said`'${words.join(' ')}' starts a second server in this container, which is not modelled`);
+      throw this.problem(said`'${given.join(' ')}' starts a second server in this container, which is not modelled`);
+    const isMoved = files.directory !== '/data' && /^[^-/]/.test(given[1] ?? '');
+    const words = isMoved ? given.with(1, files.absolute(given[1] ?? '')) : given;
     const daemon = words.findIndex((word, index) => word === 'yes' && words[index - 1] === '--daemonize');
     const isLeft = this.isInBackground || (daemon >= 0 && this.scripts.size > 0);
+    this.variables = values.all;
     this.server =
       isLeft && daemon >= 0 ? words.filter((_word, index) => index !== daemon && index !== daemon - 1) : words;
     if (!isLeft) throw new Ended();
@@ -479,9 +526,3 @@ export class ShellCommands {
     return 0;
   }
 }
-
-const takeInput = ({ input }: Io): string => {
-  const { text } = input;
-  input.text = '';
-  return text;
-};

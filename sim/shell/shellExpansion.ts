@@ -1,229 +1,296 @@
 /**
- * What the words of a script come to: variables, outputs of commands, arithmetic, and the split into fields.
+ * What the words of a script come to: variables, outputs of commands, arithmetic, fields and the names of files.
  *
+ * Always holds: an expansion that is not supported is reported, and its result is unknown. So is whatever is computed
+ * from an unknown text.
  * Source: POSIX shell command language, "Word Expansions"; Bash, "Shell Parameter Expansion" and "Arrays".
  */
 import { calculated } from './shellArithmetic.ts';
-import { fits, replaced, without } from './shellPatterns.ts';
-import { withoutLineEnds } from './shellText.ts';
+import { type Piece, braced, patternOfPiece, splitFields, splitWord } from './shellFields.ts';
+import { hasWildcard, replaced, without } from './shellPatterns.ts';
+import { notInDialect } from './shellSyntax.ts';
+import { UnknownStatus, isAscii, withoutLineEnds } from './shellText.ts';
 import type { Assignment, Part, Script, Word } from './shellTree.ts';
-import type { ShellValues } from './shellValues.ts';
-import type { ShellWork } from './shellWork.ts';
 import type { Running } from './surroundings.ts';
+import type { ToolPlace } from './tool.ts';
 
-type Variable = Extract<Part, { kind: 'variable' }>;
+type Parameter = Extract<Part, { kind: 'variable' }>;
 
 /** What an expansion needs of its shell. */
 export interface Expander {
   /** What a script prints, for `$(…)`. */
   outputOf(script: Script): Running<string>;
   /** A variable that must have a value has none. */
-  missing(): void;
-  /** The text that stands for the result of a calculation that is not understood. */
-  uncalculated(): string;
+  missing(): never;
 }
 
-const BLANKS = ' \t\n';
-const RANGE_MAX = 1000;
+const HOME: Part = { kind: 'variable', prefix: '', name: 'HOME', index: null, operator: '', word: [], isQuoted: true };
 
-/** `"$@"` and `"${name[@]}"`, which have a field for each member. */
-const isSpread = (part: Part): boolean =>
-  part.kind === 'variable' && part.isQuoted && (part.name === '@' || part.index === '@') && part.operator === '';
+const isAll = ({ name, index }: Parameter): boolean => typeof index === 'string' || name === '@' || name === '*';
+const joined = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('');
+
+/** For messages. */
+const spelled = ({ prefix, name, index, operator }: Parameter): string =>
+  `\${${prefix}${name}${index === null ? '' : `[${typeof index === 'string' ? index : '…'}]`}${operator && `${operator}…`}}`;
+
+const withHome = (word: Word): Word => {
+  const [first, ...rest] = word;
+  const isTilde =
+    first?.kind === 'text' && !first.isQuoted && (rest.length === 0 ? /^~(?:\/|$)/ : /^~\//).test(first.text);
+  return isTilde ? [HOME, { ...first, text: first.text.slice(1) }, ...rest] : word;
+};
 
 export class ShellExpansion {
-  private readonly values: ShellValues;
-  private readonly work: ShellWork;
+  private readonly place: ToolPlace;
   private readonly shell: Expander;
 
-  constructor(values: ShellValues, work: ShellWork, shell: Expander) {
-    this.values = values;
-    this.work = work;
+  constructor(place: ToolPlace, shell: Expander) {
+    this.place = place;
     this.shell = shell;
   }
 
   /** The word as one text. */
   *textOf(word: Word): Running<string> {
-    let text = '';
-    for (const part of word) {
-      const value = yield* this.valueOf(part);
-      this.work.made(value.length);
-      text += value;
-    }
-    // A loop that waits may let a variable grow.
-    this.work.kept(text.length);
-    return text;
+    return joined(yield* this.piecesOf(word));
   }
 
   /** What is quoted stands for itself. */
   *patternOf(word: Word): Running<string> {
-    let pattern = '';
-    for (const part of word) {
-      const value = yield* this.valueOf(part);
-      pattern += part.isQuoted ? value.replace(/[*?[\]\\]/g, '\\$&') : value;
-    }
-    return pattern;
+    return (yield* this.piecesOf(word)).map(patternOfPiece).join('');
   }
 
-  *isMatch(text: string, pattern: Word): Running<boolean> {
-    return fits(text, yield* this.patternOf(pattern), this.work);
+  *piecesOf(word: Word): Running<readonly Piece[]> {
+    const pieces: Piece[] = [];
+    let length = 0;
+    for (const part of withHome(word))
+      for (const piece of yield* this.piecesOfPart(part)) {
+        this.place.work.made(piece.text.length);
+        // A loop that waits may let a variable grow.
+        this.place.work.kept((length += piece.text.length));
+        pieces.push(piece);
+      }
+    return pieces;
   }
 
-  /** What is not quoted is split at blanks, and `"$@"` has as many words as there are arguments. */
+  /** The arguments that these words are. */
   *fieldsOf(words: readonly Word[]): Running<readonly string[]> {
+    const { values, work } = this.place;
     const all: (readonly string[])[] = [];
-    for (const word of words) all.push(yield* this.fieldsOfWord(word));
+    for (const word of words) {
+      const results = values.dialect.isBash ? braced(word, work) : [word];
+      if (results === null) all.push([this.place.skip('{…}')]);
+      for (const one of results ?? [])
+        for (const { text, pattern } of splitFields(yield* this.piecesOf(one), values.separators))
+          all.push(hasWildcard(pattern) && !values.options.has('noglob') ? this.filesOf(text, pattern) : [text]);
+    }
     return all.flat();
   }
 
-  /** The text in pieces, at the characters of `IFS`. A piece is empty where the text begins or ends with one. */
-  split(text: string): readonly string[] {
-    const separators = (this.values.get('IFS') ?? BLANKS).replace(/[\\\]^-]/g, '\\$&');
-    const blanks = separators.replace(/[^ \t\n]/g, '');
-    return text.split(new RegExp(`[${separators}][${blanks}]*`));
-  }
-
   *assign({ name, index, isAppended, isList, words }: Assignment): Running<void> {
-    const { values } = this;
-    if (isList) {
-      const members = [...(isAppended ? values.listOf(name) : []), ...(yield* this.fieldsOf(words))];
-      this.work.looked(members.length);
-      return values.setList(name, members);
-    }
-    const at = index === null ? 0 : Number(yield* this.numberOf(index));
+    const { values, work } = this.place;
+    if (isList) return yield* this.assignList(name, words, isAppended);
     const text = yield* this.textOf(words[0] ?? []);
-    const members = [...values.listOf(name)];
-    const value = `${isAppended ? (members[at] ?? '') : ''}${text}`;
-    this.work.kept(value.length);
-    members.splice(at, 1, value);
-    values.setList(name, members);
+    const key = index === null ? '0' : yield* this.keyOf(name, index);
+    if (key === null) return;
+    const { members } = values.variable(name);
+    const value = `${isAppended ? (members.get(key) ?? '') : ''}${text}`;
+    work.kept(value.length);
+    work.looked(members.size);
+    values.setMembers(name, new Map(members).set(key, value), index !== null);
   }
 
   *numberOf(word: Word): Running<string> {
     return this.calculate(yield* this.textOf(word));
   }
 
+  /** A decimal integer, or an unknown text. */
   calculate(text: string): string {
+    const { values, work, unknown } = this.place;
+    const construct = `$((${text}))`;
     const variables = {
-      get: (name: string): string | undefined => {
-        const value = this.values.get(name);
-        this.work.made(value?.length ?? 0);
-        return value;
+      isExtended: values.dialect.isExtended,
+      get: (name: string): string => {
+        const value =
+          values.get(name) ?? (values.options.has('nounset') && values.dialect.isBash ? this.shell.missing() : '');
+        work.made(value.length);
+        return unknown.known(value);
       },
-      set: (name: string, value: string): void => this.values.set(name, value),
+      set: (name: string, value: string): void => values.set(name, value),
     };
-    return String(calculated(text, variables) ?? this.shell.uncalculated());
-  }
-
-  private *fieldsOfWord(word: Word): Running<readonly string[]> {
-    const fields: string[] = [];
-    // Without members, "$@" is no field at all.
-    const mayVanish = word.some(isSpread);
-    let current: string | null = null;
-    for (const part of word) {
-      const isSplit = !part.isQuoted && part.kind !== 'text';
-      const pieces =
-        part.kind === 'variable' && isSpread(part)
-          ? this.membersOf(part)
-          : isSplit
-            ? this.split(yield* this.valueOf(part))
-            : [yield* this.valueOf(part)];
-      for (const [index, piece] of pieces.entries()) {
-        if (index > 0 && current !== null) fields.push(current);
-        if (index > 0) current = null;
-        if (piece !== '' || isSpread(part) || (part.isQuoted && !mayVanish)) current = (current ?? '') + piece;
-      }
+    const assigns = /\+\+|--|(?<![=!<>])=(?!=)|<<=|>>=/.test(text);
+    // Older versions of ash also evaluate the branch that is not taken.
+    if (assigns && values.dialect.name === 'ash' && /\?|&&|\|\|/.test(text)) return this.place.skip(construct);
+    try {
+      return String(calculated(unknown.known(text), variables) ?? this.place.skip(construct));
+    } catch (error) {
+      if (!(error instanceof UnknownStatus)) throw error;
+      return assigns ? this.place.skip(construct) : unknown.mark(error.message);
     }
-    if (current !== null) fields.push(current);
-    const all = word.some(({ isQuoted }) => isQuoted) ? fields : fields.flatMap(braced);
-    this.work.made(all.reduce((length, field) => length + field.length, 0));
-    return all;
   }
 
-  private *valueOf(part: Part): Running<string> {
+  /** The key of an array's member; null: it is not known, which has been reported. */
+  key(name: string, index: string): string | null {
+    const { isKeyed, members } = this.place.values.variable(name);
+    const key = isKeyed === true ? index : this.calculate(index);
+    const place = isKeyed !== true && key.startsWith('-') ? String(endOf(members) + Number(key)) : key;
+    if (this.place.unknown.sourceIn(key) === null && (isKeyed === true || !place.startsWith('-'))) return place;
+    this.place.skip(`${name}[…]`);
+    return null;
+  }
+
+  private *keyOf(name: string, index: Word): Running<string | null> {
+    const text = yield* this.textOf(index);
+    return this.key(name, text.replace(/^(["'])(.*)\1$/s, '$2'));
+  }
+
+  /** `name=(a b)` and `name=([key]=a)`. */
+  private *assignList(name: string, words: readonly Word[], isAppended: boolean): Running<void> {
+    const { values, work, unknown } = this.place;
+    const members = new Map(isAppended ? values.variable(name).members : []);
+    let next = endOf(members);
+    for (const word of words) {
+      const [before, inside = []] = splitWord(word, '[') ?? [];
+      const [index = [], rest = []] = splitWord(inside, ']') ?? [];
+      const [between, value] = splitWord(rest, '=') ?? [];
+      if (before?.length === 0 && between?.length === 0 && value !== undefined) {
+        const key = (yield* this.keyOf(name, index)) ?? '';
+        members.set(key, yield* this.textOf(value));
+        next = Number(key) + 1;
+      } else if (values.variable(name).isKeyed === true) this.place.skip(`${name}=(…)`);
+      else for (const field of yield* this.fieldsOf([word])) members.set(String(next++), field);
+    }
+    work.looked(members.size);
+    const doubt = unknown.doubtIn([...members.values()].join(''));
+    if (doubt !== null) this.place.skip(doubt);
+    values.setMembers(name, members, true);
+  }
+
+  private filesOf(text: string, pattern: string): readonly string[] {
+    const { files, values, unknown } = this.place;
+    const found = files.matching(pattern, values.options.has('dotglob'));
+    if (found === null) return [unknown.mark(`ls ${text}`)];
+    return found.length > 0 || values.options.has('nullglob') ? found : [text];
+  }
+
+  private *piecesOfPart(part: Part): Running<readonly Piece[]> {
+    const kind = part.isQuoted ? 'quoted' : 'expanded';
     switch (part.kind) {
       case 'text':
-        return part.text;
+        return [{ kind: part.isQuoted ? 'quoted' : 'literal', text: part.text }];
       case 'command':
-        return withoutLineEnds(yield* this.shell.outputOf(part.script));
+        return [{ kind, text: withoutLineEnds(yield* this.shell.outputOf(part.script)) }];
       case 'arithmetic':
-        return yield* this.numberOf(part.word);
+        return [{ kind, text: yield* this.numberOf(part.word) }];
       case 'variable':
         return yield* this.expanded(part);
     }
   }
 
-  private membersOf({ name, index }: Variable): readonly string[] {
-    const members = index === null ? this.values.args : this.values.listOf(name);
-    this.work.looked(members.length);
-    return members;
+  private *expanded(part: Parameter): Running<readonly Piece[]> {
+    const { values, work } = this.place;
+    const { prefix, index, operator } = part;
+    const { dialect } = values;
+    const needsBash = prefix === '!' || index !== null || /^[,^@*]/.test(operator);
+    if (needsBash ? !dialect.isBash : /^(?:\/|:$)/.test(operator) && !dialect.isExtended)
+      throw notInDialect(spelled(part), dialect, work.line);
+    const given = /^[@*]/.test(operator) ? null : yield* this.membersOf(part);
+    if (given === null) return this.spread(part, [this.place.skip(spelled(part))]);
+    if (/[-=?+]/.test(operator)) return yield* this.defaulted(part, given);
+    if (given.length === 0 && !isAll(part) && values.options.has('nounset')) this.shell.missing();
+    const result = yield* this.changed(part, given);
+    return this.spread(part, result ?? [this.place.skip(spelled(part))]);
   }
 
-  private *expanded(part: Variable): Running<string> {
-    const { name, index, operator, word } = part;
-    const isAll = typeof index === 'string' || name === '@' || name === '*';
-    if (isAll && operator === 'length') return String(this.membersOf(part).length);
-    if (isAll && operator === ':') return this.shell.uncalculated();
-    const given = isAll
-      ? this.membersOf(part).join(' ')
-      : index === null
-        ? this.values.get(name)
-        : this.values.listOf(name).at(Number(yield* this.numberOf(index)));
-    const value = given ?? '';
-    const isMissing = value === '' && (operator.startsWith(':') || given === undefined);
-    switch (operator.replace(/^:(?=.)/, '')) {
-      case '':
-        if (isMissing && this.values.options.refusesUnset) this.shell.missing();
-        return value;
-      case '?':
-        if (isMissing) this.shell.missing();
-        return value;
-      case '-':
-        return isMissing ? yield* this.textOf(word) : value;
-      case '+':
-        return isMissing ? '' : yield* this.textOf(word);
-      case '=':
-        if (isMissing) this.values.set(name, yield* this.textOf(word));
-        return this.values.get(name) ?? '';
-      default:
-        return yield* this.changed(value, operator, word);
+  /** The value, or those of `$@` or an array; none if it is not set. Null: it is not supported. */
+  private *membersOf(part: Parameter): Running<readonly string[] | null> {
+    const { values, work } = this.place;
+    const { prefix, name, index } = part;
+    const { members, isKeyed } = values.variable(name);
+    if (isAll(part)) {
+      work.looked(members.size + values.args.length);
+      // Bash has the members of an associative array in the order of their hashes.
+      if (isKeyed === true && members.size > 1 && prefix !== '#') this.place.skip(spelled(part));
+      return index === null ? values.args : [...(prefix === '!' ? members.keys() : members.values())];
     }
+    const key = index === null ? '0' : yield* this.keyOf(name, index as Word);
+    const value = key === '0' ? values.get(name) : members.get(key ?? '');
+    if (key === null || (prefix === '!' && !/^\w+$/.test(value ?? ''))) return null;
+    const found = prefix === '!' ? values.get(value ?? '') : value;
+    return found === undefined ? [] : [found];
   }
 
-  private *changed(value: string, operator: string, word: Word): Running<string> {
-    if (operator === 'length') return String(value.length);
-    if (operator === ',,' || operator === '^^') return operator === ',,' ? value.toLowerCase() : value.toUpperCase();
-    if (operator === ':') {
-      const [from = 0, count] = (yield* this.textOf(word)).split(':').map((text) => Number(this.calculate(text)));
-      return value.slice(from).slice(0, count);
+  private spread(part: Parameter, members: readonly string[]): readonly Piece[] {
+    const { separators, dialect } = this.place.values;
+    const kind = part.isQuoted ? 'quoted' : 'expanded';
+    const isStar = part.name === '*' || part.index === '*';
+    const gap = isStar || !dialect.isBash ? separators.slice(0, 1) : ' ';
+    if (!isAll(part) || (isStar && part.isQuoted)) return [{ kind, text: members.join(gap) }];
+    return members.flatMap((text, index): readonly Piece[] => [
+      ...(index === 0 ? [] : [{ kind: 'gap', text: gap } as const]),
+      { kind, text },
+    ]);
+  }
+
+  /** `${a:-word}`, and the same with `+`, `=` and `?`. */
+  private *defaulted(part: Parameter, members: readonly string[]): Running<readonly Piece[]> {
+    const { values, unknown } = this.place;
+    const { name, operator, word, isQuoted } = part;
+    const doubt = operator.startsWith(':') ? unknown.doubtIn(members.join('')) : null;
+    if (doubt !== null) return this.spread(part, [unknown.mark(doubt)]);
+    const isMissing = operator.startsWith(':') ? members.join(' ') === '' : members.length === 0;
+    if (isMissing === operator.endsWith('+')) return this.spread(part, isMissing ? [] : members);
+    if (operator.endsWith('?')) this.shell.missing();
+    if (operator.endsWith('=')) {
+      if (part.index !== null || !/^[A-Za-z_]/.test(name)) return this.spread(part, [this.place.skip(spelled(part))]);
+      values.set(name, yield* this.textOf(word));
+      return this.spread(part, [values.get(name) ?? '']);
     }
-    if (!operator.startsWith('/')) return without(value, operator, yield* this.patternOf(word), this.work);
-    const [pattern, put] = atSlash(word);
-    return replaced(value, operator, yield* this.patternOf(pattern), yield* this.textOf(put), this.work);
+    const pieces = yield* this.piecesOf(word);
+    if (isQuoted) return [{ kind: 'quoted', text: '' }, ...pieces];
+    return pieces.map((piece) => (piece.kind === 'literal' ? { ...piece, kind: 'expanded' } : piece));
+  }
+
+  /** Null: it is not supported. */
+  private *changed(part: Parameter, members: readonly string[]): Running<readonly string[] | null> {
+    const { values, work, unknown } = this.place;
+    const { prefix, operator, word } = part;
+    if (isAll(part) && !values.dialect.isBash && prefix + operator !== '') return null;
+    if (isAll(part) && prefix === '#') return [String(members.length)];
+    if (prefix !== '#' && operator === '') return members;
+    const [pattern, put = []] = (operator.startsWith('/') ? splitWord(word, '/') : null) ?? [word];
+    const [given, pieces] = [yield* this.patternOf(pattern), yield* this.piecesOf(put)];
+    const source = unknown.sourceIn(given + members.join(''));
+    if (source !== null) return [unknown.mark(source)];
+    if (prefix === '#' || /^[:,^]/.test(operator)) {
+      if (!isAll(part) && !isAscii(members.join(''))) return null;
+      if (prefix === '#') return [String(members.join('').length)];
+      if (operator === ':') return this.sliced(part, members, given);
+      const change = (text: string): string => (operator.startsWith('^') ? text.toUpperCase() : text.toLowerCase());
+      return given === '' ? members.map((text) => text.replace(operator.length > 1 ? /.+/s : /./s, change)) : null;
+    }
+    if (!operator.startsWith('/')) return members.map((text) => without(text, operator, given, work));
+    // Since Bash 5.2, `&` stands for the match. In ash, `#` and `%` are part of the pattern.
+    const hasMatch = pieces.some(({ kind, text }) => kind !== 'quoted' && /[&\\]/.test(text));
+    if (hasMatch || (!values.dialect.isBash && /[#%]/.test(operator))) return null;
+    return members.map((text) =>
+      replaced(text, operator, given, joined(pieces), work, values.options.has('nocasematch')),
+    );
+  }
+
+  /** `${a:from:count}`, of characters or of members. */
+  private sliced(part: Parameter, members: readonly string[], range: string): readonly string[] | null {
+    const { values } = this.place;
+    const [from = 0, count = Infinity, other] = range.split(':').map((text) => Number(this.calculate(text)));
+    const all = !isAll(part) ? [...members.join('')] : part.index === null ? [values.name, ...members] : members;
+    const start = from < 0 ? all.length + from : from;
+    const end = count < 0 ? all.length + count : start + count;
+    const isSparse = part.index !== null && endOf(values.variable(part.name).members) !== members.length;
+    if (Number.isNaN(end + start) || other !== undefined || (isAll(part) && (count < 0 || isSparse))) return null;
+    if (start < 0 || (members.length === 0 && !isAll(part))) return [];
+    if (end < start && start <= all.length) return null;
+    return isAll(part) ? all.slice(start, end) : [all.slice(start, end).join('')];
   }
 }
 
-/** The parts before and after the first slash that is not quoted. */
-const atSlash = (word: Word): readonly [Word, Word] => {
-  const at = word.findIndex((part) => part.kind === 'text' && !part.isQuoted && part.text.includes('/'));
-  const part = word[at];
-  if (part?.kind !== 'text') return [word, []];
-  const slash = part.text.indexOf('/');
-  return [
-    [...word.slice(0, at), { ...part, text: part.text.slice(0, slash) }],
-    [{ ...part, text: part.text.slice(slash + 1) }, ...word.slice(at + 1)],
-  ];
-};
-
-/** `a{1..3}b` and `a{x,y}b`. */
-const braced = (word: string): readonly string[] => {
-  const [, before = '', inside = '', after = ''] = /^([^{}]*)\{([^{}]+)\}([^{}]*)$/.exec(word) ?? [];
-  const [, from = '', to = ''] = /^(\d{1,6})\.\.(\d{1,6})$/.exec(inside) ?? [];
-  const count = Math.min(RANGE_MAX, Math.abs(Number(to) - Number(from)) + 1);
-  const values =
-    from === ''
-      ? inside.split(',')
-      : Array.from({ length: count }, (_, index) =>
-          String(Number(from) + Math.sign(Number(to) - Number(from)) * index),
-        );
-  return values.length < 2 ? [word] : values.map((value) => `${before}${value}${after}`);
-};
+/** The index after the last member of an array. */
+const endOf = (members: ReadonlyMap<string, string>): number => Number([...members.keys()].at(-1) ?? -1) + 1;

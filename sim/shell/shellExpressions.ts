@@ -24,43 +24,42 @@ const CLASSES: Readonly<Record<string, string>> = {
   upper: 'A-Z',
   lower: 'a-z',
   blank: ' \\t',
+  xdigit: '0-9A-Fa-f',
+  print: ' -~',
+  graph: '!-~',
+  cntrl: '\\0-\\x1f\\x7f',
   punct: '!-\\/:-@\\[-`{-~',
 };
-const ESCAPES: Readonly<Record<string, string>> = {
-  n: '\\n',
-  r: '\\r',
-  t: '\\t',
-  s: '\\s',
-  S: '\\S',
-  w: '\\w',
-  W: '\\W',
-  b: '\\b',
-  '<': '\\b',
-  '>': '\\b',
-  d: '\\d',
-};
 
-/** Null: it is not understood. `isExtended`: brackets and `+?|` are signs without a backslash. */
-export const expressionOf = (
-  pattern: string,
-  isExtended: boolean,
-  ignoresCase: boolean,
-  work: ShellWork,
-): Expression | null => {
+/** The letters that each program understands behind a backslash, and those that it understands in brackets. */
+const ESCAPES = {
+  grep: ['sSwWb<>', ''],
+  sed: ['sSwWb<>nrt', 'nrt'],
+  awk: ['nrt', 'nrt\\/.]-'],
+  perl: ['sSwWbdDnrt', 'sSwWdDnrt\\/.]-'],
+} as const;
+
+interface Syntax {
+  readonly program: keyof typeof ESCAPES;
+  /** Brackets and `+?|` are signs without a backslash. */
+  readonly isExtended: boolean;
+  readonly ignoresCase?: boolean;
+}
+
+/** Null: it is not understood. */
+export const expressionOf = (pattern: string, syntax: Syntax, work: ShellWork): Expression | null => {
   if (pattern.length > LENGTH_MAX) return null;
   const signs = signsIn(pattern, work);
   try {
     return new Expression(
       signs.map((sign, index) => {
         // Elsewhere they stand for themselves.
-        if (
-          !isExtended &&
-          ((sign === '$' && index < signs.length - 1) || (/^[*^]$/.test(sign) && index > 0 === (sign === '^')))
-        )
-          return `\\${sign}`;
-        return signOf(sign, isExtended);
+        const isFirst = /^\\[(|]$/.test(signs[index - 1] ?? '\\(');
+        const isLast = /^\\[)|]$/.test(signs[index + 1] ?? '\\)');
+        const isPlain = sign === '$' ? !isLast : sign === '^' ? !isFirst : sign === '*' && isFirst;
+        return isPlain && !syntax.isExtended ? `\\${sign}` : signOf(sign, syntax);
       }),
-      ignoresCase,
+      syntax,
       work,
     );
   } catch (error) {
@@ -112,6 +111,7 @@ export class Expression {
   private readonly places: (readonly [number, number] | undefined)[] = [];
   /** What does not fit at one place fits nowhere behind it. */
   private readonly isAtBegin: boolean;
+  private longest: Expression['places'] = [];
   private text = '';
   private parts = 0;
 
@@ -119,12 +119,17 @@ export class Expression {
    * `signs`: each as JavaScript writes it. Throws `SyntaxError` for what is no expression, and for groups that are
    * repeated without a limit.
    */
-  constructor(signs: readonly string[], ignoresCase: boolean, work: ShellWork) {
+  constructor(signs: readonly string[], { program, ignoresCase = false }: Syntax, work: ShellWork) {
     this.ignoresCase = ignoresCase;
     this.work = work;
     this.isAtBegin = /^(?:\^|\.\*)/.test(signs.slice(0, 2).join('')) && !signs.includes('|');
     const left = [...signs].reverse();
-    this.fits = this.group(left, { count: 0 })(() => true);
+    // Of several choices, POSIX takes the longest and Perl the first.
+    const triesAll = program !== 'perl' && signs.includes('|');
+    this.fits = this.group(left, { count: 0 })((at) => {
+      if (at > (this.longest[0]?.[1] ?? -1)) this.longest = [...this.places];
+      return !triesAll || at === this.text.length;
+    });
     if (left.length > 0) throw new SyntaxError('unmatched closing bracket');
   }
 
@@ -132,14 +137,15 @@ export class Expression {
   find(text: string, from: number = 0): Match | null {
     this.text = text;
     this.places.fill(undefined);
+    this.longest = [];
     this.work.looked(CHARACTERS_OF_CALL);
     for (let start = from; start <= (this.isAtBegin ? from : text.length); start++) {
       this.work.looked(1);
-      if (!this.fits(start)) continue;
+      if (!this.fits(start) && this.longest.length === 0) continue;
       return {
         start,
-        end: this.places[0]?.[1] ?? start,
-        texts: Array.from(this.places, (place) => (place === undefined ? '' : text.slice(...place))),
+        end: this.longest[0]?.[1] ?? start,
+        texts: Array.from(this.longest, (place) => (place === undefined ? '' : text.slice(...place))),
       };
     }
     return null;
@@ -153,6 +159,8 @@ export class Expression {
       match !== null;
       match = isGlobal ? this.find(text, match.end + Number(match.start === match.end)) : null
     ) {
+      // No empty match follows directly on another one.
+      if (match.end === kept && kept > 0) continue;
       done += text.slice(kept, match.start) + put(match);
       kept = match.end;
     }
@@ -218,6 +226,8 @@ export class Expression {
     if (sign === '^') return (next) => (at) => at === 0 && next(at);
     if (sign === '$') return (next) => (at) => at === this.text.length && next(at);
     if (sign === '\\b') return (next) => (at) => isOfWord(this.text[at - 1]) !== isOfWord(this.text[at]) && next(at);
+    if (sign === '\\<') return (next) => (at) => !isOfWord(this.text[at - 1]) && isOfWord(this.text[at]) && next(at);
+    if (sign === '\\>') return (next) => (at) => isOfWord(this.text[at - 1]) && !isOfWord(this.text[at]) && next(at);
     if (sign in REPEATS) throw new SyntaxError('nothing to repeat');
     const isIt = characterOf(sign === '{' ? '\\{' : sign, this.ignoresCase);
     if (isIt === null) throw new SyntaxError('unsupported character pattern');
@@ -239,14 +249,14 @@ export class Expression {
 /** How often the sign before it may stand there; null: nothing is said, and a `{` is one. */
 const repeatOf = (left: string[]): readonly [number, number] | null => {
   const [whole = '', sign = '', least = '', comma = '', most = ''] =
-    /^(?:([*+?])|\{(?=,?\d)(\d*)(,?)(\d*)\})\??/.exec(left.slice(-LONGEST_REPEAT).reverse().join('')) ?? [];
+    /^(?:([*+?])|\{(?=,?\d)(\d*)(,?)(\d*)\})/.exec(left.slice(-LONGEST_REPEAT).reverse().join('')) ?? [];
   if (whole === '') return null;
   left.length -= whole.length;
   return REPEATS[sign] ?? [Number(least), comma === '' ? Number(least) : most === '' ? Infinity : Number(most)];
 };
 
-/** Signs of `{1000,1000}?`. */
-const LONGEST_REPEAT = 12;
+/** Signs of `{1000,1000}`. */
+const LONGEST_REPEAT = 11;
 
 const isOfWord = (character: string | undefined): boolean => character !== undefined && /\w/.test(character);
 
@@ -258,11 +268,18 @@ export const signsIn = (pattern: string, work: ShellWork): readonly string[] => 
 };
 
 /** In JavaScript's notation. */
-const signOf = (sign: string, isExtended: boolean): string => {
-  if (sign.startsWith('[') && sign.length > 1) return bracketOf(sign);
+const signOf = (sign: string, { program, isExtended }: Syntax): string => {
+  const [letters, inBrackets] = ESCAPES[program];
+  if (sign.startsWith('[') && sign.length > 1)
+    return bracketOf(
+      sign.replace(/\\(.?)/g, (whole, next: string) =>
+        inBrackets.includes(next) ? whole : whole.replaceAll('\\', '\\\\'),
+      ),
+    );
   const isBare = sign.length === 1;
   const character = isBare ? sign : sign.slice(1);
   if (/[(){}+?|]/.test(character)) return isBare === isExtended ? character : `\\${character}`;
   if (isBare) return /[/\]]/.test(character) ? `\\${character}` : character;
-  return /[\w<>]/.test(character) ? (ESCAPES[character] ?? character) : `\\${character}`;
+  if (/[\w<>]/.test(character) && !letters.includes(character)) throw new SyntaxError('unsupported escape');
+  return sign;
 };

@@ -1,4 +1,5 @@
 /** A container's files while its start script runs: those that were there, and what the script makes of them. */
+import { fits, hasWildcard } from './shellPatterns.ts';
 import type { ShellWork } from './shellWork.ts';
 
 /** A file in a container as its server finds it. */
@@ -20,6 +21,8 @@ export interface ContainerFiles {
   hasDirectory(path: string): boolean;
   /** Paths of files that are known to be there, for patterns; if missing: none. */
   paths?(): readonly string[];
+  /** The directories that may have other files than `paths`, such as those of the host. */
+  readonly unlisted?: readonly string[];
   /** Called for each change. `text`: null if the file is removed. */
   changed?(path: string, text: string | null): void;
   /** Place of what the script writes. */
@@ -28,6 +31,16 @@ export interface ContainerFiles {
 }
 
 const DEVICE = /^\/(?:dev|proc|sys)\//;
+/** Files that an image, the kernel or the platform may have, although the deployment's files do not show them. */
+const OF_SYSTEM =
+  /^\/(?:(?:dev|proc|sys|usr\/share|(?:var\/)?run\/secrets)\/|etc\/(?:resolv\.conf|hosts|passwd|\w+-release)$)/;
+/** Images have nothing in them. */
+const EMPTY: readonly string[] = ['/data', '/tmp'];
+/** Only files outlive a start, so this hidden one stands for a directory that a script has made. */
+const DIRECTORY_MARK = '.faultline-directory';
+
+export const isWithin = (path: string, directory: string): boolean =>
+  `${path}/`.startsWith(`${directory.replace(/\/$/, '')}/`);
 
 export class ShellFiles {
   private readonly container: ContainerFiles;
@@ -36,7 +49,14 @@ export class ShellFiles {
   private readonly provided: ReadonlyMap<string, string>;
   /** Null: it was removed. */
   private readonly files: Map<string, StartFile | null>;
-  private readonly directories = new Set<string>();
+  private readonly removed: Set<string> = new Set();
+  /** A symbolic link is a copy of its file. These are the links, and the files that they lead to. */
+  private readonly links: Map<string, string> = new Map();
+  private readonly skip: (construct: string) => void;
+  /** The files that the commands of the current pipe have read; null: none runs. */
+  reads: Set<string> | null = null;
+  /** Those of its earlier commands, which really run at the same time as the current one. */
+  contested: ReadonlySet<string> = new Set();
   directory = '/data';
   /** Counts what changed: a loop that changes nothing waits for others. */
   changes = 0;
@@ -47,7 +67,9 @@ export class ShellFiles {
     files: ReadonlyMap<string, StartFile>,
     provided: ReadonlyMap<string, string>,
     work: ShellWork,
+    skip: (construct: string) => void,
   ) {
+    this.skip = skip;
     this.provided = provided;
     this.container = container;
     this.work = work;
@@ -73,29 +95,62 @@ export class ShellFiles {
     return this.container.find(place) ?? (text === undefined ? null : { file, key, text, isRewritten: true });
   }
 
-  /** The files that `/directory/*` and its likes mean; the path itself if it is no pattern, or means none. */
-  matching(path: string): readonly string[] {
-    const [, directory = '', pattern = ''] = /^(.*\/)?([^/]*)$/.exec(path) ?? [];
-    const parts = pattern.split('*');
-    const [start = '', end = ''] = parts;
-    if (parts.length !== 2) return [path];
-    const within = `${this.absolute(directory)}/`.replace('//', '/');
-    const found = this.list(within).filter(
-      (name) =>
-        !name.startsWith('.') &&
-        name.length >= start.length + end.length &&
-        name.startsWith(start) &&
-        name.endsWith(end),
+  read(path: string): string | null {
+    this.reads?.add(this.absolute(path));
+    return this.at(path)?.text ?? null;
+  }
+
+  /** Whether all files around this path are known, so that one that is not found does not exist. */
+  isComplete(path: string): boolean {
+    return EMPTY.some((directory) => isWithin(this.absolute(path), directory)) && !this.isUnlisted(path);
+  }
+
+  isOfSystem(path: string): boolean {
+    return OF_SYSTEM.test(this.absolute(path));
+  }
+
+  /** Whether the directory of this path is known to be missing. */
+  lacksDirectory(path: string): boolean {
+    return this.isComplete(`${path}/..`) && !this.isDirectory(`${path}/..`);
+  }
+
+  isLink(path: string): boolean {
+    return this.links.has(this.absolute(path));
+  }
+
+  /** The paths that fit a pattern, in order. Null: they are not known. */
+  matching(pattern: string, withHidden: boolean): readonly string[] | null {
+    let found: readonly string[] = [''];
+    for (const [index, part] of pattern.split('/').entries()) {
+      const prefixes = found.map((path) => (index === 0 ? '' : `${path}/`));
+      if (!hasWildcard(part)) {
+        found = prefixes.map((prefix) => prefix + part.replace(/\\(.)/gs, '$1'));
+        continue;
+      }
+      const lists = prefixes.map((prefix) => this.list(prefix, /\.(?:conf|sh|acl)$/.test(part)));
+      if (lists.includes(null)) return null;
+      const isFound = (name: string): boolean =>
+        (withHidden || !name.startsWith('.') || part.startsWith('.')) && fits(name, part, this.work);
+      found = prefixes.flatMap((prefix, at) => (lists[at] ?? []).filter(isFound).map((name) => prefix + name));
+    }
+    const isListed = hasWildcard(pattern.slice(pattern.lastIndexOf('/') + 1));
+    return found.filter(
+      (path) => isListed || this.isDirectory(path) || (!path.endsWith('/') && this.at(path) !== null),
     );
-    return found.length === 0 ? [path] : found.map((name) => `${within}${name}`);
   }
 
-  /** The names of the files and directories in a directory, in order. */
-  list(directory: string): readonly string[] {
-    return [...new Set(this.below(directory).map((name) => name.split('/', 1).join()))].sort();
+  /**
+   * The names of the files and directories in a directory, in order. Null: they are not known. A data directory on the
+   * host is assumed to have only data, unless `isForSettings`.
+   */
+  list(directory: string, isForSettings: boolean = false): readonly string[] | null {
+    const place = this.absolute(directory);
+    if (this.isUnlisted(place) ? isForSettings || !place.endsWith('/data') : OF_SYSTEM.test(`${place}/`)) return null;
+    const names = new Set(this.below(directory).map((name) => name.split('/', 1).join()));
+    return [...names].filter((name) => name !== DIRECTORY_MARK).sort();
   }
 
-  /** The paths of all files in a directory and its subdirectories, relative to it. */
+  /** The paths of all known files in a directory and its subdirectories, relative to it. */
   below(directory: string): readonly string[] {
     const within = `${this.absolute(directory)}/`.replace('//', '/');
     const paths = [...new Set([...(this.container.paths?.() ?? []), ...this.files.keys()])];
@@ -107,45 +162,54 @@ export class ShellFiles {
 
   isDirectory(path: string): boolean {
     const place = this.absolute(path);
-    this.work.looked(this.files.size);
+    if (path === '') return false;
     return (
-      this.directories.has(place) ||
-      this.container.hasDirectory(place) ||
-      [...this.files.keys()].some((file) => file.startsWith(`${place}/`))
+      ['/', ...EMPTY].includes(place) ||
+      (![...this.removed].some((one) => isWithin(place, one)) && this.container.hasDirectory(place)) ||
+      this.below(place).length > 0
     );
   }
 
+  /** With the directories above it. */
   makeDirectory(path: string): void {
-    this.directories.add(this.absolute(path));
+    const { file, key } = this.container;
+    const missing: string[] = [];
+    for (let place = this.absolute(path); !this.isDirectory(place); place = this.absolute(`${place}/..`))
+      missing.push(place);
+    for (const place of missing) this.put(`${place}/${DIRECTORY_MARK}`, { file, key, text: '', isRewritten: true });
   }
 
-  write(path: string, text: string): void {
+  /** `isCounted`: false if the caller counts the change itself. */
+  write(path: string, text: string, isCounted: boolean = true): void {
     this.work.kept(text.length);
     if (DEVICE.test(path)) return;
     const before = this.at(path);
-    this.put(this.absolute(path), {
-      file: this.container.file,
-      key: this.container.key,
-      ...before,
-      text,
-      isRewritten: true,
-    });
+    if (isCounted && before?.text !== text) this.changes++;
+    const { file, key } = this.container;
+    this.put(this.absolute(path), { file, key, ...before, text, isRewritten: true });
   }
 
-  /** With all that is known of the file. False: there is none. */
-  copy(from: string, to: string, isKept: boolean): boolean {
+  /** With all that is known of the file. */
+  copy(from: string, to: string): void {
     const source = this.at(from);
-    if (source === null) return false;
-    const place = this.absolute(
-      to.endsWith('/') || this.isDirectory(to) ? `${to}/${from.split('/').at(-1) ?? ''}` : to,
-    );
-    if (!isKept || this.at(place) === null) this.put(place, { ...source, isRewritten: true });
-    return true;
+    if (source === null) return;
+    if (!to.endsWith(DIRECTORY_MARK) && this.at(to)?.text !== source.text) this.changes++;
+    this.put(this.absolute(to), { ...source, isRewritten: true });
   }
 
+  link(from: string, to: string): void {
+    this.remove(to);
+    this.copy(from, to);
+    this.links.set(this.absolute(to), this.absolute(from));
+  }
+
+  /** A file, or a directory with all that is in it. */
   remove(path: string): void {
-    this.files.set(this.absolute(path), null);
-    this.container.changed?.(this.absolute(path), null);
+    const place = this.absolute(path);
+    const isDirectory = this.isDirectory(place);
+    this.links.delete(place);
+    for (const one of isDirectory ? this.below(place).map((name) => `${place}/${name}`) : [place]) this.put(one, null);
+    if (isDirectory) this.removed.add(place);
   }
 
   /** All that it has made, or that was there from an earlier start. */
@@ -153,9 +217,15 @@ export class ShellFiles {
     return new Map([...this.files].flatMap(([path, file]) => (file === null ? [] : [[path, file] as const])));
   }
 
-  private put(place: string, file: StartFile): void {
-    if (this.at(place)?.text !== file.text) this.changes++;
+  private isUnlisted(path: string): boolean {
+    return this.container.unlisted?.some((directory) => isWithin(this.absolute(path), directory)) === true;
+  }
+
+  private put(place: string, file: StartFile | null): void {
+    this.work.looked(this.links.size);
+    if ([...this.links].some((ends) => ends.includes(place))) this.skip('ln');
+    if (this.contested.has(place)) this.skip(`… ${place} | … > ${place}`);
     this.files.set(place, file);
-    this.container.changed?.(place, file.text);
+    this.container.changed?.(place, file?.text ?? null);
   }
 }

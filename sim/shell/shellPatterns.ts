@@ -10,18 +10,23 @@ const STAR = '*';
 type Sign = IsCharacter | typeof STAR;
 
 /** `*`, `?` and `[a-z]`. A character behind a backslash stands for itself. */
-const readPattern = (pattern: string, work: ShellWork): readonly Sign[] =>
+const readPattern = (pattern: string, work: ShellWork, ignoresCase: boolean = false): readonly Sign[] =>
   signsIn(pattern.replace(/(?<!\\)\[!/g, '[^'), work).map((sign): Sign => {
     if (sign === STAR) return STAR;
     if (sign === '?') return () => true;
-    if (sign.startsWith('[') && sign.length > 1) return characterOf(bracketOf(sign), false) ?? (() => false);
+    if (sign.startsWith('[') && sign.length > 1) return characterOf(bracketOf(sign), ignoresCase) ?? (() => false);
     const plain = sign.at(-1);
-    return (character) => character === plain;
+    return (character) => character === plain || (ignoresCase && character.toLowerCase() === plain?.toLowerCase());
   });
 
 /** Whether the whole text fits. */
-export const fits = (text: string, pattern: string, work: ShellWork): boolean =>
-  fitsSigns(text, readPattern(pattern, work), work);
+export const fits = (text: string, pattern: string, work: ShellWork, ignoresCase: boolean = false): boolean =>
+  fitsSigns(text, readPattern(pattern, work, ignoresCase), work);
+
+/** A pattern that only this text fits. */
+export const literalPattern = (text: string): string => text.replace(/[*?[\]\\]/g, '\\$&');
+
+export const hasWildcard = (pattern: string): boolean => /[*?]|\[[^[]*\]/.test(pattern.replace(/\\[^]/g, '_'));
 
 const fitsSigns = (text: string, signs: readonly Sign[], work: ShellWork): boolean => {
   let [at, next, star, resume] = [0, 0, -1, 0];
@@ -60,11 +65,20 @@ export const without = (text: string, operator: string, pattern: string, work: S
 };
 
 /** `${text/pattern/put}`. `operator`: `/` for the first match, `//` for all, `/#` and `/%` at the beginning and the end. */
-export const replaced = (text: string, operator: string, pattern: string, put: string, work: ShellWork): string => {
-  const signs = readPattern(pattern, work);
+export const replaced = (
+  text: string,
+  operator: string,
+  pattern: string,
+  put: string,
+  work: ShellWork,
+  ignoresCase: boolean,
+): string => {
+  const signs = readPattern(pattern, work, ignoresCase);
+  if (pattern === '') return operator === '/#' ? put + text : operator === '/%' ? text + put : text;
+  if (text === '') return fitsSigns(text, signs, work) ? put : text;
   const lengthMax = signs.includes(STAR) ? text.length : signs.length;
   const longestEnd = (start: number): number => {
-    const endMin = operator === '/%' ? text.length : start + Math.max(1, signs.length - pattern.split(STAR).length + 1);
+    const endMin = operator === '/%' ? text.length : start + Math.max(1, signs.filter((sign) => sign !== STAR).length);
     for (let end = Math.min(text.length, start + lengthMax); end >= endMin; end--)
       if (fitsSigns(text.slice(start, end), signs, work)) return end;
     return -1;

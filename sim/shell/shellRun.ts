@@ -5,18 +5,23 @@
  * With surroundings, a script waits and asks as a real one does. Without them, what it waits for is assumed to come, and
  * what is known only at run time (its address, another server's reply) may be printed, but decides nothing.
  *
- * Always holds: steps and texts are bounded; whatever cannot be followed is a `ShellProblem`.
- * Source: POSIX shell command language. Where shells differ, it accepts what Bash accepts.
+ * Always holds: steps and texts are bounded. A construct that is not supported is reported as skipped. If the server's
+ * command or configuration depends on an unknown text or status, that is a `ShellProblem`.
+ * Source: POSIX shell command language; `dialects.ts` has what differs between shells.
  */
 import { said } from '../../engine/core/said.ts';
-import { type Container, Ended, type Io, Leaving, ShellCommands } from './shellCommands.ts';
+import { Leaving, declarationOf, ofNumber } from './shellBuiltins.ts';
+import { type Container, Ended, ShellCommands, type Skipped } from './shellCommands.ts';
 import { ShellExpansion } from './shellExpansion.ts';
 import type { StartFile } from './shellFiles.ts';
-import { DECLARING, type ShellProblem } from './shellSyntax.ts';
-import { UnknownStatus } from './shellText.ts';
-import type { Command, Redirection, Script, Step } from './shellTree.ts';
+import { fits } from './shellPatterns.ts';
+import { type ShellStreams, type Stream, reading } from './shellStreams.ts';
+import { DECLARING, type ShellProblem, isSign } from './shellSyntax.ts';
+import { testedWords } from './shellTest.ts';
+import { type Status, UnknownStatus } from './shellText.ts';
+import type { Assignment, Command, Redirection, Script, Step, Word } from './shellTree.ts';
 import type { Running } from './surroundings.ts';
-import type { ToolPlace } from './tool.ts';
+import { type ToolPlace, type ToolResult, failure } from './tool.ts';
 
 /** What became of it. */
 export interface Followed {
@@ -24,6 +29,9 @@ export interface Followed {
   readonly server: readonly string[] | null;
   /** The exit status, if the script has ended by itself. */
   readonly status: number;
+  /** The line of its last command. */
+  readonly line: number;
+  readonly skipped: readonly Skipped[];
   /** The arguments of the redis-cli that creates a cluster; null: none does. */
   readonly order: readonly string[] | null;
   readonly files: ReadonlyMap<string, StartFile>;
@@ -37,20 +45,15 @@ export interface Followed {
 
 type Of<Kind extends Command['kind']> = Extract<Command, { kind: Kind }>;
 
-/** The output of a command that goes to a file when the command ends. */
-interface Written {
-  readonly path: string;
-  readonly isAppended: boolean;
-  text: string;
-}
-
 const ROUNDS_MAX = 1000;
 /** Commands within commands, also through functions. A function may call itself to try again. */
 const NESTING_MAX = 250;
 
+const INCLUDED = /(?<=^(?:include|aclfile) "?)[^\s"]+/gm;
 const ANNOUNCES = /^(?:--)?(?:\w+-)?announce-ip$/;
 
-const dropped = (): void => {};
+/** In dash and ash, the variables before them last. */
+const SPECIAL: readonly string[] = [':', '.', 'eval', 'set', 'shift', 'unset', 'trap'];
 
 /** The words without the options that announce one of these addresses. A server announces its own anyway. */
 export const withoutAnnounced = (words: readonly string[], isOwn: (text: string) => boolean): readonly string[] => {
@@ -74,40 +77,40 @@ export class ShellRun {
   private readonly place: ToolPlace;
   private readonly words: ShellExpansion;
   private nesting = 0;
-  /** The streams of the command whose words are being expanded. */
-  private io: Io = { input: { text: '' }, out: dropped, err: dropped, isRead: false, isTested: false };
+  private readonly streams: ShellStreams;
   /** The status of the last `$(…)` in that command. */
-  private substituted = 0;
+  private substituted: Status = 0;
 
   /** `files`: those of an earlier start. */
   constructor(container: Container, files: ReadonlyMap<string, StartFile> = new Map()) {
     this.container = container;
     this.commands = new ShellCommands(container, files, {
-      script: (script, io) => this.script(script, io),
+      script: (script, isTested) => this.script(script, isTested),
+      subshell: (running) => this.subshell(running),
       words: () => this.words,
     });
     this.place = this.commands.place;
-    this.words = new ShellExpansion(this.place.values, this.place.work, {
+    this.streams = this.commands.streams;
+    this.words = new ShellExpansion(this.place, {
       outputOf: (script) => this.outputOf(script),
       missing: () => {
-        if (this.place.isExact) throw new Leaving('exit', 1);
+        throw new Leaving('exit', this.place.values.dialect.errorStatus);
       },
-      uncalculated: () => (this.place.isExact ? this.commands.skip('$(( ))') : '0'),
     });
   }
 
   /** The texts of the scripts that it has read so far. */
   get scripts(): readonly string[] {
-    return [...this.commands.scripts.keys()];
+    return [...this.commands.scripts];
   }
 
   /** `words`: the container's command. */
   *follow(words: readonly string[]): Running<Followed> {
     const { commands, place } = this;
-    const { unknown, values } = place;
-    let status = 0;
+    const { unknown } = place;
+    let status: Status = 0;
     try {
-      status = yield* commands.call(words, this.io);
+      status = yield* commands.call(words, false);
     } catch (error) {
       if (error instanceof UnknownStatus) throw this.depends(error.message);
       if (error instanceof Leaving) status = error.status;
@@ -122,20 +125,23 @@ export class ShellRun {
         return [path, { ...file, text, ...(source === null ? {} : { unknown: source }) }];
       }),
     );
-    const read = new Set([
-      ...(server ?? []),
-      ...(server?.map((word) => files.get(place.files.absolute(word))?.text ?? '') ?? []),
-    ]);
+    // The server's words, the files that they name, and the files that these include.
+    const read = new Set(server);
+    for (const text of read)
+      for (const path of server?.includes(text) === true ? [text] : (text.match(INCLUDED) ?? []))
+        read.add(files.get(place.files.absolute(path))?.text ?? '');
     const source = [...read].map((text) => unknown.sourceIn(text)).find((found) => found !== null);
     if (source !== undefined) throw this.depends(source);
     const variables = new Map(
-      [...values.all]
+      [...commands.variables]
         .filter(([name, value]) => value !== this.container.variables.get(name) && !isOwn(value))
         .map(([name, value]) => [name, unknown.sourceIn(value) === null ? value : null]),
     );
     return {
       server,
-      status,
+      status: typeof status === 'number' ? status : 0,
+      line: place.work.line,
+      skipped: commands.skipped,
       order: commands.order,
       files,
       looksUp: commands.looksUp,
@@ -146,279 +152,336 @@ export class ShellRun {
 
   private depends(source: string): ShellProblem {
     return this.commands.problem(
-      said`what is started depends on the runtime output of '${source}', which the importer cannot determine; specify the server command directly`,
+      said`what is started depends on the runtime output of '${this.place.unknown.spelled(source)}', which the importer cannot determine; specify the server command directly`,
     );
   }
 
-  private *script(script: Script, io: Io): Running<number> {
-    const { values, isExact } = this.place;
+  /** A status on which the next command depends. Throws `UnknownStatus`. */
+  private decided(status: Status): number {
+    if (typeof status === 'number') return status;
+    if (!status.isAssumed) throw status;
+    this.place.skip(status.message);
+    return 0;
+  }
+
+  /** `isTested`: the status is a condition, so `set -e` does not apply. */
+  private *script(script: Script, isTested: boolean): Running<Status> {
+    const { values } = this.place;
     if (script.length === 0) values.status = 0;
     for (const [index, step] of script.entries()) {
-      if (step.operator === '&&' ? values.status !== 0 : step.operator === '||' && values.status === 0) continue;
-      const isJoined = (script[index + 1]?.operator ?? ';') !== ';';
-      const own = step.isNegated || isJoined ? { ...io, isTested: true } : io;
-      const status = yield* step.isBackground
-        ? this.commands.inBackground(step, this.pipe(step, own))
-        : this.pipe(step, own);
-      values.status = step.isNegated ? Number(status === 0) : status;
-      if (isExact && status !== 0 && values.options.exitsOnError && !own.isTested && endsShell(step))
-        throw new Leaving('exit', status);
+      if (step.operator !== ';' && typeof values.status !== 'number' && this.isIdle(step)) {
+        if (step.operator === '||') values.status = 0;
+        continue;
+      }
+      if (step.operator !== ';') values.status = this.decided(values.status);
+      if (step.operator !== ';' && (values.status === 0) !== (step.operator === '&&')) continue;
+      const isOwnTested = isTested || step.isNegated || (script[index + 1]?.operator ?? ';') !== ';';
+      const running = this.pipe(step, isOwnTested);
+      const status = yield* step.isBackground ? this.commands.inBackground(step, running) : running;
+      const isOpen = typeof status !== 'number' && !status.isAssumed;
+      values.status = step.isNegated && !isOpen ? Number(this.decided(status) === 0) : status;
+      if (typeof status !== 'number' || status === 0 || isOwnTested || !endsShell(step)) continue;
+      if (values.traps.get('ERR')) this.place.skip('trap ERR');
+      if (values.options.has('errexit')) throw new Leaving('exit', status);
     }
     return values.status;
   }
 
+  /** Whether it only succeeds and logs, like the end of `a || true`. */
+  private isIdle({ commands: [command, other], isNegated }: Step): boolean {
+    if (command?.kind !== 'simple' || other !== undefined || isNegated) return false;
+    const { words, redirections } = command;
+    const names = this.streams.isRead ? ['true', ':'] : ['true', ':', 'echo'];
+    return (
+      names.some((name) => isSign(words[0], name)) &&
+      redirections.every(({ operator }) => operator === '>&') &&
+      words.flat().every((part) => part.kind === 'text' || (part.kind === 'variable' && part.operator === ''))
+    );
+  }
+
   /** Each command of a pipe reads what the one before it prints. */
-  private *pipe({ commands }: Step, io: Io): Running<number> {
+  private *pipe({ commands }: Step, isTested: boolean): Running<Status> {
+    const { files, values } = this.place;
     const [only] = commands;
-    if (only !== undefined && commands.length === 1) return yield* this.command(only, io);
-    let [{ input }, status] = [io, 0];
-    for (const [index, command] of commands.entries()) {
-      const next = { text: '' };
-      const streams = index === commands.length - 1 ? {} : this.collecting(next);
-      const own = yield* this.subshell(this.command(command, { ...io, input, ...streams }));
-      if (own !== 0 || !this.place.values.options.hasPipefail) status = own;
-      input = next;
+    if (only !== undefined && commands.length === 1) return yield* this.command(only, isTested);
+    const { reads, contested } = files;
+    const before = values.status;
+    let { input } = this.streams;
+    let status: Status = 0;
+    files.reads = new Set();
+    try {
+      for (const [index, command] of commands.entries()) {
+        const output = index === commands.length - 1 ? undefined : this.streams.pipe();
+        files.contested = new Set([...contested, ...files.reads]);
+        values.status = before;
+        const own = yield* this.subshell(this.command(command, isTested), input, output);
+        if (own !== 0 || !values.options.has('pipefail')) status = own;
+        input = reading(output?.text ?? '');
+      }
+    } finally {
+      for (const path of files.reads) reads?.add(path);
+      Object.assign(files, { reads, contested });
     }
     return status;
   }
 
-  private collecting(buffer: { text: string }): Pick<Io, 'out' | 'isRead'> {
-    return {
-      isRead: true,
-      out: (text) => {
-        this.place.work.made(text.length);
-        this.place.work.kept(buffer.text.length + text.length);
-        buffer.text += text;
-      },
-    };
-  }
-
-  private *subshell(running: Running<number>): Running<number> {
+  private *subshell(running: Running<Status>, input?: Stream, output?: Stream): Running<Status> {
     const { values, files } = this.place;
-    const { directory } = files;
-    const join = values.fork();
-    let isEnded = false;
+    const [{ directory }, { open }, join] = [files, this.streams, values.fork()];
+    this.streams.open = new Map(open);
+    if (input !== undefined) this.streams.open.set(0, input);
+    if (output !== undefined) this.streams.open.set(1, output);
     try {
-      return yield* running;
-    } catch (error) {
-      if (error instanceof Leaving) return error.status;
-      isEnded = error instanceof Ended;
-      throw error;
+      const ended = yield* untilLeft(running);
+      const status = ended instanceof Leaving ? ended.status : ended;
+      const trap = values.traps.get('EXIT');
+      if (!trap || (ended instanceof Leaving && ended.what === 'exec')) return status;
+      values.status = status;
+      const last = yield* untilLeft(this.commands.evaluate(trap, false));
+      return last instanceof Leaving ? last.status : status;
     } finally {
-      if (!isEnded) {
-        join();
-        files.directory = directory;
-      }
+      join();
+      files.directory = directory;
+      this.streams.open = open;
     }
   }
 
   private *outputOf(script: Script): Running<string> {
-    const { io } = this;
-    const { status } = this.place.values;
-    const buffer = { text: '' };
-    this.substituted = yield* this.subshell(this.substitution(script, { ...io, ...this.collecting(buffer) }));
-    this.place.values.status = status;
-    this.io = io;
-    return buffer.text;
+    const { values, work } = this.place;
+    const [{ status }, { line }, output] = [values, work, this.streams.pipe()];
+    this.substituted = yield* this.subshell(this.substitution(script), undefined, output);
+    // In Bash, `$?` in the rest of the command is the status of the substitution.
+    values.status = values.dialect.isBash ? this.substituted : status;
+    work.line = line;
+    return output.text;
   }
 
-  private *substitution(script: Script, io: Io): Running<number> {
-    const { values } = this.place;
-    values.options = { ...values.options, exitsOnError: false };
+  private *substitution(script: Script): Running<Status> {
+    const { options, dialect } = this.place.values;
+    if (dialect.name !== 'dash' && !options.has('inherit_errexit')) options.delete('errexit');
     const [command] = script[0]?.commands ?? [];
     // `$(< file)`.
-    if (command?.kind === 'simple' && command.words.length + command.assignments.length === 0)
-      return yield* this.command({ ...command, words: [[{ kind: 'text', text: 'cat', isQuoted: true }]] }, io);
-    return yield* this.script(script, io);
+    if (dialect.isBash && command?.kind === 'simple' && command.words.length + command.assignments.length === 0)
+      return yield* this.command({ ...command, words: [[{ kind: 'text', text: 'cat', isQuoted: true }]] }, false);
+    return yield* this.script(script, false);
   }
 
-  private *command(command: Command, outer: Io): Running<number> {
-    const { work, files } = this.place;
+  private *command(command: Command, isTested: boolean): Running<Status> {
+    const { work, values } = this.place;
     work.step();
     work.line = command.line;
     if (++this.nesting > NESTING_MAX) throw this.commands.endless();
-    const written: Written[] = [];
+    const hidden: (readonly [descriptor: number, before: Stream | undefined, own: Stream])[] = [];
     try {
-      let io: Io | null = outer;
-      for (const redirection of command.redirections)
-        if (io !== null) io = yield* this.redirected(io, redirection, written);
-      if (io === null) return 1;
+      this.substituted = 0;
       // The words of a simple command are expanded before its redirections apply.
-      this.io = command.kind === 'simple' ? outer : io;
-      return yield* this.run(command, io);
+      const isPlain = command.kind === 'simple' && !this.isCondition(command.words);
+      const fields = isPlain ? yield* this.words.fieldsOf(command.words) : [];
+      for (const redirection of command.redirections) {
+        const stream = yield* this.opened(redirection);
+        if (stream === null)
+          return this.commands.emit([redirection.operator], failure(values.dialect.isExtended ? 1 : 2));
+        for (const descriptor of redirection.descriptor === 'both' ? [1, 2] : [redirection.descriptor]) {
+          hidden.unshift([descriptor, this.streams.open.get(descriptor), stream]);
+          this.streams.open.set(descriptor, stream);
+        }
+      }
+      // `exec` without a command keeps its redirections.
+      if (fields.join() === 'exec') hidden.length = 0;
+      return yield* isPlain ? this.simple(command.assignments, fields, isTested) : this.compound(command, isTested);
     } finally {
       this.nesting--;
-      for (const { path, text, isAppended } of written)
-        files.write(path, `${isAppended ? (files.at(path)?.text ?? '') : ''}${text}`);
+      for (const [descriptor, before, own] of hidden) {
+        own.close?.();
+        if (before === undefined) this.streams.open.delete(descriptor);
+        else this.streams.open.set(descriptor, before);
+      }
     }
   }
 
-  /** Null: it fails. `written` gets the files that are opened for writing. */
-  private *redirected(io: Io, { operator, descriptor, target }: Redirection, written: Written[]): Running<Io | null> {
-    const { files, isExact } = this.place;
-    this.io = io;
+  private isCondition(words: readonly Word[]): boolean {
+    return this.place.values.dialect.isBash && isSign(words[0], '[[');
+  }
+
+  /** Null: it fails. */
+  private *opened({ operator, target }: Redirection): Running<Stream | null> {
+    const [first] = target;
+    if (operator === '<(' && first?.kind === 'command') return reading(yield* this.outputOf(first.script));
     const text = yield* this.words.textOf(target);
-    if (operator === '<<') return { ...io, input: { text } };
+    if (operator === '<<') return reading(text);
     const [, host, port] = /^\/dev\/tcp\/(.+)\/(\d+)$/.exec(text) ?? [];
-    if (host !== undefined) return (yield* this.commands.isOpen(host, Number(port))) ? io : null;
-    if (operator.startsWith('<')) {
-      const file = text === '/dev/null' ? { text: '' } : files.at(text);
-      if (file === null && text.startsWith('/dev/') && isExact)
-        return { ...io, input: { text: this.commands.skip(text) } };
-      return file === null && isExact ? null : { ...io, input: { text: file?.text ?? '' } };
-    }
-    const stream = operator === '>&' ? text : text === '/dev/stdout' ? '1' : text === '/dev/stderr' ? '2' : '';
-    let sink: Pick<Io, 'out' | 'isRead'> = {
-      out: stream === '1' ? io.out : stream === '2' ? io.err : dropped,
-      isRead: stream === '1' && io.isRead,
-    };
-    if (operator !== '>&' && !text.startsWith('/dev/')) {
-      const buffer = { path: files.absolute(text), text: '', isAppended: operator === '>>' };
-      written.push(buffer);
-      sink = this.collecting(buffer);
-    }
-    return {
-      ...io,
-      ...(descriptor === 1 || descriptor === 'both' ? sink : {}),
-      ...(descriptor === 2 || descriptor === 'both' ? { err: sink.out } : {}),
-    };
+    if (host === undefined) return this.streams.opened(operator, text);
+    const isOpen = this.place.values.dialect.isBash && (yield* this.commands.isOpen(host, Number(port)));
+    return isOpen ? reading(this.place.unknown.mark('/dev/tcp')) : null;
   }
 
-  private *run(command: Command, io: Io): Running<number> {
+  private *compound(command: Command, isTested: boolean): Running<Status> {
     switch (command.kind) {
       case 'simple':
-        return yield* this.simple(command, io);
-      case 'group':
-        return yield* command.isSubshell ? this.subshell(this.script(command.body, io)) : this.script(command.body, io);
+        return yield* this.commands.completed(['[['], testedWords(command.words, this.words, this.place));
+      case 'group': {
+        const running = this.script(command.body, isTested);
+        return yield* command.isSubshell ? this.subshell(running) : running;
+      }
       case 'function':
-        this.commands.functions.set(command.name, command.body);
+        this.place.values.functions.set(command.name, command.body);
         return 0;
       case 'calculation':
-        return Number(!this.isNonZero(yield* this.words.numberOf(command.word)));
+        return yield* this.commands.completed(['(('], this.calculation(command.word));
       case 'if':
-        for (const [condition, body] of command.branches)
-          if ((yield* this.script(condition, { ...io, isTested: true })) === 0) return yield* this.script(body, io);
-        return yield* this.script(command.otherwise, io);
+        for (const [condition, body] of command.branches) {
+          this.place.values.status = this.decided(yield* this.script(condition, true));
+          if (this.place.values.status === 0) return yield* this.script(body, isTested);
+        }
+        return yield* this.script(command.otherwise, isTested);
       case 'case':
-        return yield* this.cases(command, io);
+        return yield* this.cases(command, isTested);
       case 'while':
-        return yield* this.loop(() => this.goesOn(command, io), command.body, io);
+        return yield* this.loop(command, isTested);
       case 'for':
-        return yield* this.each(command, io);
+        return yield* this.each(command, isTested);
       case 'counting':
-        return yield* this.counting(command, io);
+        return yield* this.counting(command, isTested);
     }
   }
 
-  private known(text: string): string {
-    const source = this.place.unknown.sourceIn(text);
-    if (source !== null) throw new UnknownStatus(source);
-    return text;
+  private *calculation(word: Word): Running<ToolResult> {
+    return ofNumber(yield* this.words.numberOf(word), this.place);
   }
 
-  private isNonZero(number: string): boolean {
-    return this.known(number) !== '0';
-  }
-
-  private *cases({ word, branches }: Of<'case'>, io: Io): Running<number> {
-    const text = this.known(yield* this.words.textOf(word));
+  private *cases({ word, branches }: Of<'case'>, isTested: boolean): Running<Status> {
+    const { unknown, values, work } = this.place;
+    const text = unknown.known(yield* this.words.textOf(word));
     for (const { patterns, body } of branches)
-      for (const pattern of patterns) if (yield* this.words.isMatch(text, pattern)) return yield* this.script(body, io);
+      for (const pattern of patterns)
+        if (fits(text, unknown.known(yield* this.words.patternOf(pattern)), work, values.options.has('nocasematch')))
+          return yield* this.script(body, isTested);
     return 0;
   }
 
-  private *each({ name, words, body }: Of<'for'>, io: Io): Running<number> {
-    const { values, files, isExact } = this.place;
-    const given = words === null ? values.args : yield* this.words.fieldsOf(words);
-    let status = 0;
-    for (const value of isExact ? given.flatMap((word) => files.matching(word)) : given) {
+  private *each({ name, words, body }: Of<'for'>, isTested: boolean): Running<Status> {
+    const { values, unknown } = this.place;
+    let status: Status = 0;
+    for (const value of words === null ? values.args : yield* this.words.fieldsOf(words)) {
+      const doubt = unknown.doubtIn(value);
+      if (doubt !== null) this.place.skip(doubt);
+      if (doubt !== null) continue;
       values.set(name, value);
-      const ended = yield* this.round(body, io);
+      const ended = yield* this.round(body, isTested);
       status = ended ?? 0;
       if (ended === null) break;
     }
     return status;
   }
 
-  private *counting({ first, condition, next, body }: Of<'counting'>, io: Io): Running<number> {
+  private *counting({ first, condition, next, body }: Of<'counting'>, isTested: boolean): Running<Status> {
     yield* this.words.numberOf(first);
-    for (;;) {
+    for (let status: Status | null = 0; ; yield* this.words.numberOf(next)) {
       this.place.work.step();
       const text = yield* this.words.textOf(condition);
-      if (text.trim() !== '' && !this.isNonZero(this.words.calculate(text))) return 0;
-      if ((yield* this.round(body, io)) === null) return 0;
-      yield* this.words.numberOf(next);
+      if (text.trim() !== '' && this.place.unknown.known(this.words.calculate(text)) === '0') return status;
+      status = yield* this.round(body, isTested);
+      if (status === null) return 0;
     }
   }
 
   /** The status of a loop's body; null: it has left the loop. */
-  private *round(body: Script, io: Io): Running<number | null> {
+  private *round(body: Script, isTested: boolean): Running<Status | null> {
+    const { values } = this.place;
+    values.loops++;
     try {
-      return yield* this.script(body, io);
+      return yield* this.script(body, isTested);
     } catch (error) {
       if (!(error instanceof Leaving) || (error.what !== 'break' && error.what !== 'continue')) throw error;
       if (error.loops > 1) throw new Leaving(error.what, 0, error.loops - 1);
+      values.status = 0;
       return error.what === 'break' ? null : 0;
+    } finally {
+      values.loops--;
     }
   }
 
-  /** Without surroundings, a loop that changes nothing waits for others, and its time comes. With them, `ShellWork` and `Waits` bound it. */
-  private *loop(goesOn: () => Running<boolean>, body: Script, io: Io): Running<number> {
-    const { values, files, isExact, work } = this.place;
-    const changes = (): number => values.changes + files.changes - io.input.text.length;
-    let status = 0;
-    const roundsMax = isExact ? Infinity : ROUNDS_MAX;
-    for (let [rounds, before] = [0, Number.NaN]; rounds < roundsMax && changes() !== before; rounds++) {
+  /**
+   * With surroundings, `ShellWork` and `Waits` bound a loop. Without them, one that is stuck is assumed to end if others
+   * can change what it tests.
+   */
+  private *loop(command: Of<'while'>, isTested: boolean): Running<Status> {
+    const { values, files, unknown, isLive, work } = this.place;
+    const changes = (): number => values.changes + files.changes - this.streams.input.text.length;
+    let status: Status = 0;
+    for (let rounds = 1; ; rounds++) {
       work.looked(1);
-      if (!isExact) before = changes();
-      const ended = (yield* goesOn()) ? yield* this.round(body, io) : undefined;
-      if (ended === undefined) break;
-      status = isExact ? (ended ?? 0) : 0;
-      if (ended === null) break;
+      const [before, { assumptions }] = [changes(), unknown];
+      if (!(yield* this.goesOn(command))) return status;
+      const ended = yield* this.round(command.body, isTested);
+      if (ended === null) return 0;
+      status = ended;
+      if (isLive || (changes() !== before && rounds < ROUNDS_MAX)) continue;
+      if (unknown.assumptions !== assumptions) return 0;
+      if (changes() === before || this.commands.server !== null) this.commands.waitForever();
     }
-    return status;
   }
 
-  private *goesOn({ condition, isUntil }: Of<'while'>, io: Io): Running<boolean> {
+  private *goesOn({ condition, isUntil }: Of<'while'>): Running<boolean> {
+    const { values, unknown, isLive } = this.place;
     try {
-      return ((yield* this.script(condition, { ...io, isTested: true })) === 0) !== isUntil;
+      values.status = this.decided(yield* this.script(condition, true));
+      return (values.status === 0) !== isUntil;
     } catch (error) {
-      if (error instanceof UnknownStatus && !this.place.isExact) return false;
-      throw error;
+      if (!(error instanceof UnknownStatus) || isLive) throw error;
+      // A loop that waits for a reply is assumed to get it.
+      if (!unknown.isWord(error.message)) this.place.skip(error.message);
+      return false;
     }
   }
 
-  private *simple({ assignments, words }: Of<'simple'>, io: Io): Running<number> {
+  private *simple(assignments: readonly Assignment[], fields: readonly string[], isTested: boolean): Running<Status> {
     const { values } = this.place;
-    this.substituted = 0;
-    const fields = yield* this.fieldsOf(words);
-    const [name = ''] = fields;
-    const isDeclared = DECLARING.includes(name);
-    const names = assignments.map((assignment) => assignment.name);
-    if (name === 'local') this.commands.localise([...names, ...fields.slice(1)]);
-    const before = names.map((one) => [one, values.listOf(one)] as const);
+    const [name] = fields;
+    if (name !== undefined && DECLARING.includes(name) && !values.dialect.missing.includes(name))
+      return yield* this.declared(assignments, fields);
+    const before = assignments.map((one) => [one.name, values.variable(one.name)] as const);
+    const { changes } = values;
     for (const assignment of assignments) yield* this.words.assign(assignment);
-    if (fields.length === 0) return this.substituted;
-    if (isDeclared) {
-      values.setAll(fields);
-      return 0;
-    }
-    const status = yield* this.commands.call(fields, io);
+    if (name === undefined) return this.substituted;
+    if (SPECIAL.includes(name) && !values.dialect.isBash) return yield* this.commands.call(fields, isTested);
     // Variables before a command are that command's alone.
-    for (const [one, value] of before) values.setList(one, value);
-    return status;
+    values.changes = changes;
+    for (const [one] of before) values.change(one, { isExported: true });
+    try {
+      return yield* this.commands.call(fields, isTested);
+    } finally {
+      for (const [one, variable] of before.toReversed()) values.restore(one, variable);
+    }
   }
 
-  /** In `[[ … ]]`, words are not split, and what is quoted is no pattern. */
-  private *fieldsOf(words: Of<'simple'>['words']): Running<readonly string[]> {
-    const [first] = words[0] ?? [];
-    if (first?.kind !== 'text' || first.text !== '[[') return yield* this.words.fieldsOf(words);
-    const fields: string[] = [];
-    for (const word of words)
-      fields.push(
-        yield* /^(?:==?|!=)$/.test(fields.at(-1) ?? '') ? this.words.patternOf(word) : this.words.textOf(word),
-      );
-    return fields;
+  /** `export`, `local` and their likes. Their values are expanded before any variable changes. */
+  private *declared(assignments: readonly Assignment[], fields: readonly string[]): Running<Status> {
+    const declaration = declarationOf(fields, this.place);
+    const literal = (text: string): readonly Word[] => [[{ kind: 'text', text, isQuoted: true }]];
+    const all: Assignment[] = [];
+    for (const one of assignments)
+      all.push(one.isList ? one : { ...one, words: literal(yield* this.words.textOf(one.words[0] ?? [])) });
+    const names = all.map(({ name }) => name);
+    for (const word of declaration?.operands ?? []) {
+      const [name = '', value] = word.split(/=(.*)/s);
+      names.push(name);
+      if (value !== undefined) all.push({ name, index: null, isAppended: false, isList: false, words: literal(value) });
+    }
+    for (const name of names) declaration?.begin(name);
+    for (const one of all) yield* this.words.assign(one);
+    for (const name of names) declaration?.end(name);
+    return declaration === null || names.length === 0 ? this.commands.emit(fields, null) : 0;
+  }
+}
+
+/** The status of commands, or how they were left. */
+function* untilLeft(running: Running<Status>): Running<Status | Leaving> {
+  try {
+    return yield* running;
+  } catch (error) {
+    if (error instanceof Leaving) return error;
+    throw error;
   }
 }
 

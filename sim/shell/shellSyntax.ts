@@ -1,13 +1,14 @@
 /**
  * Reads shell scripts into a tree: lists, pipes, conditions, loops, functions, here-documents and expansions.
  *
- * Always holds: what it returns is bounded by the script's length; a construct that it does not know is a
- * `ShellProblem`.
+ * Always holds: what it returns is bounded by the script's length; a construct that it does not know, or that the
+ * script's shell does not have, is a `ShellProblem`.
  * Source: POSIX shell command language; of Bash, what start scripts of containers use (`[[`, `((`, `function`, `<<<`, arrays).
  */
 
 import { type Sentence, said } from '../../engine/core/said.ts';
-import { escaped } from './shellText.ts';
+import type { Dialect } from './dialects.ts';
+import { shellEscaped } from './shellText.ts';
 import type { Assignment, Command, Part, Redirection, Script, Step, Word } from './shellTree.ts';
 
 /** Why a script cannot be followed. `line` counts within the script, from 1. */
@@ -22,6 +23,10 @@ export class ShellProblem extends Error {
   }
 }
 
+/** The problem of an extension that the script's shell does not have. */
+export const notInDialect = (construct: string, { name }: Dialect, line: number): ShellProblem =>
+  new ShellProblem(said`'${construct}' needs Bash, but the script runs in ${name}`, line);
+
 /** Characters of a script, and how deeply constructs may stand in each other. */
 const LENGTH_MAX = 100_000;
 const DEPTH_MAX = 40;
@@ -30,14 +35,20 @@ const CLOSING: ReadonlySet<string> = new Set(['then', 'elif', 'else', 'fi', 'do'
 /** Their arguments are assignments. */
 export const DECLARING: readonly string[] = ['export', 'local', 'readonly', 'declare', 'typeset'];
 const NAME = /[A-Za-z_]\w*/y;
-const BLANK = /(?:[ \t\r]|\\\r?\n)+/y;
+const BLANK = /(?:[ \t]|\\\n)+/y;
 const OPERATOR = /&&|\|\||;;&?|;&|[;&|()\n]/y;
 const REDIRECTION = /(\d*)(&>>?|<<<|<<-?|>>|>\||[<>]&|[<>])/y;
-const EXPANSION = /:?[-=?+]|##?|%%?|\/[/#%]?|,,|\^\^|:/y;
+const EXPANSION = /:?[-=?+]|##?|%%?|\/[/#%]?|,,?|\^\^?|[:@*]/y;
+const EMPTY: Part = { kind: 'text', text: '', isQuoted: true };
+const ERRORS_TO_OUTPUT: Redirection = {
+  operator: '>&',
+  descriptor: 2,
+  target: [{ kind: 'text', text: '1', isQuoted: true }],
+};
 
-export const readScript = (text: string): Script => {
+export const readScript = (text: string, dialect: Dialect): Script => {
   if (text.length > LENGTH_MAX) throw new ShellProblem(said`script is longer than ${LENGTH_MAX} characters`, 1);
-  return new ShellReader(text, 1, 0).whole();
+  return new ShellReader(text, dialect, 1, 0).whole();
 };
 
 /** A here-document whose text begins on the next line. */
@@ -50,13 +61,15 @@ interface Awaited {
 
 class ShellReader {
   private readonly text: string;
+  private readonly dialect: Dialect;
   private readonly firstLine: number;
   private depth: number;
   private at = 0;
   private counted: { readonly at: number; readonly line: number };
   private awaited: Awaited[] = [];
 
-  constructor(text: string, firstLine: number, depth: number) {
+  constructor(text: string, dialect: Dialect, firstLine: number, depth: number) {
+    this.dialect = dialect;
     this.text = text;
     this.firstLine = firstLine;
     this.depth = depth;
@@ -83,6 +96,15 @@ class ShellReader {
 
   private problem(message: Sentence): ShellProblem {
     return new ShellProblem(message, this.line);
+  }
+
+  private needs(kind: 'isBash' | 'isExtended', construct: string): void {
+    if (!this.dialect[kind]) throw notInDialect(construct, this.dialect, this.line);
+  }
+
+  /** In dash, `a &> f` is a job in the background, followed by a redirection. */
+  private get isAtRedirection(): boolean {
+    return this.peek(REDIRECTION) !== null && (this.dialect.isExtended || this.text[this.at] !== '&');
   }
 
   private take(pattern: RegExp): RegExpExecArray | null {
@@ -114,7 +136,7 @@ class ShellReader {
       for (;;) {
         if (this.at >= this.text.length) throw this.problem(said`here-document is not terminated by '${end}'`);
         const stop = this.text.indexOf('\n', this.at);
-        const whole = this.text.slice(this.at, stop < 0 ? this.text.length : stop).replace(/\r$/, '');
+        const whole = this.text.slice(this.at, stop < 0 ? this.text.length : stop);
         const line = isIndented ? whole.replace(/^\t+/, '') : whole;
         const { at } = this;
         this.at = stop < 0 ? this.text.length : stop + 1;
@@ -135,7 +157,7 @@ class ShellReader {
 
   /** The text of a here-document: like one in double quotes, without their end. */
   private document(text: string, line: number = this.line): Word {
-    return this.inner(() => new ShellReader(text, line, this.depth).quoted(null));
+    return this.inner(() => new ShellReader(text, this.dialect, line, this.depth).quoted(null));
   }
 
   /** Reads what stands in another construct. */
@@ -161,7 +183,9 @@ class ShellReader {
       const commands = [this.command()];
       this.blanks();
       while (this.peek(/\|(?!\|)/y) !== null) {
-        this.take(/\|&?/y);
+        const last = this.take(/\|&?/y)?.[0] === '|&' ? commands.pop() : undefined;
+        if (last !== undefined) this.needs('isBash', '|&');
+        if (last !== undefined) commands.push({ ...last, redirections: [...last.redirections, ERRORS_TO_OUTPUT] });
         this.separators();
         commands.push(this.command());
         this.blanks();
@@ -204,18 +228,20 @@ class ShellReader {
     const found = this.compound(line);
     if (found === null) return this.simple(line);
     const redirections: Redirection[] = [];
-    for (this.blanks(); this.peek(REDIRECTION) !== null; this.blanks()) redirections.push(this.redirection());
+    for (this.blanks(); this.isAtRedirection; this.blanks()) redirections.push(this.redirection());
     return { ...found, redirections };
   }
 
   private compound(line: number): Command | null {
     const place = { line, redirections: [] };
-    if (this.peek(/\(\((?!\s*\()[^\n]*\)\)/y) !== null)
+    if (this.peek(/\(\([^\n]*\)\)/y) !== null && this.isAtCalculation) {
+      this.needs('isBash', '((');
       return { ...place, kind: 'calculation', word: this.calculation() };
+    }
     const word = this.peek(/(?:if|while|until|for|case|function)(?=\s)|for(?=\(\()|\{(?=\s)|\(|[\w-]+\s*\(\s*\)/y);
     if (word === null) return null;
     if (word.endsWith(')') || word === 'function') {
-      this.take(/function\s+/y);
+      if (this.take(/function\s+/y) !== null) this.needs('isExtended', 'function');
       const [, name = ''] = this.take(/([\w-]+)\s*(?:\(\s*\))?/y) ?? [];
       this.separators();
       return {
@@ -278,6 +304,7 @@ class ShellReader {
   }
 
   private counting(): Pick<Extract<Command, { kind: 'counting' }>, 'kind' | 'first' | 'condition' | 'next' | 'body'> {
+    this.needs('isBash', 'for ((');
     const [first = [], condition = [], next = []] = this.parenthesised()
       .split(';')
       .map((text) => this.document(text));
@@ -291,6 +318,14 @@ class ShellReader {
     const body = this.script();
     this.expect('done');
     return body;
+  }
+
+  /** Whether the two parentheses are closed together. Otherwise they begin subshells. */
+  private get isAtCalculation(): boolean {
+    let [at, open] = [this.at + 2, 1];
+    for (; open > 0 && at < this.text.length; at++)
+      open += Number(this.text[at] === '(') - Number(this.text[at] === ')');
+    return this.text[at] === ')';
   }
 
   private calculation(): Word {
@@ -342,18 +377,14 @@ class ShellReader {
     const words: Word[] = [];
     const redirections: Redirection[] = [];
     // In `[[ … ]]` signs of the language are words.
-    const isTest = this.peek(/\[\[(?=\s)/y) !== null;
+    const isTest = this.dialect.isExtended && this.peek(/\[\[(?=\s)/y) !== null;
     for (this.blanks(); this.at < this.text.length; this.blanks()) {
       const mayAssign = words.length === 0 || DECLARING.some((name) => isSign(words[0], name));
       const assigned = mayAssign ? this.take(/([A-Za-z_]\w*)(?:\[([^\]\s]+)\])?(\+?)=/y) : null;
-      const expression =
-        isTest && isSign(words.at(-1), '=~') ? this.take(/(?!["'$])(?:\\[^]|[^\s\\])+/y)?.[0] : undefined;
-      const sign =
-        isTest && expression === undefined && !isClosed(words) ? this.take(/&&|\|\||[()<>]/y)?.[0] : undefined;
+      const inTest = isTest && !words.some((word) => isSign(word, ']]')) ? this.testWord(words.at(-1)) : null;
       if (assigned !== null) assignments.push(this.assignment(assigned));
-      else if (expression !== undefined) words.push([{ kind: 'text', text: expression, isQuoted: true }]);
-      else if (sign !== undefined) words.push([{ kind: 'text', text: sign, isQuoted: false }]);
-      else if (this.peek(REDIRECTION) !== null) redirections.push(this.redirection());
+      else if (inTest !== null) words.push(inTest);
+      else if (this.isAtRedirection) redirections.push(this.redirection());
       else if (this.peek(OPERATOR) !== null) break;
       else words.push(this.nextWord());
     }
@@ -362,7 +393,23 @@ class ShellReader {
     return { kind: 'simple', line, assignments, words, redirections };
   }
 
-  private assignment([, name = '', index, plus]: RegExpExecArray): Assignment {
+  /** A sign or a regular expression in `[[ … ]]`; null: an ordinary word follows. */
+  private testWord(before: Word | undefined): Word | null {
+    if (this.dialect.isBash) this.separators();
+    if (this.dialect.isBash && isSign(before, '=~')) {
+      let open = 0;
+      return this.readWord((character) => {
+        open += Number(character === '(') - Number(character === ')');
+        return open < 0 || (open === 0 && /[ \t\n;&<>]/.test(character));
+      });
+    }
+    if (!this.dialect.isBash && this.peek(/[(<>]/y) !== null) this.needs('isBash', `[[ ${this.text[this.at]}`);
+    const [sign] = this.take(/&&|\|\||[()<>]/y) ?? [];
+    return sign === undefined ? null : [{ kind: 'text', text: sign, isQuoted: false }];
+  }
+
+  private assignment([whole, name = '', index, plus]: RegExpExecArray): Assignment {
+    if (whole !== `${name}=` || this.text[this.at] === '(') this.needs('isBash', `${whole}${this.peek(/\(/y) ?? ''}`);
     const target = { name, index: index === undefined ? null : this.document(index), isAppended: plus === '+' };
     if (this.take(/\(/y) === null) return { ...target, isList: false, words: [this.readWord()] };
     const words: Word[] = [];
@@ -395,10 +442,13 @@ class ShellReader {
       redirection.operator = '<<';
       this.awaited.push({ end, isLiteral: mark !== '', isIndented: operator === '<<-', redirection });
     } else if (operator === '<' && isPiped) {
+      this.needs('isExtended', '<(');
+      redirection.operator = '<(';
       redirection.target = [{ kind: 'command', script: this.script(), isQuoted: true }];
       this.close(')');
     } else redirection.target = this.readWord();
-    if (operator === '<<<' || (operator === '<' && isPiped)) {
+    if (operator === '<<<') {
+      this.needs('isBash', operator);
       redirection.operator = '<<';
       redirection.target = [...redirection.target, { kind: 'text', text: '\n', isQuoted: true }];
     }
@@ -406,7 +456,7 @@ class ShellReader {
   }
 
   /** One word. */
-  private readWord(stop: RegExp = /[\s;&|<>()]/): Word {
+  private readWord(isEnd: (character: string) => boolean = (character) => /[ \t\n;&|<>()]/.test(character)): Word {
     const parts: Part[] = [];
     let text = '';
     const flush = (): void => {
@@ -415,7 +465,7 @@ class ShellReader {
     };
     for (; this.at < this.text.length;) {
       const character = this.text[this.at] as string;
-      if (stop.test(character)) break;
+      if (isEnd(character)) break;
       if (character === '\\') {
         flush();
         const next = this.text.slice(this.at + 1, this.at + 2);
@@ -430,8 +480,9 @@ class ShellReader {
       } else if (character === '"') {
         flush();
         this.at++;
+        const inside = this.quoted('"');
         // An empty text between quotes is a word too.
-        parts.push({ kind: 'text', text: '', isQuoted: true }, ...this.quoted('"'));
+        for (const part of inside.length > 0 ? inside : [EMPTY]) parts.push(part);
       } else if (character === '$' || character === '`') {
         flush();
         parts.push(this.expansion(false));
@@ -445,7 +496,7 @@ class ShellReader {
   }
 
   /** What stands in double quotes, whose end is taken too; null: up to the end of the text. */
-  private quoted(end: '"' | null): Word {
+  private quoted(end: '"' | '}' | null): Word {
     const parts: Part[] = [];
     let text = '';
     const flush = (): void => {
@@ -460,9 +511,13 @@ class ShellReader {
         flush();
         return parts;
       }
-      const [, next] = this.take(end === null ? /\\([$`\\\n])/y : /\\(["$`\\\n])/y) ?? [];
+      const [, next] =
+        this.take(end === null ? /\\([$`\\\n])/y : end === '}' ? /\\(["$`\\\n}])/y : /\\(["$`\\\n])/y) ?? [];
       if (next !== undefined) text += next === '\n' ? '' : next;
-      else if (character === '$' || character === '`') {
+      else if (end === '}' && this.take(/"/y) !== null) {
+        flush();
+        for (const part of this.quoted('"')) parts.push(part);
+      } else if (character === '$' || character === '`') {
         flush();
         parts.push(this.expansion(true));
       } else {
@@ -479,12 +534,20 @@ class ShellReader {
       if (inside === undefined) throw this.problem(said`unterminated backquote`);
       return {
         kind: 'command',
-        script: new ShellReader(inside.replace(/\\([$`\\])/g, '$1'), this.line, this.depth + 1).whole(),
+        script: new ShellReader(
+          inside.replace(isQuoted ? /\\([$`\\"])/g : /\\([$`\\])/g, '$1'),
+          this.dialect,
+          this.line,
+          this.depth + 1,
+        ).whole(),
         isQuoted,
       };
     }
-    const [, literal] = (isQuoted ? null : this.take(/\$'((?:\\[^]|[^'\\])*)'/y)) ?? [];
-    if (literal !== undefined) return { kind: 'text', text: escaped(literal), isQuoted: true };
+    const [, literal] = (isQuoted || !this.dialect.isExtended ? null : this.take(/\$'((?:\\[^]|[^'\\])*)'/y)) ?? [];
+    const text = literal === undefined ? undefined : shellEscaped(literal, 'quotes', this.dialect);
+    if (text === null) throw this.problem(said`unsupported parameter expansion starting with '${`$'${literal}`}'`);
+    if (text !== undefined) return { kind: 'text', text, isQuoted: true };
+    if (!isQuoted && this.dialect.isBash && this.take(/\$(?=")/y) !== null) return EMPTY;
     if (this.take(/\$(?=\(\()/y) !== null) return { kind: 'arithmetic', word: this.calculation(), isQuoted };
     if (this.take(/\$\(/y) !== null) {
       const script = this.script();
@@ -492,27 +555,33 @@ class ShellReader {
       return { kind: 'command', script, isQuoted };
     }
     const [, plain] = this.take(/\$([A-Za-z_]\w*|[@*#?$!\d-])/y) ?? [];
-    if (plain !== undefined) return { kind: 'variable', name: plain, index: null, operator: '', word: [], isQuoted };
+    if (plain !== undefined)
+      return { kind: 'variable', prefix: '', name: plain, index: null, operator: '', word: [], isQuoted };
     if (this.take(/\$\{/y) === null) {
       this.at++;
-      return { kind: 'text', text: '$', isQuoted: true };
+      return { kind: 'text', text: '$', isQuoted };
     }
-    const isLength = this.take(/#(?=\w)/y) !== null;
+    return this.parameter(isQuoted);
+  }
+
+  /** Behind `${`. */
+  private parameter(isQuoted: boolean): Part {
+    const [prefix = ''] = this.take(/[#!](?=[\w@*])/y) ?? [];
     const [, name, subscript] = this.take(/([A-Za-z_]\w*|[@*#?$!]|\d+)(?:\[([^\]]+)\])?/y) ?? [];
     if (name === undefined) throw this.problem(said`'\${' without a name`);
     const [operator = ''] = this.take(EXPANSION) ?? [];
-    const word = operator === '' ? [] : this.inner(() => this.readWord(/\}/));
-    if (this.take(/\}/y) === null) throw this.problem(said`unsupported parameter expansion starting with '\${${name}'`);
+    // A default in double quotes is read as they are. A pattern has its own quotes.
+    const isInQuotes = isQuoted && /[-=?+]/.test(operator);
+    const word =
+      operator === '' ? [] : this.inner(() => (isInQuotes ? this.quoted('}') : this.readWord((sign) => sign === '}')));
+    if (!isInQuotes && this.take(/\}/y) === null)
+      throw this.problem(said`unsupported parameter expansion starting with '\${${name}'`);
     const index =
       subscript === undefined ? null : subscript === '@' || subscript === '*' ? subscript : this.document(subscript);
-    return { kind: 'variable', name, index, operator: isLength ? 'length' : operator, word, isQuoted };
+    return { kind: 'variable', prefix, name, index, operator, word, isQuoted };
   }
 }
 
-const isSign = (word: Word | undefined, text: string): boolean =>
-  word?.length === 1 && word[0]?.kind === 'text' && word[0].text === text;
-
-const isClosed = (words: readonly Word[]): boolean => {
-  const [part] = words.at(-1) ?? [];
-  return part?.kind === 'text' && part.text === ']]';
-};
+/** Whether the word is this text, without quotes. */
+export const isSign = (word: Word | undefined, text: string): boolean =>
+  word?.length === 1 && word[0]?.kind === 'text' && !word[0].isQuoted && word[0].text === text;

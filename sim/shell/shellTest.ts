@@ -3,100 +3,189 @@
  *
  * Source: POSIX, "test"; Bash, "Conditional Constructs".
  */
+import type { ShellExpansion } from './shellExpansion.ts';
 import { expressionOf } from './shellExpressions.ts';
 import { fits } from './shellPatterns.ts';
+import { isSign } from './shellSyntax.ts';
 import { UnknownStatus } from './shellText.ts';
-import type { ToolPlace } from './tool.ts';
+import type { Word } from './shellTree.ts';
+import type { Running } from './surroundings.ts';
+import { DONE, FAILED, type ToolPlace, type ToolResult, failure } from './tool.ts';
 
-const NUMBERS: Readonly<Record<string, (left: number, right: number) => boolean>> = {
-  '-eq': (left, right) => left === right,
-  '-ne': (left, right) => left !== right,
-  '-lt': (left, right) => left < right,
-  '-le': (left, right) => left <= right,
-  '-gt': (left, right) => left > right,
-  '-ge': (left, right) => left >= right,
-};
+/** Whether a comparison holds, by the sign of the difference. */
+const NUMBERS: ReadonlyMap<string, readonly number[]> = new Map([
+  ['-eq', [0]],
+  ['-ne', [-1, 1]],
+  ['-lt', [-1]],
+  ['-le', [-1, 0]],
+  ['-gt', [1]],
+  ['-ge', [0, 1]],
+]);
 
 const WORDS_MAX = 200;
+const UNARY = /^-[abcdefghknoprstuvwxzGLNORS]$/;
+const BINARY = /^(?:==?|!=|=~|[<>]|-(?:eq|ne|[lg][te]|[no]t|ef))$/;
+const PROGRAM = /\/s?bin\//;
 
-/** Null: it is not understood. Throws `UnknownStatus`. */
-export const isTrue = (words: readonly string[], hasPatterns: boolean, place: ToolPlace): boolean | null => {
-  if (words.length > WORDS_MAX) return null;
-  const either = splitAt(words, hasPatterns ? '||' : '-o');
-  if (either !== null) return joined(either, (left, right) => left || right, hasPatterns, place);
-  const both = splitAt(words, hasPatterns ? '&&' : '-a');
-  if (both !== null) return joined(both, (left, right) => left && right, hasPatterns, place);
-  const [first = '', second = '', third = ''] = words;
-  if (first === '!' && words.length > 1) {
-    const inner = isTrue(words.slice(1), hasPatterns, place);
-    return inner === null ? null : !inner;
+class Unsupported extends Error {}
+/** The shell rejects the condition, as it does when an unquoted variable is empty or has several words. */
+class Malformed extends Error {}
+
+type Condition = () => Running<boolean>;
+
+/** The words of a condition. Those of Bash's `[[` are expanded only when they are needed. */
+interface Operands {
+  /** Null: the word cannot be an operator. */
+  readonly signs: readonly (string | null)[];
+  readonly form: '[' | '[[' | 'ash';
+  text(index: number, use: 'text' | 'pattern' | 'expression' | 'number'): Running<string>;
+}
+
+class ConditionReader {
+  private readonly operands: Operands;
+  private readonly place: ToolPlace;
+  private at = 0;
+
+  constructor(operands: Operands, place: ToolPlace) {
+    this.operands = operands;
+    this.place = place;
   }
-  if (first === '(' && words.at(-1) === ')') return isTrue(words.slice(1, -1), hasPatterns, place);
-  const unknown = words.length === 3 || place.isExact ? place.unknown.sourceIn(words.join('')) : null;
-  if (unknown !== null) throw new UnknownStatus(unknown);
-  if (words.length <= 1) return first !== '';
-  // An unquoted variable that is empty or has several words makes the condition an error.
-  const isMalformed = words.length === 2 ? !/^-[a-zA-Z]$/.test(first) : words.length > 3;
-  if (isMalformed) return place.isExact && !hasPatterns && !words.includes('(') ? false : null;
-  if (words.length === 2) return ofFile(first, second, place);
-  if (second === '=~') return hasPatterns ? matches(first, third, place) : null;
-  const compare = NUMBERS[second];
-  if (compare !== undefined) {
-    const isWrong = place.isExact && !hasPatterns && ![first, third].every((word) => /^[ \t]*[-+]?\d+\s*$/.test(word));
-    return !isWrong && compare(Number(first), Number(third));
+
+  /** Null: it is not understood. Throws `UnknownStatus`. */
+  *result(): Running<ToolResult | null> {
+    const { signs, form } = this.operands;
+    try {
+      if (signs.length > WORDS_MAX) return null;
+      if (signs.length === 0) return FAILED;
+      const condition = this.joined(true);
+      if (this.at < signs.length) throw new Malformed();
+      return (yield* condition()) ? DONE : FAILED;
+    } catch (error) {
+      // Shells differ in what they make of operators in the place of operands.
+      const isClear = form === '[' && !signs.some((sign) => /^(?:-[ao]|[()!])$/.test(sign ?? ''));
+      if (error instanceof Malformed) return isClear ? failure(2) : null;
+      if (error instanceof Unsupported) return null;
+      throw error;
+    }
   }
-  if (second === '<' || second === '>') return second === '<' ? first < third : first > third;
-  const same = hasPatterns ? fits(first, third, place.work) : first === third;
-  return second === '=' || second === '==' ? same : second === '!=' ? !same : null;
-};
 
-/** The groups are in BASH_REMATCH then. */
-const matches = (text: string, pattern: string, { work, values }: ToolPlace): boolean | null => {
-  const expression = expressionOf(pattern, true, false, work);
-  const match = expression?.find(text) ?? null;
-  values.setList('BASH_REMATCH', match?.texts ?? []);
-  return expression === null ? null : match !== null;
-};
+  private takes(sign: string): boolean {
+    return this.operands.signs[this.at] === sign && ++this.at > 0;
+  }
 
-const splitAt = (words: readonly string[], sign: string): readonly [readonly string[], readonly string[]] | null => {
-  const at = words.indexOf(sign);
-  return at <= 0 || at === words.length - 1 ? null : [words.slice(0, at), words.slice(at + 1)];
-};
+  private joined(isEither: boolean): Condition {
+    const left = isEither ? this.joined(false) : this.single();
+    const isPlain = this.operands.form === '[';
+    if (!this.takes(isEither ? (isPlain ? '-o' : '||') : isPlain ? '-a' : '&&')) return left;
+    const right = this.joined(isEither);
+    return function* () {
+      const first = yield* left();
+      // `test` rejects a bad operand on either side.
+      return first === isEither && !isPlain
+        ? first
+        : (yield* right()) === isEither || first === isEither
+          ? isEither
+          : !isEither;
+    };
+  }
 
-const joined = (
-  [left, right]: readonly [readonly string[], readonly string[]],
-  join: (left: boolean, right: boolean) => boolean,
-  hasPatterns: boolean,
+  private single(): Condition {
+    const { signs } = this.operands;
+    const { at } = this;
+    const [first, second] = [signs[at] ?? '', signs[at + 1] ?? ''];
+    if (at >= signs.length) throw new Malformed();
+    if (at + 2 < signs.length && BINARY.test(second)) {
+      this.at += 3;
+      return () => this.binary(at, second);
+    }
+    if (at + 1 < signs.length && this.takes('!')) {
+      const inner = this.single();
+      return function* () {
+        return !(yield* inner());
+      };
+    }
+    if (at + 1 < signs.length && this.takes('(')) {
+      const inner = this.joined(true);
+      if (!this.takes(')')) throw new Malformed();
+      return inner;
+    }
+    const isUnary = at + 1 < signs.length && UNARY.test(first);
+    this.at += isUnary ? 2 : 1;
+    return () => (isUnary ? this.unary(first, at + 1) : this.unary('-n', at));
+  }
+
+  private *unary(option: string, index: number): Running<boolean> {
+    const { files, unknown, values } = this.place;
+    const text = yield* this.operands.text(index, 'text');
+    const doubt = unknown.doubtIn(text);
+    if (doubt !== null) throw new UnknownStatus(doubt);
+    if (option === '-z' || option === '-n') return (text === '') === (option === '-z');
+    if (option === '-v' && values.dialect.isBash && /^\w+$/.test(text)) return values.get(text) !== undefined;
+    if (option === '-t') return false;
+    if (option === '-L' || option === '-h') return files.isLink(text);
+    if (!/^-[defrswx]$/.test(option)) throw new Unsupported();
+    unknown.assumptions++;
+    if (files.isDirectory(text)) return option !== '-f';
+    const file = option === '-d' || text === '' ? null : files.at(text);
+    // Permissions are not modelled, and neither are the files of the system.
+    if (file === null ? files.isOfSystem(text) || PROGRAM.test(text) : option === '-x')
+      throw new UnknownStatus(`[ ${option} ${text} ]`, true);
+    return file !== null && (option !== '-s' || file.text !== '');
+  }
+
+  private *binary(index: number, operator: string): Running<boolean> {
+    const { unknown, values, work } = this.place;
+    const { form, text } = this.operands;
+    const holds = NUMBERS.get(operator);
+    const use =
+      holds !== undefined ? 'number' : operator === '=~' ? 'expression' : /=/.test(operator) ? 'pattern' : 'text';
+    const left = unknown.known(yield* text(index, use === 'number' ? use : 'text'));
+    const right = unknown.known(yield* text(index + 2, use));
+    const ignoresCase = values.options.has('nocasematch');
+    if (holds !== undefined) {
+      if (![left, right].every((word) => /^[ \t]*[-+]?\d{1,18}[ \t]*$/.test(word))) throw new Malformed();
+      return holds.includes(Math.sign(Number(BigInt(left) - BigInt(right))));
+    }
+    if (operator === '<' || operator === '>') return operator === '<' ? left < right : left > right;
+    if (operator === '==' && !values.dialect.isExtended) throw new Malformed();
+    if (use === 'pattern')
+      return (form === '[' ? left === right : fits(left, right, work, ignoresCase)) !== (operator === '!=');
+    const syntax = { program: 'grep', isExtended: true, ignoresCase } as const;
+    const expression = use === 'expression' && form !== '[' ? expressionOf(right, syntax, work) : null;
+    if (expression === null) throw new Unsupported();
+    const match = expression.find(left);
+    if (form === '[[') values.setList('BASH_REMATCH', match?.texts ?? []);
+    return match !== null;
+  }
+}
+
+/** `test`, `[`, and the `[[` of ash, whose words are expanded like those of any command. Throws `UnknownStatus`. */
+export function* tested([name, ...args]: readonly string[], place: ToolPlace): Running<ToolResult | null> {
+  const signs = name === 'test' ? args : args.slice(0, -1);
+  if (name !== 'test' && args.at(-1) !== (name === '[' ? ']' : ']]')) return failure(2);
+  // oxlint-disable-next-line require-yield
+  const text = function* (index: number): Running<string> {
+    return signs[index] ?? '';
+  };
+  return yield* new ConditionReader({ signs, form: name === '[[' ? 'ash' : '[', text }, place).result();
+}
+
+/** The `[[` of Bash: words are not split, and what is quoted is no pattern. Throws `UnknownStatus`. */
+export function* testedWords(
+  all: readonly Word[],
+  expansion: ShellExpansion,
   place: ToolPlace,
-): boolean | null => {
-  const [one, other] = [isTrue(left, hasPatterns, place), isTrue(right, hasPatterns, place)];
-  return one === null || other === null ? null : join(one, other);
-};
-
-const ofFile = (option: string, value: string, { files, isExact }: ToolPlace): boolean | null => {
-  switch (option) {
-    case '-z':
-      return value === '';
-    case '-n':
-      return value !== '';
-    case '-f':
-      return files.at(value) !== null;
-    case '-r':
-    case '-w':
-      return files.at(value) !== null || (isExact && files.isDirectory(value));
-    case '-s':
-      return (files.at(value)?.text ?? '') !== '';
-    case '-e':
-      return files.at(value) !== null || files.isDirectory(value);
-    case '-d':
-      return files.isDirectory(value);
-    case '-x':
-      return isExact ? null : false;
-    case '-L':
-    case '-h':
-    case '-t':
-      return false;
-    default:
-      return null;
-  }
-};
+): Running<ToolResult | null> {
+  if (!isSign(all.at(-1), ']]')) return null;
+  const words = all.slice(1, -1);
+  const signs = words.map(([part, other]) => (part?.kind === 'text' && !part.isQuoted && !other ? part.text : null));
+  const text: Operands['text'] = function* (index, use) {
+    const word = words[index] ?? [];
+    if (use === 'number') return yield* expansion.numberOf(word);
+    if (use !== 'expression') return yield* use === 'text' ? expansion.textOf(word) : expansion.patternOf(word);
+    return (yield* expansion.piecesOf(word))
+      .map((piece) => (piece.kind === 'quoted' ? piece.text.replace(/[.*+?|^$(){}[\\]/g, '\\$&') : piece.text))
+      .join('');
+  };
+  return yield* new ConditionReader({ signs, form: '[[', text }, place).result();
+}

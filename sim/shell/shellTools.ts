@@ -1,5 +1,5 @@
 /**
- * Programs that start scripts call to make texts and files, as far as they are used there. They only see the
+ * Programs that start scripts call to make texts, as far as they are used there. They only see the
  * container's files as the script left them; nothing is executed.
  *
  * Always holds: a program with an option that is not modelled is not understood.
@@ -9,24 +9,26 @@ import { toHex, utf8 } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import { sha256 } from '../../engine/core/sha256.ts';
 import { awk } from './awk.ts';
+import { DIALECTS } from './dialects.ts';
+import { FILE_TOOLS } from './fileTools.ts';
+import { echo, formatted } from './printing.ts';
 import { sed } from './sed.ts';
 import { calculated } from './shellArithmetic.ts';
-import { expressionOf } from './shellExpressions.ts';
-import { UnknownStatus, escaped, linesOf, textOf } from './shellText.ts';
-import { DONE, FAILED, Options, type Tool, type ToolPlace, printed, withText } from './tool.ts';
+import { type Expression, expressionOf } from './shellExpressions.ts';
+import { escaped, isAscii, linesOf, textOf } from './shellText.ts';
+import { DONE, FAILED, Options, type Tool, type ToolPlace, type ToolResult, printed, withText } from './tool.ts';
 
-/** They change nothing that a server reads. */
-const WITHOUT_EFFECT =
-  'true : chown chmod chgrp ulimit umask sync apk apt apt-get yum locale-gen trap wait clear logger usermod adduser addgroup stty tput shopt';
+/** They change nothing that a server reads. What they print only goes to the log. */
+export const WITHOUT_EFFECT: readonly string[] =
+  'true : ulimit umask sync apk apt apt-get yum locale-gen wait clear logger usermod adduser addgroup stty tput'.split(
+    ' ',
+  );
 
-/** Their output and status depend on things that are not modelled. */
-export const UNPREDICTABLE: readonly string[] =
-  'sysctl ls ps df free find du mount curl kill type hash command which'.split(' ');
+/** They change nothing either, but their output and status depend on things that are not modelled. */
+export const QUERIES: readonly string[] =
+  'sysctl ls ps df free find du mount type hash command which env printenv id uname date nproc stat'.split(' ');
 
 const SEQUENCE_MAX = 1000;
-
-const lettersOf = (args: readonly string[]): string => args.filter((word) => /^-[A-Za-z]+$/.test(word)).join('');
-const operandsOf = (args: readonly string[]): readonly string[] => args.filter((word) => !/^-./.test(word));
 
 type Filter = (text: string, options: Options, place: ToolPlace) => string | null;
 
@@ -35,50 +37,26 @@ const filter =
   (letters: string, change: Filter, long?: Readonly<Record<string, string>>): Tool =>
   (args, input, place) => {
     const options = Options.of(args, letters, long);
-    if (options === null) return null;
+    if (options === null || options.operands.length > 1) return null;
     return withText(options.operands, input, place, (text) => {
       const output = place.unknown.sourceIn(text) === null ? change(text, options, place) : text;
       return output === null ? null : printed(output);
     });
   };
 
-const echo: Tool = (args) => {
-  const [, options = ''] = /^-([neE]+)$/.exec(args[0] ?? '') ?? [];
-  const text = (options === '' ? args : args.slice(1)).join(' ');
-  // The shells of the images understand escapes without being asked.
-  return printed(`${escaped(text)}${options.includes('n') ? '' : '\n'}`);
-};
-
-const printf: Tool = (args, _input, { isExact }) => {
-  const [format = '', ...values] = args[0] === '--' ? args.slice(1) : args;
-  const conversion = /%(?:(-?)(0?)(\d{0,2})([sdib])|%)/g;
-  if (isExact && (format === '-v' || format.replace(conversion, '').includes('%'))) return null;
-  const rest = [...values].reverse();
-  let text = '';
-  do {
-    text += escaped(format).replace(conversion, (whole, left: string, zero: string, width: string, letter: string) => {
-      if (whole === '%%') return '%';
-      const value = letter === 'b' ? escaped(rest.pop() ?? '') : (rest.pop() ?? '');
-      return left === '-' ? value.padEnd(Number(width)) : value.padStart(Number(width), zero === '' ? ' ' : zero);
-    });
-  } while (rest.length > 0 && /%[-0-9]*[sdib]/.test(format) && text.length < 100_000);
-  return printed(text);
-};
-
-const tee: Tool = (args, input, { files }) => {
-  const text = input();
-  for (const path of operandsOf(args))
-    files.write(path, `${lettersOf(args).includes('a') ? (files.at(path)?.text ?? '') : ''}${text}`);
-  return printed(text);
-};
-
-const cut: Filter = (text, options) => {
+const cut: Filter = (text, options, { isBusyBox }) => {
   const list = options.value('f') ?? options.value('c') ?? options.value('b') ?? '';
   if (!list.split(',').every((range) => /^(?:\d+-?\d*|-\d+)$/.test(range))) return null;
+  if (/(?<!\d)0/.test(list) || (options.has('f') ? (options.value('d') ?? '\t').length !== 1 : !isAscii(text)))
+    return null;
   const ranges = list.split(',').map((range) => range.split('-'));
   const isChosen = (_piece: string, index: number): boolean =>
     ranges.some(([from = '', to = from]) => index + 1 >= Number(from) && (to === '' || index < Number(to)));
   const delimiter = options.has('f') ? (options.value('d') ?? '\t') : '';
+  // Some versions of BusyBox print a delimiter for a field that a line does not have.
+  const isShort = (line: string): boolean => ranges.some(([from]) => line.split(delimiter).length < Number(from));
+  if (isBusyBox && ranges.length > 1 && linesOf(text).some((line) => line.includes(delimiter) && isShort(line)))
+    return null;
   return textOf(
     linesOf(text)
       .filter((line) => !options.has('s') || line.includes(delimiter))
@@ -89,7 +67,8 @@ const cut: Filter = (text, options) => {
 const translate: Tool = (args, input, { unknown }) => {
   const options = Options.of(args, 'dsc');
   const [from = '', to = ''] = options?.operands.map(charactersOf) ?? [];
-  if (options === null || /\[:/.test(from + to)) return null;
+  const operands = options?.has('d') === true ? [1] : options?.has('s') === true ? [1, 2] : [2];
+  if (options === null || !operands.includes(options.operands.length) || /\[[:=]|\*\d*\]/.test(from + to)) return null;
   const text = input();
   if (unknown.sourceIn(text) !== null) return printed(text);
   const places = new Map([...from].map((character, index) => [character, index]));
@@ -110,7 +89,7 @@ const SETS: ReadonlyMap<string, string> = new Map([
   ['alpha', 'A-Za-z'],
   ['alnum', 'A-Za-z0-9'],
   ['blank', ' \t'],
-  ['space', ' \t\n\r'],
+  ['space', '\t\n\v\f\r '],
 ]);
 
 /** `a-z` as all of its characters. */
@@ -131,8 +110,8 @@ const some = (isFirst: boolean): Tool => {
     (text, options) => {
       const given = options.value('c') ?? options.value('n') ?? '10';
       const count = Number(given);
-      if (!Number.isInteger(count)) return null;
-      const all = options.has('c') ? [...text] : linesOf(text).map((line) => `${line}\n`);
+      if (!/^[-+]?\d+$/.test(given) || given === '-0' || (options.has('c') && !isAscii(text))) return null;
+      const all = options.has('c') ? [...text] : (text.match(/[^\n]*\n|[^\n]+/g) ?? []);
       const from = given.startsWith('+') ? count - 1 : all.length - Math.abs(count);
       return (isFirst ? all.slice(0, count) : all.slice(Math.max(0, from))).join('');
     },
@@ -156,41 +135,61 @@ const GREP_LONG = {
   'invert-match': 'v',
 };
 
+/** Null: it is not understood. */
+const grepExpression = (pattern: string, options: Options, { work, unknown }: ToolPlace): Expression | null => {
+  const isExtended = options.has('EP');
+  const plain = options.has('F') ? pattern.replace(/[.*[\]^$\\]/g, '\\$&') : pattern;
+  const [open, close] = isExtended ? ['(', ')'] : ['\\(', '\\)'];
+  const inner = plain.includes('|') ? `${open}${plain}${close}` : plain;
+  if (options.has('w') && !/^\^?\w(?:.*\w)?\$?$/.test(pattern)) return null;
+  const bounded = `${inner.startsWith('^') ? '' : '\\b'}${inner}${inner.endsWith('$') ? '' : '\\b'}`;
+  const whole = options.has('x') ? `^${inner.replace(/^\^|(?<!\\)\$$/g, '')}$` : options.has('w') ? bounded : plain;
+  const syntax = { program: options.has('P') ? 'perl' : 'grep', isExtended, ignoresCase: options.has('i') } as const;
+  return expressionOf(unknown.known(whole), syntax, work);
+};
+
 const grep: Tool = (args, input, place) => {
-  const options = Options.of(args, 'EFPivqcowxshae:m:A:B:', GREP_LONG);
+  const options = Options.of(args, `EFivqcowxshnae:m:A:B:${place.isBusyBox ? '' : 'P'}`, GREP_LONG);
   if (options === null) return null;
-  const patterns = options.has('e') ? options.values('e') : options.operands.splice(0, 1);
-  const expressions = patterns.map((pattern) => {
-    const isExtended = options.has('EP');
-    const plain = options.has('F') ? pattern.replace(/[.*[\]^$\\]/g, '\\$&') : pattern;
-    const [open, close] = isExtended ? ['(', ')'] : ['\\(', '\\)'];
-    const inner = plain.includes('|') ? `${open}${plain}${close}` : plain;
-    const whole = options.has('x') ? `^${inner}$` : options.has('w') ? `\\b${inner}\\b` : plain;
-    return pattern.includes('\\K') ? null : expressionOf(whole, isExtended, options.has('i'), place.work);
-  });
-  if (expressions.includes(null)) return null;
+  const patterns = (options.has('e') ? options.values('e') : options.operands.splice(0, 1)).flatMap((one) =>
+    one.split('\n'),
+  );
+  const expressions = patterns.map((pattern) => grepExpression(pattern, options, place));
+  const { operands: paths } = options;
+  if (expressions.includes(null) || patterns.length === 0 || (options.has('o') && patterns.length > 1)) return null;
+  if (options.has('AB') && (options.has('no') || paths.length > 1)) return null;
   const matchesIn = (line: string): readonly string[] => {
     const matches: string[] = [];
     for (const expression of expressions)
       expression?.replaced(line, options.has('o'), ({ texts: [whole = ''] }) => String(matches.push(whole)));
     return matches;
   };
-  const search = (text: string): ReturnType<Tool> => {
+  const search = (text: string, prefix: string): ToolResult => {
     const lines = linesOf(text);
     const found = lines
       .flatMap((line, index) => (matchesIn(line).length > 0 === options.has('v') ? [] : [index]))
       .slice(0, Number(options.value('m') ?? Infinity));
-    const unknown = found.length === 0 ? place.unknown.sourceIn(text) : null;
-    if (unknown !== null) throw new UnknownStatus(unknown);
-    const shown = options.has('o')
-      ? found.flatMap((index) => matchesIn(lines[index] ?? '')).filter((match) => match !== '')
-      : withContext(lines, found, options);
-    return printed(
-      options.has('q') ? '' : options.has('c') ? `${found.length}\n` : textOf(shown),
-      Number(found.length === 0),
-    );
+    if (found.length === 0 || place.unknown.doubtIn(text) !== null) place.unknown.known(text);
+    const shownAt = (index: number): readonly string[] =>
+      (options.has('o') ? matchesIn(lines[index] ?? '').filter((match) => match !== '') : [lines[index]]).map(
+        (line) => `${options.has('n') ? `${index + 1}:` : ''}${line}`,
+      );
+    const shown = options.has('c')
+      ? [found.length]
+      : options.has('AB')
+        ? withContext(lines, found, options)
+        : found.flatMap(shownAt);
+    return printed(options.has('q') ? '' : textOf(shown.map((line) => prefix + line)), Number(found.length === 0));
   };
-  return withText(options.operands, input, place, search, 2);
+  if (paths.length < 2) return withText(paths, input, place, (text) => search(text, ''), 2);
+  const results = paths.map((path) =>
+    withText([path], input, place, (text) => search(text, options.has('h') ? '' : `${path}:`), 2),
+  );
+  if (results.some((result) => result === null || result.status === 2)) return null;
+  return printed(
+    results.map((result) => result?.output).join(''),
+    Number(results.every((result) => result?.status === 1)),
+  );
 };
 
 /** The lines at these indexes, with those that `-A` and `-B` add. */
@@ -198,16 +197,17 @@ const withContext = (lines: readonly string[], found: readonly number[], options
   let end = 0;
   return found.flatMap((index, ordinal) => {
     const from = Math.max(end, index - Number(options.value('B') ?? 0));
-    const isApart = options.has('AB') && ordinal > 0 && from > end;
+    const isApart = ordinal > 0 && from > end;
     end = index + 1 + Number(options.value('A') ?? 0);
     return [...(isApart ? ['--'] : []), ...lines.slice(from, end)];
   });
 };
 
 const sort: Filter = (text, options) => {
+  if (options.has('u') && options.has('n')) return null;
   const keyOf = (line: string): string =>
     options.has('V') ? line.replace(/\d+/g, (digits) => digits.padStart(20, '0')) : line;
-  const numberOf = (line: string): number => (options.has('n') ? Number.parseFloat(line) || 0 : 0);
+  const numberOf = (line: string): number => (options.has('n') ? Number(/^[ \t]*-?\d*\.?\d*/.exec(line)?.[0]) || 0 : 0);
   const lines = [...(options.has('u') ? new Set(linesOf(text)) : linesOf(text))].sort(
     (left, right) =>
       numberOf(left) - numberOf(right) || Number(keyOf(left) > keyOf(right)) - Number(keyOf(left) < keyOf(right)),
@@ -226,36 +226,31 @@ const unique: Filter = (text, options) => {
 
 const wordsOf = (text: string): readonly string[] => text.split(/\s+/).filter((word) => word !== '');
 
-const count: Filter = (text, options, { isExact }) => {
-  if (isExact && !options.has('lwcm')) return null;
-  const found = options.has('w') ? wordsOf(text).length : options.has('cm') ? text.length : text.split('\n').length - 1;
-  return `${[found, ...options.operands].join(' ')}\n`;
+const count: Filter = (text, options) => {
+  const counts = { l: text.split('\n').length - 1, w: wordsOf(text).length, c: utf8(text).length };
+  const chosen = Object.entries(counts).filter(([letter]) => options.has(letter));
+  return chosen.length === 1 ? `${[chosen[0]?.[1], ...options.operands].join(' ')}\n` : null;
 };
 
-const copy: Tool = (args, _input, { files }) => {
-  const [target = '', ...sources] = [...operandsOf(args)].reverse();
-  const isKept = /n/.test(lettersOf(args)) || args.includes('--no-clobber');
-  if (sources.length === 0) return null;
-  return sources.flatMap((source) => files.matching(source)).every((source) => files.copy(source, target, isKept))
-    ? DONE
-    : null;
-};
-
-const remove: Tool = (args, _input, { files }) => {
-  for (const path of operandsOf(args).flatMap((one) => files.matching(one))) {
-    if (/r/i.test(lettersOf(args))) for (const name of files.below(path)) files.remove(`${path}/${name}`);
-    files.remove(path);
-  }
-  return DONE;
+/** `xargs` without a command prints the words of its input, without their quotes. */
+const joinWords: Tool = (args, input, { isBusyBox }) => {
+  if (!/^(?:echo)?$/.test(args.join(' '))) return null;
+  const text = input();
+  const quoted = /"([^"\n]*)"|'([^'\n]*)'|\\([^\n])/g;
+  if (/["'\\]|^\s*-/.test(text.replace(quoted, '_')) || /""|''/.test(text)) return null;
+  const words = text.match(new RegExp(`(?:${quoted.source}|[^${isBusyBox ? '\\s' : ' \\t\\n'}])+`, 'g')) ?? [];
+  return printed(`${words.map((word) => word.replace(quoted, '$1$2$3')).join(' ')}\n`);
 };
 
 /** `$NAME` and `${NAME}` in a text; only the named ones, if any are named. */
-const substitute: Tool = ([named], input, { values, work }) => {
-  const wanted = new Set(named?.match(/\w+/g));
+const substitute: Tool = ([named, other], input, { values, work }) => {
+  if (other !== undefined || named?.startsWith('-') === true) return null;
+  const variable = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g;
+  const wanted = new Set([...(named ?? '').matchAll(variable)].map(([, plain, braced]) => plain ?? braced));
   return printed(
-    input().replace(/\$(?:(\w+)|\{(\w+)\})/g, (whole, plain: string | undefined, braced: string | undefined) => {
+    input().replace(variable, (whole, plain: string | undefined, braced: string | undefined) => {
       const name = plain ?? braced ?? '';
-      const text = wanted.size === 0 || wanted.has(name) ? (values.get(name) ?? '') : whole;
+      const text = named === undefined || wanted.has(name) ? (values.exported(name) ?? '') : whole;
       work.looked(text.length);
       return text;
     }),
@@ -263,19 +258,35 @@ const substitute: Tool = ([named], input, { values, work }) => {
 };
 
 const sequence: Tool = (args) => {
-  const [first = 1, last = first, end] = args.map(Number);
-  const [from, step, to] =
-    end === undefined ? [args.length === 1 ? 1 : first, 1, args.length === 1 ? first : last] : [first, last, end];
-  if (![from, step, to].every(Number.isInteger) || step === 0 || (to - from) / step > SEQUENCE_MAX) return null;
+  if (args.length === 0 || args.length > 3 || !args.every((word) => /^-?\d{1,15}$/.test(word))) return null;
+  const numbers = args.map(Number);
+  const [to = 0, from = 1, step = 1] = [numbers.pop(), ...numbers];
+  if (step === 0 || (to - from) / step > SEQUENCE_MAX) return null;
   const length = Math.max(0, Math.floor((to - from) / step) + 1);
   return printed(textOf(Array.from({ length }, (_, index) => String(from + index * step))));
 };
 
-const calculate: Tool = (args) => {
-  const isPlain = args.every((word) => /^(?:-?\d+|[-+*/%()]|[<>!]=|[<>])$/.test(word));
-  const value = isPlain ? calculated(args.join(' '), { get: () => undefined, set: () => {} }) : null;
-  return value === null ? null : printed(`${value}\n`, Number(value === 0));
+const calculate: Tool = (args, _input, { work, unknown }) => {
+  const [text = '', operator, pattern = ''] = args.map((word) => unknown.known(word));
+  if (operator === ':' && args.length === 3) {
+    const expression = expressionOf(pattern.replace(/^\^?/, '^'), { program: 'grep', isExtended: false }, work);
+    const [whole = '', group = ''] = expression?.find(text)?.texts ?? [];
+    const result = pattern.includes('\\(') ? group : String(whole.length);
+    return expression === null ? null : printed(`${result}\n`, Number(/^0*$/.test(result)));
+  }
+  const isPlain =
+    args.length % 2 === 1 && args.every((word) => /^(?:0|-?[1-9]\d{0,8}|[-+*/%()]|[<>!]=|[<>])$/.test(word));
+  const value = isPlain ? calculated(args.join(' '), { isExtended: false, get: () => undefined, set: () => {} }) : null;
+  return value === null ? null : printed(`${value}\n`, Number(value === 0n));
 };
+
+/** A program that takes a path apart. */
+const ofPath =
+  (change: (path: string, other: string) => string): Tool =>
+  ([path, other = '', ...rest], _input, { unknown }) =>
+    path === undefined || path.startsWith('-') || rest.length > 0
+      ? null
+      : printed(`${change(unknown.known(path).replace(/(?<=[^/])\/+$/, ''), other)}\n`);
 
 const NAME_LONG = { fqdn: 'f', long: 'f', short: 's', domain: 'd', 'ip-address': 'i', 'all-ip-addresses': 'I' };
 
@@ -295,11 +306,13 @@ const digest = (hash: typeof sha1): Tool =>
 /** By their names. */
 export const TOOLS: ReadonlyMap<string, Tool> = new Map(
   Object.entries({
-    ...Object.fromEntries(WITHOUT_EFFECT.split(' ').map((name): readonly [string, Tool] => [name, () => DONE])),
-    echo,
-    printf,
-    cat: (args, input, place) => withText(operandsOf(args), input, place, printed),
-    tee,
+    ...Object.fromEntries(WITHOUT_EFFECT.map((name): readonly [string, Tool] => [name, () => DONE])),
+    ...FILE_TOOLS,
+    echo: (args, _input, place) => echo(args, DIALECTS.bash, place),
+    printf: (args, _input, place) => {
+      const text = formatted(args, DIALECTS.bash, place);
+      return text === null ? null : printed(text);
+    },
     cut: filter('b:c:d:f:s', cut, { delimiter: 'd', fields: 'f', characters: 'c' }),
     awk,
     grep,
@@ -311,47 +324,28 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map(
     tail: some(false),
     sort: filter('nruV', sort),
     uniq: filter('c', unique),
-    wc: filter('lwcm', count),
-    rev: filter('', (text) => textOf(linesOf(text).map((line) => [...line].reverse().join('')))),
+    wc: filter('lwc', count),
+    rev: filter('', (text) => text.replace(/[^\n]+/g, (line) => [...line].reverse().join(''))),
     paste: filter('sd:', (text, options) =>
-      options.has('s') ? `${linesOf(text).join(options.value('d') ?? '\t')}\n` : null,
+      options.has('s') && text !== '' && options.value('d')?.[1] === undefined
+        ? `${linesOf(text).join(options.value('d') ?? '\t')}\n`
+        : null,
     ),
     dos2unix: (args, input) => (args.length === 0 ? printed(input().replaceAll('\r\n', '\n')) : null),
-    xargs: (args, input) => (/^(?:echo)?$/.test(args.join(' ')) ? printed(`${wordsOf(input()).join(' ')}\n`) : null),
+    xargs: joinWords,
     sha1sum: digest(sha1),
     sha256sum: digest(sha256),
     envsubst: substitute,
     seq: sequence,
     expr: calculate,
     false: () => FAILED,
-    cp: copy,
-    ln: copy,
-    install: copy,
-    mv: (args, input, place) => {
-      const done = copy(args, input, place);
-      for (const source of operandsOf(args).slice(0, -1)) place.files.remove(source);
-      return done;
-    },
-    mkdir: (args, _input, { files }) => {
-      for (const path of operandsOf(args)) files.makeDirectory(path);
-      return DONE;
-    },
-    rm: remove,
-    touch: (args, _input, { files }) => {
-      for (const path of operandsOf(args)) if (files.at(path) === null) files.write(path, '');
-      return DONE;
-    },
-    ls: (args, _input, { files, isExact }) => {
-      const [path = '.', other] = Options.of(args, '1A')?.operands ?? ['', ''];
-      return isExact && other === undefined && files.isDirectory(path) ? printed(textOf(files.list(path))) : null;
-    },
-    basename: ([path = '', end = '']) => {
-      const name = path.slice(path.lastIndexOf('/') + 1);
-      return printed(`${name.endsWith(end) ? name.slice(0, name.length - end.length) : name}\n`);
-    },
-    dirname: ([path = '']) => printed(`${path.includes('/') ? path.slice(0, path.lastIndexOf('/')) || '/' : '.'}\n`),
+    basename: ofPath((path, end) => {
+      const name = path === '/' ? path : path.slice(path.lastIndexOf('/') + 1);
+      return name.endsWith(end) && name !== end ? name.slice(0, name.length - end.length) : name;
+    }),
+    dirname: ofPath((path) => (path.includes('/') ? path.slice(0, path.lastIndexOf('/')) || '/' : '.')),
     pwd: (_args, _input, { files }) => printed(`${files.directory}\n`),
-    id: (args) => printed(/[ug]/.test(lettersOf(args)) ? '0\n' : 'uid=0(root)\n'),
+    id: (args) => (/^-[ug]$/.test(args.join(' ')) ? printed('0\n') : null),
     whoami: () => printed('root\n'),
     hostname: nameOf,
     dnsdomainname: (_args, ...rest) => nameOf(['-d'], ...rest),
@@ -364,8 +358,8 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map(
     sysctl: (args, _input, { ownName }) => (args.join(' ') === '-n kernel.hostname' ? printed(`${ownName}\n`) : null),
     printenv: ([name, other], _input, { values }) => {
       if (name === undefined || other !== undefined) return null;
-      return values.get(name) === undefined ? FAILED : printed(`${values.get(name)}\n`);
+      return values.exported(name) === undefined ? FAILED : printed(`${values.get(name)}\n`);
     },
-    date: (_args, _input, { unknown }) => printed(`${unknown.mark('date')}\n`),
+    date: (_args, _input, { unknown }) => printed(`${unknown.markWord('date')}\n`),
   } satisfies Record<string, Tool>),
 );

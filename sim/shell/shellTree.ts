@@ -6,6 +6,8 @@ export type Part =
   /** `${name[index]}` with an operator such as `:-` and the word behind it; both may be empty. */
   | {
       readonly kind: 'variable';
+      /** `#` for a length, `!` for an indirection or the keys of an array. */
+      readonly prefix: string;
       readonly name: string;
       readonly index: Word | '@' | '*' | null;
       readonly operator: string;
@@ -18,7 +20,7 @@ export type Part =
 export type Word = readonly Part[];
 
 export interface Redirection {
-  /** `<`, `>`, `>>`, `<<` (a text), or `>&`. */
+  /** `<`, `>`, `>>`, `<<` (a text), `<(` (the output of a command), `<&` or `>&`. */
   readonly operator: string;
   /** `both`: standard output and standard error. */
   readonly descriptor: number | 'both';

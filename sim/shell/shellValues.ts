@@ -1,72 +1,148 @@
-/** The state of a shell that a subshell gets a copy of: variables, arrays, arguments and options. */
+/** The state of a shell that a subshell gets a copy of: variables, arrays, functions, arguments, options and traps. */
+import type { Dialect } from './dialects.ts';
+import type { Status } from './shellText.ts';
+import type { Script } from './shellTree.ts';
 
-export interface ShellOptions {
-  /** `set -e`. */
-  readonly exitsOnError: boolean;
-  /** `set -u`. */
-  readonly refusesUnset: boolean;
-  readonly hasPipefail: boolean;
+export interface Variable {
+  /** A plain variable has one member, with the key `0`. One without members has no value. */
+  readonly members: ReadonlyMap<string, string>;
+  /** It is an associative array. */
+  readonly isKeyed?: boolean;
+  readonly isArray?: boolean;
+  readonly isExported?: boolean;
+  readonly isReadOnly?: boolean;
 }
 
-export const NO_OPTIONS: ShellOptions = { exitsOnError: false, refusesUnset: false, hasPipefail: false };
+/** Those of `set` and `shopt` that have an effect. */
+export type ShellOption =
+  | 'errexit'
+  | 'nounset'
+  | 'pipefail'
+  | 'allexport'
+  | 'noglob'
+  | 'nocasematch'
+  | 'nullglob'
+  | 'dotglob'
+  | 'inherit_errexit';
+
+/** What variables need of their shell. */
+interface Owner {
+  /** The value of a variable that the shell or the image provides, such as `RANDOM`. */
+  computed(name: string): string | undefined;
+  skip(construct: string): void;
+}
+
+export const BLANKS = ' \t\n';
+const UNSET: Variable = { members: new Map() };
+
+const plain = (value: string): Variable => ({ members: new Map([['0', value]]) });
 
 export class ShellValues {
-  /** A plain variable is an array with one member. */
-  private variables: Map<string, readonly string[]>;
-  /** The value of a variable that the shell computes, such as `RANDOM`. */
-  private readonly computed: (name: string) => string | undefined;
+  private variables: Map<string, Variable>;
+  private readonly owner: Owner;
+  /** For each function that runs, the variables that its `local` ones hide. */
+  scopes: Map<string, Variable>[] = [];
+  functions: Map<string, Script> = new Map();
+  options: Set<ShellOption> = new Set();
+  /** The commands of traps, by `EXIT` and `ERR`. */
+  traps: Map<string, string> = new Map();
+  dialect: Dialect;
+  /** `$0`. */
+  name = 'sh';
   args: readonly string[] = [];
-  options: ShellOptions = NO_OPTIONS;
+  /** The loops that `break` can leave. */
+  loops = 0;
+  mayReturn = false;
   /** Of the last command. */
-  status = 0;
+  status: Status = 0;
   /** Counts what changed: a loop that changes nothing waits for others. */
   changes = 0;
 
-  constructor(variables: ReadonlyMap<string, string>, computed: (name: string) => string | undefined) {
-    this.variables = new Map([...variables].map(([name, value]) => [name, [value]]));
-    this.computed = computed;
+  constructor(environment: ReadonlyMap<string, string>, dialect: Dialect, owner: Owner) {
+    this.variables = new Map([...environment].map(([name, value]) => [name, { ...plain(value), isExported: true }]));
+    this.dialect = dialect;
+    this.owner = owner;
   }
 
   get(name: string): string | undefined {
     if (name === '#') return String(this.args.length);
-    if (name === '?') return String(this.status);
-    if (name === '0') return 'sh';
+    if (name === '0') return this.name;
     if (/^\d+$/.test(name)) return this.args[Number(name) - 1];
-    return /^\W$/.test(name) ? '1' : (this.variables.get(name)?.[0] ?? this.computed(name));
+    return this.variable(name).members.get('0') ?? this.owner.computed(name);
   }
 
-  listOf(name: string): readonly string[] {
-    return this.variables.get(name) ?? [];
+  /** As a program sees it. */
+  exported(name: string): string | undefined {
+    const { isExported, isArray } = this.variable(name);
+    return isExported === true && isArray !== true ? this.get(name) : undefined;
+  }
+
+  variable(name: string): Variable {
+    return this.variables.get(name) ?? UNSET;
+  }
+
+  get separators(): string {
+    return this.get('IFS') ?? BLANKS;
   }
 
   get all(): ReadonlyMap<string, string> {
-    return new Map([...this.variables].map(([name, [value = '']]) => [name, value]));
+    return new Map(
+      [...this.variables].flatMap(([name, { members }]) => (members.has('0') ? [[name, members.get('0') ?? '']] : [])),
+    );
   }
 
-  /** Undefined: it has no value from now on. */
-  set(name: string, value: string | undefined): void {
-    this.setList(name, value === undefined ? [] : [value]);
+  set(name: string, value: string): void {
+    this.setMembers(name, new Map(this.variable(name).members).set('0', value), false);
   }
 
   setList(name: string, values: readonly string[]): void {
-    const before = this.listOf(name);
-    if (before.length !== values.length || before.some((value, index) => value !== values[index])) this.changes++;
-    if (values.length === 0) this.variables.delete(name);
-    else this.variables.set(name, values);
+    this.setMembers(name, new Map(values.map((value, index) => [String(index), value])), true);
   }
 
-  /** `NAME=value` words, as `export` and `env` have them; others are left out. */
-  setAll(words: readonly string[]): void {
-    for (const word of words)
-      if (word.includes('=')) this.set(word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1));
+  setMembers(name: string, members: Variable['members'], isArray: boolean): void {
+    const before = this.variable(name);
+    if (before.isReadOnly === true) return this.owner.skip(`${name}=`);
+    if (before.members.size !== members.size || [...members].some(([key, text]) => before.members.get(key) !== text))
+      this.changes++;
+    const isInOrder = !(isArray && before.isKeyed !== true);
+    this.change(name, {
+      members: isInOrder ? members : new Map([...members].sort(([left], [right]) => Number(left) - Number(right))),
+      ...(isArray ? { isArray } : {}),
+      ...(this.options.has('allexport') ? { isExported: true } : {}),
+    });
+  }
+
+  change(name: string, changes: Partial<Variable>): void {
+    this.restore(name, { ...this.variable(name), ...changes });
+  }
+
+  restore(name: string, variable: Variable): void {
+    this.variables.set(name, variable);
+  }
+
+  unset(name: string): void {
+    if (this.variable(name).isReadOnly === true) return this.owner.skip(`unset ${name}`);
+    if (this.variables.delete(name)) this.changes++;
   }
 
   /** Begins a subshell. The result ends it. */
   fork(): () => void {
-    const { variables, args, options, changes } = this;
-    this.variables = new Map(variables);
-    return () => {
-      Object.assign(this, { variables, args, options, changes });
-    };
+    const { variables, scopes, functions, options, traps, dialect, name, args, loops, mayReturn, changes } = this;
+    Object.assign(this, {
+      variables: new Map(variables),
+      scopes: scopes.slice(-1).map((scope) => new Map(scope)),
+      functions: new Map(functions),
+      options: new Set(options),
+      traps: new Map(),
+      loops: 0,
+    });
+    const before = { variables, scopes, functions, options, traps, dialect, name, args, loops, mayReturn, changes };
+    return () => void Object.assign(this, before);
+  }
+
+  /** The subshell becomes a program, which has only the exported variables. */
+  execute(): void {
+    this.variables = new Map([...this.variables].filter(([name]) => this.exported(name) !== undefined));
+    Object.assign(this, { scopes: [], functions: new Map(), options: new Set(), mayReturn: false, status: 0 });
   }
 }

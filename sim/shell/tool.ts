@@ -1,14 +1,14 @@
 /** What the models of programs such as `grep` have in common: their place, their result, and how they read options. */
 import type { ShellFiles } from './shellFiles.ts';
-import type { UnknownTexts } from './shellText.ts';
+import { type Status, type UnknownTexts, linesOf, textOf } from './shellText.ts';
 import type { ShellValues } from './shellValues.ts';
 import type { ShellWork } from './shellWork.ts';
 
 export interface ToolResult {
-  readonly status: number;
+  readonly status: Status;
   readonly output: string;
-  /** Standard error. */
-  readonly errors?: string;
+  /** Standard error; null: a message whose text is not modelled. */
+  readonly errors?: string | null;
 }
 
 /** Where a program runs. */
@@ -22,11 +22,12 @@ export interface ToolPlace {
   readonly fullName: string;
   /** Null: it is not known. */
   readonly address: string | null;
-  /**
-   * The script has surroundings, so what it does after a failure matters: errors are as in a real shell. Otherwise
-   * commands are assumed to succeed.
-   */
-  readonly isExact: boolean;
+  /** The script has surroundings, so it really waits and asks. */
+  readonly isLive: boolean;
+  /** The image has the programs of BusyBox, not those of Debian. */
+  readonly isBusyBox: boolean;
+  /** Reports a construct that is not supported, and returns the text that stands for its output. */
+  skip(construct: string): string;
 }
 
 /** Null: the call is not understood. `input` takes what is left of standard input. */
@@ -35,6 +36,8 @@ export type Tool = (args: readonly string[], input: () => string, place: ToolPla
 export const printed = (output: string, status: number = 0): ToolResult => ({ status, output });
 export const DONE: ToolResult = printed('');
 export const FAILED: ToolResult = printed('', 1);
+/** An error with a message. */
+export const failure = (status: number = 1): ToolResult => ({ status, output: '', errors: null });
 
 export class Options {
   readonly operands: string[] = [];
@@ -78,26 +81,31 @@ export class Options {
   }
 }
 
-/** Files that an image, the kernel or the platform may have, although the deployment's files do not show them. */
-const OF_SYSTEM =
-  /^\/(?:(?:dev|proc|sys|usr\/share|(?:var\/)?run\/secrets)\/|etc\/(?:resolv\.conf|hosts|passwd|\w+-release)$)/;
+/**
+ * The text of a file; null: there is none. A file that the image or the platform may have is unknown. With surroundings,
+ * the first start has shown which files the script needs, so only those of the system are.
+ */
+export const textAt = (path: string, { files, work, unknown, isLive }: ToolPlace): string | null => {
+  if (path === '/dev/null') return '';
+  const text = files.read(path);
+  work.looked(text?.length ?? 0);
+  const isMissing = files.isComplete(path) || (isLive && !files.isOfSystem(path));
+  return text ?? (isMissing ? null : `${unknown.mark(`cat ${path}`)}\n`);
+};
 
 /**
- * Calls `use` with the text of the files, or with the input if none is named. If one is missing, the program fails with
- * `status`.
+ * Calls `use` with the lines of the files, or with the input if none is named. If its only file is missing, the program
+ * fails with `status`.
  */
 export const withText = (
   paths: readonly string[],
   input: () => string,
-  { files, work, isExact }: ToolPlace,
+  place: ToolPlace,
   use: (text: string) => ToolResult | null,
   status: number = 1,
 ): ToolResult | null => {
-  if (paths.length === 0 || paths[0] === '-') return use(input());
-  const all = paths.flatMap((path) => files.matching(path));
-  const texts = all.map((path) => (path === '/dev/null' ? '' : (files.at(path)?.text ?? null)));
-  for (const text of texts) work.looked(text?.length ?? 0);
-  if (!texts.includes(null)) return use(texts.join(''));
-  const isUnknown = isExact ? all.some((path) => OF_SYSTEM.test(path)) : status === 1;
-  return isUnknown ? null : printed('', status);
+  if (paths.some((path) => place.files.isDirectory(path))) return null;
+  const texts = (paths.length === 0 ? ['-'] : paths).map((path) => (path === '-' ? input() : textAt(path, place)));
+  if (texts.includes(null)) return texts.length === 1 ? failure(status) : null;
+  return use(texts.map((text, index) => (index < texts.length - 1 ? textOf(linesOf(text ?? '')) : text)).join(''));
 };

@@ -2,7 +2,7 @@
  * The files of a container whose script runs in a simulation: those of the deployment, those that earlier starts have
  * left, and the server's data files.
  */
-import type { ContainerFiles, StartFile } from '../shell/shellFiles.ts';
+import { type ContainerFiles, type StartFile, isWithin } from '../shell/shellFiles.ts';
 import type { ScriptContainer, ScriptVolume, StartScript } from '../topology/startScript.ts';
 import { type ScriptState, keyOf } from './scriptState.ts';
 
@@ -27,9 +27,6 @@ export interface FilesPlace {
 
 /** The files that only the server makes. */
 export const DATA_FILE: RegExp = /(?:\.rdb|\.aof|\.manifest|(?:^|\/)nodes[\w-]*\.conf)$/;
-
-export const isWithin = (path: string, directory: string): boolean =>
-  `${path}/`.startsWith(`${directory.replace(/\/$/, '')}/`);
 
 export class KeptFiles implements ContainerFiles {
   readonly file = '';

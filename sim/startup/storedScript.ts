@@ -48,6 +48,8 @@ export class StoredContainer {
       ownName: this.filled(ownName),
       fullName: this.filled(fullName),
       program,
+      sh: container.sh,
+      unlisted: container.unlisted,
       surroundings,
     });
     return shell.follow(container.command.map((word) => this.filled(word)));

@@ -27,11 +27,18 @@ export interface ScriptVolume {
   readonly lasts: (typeof LIFETIMES)[number];
 }
 
+const IMAGE_SHELLS = ['dash', 'ash'] as const;
+
+/** What `/bin/sh` is: dash in Debian, or the ash of BusyBox, whose other programs the image then has too. */
+export type ImageShell = (typeof IMAGE_SHELLS)[number];
+
 /** A container that runs a script. */
 export interface ScriptContainer {
   /** The key of its command in the deployment's file, for use in messages. */
   readonly key: string;
   readonly command: readonly string[];
+  /** Absent if the image is not known. */
+  readonly sh?: ImageShell;
   /** The variables that it uses, as `NAME=value`. */
   readonly environment: readonly string[];
   readonly files: readonly ScriptFile[];
@@ -136,6 +143,7 @@ const VOLUME: ObjectField = object<ScriptVolume>('ScriptVolume', 'a mounted dire
 const CONTAINER: ObjectField = object<ScriptContainer>('ScriptContainer', 'a container that runs a script', {
   key: needed(free('the key of its command, for use in messages')),
   command: all('its command', free('a word')),
+  sh: text("the image's `/bin/sh` (default: unknown)", IMAGE_SHELLS),
   environment: all('its variables', free('`NAME=value`')),
   files: all('the files that it may read', FILE),
   directories: all('its directories', free('a path')),

@@ -2,9 +2,18 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-export type Tool = 'redis-server' | 'chromium' | 'firefox-esr' | 'openssl' | 'haproxy' | 'gcc';
+export type Tool = 'redis-server' | 'chromium' | 'firefox-esr' | 'openssl' | 'haproxy' | 'gcc' | 'busybox' | 'envsubst';
 
-const TOOLS: readonly Tool[] = ['redis-server', 'chromium', 'firefox-esr', 'openssl', 'haproxy', 'gcc'];
+const TOOLS: readonly Tool[] = [
+  'redis-server',
+  'chromium',
+  'firefox-esr',
+  'openssl',
+  'haproxy',
+  'gcc',
+  'busybox',
+  'envsubst',
+];
 
 /** Debian installs daemons outside the PATH of ordinary users. */
 export const pathOf = (tool: Tool): string | undefined =>
@@ -16,5 +25,6 @@ const isInstalled = (tool: Tool): boolean => pathOf(tool) !== undefined;
 
 export const missingTools: readonly Tool[] = TOOLS.filter((tool) => !isInstalled(tool));
 
-/** Debian's packages are called like the programs. */
-export const toInstall = (tools: readonly Tool[]): string => `sudo apt-get install ${tools.join(' ')}`;
+/** Debian's packages are called like the programs, except for one. */
+export const toInstall = (tools: readonly Tool[]): string =>
+  `sudo apt-get install ${tools.join(' ').replace('envsubst', 'gettext-base')}`;

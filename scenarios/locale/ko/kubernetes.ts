@@ -47,6 +47,11 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
     '서버와 함께 계속 실행됩니다. 이 동작은 재시작한 뒤에만 시뮬레이션합니다',
   'sends {0} at the first start, which is simulated without that command':
     '처음 시작할 때 {0} 명령을 보냅니다. 첫 시작은 이 명령 없이 시뮬레이션합니다',
+  'waits forever, and starts no server': '끝없이 대기하며 서버를 시작하지 않습니다',
+  'exits with status {0}, and starts no server': '서버를 시작하지 않고 종료합니다(상태 {0})',
+  'line {0} of the script: exits with status {1}, but is assumed to succeed':
+    '스크립트 {0}번째 줄: 실패로 종료하지만(상태 {1}) 성공한다고 가정합니다',
+  "'{0}' needs Bash, but the script runs in {1}": "'{0}'에는 Bash가 필요하지만 스크립트는 {1}에서 실행됩니다",
   'waits more than {0} times': '{0,}번 넘게 대기합니다',
   "line {0} of the script: '{1}' cannot be interpreted, and is assumed to succeed without any effect":
     "스크립트 {0}번째 줄: '{1}'{:은} 해석할 수 없어서 아무 효과 없이 성공한다고 가정합니다",

@@ -23,7 +23,7 @@ export interface BitnamiStart {
 }
 
 /** Markers by which the models of the image's scripts report that they ran. */
-const SETUP_VARIABLE = 'BITNAMI_SETUP_RAN';
+const SETUP_FILE = '/.bitnami-setup-ran';
 const SETUP_FLAG = '--configured-by-setup';
 
 /** Whether this command of a server comes from the model of the image's setup. */
@@ -52,7 +52,7 @@ export const bitnamiStart = (
     entrypoint: entrypoint ?? { at, words: [`${scriptsOf(image)}/entrypoint.sh`] },
   };
   const started = startedBy(reader, service, image.product, read);
-  if (started.kind === 'tool' || !started.variables.has(SETUP_VARIABLE)) return { isSetUp: false, service };
+  if (started.kind === 'tool' || !started.written.has(SETUP_FILE)) return { isSetUp: false, service };
   if (!isSetUpBy(started.words))
     throw reader.errorAt(at, said`starts its own server after the image's setup, which is not supported; call run.sh`);
   const edited = [...started.written.keys()].find((path) => /^(?:\/opt)?\/bitnami\/.*\.conf$/.test(path));
@@ -85,9 +85,9 @@ const imageFiles = (image: KnownImage, { line, key }: Placed): readonly Mount[] 
   const { kind, product } = image;
   const scripts = scriptsOf(image);
   const conf = `/opt/bitnami/${product}/etc/${product}.conf`;
-  const entry = `case "$*" in */run.sh*) ${SETUP_VARIABLE}=yes ;; esac; exec "$@"`;
+  const entry = `case "$*" in */run.sh*) touch ${SETUP_FILE} ;; esac; exec "$@"`;
   const run = [
-    `if [ -n "$${SETUP_VARIABLE}" ]; then exec ${product}-server ${SETUP_FLAG} "$@"; fi`,
+    `if [ -f ${SETUP_FILE} ]; then exec ${product}-server ${SETUP_FLAG} "$@"; fi`,
     `exec ${product}-server ${conf} --daemonize no $REDIS_EXTRA_FLAGS "$@"`,
   ].join('\n');
   const settings = [
@@ -100,7 +100,7 @@ const imageFiles = (image: KnownImage, { line, key }: Placed): readonly Mount[] 
     '/run.sh': run,
     [`${scripts}/entrypoint.sh`]: entry,
     [`${scripts}/run.sh`]: run,
-    [`${scripts}/setup.sh`]: `${SETUP_VARIABLE}=yes`,
+    [`${scripts}/setup.sh`]: `touch ${SETUP_FILE}`,
     ...(kind === 'bitnamiSentinel' ? {} : { [conf]: `${'\n'.repeat(line - 1)}${settings}\n` }),
   }).map(([target, content]) => ({
     target,

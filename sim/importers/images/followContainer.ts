@@ -1,14 +1,18 @@
 /** Follows the command of a Compose service, or of a pod's container, with its variables and mounted files. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
 import { prefixed } from '../../shell/programs.ts';
 import type { Container } from '../../shell/shellCommands.ts';
 import type { Followed } from '../../shell/shellRun.ts';
+import { skippedProgram } from '../../startup/scriptedStart.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
-import type { Placed } from '../placed.ts';
+import { omitted } from '../omitted.ts';
+import { type Placed, besideFile } from '../placed.ts';
 import type { Template } from '../shell/recordedContainer.ts';
 import { followStart } from '../shell/startScript.ts';
-import { findMounted } from './mounts.ts';
+import { shellOf } from './images.ts';
+import { type Mount, findMounted } from './mounts.ts';
 
 /** What a container has from its image, and the reader of what is mounted. */
 export interface ImageFiles {
@@ -32,6 +36,11 @@ const templateOf = (service: ComposeService, program: string): Template => {
   };
 };
 
+/** Reports the constructs that a script has continued without. */
+export const warnOfSkipped = (reader: ComposeReader, at: Placed, { skipped }: Followed): void => {
+  for (const { construct, line } of skipped) reader.warnAt(at, omitted('script', skippedProgram(construct, line)));
+};
+
 /** `at`: the place of the command. Throws what `FirstStart.follow` throws, and `ScenarioError`. */
 export const followContainer = (
   reader: ComposeReader,
@@ -42,9 +51,18 @@ export const followContainer = (
 ): Followed => {
   const { mounts, firstStart, inPod } = service;
   const { words, ...own } = templateOf(service, program);
+  const isFile = ({ content, hostPath }: Mount): boolean => {
+    try {
+      return content !== null || (hostPath !== null && typeof read(besideFile(reader.file, hostPath)) === 'string');
+    } catch (error) {
+      if (error instanceof ScenarioError) return false;
+      throw error;
+    }
+  };
   const container: Container = {
     ...own,
     program,
+    sh: shellOf(service.image.text),
     file: reader.placed(at).file ?? reader.file,
     key: at.key,
     find: (path) => {
@@ -54,9 +72,17 @@ export const followContainer = (
       const text = /^\n+\S+\n?$/.test(found.text) ? found.text.trimStart() : found.text;
       return { file: found.file, key: null, text, isRewritten: found.access !== 'directory' };
     },
-    paths: () => mounts.filter(({ content }) => content !== null).map(({ target }) => target),
+    paths: () =>
+      mounts
+        .filter(
+          ({ content, hostPath, target }) =>
+            content !== null || (hostPath !== null && /\.\w+$/.test(target) && !target.endsWith('.d')),
+        )
+        .map(({ target }) => target),
+    unlisted: mounts.filter((one) => one.hostPath !== null).map(({ target }) => target),
     hasDirectory: (path) =>
-      hasDirectory(path) || mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
+      hasDirectory(path) ||
+      mounts.some((one) => (one.target === path ? !isFile(one) : one.target.startsWith(`${path}/`))),
   };
   if (firstStart === undefined) return followStart(words, container);
   return firstStart.follow(words, container, {

@@ -5,6 +5,7 @@
  * differently without it. Any other image (an application, an exporter) is left out with a note.
  * Source: the documentation of each image; Bitnami's older tags moved to `bitnamilegacy`.
  */
+import type { ImageShell } from '../../topology/startScript.ts';
 import type { YamlValue } from '../yamlTree.ts';
 
 type ImageKind = 'bitnami' | 'bitnamiSentinel' | 'bitnamiCluster' | 'official';
@@ -49,6 +50,16 @@ export const knownImage = (image: string): KnownImage | null => {
   if (last === 'redis' && isLibrary) return { kind: 'official', product: 'redis', tag };
   if (last === 'valkey' && (owner === 'valkey' || isLibrary)) return { kind: 'official', product: 'valkey', tag };
   return null;
+};
+
+/** What `/bin/sh` is in an image; undefined: that is not known. Bitnami's newest images are not based on Debian. */
+export const shellOf = (image: string): ImageShell | undefined => {
+  const { name, tag } = splitImage(image);
+  if (/(?:^|\/)(?:alpine|busybox)$/.test(name) || tag.includes('alpine')) return 'ash';
+  if (name.includes('bitnamisecure/')) return undefined;
+  return knownImage(image) !== null || /(?:^|\/)(?:debian$|ubuntu$|bitnami(?:legacy)?\/)/.test(name)
+    ? 'dash'
+    : undefined;
 };
 
 /** Redis 8 includes the modules, so Redis Stack ends with this version. */

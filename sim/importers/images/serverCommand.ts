@@ -14,7 +14,7 @@ import type { Followed } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { TOOL_PROGRAM } from '../../shell/programs.ts';
 import { serverArguments } from '../../startup/serverLines.ts';
-import { type ImageFiles, commandOf, followContainer } from './followContainer.ts';
+import { type ImageFiles, commandOf, followContainer, warnOfSkipped } from './followContainer.ts';
 import { omitted } from '../omitted.ts';
 import { OnlyAsks } from '../shell/firstStart.ts';
 
@@ -47,11 +47,20 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
   const at = (command ?? entrypoint)?.at ?? { line: service.line, key: `${service.path}.command`, text: '' };
   const words = commandOf(service, image.program);
   try {
-    const { server, order, files, looksUp, variables, scripts } = followContainer(reader, service, image, at, false);
+    const followed = followContainer(reader, service, image, at, false);
+    const { server, order, files, looksUp, variables, scripts, status, line } = followed;
+    if (server !== null || order !== null) warnOfSkipped(reader, at, followed);
     if (server !== null)
       return ofWords(reader, { at, words: server, written: files, looksUp, variables, scripts }, environment);
     if (order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word)))
       return { kind: 'tool', at, words: order ?? [] };
+    const last = followed.skipped.at(-1);
+    if (last !== undefined)
+      throw new ShellProblem(
+        said`the importer cannot interpret '${last.construct}'; specify the server command directly`,
+        last.line,
+      );
+    if (status !== 0) throw new ShellProblem(said`exits with status ${status}, and starts no server`, line);
     throw reader.errorAt(at, said`'${words.join(' ')}' does not start a server that the importer recognises`);
   } catch (error) {
     if (!(error instanceof ShellProblem || error instanceof OnlyAsks)) throw error;

@@ -6,7 +6,7 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
-import { followContainer } from '../images/followContainer.ts';
+import { followContainer, warnOfSkipped } from '../images/followContainer.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
@@ -76,13 +76,20 @@ const run = (pod: PodContainer, read: ReadText): void => {
   }
   const program = `${knownImage(service.image.text)?.product ?? 'redis'}-server`;
   try {
-    const { files } = followContainer(
+    const followed = followContainer(
       reader,
       service,
       { program, hasDirectory: (path) => DIRECTORY.test(path), read },
       at,
       true,
     );
+    const { files, status, line } = followed;
+    warnOfSkipped(reader, at, followed);
+    if (status !== 0)
+      reader.warnAt(
+        at,
+        omitted('script', said`line ${line} of the script: exits with status ${status}, but is assumed to succeed`),
+      );
     for (const [path, file] of files) {
       const unknown = /\.(?:conf|acl)$/.test(path) ? file.unknown : undefined;
       if (unknown !== undefined)

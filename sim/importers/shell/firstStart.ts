@@ -66,7 +66,9 @@ export class FirstStart {
   follow(words: readonly string[], given: Container, source: ScriptSource): Followed {
     const recorded = new RecordedContainer(given, source);
     const scripts = new Set<string>();
-    const assumed = attempted(() => followStart(words, recorded.container, scripts));
+    const hasVariableLater = (name: string): boolean =>
+      name.includes('_SERVICE_') && source.platformVariables().has(name);
+    const assumed = attempted(() => followStart(words, { ...recorded.container, hasVariableLater }, scripts));
     const asked = askedBy([
       ...scripts,
       ...(scripts.size > 0 || SERVER_PROGRAM.test(words[0] ?? '') ? [] : [words.join(' ')]),
@@ -120,6 +122,8 @@ export class FirstStart {
     const named = (text: string): string => this.named(text, neighbours);
     return {
       ...followed,
+      // They are among the omissions of the rehearsal.
+      skipped: [],
       server: followed.server && withoutAnnounced([...followed.server, ...rehearsal.options], isOwn).map(named),
       files: new Map(
         [...followed.files].map(([path, file]) => [

@@ -6,7 +6,8 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { Container } from '../../shell/shellCommands.ts';
-import { DATA_FILE, isWithin } from '../../startup/containerFiles.ts';
+import { isWithin } from '../../shell/shellFiles.ts';
+import { DATA_FILE } from '../../startup/containerFiles.ts';
 import type { ScriptContainer, ScriptFile, ScriptVolume } from '../../topology/startScript.ts';
 import type { Mount } from '../images/mounts.ts';
 import type { Place } from '../placed.ts';
@@ -63,14 +64,15 @@ export class RecordedContainer {
   /** With the passwords in its texts, and without the results of its first start. */
   stored(): ScriptContainer {
     const { at, mounts, platformVariables } = this.source;
+    const { sh } = this.container;
     const { words, variables } = this.source.template();
     const all = new Map([...platformVariables(), ...variables]);
     const texts = (): string => [...words, ...this.files().map(({ text = '' }) => withoutComments(text))].join('\n');
     const usedIn = (text: string): readonly string[] => {
       const names = new Set([...(text.match(/\w+/g) ?? []), ...IMPLICIT]);
-      // With eval, a script may compute the name of a variable.
+      // With eval or `${!name}`, a script may compute the name of a variable.
       return [...all]
-        .filter(([name]) => names.has(name) || names.has('eval'))
+        .filter(([name]) => names.has(name) || names.has('eval') || text.includes('${!'))
         .map(([name, value]) => `${name}=${value}`);
     };
     for (let count = -1; count < this.files().length && count < FILES_MAX;) {
@@ -98,6 +100,7 @@ export class RecordedContainer {
     return {
       key: at.key.replace(/^services\..*\./, ''),
       command: words.map((word) => (keepsComments || !word.includes('\n') ? word : withoutComments(word))),
+      ...(sh === undefined ? {} : { sh }),
       environment: usedIn(texts()),
       files: [...files, ...listed.map(({ target }) => ({ path: target }))],
       directories: [...this.directories].filter((path) => !mounts.some(({ target }) => target === path)).sort(),

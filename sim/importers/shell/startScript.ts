@@ -38,6 +38,7 @@ export const followStart = (
     );
   return {
     ...first,
+    skipped: [...first.skipped, ...later.skipped.filter(({ line }) => !first.skipped.some((one) => one.line === line))],
     files: new Map(
       [...first.files].map(([path, file]) => [
         path,
@@ -57,7 +58,7 @@ const OTHER = new RegExp(
 
 const DATA_FILE = String.raw`\.rdb\b|\.aof\b|appendonlydir|nodes[\w-]{0,20}\.conf`;
 const ON_DATA = new RegExp(
-  String.raw`${BEGIN}(?:rm|mv) [^\n;&|]{0,300}(?:${DATA_FILE}|(?:data|\}|\$\w{1,40})"?/\*| \*)| -[efsd] +\S{0,200}(?:${DATA_FILE})`,
+  String.raw`${BEGIN}(?:rm|mv) [^\n;&|]{0,300}(?:${DATA_FILE}|(?:data|\}|\$\w{1,40})"?/\*| \*)| -[efsd] +\S{0,200}(?:${DATA_FILE})|\$\(ls [^\n)]{0,200}data`,
   'm',
 );
 

@@ -1,0 +1,168 @@
+/**
+ * Programs that make, move and list files. Owners, permissions and times are not modelled.
+ *
+ * Always holds: a program fails only where the files are known. Elsewhere, the image is assumed to have the directories
+ * that a script uses.
+ * Source: POSIX, "Utilities"; GNU coreutils and BusyBox for their usual options.
+ */
+import { textOf } from './shellText.ts';
+import { DONE, Options, type Tool, type ToolPlace, type ToolResult, failure, printed, textAt } from './tool.ts';
+
+type Action = (path: string, options: Options, place: ToolPlace) => ToolResult | null;
+
+const LONG = { force: 'f', recursive: 'r', parents: 'p', 'no-clobber': 'n', symbolic: 's', append: 'a' };
+
+/** The last failure, if there is one. */
+const overall = (results: readonly (ToolResult | null)[]): ToolResult | null =>
+  results.includes(null) ? null : (results.findLast((result) => result?.status !== 0) ?? DONE);
+
+const forEach =
+  (letters: string, action: Action): Tool =>
+  (args, _input, place) => {
+    const options = Options.of(args, letters, LONG);
+    if (options === null) return null;
+    if (options.operands.length === 0) return options.has('f') ? DONE : failure();
+    return overall(options.operands.map((path) => action(path, options, place)));
+  };
+
+const isMissing = (path: string, { files }: ToolPlace): boolean =>
+  files.isComplete(path) && !files.isDirectory(path) && files.at(path) === null;
+
+const makeDirectory: Action = (path, options, { files }) => {
+  if (files.isDirectory(path)) return options.has('pd') ? DONE : failure();
+  const isBlocked =
+    files.isComplete(path) && [path, `${path}/..`].some((one) => !files.isDirectory(one) && files.at(one));
+  if (isBlocked) return failure();
+  const isReported = !options.has('pd') && files.lacksDirectory(path);
+  files.makeDirectory(path);
+  return isReported ? null : DONE;
+};
+
+const remove: Action = (path, options, place) => {
+  if (isMissing(path, place)) return options.has('f') ? DONE : failure();
+  if (place.files.isDirectory(path) && !options.has('rR')) return failure();
+  place.files.remove(path);
+  return DONE;
+};
+
+const touch: Action = (path, _options, { files }) => {
+  const isReported = files.lacksDirectory(path) || (path.endsWith('/') && !files.isDirectory(path));
+  if (!files.isDirectory(path) && files.at(path) === null) files.write(path, '');
+  return isReported ? null : DONE;
+};
+
+type Transfer = (from: string, to: string, options: Options, place: ToolPlace) => ToolResult | null;
+
+/** A program with sources and a target, which may be their directory. */
+const transfer =
+  (letters: string, action: Transfer): Tool =>
+  (args, _input, place) => {
+    const options = Options.of(args, letters, LONG);
+    const target = options?.operands.pop();
+    if (options === null || target === undefined || options.operands.length === 0) return null;
+    const isInto = place.files.isDirectory(target) || (target.endsWith('/') && !place.files.isComplete(target));
+    if (!isInto && (options.operands.length > 1 || target.endsWith('/'))) return null;
+    const nameOf = (path: string): string => /([^/]*)\/*$/.exec(path)?.[1] ?? '';
+    return overall(
+      options.operands.map((from) => action(from, isInto ? `${target}/${nameOf(from)}` : target, options, place)),
+    );
+  };
+
+const copied = (from: string, to: string, isDeep: boolean, place: ToolPlace): ToolResult | null => {
+  const { files } = place;
+  if (isMissing(from, place) || files.absolute(from) === files.absolute(to)) return failure();
+  if (!files.isDirectory(from)) {
+    if (files.at(from) === null || files.isDirectory(to)) return null;
+    const isReported = files.lacksDirectory(to);
+    files.copy(from, to);
+    return isReported ? null : DONE;
+  }
+  if (!isDeep) return failure();
+  if (files.list(from, true) === null || files.absolute(to).startsWith(`${files.absolute(from)}/`)) return null;
+  if (!files.isDirectory(to) && files.at(to) !== null) return failure();
+  for (const name of files.below(from)) files.copy(`${from}/${name}`, `${to}/${name}`);
+  return DONE;
+};
+
+const copy: Transfer = (from, to, options, place) =>
+  options.has('n') && place.files.at(to) !== null ? DONE : copied(from, to, options.has('rRa'), place);
+
+const move: Transfer = (from, to, options, place) => {
+  if (place.files.isDirectory(to) || place.files.absolute(from) === place.files.absolute(to)) return null;
+  if (options.has('n') && place.files.at(to) !== null) return DONE;
+  const result = copied(from, to, true, place);
+  if (result?.status === 0) place.files.remove(from);
+  return result;
+};
+
+const link: Transfer = (from, to, options, { files }) => {
+  const source = options.has('s') && !from.startsWith('/') ? `${to}/../${from}` : from;
+  if (files.isDirectory(source) || files.isDirectory(to) || files.at(source) === null) return null;
+  if (files.at(to) !== null && !options.has('f')) return failure();
+  files.link(source, to);
+  return DONE;
+};
+
+const install: Tool = (args, ...rest) =>
+  (args.includes('-d')
+    ? forEach('dm:o:g:', makeDirectory)
+    : transfer('Dpm:o:g:', (from, to, options, place) => {
+        if (options.has('D')) place.files.makeDirectory(`${to}/..`);
+        return copied(from, to, false, place);
+      }))(args, ...rest);
+
+/** `chown` and `chmod` only need their files to exist. */
+const changeAccess: Tool = (args, _input, place) => {
+  const [, ...paths] = args.filter((word) => !word.startsWith('-'));
+  return paths.some((path) => place.unknown.sourceIn(path) === null && isMissing(path, place)) ? failure() : DONE;
+};
+
+const concatenate: Tool = (args, input, place) => {
+  const paths = Options.of(args, '')?.operands;
+  if (paths === undefined) return null;
+  const texts = (paths.length === 0 ? ['-'] : paths).map((path) =>
+    path === '-' ? input() : place.files.isDirectory(path) ? null : textAt(path, place),
+  );
+  return { ...(texts.includes(null) ? failure() : DONE), output: texts.join('') };
+};
+
+const tee: Tool = (args, input, { files }) => {
+  const options = Options.of(args, 'a', LONG);
+  if (options === null || options.operands.some((path) => files.isDirectory(path) || files.lacksDirectory(path)))
+    return null;
+  const text = input();
+  for (const path of options.operands)
+    files.write(path, `${options.has('a') ? (files.at(path)?.text ?? '') : ''}${text}`);
+  return printed(text);
+};
+
+const list: Tool = (args, _input, place) => {
+  const { files, isBusyBox } = place;
+  const options = Options.of(args, '1A');
+  if (options === null) return null;
+  const [path = '.', other] = options.operands;
+  if (other === undefined && files.isDirectory(path)) {
+    const names = files.list(path)?.filter((name) => options.has('A') || !name.startsWith('.'));
+    return names === undefined ? null : printed(textOf(names));
+  }
+  if (other === undefined && isMissing(path, place)) return failure(isBusyBox ? 1 : 2);
+  const areFiles = options.operands.every((one) => !files.isDirectory(one) && files.at(one) !== null);
+  return areFiles ? printed(textOf(options.operands.toSorted())) : null;
+};
+
+export const FILE_TOOLS: Readonly<Record<string, Tool>> = {
+  cat: concatenate,
+  tee,
+  ls: list,
+  // What -v prints only goes to the log.
+  cp: transfer('fnprRaLv', copy),
+  mv: transfer('fnv', move),
+  ln: transfer('sf', link),
+  install,
+  mkdir: forEach('pvm:', makeDirectory),
+  rm: forEach('frRv', remove),
+  touch: forEach('', touch),
+  chown: changeAccess,
+  chgrp: changeAccess,
+  chmod: changeAccess,
+};

@@ -1,0 +1,66 @@
+/**
+ * `echo` and `printf`.
+ *
+ * Source: POSIX, "printf". dash's `echo` always interprets backslashes and has only `-n`; the others need `-e`.
+ */
+import type { Dialect } from './dialects.ts';
+import { integerOf } from './shellArithmetic.ts';
+import { isAscii, shellEscaped } from './shellText.ts';
+import { type ToolPlace, type ToolResult, printed } from './tool.ts';
+
+/** Null: it is not understood. */
+export const echo = (args: readonly string[], dialect: Dialect, place: ToolPlace): ToolResult | null => {
+  const isDash = dialect.name === 'dash';
+  const first = args.findIndex((word, index) => (isDash ? index > 0 || word !== '-n' : !/^-[neE]+$/.test(word)));
+  const count = first < 0 ? args.length : first;
+  const letters = args.slice(0, count).join('');
+  const given = args.slice(count).join(' ');
+  const isInterpreted = isDash || /e[^E]*$/.test(letters);
+  const text = isInterpreted ? shellEscaped(given, 'argument', dialect) : given;
+  if (text === null) return null;
+  const output = `${text}${letters.includes('n') ? '' : '\n'}`;
+  const dependsOnShell = dialect.name === 'sh' && !isInterpreted && shellEscaped(given, 'argument', dialect) !== given;
+  return printed(dependsOnShell ? `${place.unknown.mark(`echo ${given}`)}\n` : output);
+};
+
+const CONVERSION = /^%(-?)(0?)(\d{0,3})(?:\.(\d{1,3}))?([sbdiuxo])$/;
+
+/** Null: it is not understood. */
+const converted = (conversion: string, value: string, dialect: Dialect, { unknown }: ToolPlace): string | null => {
+  const [, left, zero, width, precision, letter = ''] = CONVERSION.exec(conversion) ?? [];
+  if (letter === '') return null;
+  if (unknown.sourceIn(value) !== null) return value;
+  const isText = letter === 's' || letter === 'b';
+  const number = isText ? 0n : integerOf(dialect.name === 'ash' ? value : value || '0');
+  const isPlain = isText ? zero === '' && (conversion.length === 2 || isAscii(value)) : precision === undefined;
+  if (!isPlain || number === null || (number < 0n && (zero !== '' || !/[di]/.test(letter)))) return null;
+  const whole = !isText
+    ? number.toString(letter === 'x' ? 16 : letter === 'o' ? 8 : 10)
+    : letter === 'b'
+      ? shellEscaped(value, 'argument', dialect)
+      : value;
+  const text = whole?.slice(0, Number(precision ?? Infinity));
+  return (left === '-' ? text?.padEnd(Number(width)) : text?.padStart(Number(width), zero || ' ')) ?? null;
+};
+
+/** What `printf` prints; null: it is not understood. */
+export const formatted = (args: readonly string[], dialect: Dialect, place: ToolPlace): string | null => {
+  const [format, ...values] = args[0] === '--' ? args.slice(1) : args;
+  if (format === undefined || /^-[^-]|^--./s.test(args[0] ?? '')) return null;
+  const pieces = format.match(/%[-\d.]*[^]?|[^%]+/g) ?? [];
+  let [output, next] = ['', 0];
+  do
+    for (const piece of pieces) {
+      const text = !piece.startsWith('%')
+        ? shellEscaped(piece, 'format', dialect)
+        : piece === '%%'
+          ? '%'
+          : converted(piece, values[next++] ?? '', dialect, place);
+      if (text === null) return null;
+      place.work.looked(1);
+      place.work.kept(output.length + text.length);
+      output += text;
+    }
+  while (next > 0 && next < values.length);
+  return output;
+};

@@ -1,0 +1,99 @@
+/**
+ * The file descriptors of a shell, and the redirections that change them.
+ *
+ * Always holds: a file is truncated when it is opened, and has each text as soon as it is written.
+ * Source: POSIX shell command language, "Redirection".
+ */
+import { type ToolPlace, textAt } from './tool.ts';
+
+export interface Stream {
+  /** What has not been read yet. */
+  text: string;
+  /** Null: what is written only goes to the log, or nowhere. */
+  readonly write: ((text: string) => void) | null;
+  /** The file that it reads. */
+  readonly path?: string;
+  readonly close?: () => void;
+}
+
+export const reading = (text: string): Stream => ({ text, write: null });
+
+const STANDARD: readonly string[] = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
+
+export class ShellStreams {
+  open: Map<number, Stream> = new Map([0, 1, 2].map((descriptor) => [descriptor, reading('')]));
+  private readonly place: ToolPlace;
+
+  constructor(place: ToolPlace) {
+    this.place = place;
+  }
+
+  get input(): Stream {
+    return this.open.get(0) ?? reading('');
+  }
+
+  /** Whether the output goes to a variable, a file or a pipe. */
+  get isRead(): boolean {
+    return Boolean(this.open.get(1)?.write);
+  }
+
+  takeInput(): string {
+    const { input } = this;
+    const { text } = input;
+    input.text = '';
+    return text;
+  }
+
+  write(descriptor: number, text: string): void {
+    if (text !== '') this.open.get(descriptor)?.write?.(text);
+  }
+
+  /** What is written to it can be read from it. */
+  pipe(): Stream {
+    const { work } = this.place;
+    const stream: Stream = {
+      text: '',
+      write: (text) => {
+        work.made(text.length);
+        work.kept(stream.text.length + text.length);
+        stream.text += text;
+      },
+    };
+    return stream;
+  }
+
+  /** The stream for `<`, `>`, `>>`, `<&` or `>&`; null: it cannot be opened. */
+  opened(operator: string, target: string): Stream | null {
+    const { files, unknown, skip } = this.place;
+    const unsupported = (): Stream => reading(skip(`${operator} ${target}`));
+    if (operator.endsWith('&')) return target === '-' ? reading('') : (this.open.get(Number(target)) ?? unsupported());
+    if (STANDARD.includes(target)) return this.open.get(STANDARD.indexOf(target)) ?? null;
+    if (unknown.doubtIn(target) !== null) return unsupported();
+    if (target === '' || files.isDirectory(target)) return operator === '<' && target !== '' ? unsupported() : null;
+    if (operator === '<') {
+      const text = textAt(target, this.place);
+      return text === null ? null : { ...reading(text), path: files.absolute(target) };
+    }
+    if (/^\/(?:dev|proc|sys)\//.test(target)) return reading('');
+    // The image's Dockerfile may have made the directory.
+    if (files.lacksDirectory(target)) unsupported();
+    return this.file(files.absolute(target), operator === '>>');
+  }
+
+  private file(path: string, isAppended: boolean): Stream {
+    const { files, work } = this.place;
+    const before = files.at(path)?.text;
+    for (const stream of this.open.values())
+      if (stream.path === path && before !== undefined && !isAppended) stream.text = '';
+    if (!isAppended || before === undefined) files.write(path, '', false);
+    return {
+      text: '',
+      write: (text) => {
+        work.made(text.length);
+        const file = files.at(path);
+        if (file !== null) files.write(path, file.text + text, false);
+      },
+      close: () => void (files.changes += Number(files.at(path)?.text !== before)),
+    };
+  }
+}
