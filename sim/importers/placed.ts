@@ -7,7 +7,18 @@ export interface Place {
   readonly file?: string;
   readonly line: number;
   readonly key: string;
+  /** Present if it is in a file that a start script has written. Errors name the script instead. */
+  readonly writtenBy?: ScriptLine | undefined;
 }
+
+/** The place of a container's command, and a line of its script. */
+export interface ScriptLine {
+  readonly at: Place;
+  readonly line: number;
+}
+
+/** The origin of a line of a file; undefined if no script has written it. */
+export type WrittenBy = (text: string) => ScriptLine | undefined;
 
 /** A text with the place it stands at. */
 export interface Placed extends Place {
@@ -17,7 +28,13 @@ export interface Placed extends Place {
 export const placeOf = ({ file, line, key }: Place, mainFile: string): string => `${file ?? mainFile}:${line}: ${key}`;
 
 export const placedError = (placed: Place, mainFile: string, message: Sentence): ScenarioError =>
-  new ScenarioError(asLine(said`${placeOf(placed, mainFile)}: ${message}`));
+  placed.writtenBy === undefined
+    ? new ScenarioError(asLine(said`${placeOf(placed, mainFile)}: ${message}`))
+    : placedError(
+        placed.writtenBy.at,
+        mainFile,
+        said`line ${placed.writtenBy.line} of the script: ${placed.key === placed.writtenBy.at.key ? message : said`${placed.key}: ${message}`}`,
+      );
 
 /** The error for a file that is not a part of the deployment in `whole`. */
 export const doesNotGo = ({ file }: { readonly file: string }, whole: { readonly file: string }): ScenarioError =>

@@ -10,11 +10,27 @@ import { DONE, Options, type Tool, type ToolPlace, type ToolResult, failure, pri
 
 type Action = (path: string, options: Options, place: ToolPlace) => ToolResult | null;
 
-const LONG = { force: 'f', recursive: 'r', parents: 'p', 'no-clobber': 'n', symbolic: 's', append: 'a' };
+const LONG = {
+  force: 'f',
+  recursive: 'r',
+  parents: 'p',
+  'no-clobber': 'n',
+  symbolic: 's',
+  append: 'a',
+  preserve: 'p',
+  dereference: 'L',
+  verbose: 'v',
+};
 
 /** The last failure, if there is one. */
-const overall = (results: readonly (ToolResult | null)[]): ToolResult | null =>
-  results.includes(null) ? null : (results.findLast((result) => result?.status !== 0) ?? DONE);
+const overall = (
+  results: readonly (ToolResult | null)[],
+  options: Options,
+  { unknown }: ToolPlace,
+): ToolResult | null => {
+  const result = results.findLast((one) => one?.status !== 0) ?? DONE;
+  return results.includes(null) ? null : { ...result, output: options.has('v') ? unknown.mark('-v') : '' };
+};
 
 const forEach =
   (letters: string, action: Action): Tool =>
@@ -22,7 +38,11 @@ const forEach =
     const options = Options.of(args, letters, LONG);
     if (options === null) return null;
     if (options.operands.length === 0) return options.has('f') ? DONE : failure();
-    return overall(options.operands.map((path) => action(path, options, place)));
+    return overall(
+      options.operands.map((path) => action(path, options, place)),
+      options,
+      place,
+    );
   };
 
 const isMissing = (path: string, { files }: ToolPlace): boolean =>
@@ -65,6 +85,8 @@ const transfer =
     const nameOf = (path: string): string => /([^/]*)\/*$/.exec(path)?.[1] ?? '';
     return overall(
       options.operands.map((from) => action(from, isInto ? `${target}/${nameOf(from)}` : target, options, place)),
+      options,
+      place,
     );
   };
 
@@ -77,7 +99,7 @@ const copied = (from: string, to: string, isDeep: boolean, place: ToolPlace): To
     files.copy(from, to);
     return isReported ? null : DONE;
   }
-  if (!isDeep) return failure();
+  if (!isDeep) return files.at(from) === null && files.isComplete(from) ? failure() : null;
   if (files.list(from, true) === null || files.absolute(to).startsWith(`${files.absolute(from)}/`)) return null;
   if (!files.isDirectory(to) && files.at(to) !== null) return failure();
   for (const name of files.below(from)) files.copy(`${from}/${name}`, `${to}/${name}`);
@@ -106,7 +128,7 @@ const link: Transfer = (from, to, options, { files }) => {
 const install: Tool = (args, ...rest) =>
   (args.includes('-d')
     ? forEach('dm:o:g:', makeDirectory)
-    : transfer('Dpm:o:g:', (from, to, options, place) => {
+    : transfer('Dpvm:o:g:', (from, to, options, place) => {
         if (options.has('D')) place.files.makeDirectory(`${to}/..`);
         return copied(from, to, false, place);
       }))(args, ...rest);
@@ -120,9 +142,7 @@ const changeAccess: Tool = (args, _input, place) => {
 const concatenate: Tool = (args, input, place) => {
   const paths = Options.of(args, '')?.operands;
   if (paths === undefined) return null;
-  const texts = (paths.length === 0 ? ['-'] : paths).map((path) =>
-    path === '-' ? input() : place.files.isDirectory(path) ? null : textAt(path, place),
-  );
+  const texts = (paths.length === 0 ? ['-'] : paths).map((path) => (path === '-' ? input() : textAt(path, place)));
   return { ...(texts.includes(null) ? failure() : DONE), output: texts.join('') };
 };
 
@@ -154,10 +174,9 @@ export const FILE_TOOLS: Readonly<Record<string, Tool>> = {
   cat: concatenate,
   tee,
   ls: list,
-  // What -v prints only goes to the log.
   cp: transfer('fnprRaLv', copy),
   mv: transfer('fnv', move),
-  ln: transfer('sf', link),
+  ln: transfer('sfnv', link),
   install,
   mkdir: forEach('pvm:', makeDirectory),
   rm: forEach('frRv', remove),

@@ -139,11 +139,15 @@ class SedReader {
   private substitution([, sign = '', from = '', to = '', flags = '']: RegExpExecArray): Edit | null {
     const { work } = this;
     const expression = this.expression(from.replaceAll(`\\${sign}`, sign), /i/i.test(flags));
+    // Implementations differ in whether an escaped delimiter keeps its special meaning.
+    if (from.includes(`\\${sign}`) && (this.isExtended ? /[.*^$[+?|]/ : /[.*^$[]/).test(sign)) return null;
     const groups = from.match(this.isExtended ? /(?<!\\)\(/g : /\\\(/g)?.length ?? 0;
     const isSupported = ([, sign = '']: string): boolean =>
       /\d/.test(sign) ? Number(sign) <= groups : !/[^\Wntr]/.test(sign);
     if (expression === null || !(to.match(/\\[^]/g) ?? []).every(isSupported)) return null;
     const ordinal = Number.parseInt(flags) || null;
+    // BusyBox counts empty matches and those at the beginning differently.
+    if (ordinal !== null && this.isBusyBox && /[*^$?<]/.test(from)) return null;
     // A number is that of a group.
     const pieces = (to.match(/\\[^]|&|[^\\&]+/g) ?? []).map((piece) =>
       piece === '&'
@@ -200,7 +204,7 @@ export const sed: Tool = (args, input, place) => {
   const script = options.has('e') ? options.values('e').join('\n') : (options.operands.shift() ?? '');
   const edit = new SedReader(script, options.has('Er'), place).edits();
   const { operands: paths } = options;
-  if (edit === null) return null;
+  if (edit === null || (place.isBusyBox && options.has('i') && /q\s*(?:[;}]|$)/m.test(script))) return null;
   const result = (text: string): string => edited(text, edit, options.has('n'), place);
   if (!options.has('i')) return withText(paths, input, place, (text) => printed(result(text)), place.isBusyBox ? 1 : 2);
   if (paths.length === 0 || paths.some((path) => place.files.isDirectory(path))) return null;

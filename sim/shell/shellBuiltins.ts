@@ -235,7 +235,7 @@ export interface Declaration {
 /** Null: the call is not understood. */
 export const declarationOf = ([command, ...args]: readonly string[], { values }: ToolPlace): Declaration | null => {
   const { dialect, scopes } = values;
-  const letters = command === 'export' ? 'n' : command === 'readonly' ? 'aA' : 'aArxg';
+  const letters = command === 'export' ? 'n' : command === 'readonly' ? 'aA' : 'aAirxg';
   const options = Options.of(args, dialect.isBash ? letters : '');
   const scope = command === 'export' || command === 'readonly' || options?.has('g') ? undefined : scopes.at(-1);
   if (options === null || (command === 'local' && scopes.length === 0)) return null;
@@ -254,6 +254,7 @@ export const declarationOf = ([command, ...args]: readonly string[], { values }:
         if (dialect.name !== 'dash')
           values.restore(name, { members: new Map(), isExported: before.isExported === true });
       }
+      if (options.has('i')) values.change(name, { isInteger: true });
       if (options.has('aA')) values.change(name, { isArray: true, isKeyed: options.has('A') });
     },
     end: (name) => values.change(name, flags),

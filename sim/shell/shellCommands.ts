@@ -17,7 +17,7 @@ import { tested } from './shellTest.ts';
 import { type Status, UnknownStatus, UnknownTexts } from './shellText.ts';
 import { QUERIES, TOOLS, WITHOUT_EFFECT } from './shellTools.ts';
 import type { Script, Step } from './shellTree.ts';
-import { BLANKS, ShellValues } from './shellValues.ts';
+import { BLANKS, ShellValues, exportedVariable } from './shellValues.ts';
 import { ShellWork } from './shellWork.ts';
 import type { Running, Surroundings } from './surroundings.ts';
 import { DONE, type ToolPlace, type ToolResult, failure, printed } from './tool.ts';
@@ -75,7 +75,9 @@ const WRAPPERS: ReadonlyMap<string, number> = new Map([
   ['gosu', 1],
   ['su-exec', 1],
 ]);
-/** Their options that have a value. */
+/** Their options that do not change the command, and those of them that have a value. */
+const OF_WRAPPER =
+  /^(?:command -p|time -p|nice -\d+|sudo -E|setsid -w|tini -[gsvw]+|dumb-init (?:-c|--single-child)|setpriv --.*)$/;
 const WITH_VALUE = /^(?:exec -a|nice -n|sudo -[ug]|setpriv --re[ug]id)$/;
 /** Directories in which programs are looked for. */
 const PROGRAMS: readonly string[] = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
@@ -263,7 +265,9 @@ export class ShellCommands {
     const mayWrite = !isOwn || /^(?:cp|mv|ln|tee|install|dos2unix|sed .*-\w*i\w*)\b/.test(construct);
     for (const path of mayWrite ? args.filter((word) => SETTINGS_FILE.test(word)) : [])
       if (!files.isDirectory(path)) files.write(path, `${files.at(path)?.text ?? ''}${output}`);
-    return { output, status: isLive || ASSUMED.includes(name) ? 0 : new UnknownStatus(construct) };
+    // A loop over options or lines would never end if these succeeded.
+    const isAssumed = ASSUMED.includes(name) || (isLive && name !== 'getopts' && name !== 'read');
+    return { output, status: isAssumed ? 0 : new UnknownStatus(construct) };
   }
 
   private computed(name: string): string | undefined {
@@ -301,10 +305,12 @@ export class ShellCommands {
     const short = name.replace(/^.*\//, '');
     if (OWN_ENTRYPOINT.test(name) && this.scriptAt(name) === null) return prefixed(args, this.container.program);
     const before = WRAPPERS.get(short);
-    if (before === undefined || (name === 'command' && /^-[vV]$/.test(args[0] ?? ''))) return null;
+    if (before === undefined) return null;
     const first = args.findIndex(
       (word, index) => word === '--' || !(word.startsWith('-') || WITH_VALUE.test(`${short} ${args[index - 1]}`)),
     );
+    const flags = (first < 0 ? args : args.slice(0, first)).filter((word) => word.startsWith('-'));
+    if (!flags.every((word) => [OF_WRAPPER, WITH_VALUE].some((known) => known.test(`${short} ${word}`)))) return null;
     return first < 0 ? [] : args.slice(first + before + (args[first] === '--' ? 1 : 0));
   }
 
@@ -315,7 +321,7 @@ export class ShellCommands {
     let at = 0;
     for (let word = args[at]; word !== undefined && /^-|=/.test(word); word = args[++at]) {
       const [, name, value = ''] = /^(\w+)=(.*)$/s.exec(word) ?? [];
-      if (name !== undefined) values.restore(name, { members: new Map([['0', value]]), isExported: true });
+      if (name !== undefined) values.restore(name, exportedVariable(value));
       else if (word === '-u') values.unset(args[++at] ?? '');
       else if (word === '-i') for (const one of values.all.keys()) values.unset(one);
       else if (word !== '--') this.skip(`env ${word.replace(/=.*/s, '')}`);
@@ -470,6 +476,7 @@ export class ShellCommands {
     const isCertain = values.functions.has(asked) || SERVER_PROGRAM.test(asked) || TOOL_PROGRAM.test(asked);
     if (/^(?:command|which)$/.test(name) && isCertain)
       return printed(`${/^\w+-(?:server|sentinel|cli)$/.test(asked) ? '/usr/local/bin/' : ''}${asked}\n`);
+    if (this.streams.isCircular(name, args)) return null;
     const isClear = PASSING.includes(name) || unknown.doubtIn(args.join('')) === null;
     const result = isClear ? (TOOLS.get(name)?.(args, () => this.streams.takeInput(), this.place) ?? null) : null;
     if (result !== null || !(QUERIES.includes(name) || SERVER_PROGRAM.test(name))) return result;

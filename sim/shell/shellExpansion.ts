@@ -56,7 +56,8 @@ export class ShellExpansion {
 
   /** What is quoted stands for itself. */
   *patternOf(word: Word): Running<string> {
-    return (yield* this.piecesOf(word)).map(patternOfPiece).join('');
+    const pattern = (yield* this.piecesOf(word)).map(patternOfPiece).join('');
+    return this.isPortable(pattern) ? pattern : this.place.skip('[^');
   }
 
   *piecesOf(word: Word): Running<readonly Piece[]> {
@@ -92,8 +93,9 @@ export class ShellExpansion {
     const text = yield* this.textOf(words[0] ?? []);
     const key = index === null ? '0' : yield* this.keyOf(name, index);
     if (key === null) return;
-    const { members } = values.variable(name);
-    const value = `${isAppended ? (members.get(key) ?? '') : ''}${text}`;
+    const { members, isInteger } = values.variable(name);
+    const before = isAppended ? (members.get(key) ?? '') : '';
+    const value = isInteger === true ? this.calculate(`${before || 0} + (${text || 0})`) : before + text;
     work.kept(value.length);
     work.looked(members.size);
     values.setMembers(name, new Map(members).set(key, value), index !== null);
@@ -165,9 +167,15 @@ export class ShellExpansion {
     values.setMembers(name, members, true);
   }
 
+  /** Only some versions of dash take `[^a]` for `[!a]`. */
+  private isPortable(pattern: string): boolean {
+    return this.place.values.dialect.isExtended || !/(?<!\\)\[\^/.test(pattern);
+  }
+
   private filesOf(text: string, pattern: string): readonly string[] {
     const { files, values, unknown } = this.place;
     const found = files.matching(pattern, values.options.has('dotglob'));
+    if (found?.length !== 0 && !this.isPortable(pattern)) return [this.place.skip('[^')];
     if (found === null) return [unknown.mark(`ls ${text}`)];
     return found.length > 0 || values.options.has('nullglob') ? found : [text];
   }

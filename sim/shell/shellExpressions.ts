@@ -139,7 +139,7 @@ export class Expression {
     this.places.fill(undefined);
     this.longest = [];
     this.work.looked(CHARACTERS_OF_CALL);
-    for (let start = from; start <= (this.isAtBegin ? from : text.length); start++) {
+    for (let start = from; start <= Math.min(this.isAtBegin ? from : Infinity, text.length); start++) {
       this.work.looked(1);
       if (!this.fits(start) && this.longest.length === 0) continue;
       return {

@@ -39,6 +39,8 @@ const EMPTY: readonly string[] = ['/data', '/tmp'];
 /** Only files outlive a start, so this hidden one stands for a directory that a script has made. */
 const DIRECTORY_MARK = '.faultline-directory';
 
+const WRITTEN_LINES_MAX = 5000;
+
 export const isWithin = (path: string, directory: string): boolean =>
   `${path}/`.startsWith(`${directory.replace(/\/$/, '')}/`);
 
@@ -57,6 +59,8 @@ export class ShellFiles {
   reads: Set<string> | null = null;
   /** Those of its earlier commands, which really run at the same time as the current one. */
   contested: ReadonlySet<string> = new Set();
+  /** For each line that has been written, the line of the script. */
+  readonly writtenAt: Map<string, number> = new Map();
   directory = '/data';
   /** Counts what changed: a loop that changes nothing waits for others. */
   changes = 0;
@@ -184,6 +188,7 @@ export class ShellFiles {
     this.work.kept(text.length);
     if (DEVICE.test(path)) return;
     const before = this.at(path);
+    this.noteLines(before?.text ?? '', text);
     if (isCounted && before?.text !== text) this.changes++;
     const { file, key } = this.container;
     this.put(this.absolute(path), { file, key, ...before, text, isRewritten: true });
@@ -215,6 +220,13 @@ export class ShellFiles {
   /** All that it has made, or that was there from an earlier start. */
   all(): ReadonlyMap<string, StartFile> {
     return new Map([...this.files].flatMap(([path, file]) => (file === null ? [] : [[path, file] as const])));
+  }
+
+  private noteLines(before: string, text: string): void {
+    const isAppended = text.startsWith(before);
+    const kept = new Set(isAppended ? [] : before.split('\n'));
+    for (const line of text.slice(isAppended ? before.lastIndexOf('\n') + 1 : 0).split('\n'))
+      if (!kept.has(line) && this.writtenAt.size < WRITTEN_LINES_MAX) this.writtenAt.set(line.trim(), this.work.line);
   }
 
   private isUnlisted(path: string): boolean {

@@ -13,10 +13,11 @@ import { said } from '../../engine/core/said.ts';
 import { Leaving, declarationOf, ofNumber } from './shellBuiltins.ts';
 import { type Container, Ended, ShellCommands, type Skipped } from './shellCommands.ts';
 import { ShellExpansion } from './shellExpansion.ts';
+import { braced } from './shellFields.ts';
 import type { StartFile } from './shellFiles.ts';
 import { fits } from './shellPatterns.ts';
 import { type ShellStreams, type Stream, reading } from './shellStreams.ts';
-import { DECLARING, type ShellProblem, isSign } from './shellSyntax.ts';
+import { DECLARING, type ShellProblem, isSign, notInDialect } from './shellSyntax.ts';
 import { testedWords } from './shellTest.ts';
 import { type Status, UnknownStatus } from './shellText.ts';
 import type { Assignment, Command, Redirection, Script, Step, Word } from './shellTree.ts';
@@ -32,6 +33,8 @@ export interface Followed {
   /** The line of its last command. */
   readonly line: number;
   readonly skipped: readonly Skipped[];
+  /** For each line that it has written to a file, without the blanks around it: the line of the script. */
+  readonly writtenAt: ReadonlyMap<string, number>;
   /** The arguments of the redis-cli that creates a cluster; null: none does. */
   readonly order: readonly string[] | null;
   readonly files: ReadonlyMap<string, StartFile>;
@@ -142,6 +145,7 @@ export class ShellRun {
       status: typeof status === 'number' ? status : 0,
       line: place.work.line,
       skipped: commands.skipped,
+      writtenAt: place.files.writtenAt,
       order: commands.order,
       files,
       looksUp: commands.looksUp,
@@ -279,6 +283,8 @@ export class ShellRun {
       const fields = isPlain ? yield* this.words.fieldsOf(command.words) : [];
       for (const redirection of command.redirections) {
         const stream = yield* this.opened(redirection);
+        if (stream === null && !values.dialect.isBash && [...SPECIAL, 'exec'].includes(fields[0] ?? ''))
+          throw new Leaving('exit', values.dialect.errorStatus);
         if (stream === null)
           return this.commands.emit([redirection.operator], failure(values.dialect.isExtended ? 1 : 2));
         for (const descriptor of redirection.descriptor === 'both' ? [1, 2] : [redirection.descriptor]) {
@@ -307,11 +313,17 @@ export class ShellRun {
   private *opened({ operator, target }: Redirection): Running<Stream | null> {
     const [first] = target;
     if (operator === '<(' && first?.kind === 'command') return reading(yield* this.outputOf(first.script));
-    const text = yield* this.words.textOf(target);
-    if (operator === '<<') return reading(text);
+    if (operator === '<<') return reading(yield* this.words.textOf(target));
+    const { values, work } = this.place;
+    // Bash expands the target like an argument, and wants one result.
+    const [text = '', other] = values.dialect.isBash
+      ? yield* this.words.fieldsOf([target])
+      : [yield* this.words.textOf(target)];
+    if (other !== undefined) return null;
     const [, host, port] = /^\/dev\/tcp\/(.+)\/(\d+)$/.exec(text) ?? [];
     if (host === undefined) return this.streams.opened(operator, text);
-    const isOpen = this.place.values.dialect.isBash && (yield* this.commands.isOpen(host, Number(port)));
+    if (!values.dialect.isBash) throw notInDialect('/dev/tcp', values.dialect, work.line);
+    const isOpen = yield* this.commands.isOpen(host, Number(port));
     return isOpen ? reading(this.place.unknown.mark('/dev/tcp')) : null;
   }
 
@@ -457,11 +469,19 @@ export class ShellRun {
 
   /** `export`, `local` and their likes. Their values are expanded before any variable changes. */
   private *declared(assignments: readonly Assignment[], fields: readonly string[]): Running<Status> {
+    const { values, work } = this.place;
+    if (values.dialect.isBash && fields[0] === 'export' && fields[1] === '-f') {
+      for (const name of fields.slice(2)) values.exportedFunctions.add(name);
+      return 0;
+    }
     const declaration = declarationOf(fields, this.place);
     const literal = (text: string): readonly Word[] => [[{ kind: 'text', text, isQuoted: true }]];
     const all: Assignment[] = [];
     for (const one of assignments)
       all.push(one.isList ? one : { ...one, words: literal(yield* this.words.textOf(one.words[0] ?? [])) });
+    const hasBraces = ({ words: [word = []], isList }: Assignment): boolean =>
+      !isList && braced(word, work)?.length !== 1;
+    if (values.dialect.isBash && assignments.some(hasBraces)) this.place.skip(`${fields[0]} {…}`);
     const names = all.map(({ name }) => name);
     for (const word of declaration?.operands ?? []) {
       const [name = '', value] = word.split(/=(.*)/s);

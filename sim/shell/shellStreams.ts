@@ -11,7 +11,7 @@ export interface Stream {
   text: string;
   /** Null: what is written only goes to the log, or nowhere. */
   readonly write: ((text: string) => void) | null;
-  /** The file that it reads. */
+  /** The file that it reads or writes. */
   readonly path?: string;
   readonly close?: () => void;
 }
@@ -35,6 +35,12 @@ export class ShellStreams {
   /** Whether the output goes to a variable, a file or a pipe. */
   get isRead(): boolean {
     return Boolean(this.open.get(1)?.write);
+  }
+
+  /** Whether a program reads the file that it writes. What happens then depends on its buffers. */
+  isCircular(name: string, args: readonly string[]): boolean {
+    const path = this.open.get(name === 'tee' ? 0 : 1)?.path;
+    return /^(?:cat|[ef]?grep|tee)$/.test(name) && args.some((word) => this.place.files.absolute(word) === path);
   }
 
   takeInput(): string {
@@ -69,9 +75,10 @@ export class ShellStreams {
     if (operator.endsWith('&')) return target === '-' ? reading('') : (this.open.get(Number(target)) ?? unsupported());
     if (STANDARD.includes(target)) return this.open.get(STANDARD.indexOf(target)) ?? null;
     if (unknown.doubtIn(target) !== null) return unsupported();
-    if (target === '' || files.isDirectory(target)) return operator === '<' && target !== '' ? unsupported() : null;
+    if (target === '' || (operator !== '<' && files.isDirectory(target))) return null;
     if (operator === '<') {
       const text = textAt(target, this.place);
+      if (text === null && files.isDirectory(target)) return unsupported();
       return text === null ? null : { ...reading(text), path: files.absolute(target) };
     }
     if (/^\/(?:dev|proc|sys)\//.test(target)) return reading('');
@@ -88,6 +95,7 @@ export class ShellStreams {
     if (!isAppended || before === undefined) files.write(path, '', false);
     return {
       text: '',
+      path,
       write: (text) => {
         work.made(text.length);
         const file = files.at(path);

@@ -243,6 +243,7 @@ class ShellReader {
     if (word.endsWith(')') || word === 'function') {
       if (this.take(/function\s+/y) !== null) this.needs('isExtended', 'function');
       const [, name = ''] = this.take(/([\w-]+)\s*(?:\(\s*\))?/y) ?? [];
+      if (name.includes('-')) this.needs('isBash', `${name}()`);
       this.separators();
       return {
         ...place,
@@ -385,7 +386,9 @@ class ShellReader {
       if (assigned !== null) assignments.push(this.assignment(assigned));
       else if (inTest !== null) words.push(inTest);
       else if (this.isAtRedirection) redirections.push(this.redirection());
-      else if (this.peek(OPERATOR) !== null) break;
+      else if (this.text[this.at] === '(' && isSign(words[0], '[[') && !this.dialect.isBash)
+        this.needs('isBash', '[[ (');
+      else if (this.peek(/[;&|)\n]/y) !== null) break;
       else words.push(this.nextWord());
     }
     if (words.length + assignments.length + redirections.length === 0)

@@ -125,12 +125,12 @@ class ConditionReader {
     if (option === '-L' || option === '-h') return files.isLink(text);
     if (!/^-[defrswx]$/.test(option)) throw new Unsupported();
     unknown.assumptions++;
-    if (files.isDirectory(text)) return option !== '-f';
+    if (option !== '-f' && option !== '-s' && files.isDirectory(text)) return true;
     const file = option === '-d' || text === '' ? null : files.at(text);
     // Permissions are not modelled, and neither are the files of the system.
     if (file === null ? files.isOfSystem(text) || PROGRAM.test(text) : option === '-x')
       throw new UnknownStatus(`[ ${option} ${text} ]`, true);
-    return file !== null && (option !== '-s' || file.text !== '');
+    return file === null ? option === '-s' && files.isDirectory(text) : option !== '-s' || file.text !== '';
   }
 
   private *binary(index: number, operator: string): Running<boolean> {

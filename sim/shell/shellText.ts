@@ -52,6 +52,8 @@ const MARKS = /[\uE000-\uF8FF]/g;
 const FIRST_MARK = 0xe000;
 const SOURCES_MAX = 6400;
 const OWN_ADDRESS = 'hostname -i';
+/** The source of a mark that an earlier script has left in a file. */
+const IN_FILE = 'cat';
 
 /** A status that depends on something unknown, whose source is the message. It is thrown where it would decide anything. */
 export class UnknownStatus extends Error {
@@ -120,6 +122,6 @@ export class UnknownTexts {
   }
 
   private sourcesIn(text: string): readonly string[] {
-    return (text.match(MARKS) ?? []).flatMap((mark) => this.sources[mark.charCodeAt(0) - FIRST_MARK] ?? []);
+    return (text.match(MARKS) ?? []).map((mark) => this.sources[mark.charCodeAt(0) - FIRST_MARK] ?? IN_FILE);
   }
 }

@@ -20,13 +20,13 @@ import { DONE, FAILED, Options, type Tool, type ToolPlace, type ToolResult, prin
 
 /** They change nothing that a server reads. What they print only goes to the log. */
 export const WITHOUT_EFFECT: readonly string[] =
-  'true : ulimit umask sync apk apt apt-get yum locale-gen wait clear logger usermod adduser addgroup stty tput'.split(
-    ' ',
-  );
+  'true : sync apk apt apt-get yum locale-gen wait clear logger usermod adduser addgroup stty tput'.split(' ');
 
 /** They change nothing either, but their output and status depend on things that are not modelled. */
 export const QUERIES: readonly string[] =
-  'sysctl ls ps df free find du mount type hash command which env printenv id uname date nproc stat'.split(' ');
+  'ulimit umask sysctl ls ps df free find du mount type hash command which env printenv id uname date nproc stat'.split(
+    ' ',
+  );
 
 const SEQUENCE_MAX = 1000;
 
@@ -69,6 +69,7 @@ const translate: Tool = (args, input, { unknown }) => {
   const [from = '', to = ''] = options?.operands.map(charactersOf) ?? [];
   const operands = options?.has('d') === true ? [1] : options?.has('s') === true ? [1, 2] : [2];
   if (options === null || !operands.includes(options.operands.length) || /\[[:=]|\*\d*\]/.test(from + to)) return null;
+  if (options.operands.some((set) => /\\[^ntrafv01]/.test(set.replaceAll('\\\\', '')))) return null;
   const text = input();
   if (unknown.sourceIn(text) !== null) return printed(text);
   const places = new Map([...from].map((character, index) => [character, index]));
@@ -120,7 +121,7 @@ const some = (isFirst: boolean): Tool => {
   return (args, ...rest) =>
     chosen(
       args.map((word, index) =>
-        /^-\d+$/.test(word) && !/^-[nc]$/.test(args[index - 1] ?? '') ? `-n${word.slice(1)}` : word,
+        /^[-+]\d+$/.test(word) && !/^-[nc]$/.test(args[index - 1] ?? '') ? `-n${word.replace('-', '')}` : word,
       ),
       ...rest,
     );
@@ -227,7 +228,7 @@ const unique: Filter = (text, options) => {
 const wordsOf = (text: string): readonly string[] => text.split(/\s+/).filter((word) => word !== '');
 
 const count: Filter = (text, options) => {
-  const counts = { l: text.split('\n').length - 1, w: wordsOf(text).length, c: utf8(text).length };
+  const counts = { l: text.split('\n').length - 1, w: wordsOf(text).length, c: utf8(text).length, m: text.length };
   const chosen = Object.entries(counts).filter(([letter]) => options.has(letter));
   return chosen.length === 1 ? `${[chosen[0]?.[1], ...options.operands].join(' ')}\n` : null;
 };
@@ -303,11 +304,16 @@ const nameOf: Tool = (args, _input, { ownName, fullName, address, unknown }) => 
 const digest = (hash: typeof sha1): Tool =>
   filter('', (text, { operands: [name = '-'] }) => `${toHex(hash(utf8(text)))}  ${name}\n`);
 
+/** Without a new value, it prints the current one. */
+const setLimit: Tool = (args) => (args.at(-1)?.startsWith('-') === false ? DONE : null);
+
 /** By their names. */
 export const TOOLS: ReadonlyMap<string, Tool> = new Map(
   Object.entries({
     ...Object.fromEntries(WITHOUT_EFFECT.map((name): readonly [string, Tool] => [name, () => DONE])),
     ...FILE_TOOLS,
+    ulimit: setLimit,
+    umask: setLimit,
     echo: (args, _input, place) => echo(args, DIALECTS.bash, place),
     printf: (args, _input, place) => {
       const text = formatted(args, DIALECTS.bash, place);
@@ -324,7 +330,7 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map(
     tail: some(false),
     sort: filter('nruV', sort),
     uniq: filter('c', unique),
-    wc: filter('lwc', count),
+    wc: filter('lwcm', count),
     rev: filter('', (text) => text.replace(/[^\n]+/g, (line) => [...line].reverse().join(''))),
     paste: filter('sd:', (text, options) =>
       options.has('s') && text !== '' && options.value('d')?.[1] === undefined

@@ -9,6 +9,7 @@ export interface Variable {
   /** It is an associative array. */
   readonly isKeyed?: boolean;
   readonly isArray?: boolean;
+  readonly isInteger?: boolean;
   readonly isExported?: boolean;
   readonly isReadOnly?: boolean;
 }
@@ -35,7 +36,7 @@ interface Owner {
 export const BLANKS = ' \t\n';
 const UNSET: Variable = { members: new Map() };
 
-const plain = (value: string): Variable => ({ members: new Map([['0', value]]) });
+export const exportedVariable = (value: string): Variable => ({ members: new Map([['0', value]]), isExported: true });
 
 export class ShellValues {
   private variables: Map<string, Variable>;
@@ -43,6 +44,8 @@ export class ShellValues {
   /** For each function that runs, the variables that its `local` ones hide. */
   scopes: Map<string, Variable>[] = [];
   functions: Map<string, Script> = new Map();
+  /** The names that `export -f` has been given. */
+  readonly exportedFunctions: Set<string> = new Set();
   options: Set<ShellOption> = new Set();
   /** The commands of traps, by `EXIT` and `ERR`. */
   traps: Map<string, string> = new Map();
@@ -59,7 +62,7 @@ export class ShellValues {
   changes = 0;
 
   constructor(environment: ReadonlyMap<string, string>, dialect: Dialect, owner: Owner) {
-    this.variables = new Map([...environment].map(([name, value]) => [name, { ...plain(value), isExported: true }]));
+    this.variables = new Map([...environment].map(([name, value]) => [name, exportedVariable(value)]));
     this.dialect = dialect;
     this.owner = owner;
   }
@@ -142,7 +145,12 @@ export class ShellValues {
 
   /** The subshell becomes a program, which has only the exported variables. */
   execute(): void {
-    this.variables = new Map([...this.variables].filter(([name]) => this.exported(name) !== undefined));
-    Object.assign(this, { scopes: [], functions: new Map(), options: new Set(), mayReturn: false, status: 0 });
+    this.variables = new Map(
+      [...this.all].flatMap(([name, value]) =>
+        this.exported(name) === undefined ? [] : [[name, exportedVariable(value)]],
+      ),
+    );
+    this.functions = new Map([...this.functions].filter(([name]) => this.exportedFunctions.has(name)));
+    Object.assign(this, { scopes: [], options: new Set(), mayReturn: false, status: 0 });
   }
 }

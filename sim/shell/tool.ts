@@ -104,8 +104,8 @@ export const withText = (
   use: (text: string) => ToolResult | null,
   status: number = 1,
 ): ToolResult | null => {
-  if (paths.some((path) => place.files.isDirectory(path))) return null;
   const texts = (paths.length === 0 ? ['-'] : paths).map((path) => (path === '-' ? input() : textAt(path, place)));
-  if (texts.includes(null)) return texts.length === 1 ? failure(status) : null;
+  if (texts.includes(null))
+    return texts.length === 1 && !place.files.isDirectory(paths[0] ?? '') ? failure(status) : null;
   return use(texts.map((text, index) => (index < texts.length - 1 ? textOf(linesOf(text ?? '')) : text)).join(''));
 };

@@ -208,7 +208,9 @@ describe('a mounted entrypoint', () => {
   test.each(['redis-cli -h main ping', 'nc -z main 6379', 'getent hosts main', '(echo > /dev/tcp/main/6379)'])(
     'that waits with "%s" starts when the primary is back',
     (question) => {
-      const topology = composed(`until ${question}; do sleep 1; done\nexec redis-server --replicaof main 6379`);
+      const topology = composed(
+        `#!/bin/bash\nuntil ${question}; do sleep 1; done\nexec redis-server --replicaof main 6379`,
+      );
       const plan = [step(8, 'terminate', 'main', { forMs: 5500 }), step(10, 'kill', 'copy')];
       expect(run(topology, 16, ...plan).when('copy', READY)).toEqual([0, 14]);
     },

@@ -8,7 +8,7 @@
 import { type Directive, ConfigError, parseConfigText, utf8 } from '../../../engine/index.ts';
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type Placed, placedError } from '../placed.ts';
+import { type Placed, type WrittenBy, placedError } from '../placed.ts';
 import { ASSUMED_PASSWORDS, UnreadableFileError } from '../../topology/topology.ts';
 import { canonical } from '../../startup/serverLines.ts';
 
@@ -22,7 +22,7 @@ export interface ConfLine {
 export type FindIncluded = (
   path: string,
   from: string,
-) => { readonly file: string; readonly text: string } | 'unknown' | null;
+) => { readonly file: string; readonly text: string; readonly writtenBy?: WrittenBy | undefined } | 'unknown' | null;
 
 /** Limits: characters of a file, lines of all files together, and depth of includes. */
 export const CONF_SIZE_MAX = 1_048_576;
@@ -38,8 +38,9 @@ export const readConf = (
   file: string,
   find: FindIncluded,
   key: string | null = null,
+  writtenBy?: WrittenBy,
 ): readonly ConfLine[] => {
-  const lines = expand(text, file, find, [file], key);
+  const lines = expand(text, file, find, [file], key, writtenBy);
   if (lines.length > LINES_MAX)
     throw placedError({ line: 1, key: 'file' }, file, said`more than ${LINES_MAX} directives`);
   return lines;
@@ -51,6 +52,7 @@ const expand = (
   find: FindIncluded,
   open: readonly string[],
   key: string | null,
+  writtenBy?: WrittenBy,
 ): readonly ConfLine[] => {
   if (text.length > CONF_SIZE_MAX)
     throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
@@ -68,8 +70,15 @@ const expand = (
       said`ends its lines with carriage returns only, so redis-server reads it as one line; save it with LF or CRLF`,
     );
   const lines: ConfLine[] = [];
-  for (const directive of parse(text, file, key)) {
-    const at: Placed = { file, line: lineOf(directive), key: key ?? directive.name, text: directive.values.join(' ') };
+  for (const directive of parse(text, file, key, writtenBy)) {
+    const origin = writtenBy?.(directive.written?.text ?? '');
+    const at: Placed = {
+      file,
+      line: lineOf(directive),
+      key: key ?? directive.name,
+      text: directive.values.join(' '),
+      ...(origin === undefined ? {} : { writtenBy: origin }),
+    };
     lines.push(...includedLines({ words: canonical(directive.name, directive.values), at }, file, find, open));
     if (lines.length > LINES_MAX) throw placedError(at, file, said`more than ${LINES_MAX} directives`);
   }
@@ -97,7 +106,7 @@ const includedLines = (
   if (found === null || found === 'unknown') throw placedError(at, file, said`'${path}' not found`);
   if (open.includes(found.file)) throw placedError(at, file, said`'${path}' includes itself`);
   if (open.length > INCLUDE_DEPTH_MAX) throw placedError(at, file, said`includes are nested too deeply`);
-  return expand(found.text, found.file, find, [...open, found.file], null);
+  return expand(found.text, found.file, find, [...open, found.file], null, found.writtenBy);
 };
 
 const foundOrUnknown = <Found>(find: () => Found): Found | 'unknown' => {
@@ -117,13 +126,17 @@ const namesUsers = ({ words: [name, path = ''] }: ConfLine): boolean => name ===
 export const withIncluded = (options: readonly ConfLine[], mainFile: string, find: FindIncluded): readonly ConfLine[] =>
   options.flatMap((line) => includedLines(line, mainFile, find, []));
 
-const parse = (text: string, file: string, key: string | null): readonly Directive[] => {
+const parse = (text: string, file: string, key: string | null, writtenBy?: WrittenBy): readonly Directive[] => {
   try {
     return parseConfigText(utf8(text), file);
   } catch (error) {
     if (!(error instanceof ConfigError) || error.line === null) throw error;
     const { number: line, text: written, reason } = error.line;
-    throw placedError({ line, key: key ?? `'${written}'` }, file, key === null ? reason : `'${written}': ${reason}`);
+    throw placedError(
+      { line, key: key ?? `'${written}'`, writtenBy: writtenBy?.(written) },
+      file,
+      key === null ? reason : `'${written}': ${reason}`,
+    );
   }
 };
 

@@ -8,7 +8,7 @@ import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
-import { type Placed, besideFile } from '../placed.ts';
+import { type Placed, type WrittenBy, besideFile } from '../placed.ts';
 import type { Template } from '../shell/recordedContainer.ts';
 import { followStart } from '../shell/startScript.ts';
 import { shellOf } from './images.ts';
@@ -35,6 +35,14 @@ const templateOf = (service: ComposeService, program: string): Template => {
     fullName: service.fullName ?? ownName,
   };
 };
+
+/** Which line of the script has written a line of a file. `at`: the place of the command. */
+export const writerOf =
+  (reader: ComposeReader, at: Placed, { writtenAt }: Followed): WrittenBy =>
+  (text) => {
+    const line = writtenAt.get(text.trim());
+    return line === undefined ? undefined : { at: { file: reader.file, ...reader.placed(at) }, line };
+  };
 
 /** Reports the constructs that a script has continued without. */
 export const warnOfSkipped = (reader: ComposeReader, at: Placed, { skipped }: Followed): void => {
@@ -73,12 +81,7 @@ export const followContainer = (
       return { file: found.file, key: null, text, isRewritten: found.access !== 'directory' };
     },
     paths: () =>
-      mounts
-        .filter(
-          ({ content, hostPath, target }) =>
-            content !== null || (hostPath !== null && /\.\w+$/.test(target) && !target.endsWith('.d')),
-        )
-        .map(({ target }) => target),
+      mounts.filter(({ content, hostPath }) => content !== null || hostPath !== null).map(({ target }) => target),
     unlisted: mounts.filter((one) => one.hostPath !== null).map(({ target }) => target),
     hasDirectory: (path) =>
       hasDirectory(path) ||

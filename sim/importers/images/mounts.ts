@@ -2,7 +2,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import { type Place, type Placed, besideFile } from '../placed.ts';
+import { type Place, type Placed, type WrittenBy, besideFile } from '../placed.ts';
 import { type ReadText, UnreadableFileError } from '../../topology/topology.ts';
 
 export interface Mount {
@@ -22,6 +22,8 @@ export interface Mount {
   readonly isOfImage: boolean;
   /** It is a file that an init container has written. */
   readonly isWritten?: true;
+  /** Which line of the init container's script has written each of its lines. */
+  readonly writer?: WrittenBy;
   /** The directory of a pod's volume that is mounted; missing or empty: all of it. */
   readonly subPath?: string;
   readonly line: number;
@@ -32,6 +34,7 @@ export interface Mount {
 export interface MountedFile {
   readonly file: string;
   readonly text: string;
+  readonly writtenBy?: WrittenBy | undefined;
   /**
    * How it is mounted. A file that is mounted alone cannot be replaced by renaming another one over it, so a server can
    * rewrite its configuration only in a `directory`.
@@ -59,7 +62,12 @@ export const findMounted = (
   const isFile = mount.target === path;
   const access = mount.isReadOnly ? 'readOnly' : isFile && !mount.isOfImage ? 'file' : 'directory';
   if (mount.content !== null)
-    return { file: reader.placed<Place>(mount).file ?? reader.file, text: mount.content, access };
+    return {
+      file: reader.placed<Place>(mount).file ?? reader.file,
+      text: mount.content,
+      access,
+      writtenBy: mount.writer,
+    };
   if (mount.hostPath === null) {
     if (isFirst) return null;
     throw new UnreadableFileError(

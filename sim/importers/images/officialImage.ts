@@ -15,7 +15,15 @@ import type { ComposeService } from '../compose/composeService.ts';
 import { wantedPassword } from '../conf/confPasswords.ts';
 import { containerOfLines, portOf } from '../conf/containerOfLines.ts';
 import { checkLines } from '../conf/checkLines.ts';
-import { type ConfLine, lastLine, lastValue, lineOfWords, readConf, withIncluded } from '../conf/redisConf.ts';
+import {
+  type ConfLine,
+  type FindIncluded,
+  lastLine,
+  lastValue,
+  lineOfWords,
+  readConf,
+  withIncluded,
+} from '../conf/redisConf.ts';
 import { nameOf } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
 import { type Placed, besideFile, movedToLine } from '../placed.ts';
@@ -30,7 +38,7 @@ import type {
   Watch,
 } from './containers.ts';
 import type { KnownImage } from './images.ts';
-import { type MountedFile, findMounted } from './mounts.ts';
+import { findMounted } from './mounts.ts';
 import { type ServerCommand, readServerCommand } from './serverCommand.ts';
 import { type Storage, dataFilesOf, keepsData, outlivesContainer, storageOf } from './dataDirectory.ts';
 
@@ -219,9 +227,12 @@ const configurationOf = (
   command: Server,
   read: ReadText,
 ): Configuration => {
-  const { at, configPath, written, options } = command;
-  const findIncluded = (included: string): MountedFile | null =>
-    findMounted(reader, service.mounts, besideFile(`${DATA_DIRECTORY}/`, included), read, at);
+  const { at, configPath, written, writtenBy, options } = command;
+  const findIncluded: FindIncluded = (included) => {
+    const path = besideFile(`${DATA_DIRECTORY}/`, included);
+    const text = written.get(path)?.text;
+    return text === undefined ? findMounted(reader, service.mounts, path, read, at) : { file: path, text, writtenBy };
+  };
   const further = withIncluded(options, reader.file, findIncluded);
   if (configPath === null) return { lines: further, keeping: 'none' };
   const place: Placed = { ...at, text: configPath };
@@ -229,14 +240,14 @@ const configurationOf = (
   if (own !== undefined) {
     const text = own.key === null ? own.text : movedToLine(own.text, reader.placed(at).line);
     return {
-      lines: [...readConf(text, own.file, findIncluded, own.key), ...further],
+      lines: [...readConf(text, own.file, findIncluded, own.key, writtenBy), ...further],
       keeping: own.isRewritten ? 'rewritten' : 'kept',
     };
   }
   const found = findMounted(reader, service.mounts, configPath, read, place);
   if (found === null)
     throw reader.errorAt(place, said`'${configPath}' is not in the image, and nothing is mounted there`);
-  const lines = readConf(found.text, found.file, findIncluded);
+  const lines = readConf(found.text, found.file, findIncluded, null, found.writtenBy);
   const keeping = found.access === 'directory' ? 'kept' : 'rewritten';
   if (command.isSentinel && found.access === 'readOnly') {
     throw reader.errorAt(

@@ -8,13 +8,13 @@ import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
 import { type ConfLine, lineOfWords } from '../conf/redisConf.ts';
-import type { Placed } from '../placed.ts';
+import type { Placed, WrittenBy } from '../placed.ts';
 import type { StartFile } from '../../shell/shellFiles.ts';
 import type { Followed } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { TOOL_PROGRAM } from '../../shell/programs.ts';
 import { serverArguments } from '../../startup/serverLines.ts';
-import { type ImageFiles, commandOf, followContainer, warnOfSkipped } from './followContainer.ts';
+import { type ImageFiles, commandOf, followContainer, warnOfSkipped, writerOf } from './followContainer.ts';
 import { omitted } from '../omitted.ts';
 import { OnlyAsks } from '../shell/firstStart.ts';
 
@@ -28,6 +28,7 @@ export type ServerCommand =
       readonly options: readonly ConfLine[];
       /** Files that a start script has made, by path. */
       readonly written: ReadonlyMap<string, StartFile>;
+      readonly writtenBy: WrittenBy;
       /** Names stand in it for addresses that a start script looks up. */
       readonly looksUp: boolean;
       /** The server's command, and the variables that a start script has set. */
@@ -51,7 +52,11 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
     const { server, order, files, looksUp, variables, scripts, status, line } = followed;
     if (server !== null || order !== null) warnOfSkipped(reader, at, followed);
     if (server !== null)
-      return ofWords(reader, { at, words: server, written: files, looksUp, variables, scripts }, environment);
+      return ofWords(
+        reader,
+        { at, words: server, written: files, writtenBy: writerOf(reader, at, followed), looksUp, variables, scripts },
+        environment,
+      );
     if (order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word)))
       return { kind: 'tool', at, words: order ?? [] };
     const last = followed.skipped.at(-1);
@@ -76,6 +81,7 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
 
 interface StartedServer extends PlacedWords {
   readonly written: ReadonlyMap<string, StartFile>;
+  readonly writtenBy: WrittenBy;
   readonly looksUp: boolean;
   readonly variables: Followed['variables'];
   readonly scripts: Followed['scripts'];

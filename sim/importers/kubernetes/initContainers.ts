@@ -6,16 +6,15 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
-import { followContainer, warnOfSkipped } from '../images/followContainer.ts';
+import { followContainer, warnOfSkipped, writerOf } from '../images/followContainer.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
-import type { StartFile } from '../../shell/shellFiles.ts';
 import { askedBy } from '../shell/startScript.ts';
 import { commandOf } from './podServers.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
 import { type PodContainer, serviceOf } from './podContainer.ts';
-import type { Written } from './podMounts.ts';
+import type { Written, WrittenFile } from './podMounts.ts';
 import { omitted } from '../omitted.ts';
 
 /** Adds to `written`. `servers`: the containers of the pod that run Redis. Throws `ScenarioError`. */
@@ -97,7 +96,7 @@ const run = (pod: PodContainer, read: ReadText): void => {
           at,
           said`'${path}' contains the runtime output of '${unknown}', which the importer cannot determine`,
         );
-      keep(container, path, file, pod.written);
+      keep(container, path, { text: file.text, writtenBy: writerOf(reader, at, followed) }, pod.written);
     }
   } catch (error) {
     if (!(error instanceof ShellProblem)) throw error;
@@ -109,7 +108,7 @@ const run = (pod: PodContainer, read: ReadText): void => {
 const DIRECTORY = /^\/(?:|data|etc|home|opt|root|run|tmp|usr|var)(?:\/(?:local|lib|log|run|bin|etc))*$/;
 
 /** Only what is on a volume outlives its container. */
-const keep = (container: YamlMap, path: string, file: StartFile, written: Written): void => {
+const keep = (container: YamlMap, path: string, file: WrittenFile, written: Written): void => {
   const mount = itemsAt(container, 'volumeMounts')
     .map((item) => ({
       name: textAt(item, 'name'),
@@ -119,7 +118,7 @@ const keep = (container: YamlMap, path: string, file: StartFile, written: Writte
     .filter(({ target }) => path.startsWith(`${target}/`))
     .sort((one, other) => other.target.length - one.target.length)[0];
   if (mount === undefined) return;
-  const files = written.get(mount.name) ?? new Map<string, StartFile>();
+  const files = written.get(mount.name) ?? new Map<string, WrittenFile>();
   files.set(`${mount.subPath === '' ? '' : `${mount.subPath}/`}${path.slice(mount.target.length + 1)}`, file);
   written.set(mount.name, files);
 };

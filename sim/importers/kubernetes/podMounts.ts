@@ -7,15 +7,19 @@
 import { said } from '../../../engine/core/said.ts';
 import { FILE_LINES } from '../compose/composeReader.ts';
 import type { Mount } from '../images/mounts.ts';
-import { type Placed, movedToLine } from '../placed.ts';
-import type { StartFile } from '../../shell/shellFiles.ts';
+import { type Placed, type WrittenBy, movedToLine } from '../placed.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import type { HeldText, HolderKind, Objects } from './objects.ts';
 import { podField } from './podEnvironment.ts';
 import type { Pod, Workload } from './workloads.ts';
 
 /** What init containers have written, by volume and by the path in it. */
-export type Written = Map<string, Map<string, StartFile>>;
+export type Written = Map<string, Map<string, WrittenFile>>;
+
+export interface WrittenFile {
+  readonly text: string;
+  readonly writtenBy: WrittenBy;
+}
 
 const NONE = {
   volume: null,
@@ -73,7 +77,7 @@ export const mountsOf = (
       key: at.key,
       isInMemory: volume !== undefined && textAt(volume, 'emptyDir', 'medium') === 'Memory',
     };
-    const files = [...(written.get(name) ?? [])].flatMap(([file, { text }]) =>
+    const files = [...(written.get(name) ?? [])].flatMap(([file, { text, writtenBy }]) =>
       fileAt(target, subPath, file, {
         ...NONE,
         target,
@@ -81,6 +85,7 @@ export const mountsOf = (
         isReadOnly,
         isOfImage: true,
         isWritten: true,
+        writer: writtenBy,
         line: item.line,
         key: at.key,
       }),

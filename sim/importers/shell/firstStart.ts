@@ -124,6 +124,7 @@ export class FirstStart {
       ...followed,
       // They are among the omissions of the rehearsal.
       skipped: [],
+      writtenAt: new Map([...followed.writtenAt].map(([text, line]) => [named(text), line])),
       server: followed.server && withoutAnnounced([...followed.server, ...rehearsal.options], isOwn).map(named),
       files: new Map(
         [...followed.files].map(([path, file]) => [

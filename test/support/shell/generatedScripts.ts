@@ -1,7 +1,7 @@
 /**
  * Random scripts in the grammar that the interpreter supports.
  *
- * Always holds: a script ends, and stays in its working directory. The names of its commands and the paths that it
+ * Always holds: a script ends, never appends a file to itself, and stays in its working directory. The names of its commands and the paths that it
  * changes are constants, and no value is an absolute path or contains `..`.
  */
 import fc from 'fast-check';
@@ -41,7 +41,7 @@ const FILTER = fc.oneof(
   text`grep ${one('', '-v', '-c', '-o', '-i', '-q', '-x', '-F', '-m1', '-A1', '-n', '-vc')} '${REGEX}'`,
   among`cat ¦ head -n 1 ¦ head -c 3 ¦ tail -n 1 ¦ tail -n +2 ¦ head -2 ¦ sort ¦ sort -r ¦ sort -n ¦ sort -u ¦ uniq ¦ uniq -c
     wc -l ¦ wc -c ¦ wc -w ¦ cut -d: -f2 ¦ cut -d' ' -f1,3 ¦ cut -c2- ¦ cut -s -d: -f1 ¦ tr a-z A-Z ¦ tr -d '\r\n' ¦ tr -s ' '
-    tr '\n' , ¦ tr -cd '[:alnum:]' ¦ xargs ¦ tee h ¦ tee -a h ¦ paste -sd, - ¦ envsubst ¦ sha1sum ¦ grep -E '^(a|port) ?[0-9:]+'
+    tr '\n' , ¦ tr -cd '[:alnum:]' ¦ xargs ¦ tee h ¦ tee -a o4 ¦ paste -sd, - ¦ envsubst ¦ sha1sum ¦ grep -E '^(a|port) ?[0-9:]+'
     awk '{print $2}' ¦ awk -F: '{print $NF, NR}' ¦ awk '$2 > 1' ¦ awk '/a/ {n++} END {print n}' ¦ awk '$1 == "port" {print $2 + 1}'
     sed -E 's/([a-z]+) ([0-9]+)/\2=\1/' ¦ while read -r a b; do echo "$b|$a"; done ¦ { read u; echo "$u"; cat; }
     while IFS=: read -r a e; do echo "[$a][$e]"; done ¦ while IFS= read -r u; do echo "[$u]"; done`,
@@ -65,8 +65,10 @@ const arithmetic = (isBash: boolean): Text => {
 
 const wordOf = (isBash: boolean): Text => {
   const inner = fc.oneof(LITERAL, one('$b', '"$b"', '-o "$b"', 'v w', '"$@"'));
+  // The ash of BusyBox 1.35 never finishes `${a//*/b}`.
+  const replacingAll = one('//?', '//[a-c]', '//" "', '//.', '//b*', '//\\*');
   const ofBash = [
-    text`\${${NAME}${one('/', '//', '/#', '/%')}${PATTERN}/${one('', 'Z', '$n', '"$b"')}}`,
+    text`\${${NAME}${fc.oneof(text`${one('/', '/#', '/%')}${PATTERN}`, replacingAll)}/${one('', 'Z', '$n', '"$b"')}}`,
     text`\${${NAME}${one(':1', ':1:2', ': -2', ':0:-1', ':n', ':9', '^^', '^', ',,')}}`,
     among`%{l[@]} ¦ %{l[*]} ¦ %{l[1]} ¦ %{#l[@]} ¦ %{l[@]:1} ¦ %{!l[@]} ¦ %{l[@]/#/-} ¦ %{l[n]:-z} ¦ %{@:2} ¦ %{*:1:1} ¦ %{l[@]%b}`,
   ];
@@ -129,7 +131,8 @@ const simpleOf = (word: Text, isBash: boolean): Text => {
     { weight: 4, arbitrary: printing },
     { weight: 3, arbitrary: text`${fc.oneof(printing, one('cat f', 'cat g'))} | ${some(FILTER, 2, ' | ')}` },
     { weight: 2, arbitrary: text`${one('', '', 'export ')}${NAME}=${word}` },
-    text`${printing} ${one('>', '>>', '2>&1 >')} ${FILE}`,
+    text`${printing} ${one('>', '2>&1 >')} ${FILE}`,
+    text`echo ${words} >> ${FILE}`,
     text`${FILTER} < ${FILE}`,
     text`sed -i '${SED}' ${FILE}`,
     text`cat <<${one('E', "'E'")}\n${among`$a "$b" \$c ¦ %{u:-'x'} $(echo 1) \\ \n`}\nE\n:`,

@@ -149,7 +149,7 @@ describe('a service that is built', () => {
     expect(leftOut).toEqual([{ name: 'services.sentinel', kind: 'sentinel' }]);
     expect(warnings).toEqual([
       'c.yaml:5: services.sentinel: is built from source and is ignored; it may be a sentinel, and the results apply to the deployment without it ' +
-        "(c.yaml:6: services.sentinel.build: the importer cannot interpret 'wget -O /etc/redis/sentinel.conf example.com'; specify the server command directly)",
+        "(c.yaml:6: services.sentinel.build: the importer cannot interpret 'wget'; specify the server command directly)",
     ]);
   });
 });

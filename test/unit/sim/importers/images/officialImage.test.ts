@@ -294,15 +294,10 @@ services:
       'a shell that only a shell could follow',
       'command: sh -c "redis-server $$(cat /flags)"',
       {},
-      /: the importer cannot interpret 'cat \/flags'; specify the server command directly$/,
+      /: what is started depends on the runtime output of 'cat \/flags', /,
     ],
     ['a script', 'command: ["sh", "/start.sh"]', {}, /runs a script that is not in this file$/],
-    [
-      'no server at all',
-      'command: sleep infinity',
-      {},
-      /'sleep infinity' does not start a server that the importer recognises$/,
-    ],
+    ['no server at all', 'command: sleep infinity', {}, /: waits forever, and starts no server$/],
     [
       'a server in the background',
       'command: redis-server --daemonize yes',

@@ -60,7 +60,7 @@ describe('the command of the server', () => {
       'redis-server $(printf "a\\nb\\nc\\n" | sed -n 2p) $(printf "a\\nb\\nc\\n" | sed -n "2,3p") $(printf "a\\nb\\n" | sed -n "/a/p")',
       ['b', 'b', 'c', 'a'],
     ],
-    ['sed -i s/a/b/ /none.conf; redis-server $?', ['2']],
+    ['sed -i s/a/b/ /tmp/none.conf; redis-server $?', ['2']],
     ['case "$HOST" in a|b) redis-server 1 ;; redis-m*) redis-server 2 ;; *) redis-server 3 ;; esac', ['2']],
     ['until redis-cli -h $HOST ping; do echo waiting; sleep 1; done; redis-server 1', ['1']],
     [
@@ -172,7 +172,7 @@ describe('whatever a script says, it comes to an end', () => {
   ];
   test.each<[string, string, string]>([
     ['a text in each place of another', `${long} b=\${a//x/$a}`, tooLong],
-    ['a text in a calculation', `${long} b=$((a+a+a+a+a+a+a+a+a+a))`, tooLong],
+    ['a text in a calculation', `${long} for i in 1 2 3 4 5 6 7 8; do b=$((a)); done`, tooLong],
     ['a file that grows by itself', `${long} echo $a > /e; while true; do cp /e /f; cat /f >> /e; done`, tooLong],
     ['lines between lines', `echo x${' | sed "a x"'.repeat(40)}`, tooLong],
     ['a beginning that is looked for', `${long} b=\${a#*y}`, endless],
@@ -181,7 +181,7 @@ describe('whatever a script says, it comes to an end', () => {
     ['a long text read again and again', `${long} echo $a > /e; while true; do i=$((i+1)); wc /e; done`, endless],
     ['a text that runs itself', 'a=\'eval "$a"\'; eval "$a"', nested],
     ['exec exec', `${'exec '.repeat(1000)}a`, nested],
-    ['a long condition', `[ ${'a -a '.repeat(9000)} a ]`, "1: the importer cannot interpret '[ a -a a"],
+    ['a long condition', `[ ${'a -a '.repeat(9000)} a ] && redis-server`, '1: what is started depends on'],
     ['f()f()', 'f()'.repeat(9000), '1: constructs are nested more than 40 deep'],
     ['a value in a value', '${a:-'.repeat(9000), '1: constructs are nested more than 40 deep'],
   ])('%s', (_what, script, message) => expect(problemOf(script).slice(0, message.length)).toBe(message));
@@ -198,13 +198,34 @@ describe('whatever a script says, it comes to an end', () => {
   });
 });
 
+test.each<[string, readonly string[]]>([
+  ['sleep 1\nwget x', ['2: wget']],
+  ['shopt -s extglob; set -C; x=$((1 / 0))', ['1: shopt -s extglob', '1: set -C', '1: $((1 / 0))']],
+  ['if command -v jq; then :; fi', ['1: command -v jq']],
+  ['for f in $(find /etc); do :; done', ['1: find']],
+  ['cat /etc/s.conf | tee /etc/s.conf', ['1: … /etc/s.conf | … > /etc/s.conf']],
+  ['sysctl -w vm.overcommit_memory=1 || echo no; env | grep REDIS | sort; ls -l /etc; sleep $((RANDOM % 5))', []],
+  ['until [ -f /tmp/ready ]; do sleep 1; done; (while true; do sleep 1; done) & :', []],
+])('what is skipped in %s', (script, skipped) =>
+  expect(follow(`${script}; redis-server`).skipped.map(({ line, construct }) => `${line}: ${construct}`)).toEqual(
+    skipped,
+  ),
+);
+
 test.each([
-  ['sleep 1\nwget x; redis-sentinel', "2: the importer cannot interpret 'wget x'; specify the server command directly"],
+  ['sleep 1\nwget -O /s.conf x; redis-sentinel /s.conf', "2: what is started depends on the runtime output of 'wget'"],
   [
-    'sed -i "s/(a*)*/x/" /etc/s.conf; sed -E -i "s/(a*)*/x/" /etc/s.conf; redis-sentinel',
-    "1: the importer cannot interpret 'sed -E -i s/(a*)*/x/ /etc/s.conf'; specify the server command directly",
+    'echo include /a.conf > /e; env > /a.conf; redis-server /e',
+    "1: what is started depends on the runtime output of 'env'",
   ],
-  ['if a; then b; fi; redis-sentinel', "1: the importer cannot interpret 'a'; specify the server command directly"],
+  ['redis-server --maxmemory $((1 / 0))', "1: what is started depends on the runtime output of '$((1 / 0))'"],
+  ['while true; do sleep 1; done; exec redis-server', '1: waits forever, and starts no server'],
+  ["dash -c 'a=(1 2); redis-server'", "1: 'a=(' needs Bash, but the script runs in dash"],
+  [
+    'sed -i "s/(a*)*/x/" /etc/s.conf; sed -E -i "s/(a*)*/x/" /etc/s.conf; redis-sentinel /etc/s.conf',
+    "1: what is started depends on the runtime output of 'sed -E -i'",
+  ],
+  ['if a; then b; fi; redis-sentinel', "1: what is started depends on the runtime output of 'a'"],
   [
     'if redis-cli info | grep -q role:master; then redis-server; fi',
     "1: what is started depends on the runtime output of 'redis-cli info', which the importer cannot determine; specify the server command directly",
