@@ -260,6 +260,8 @@ interface ScriptContainer {
   readonly key: string;
   /** Its command. */
   readonly command: readonly string[];
+  /** The image's `/bin/sh` (default: unknown). */
+  readonly sh?: 'dash' | 'ash';
   /** Its variables. */
   readonly environment: readonly string[];
   /** The files that it may read. */

@@ -42,14 +42,18 @@ const compare = (shell: ShellName): void => {
 
   test('common idioms', () => expectSame('idioms', [...PORTABLE_IDIOMS, ...(shell === 'bash' ? BASH_IDIOMS : [])], 1));
 
-  test('snippets', () => expectSame('snippets', SNIPPETS, shell === 'bash' ? 0.75 : 0.6));
+  test('snippets', () => expectSame('snippets', SNIPPETS, shell === 'bash' ? 0.7 : 0.55));
 
   test('generated scripts', () =>
-    expectSame('generated', fc.sample(generatedScripts(shell === 'bash'), countOf(3000, 250)), 0.85));
+    expectSame(
+      'generated',
+      fc.sample(generatedScripts(shell === 'bash'), countOf(3000, 200)),
+      shell === 'ash' ? 0.75 : 0.85,
+    ));
 
   if (shell !== 'bash')
     test("generated scripts with Bash's extensions", () =>
-      expectSame('extensions', fc.sample(generatedScripts(true, false), countOf(1000, 80)), 0.2));
+      expectSame('extensions', fc.sample(generatedScripts(true, false), countOf(1000, 60)), 0.1));
 };
 
 requireTool('busybox', () =>

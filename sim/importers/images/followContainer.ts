@@ -36,6 +36,13 @@ const templateOf = (service: ComposeService, program: string): Template => {
   };
 };
 
+/**
+ * Whether the host, other Compose services or a Secret that is managed elsewhere may have files in it. Only a pod's own
+ * volumes have a `subPath`.
+ */
+const isUnlisted = ({ hostPath, volume, subPath, target }: Mount): boolean =>
+  hostPath !== null || (volume !== null && subPath === undefined && target !== '/data');
+
 /** Which line of the script has written a line of a file. `at`: the place of the command. */
 export const writerOf =
   (reader: ComposeReader, at: Placed, { writtenAt }: Followed): WrittenBy =>
@@ -82,7 +89,7 @@ export const followContainer = (
     },
     paths: () =>
       mounts.filter(({ content, hostPath }) => content !== null || hostPath !== null).map(({ target }) => target),
-    unlisted: mounts.filter((one) => one.hostPath !== null).map(({ target }) => target),
+    unlisted: mounts.filter(isUnlisted).map(({ target }) => target),
     hasDirectory: (path) =>
       hasDirectory(path) ||
       mounts.some((one) => (one.target === path ? !isFile(one) : one.target.startsWith(`${path}/`))),
