@@ -5,7 +5,7 @@
  * from an unknown text.
  * Source: POSIX shell command language, "Word Expansions"; Bash, "Shell Parameter Expansion" and "Arrays".
  */
-import { calculated } from './shellArithmetic.ts';
+import { calculated, integerOf } from './shellArithmetic.ts';
 import { type Piece, braced, patternOfPiece, splitFields, splitWord } from './shellFields.ts';
 import { hasWildcard, replaced, without } from './shellPatterns.ts';
 import { notInDialect } from './shellSyntax.ts';
@@ -28,6 +28,15 @@ const HOME: Part = { kind: 'variable', prefix: '', name: 'HOME', index: null, op
 
 const isAll = ({ name, index }: Parameter): boolean => typeof index === 'string' || name === '@' || name === '*';
 const joined = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('');
+
+const hasArguments = (part: Part): boolean =>
+  part.kind === 'variable' && (part.name === '@' || part.word.some(hasArguments));
+
+/** dash splits a word wrongly in which an expansion without quotes follows `"$@"`. */
+const splitsAfterArguments = (word: Word): boolean => {
+  const at = word.findIndex(hasArguments);
+  return at >= 0 && word.slice(at + 1).some((part) => part.kind !== 'text' && !part.isQuoted);
+};
 
 /** For messages. */
 const spelled = ({ prefix, name, index, operator }: Parameter): string =>
@@ -78,6 +87,7 @@ export class ShellExpansion {
     const { values, work } = this.place;
     const all: (readonly string[])[] = [];
     for (const word of words) {
+      if (!values.dialect.isExtended && splitsAfterArguments(word)) this.place.skip('"$@"$…');
       const results = values.dialect.isBash ? braced(word, work) : [word];
       if (results === null) all.push([this.place.skip('{…}')]);
       for (const one of results ?? [])
@@ -121,7 +131,10 @@ export class ShellExpansion {
     };
     const assigns = /\+\+|--|(?<![=!<>])=(?!=)|<<=|>>=/.test(text);
     // Older versions of ash also evaluate the branch that is not taken.
-    if (assigns && values.dialect.name === 'ash' && /\?|&&|\|\|/.test(text)) return this.place.skip(construct);
+    const isNumber = (name: string): boolean => integerOf(values.get(name) || '0') !== null;
+    const hasBranches = values.dialect.name === 'ash' && /\?|&&|\|\|/.test(text);
+    if (hasBranches && (assigns || text.match(/\b[A-Za-z_]\w*/g)?.every(isNumber) === false))
+      return this.place.skip(construct);
     try {
       return String(calculated(unknown.known(text), variables) ?? this.place.skip(construct));
     } catch (error) {
@@ -251,7 +264,11 @@ export class ShellExpansion {
     if (operator.endsWith('=')) {
       if (part.index !== null || !/^[A-Za-z_]/.test(name)) return this.spread(part, [this.place.skip(spelled(part))]);
       values.set(name, yield* this.textOf(word));
-      return this.spread(part, [values.get(name) ?? '']);
+      const value = values.get(name) ?? '';
+      // dash does not split what is quoted in the word.
+      const isUnclear =
+        !values.dialect.isExtended && !isQuoted && word.some((one) => one.isQuoted) && !/^[\w./]+$/.test(value);
+      return this.spread(part, [isUnclear ? unknown.mark(spelled(part)) : value]);
     }
     const pieces = yield* this.piecesOf(word);
     if (isQuoted) return [{ kind: 'quoted', text: '' }, ...pieces];

@@ -275,7 +275,7 @@ export class ShellRun {
     work.step();
     work.line = command.line;
     if (++this.nesting > NESTING_MAX) throw this.commands.endless();
-    const hidden: (readonly [descriptor: number, before: Stream | undefined, own: Stream])[] = [];
+    const hidden: (readonly [descriptor: number, before: Stream | undefined, own: Stream | null])[] = [];
     try {
       this.substituted = 0;
       // The words of a simple command are expanded before its redirections apply.
@@ -288,17 +288,21 @@ export class ShellRun {
         if (stream === null)
           return this.commands.emit([redirection.operator], failure(values.dialect.isExtended ? 1 : 2));
         for (const descriptor of redirection.descriptor === 'both' ? [1, 2] : [redirection.descriptor]) {
-          hidden.unshift([descriptor, this.streams.open.get(descriptor), stream]);
+          hidden.unshift([
+            descriptor,
+            this.streams.open.get(descriptor),
+            redirection.operator.endsWith('&') ? null : stream,
+          ]);
           this.streams.open.set(descriptor, stream);
         }
       }
       // `exec` without a command keeps its redirections.
-      if (fields.join() === 'exec') hidden.length = 0;
+      if (fields.join() === 'exec') for (const [, , own] of hidden.splice(0)) own?.close?.();
       return yield* isPlain ? this.simple(command.assignments, fields, isTested) : this.compound(command, isTested);
     } finally {
       this.nesting--;
       for (const [descriptor, before, own] of hidden) {
-        own.close?.();
+        own?.close?.();
         if (before === undefined) this.streams.open.delete(descriptor);
         else this.streams.open.set(descriptor, before);
       }

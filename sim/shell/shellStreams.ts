@@ -13,6 +13,7 @@ export interface Stream {
   readonly write: ((text: string) => void) | null;
   /** The file that it reads or writes. */
   readonly path?: string;
+  /** Called when the command that has opened it ends. */
   readonly close?: () => void;
 }
 
@@ -23,6 +24,8 @@ const STANDARD: readonly string[] = ['/dev/stdin', '/dev/stdout', '/dev/stderr']
 export class ShellStreams {
   open: Map<number, Stream> = new Map([0, 1, 2].map((descriptor) => [descriptor, reading('')]));
   private readonly place: ToolPlace;
+  /** The files that a running command has opened with `>`. */
+  private readonly truncated: Set<string> = new Set();
 
   constructor(place: ToolPlace) {
     this.place = place;
@@ -84,7 +87,10 @@ export class ShellStreams {
     if (/^\/(?:dev|proc|sys)\//.test(target)) return reading('');
     // The image's Dockerfile may have made the directory.
     if (files.lacksDirectory(target)) unsupported();
-    return this.file(files.absolute(target), operator === '>>');
+    const path = files.absolute(target);
+    // Each descriptor would write at its own position.
+    if (this.truncated.has(path)) unsupported();
+    return this.file(path, operator === '>>');
   }
 
   private file(path: string, isAppended: boolean): Stream {
@@ -92,6 +98,7 @@ export class ShellStreams {
     const before = files.at(path)?.text;
     for (const stream of this.open.values())
       if (stream.path === path && before !== undefined && !isAppended) stream.text = '';
+    if (!isAppended) this.truncated.add(path);
     if (!isAppended || before === undefined) files.write(path, '', false);
     return {
       text: '',
@@ -101,7 +108,10 @@ export class ShellStreams {
         const file = files.at(path);
         if (file !== null) files.write(path, file.text + text, false);
       },
-      close: () => void (files.changes += Number(files.at(path)?.text !== before)),
+      close: () => {
+        if (!isAppended) this.truncated.delete(path);
+        files.changes += Number(files.at(path)?.text !== before);
+      },
     };
   }
 }

@@ -548,7 +548,7 @@ class ShellReader {
     }
     const [, literal] = (isQuoted || !this.dialect.isExtended ? null : this.take(/\$'((?:\\[^]|[^'\\])*)'/y)) ?? [];
     const text = literal === undefined ? undefined : shellEscaped(literal, 'quotes', this.dialect);
-    if (text === null) throw this.problem(said`unsupported parameter expansion starting with '${`$'${literal}`}'`);
+    if (text === null) throw this.problem(said`unsupported escape in '${literal ?? ''}'`);
     if (text !== undefined) return { kind: 'text', text, isQuoted: true };
     if (!isQuoted && this.dialect.isBash && this.take(/\$(?=")/y) !== null) return EMPTY;
     if (this.take(/\$(?=\(\()/y) !== null) return { kind: 'arithmetic', word: this.calculation(), isQuoted };

@@ -52,6 +52,7 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
   'line {0} of the script: exits with status {1}, but is assumed to succeed':
     '스크립트 {0}번째 줄: 실패로 종료하지만(상태 {1}) 성공한다고 가정합니다',
   "'{0}' needs Bash, but the script runs in {1}": "'{0}'에는 Bash가 필요하지만 스크립트는 {1}에서 실행됩니다",
+  "unsupported escape in '{0}'": "'{0}'에 지원하지 않는 이스케이프가 있습니다",
   'waits more than {0} times': '{0,}번 넘게 대기합니다',
   "line {0} of the script: '{1}' cannot be interpreted, and is assumed to succeed without any effect":
     "스크립트 {0}번째 줄: '{1}'{:은} 해석할 수 없어서 아무 효과 없이 성공한다고 가정합니다",

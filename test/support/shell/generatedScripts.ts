@@ -150,6 +150,8 @@ const simpleOf = (word: Text, isBash: boolean): Text => {
 export const generatedScripts = (isBash: boolean, hasArray: boolean = isBash): Text => {
   const word = wordOf(isBash);
   const [simple, condition] = [simpleOf(word, isBash), conditionOf(word, isBash)];
+  // In Bash 5.2, `case x"${a#$a}" in x)` does not match.
+  const subject = fc.oneof(LITERAL, text`$${NAME}`, text`"\${${NAME}:-Yes}"`, one('"$1"', '$(echo $b)'));
   const { list } = fc.letrec<{ list: string; command: string }>((tie) => ({
     list: some(tie('command'), 3, '\n'),
     command: fc.oneof(
@@ -159,7 +161,7 @@ export const generatedScripts = (isBash: boolean, hasArray: boolean = isBash): T
       text`if ${condition}; then\n${tie('list')}\nelse\n${simple}\nfi`,
       text`for u in ${some(word, 2, ' ')}; do\n${tie('list')}\n${one(':', 'break', 'continue')}\ndone`,
       text`(i=0; while [ "$i" -lt 2 ]; do i=$((i + 1))\n${tie('list')}\ndone)`,
-      text`case ${word} in ${PATTERN}|${PATTERN})\n${simple}\n;; *) echo other;; esac`,
+      text`case ${subject} in ${PATTERN}|${PATTERN})\n${simple}\n;; *) echo other;; esac`,
       text`(\n${tie('list')}\n)${one('', ' || echo failed', ' > o2')}`,
       text`{\n${tie('list')}\n}${one('', ' && echo done', ' >> o3')}`,
       text`fn() {\n${one(':', 'local a', 'local b=1', 'local u="$1"')}\n${simple}\n${one(':', 'return 2')}\n}; fn ${word}`,
