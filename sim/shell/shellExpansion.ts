@@ -130,10 +130,10 @@ export class ShellExpansion {
       set: (name: string, value: string): void => values.set(name, value),
     };
     const assigns = /\+\+|--|(?<![=!<>])=(?!=)|<<=|>>=/.test(text);
-    // Older versions of ash also evaluate the branch that is not taken.
+    // Older versions of ash also evaluate the branch that is not taken, and read a variable after an assignment behind it.
     const isNumber = (name: string): boolean => integerOf(values.get(name) || '0') !== null;
-    const hasBranches = values.dialect.name === 'ash' && /\?|&&|\|\|/.test(text);
-    if (hasBranches && (assigns || text.match(/\b[A-Za-z_]\w*/g)?.every(isNumber) === false))
+    const isUnordered = values.dialect.name === 'ash' && /\?|&&|\|\||\w.*\(/.test(text);
+    if (isUnordered && (assigns || text.match(/\b[A-Za-z_]\w*/g)?.every(isNumber) === false))
       return this.place.skip(construct);
     try {
       return String(calculated(unknown.known(text), variables) ?? this.place.skip(construct));

@@ -230,7 +230,8 @@ const configurationOf = (
   const { at, configPath, written, writtenBy, options } = command;
   const findIncluded: FindIncluded = (included) => {
     const path = besideFile(`${DATA_DIRECTORY}/`, included);
-    const text = written.get(path)?.text;
+    // A copy of a mounted file has the empty lines that give it its place in the deployment's file.
+    const text = written.get(path)?.text.replace(/^\n+/, '');
     return text === undefined ? findMounted(reader, service.mounts, path, read, at) : { file: path, text, writtenBy };
   };
   const further = withIncluded(options, reader.file, findIncluded);

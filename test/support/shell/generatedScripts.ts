@@ -41,7 +41,7 @@ const FILTER = fc.oneof(
   text`grep ${one('', '-v', '-c', '-o', '-i', '-q', '-x', '-F', '-m1', '-A1', '-n', '-vc')} '${REGEX}'`,
   among`cat ¦ head -n 1 ¦ head -c 3 ¦ tail -n 1 ¦ tail -n +2 ¦ head -2 ¦ sort ¦ sort -r ¦ sort -n ¦ sort -u ¦ uniq ¦ uniq -c
     wc -l ¦ wc -c ¦ wc -w ¦ cut -d: -f2 ¦ cut -d' ' -f1,3 ¦ cut -c2- ¦ cut -s -d: -f1 ¦ tr a-z A-Z ¦ tr -d '\r\n' ¦ tr -s ' '
-    tr '\n' , ¦ tr -cd '[:alnum:]' ¦ xargs ¦ tee h ¦ tee -a o4 ¦ paste -sd, - ¦ envsubst ¦ sha1sum ¦ grep -E '^(a|port) ?[0-9:]+'
+    tr '\n' , ¦ tr -cd '[:alnum:]' ¦ xargs ¦ tee .t ¦ tee -a .u ¦ paste -sd, - ¦ envsubst ¦ sha1sum ¦ grep -E '^(a|port) ?[0-9:]+'
     awk '{print $2}' ¦ awk -F: '{print $NF, NR}' ¦ awk '$2 > 1' ¦ awk '/a/ {n++} END {print n}' ¦ awk '$1 == "port" {print $2 + 1}'
     sed -E 's/([a-z]+) ([0-9]+)/\2=\1/' ¦ while read -r a b; do echo "$b|$a"; done ¦ { read u; echo "$u"; cat; }
     while IFS=: read -r a e; do echo "[$a][$e]"; done ¦ while IFS= read -r u; do echo "[$u]"; done`,
@@ -163,7 +163,8 @@ export const generatedScripts = (isBash: boolean, hasArray: boolean = isBash): T
       text`(i=0; while [ "$i" -lt 2 ]; do i=$((i + 1))\n${tie('list')}\ndone)`,
       text`case ${subject} in ${PATTERN}|${PATTERN})\n${simple}\n;; *) echo other;; esac`,
       text`(\n${tie('list')}\n)${one('', ' || echo failed', ' > o2')}`,
-      text`{\n${tie('list')}\n}${one('', ' && echo done', ' >> o3')}`,
+      // dash 0.5.12 loses the redirection of a subshell that is alone in redirected braces.
+      text`{ :\n${tie('list')}\n}${one('', ' && echo done', ' >> o3')}`,
       text`fn() {\n${one(':', 'local a', 'local b=1', 'local u="$1"')}\n${simple}\n${one(':', 'return 2')}\n}; fn ${word}`,
     ),
   }));
