@@ -1,14 +1,18 @@
 /** Follows the command of a Compose service, or of a pod's container, with its variables and mounted files. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
 import { prefixed } from '../../shell/programs.ts';
 import type { Container } from '../../shell/shellCommands.ts';
 import type { Followed } from '../../shell/shellRun.ts';
+import { skippedProgram } from '../../startup/scriptedStart.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
-import type { Placed } from '../placed.ts';
+import { omitted } from '../omitted.ts';
+import { type Placed, type WrittenBy, besideFile } from '../placed.ts';
 import type { Template } from '../shell/recordedContainer.ts';
 import { followStart } from '../shell/startScript.ts';
-import { findMounted } from './mounts.ts';
+import { shellOf } from './images.ts';
+import { type Mount, findMounted } from './mounts.ts';
 
 /** What a container has from its image, and the reader of what is mounted. */
 export interface ImageFiles {
@@ -32,6 +36,26 @@ const templateOf = (service: ComposeService, program: string): Template => {
   };
 };
 
+/**
+ * Whether the host, other Compose services or a Secret that is managed elsewhere may have files in it. Only a pod's own
+ * volumes have a `subPath`.
+ */
+const isUnlisted = ({ hostPath, volume, subPath, target }: Mount): boolean =>
+  hostPath !== null || (volume !== null && subPath === undefined && target !== '/data');
+
+/** Which line of the script has written a line of a file. `at`: the place of the command. */
+export const writerOf =
+  (reader: ComposeReader, at: Placed, { writtenAt }: Followed): WrittenBy =>
+  (text) => {
+    const line = writtenAt.get(text.trim());
+    return line === undefined ? undefined : { at: { file: reader.file, ...reader.placed(at) }, line };
+  };
+
+/** Reports the constructs that a script has continued without. */
+export const warnOfSkipped = (reader: ComposeReader, at: Placed, { skipped }: Followed): void => {
+  for (const { construct, line } of skipped) reader.warnAt(at, omitted('script', skippedProgram(construct, line)));
+};
+
 /** `at`: the place of the command. Throws what `FirstStart.follow` throws, and `ScenarioError`. */
 export const followContainer = (
   reader: ComposeReader,
@@ -42,9 +66,18 @@ export const followContainer = (
 ): Followed => {
   const { mounts, firstStart, inPod } = service;
   const { words, ...own } = templateOf(service, program);
+  const isFile = ({ content, hostPath }: Mount): boolean => {
+    try {
+      return content !== null || (hostPath !== null && typeof read(besideFile(reader.file, hostPath)) === 'string');
+    } catch (error) {
+      if (error instanceof ScenarioError) return false;
+      throw error;
+    }
+  };
   const container: Container = {
     ...own,
     program,
+    sh: shellOf(service.image.text),
     file: reader.placed(at).file ?? reader.file,
     key: at.key,
     find: (path) => {
@@ -54,9 +87,12 @@ export const followContainer = (
       const text = /^\n+\S+\n?$/.test(found.text) ? found.text.trimStart() : found.text;
       return { file: found.file, key: null, text, isRewritten: found.access !== 'directory' };
     },
-    paths: () => mounts.filter(({ content }) => content !== null).map(({ target }) => target),
+    paths: () =>
+      mounts.filter(({ content, hostPath }) => content !== null || hostPath !== null).map(({ target }) => target),
+    unlisted: mounts.filter(isUnlisted).map(({ target }) => target),
     hasDirectory: (path) =>
-      hasDirectory(path) || mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
+      hasDirectory(path) ||
+      mounts.some((one) => (one.target === path ? !isFile(one) : one.target.startsWith(`${path}/`))),
   };
   if (firstStart === undefined) return followStart(words, container);
   return firstStart.follow(words, container, {

@@ -6,16 +6,15 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
-import { followContainer } from '../images/followContainer.ts';
+import { followContainer, warnOfSkipped, writerOf } from '../images/followContainer.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
-import type { StartFile } from '../../shell/shellFiles.ts';
 import { askedBy } from '../shell/startScript.ts';
 import { commandOf } from './podServers.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
 import { type PodContainer, serviceOf } from './podContainer.ts';
-import type { Written } from './podMounts.ts';
+import type { Written, WrittenFile } from './podMounts.ts';
 import { omitted } from '../omitted.ts';
 
 /** Adds to `written`. `servers`: the containers of the pod that run Redis. Throws `ScenarioError`. */
@@ -76,13 +75,20 @@ const run = (pod: PodContainer, read: ReadText): void => {
   }
   const program = `${knownImage(service.image.text)?.product ?? 'redis'}-server`;
   try {
-    const { files } = followContainer(
+    const followed = followContainer(
       reader,
       service,
       { program, hasDirectory: (path) => DIRECTORY.test(path), read },
       at,
       true,
     );
+    const { files, status, line } = followed;
+    warnOfSkipped(reader, at, followed);
+    if (status !== 0)
+      reader.warnAt(
+        at,
+        omitted('script', said`line ${line} of the script: exits with status ${status}, but is assumed to succeed`),
+      );
     for (const [path, file] of files) {
       const unknown = /\.(?:conf|acl)$/.test(path) ? file.unknown : undefined;
       if (unknown !== undefined)
@@ -90,7 +96,7 @@ const run = (pod: PodContainer, read: ReadText): void => {
           at,
           said`'${path}' contains the runtime output of '${unknown}', which the importer cannot determine`,
         );
-      keep(container, path, file, pod.written);
+      keep(container, path, { text: file.text, writtenBy: writerOf(reader, at, followed) }, pod.written);
     }
   } catch (error) {
     if (!(error instanceof ShellProblem)) throw error;
@@ -102,7 +108,7 @@ const run = (pod: PodContainer, read: ReadText): void => {
 const DIRECTORY = /^\/(?:|data|etc|home|opt|root|run|tmp|usr|var)(?:\/(?:local|lib|log|run|bin|etc))*$/;
 
 /** Only what is on a volume outlives its container. */
-const keep = (container: YamlMap, path: string, file: StartFile, written: Written): void => {
+const keep = (container: YamlMap, path: string, file: WrittenFile, written: Written): void => {
   const mount = itemsAt(container, 'volumeMounts')
     .map((item) => ({
       name: textAt(item, 'name'),
@@ -112,7 +118,7 @@ const keep = (container: YamlMap, path: string, file: StartFile, written: Writte
     .filter(({ target }) => path.startsWith(`${target}/`))
     .sort((one, other) => other.target.length - one.target.length)[0];
   if (mount === undefined) return;
-  const files = written.get(mount.name) ?? new Map<string, StartFile>();
+  const files = written.get(mount.name) ?? new Map<string, WrittenFile>();
   files.set(`${mount.subPath === '' ? '' : `${mount.subPath}/`}${path.slice(mount.target.length + 1)}`, file);
   written.set(mount.name, files);
 };

@@ -7,8 +7,7 @@
 import { said } from '../../../engine/core/said.ts';
 import { FILE_LINES } from '../compose/composeReader.ts';
 import type { Mount } from '../images/mounts.ts';
-import { type Placed, movedToLine } from '../placed.ts';
-import type { StartFile } from '../../shell/shellFiles.ts';
+import { type Placed, type WrittenBy, movedToLine } from '../placed.ts';
 import { mayNamePassword } from '../secrets/secretNames.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type HolderKind, MissingSecret, type Objects } from './objects.ts';
@@ -16,7 +15,12 @@ import { podField } from './podEnvironment.ts';
 import type { Pod, Workload } from './workloads.ts';
 
 /** What init containers have written, by volume and by the path in it. */
-export type Written = Map<string, Map<string, StartFile>>;
+export type Written = Map<string, Map<string, WrittenFile>>;
+
+export interface WrittenFile {
+  readonly text: string;
+  readonly writtenBy: WrittenBy;
+}
 
 const NONE = {
   volume: null,
@@ -78,7 +82,7 @@ export const mountsOf = (
       key: at.key,
       isInMemory: volume !== undefined && textAt(volume, 'emptyDir', 'medium') === 'Memory',
     };
-    const files = [...(written.get(name) ?? [])].flatMap(([file, { text }]) =>
+    const files = [...(written.get(name) ?? [])].flatMap(([file, { text, writtenBy }]) =>
       fileAt(target, subPath, file, {
         ...NONE,
         target,
@@ -86,6 +90,7 @@ export const mountsOf = (
         isReadOnly,
         isOfImage: true,
         isWritten: true,
+        writer: writtenBy,
         line: item.line,
         key: at.key,
       }),

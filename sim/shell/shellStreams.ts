@@ -1,0 +1,117 @@
+/**
+ * The file descriptors of a shell, and the redirections that change them.
+ *
+ * Always holds: a file is truncated when it is opened, and has each text as soon as it is written.
+ * Source: POSIX shell command language, "Redirection".
+ */
+import { type ToolPlace, textAt } from './tool.ts';
+
+export interface Stream {
+  /** What has not been read yet. */
+  text: string;
+  /** Null: what is written only goes to the log, or nowhere. */
+  readonly write: ((text: string) => void) | null;
+  /** The file that it reads or writes. */
+  readonly path?: string;
+  /** Called when the command that has opened it ends. */
+  readonly close?: () => void;
+}
+
+export const reading = (text: string): Stream => ({ text, write: null });
+
+const STANDARD: readonly string[] = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
+
+export class ShellStreams {
+  open: Map<number, Stream> = new Map([0, 1, 2].map((descriptor) => [descriptor, reading('')]));
+  private readonly place: ToolPlace;
+  /** The files that a running command has opened with `>`. */
+  private readonly truncated: Set<string> = new Set();
+
+  constructor(place: ToolPlace) {
+    this.place = place;
+  }
+
+  get input(): Stream {
+    return this.open.get(0) ?? reading('');
+  }
+
+  /** Whether the output goes to a variable, a file or a pipe. */
+  get isRead(): boolean {
+    return Boolean(this.open.get(1)?.write);
+  }
+
+  /** Whether a program reads the file that it writes. What happens then depends on its buffers. */
+  isCircular(name: string, args: readonly string[]): boolean {
+    const path = this.open.get(name === 'tee' ? 0 : 1)?.path;
+    return /^(?:cat|[ef]?grep|tee)$/.test(name) && args.some((word) => this.place.files.absolute(word) === path);
+  }
+
+  takeInput(): string {
+    const { input } = this;
+    const { text } = input;
+    input.text = '';
+    return text;
+  }
+
+  write(descriptor: number, text: string): void {
+    if (text !== '') this.open.get(descriptor)?.write?.(text);
+  }
+
+  /** What is written to it can be read from it. */
+  pipe(): Stream {
+    const { work } = this.place;
+    const stream: Stream = {
+      text: '',
+      write: (text) => {
+        work.made(text.length);
+        work.kept(stream.text.length + text.length);
+        stream.text += text;
+      },
+    };
+    return stream;
+  }
+
+  /** The stream for `<`, `>`, `>>`, `<&` or `>&`; null: it cannot be opened. */
+  opened(operator: string, target: string): Stream | null {
+    const { files, unknown, skip } = this.place;
+    const unsupported = (): Stream => reading(skip(`${operator} ${target}`));
+    if (operator.endsWith('&')) return target === '-' ? reading('') : (this.open.get(Number(target)) ?? unsupported());
+    if (STANDARD.includes(target)) return this.open.get(STANDARD.indexOf(target)) ?? null;
+    if (unknown.doubtIn(target) !== null) return unsupported();
+    if (target === '' || (operator !== '<' && files.isDirectory(target))) return null;
+    if (operator === '<') {
+      const text = textAt(target, this.place);
+      if (text === null && files.isDirectory(target)) return unsupported();
+      return text === null ? null : { ...reading(text), path: files.absolute(target) };
+    }
+    if (/^\/(?:dev|proc|sys)\//.test(target)) return reading('');
+    // The image's Dockerfile may have made the directory.
+    if (files.lacksDirectory(target)) unsupported();
+    const path = files.absolute(target);
+    // Each descriptor would write at its own position.
+    if (this.truncated.has(path)) unsupported();
+    return this.file(path, operator === '>>');
+  }
+
+  private file(path: string, isAppended: boolean): Stream {
+    const { files, work } = this.place;
+    const before = files.at(path)?.text;
+    for (const stream of this.open.values())
+      if (stream.path === path && before !== undefined && !isAppended) stream.text = '';
+    if (!isAppended) this.truncated.add(path);
+    if (!isAppended || before === undefined) files.write(path, '', false);
+    return {
+      text: '',
+      path,
+      write: (text) => {
+        work.made(text.length);
+        const file = files.at(path);
+        if (file !== null) files.write(path, file.text + text, false);
+      },
+      close: () => {
+        if (!isAppended) this.truncated.delete(path);
+        files.changes += Number(files.at(path)?.text !== before);
+      },
+    };
+  }
+}
