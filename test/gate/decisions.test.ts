@@ -3,9 +3,11 @@ import { applyPatch } from 'diff';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { NodeCheckOptions } from '../../scenarios/api/libraryCheck.ts';
+import { briefFixWords } from '../../scenarios/check/findings/fixWords.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import type { CheckRow } from '../../scenarios/check/table.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
+import { inWords } from '../../sim/text/phrase.ts';
 import { checkDeployment } from '../support/inProcess.ts';
 import { shareOf } from '../support/shares.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
@@ -26,26 +28,49 @@ const harmsOf = ({ outcome: { data, downtime } }: CheckRow): number[] => {
 const isWorse = (before: CheckRow, after: CheckRow): boolean =>
   harmsOf(after).some((harm, index) => harm > 1.2 * (harmsOf(before)[index] ?? 0) + 2500);
 
-/** The defects that the settings have, of those that the files can fix. */
-const plantedIn = ({ kind, persistence, hasVolumes, restart, replicas, needsReplica }: Settings): string[] => [
-  ...(persistence === 'none' && restart === 'always' ? ['restarts-empty'] : []),
-  ...(!hasVolumes && persistence !== 'none' ? ['no-volume'] : []),
-  ...(restart === 'no' ? ['no-restart-policy'] : []),
-  ...(kind === 'sentinel' && needsReplica === false ? ['min-replicas-unset'] : []),
-  ...(kind !== 'cluster' && needsReplica === true && replicas === 1 ? ['min-replicas-needs-every-replica'] : []),
-];
+/** The defects that the settings have, and what to do about each. A Compose service of this image cannot be copied. */
+const plantedIn = ({
+  kind,
+  persistence,
+  hasVolumes,
+  restart,
+  replicas,
+  needsReplica,
+}: Settings): [string, RegExp][] => {
+  const all: [boolean, string, RegExp][] = [
+    [persistence === 'none' && restart === 'always', 'restarts-empty', /^Fix: .*appendonly yes/],
+    [!hasVolumes && persistence !== 'none', 'no-volume', /^Fix: mount a volume/],
+    [restart === 'no', 'no-restart-policy', /^Fix: set restart: unless-stopped/],
+    [kind === 'sentinel' && !needsReplica && replicas === 2, 'min-replicas-unset', /^Fix: set min-replicas-to-write 1/],
+    [
+      kind === 'sentinel' && !needsReplica && replicas === 1,
+      'min-replicas-unset',
+      /^Suggestion: add a second replica, then set/,
+    ],
+    [
+      kind !== 'cluster' && needsReplica === true && replicas === 1,
+      'min-replicas-needs-every-replica',
+      /^Suggestion: add a second replica/,
+    ],
+  ];
+  return all.flatMap(([isPlanted, id, says]) => (isPlanted ? [[id, says]] : []));
+};
 
 const holds = async (settings: Settings): Promise<void> => {
   const file = composeFile(settings);
   const result = await checkDeployment([file]);
   const { findings, report } = result;
   const usable = findings.filter(({ mend }) => mend?.decision !== undefined && mend.decision.kind !== 'rejected');
-  expect(usable.map(({ id }) => id)).toEqual(expect.arrayContaining(plantedIn(settings)));
+  for (const [id, says] of plantedIn(settings))
+    expect(inWords(briefFixWords(findings.find((one) => one.id === id) ?? expect.fail(`no finding ${id}`)))).toMatch(
+      says,
+    );
   for (const { mend } of findings) expect(mend === null || mend.decision !== undefined).toBe(true);
 
   const sentence = openingOf({ ...result, wasSearched: true }).find(({ topic }) => topic === 'change')?.text ?? '';
   const first = usable.find(({ id }) => sentence.includes(`[${id}]`));
-  if (first === undefined) return expect(plantedIn(settings)).toEqual([]);
+  if (plantedIn(settings).length > 0) expect(sentence).toMatch(/^Change first: /);
+  if (first === undefined) return;
   const text = applyPatch(file.text, first.mend?.diff ?? '') || expect.fail('the diff does not apply');
   const fixed = { ...file, text };
   const after = await tableOf(fixed);

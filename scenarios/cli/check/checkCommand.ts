@@ -98,12 +98,13 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const baseline = options.baseline === null ? null : readBaseline(options.baseline, topology);
   const page = options.html === null ? null : readSinglePage();
   const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), own });
+  const accepted = config?.values.accept?.findings ?? [];
   const asked = {
     ...loading,
     ...options.asked,
     apps: placesOf(apps),
     inherited: inheritedNames(flags),
-    acceptedFindings: (config?.values.accept?.findings ?? []).map(({ id }) => id),
+    acceptedFindings: accepted.map(({ id }) => id),
   };
   const result = await checkDeployment(
     files,
@@ -111,10 +112,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
     topology,
   ).finally(() => runs.close());
   const redactor = new SourceTexts(files, read, choice.variables).redactor(topology);
-  const acceptances = (config?.values.accept?.findings ?? []).map(({ id, reason }) => ({
-    id,
-    reason: redactor.text(reason),
-  }));
+  const acceptances = accepted.map(({ id, reason }) => ({ id, reason: redactor.text(reason) }));
   const gate = judgeCheck(result, asked, { failOn: options.failOn, acceptances, baseline });
   const { report, findings, fixed } = result;
   const locator = new Locator(files, read);
