@@ -5,7 +5,7 @@
  */
 import type { ImageShell } from '../topology/startScript.ts';
 
-export type ShellName = 'bash' | ImageShell;
+export type ShellName = 'bash' | Exclude<ImageShell, 'alpine'>;
 
 export interface Dialect {
   /** `sh`: that of an unknown image. A script is assumed to use only the extensions that its shell has. */
@@ -36,8 +36,11 @@ export const DIALECTS: Readonly<Record<Dialect['name'], Dialect>> = {
   },
 };
 
+export const dialectOfSh = (sh: ImageShell | undefined): Dialect => DIALECTS[sh === 'alpine' ? 'ash' : (sh ?? 'sh')];
+
 /** The dialect of a program; null: it is no shell. `sh`: the image's `/bin/sh`, if it is known. */
 export const dialectOf = (program: string, sh: ImageShell | undefined): Dialect | null => {
   const [, name] = /^(?:\/(?:\S*\/)?)?(sh|bash|ash|dash)$/.exec(program) ?? [];
-  return name === undefined ? null : DIALECTS[name === 'sh' ? (sh ?? 'sh') : (name as ShellName)];
+  if (name === undefined) return null;
+  return name === 'sh' ? dialectOfSh(sh) : DIALECTS[name as ShellName];
 };

@@ -5,7 +5,7 @@
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
 import type { ImageShell } from '../topology/startScript.ts';
-import { DIALECTS, type Dialect, dialectOf } from './dialects.ts';
+import { type Dialect, dialectOf, dialectOfSh } from './dialects.ts';
 import { ASKING, NetworkTools, durationMsOf } from './networkTools.ts';
 import { SERVER_PROGRAM, TOOL_PROGRAM, prefixed } from './programs.ts';
 import { BUILTINS, Leaving, setOptions } from './shellBuiltins.ts';
@@ -142,10 +142,11 @@ export class ShellCommands {
       skip,
       address: around?.address ?? null,
       isLive: around !== undefined,
-      isBusyBox: sh === 'ash',
+      isBusyBox: sh === 'ash' || sh === 'alpine',
+      hasMusl: sh === 'alpine',
       unknown: new UnknownTexts(),
       files: new ShellFiles(container, files, providedFiles(container), work, skip),
-      values: new ShellValues(environment, DIALECTS[sh ?? 'sh'], { skip, computed: (name) => this.computed(name) }),
+      values: new ShellValues(environment, dialectOfSh(sh), { skip, computed: (name) => this.computed(name) }),
     };
     this.streams = new ShellStreams(this.place);
     this.network = around === undefined ? null : new NetworkTools(new Waits(around, work), this.place);

@@ -34,6 +34,7 @@ const CLASSES: Readonly<Record<string, string>> = {
 /** The letters that each program understands behind a backslash, and those that it understands in brackets. */
 const ESCAPES = {
   grep: ['sSwWb<>', ''],
+  muslGrep: ['sSwWb<>dD', ''],
   sed: ['sSwWb<>nrt', 'nrt'],
   awk: ['nrt', 'nrt\\/.]-'],
   perl: ['sSwWbdDnrt', 'sSwWdDnrt\\/.]-'],

@@ -137,7 +137,11 @@ const GREP_LONG = {
 };
 
 /** Null: it is not understood. */
-const grepExpression = (pattern: string, options: Options, { work, unknown }: ToolPlace): Expression | null => {
+const grepExpression = (
+  pattern: string,
+  options: Options,
+  { work, unknown, hasMusl }: ToolPlace,
+): Expression | null => {
   const isExtended = options.has('EP');
   const plain = options.has('F') ? pattern.replace(/[.*[\]^$\\]/g, '\\$&') : pattern;
   const [open, close] = isExtended ? ['(', ')'] : ['\\(', '\\)'];
@@ -145,7 +149,8 @@ const grepExpression = (pattern: string, options: Options, { work, unknown }: To
   if (options.has('w') && !/^\^?\w(?:.*\w)?\$?$/.test(pattern)) return null;
   const bounded = `${inner.startsWith('^') ? '' : '\\b'}${inner}${inner.endsWith('$') ? '' : '\\b'}`;
   const whole = options.has('x') ? `^${inner.replace(/^\^|(?<!\\)\$$/g, '')}$` : options.has('w') ? bounded : plain;
-  const syntax = { program: options.has('P') ? 'perl' : 'grep', isExtended, ignoresCase: options.has('i') } as const;
+  const program = options.has('P') ? 'perl' : hasMusl ? 'muslGrep' : 'grep';
+  const syntax = { program, isExtended, ignoresCase: options.has('i') } as const;
   return expressionOf(unknown.known(whole), syntax, work);
 };
 

@@ -26,6 +26,8 @@ export interface ToolPlace {
   readonly isLive: boolean;
   /** The image has the programs of BusyBox, not those of Debian. */
   readonly isBusyBox: boolean;
+  /** In the regular expressions of musl, `\d` is a digit. */
+  readonly hasMusl: boolean;
   /** Reports a construct that is not supported, and returns the text that stands for its output. */
   skip(construct: string): string;
 }

@@ -27,9 +27,9 @@ export interface ScriptVolume {
   readonly lasts: (typeof LIFETIMES)[number];
 }
 
-const IMAGE_SHELLS = ['dash', 'ash'] as const;
+const IMAGE_SHELLS = ['dash', 'ash', 'alpine'] as const;
 
-/** What `/bin/sh` is: dash in Debian, or the ash of BusyBox, whose other programs the image then has too. */
+/** What `/bin/sh` is: dash in Debian, or the ash of BusyBox, whose other programs the image then has too. `alpine` is ash with musl's regular expressions. */
 export type ImageShell = (typeof IMAGE_SHELLS)[number];
 
 /** A container that runs a script. */

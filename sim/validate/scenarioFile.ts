@@ -267,7 +267,7 @@ interface ScriptContainer {
   /** Its command. */
   readonly command: readonly string[];
   /** The image's `/bin/sh` (default: unknown). */
-  readonly sh?: 'dash' | 'ash';
+  readonly sh?: 'dash' | 'ash' | 'alpine';
   /** Its variables. */
   readonly environment: readonly string[];
   /** The files that it may read. */

@@ -6,6 +6,7 @@ import { ScenarioError } from '../../engine/index.ts';
 import { readerBeside } from '../../scenarios/node/io/files.ts';
 import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
 import { effectOf } from '../../sim/importers/unread/keyTable.ts';
+import { passwordOf } from '../../sim/topology/topology.ts';
 
 const textOf = (file: string) => readFileSync(file, 'utf8');
 const imported = (file: string, text: string) => {
@@ -168,4 +169,27 @@ test.each([
   const { machines, omissions } = planted(file, path, value);
   expect(new Set(machines.map(({ host }) => host))).toEqual(new Set(['node-1']));
   expect(omissions).toBeUndefined();
+});
+
+test.each([
+  ['env', [{ name: 'REDIS_PASSWORD', valueFrom: { secretKeyRef: { name: 'absent', key: 'value' } } }]],
+  ['envFrom', [{ secretRef: { name: 'absent' } }]],
+])('a password from a Secret that is not in the files stays a password: %s', (key, value) => {
+  const documents = parseAllDocuments(
+    textOf(PODS).replaceAll('/conf/redis.conf', '$& --requirepass "$REDIS_PASSWORD" --masterauth "$REDIS_PASSWORD"'),
+  );
+  documents.at(-1)?.setIn([...SERVER, key], value);
+  const { processes = [], warnings } = imported(PODS, documents.map(String).join('')) ?? {};
+  expect(processes.map(passwordOf)).toEqual([expect.any(String), expect.any(String)]);
+  expect(warnings).toContainEqual(expect.stringContaining('Secret absent is not in these files'));
+});
+
+test("a digit's short form is that of musl in Alpine, and is not understood elsewhere", () => {
+  const service = (image: string) =>
+    JSON.stringify({
+      services: { db: { image, command: ['sh', '-c', "echo a1 | grep -qE 'a\\d' && exec redis-server --port 7000"] } },
+    });
+  expect(imported('compose.json', service('redis:7.2-alpine'))?.processes).toMatchObject([{ port: 7000 }]);
+  const debian = imported('compose.json', service('redis:7.2'));
+  expect(debian === null || debian.omissions !== undefined).toBe(true);
 });

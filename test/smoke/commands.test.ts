@@ -43,7 +43,7 @@ const LINES: readonly (readonly [line: string, status: number, text: string])[] 
   [
     'check project/compose.yaml --only primary/kill --within 5s --seeds 1 --no-findings --require rpo<=1s',
     1,
-    'up to 5 minutes of writes are lost',
+    'all since a snapshot',
   ],
   ['init project/compose.yaml --no-workflow', 0, 'faultline.yaml'],
   ['run scenarios/wiped.json --why', 0, 'appendonly yes'],

@@ -15,7 +15,7 @@ import { HARM, harmOf, rankedRows } from '../summary/harms.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import type { Found } from './findFindings.ts';
 import type { Finding, FixDecision } from './finding.ts';
-import { wordsIn, isUsable } from './fixWords.ts';
+import { wordsIn, isUsable, isInVain } from './fixWords.ts';
 import { type SideEffect, sideEffectsOf } from './sideEffects.ts';
 
 export interface DecisionTools {
@@ -51,7 +51,7 @@ export const decideFixes = async (found: Found, tools: DecisionTools): Promise<F
   };
   for await (const { finding, row } of candidates(() => [...decided.values()], changesOf, tools)) {
     const compared = await compare(finding);
-    if (row !== undefined && !isUsable(compared.mend)) continue;
+    if (row === undefined ? isInVain(compared.mend) : !isUsable(compared.mend)) continue;
     decided.set(finding.id, { ...compared, first: row === undefined ? {} : { helps: row.cell } });
     break;
   }
@@ -102,8 +102,9 @@ const withDecision = (finding: Finding): Finding => {
   if (mend === null) return finding;
   const words = wordsIn(phrases);
   const [worse] = mend.worse ?? [];
+  // Data that now reaches the disk is no less safe for lack of a volume.
   const grave = mend.folded?.find(
-    ({ isFixed, severity }) => !isFixed && (severity === 'high' || severity === 'critical'),
+    ({ id, isFixed, severity }) => !isFixed && id !== 'no-volume' && (severity === 'high' || severity === 'critical'),
   );
   const own = !mend.verified
     ? decision(

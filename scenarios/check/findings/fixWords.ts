@@ -17,7 +17,7 @@ export const wordsIn =
     Object.hasOwn(phrases, english) ? (phrases[english] as Phrase) : english;
 
 /** Whether a fix is recommended or a trade-off. Earlier releases stored no decision. */
-export const isUsable = (mend: Finding['mend']): mend is NonNullable<Finding['mend']> =>
+export const isUsable = (mend: Finding['mend']): mend is NonNullable<Finding['mend']> & { readonly verified: true } =>
   mend !== null && mend.verified && mend.decision?.kind !== 'rejected';
 
 export const fixWords = (finding: Finding): FixWords => {
@@ -84,21 +84,28 @@ export const worseWords = (worse: readonly Statement[], compared?: number): read
 /** What to do: the fix, or what is suggested if there is none that can be used. */
 export const instructionWords = ({ mend, advice, phrases = {} }: Finding): Wording => {
   const words = wordsIn(phrases);
-  if (mend === null || !mend.verified)
-    return advice === undefined ? said`none is known for these files` : words(advice);
+  if (mend === null) return advice === undefined ? said`none is known for these files` : words(advice);
   const instruction = words(mend.instruction ?? mend.change);
-  const before = mend.folded?.find(({ isFixed }) => !isFixed)?.advice;
-  return mend.decision?.kind === 'rejected' && before !== undefined
-    ? said`${words(before)}, then ${instruction}`
-    : instruction;
+  const before = mend.decision?.kind === 'rejected' ? adviceBefore(mend) : undefined;
+  return before === undefined ? instruction : said`${words(before)}, then ${instruction}`;
 };
+
+/** What must be done manually for a fix to be safe. */
+const adviceBefore = ({ folded = [] }: NonNullable<Finding['mend']>): string | undefined =>
+  folded.find(({ isFixed }) => !isFixed)?.advice;
+
+/** Whether a fix is rejected, and no other change makes it useful. */
+export const isInVain = (mend: Finding['mend']): boolean =>
+  mend !== null && !isUsable(mend) && adviceBefore(mend) === undefined;
 
 /** The decision in brackets. Null for a fix that is simply recommended. */
 export const decisionWords = (mend: Finding['mend']): Said | null => {
   if (mend === null) return said`(not simulated)`;
   const { kind = mend.verified ? 'recommended' : 'rejected', phrase = mend.evidence } = mend.decision ?? {};
   if (kind === 'recommended') return null;
-  return kind === 'trade-off' ? said`(a trade-off: ${phrase})` : said`(the fix alone is rejected, because ${phrase})`;
+  if (kind === 'rejected' && adviceBefore(mend) !== undefined)
+    return said`(the second change alone is rejected, because ${phrase})`;
+  return kind === 'trade-off' ? said`(a trade-off: ${phrase})` : said`(rejected, because ${phrase})`;
 };
 
 /** The fix in one line, with its decision, and a caution unless it can be deployed directly. */
@@ -106,7 +113,7 @@ export const briefFixWords = (finding: Finding): Said => {
   const { mend } = finding;
   const [instruction, decision] = [instructionWords(finding), decisionWords(mend)];
   const whole = decision === null ? instruction : said`${instruction} ${decision}`;
-  if (!isUsable(mend)) return said`Suggestion: ${whole}.`;
+  if (!isUsable(mend)) return isInVain(mend) ? said`Tried: ${whole}.` : said`Suggestion: ${whole}.`;
   const caution = cautionWords(mend.rollout);
   return caution === null ? said`Fix: ${whole}.` : said`Fix: ${whole}. CAUTION: ${caution}`;
 };
@@ -117,7 +124,8 @@ export const cautionWords = (rollout: Rollout | undefined): Said | null => {
   if (rollout === undefined || (rollout.isSimulated === false && rollout.hazard === null))
     return said`the rollout was not simulated, so deploying it may lose data.`;
   const { safety, hazard, phrases } = rollout;
-  if (hazard === null && safety === 'steps') return said`its rollout has steps that come before the deployment.`;
+  if (hazard === null && safety === 'steps')
+    return said`do this before you deploy it. ${wordsIn(phrases)(rollout.steps[0] ?? '')}`;
   return said`a plain deployment replaces the servers, and ${wordsIn(phrases)(hazard ?? rollout.evidence)}. Follow the rollout instead.`;
 };
 

@@ -5,13 +5,12 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
-import { listed } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { assuming } from '../variants.ts';
 import { HARM, downtimeHarm, harmOf, isLikely, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
-import { faultClause, lossClause, outageWords, roughly, mayBeSupervised } from './rowWords.ts';
+import { faultClause, lossClause, outageWords, roughly, mayBeSupervised, needsOperator } from './rowWords.ts';
 
 const join = (first: Said, second: Said): Said => said`${first} ${second}`;
 
@@ -21,32 +20,45 @@ export const headlineOf = (report: CheckReport, topology: Topology, findings: re
   const ranked = rankedRows(report);
   const [lead] = ranked;
   const isOpen = outcome.coverage.notRun.length + outcome.coverage.partlyRun.length > 0;
-  const unknown = faults.filter(isUnmeasured).map(({ cell }) => cell);
+  const [unknown] = faults.filter(isUnmeasured);
   const doubts = [
     ...(isOpen ? [said`Time ran out, so the worst loss and downtime are not known.`] : []),
-    ...(unknown.length > 0 && !isOpen ? [said`The harm of ${listed(unknown, 1)} could not be measured.`] : []),
+    ...(unknown === undefined || isOpen ? [] : [unknownOf(unknown)]),
   ];
+  const omitted =
+    outcome.scope.omissions.length === 0 ? [] : [said`This may be wrong, since a part of the files is not modelled.`];
   if (lead === undefined || harmOf(lead, report) <= HARM.small)
-    return [...(doubts.length === 0 ? [boundsOf(report)] : doubts), ...beyondTable(findings)].reduce(join);
+    return [...(doubts.length === 0 ? [boundsOf(report)] : doubts), ...beyondTable(findings, true), ...omitted].reduce(
+      join,
+    );
   const isOfLoss = isCache !== true && lossHarm(lead) > downtimeHarm(lead);
   const endless = ranked.find((row) => row !== lead && isLikely(row) && downtimeHarm(row) === HARM.endless);
   const second = isOfLoss && downtimeHarm(lead) < HARM.endless && endless !== undefined ? [endless] : [];
-  return [...[lead, ...second].map((row) => sentenceOf(row, report, topology)), ...doubts].reduce(join);
+  const beyond = lossHarm(lead) === HARM.emptied || isCache === true ? [] : beyondTable(findings, false);
+  return [
+    ...[lead, ...second].map((row) => sentenceOf(row, report, topology)),
+    ...beyond,
+    ...doubts,
+    ...omitted,
+  ].reduce(join);
 };
 
-/** A finding has runs of its own, with faults that the table may lack. */
-const beyondTable = (findings: readonly Finding[]): readonly Said[] =>
-  findings
-    .filter(({ isAdvisory, harm }) => isAdvisory !== true && (harm?.losesAll === true || harm?.staysDown === true))
-    .slice(0, 1)
-    .map(({ id, harm }) =>
-      harm?.losesAll === true
-        ? said`The finding ${id} shows how data is lost all the same.`
-        : said`The finding ${id} shows a longer outage.`,
-    );
+const unknownOf = ({ cell, outcome }: CheckRow): Said =>
+  outcome.data.measured
+    ? said`The downtime of ${cell} could not be measured.`
+    : said`Whether ${cell} loses data could not be measured.`;
+
+/** A finding has runs of its own, with faults that the table may lack. `hasOutages`: not only the loss of a dataset. */
+const beyondTable = (findings: readonly Finding[], hasOutages: boolean): readonly Said[] => {
+  const certain = findings.filter(({ isAdvisory }) => isAdvisory !== true);
+  const losing = certain.find(({ harm }) => harm?.losesAll === true);
+  const down = certain.find(({ harm }) => hasOutages && harm?.staysDown === true);
+  if (losing !== undefined) return [said`The finding ${losing.id} shows how a whole dataset is lost.`];
+  return down === undefined ? [] : [said`The finding ${down.id} shows a longer outage.`];
+};
 
 const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology): Said => {
-  const { data, downtime, application, lossCause } = row.outcome;
+  const { data, downtime, application, lossCause, downtimeCause } = row.outcome;
   const loss = isCache !== true && data.measured && data.value.extent !== 'none' ? lossClause(data.value) : null;
   // The downtime of a loss includes the writes that were lost.
   const isBrief = downtimeHarm(row) < HARM.endless && lossHarm(row) > HARM.small && loss !== null;
@@ -61,10 +73,16 @@ const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology)
   const both = loss !== null && fails !== null ? said`${loss}, and ${fails}` : (loss ?? fails ?? said`writes are lost`);
   const harm = mayBeSupervised(row, topology) ? said`${both}, assuming that nothing restarts it` : both;
   const told = assuming(said`If ${faultClause(row)}, ${harm}`, row.race?.variant ?? row.race?.downtimeVariant);
-  // That the data is gone has a finding of its own.
-  return isBrief && lossHarm(row) < HARM.emptied && lossCause !== undefined
-    ? said`${told}: ${lossCause.phrase}.`
-    : said`${told}.`;
+  if (
+    downtimeHarm(row) === HARM.endless &&
+    !needsOperator(row, topology) &&
+    loss === null &&
+    downtimeCause !== undefined
+  )
+    return said`${told}. ${downtimeCause.phrase}`;
+  // A lost dataset and a missing AOF have findings of their own.
+  const isTold = lossHarm(row) === HARM.emptied || (data.measured && data.value.extent === 'snapshot');
+  return isBrief && !isTold && lossCause !== undefined ? said`${told}: ${lossCause.phrase}.` : said`${told}.`;
 };
 
 /** For rows that are all measured, and do no serious harm. */

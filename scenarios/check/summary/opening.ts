@@ -15,7 +15,7 @@ import { instructionWords, isUsable } from '../findings/fixWords.ts';
 import { clusterPrimariesOf, isSpare } from '../findings/proofs.ts';
 import { assuming } from '../variants.ts';
 import { type CheckReport, type CheckRow, isSurvived } from '../table.ts';
-import { HARM, harmOf, isUnmeasured } from './harms.ts';
+import { HARM, harmOf, isUnmeasured, rankedRows } from './harms.ts';
 import { headlineOf } from './headline.ts';
 import { faultClause, outageWords, mayBeSupervised } from './rowWords.ts';
 
@@ -218,7 +218,19 @@ const changeLines = ({
   const first = findings.find((one) =>
     isOlder ? one.isAdvisory !== true && one.afterMends !== true : one.first !== undefined,
   );
-  if (first !== undefined) return [line('change', 'neutral', changeOf(first, report))];
+  if (first !== undefined) {
+    const [lead] = rankedRows(report);
+    const isUnhelped =
+      !isOlder &&
+      isUsable(first.mend) &&
+      lead !== undefined &&
+      harmOf(lead, report) > HARM.outage &&
+      first.first?.helps !== lead.cell;
+    const change = changeOf(first, report);
+    return [
+      line('change', 'neutral', isUnhelped ? said`${change} It was not seen to help if ${faultClause(lead)}.` : change),
+    ];
+  }
   const { unfinishedFindings, notRun } = report.outcome.coverage;
   if (!wasSearched || unfinishedFindings.length + notRun.length > 0) return [];
   if (otherwise !== undefined) return [line('change', 'neutral', said`Change first: ${otherwise}.`)];
@@ -241,10 +253,10 @@ const changeOf = (finding: Finding, { faults }: CheckReport): Said => {
       : isUsable(mend)
         ? said`Change first: ${instruction} [${id}].`
         : said`Change first: ${instruction} [${id}], which was not simulated.`;
-  if (kind === 'rejected') return said`${change} The fix alone is rejected, because ${phrase}.`;
+  if (kind === 'rejected') return said`${change} The second change alone is rejected, because ${phrase}.`;
   const sentence = row === undefined ? change : said`${change} It helps if ${faultClause(row)}.`;
   if (!isUsable(mend) || mend.rollout?.safety === 'direct') return sentence;
-  return said`${sentence} Do not deploy it directly.`;
+  return said`${sentence} Read its rollout before you deploy it.`;
 };
 
 const limitLines = ({ unserved, outcome: { coverage, scope } }: CheckReport): readonly OpeningLine[] => {

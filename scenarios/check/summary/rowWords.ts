@@ -28,7 +28,7 @@ const EVENTS: Readonly<Record<FailureFault, Said>> = {
   restart: said`crashes and is back within ${duration(RESTART_MS)}`,
   replace: said`is replaced (as in an update)`,
   'rolling update': said`is updated`,
-  drain: said`is evicted by a drain`,
+  drain: said`is drained`,
   power: said`loses power`,
   pause: said`hangs`,
   'lag then crash': said`loses power while replicas lag`,
@@ -48,7 +48,11 @@ export const eventsOf = ({
     if (kinds[index] === 'links') return [said`the link between ${one} and ${other}`, said`is cut`];
     const own = fault.split(' + ')[index] ?? '';
     return [
-      isSharedHost === true && name === 'docker-host' ? said`the Docker host` : name,
+      isSharedHost === true && name === 'docker-host'
+        ? said`the Docker host`
+        : kinds[index] === 'set'
+          ? said`the set of pods ${name}`
+          : name,
       Object.hasOwn(EVENTS, own) ? EVENTS[own as FailureFault] : own,
     ];
   });
@@ -60,7 +64,7 @@ export const faultClause = (row: CheckRow): Phrase =>
     .reduce((first, second) => said`${first} while ${second}`);
 
 /** Whether nothing can start a server or promote another: the fault has ended the only primary, or all servers. */
-const needsOperator = ({ fault, isSharedHost }: CheckRow, topology: Topology): boolean =>
+export const needsOperator = ({ fault, isSharedHost }: CheckRow, topology: Topology): boolean =>
   ['kill', 'power', 'lag then crash'].includes(fault) &&
   dataNodesOf(topology).every(({ restart }) => restart === 'no') &&
   (isSharedHost === true || (sentinelsOf(topology).length === 0 && topology.cluster === undefined));
@@ -87,7 +91,7 @@ export const lostWords = ({ extent, rpoMs, spanMs }: DataLoss): Said => {
     none: said`none`,
     recent: said`the last ${time}`,
     isolated: rpoMs === null ? said`all that they write` : said`${time} of their writes`,
-    snapshot: rpoMs === null ? said`all since a snapshot` : said`up to ${time}`,
+    snapshot: said`all since a snapshot`,
     evicted: said`evicted keys`,
     scattered: said`scattered writes`,
     shard: said`A WHOLE SHARD`,
@@ -102,7 +106,7 @@ export const lossClause = (loss: DataLoss): Said => {
   if (atSize === undefined && extent === 'shard') return said`all data of its shard is lost`;
   if (atSize === undefined && rpoMs !== null && extent === 'recent') return said`${roughly(rpoMs)} of writes are lost`;
   if (atSize === undefined && rpoMs !== null && extent === 'snapshot')
-    return said`up to ${roughly(rpoMs)} of writes are lost`;
+    return said`the writes since the last snapshot are lost (up to ${roughly(rpoMs)} at the simulated rate)`;
   if (atSize === undefined && extent === 'isolated')
     return rpoMs === null ? said`all their writes are lost` : said`${roughly(rpoMs)} of their writes are lost`;
   return said`you lose ${extentPhrase(loss)}`;

@@ -1,6 +1,4 @@
 /** What `faultline check` prints: the opening, a row for each fault, the findings, and the rows that fixes changed. */
-import type { Finding } from '../../check/findings/finding.ts';
-import type { Location } from '../ci/locations.ts';
 import { binaryNote } from '../output/runTables.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type CheckTopic, summaryTexts } from '../../check/summary/checkOutcome.ts';
@@ -10,7 +8,7 @@ import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Style, fitted, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import { countsText, faultsText } from './faultsText.ts';
-import { findingText, findingsText } from './findingsText.ts';
+import { findingText, findingsText, type Locate } from './findingsText.ts';
 import type { Written } from './fixedFiles.ts';
 import { fixedText } from './fixedText.ts';
 import type { CheckResults } from '../output/jsonDocuments.ts';
@@ -26,8 +24,7 @@ export interface Printed extends DeploymentCheck {
   readonly again: string;
   /** Whether anything was asked that decides the exit status, or the check has failed. */
   readonly isGated: boolean;
-  /** The lines that a finding is about. */
-  readonly locate: (finding: Finding) => readonly Location[];
+  readonly locate: Locate;
 }
 
 /** How much is printed. `finding`: the ID of the only finding to show. */
@@ -101,7 +98,7 @@ const partsOf = (style: Style, result: Printed, detail: Detail): readonly string
         ...faultsText(style, report, true),
         worst(style, faults, show),
         notRunText(style, report),
-        findings.length === 0 ? '' : findingsText(style, findings),
+        findings.length === 0 ? '' : findingsText(style, findings, result.locate),
         fixedText(style, result),
         lastLines,
       ];
@@ -125,9 +122,9 @@ const summaryText = (style: Style, { outcome }: CheckReport, isWanted: (topic: C
     .map(({ tone, phrase }) => toned(style, tone, wrap(style, worded(phrase), 2)))
     .join('\n');
 
-const oneFinding = (style: Style, { findings, report }: Printed, id: string): string => {
+const oneFinding = (style: Style, { findings, report, locate }: Printed, id: string): string => {
   const finding = findings.find((one) => one.id === id);
-  if (finding !== undefined) return findingText(style, finding);
+  if (finding !== undefined) return findingText(style, finding, locate);
   const others = findings.map((one) => one.id).join(', ');
   const none = say`The check of ${report.topology} has no finding ${id}.`;
   return others === '' ? none : `${none} ${say`Its findings: ${others}`}`;

@@ -3,9 +3,13 @@ import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { type FixWords, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
+import type { Location } from '../ci/locations.ts';
 
-export const findingsText = (style: Style, findings: readonly Finding[]): string =>
-  `${style.colours.bold(say`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding)).join('\n\n')}`;
+/** The lines that a finding is about. */
+export type Locate = (finding: Finding) => readonly Location[];
+
+export const findingsText = (style: Style, findings: readonly Finding[], locate: Locate): string =>
+  `${style.colours.bold(say`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding, locate)).join('\n\n')}`;
 
 /** Why `--fix` does not write some fixes. */
 export const rejectedLines = (findings: readonly Finding[]): readonly string[] =>
@@ -15,11 +19,22 @@ export const rejectedLines = (findings: readonly Finding[]): readonly string[] =
       : [],
   );
 
+/** `compose.yaml:3, :13`. */
+export const placesText = (places: readonly Location[], max: number = Infinity): string => {
+  const distinct = [...new Map(places.map((place) => [`${place.file}:${place.line}`, place])).values()];
+  return [
+    ...distinct
+      .slice(0, max)
+      .map(({ file, line }, index) => `${file === distinct[index - 1]?.file ? '' : file}:${line}`),
+    ...(distinct.length > max ? ['…'] : []),
+  ].join(', ');
+};
+
 const titleText = ({ colours }: Style, { id, severity, isAdvisory }: Finding): string =>
   `  ${colours.bold(id)}${severity === undefined ? '' : `  ${severityText(colours, severity)}`}${isAdvisory === true ? `  ${say`(advisory: fails no check)`}` : ''}`;
 
-export const findingText = (style: Style, finding: Finding): string => {
-  const { says, where, proof, mend, phrases = {} } = finding;
+export const findingText = (style: Style, finding: Finding, locate: Locate): string => {
+  const { says, proof, mend, phrases = {} } = finding;
   const { colours } = style;
   const words = (line: string): string => inTheirWords(line, phrases);
   const diff = mend?.verified === true ? (mend.diff ?? '').replace(/\n$/, '').split('\n') : [];
@@ -27,7 +42,7 @@ export const findingText = (style: Style, finding: Finding): string => {
     titleText(style, finding),
     ...[
       words(says),
-      say`Location: ${where.join('; ')}`,
+      say`Location: ${placesText(locate(finding))}`,
       say`Evidence: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)} (${proof.bad} of ${proof.runs} {4|run|runs})`,
     ].map((line) => indented(style, line, 4)),
     fixText(style, fixWords(finding), 4),

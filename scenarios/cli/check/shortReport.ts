@@ -7,18 +7,18 @@ import { groupBy } from '../../../sim/groupBy.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { unmodelledPhrases } from '../../../sim/text/wording.ts';
 import type { Finding } from '../../check/findings/finding.ts';
-import { cautionWords, decisionWords, instructionWords, isUsable } from '../../check/findings/fixWords.ts';
+import { cautionWords, decisionWords, instructionWords, isUsable, isInVain } from '../../check/findings/fixWords.ts';
 import { rankedRows } from '../../check/summary/harms.ts';
 import { type CheckReport, shownNameOf } from '../../check/table.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
 import type { Printed } from './checkText.ts';
 import { faultsText } from './faultsText.ts';
-import { severityText } from './findingsText.ts';
+import { severityText, placesText } from './findingsText.ts';
 import { shortTable } from './shortTable.ts';
 
 const WIDTH = 100;
-/** Later findings get one line each if the report would be longer. */
+/** Later findings are set as one paragraph each if the report would be longer. */
 const LINES_MAX = 40;
 /** Warnings beyond this number are only counted, unless they are omissions. */
 const WARNINGS_MAX = 3;
@@ -41,42 +41,28 @@ export const shortReport = (given: Style, result: Printed, more: readonly string
   const rank = ({ first, isAdvisory }: Finding): number => (first !== undefined ? 0 : isAdvisory === true ? 2 : 1);
   const ordered = findings.toSorted((left, right) => rank(left) - rank(right));
   const partsWith = (count: number): readonly string[] =>
-    [
-      ...before,
-      ordered
-        .map((one, index) => findingText(style, one, result, index < count || one.severity === 'critical'))
-        .join('\n'),
-      notes,
-    ].filter((part) => part !== '');
+    [...before, ordered.map((one, index) => findingText(style, one, result, index < count)).join('\n'), notes].filter(
+      (part) => part !== '',
+    );
   let count = ordered.length;
-  while (count > 1 && [...partsWith(count), next].join('\n\n').split('\n').length > LINES_MAX) count--;
+  while (count > 0 && [...partsWith(count), next].join('\n\n').split('\n').length > LINES_MAX) count--;
   return [...partsWith(count), ...more, next];
 };
 
 const findingText = (style: Style, finding: Finding, { locate }: Printed, isWhole: boolean): string => {
   const { id, says, severity = 'medium', isAdvisory, mend, phrases = {} } = finding;
   const label = `${severityText(style.colours, severity)}${isAdvisory === true ? ` ${say`(advisory)`}` : ''}`;
-  const places = placesText(locate(finding));
+  const places = placesText(locate(finding), PLACES_MAX);
   const reason = finding.first === undefined ? decisionWords(mend) : null;
   const fix = [worded(instructionWords(finding)), ...(reason === null ? [] : [worded(reason)])].join(' ');
-  const title = isUsable(mend) ? say`fix: ${fix}` : say`suggestion: ${fix}`;
-  if (!isWhole) return wrap(style, `${label}: ${style.colours.bold(id)} --> ${places}; ${title}`, 2);
+  const title = isUsable(mend) ? say`fix: ${fix}` : isInVain(mend) ? say`tried: ${fix}` : say`suggestion: ${fix}`;
+  const problem = `${label}: ${inTheirWords(says, phrases)} ${style.colours.bold(`[${id}]`)}`;
+  if (!isWhole) return wrap(style, `${problem} --> ${places}; ${title}`, 2);
   return [
-    wrap(style, `${label}: ${inTheirWords(says, phrases)} ${style.colours.bold(`[${id}]`)}`, 2),
+    wrap(style, problem, 2),
     indent(style.colours.dim(wrap(style, `--> ${places}`, 4))),
     indent(wrap(style, title, 2)),
   ].join('\n');
-};
-
-/** `compose.yaml:3, :13`. */
-const placesText = (places: ReturnType<Printed['locate']>): string => {
-  const distinct = [...new Map(places.map((place) => [`${place.file}:${place.line}`, place])).values()];
-  return [
-    ...distinct
-      .slice(0, PLACES_MAX)
-      .map(({ file, line }, index) => `${file === distinct[index - 1]?.file ? '' : file}:${line}`),
-    ...(distinct.length > PLACES_MAX ? ['…'] : []),
-  ].join(', ');
 };
 
 const cautionLines = (style: Style, findings: readonly Finding[]): readonly string[] => {
@@ -100,7 +86,10 @@ const warningLines = (style: Style, { warnings, outcome: { scope }, phrases = {}
     .slice(0, WARNINGS_MAX);
   const left = others.length - shown.length + unmodelledPhrases(scope).length;
   return [
-    ...[...new Set([...omissions, ...shown])].map((text) => inTheirWords(text, phrases)),
+    // Each pod of a set has the same warnings.
+    ...groupBy([...omissions, ...shown], (text) => text.replace(/: pod \S+:/, '')).map(([text]) =>
+      inTheirWords(text, phrases),
+    ),
     ...(left > 0 ? [say`--verbose has ${left} more {0|note|notes} on what is assumed or not modelled`] : []),
   ].map((line) => wrap(style, `! ${line}`, 2));
 };

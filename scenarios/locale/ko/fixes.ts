@@ -213,12 +213,10 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   '{0}, then {1}': '{0} 후 {1}',
   '(not simulated)': '(시뮬레이션하지 않음)',
   '(a trade-off: {0})': '(득실이 있음: {0})',
-  '(the fix alone is rejected, because {0})': '(이 수정만으로는 기각: {0})',
   'Suggestion: {0}.': '제안: {0}.',
   'Fix: {0}. CAUTION: {1}': '수정: {0}. 주의: {1}',
   'the rollout was not simulated, so deploying it may lose data.':
     '롤아웃을 시뮬레이션하지 않았으므로 배포하면 데이터가 유실될 수 있습니다.',
-  'its rollout has steps that come before the deployment.': '배포 전에 거칠 단계가 있습니다.',
   'a plain deployment replaces the servers, and {0}. Follow the rollout instead.':
     '그냥 배포하면 서버가 교체됩니다. 결과: {0}. 롤아웃 절차를 따르세요.',
   'Check that helm get values RELEASE -n NAMESPACE shows nothing but your files, since an upgrade drops any other values, such as those of --set. Run {0}, with what helm list -A shows for your release: another version changes more.':
@@ -232,4 +230,8 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'set {0} and no search domain': '{0} 설정, 검색 도메인 없음',
   'require a separate node for each pod': '파드마다 다른 노드 요구',
   'move the servers as the diff shows': 'diff대로 서버 이동',
+  '(the second change alone is rejected, because {0})': '(두 번째 변경만으로는 기각: {0})',
+  '(rejected, because {0})': '(기각: {0})',
+  'Tried: {0}.': '시도: {0}.',
+  'do this before you deploy it. {0}': '배포 전에 할 일이 있습니다. {0}',
 };

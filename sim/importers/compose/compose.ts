@@ -353,8 +353,15 @@ const deploy = (reader: ComposeReader, node: ComposeNode, nodes: readonly Compos
   if (isClusterMember(node)) {
     // nodes.conf and everything that the node rewrote stay in the container; the entrypoint only sets its own
     // directives again.
-    const { directives, configFile, entrypoint, persistentData } = node.cluster;
-    return { kind: 'redis', directives, configFile, ...(entrypoint === null ? {} : { entrypoint }), persistentData };
+    const { directives, configFile, entrypoint, persistentData, dataDirectory } = node.cluster;
+    return {
+      kind: 'redis',
+      directives,
+      configFile,
+      ...(entrypoint === null ? {} : { entrypoint }),
+      persistentData,
+      ...(dataDirectory && { dataDirectory }),
+    };
   }
   if (!isDataNode(node)) {
     const { configFile, persistentData } = node.sentinel;

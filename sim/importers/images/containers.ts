@@ -97,6 +97,7 @@ export interface ClusterContainer {
    */
   readonly creates: ClusterOrder | null;
   readonly persistentData: boolean;
+  readonly dataDirectory?: DataDirectory;
 }
 
 /** An order to create a cluster. */

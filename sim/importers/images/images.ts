@@ -55,7 +55,8 @@ export const knownImage = (image: string): KnownImage | null => {
 /** What `/bin/sh` is in an image; undefined: that is not known. Bitnami's newest images are not based on Debian. */
 export const shellOf = (image: string): ImageShell | undefined => {
   const { name, tag } = splitImage(image);
-  if (/(?:^|\/)(?:alpine|busybox)$/.test(name) || tag.includes('alpine')) return 'ash';
+  if (/(?:^|\/)alpine$/.test(name) || tag.includes('alpine')) return 'alpine';
+  if (/(?:^|\/)busybox$/.test(name)) return 'ash';
   if (name.includes('bitnamisecure/')) return undefined;
   return knownImage(image) !== null || /(?:^|\/)(?:debian$|ubuntu$|bitnami(?:legacy)?\/)/.test(name)
     ? 'dash'

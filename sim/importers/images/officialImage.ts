@@ -174,6 +174,7 @@ export const readOfficialImage = (
     reader.note(
       said`${reader.file}: assuming that the image ${nameOf(image)} declares no volume, so a new container starts empty; Redis up to 7.4 and some older tags of Redis 8 and Valkey declare one at /data`,
     );
+  const unkept = persistentData ? {} : { dataDirectory: unkeptDirectory(service, dataPath(service, checked, layout)) };
   if (isCluster) {
     return {
       kind: 'cluster',
@@ -181,6 +182,7 @@ export const readOfficialImage = (
         port: portOf(reader, checked, PORT),
         password: wantedPassword(checked),
         persistentData,
+        ...unkept,
         configFile: keeping,
         directives: [...layout.first, ...directivesOf(checked)],
         entrypoint: null,
@@ -199,7 +201,6 @@ export const readOfficialImage = (
   const names = ['dir', 'dbfilename', 'appenddirname', 'appendfilename'].map(
     (name) => lastValue(checked, name)?.text ?? '',
   );
-  const unkept = persistentData ? {} : { dataDirectory: unkeptDirectory(service, dataPath(service, checked, layout)) };
   return { kind: 'redis', redis: { ...redis, ...unkept, dataFiles: dataFilesOf(storage, names) } };
 };
 

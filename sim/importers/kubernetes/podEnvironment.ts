@@ -5,11 +5,13 @@
  * "Expose Pod Information to Containers Through Environment Variables".
  */
 import { said } from '../../../engine/core/said.ts';
+import { knownImage } from '../images/images.ts';
 import { omitted } from '../omitted.ts';
 import type { Placed } from '../placed.ts';
 import { mayNamePassword } from '../secrets/secretNames.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type HolderKind, MissingSecret, type Objects } from './objects.ts';
+import { commandOf } from './podServers.ts';
 import type { Pod } from './workloads.ts';
 import { OWN_INDEX } from '../../topology/startScript.ts';
 
@@ -31,7 +33,12 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
       const at = { line: source.line, key: `${path}.envFrom`, text: name };
       if (name !== '' && texts === null && textAt(source, field, 'optional') !== 'true') {
         if (kind === 'ConfigMap') throw objects.missing(name, at);
-        objects.reader.warnAt(at, said`Secret ${name} is not in these files, so its variables are not set`);
+        const passwords = passwordVariables(objects, container).filter((one) =>
+          one.startsWith(textAt(source, 'prefix')),
+        );
+        for (const one of passwords) put(one, source.line, objects.assumedPassword(new MissingSecret(name), at));
+        if (passwords.length === 0)
+          objects.reader.warnAt(at, said`Secret ${name} is not in these files, so its variables are not set`);
       }
       for (const [key, held] of texts ?? [])
         put(`${textAt(source, 'prefix')}${key}`, source.line, objects.valueOf(kind, name, key, held));
@@ -47,6 +54,20 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
     if (text !== null) put(name, item.line, text);
   }
   return found;
+};
+
+/** The variables with the name of a password that the container's command, a script beside it, or its image may read. */
+const passwordVariables = (objects: Objects, container: YamlMap): readonly string[] => {
+  const scripts = objects.manifests
+    .filter(({ kind }) => kind === 'ConfigMap')
+    .flatMap(({ name }) => [...(objects.textsOf('ConfigMap', name)?.values() ?? [])].map(({ text }) => text));
+  const used = [commandOf(container), ...scripts].flatMap((text) =>
+    [...text.matchAll(/\$[{(]?([A-Za-z_]\w*)/g)].map(([, name = '']) => name),
+  );
+  const { kind, product = '' } = knownImage(textAt(container, 'image')) ?? {};
+  const isOpen = itemsAt(container, 'env').some((item) => textAt(item, 'name') === 'ALLOW_EMPTY_PASSWORD');
+  const ofImage = kind === undefined || kind === 'official' || isOpen ? [] : [`${product.toUpperCase()}_PASSWORD`];
+  return [...new Set([...used.filter(mayNamePassword), ...ofImage])];
 };
 
 /** `$(NAME)` stands for a variable that is known already, `$$(NAME)` for itself. */

@@ -49,7 +49,9 @@ const urlPasswords = (text: string): readonly string[] =>
 
 /** What a text gives as a password in a directive, a command line or a URL. */
 export const passwordsInText = (text: string): readonly string[] => [
-  ...[...text.matchAll(AFTER_WORD)].map((match) => valueIn(match.slice(1))).filter((value) => !value.startsWith('--')),
+  ...[...text.matchAll(AFTER_WORD)]
+    .map((match) => valueIn(match.slice(1)))
+    .filter((value) => !/^(?:--|\\+$)/.test(value)),
   ...urlPasswords(text),
   ...[...text.matchAll(USER_LINE)].flatMap(([line]) =>
     [...line.matchAll(USER_RULE)].map((match) => valueIn(match.slice(1))),

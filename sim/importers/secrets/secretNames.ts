@@ -14,6 +14,6 @@ export const isSecretName = (name: string): boolean => {
 
 /** Whether a key of a Secret, or the file or variable that gets its value, is likely to hold a password. */
 export const mayNamePassword = (name: string): boolean =>
-  !/\.(?:conf|acl|sh|env)$/.test(name) && (isSecretName(name) || /pass|pwd/i.test(name));
+  !/\.(?:conf|acl|sh|env)$|_FILE$|^ALLOW_/.test(name) && (isSecretName(name) || /pass|[^a-z]pwd/i.test(name));
 
 export const REDACTED = '[redacted]';
