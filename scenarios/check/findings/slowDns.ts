@@ -88,7 +88,7 @@ export const slowDns: FindingRule = {
     // `docker stack deploy` has no `dns_opt`, and Docker forwards a name with a dot in any case.
     const isFixable = first.restartDelays === undefined && !names.some((one) => one.includes('.'));
     return {
-      says: said`sentinels look up ${name}, a name that Docker drops while its container is stopped: if the host's DNS takes ${time} to deny it, they stay in TILT mode and do not fail over`,
+      says: said`while ${name} is stopped, a DNS server that takes ${time} to deny its name blocks the failover`,
       where: originsOf(sentinels),
       proof: (one) => proof(withDns(one, { unknownNameMs })),
       isBad,

@@ -37,16 +37,28 @@ export const shortReport = (given: Style, result: Printed, more: readonly string
     ...(hasApps ? faultsText(given, report, false) : [shortTable(style, report, topology)]),
   ];
   const notes = [...cautionLines(style, findings), ...warningLines(style, report)].join('\n');
-  const next = nextLines(style, result).join('\n');
   const rank = ({ first, isAdvisory }: Finding): number => (first !== undefined ? 0 : isAdvisory === true ? 2 : 1);
   const ordered = findings.toSorted((left, right) => rank(left) - rank(right));
   const partsWith = (count: number): readonly string[] =>
     [...before, ordered.map((one, index) => findingText(style, one, result, index < count)).join('\n'), notes].filter(
       (part) => part !== '',
     );
-  let count = ordered.length;
-  while (count > 0 && [...partsWith(count), next].join('\n\n').split('\n').length > LINES_MAX) count--;
-  return [...partsWith(count), ...more, next];
+  const commands = nextLines(style, result);
+  const status =
+    result.isGated || opening[0]?.tone !== 'bad'
+      ? []
+      : [style.colours.dim(say`The exit status is 0, since neither --require nor --fail-on was given.`)];
+  // From the longest form to the shortest.
+  const forms = [
+    ...ordered.map((_, index) => [partsWith(ordered.length - index), [...status, ...commands]] as const),
+    [partsWith(0), [...status, ...commands]] as const,
+    [partsWith(0), commands] as const,
+  ];
+  const [parts = [], last = []] =
+    forms.find(([some, end]) => [...some, end.join('\n')].join('\n\n').split('\n').length <= LINES_MAX) ??
+    forms.at(-1) ??
+    [];
+  return [...parts, ...more, last.join('\n')];
 };
 
 const findingText = (style: Style, finding: Finding, { locate }: Printed, isWhole: boolean): string => {
@@ -72,8 +84,14 @@ const cautionLines = (style: Style, findings: readonly Finding[]): readonly stri
     return caution === null ? [] : [{ id, text: worded(caution) }];
   });
   return groupBy(cautions, ({ text }) => text).map((same) => {
+    const ids = same.map(({ id }) => id);
+    const others = usable.map(({ id }) => id).filter((id) => !ids.includes(id));
     const which =
-      same.length === usable.length && same.length > 1 ? say`all of these fixes` : same.map(({ id }) => id).join(', ');
+      ids.length > 1 && others.length === 0
+        ? say`all of these fixes`
+        : ids.length > 2 && others.length === 1
+          ? say`all fixes but ${others.join()}`
+          : ids.join(', ');
     return style.colours.yellow(wrap(style, say`CAUTION for ${which}: ${same[0].text}`, 2));
   });
 };
@@ -94,7 +112,7 @@ const warningLines = (style: Style, { warnings, outcome: { scope }, phrases = {}
   ].map((line) => wrap(style, `! ${line}`, 2));
 };
 
-const nextLines = (style: Style, { report, findings, again, isGated, opening }: Printed): readonly string[] => {
+const nextLines = (style: Style, { report, findings, again }: Printed): readonly string[] => {
   const first =
     findings.find(({ first: own, mend }) => own !== undefined && isUsable(mend)) ??
     findings.find(({ mend }) => isUsable(mend));
@@ -107,9 +125,6 @@ const nextLines = (style: Style, { report, findings, again, isGated, opening }: 
       : `${purpose} ${again} \\\n  ${flags}`;
   };
   return [
-    ...(isGated || opening[0]?.tone !== 'bad'
-      ? []
-      : [style.colours.dim(say`The exit status is 0, since neither --require nor --fail-on was given.`)]),
     ...(first === undefined ? [] : [command(say`Diff and rollout:`, `--finding ${first.id}`)]),
     ...(row === undefined
       ? []

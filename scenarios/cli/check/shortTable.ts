@@ -11,7 +11,7 @@ import { type Style, indent, table, wrap } from '../../node/io/tables.ts';
 
 /** Further rows are only counted. */
 const ROWS_MAX = 9;
-const EVENTS_WIDTH = 52;
+const EVENTS_WIDTH = 54;
 
 interface Line {
   readonly subject: string;
@@ -117,10 +117,14 @@ const restText = (quiet: readonly CheckRow[], unshown: number, { faults }: Check
     ({ outcome: { redundancy } }) => redundancy.measured && redundancy.value.state === 'degraded',
   ).length;
   const isAlone = quiet.length === faults.length;
+  const which = isAlone ? say`all of them` : say`the other ${quiet.length}`;
+  const survived =
+    degraded === 0
+      ? say`Writes survive ${which}.`
+      : say`Writes survive ${which}, but after ${degraded} a replica stays out of sync.`;
   return [
     say`${faults.length} {0|fault|faults} in ${runsIn(faults)} {1|run|runs}.`,
     ...(unshown === 0 ? [] : [say`--verbose shows ${unshown} more that do harm.`]),
-    ...(quiet.length === 0 || isAlone ? [] : [say`Writes survive the other ${quiet.length}.`]),
-    ...(degraded === 0 ? [] : [say`After ${degraded} of these, a replica stays down or out of sync.`]),
+    ...(quiet.length === 0 || (isAlone && degraded === 0) ? [] : [survived]),
   ].join(' ');
 };

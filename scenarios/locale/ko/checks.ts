@@ -363,9 +363,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'none so far': '지금까지 없음',
   '{0} {0|fault|faults} in {1} {1|run|runs}.': '장애 {0}가지, 실행 {1}회.',
   '--verbose shows {0} more that do harm.': '피해가 있는 {0}가지가 --verbose에 더 있습니다.',
-  'Writes survive the other {0}.': '나머지 {0}가지에서는 쓰기가 무사합니다.',
-  'After {0} of these, a replica stays down or out of sync.':
-    '그중 {0}가지에서는 복제본이 다운되거나 동기화되지 않은 채 남습니다.',
   'no deployment found in {0}, and subfolders are not searched; specify files such as {1}':
     '{0}에 배포가 없고 하위 폴더는 검색하지 않습니다. {1} 같은 파일을 지정하세요',
   'note: {0}': '참고: {0}',
@@ -383,4 +380,12 @@ export const checksKorean: Readonly<Record<string, string>> = {
     '마지막 스냅샷 이후의 쓰기 유실(시뮬레이션한 속도에서 최대 {0})',
   'tried: {0}': '시도: {0}',
   '{0} It was not seen to help if {1}.': '{0} {1}는 효과가 확인되지 않았습니다.',
+  'while {0} is stopped, a DNS server that takes {1} to deny its name blocks the failover':
+    '{0:이} 정지된 동안 DNS 서버가 그 이름을 거부하는 데 {1:이} 걸리면 페일오버가 막힙니다',
+  'all fixes but {0}': '{0} 외의 모든 수정',
+  'all of them': '모든 장애',
+  'the other {0}': '나머지 {0}가지',
+  'Writes survive {0}.': '{0}에서 쓰기는 무사합니다.',
+  'Writes survive {0}, but after {1} a replica stays out of sync.':
+    '{0}에서 쓰기는 무사하지만, {1}가지에서는 복제본이 동기화되지 않은 채 남습니다.',
 };

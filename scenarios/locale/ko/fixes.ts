@@ -225,7 +225,7 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   '{0}; also {1}': '{0}; 그리고 {1}',
   'run CONFIG SET appendonly yes, then set it in your files': 'CONFIG SET appendonly yes를 실행한 뒤 파일에도 설정',
   'run {0} sentinels with quorum {1}': '센티널 {0}개를 쿼럼 {1:으로} 운영',
-  'set {0}': '{0} 설정',
+  'set {0}': '{0} 적용',
   'mount a volume on the data directory': '데이터 디렉터리에 볼륨 마운트',
   'set {0} and no search domain': '{0} 설정, 검색 도메인 없음',
   'require a separate node for each pod': '파드마다 다른 노드 요구',
