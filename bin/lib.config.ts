@@ -124,6 +124,8 @@ const config: UserConfig = {
         entryFileNames: '[name].cjs',
         chunkFileNames: '[name]-[hash].cjs',
         minify: { ...AS_WRITTEN, codegen: { removeWhitespace: false } },
+        // The declarations have the documentation.
+        comments: { jsdoc: false },
       },
     },
   },

@@ -17,7 +17,7 @@ import {
 } from '../../sim/topology/sentinelDirectives.ts';
 import type { MachineSpec, ProcessSpec, RestartPolicy, Topology } from '../../sim/topology/topology.ts';
 import { TOPOLOGY_MACHINES_MAX } from '../../sim/topology/topology.ts';
-import { phrasesOf } from '../../sim/importers/warnings.ts';
+import { phrasesOf } from '../../sim/text/phrase.ts';
 
 const PORT = 6379;
 const ZONE = 'zone-a';

@@ -16,8 +16,8 @@ import { clusterClients } from '../catalog/cluster/deployment.ts';
 import { serviceHolds } from '../authoring/expectations.ts';
 import { at, boot, power, start, threeClientsAt } from '../authoring/plan.ts';
 import { primaryPowerLoss, primaryPowerLossPlan } from '../catalog/replication/primaryPowerLoss.ts';
-import { phrasesOf } from '../../sim/importers/warnings.ts';
 import { locatorOf, zonesOf } from '../../sim/client/usualClients.ts';
+import { phrasesOf } from '../../sim/text/phrase.ts';
 
 /**
  * Creates a chaos scenario for a topology. Throws `ScenarioError` if it is unclear which server the clients should

@@ -5,6 +5,7 @@ import { isManifest } from '../../sim/importers/kubernetes/manifests.ts';
 import { omitted } from '../../sim/importers/omitted.ts';
 import { withWarnings } from '../../sim/importers/warnings.ts';
 import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
+import { isAssumedUnsupervised } from './findings/proofs.ts';
 
 const NAMED_MAX = 4;
 
@@ -41,10 +42,6 @@ export const skippedFileWarnings = (
     ...(others.length === 0 ? [] : [said`other files in subfolders were not checked: ${named(others)}`]),
   ];
 };
-
-/** Whether nothing restarts it only because its configuration file cannot say what does. */
-export const isAssumedUnsupervised = ({ restart, isContainer }: ProcessSpec): boolean =>
-  restart === 'no' && isContainer !== true;
 
 /** `isSupervised`: the user has said that something restarts the servers of configuration files. */
 export const withSupervisor = (topology: Topology, isSupervised: boolean): Topology => {

@@ -4,7 +4,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, Said, said } from '../../engine/core/said.ts';
-import { type Phrase, type Wording, inWords } from '../text/phrase.ts';
+import { type Wording, phrasesOf } from '../text/phrase.ts';
 import { omissionIn, omitted } from './omitted.ts';
 import { asLine } from './placed.ts';
 import type { Topology } from '../topology/topology.ts';
@@ -87,9 +87,3 @@ export const withWarnings = (topology: Topology, warnings: readonly Sentence[]):
     ...(omissions.length === 0 ? {} : { omissions }),
   };
 };
-
-/** By their English words. */
-export const phrasesOf = (sentences: readonly Sentence[]): Readonly<Record<string, Phrase>> =>
-  Object.fromEntries(
-    sentences.flatMap((sentence) => (sentence instanceof Said ? [[inWords(sentence), sentence]] : [])),
-  );

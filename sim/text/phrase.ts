@@ -4,6 +4,7 @@
  * Always holds: a code and the names of its values never change; its English may.
  */
 import { type Phrase, type PhraseTable, type Wording, render } from '../../engine/core/message.ts';
+import { Said, type Sentence } from '../../engine/core/said.ts';
 import { CAUSE_WORDS, causeTable } from './causeWords.ts';
 import { COMPARED, FINDINGS } from './checkPhrases.ts';
 import { GATE } from './gatePhrases.ts';
@@ -85,3 +86,9 @@ export const allOf = (said: readonly Wording[], join: 'both' | 'list' = 'both'):
 /** What stands in a report beside the English words; nothing where these are nobody's phrase. */
 export const phraseOf = (said: Wording): { readonly phrase?: Phrase } =>
   typeof said === 'string' ? {} : { phrase: said };
+
+/** The phrases of sentences, by their English words. */
+export const phrasesOf = (sentences: readonly Sentence[]): Readonly<Record<string, Phrase>> =>
+  Object.fromEntries(
+    sentences.flatMap((sentence) => (sentence instanceof Said ? [[inWords(sentence), sentence]] : [])),
+  );

@@ -158,6 +158,8 @@ describe('links between primaries and replicas', () =>
           replica.write('PSYNC ? -1\r\n');
           const isAccepted = async (): Promise<boolean> => !((await client.run('INCR', 'n')) instanceof ErrorReply);
           while (!(await isAccepted())) await sleep(20);
+          // Without this one, the replica can stop counting during the wait.
+          replica.write('REPLCONF ACK 0\r\n');
           // The last acknowledgement comes early in a second.
           await sleep(1150 - (machine().nowMs() % 1000));
           replica.write('REPLCONF ACK 0\r\n');

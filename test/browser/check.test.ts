@@ -103,7 +103,12 @@ describeInChromium('the report of a check', () => {
       await page.waitForSelector('#check .finding', { timeout: 120_000 });
       expect(await page.textContent('.check-progress')).toContain('conf/redis.conf: assumed to be redis.conf');
       const { faults, findings } = JSON.parse(faultline('check', compose, '--seeds', '3', '--json')) as {
-        readonly faults: readonly { readonly cell: string; readonly verdict: string; readonly seed: number }[];
+        readonly faults: readonly {
+          readonly cell: string;
+          readonly verdict: string;
+          readonly seed: number;
+          readonly outcome: { readonly downtime: { readonly value?: { readonly recovery: string } } };
+        }[];
         readonly findings: readonly { readonly id: string; readonly severity: string; readonly says: string }[];
       };
       const titles = await page
@@ -113,9 +118,13 @@ describeInChromium('the report of a check', () => {
         'serves on': 'available',
         'needs a hand': 'manual recovery',
       };
-      for (const { cell, verdict, seed } of faults) {
+      for (const { cell, verdict, seed, outcome } of faults) {
+        const shown =
+          verdict === 'needs a hand' && outcome.downtime.value?.recovery !== 'never'
+            ? 'down meanwhile'
+            : (VERDICTS[verdict] ?? verdict);
         expect(
-          titles.find((title) => title.startsWith(`${cell}: ${VERDICTS[verdict] ?? verdict};`)),
+          titles.find((title) => title.startsWith(`${cell}: ${shown};`)),
           cell,
         ).toMatch(new RegExp(`seed ${seed}$`));
       }

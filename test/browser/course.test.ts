@@ -84,7 +84,7 @@ describeInChromium('the ways in', () => {
     await page.waitForSelector('.check-progress[data-phase=done]');
     const answers = page.locator('.answers p');
     expect((await answers.allTextContents()).map((said) => said.split(':')[0])).toEqual([
-      'Verdict',
+      expect.stringMatching(/^If redis crashes/),
       'Worst loss',
       'Change first',
     ]);

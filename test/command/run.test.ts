@@ -51,7 +51,7 @@ describe('faultline', () => {
       /--html: \/nonexistent\/page: no such file or directory/,
     ],
     [['check', COMPOSE, '--save', 'run.json'], /--save: requires --show, because it saves a single run/],
-    [['check'], /no deployment found in the current folder; specify its files/],
+    [['check'], /no deployment found in the current folder, and subfolders are not searched; specify files such as /],
   ])('%j is one line and status 2', async (words, message) => {
     const said = await faultline(...words);
     expect(said.status).toBe(2);

@@ -109,7 +109,12 @@ describe('rollouts', () => {
       hazard: 'acknowledged writes are lost: the whole dataset',
       steps: expect.arrayContaining([expect.stringContaining('SENTINEL FAILOVER mymain')]),
     });
-    expect(staged.fixed?.included).toEqual(['slow-dns-blocks-failover', 'no-volume', 'min-replicas-unset']);
+    expect(staged.fixed?.included).toEqual([
+      'slow-dns-blocks-failover',
+      'no-volume',
+      'no-restart-policy',
+      'min-replicas-unset',
+    ]);
     const plain = await check('compose.yaml', readSeed('replication.compose.yaml'), { fix: true });
     // Even a restart policy replaces the container, and with it the data.
     for (const id of ['no-volume', 'no-restart-policy']) expect(plain.fixOf(id).rollout?.safety, id).toBe('migration');

@@ -36,7 +36,7 @@ describe('npx faultline', () => {
     );
     expect(type('npx faultline check compose.yaml --only redis-main/kill --seeds 1 --no-findings')).toMatchObject({
       status: 0,
-      out: expect.stringMatching(/redis-main +kill/) as string,
+      out: expect.stringMatching(/^If redis-main crashes/) as string,
     });
     expect(type('npx faultline run compose.yaml --html run.html')).toMatchObject({ status: 0 });
     expect(readFileSync(join(PROJECT, 'run.html'), 'utf8')).toContain(

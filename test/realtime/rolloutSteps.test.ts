@@ -132,7 +132,7 @@ volumes: { scratch: {}, fast: {} }
 
 const inMemory = (version: VersionName): Given => ({
   files: confFiles(TRIO, 'save ""', SENTINELS),
-  options: { fix: true, as: version },
+  options: { as: version },
   version,
 });
 
@@ -219,9 +219,8 @@ const ALL_CASES: readonly Case[] = [
   ...shareOf([...new Set(['redis-7.0', ...REAL_VERSIONS] as const)]).map((version): Case => ({
     procedure: 'in stages, with a failback',
     given: inMemory(version),
-    advice: ofAllFixes,
+    advice: ofFinding('min-replicas-unset'),
     nodes: FENCED,
-    sentinels: DOWN_AFTER,
   })),
   {
     procedure: 'in stages, with a failback',

@@ -9,7 +9,6 @@ import { shareOf } from '../support/shares.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 
 const EVICTED = 'evicted because its primary was out of memory';
-const SEEDS = shareOf([1, 2, 3]);
 
 /** The scenario with so much memory for each data node, and one more client, whose values take 2.4 MB. */
 const run = (
@@ -45,7 +44,8 @@ describe('evicted keys', () => {
     '%s: are lost with a reason, whatever strikes',
     (name) => {
       let evicted = 0;
-      for (const seed of SEEDS) {
+      // With some seeds the faults keep the data below the limit.
+      for (const seed of [1, 2, 3]) {
         const report = run(name, seed, LRU);
         expect({ seed, failures: report.failures, problems: safetyProblems(report) }).toEqual({
           seed,

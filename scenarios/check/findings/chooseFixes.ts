@@ -1,8 +1,7 @@
 /** Chooses the changes that `--fix` writes, finds the rollout of all of them together, and checks the fixed files. */
 import { said } from '../../../engine/core/said.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import { phrasesOf } from '../../../sim/importers/warnings.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
+import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
 import { FaultTable, type TablePlan } from '../faultTable.ts';
 import { breachesOf } from '../requirements.ts';
 import type { CheckReport } from '../table.ts';

@@ -22,10 +22,10 @@ import {
   showsLoss,
   showsOutage,
   primariesOf,
+  isAssumedUnsupervised,
 } from './proofs.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { replicationsOf } from '../replications.ts';
-import { isAssumedUnsupervised } from '../skippedFiles.ts';
 
 /** Of what was acknowledged before the failure: what no replication lag explains. */
 const SHARE_OF_EMPTIED = 0.5;

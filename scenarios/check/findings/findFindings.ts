@@ -10,7 +10,6 @@ import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix
 import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
 import { unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
 import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
-import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { type RaceSample, type VariedOutcome, lossRunsOf, sampleRaces } from '../races.ts';
 import { isComplete } from '../runs.ts';
@@ -20,7 +19,7 @@ import { FINDING_SEVERITIES, type Finding, type Rollout, type FoldedFinding } fr
 import { type Suspect, type Verification, badRuns, findingOf, suspectsOf, verificationOf } from './findingRules.ts';
 import { type Deployment, type Load, type Loaded, changedFiles, withFix, withFixes } from './fixes.ts';
 import { type RolloutTools, type ShownLoss, findRollouts } from './rollout.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
+import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
 
 export interface FindingsTools extends Omit<RolloutTools, 'shown'> {
   readonly isCache: boolean;

@@ -2,7 +2,6 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
 import { type VariedOutcome, isEmptying } from '../races.ts';
@@ -20,7 +19,7 @@ import { SENTINEL_RULES } from './sentinelRules.ts';
 import { SIZE_RULES } from './sizeRules.ts';
 import { topologyAtSpeed } from '../marginal.ts';
 import { slowDns } from './slowDns.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
+import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
 
 export const FINDING_RULES: readonly FindingRule[] = [
   ...SENTINEL_RULES,

@@ -92,6 +92,10 @@ export const dataNodesOf = ({ processes }: Topology): readonly ProcessSpec[] =>
 export const runningNodesOf = (topology: Topology): readonly ProcessSpec[] =>
   dataNodesOf(topology).filter((process) => !isSpare(topology, process));
 
+/** Whether nothing restarts it only because its configuration file cannot say what does. */
+export const isAssumedUnsupervised = ({ restart, isContainer }: ProcessSpec): boolean =>
+  restart === 'no' && isContainer !== true;
+
 export const isSpare = ({ machines }: Topology, { machine }: ProcessSpec): boolean =>
   machines.some(({ name, pod }) => name === machine && pod?.isSpare === true);
 

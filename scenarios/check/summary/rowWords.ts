@@ -6,8 +6,7 @@ import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
 import { duration, extentPhrase } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type FailureFault, RESTART_MS } from '../failures.ts';
-import { dataNodesOf, sentinelsOf } from '../findings/proofs.ts';
-import { isAssumedUnsupervised } from '../skippedFiles.ts';
+import { dataNodesOf, sentinelsOf, isAssumedUnsupervised } from '../findings/proofs.ts';
 import type { CheckRow } from '../table.ts';
 import { HARM, downtimeHarm } from './harms.ts';
 

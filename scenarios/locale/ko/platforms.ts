@@ -4,8 +4,6 @@ export const platformsKorean: Readonly<Record<string, string>> = {
     '{0} 때문에 스웜으로 가정함: 스웜은 재시작 정책이 없는 서비스를 5초 뒤에 다시 시작함. docker compose라면 restart: "no"를 지정할 것',
 
   'stop {0}, with DNS taking {1} to deny a name': '{0} 중지, 없는 이름에 대한 DNS 응답 시간 {1}',
-  "sentinels look up {0}, a name that Docker drops while its container is stopped: if the host's DNS takes {1} to deny it, they stay in TILT mode and do not fail over":
-    '센티널이 조회하는 이름({0})은 컨테이너가 멈추면 Docker가 지움: 호스트의 DNS가 없는 이름이라고 답하는 데 {1} 걸리면 센티널은 TILT 모드에 머물고 페일오버하지 않음',
   'sentinels no longer enter TILT mode, but another problem still prevents recovery':
     '센티널이 더는 TILT 모드에 들어가지 않지만, 다른 문제 때문에 여전히 복구되지 않음',
   'sentinels enter TILT mode, and writes do not recover': '센티널이 TILT 모드에 들어가고 쓰기가 복구되지 않음',

@@ -139,4 +139,6 @@ export const retiredKorean: Readonly<Record<string, string>> = {
   '{0}: only prefers a node for each pod of {1}: where nodes are few, two share one and lose power together; taken to have one each, and check --place shows the other case':
     '{0}: {1}의 파드마다 노드를 따로 쓰는 것은 선호일 뿐이라, 노드가 적으면 둘이 한 노드에서 함께 전원을 잃습니다. 노드를 하나씩 쓴다고 보며, 다른 경우는 check --place로 볼 수 있습니다',
   'Verdict so far: {0}.': '현재까지의 판정: {0}.',
+  "sentinels look up {0}, a name that Docker drops while its container is stopped: if the host's DNS takes {1} to deny it, they stay in TILT mode and do not fail over":
+    '센티널이 조회하는 이름({0})은 컨테이너가 멈추면 Docker가 지움: 호스트의 DNS가 없는 이름이라고 답하는 데 {1} 걸리면 센티널은 TILT 모드에 머물고 페일오버하지 않음',
 };

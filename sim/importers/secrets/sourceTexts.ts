@@ -6,11 +6,12 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { Phrase } from '../../../engine/core/message.ts';
 import type { Sentence } from '../../../engine/core/said.ts';
 import { ASSUMED_PASSWORDS, type ReadText, type Topology } from '../../topology/topology.ts';
-import { phrasesOf, ImportError } from '../warnings.ts';
+import { ImportError } from '../warnings.ts';
 import { namesInFiles, passwordsInText, secretsInFiles } from './findSecrets.ts';
 import { passwordsOf } from './passwordPlaces.ts';
 import { realPasswords } from './placeholders.ts';
 import { Redactor, namesIn } from './redactor.ts';
+import { phrasesOf } from '../../text/phrase.ts';
 
 export class SourceTexts {
   /** Reads other files like the reader that was given. */

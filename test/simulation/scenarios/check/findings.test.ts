@@ -70,7 +70,7 @@ describe('findings', () => {
     const says = (save: string): string => String(suspect(load(text(save)), 'restarts-empty').suspicion.says);
     expect(says('')).toMatch(/restarts from its last snapshot, if it has one/);
     expect(says('--save 60 1')).toContain('snapshot');
-    expect(says('--save ""')).toMatch(/restarts with no data$/);
+    expect(says('--save ""')).toMatch(/restarts empty$/);
   });
 
   test('a chart gets its sentinels, though its pods are called otherwise then', () => {
