@@ -350,26 +350,19 @@ type Deployed = Pick<
 
 /** The process in each container of the service. */
 const deploy = (reader: ComposeReader, node: ComposeNode, nodes: readonly ComposeNode[]): Deployed => {
-  if (isClusterMember(node)) {
-    // nodes.conf and everything that the node rewrote stay in the container; the entrypoint only sets its own
-    // directives again.
-    const { directives, configFile, entrypoint, persistentData, dataDirectory } = node.cluster;
-    return {
-      kind: 'redis',
-      directives,
-      configFile,
-      ...(entrypoint === null ? {} : { entrypoint }),
-      persistentData,
-      ...(dataDirectory && { dataDirectory }),
-    };
-  }
-  if (!isDataNode(node)) {
+  if (!isClusterMember(node) && !isDataNode(node)) {
     const { configFile, persistentData } = node.sentinel;
     return { kind: 'sentinel', directives: watchDirectives(reader, node, nodes), configFile, persistentData };
   }
-  const { configFile, persistentData, dataDirectory } = node.redis;
-  const directives = [...node.redis.directives, ...followDirective(reader, node, nodes)];
-  const entrypoint = entrypointOf(reader, node, nodes);
+  // In a cluster, nodes.conf and everything that the node rewrote stay in the container; the entrypoint only sets its
+  // own directives again.
+  const { directives, configFile, entrypoint, persistentData, dataDirectory } = isClusterMember(node)
+    ? node.cluster
+    : {
+        ...node.redis,
+        directives: [...node.redis.directives, ...followDirective(reader, node, nodes)],
+        entrypoint: entrypointOf(reader, node, nodes),
+      };
   return {
     kind: 'redis',
     directives,
