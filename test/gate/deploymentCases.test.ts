@@ -135,6 +135,21 @@ test("a swarm's command requires the variables of .env, which docker stack deplo
   expect(text).not.toContain('hunter2');
 });
 
+test('a deployment with an omission is not called sound', async () => {
+  const compose = `services:
+  db:
+    image: redis:7.4
+    restart: always
+    stop_signal: SIGUSR1
+    command: redis-server --appendonly yes --appendfsync always
+    volumes: ['data:/data']
+volumes: { data: {} }
+`;
+  const { text } = await checkFiles({ 'compose.yaml': compose }, 'compose.yaml');
+  expect(text).toContain('a part of the files is not modelled');
+  expect(text).not.toContain('Nothing to change');
+});
+
 test('a deployment whose replica never gets in sync is not checked', async () => {
   const text = `${server('').replace('7.2', '7.4')}  copy: { image: 'redis:6.2', command: redis-server --replicaof db 6379 }\n`;
   expect(await checkFiles({ 'compose.yaml': text }, 'compose.yaml')).toMatchObject({

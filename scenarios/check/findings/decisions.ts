@@ -2,7 +2,8 @@
  * Decides each fix: it is recommended, a trade-off or rejected. Chooses the change to make first. Reports and `--fix`
  * only read the result.
  *
- * Always holds: the first fix was compared with the whole table, and its decision names each fault that it makes worse.
+ * Always holds: a first fix that edits the files was compared with all selected faults, and `worse` lists each one that
+ * it makes worse.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';

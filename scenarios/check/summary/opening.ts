@@ -231,12 +231,12 @@ const changeLines = ({
       line('change', 'neutral', isUnhelped ? said`${change} It was not seen to help if ${faultClause(lead)}.` : change),
     ];
   }
-  const { unfinishedFindings, notRun } = report.outcome.coverage;
+  const { unfinishedFindings, notRun, partlyRun, only } = report.outcome.coverage;
   if (!wasSearched || unfinishedFindings.length + notRun.length > 0) return [];
   if (otherwise !== undefined) return [line('change', 'neutral', said`Change first: ${otherwise}.`)];
   const isSound = report.faults.every((row) => harmOf(row, report) <= HARM.outage && !isUnmeasured(row));
-  if (!isSound || report.outcome.coverage.only !== null)
-    return [line('change', 'neutral', said`No finding proposes a change.`)];
+  const isComplete = only === null && partlyRun.length === 0 && report.outcome.scope.omissions.length === 0;
+  if (!isSound || !isComplete) return [line('change', 'neutral', said`No finding proposes a change.`)];
   return findings.some(({ id }) => id === 'single-node')
     ? [line('change', 'good', said`Nothing to change, unless Redis must keep serving while this one server is down.`)]
     : [line('change', 'good', said`Nothing to change.`)];
