@@ -19,8 +19,8 @@ export const addExplain = (program: Command, finish: (status: number) => void): 
     .option('--workers <count>', say`Use this many worker threads with --why (default: number of cores)`)
     .option('--html <file>', say`Write a self-contained HTML report`)
     .option('--json', say`Print one JSON document to standard output`)
-    .option('--verbose', say`Print all incidents and the whole timeline`)
-    .option('--quiet', say`Print no timeline and no progress`)
+    .option('--verbose', say`Print every incident with all its evidence, and the timeline of each server`)
+    .option('--quiet', say`Print no progress and no next steps`)
     .addHelpText('after', EXPLAIN_EXAMPLES())
     .action(async (files: string[], flags: ExplainFlags) =>
       finish(await (await import('./explain/explainCommand.ts')).explainCommand(files, flags)),

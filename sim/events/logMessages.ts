@@ -37,6 +37,7 @@ const PATTERNS = {
   signalled: 'Received (SIGTERM|SIGINT) scheduling shutdown',
   shutdownRequested: 'User requested shutdown',
   finalSave: 'Saving the final RDB snapshot',
+  finalFsync: 'Calling fsync\\(\\) on the AOF file',
   shutdownFailed: "Error trying to save the DB, can't exit|Errors trying to shut down|SIGTERM received but errors",
   replicasInSync: '(\\d+) of (\\d+) replicas are in sync when shutting down',
   lagging: 'Lagging replica (\\S+) reported offset (\\d+) behind',
@@ -73,7 +74,7 @@ const PATTERNS = {
   resumed: '<sync>: \\w+ accepted a Partial Resynchronization',
   historyChanged: '<primary> replication ID changed to (\\w+)',
   syncFailed:
-    "(?:Replica bio thread: )?((?:I/O error (?:trying to sync with|reading bulk count from) <primary>|Timeout receiving bulk data|Failed trying to load the <primary> synchronization DB|Can't handle RDB format version|Write error or short write writing to the DB dump file|Opening the temp file needed for|Failed trying to rename the temp DB).*)",
+    "(?:Replica bio thread: )?((?:I/O error (?:trying to sync with|reading bulk count from) <primary>|Timeout receiving bulk data|<primary> did not reply to PSYNC|Failed to read response from the server|Failed trying to load the <primary> synchronization DB|Can't handle RDB format version|Write error or short write writing to the DB dump file|Opening the temp file needed for|Failed trying to rename the temp DB).*)",
   linkLost: '(Connection with <primary> lost)',
   linkTimedOut: '<primary> timeout: no data nor PING received',
   branched: 'Setting secondary replication ID to (\\w+), valid up to offset: (\\d+)\\. New replication ID is (\\w+)',
@@ -95,6 +96,7 @@ const PATTERNS = {
   overflowed: 'Client .* flags=S.* omem=(\\d+) .*for overcoming of output buffer limits',
   handoverRequested: 'FAILOVER requested to',
   handedOver: 'Failover target \\S+ is synced, failing over',
+  handoverAborted: 'FAILOVER to .* aborted: (.*)',
 
   clusterId: "(Node configuration loaded|No cluster configuration found), I'm (\\w{40})",
   ownAddress: 'IP address for this node updated to (\\S+)',

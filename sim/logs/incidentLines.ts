@@ -1,20 +1,44 @@
 /** The lines in which the terminal and the web UI show a report of logs. */
 import type { Phrase } from '../../engine/core/message.ts';
-import { said } from '../../engine/core/said.ts';
+import { allOf, said } from '../../engine/core/said.ts';
 import { groupBy } from '../groupBy.ts';
-import type { Citation, Incident, LogStatement, LogTopic } from './incidents/finding.ts';
+import {
+  type Assumption,
+  type Findings,
+  type Incident,
+  type LogStatement,
+  type LogTopic,
+  assumptionPhrase,
+} from './incidents/finding.ts';
+import { lengthOf } from './incidents/outageBounds.ts';
+import type { Place } from './read/givenSettings.ts';
 import type { LogReport } from './logReport.ts';
 import { clockText, dayText } from './logTime.ts';
 import type { TimelineRow } from './logTimeline.ts';
 
-const titleOf = (topic: Exclude<LogTopic, 'time'>): Phrase =>
+const LOSSES: readonly unknown[] = ['bytes', 'some', 'everything'];
+/** These tell the steps between others, and are left out of a short report if it has enough. */
+const DETAILS: readonly LogStatement['kind'][] = [
+  ...(['inSync', 'following', 'replicaLost', 'attempted', 'agreed', 'stopped', 'restarted'] as const),
+  ...(['converted', 'cleared', 'replicaBack', 'replicaDown', 'delayed', 'clusterUp'] as const),
+];
+/** A short report keeps these longest. */
+const TURNS: readonly LogStatement['kind'][] = ['promoted', 'demoted', 'started', 'suspected', 'failed', 'truncated'];
+const EVENTS_MIN = 5;
+/** These rarely fail, or do not change what a reader would do. A short report leaves them out. */
+const USUAL: readonly Assumption[] = [
+  ...(['served', 'anyWrites', 'stayed', 'twoServers', 'emptyBuffer', 'readOnly', 'noProxy', 'noReboot'] as const),
+];
+
+const titleOf = (topic: LogTopic): Phrase =>
   ({
-    what: said`What happened`,
+    what: said`State`,
     cause: said`Cause`,
-    writes: said`Writes`,
+    writes: said`Downtime`,
+    time: said`Downtime`,
     failover: said`Failover`,
-    loss: said`Lost`,
-    change: said`What to change`,
+    loss: said`Data loss`,
+    change: said`Untested advice`,
   })[topic];
 
 export interface IncidentLine {
@@ -22,14 +46,108 @@ export interface IncidentLine {
   readonly statements: readonly LogStatement[];
 }
 
-/** At most seven. */
+/** The statements that are no events, by topic. */
 export const incidentLines = ({ statements }: Incident): readonly IncidentLine[] =>
-  groupBy(statements, ({ topic }) => topic).map((same) => {
-    const [{ topic }] = same;
-    return { title: topic === 'time' ? said`Where the time went` : titleOf(topic), statements: same };
-  });
+  groupBy(
+    statements.filter(({ event }) => event === undefined),
+    ({ topic }) => titleOf(topic).code,
+  ).map((same) => ({ title: titleOf(same[0].topic), statements: same }));
 
-export const incidentTitle = ({ kind, node, successor, fromMs, outage }: Incident): Phrase => {
+/** Sorted by time. Of more than `max`, the turns and the causes are kept, and the first of each kind. */
+export const eventsOf = ({ statements }: Incident, max: number = Infinity): readonly LogStatement[] => {
+  const all = statements
+    .filter(({ event }) => event !== undefined)
+    .sort(
+      ({ event, lines: [line] }, { event: other, lines: [its] }) =>
+        (event?.atMs ?? 0) - (other?.atMs ?? 0) ||
+        (line?.file === its?.file ? (line?.line ?? 0) - (its?.line ?? 0) : 0),
+    );
+  const [cut] = statements.find(({ kind }) => kind === 'cutOff')?.lines ?? [];
+  const isCutOff = ({ lines: [line] }: LogStatement): boolean => line?.file === cut?.file && line?.line === cut?.line;
+  const main =
+    max === Infinity || all.length <= EVENTS_MIN
+      ? all
+      : all.filter((one) => !DETAILS.includes(one.kind) || isCutOff(one));
+  const some = main.length < 2 ? all : main;
+  const firsts = new Set(groupBy(some, ({ kind }) => kind).map(([first]) => first));
+  const rankOf = (one: LogStatement): number =>
+    2 * Number(firsts.has(one)) +
+    Number(one.topic !== 'what' || TURNS.includes(one.kind) || isCutOff(one)) -
+    Number(one.kind === 'announced' && all.some(({ kind }) => kind === 'promoted'));
+  const kept = new Set(some.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, max));
+  return some.filter((one) => kept.has(one));
+};
+
+export const eventPhrase = ({ phrase, event }: LogStatement): Phrase =>
+  event === undefined || event.count === 1
+    ? phrase
+    : said`${phrase} (${event.count} times, until ${clockText(event.untilMs)})`;
+
+/** A statement with its assumptions. That the logs are complete is said once, at the end. */
+export const assumingPhrase = ({ phrase, assumes = [] }: LogStatement, isShort: boolean): Phrase => {
+  const own = assumes.filter((name) => name !== 'complete' && !(isShort && USUAL.includes(name)));
+  return own.length === 0 ? phrase : said`${phrase} This assumes that ${assumptionPhrase(own)}.`;
+};
+
+/** The gravest first: by its loss, then by its outage. */
+export const byHarm = (incidents: readonly Incident[]): readonly Incident[] => {
+  const ranksOf = ({ loss, outage, kind, statements, fromMs }: Incident): readonly number[] => [
+    Number(loss?.extent === 'everything'),
+    Number(LOSSES.includes(loss?.extent)),
+    outage === undefined
+      ? -1
+      : outage.ended === null
+        ? Number.MAX_SAFE_INTEGER
+        : lengthOf(outage.began, outage.ended)[0],
+    Number(loss !== undefined) + Number(kind === 'primary'),
+    Number(statements.some(({ topic }) => topic === 'cause')),
+    fromMs,
+  ];
+  const ranks = new Map(incidents.map((one) => [one, ranksOf(one)]));
+  return incidents.toSorted(
+    (a, b) =>
+      ranks
+        .get(b)
+        ?.map((rank, index) => rank - (ranks.get(a)?.[index] ?? 0))
+        .find(Boolean) ?? 0,
+  );
+};
+
+const lossPhrase = ({ incidents }: LogReport, { loss, statements }: Incident, isOpen: boolean): Phrase => {
+  const losses = incidents.filter((one) => one.loss !== undefined || one.kind === 'primary');
+  if (loss?.extent === 'everything') return said`All its data was likely lost.`;
+  if (LOSSES.includes(loss?.extent)) return said`Acknowledged writes were likely lost.`;
+  if (isOpen) return said`Some lines are not explained, and may show more.`;
+  if (losses.length === 0)
+    return (
+      statements.find(({ kind }) => kind === 'neverInSync')?.phrase ??
+      said`No line shows that a primary was replaced or lost data.`
+    );
+  return losses.every((one) => one.loss?.extent === 'none')
+    ? said`No acknowledged write was lost.`
+    : said`The logs cannot show whether acknowledged writes were lost.`;
+};
+
+/** The two lines with which a report opens. */
+export const answerOf = (report: LogReport): readonly Phrase[] => {
+  const { incidents, unexplained } = report;
+  const [gravest] = byHarm(incidents);
+  const count = unexplained.reduce((sum, one) => sum + one.count, 0);
+  if (gravest === undefined)
+    return count > 0
+      ? [said`${count} {0|line is|lines are} not explained, so an incident cannot be ruled out.`]
+      : [
+          said`No incident found: no line shows a warning, a restart, a change of role or a flush.`,
+          said`A stall that no timeout noticed leaves no line.`,
+        ];
+  const loss = lossPhrase(report, gravest, count > 0);
+  return [
+    gravest.summary.phrase,
+    incidents.length === 1 ? loss : said`${loss} That is the gravest of ${incidents.length} incidents.`,
+  ];
+};
+
+export const incidentTitle = ({ kind, node, successor, fromMs, outage }: Findings): Phrase => {
   const when = `${dayText(fromMs)} ${clockText(fromMs)}`;
   if (successor !== undefined) return said`${when}: failover from ${node} to ${successor}`;
   if (kind === 'primary')
@@ -46,7 +164,7 @@ export const basisPhrase = ({ basis, assumption }: LogStatement): Phrase => {
 };
 
 /** `a.log:3,7 b.log:12`, without the folder that all files share. */
-export const citationsText = (lines: readonly Citation[], folder: string): string =>
+export const citationsText = (lines: readonly Place[], folder: string): string =>
   groupBy(lines, ({ file }) => file)
     .map(
       (same) =>
@@ -58,19 +176,34 @@ export const citationsText = (lines: readonly Citation[], folder: string): strin
     .join(' ');
 
 /** With its last slash; empty if there is none. */
-export const commonFolder = ({ incidents }: LogReport): string => {
-  const files = new Set(
-    incidents.flatMap(({ statements }) => statements.flatMap(({ lines }) => lines.map(({ file }) => file))),
-  );
+export const commonFolder = ({ incidents, unexplained }: LogReport): string => {
+  const places = [...incidents.flatMap(({ statements }) => statements.flatMap(({ lines }) => lines)), ...unexplained];
+  const files = new Set(places.map(({ file }) => file));
   const [first = ''] = files;
   const folders = [...first.matchAll(/\//g)].map(({ index }) => first.slice(0, index + 1));
   return folders.findLast((folder) => [...files].every((file) => file.startsWith(folder))) ?? '';
 };
 
-export const countsPhrase = ({ lines, nodes }: LogReport): Phrase =>
-  said`Read ${lines.understood + lines.notUnderstood} {0|line|lines} of ${nodes.length} {1|server|servers}; ${lines.notUnderstood} of them not understood. Of other text, ${lines.settings} {3|setting was|settings were} used and ${lines.other} {4|line|lines} ignored.`;
+/** What was read, and what all conclusions rest on. */
+export const limitPhrases = ({ lines, nodes, notes, incidents }: LogReport): readonly Phrase[] => {
+  const sentinels = nodes.filter(({ kind }) => kind === 'sentinel').length;
+  const writers = allOf([
+    ...(nodes.length === sentinels ? [] : [said`${nodes.length - sentinels} {0|server|servers}`]),
+    ...(sentinels === 0 ? [] : [said`${sentinels} {0|sentinel|sentinels}`]),
+  ]);
+  const read = said`Read ${lines.understood + lines.notUnderstood} {0|line|lines} of ${writers}`;
+  const isAssumed = incidents.some(({ statements }) => statements.some(({ assumes }) => assumes?.includes('complete')));
+  return [
+    ...notes.map(({ phrase }) => phrase),
+    lines.notUnderstood === 0
+      ? said`${read}; all were understood.`
+      : said`${read}; ${lines.notUnderstood} {1|was|were} not understood.`,
+    ...(isAssumed ? [said`The conclusions assume that these logs have no gaps, and that no clock jumped.`] : []),
+  ];
+};
 
-export const noIncident = (): Phrase => said`No incident found. A stall that no timeout noticed leaves no line.`;
+export const unexplainedPhrase = ({ phrase, count }: LogReport['unexplained'][number]): Phrase =>
+  count === 1 ? phrase : said`${phrase} (${count} times)`;
 
 export const rowPhrase = ({ phrase, count, untilMs }: TimelineRow): Phrase =>
   count === 1 ? phrase : said`${phrase} (${count} times, until ${clockText(untilMs)})`;

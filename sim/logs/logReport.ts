@@ -5,18 +5,17 @@ import { type Said, said } from '../../engine/core/said.ts';
 import { groupBy } from '../groupBy.ts';
 import { type Statement, statement } from '../outcome/outcome.ts';
 import { duration, listed } from '../text/wording.ts';
-import { episodesOf } from './incidents/episodes.ts';
-import type { Incident, LogTopic } from './incidents/finding.ts';
-import { LINE_LENGTH_MAX, type LineCounts, type LogCollector } from './read/logCollector.ts';
-import type { LogEvent } from './history/logEvent.ts';
+import { LATE_MS, episodesOf } from './incidents/episodes.ts';
+import { summaryOf } from './incidents/summary.ts';
+import type { Findings, Incident, LogTopic } from './incidents/finding.ts';
+import { RECORD_LENGTH_MAX } from './read/exportedRecords.ts';
+import { type LineCounts, type LogCollector } from './read/logCollector.ts';
 import { LogHistory } from './history/logHistory.ts';
 import { clockText, dayText, givenMs } from './logTime.ts';
 import { type TimelineRow, timelineOf } from './logTimeline.ts';
-import { clusterIncidents, diskIncidents, failedStarts, sentinelIncidents } from './incidents/otherIncidents.ts';
-import { minReplicasIncidents } from './incidents/minReplicas.ts';
-import { type PrimaryIncident, primaryIncident } from './incidents/primaryIncident.ts';
-import { absentReplicas, syncIncidents } from './incidents/replicaIncidents.ts';
-import { firstFrom, within } from './within.ts';
+import { allIncidents } from './incidents/allIncidents.ts';
+import type { PrimaryIncident } from './incidents/primaryIncident.ts';
+import { type Unexplained, qualified, unexplainedOf, untoldIn } from './unexplained.ts';
 
 /** A server whose log was given. */
 export interface NodeInLogs {
@@ -37,6 +36,8 @@ export interface NodeInLogs {
 export interface LogReport {
   /** Sorted by time. Empty for healthy logs. */
   readonly incidents: readonly Incident[];
+  /** Warnings, changes of role, flushes, restarts and failures that no statement tells. Empty for healthy logs. */
+  readonly unexplained: readonly Unexplained[];
   /** The servers whose logs were given. */
   readonly nodes: readonly NodeInLogs[];
   /** Sorted by time. */
@@ -57,16 +58,26 @@ export interface LogAnalysis {
 const TOPICS: readonly LogTopic[] = ['what', 'cause', 'writes', 'time', 'failover', 'loss', 'change'];
 /** Only the latest are explained. */
 const EPISODES_MAX = 500;
-/** A cluster finds itself down within this time of a verdict. */
-const VERDICT_MS = 2000;
 
 const notesOf = (collector: LogCollector, history: LogHistory, hasIncidents: boolean): readonly Phrase[] => {
-  const { counts, firstOverlong, kept } = collector;
+  const { kept } = collector;
   const { aliases, clocks } = history;
   const stamp = (ms: number): string => `${dayText(ms)} ${clockText(ms)}`;
   const [, ...apart] = groupBy([...clocks], ([, { group }]) => group).toSorted((a, b) => b.length - a.length);
+  const mixed = [
+    ...new Set(history.nodes.flatMap(({ isMixed, entries }) => (isMixed ? (entries[0]?.file ?? []) : []))),
+  ];
   const shifted = [...clocks].filter(([, { aheadMs }]) => aheadMs !== 0);
   return [
+    ...(mixed.length === 0
+      ? []
+      : [
+          said`Warning: several servers wrote the lines of ${listed(mixed)}, and cannot be told apart. Export the lines with the name of their pod or host, or in a file for each server.`,
+        ]),
+    ...history.jumps.map(
+      ({ file, line }) =>
+        said`The clock was set back at ${file}:${line}. The later times of that server are only estimated.`,
+    ),
     ...groupBy(shifted, ([, { aheadMs }]) => Math.floor(aheadMs / 100 + 0.5)).map((same) => {
       const [names, aheadMs] = [listed(same.map(([{ name }]) => name)), same[0][1].aheadMs];
       return aheadMs > 0
@@ -81,11 +92,6 @@ const notesOf = (collector: LogCollector, history: LogHistory, hasIncidents: boo
     ...[...aliases.assumed].map(
       (address) => said`${address} is assumed to be ${aliases.name(address)}, the only primary in these logs.`,
     ),
-    ...(firstOverlong === null
-      ? []
-      : [
-          said`${counts.overlong} {0|line|lines} of more than ${LINE_LENGTH_MAX} characters {0|was|were} skipped, first ${firstOverlong.file}:${firstOverlong.line}.`,
-        ]),
     ...(kept.fromMs === -Infinity
       ? []
       : [
@@ -99,59 +105,11 @@ const notesOf = (collector: LogCollector, history: LogHistory, hasIncidents: boo
   ];
 };
 
-const nothingFound = ({ firstOverlong: place }: LogCollector): Said =>
-  place === null
+const nothingFound = ({ strays }: LogCollector): Said => {
+  const place = strays.find(({ kind }) => kind === 'overlong');
+  return place === undefined
     ? said`no log line of Redis or Valkey found; such a line contains a date and a time, as in '1:M 23 Dec 2026 10:08:06.169 * Ready to accept connections'`
-    : said`${place.file}:${place.line}: longer than ${LINE_LENGTH_MAX} characters, and no other line is of Redis or Valkey; give one log entry per line`;
-
-const lesserIncidents = (history: LogHistory, primaries: readonly PrimaryIncident[]): readonly Incident[] => {
-  const cited = new Set(
-    primaries.flatMap(({ incident }) =>
-      incident.statements.flatMap(({ lines }) => lines.map(({ file, line }) => `${line} ${file}`)),
-    ),
-  );
-  const ofNode = new Map(
-    groupBy(primaries, ({ episode }) => episode.primary).map((same) => [same[0].episode.primary, same]),
-  );
-  const verdicts = primaries
-    .flatMap(({ episode, incident }) => (incident.kind === 'primary' ? episode.events : []))
-    .filter(({ kind }) => kind === 'failed' || kind === 'toldFailed')
-    .sort((a, b) => a.atMs - b.atMs);
-  // A former primary is missed as a replica until it has rejoined.
-  const isFormer = (node: string, atMs: number): boolean =>
-    ofNode
-      .get(node)
-      ?.some(
-        ({ incident, episode }) =>
-          atMs >= incident.fromMs &&
-          atMs <= episode.untilMs &&
-          history.between('synced', incident.fromMs, atMs, node).length === 0,
-      ) === true;
-  // A primary that is cut off finds the cluster down before the others replace it, and does not find it up meanwhile.
-  const isReplacedFirst = (node: string, atMs: number): boolean =>
-    isFormer(node, atMs) ||
-    isFormer(node, Math.min(atMs + 30_000, firstFrom(history.all('clusterUp', node), atMs)?.atMs ?? Infinity));
-  const isOfVerdict = ({ node, atMs }: LogEvent): boolean =>
-    isReplacedFirst(node, atMs) ||
-    within(verdicts, atMs - VERDICT_MS, atMs + VERDICT_MS).some((one) => one.node === node);
-  return [
-    ...syncIncidents(history).filter(
-      ({ node, fromMs, statements }) =>
-        statements.some(({ kind }) => ['overflowed', 'syncFailed', 'syncLoop'].includes(kind)) ||
-        !primaries.some(
-          ({ incident, episode }) =>
-            fromMs >= incident.fromMs - 60_000 &&
-            fromMs <= Math.min(episode.untilMs, incident.toMs + 120_000) &&
-            node !== '',
-        ),
-    ),
-    ...absentReplicas(history, isFormer),
-    ...minReplicasIncidents(history),
-    ...clusterIncidents(history, isOfVerdict),
-    ...[sentinelIncidents, diskIncidents, failedStarts].flatMap((find) =>
-      find(history, ({ entry }) => cited.has(`${entry.line} ${entry.file}`)),
-    ),
-  ];
+    : said`${place.file}:${place.line}: longer than ${RECORD_LENGTH_MAX} characters, and no other line is of Redis or Valkey; give one log entry per line`;
 };
 
 /** Throws `ConfigError` if no line is a server's. */
@@ -161,19 +119,25 @@ export const analyseLogs = (collector: LogCollector): LogAnalysis => {
   const { since, until } = collector.window;
   const fromMs = since === undefined ? -Infinity : givenMs(since, history.endMs, false);
   const toMs = until === undefined ? Infinity : givenMs(until, history.endMs, true);
-  const episodes = episodesOf(history).filter(
-    ({ events, untilMs }) => (events[0]?.atMs ?? 0) <= toMs && untilMs >= fromMs,
+  const episodes = episodesOf(history).filter(({ events, untilMs }) => events[0].atMs <= toMs && untilMs >= fromMs);
+  const latest = episodes.slice(-EPISODES_MAX);
+  const firstMs = episodes.length > EPISODES_MAX ? (latest[0]?.events[0].atMs ?? fromMs) : fromMs;
+  const { primaries, others, told } = allIncidents(
+    history,
+    latest,
+    Math.min(firstMs, latest[0]?.events[0].atMs ?? firstMs) - LATE_MS,
   );
-  const explained = episodes.slice(-EPISODES_MAX).map((episode) => primaryIncident(history, episode));
-  const firstMs = episodes.length > EPISODES_MAX ? (explained[0]?.incident.fromMs ?? fromMs) : fromMs;
-  const isShown = (one: Incident): boolean => one.toMs >= firstMs && one.fromMs <= toMs;
-  const incidents = [...explained.map(({ incident }) => incident), ...lesserIncidents(history, explained)]
-    .filter(isShown)
-    .sort((left, right) => left.fromMs - right.fromMs)
-    .map((one) => ({
-      ...one,
-      statements: TOPICS.flatMap((topic) => one.statements.filter((its) => its.topic === topic)),
-    }));
+  const isShown = (one: Findings): boolean => one.toMs >= firstMs && one.fromMs <= toMs;
+  const inWindow = history.events.filter(({ atMs, untilMs }) => untilMs >= fromMs && atMs <= toMs);
+  const untold = untoldIn(history, inWindow, told);
+  const incidents = [...primaries, ...others.map((incident) => ({ incident, fault: undefined }))]
+    .filter(({ incident }) => isShown(incident))
+    .sort((left, right) => left.incident.fromMs - right.incident.fromMs)
+    .map(({ incident, fault }): Incident => {
+      const { statements, ...rest } = qualified(incident, untold);
+      const sorted = TOPICS.flatMap((topic) => statements.filter((one) => one.topic === topic));
+      return { ...rest, statements: sorted, summary: statement(summaryOf(incident, fault)) };
+    });
   const nodes = history.nodes.map((node): NodeInLogs => ({
     name: node.name,
     kind: node.isSentinel ? 'sentinel' : 'redis',
@@ -191,10 +155,10 @@ export const analyseLogs = (collector: LogCollector): LogAnalysis => {
           said`Only the last ${EPISODES_MAX} of ${episodes.length} failures of primaries are explained. Use --until to see earlier ones.`,
         ]),
   ];
-  const timeline = timelineOf(history.events.filter(({ atMs, untilMs }) => untilMs >= fromMs && atMs <= toMs));
+  const [timeline, unexplained] = [timelineOf(inWindow), unexplainedOf(history, untold, collector.strays)];
   return {
-    report: { incidents, nodes, timeline, lines: collector.counts, notes: notes.map(statement) },
+    report: { incidents, unexplained, nodes, timeline, lines: collector.counts, notes: notes.map(statement) },
     history,
-    primaries: explained.filter(({ incident }) => isShown(incident)),
+    primaries: primaries.filter(({ incident }) => isShown(incident)),
   };
 };

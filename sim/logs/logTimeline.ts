@@ -3,9 +3,8 @@ import type { Phrase } from '../../engine/core/message.ts';
 import { said } from '../../engine/core/said.ts';
 import { type Statement, statement } from '../outcome/outcome.ts';
 import { amountText } from '../text/wording.ts';
-import { isRefusal } from './incidents/episodes.ts';
 import type { Place } from './read/givenSettings.ts';
-import type { LogEvent, Logged } from './history/logEvent.ts';
+import { type LogEvent, type Logged, isRefusal } from './history/logEvent.ts';
 
 /** An event of one server, with its repeats. */
 export interface TimelineRow extends Statement, Place {
@@ -143,27 +142,11 @@ const labelOf = (event: LogEvent, nodes: ReadonlySet<string>): Phrase | null => 
 };
 
 const GOOD: readonly string[] = [
-  'synced',
-  'replicaOnline',
-  'resumeAccepted',
-  'cleared',
-  'clusterUp',
-  'writable',
-  'tiltEnded',
+  ...['synced', 'replicaOnline', 'resumeAccepted', 'cleared', 'clusterUp', 'writable', 'tiltEnded'],
 ];
 const NEUTRAL: readonly string[] = [
-  'starting',
-  'sentinelUp',
-  'role',
-  'syncBegan',
-  'candidate',
-  'voted',
-  'elected',
-  'selected',
-  'promotionSeen',
-  'switched',
-  'converted',
-  'requested',
+  ...['starting', 'sentinelUp', 'role', 'syncBegan', 'candidate', 'voted', 'elected', 'selected'],
+  ...['promotionSeen', 'switched', 'converted', 'requested'],
 ];
 /** A loop has at most so many different events in one server's log. */
 const LOOP_LENGTH_MAX = 4;

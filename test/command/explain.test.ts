@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
 import { COLLECTORS } from '../gate/logs/collectors.ts';
 import { faultline, faultlineJson } from '../support/inProcess.ts';
-import { outageFiles, outageFolder, outageLines } from '../support/outageLogs.ts';
+import { caseFolder, outageFiles, outageFolder, outageLines } from '../support/outageLogs.ts';
 import { COMMAND } from '../support/programs.ts';
 import { shareOf } from '../support/shares.ts';
 
@@ -17,19 +17,31 @@ const saved = (name: string, content: string | Buffer): string => {
   writeFileSync(join(directory, name), content);
   return join(directory, name);
 };
-/** The first incident, without its citations. */
-const answer = (out: string) => out.split('\n\n')[0]?.replaceAll(/; [^\]]*:\d[^\]]*\]/g, ']');
+/** The two lines with which a report opens. */
+const answer = (out: string) => out.split('\n\n')[0];
 const composed = Object.values(COLLECTORS['compose']?.(outageLines('paused')) ?? {}).join('');
 const expected = answer((await faultline('explain', outageFolder('paused'))).out);
 
-test('the answer comes first, in at most eight lines', () => {
-  expect(expected?.split('\n').length).toBeLessThanOrEqual(8);
-  expect(expected).toMatch(/^2026-12-23 10:09:55.0: failover from redis-a to redis-c\n/);
+test('the answer comes first, and the report fits a screen', async () => {
+  const lines = (await faultline('explain', outageFolder('killed'))).out.trimEnd().split('\n');
+  expect(lines[0]).toBe(
+    'The primary redis-a went down at 10:08:31, and redis-c replaced it. Writes failed for 5 to 8 s.',
+  );
+  expect(lines[1]).toMatch(/^The logs cannot show whether acknowledged writes were lost\./);
+  expect(lines).toContainEqual(expect.stringMatching(/^  10:08:37\.1  redis-c was promoted\. +redis-c\.log:44$/));
+  expect(lines.length).toBeLessThanOrEqual(30);
+  expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(100);
+});
+
+test('only --verbose has the timeline of each server', async () => {
+  expect((await faultline('explain', outageFolder('killed'))).out).not.toContain('ODOWN');
+  expect((await faultline('explain', outageFolder('killed'), '--verbose')).out).toContain('ODOWN redis-a');
 });
 
 test.each([
   ['text', Buffer.from(composed)],
   ['gzip', gzipSync(composed)],
+  ['after copytruncate', Buffer.concat([Buffer.alloc(200_000), Buffer.from(composed)])],
   ['UTF-16', Buffer.from(`\uFEFF${composed.replaceAll('\n', '\r\n')}`, 'utf16le')],
 ])('standard input gives the same answer as files: %s', (_, input) => {
   const { stdout, status } = spawnSync(process.execPath, [COMMAND, 'explain', '-'], { input, encoding: 'buffer' });
@@ -50,16 +62,16 @@ test('--since and --until narrow the incidents and the timeline', async () => {
     (await faultlineJson('explain', outageFolder('forgotten'), '--json', '--since', '2026-12-23 10:13:40'))[
       'incidents'
     ],
-  ).toHaveLength(1);
+  ).toMatchObject([{ node: 'redis-a', outage: { ended: null } }]);
 });
 
 test('in a folder, what is not text is skipped, and a cut gzip is read in part', async () => {
   mkdirSync(join(directory, 'folder'));
   saved('folder/dump.rdb', Buffer.alloc(2000, 1));
-  saved('folder/all.log.gz', gzipSync(composed.repeat(20)).subarray(0, -100));
+  saved('folder/all.log.gz', gzipSync(`${composed}\n`.repeat(20)).subarray(0, -100));
   const { out, status } = await faultline('explain', join(directory, 'folder'), '--quiet');
   expect([status, answer(out)]).toEqual([0, expected]);
-  expect(out).toMatch(/all\.log\.gz is damaged[^]*Skipped .*dump\.rdb: not a text file/);
+  expect(out).toMatch(/all\.log\.gz\sis\sdamaged[^]*Skipped\s.*dump\.rdb:\snot\sa\stext/);
 });
 
 test.each([
@@ -68,6 +80,14 @@ test.each([
   [[saved('dump.rdb', Buffer.alloc(2000, 1))], /dump\.rdb: not a text file/],
   [[saved('notes.txt', 'Redis was down.')], /no log line of Redis or Valkey/],
   [[outageFolder('killed'), '--since', 'noon'], /--since: 'noon' is not a time/],
+  [
+    [caseFolder('fork-failure-scenario'), '--scenario', join(directory, 'fork.json')],
+    /cannot simulate .*fork: Cannot allocate/,
+  ],
+  [
+    [caseFolder('back-as-replica'), '--scenario', join(directory, 'back.json')],
+    /cannot simulate a primary that restarts as a replica/,
+  ],
   [[outageFolder('killed'), '--why'], /--why: requires --scenario/],
   [[saved('all.json', composed), '--scenario', join(directory, 'all.json')], /is one of the logs/],
 ])('%j is refused in one line', async (words, message) => {
@@ -108,6 +128,11 @@ test.each(
   expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({ name });
 });
 
+test('a scenario says which incidents it leaves out', async () => {
+  const { out } = await faultline('explain', outageFolder('killed'), '--scenario', join(directory, 'killed.json'));
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/It leaves out 2 incidents: \S+ 10:09:23\.4: replica redis-a, /);
+});
+
 test('a scenario that departs from the logs says where, and gets no experiments', async () => {
   const log = outageFiles('killed')['sentinel-2.log']?.replace(
     /\+selected-slave[^]*/,
@@ -121,6 +146,8 @@ test('a scenario that departs from the logs says where, and gets no experiments'
     '--why',
   );
   expect(status).toBe(1);
-  expect(out).toMatch(/departs after SDOWN, ODOWN or FAIL: the logs show no good replica, the run a promotion/);
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(
+    /departs after SDOWN, ODOWN or FAIL: the logs show no good replica, the run a promotion/,
+  );
   expect(out).not.toContain('Experiments');
 });

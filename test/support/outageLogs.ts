@@ -14,10 +14,13 @@ import { ROOT } from './sources.ts';
 
 export const outageFolder = (name: string): string => join(ROOT, 'test/unit/sim/logs/outages', name);
 
-export const outageFiles = (name: string): Files =>
-  Object.fromEntries(
-    readdirSync(outageFolder(name)).map((file) => [file, readFileSync(join(outageFolder(name), file), 'utf8')]),
-  );
+/** Short logs in which one line decides, written by hand after outages of real servers. */
+export const caseFolder = (name: string): string => join(ROOT, 'test/unit/sim/logs/cases', name);
+
+export const filesIn = (folder: string): Files =>
+  Object.fromEntries(readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
+
+export const outageFiles = (name: string): Files => filesIn(outageFolder(name));
 
 /** Of all servers, sorted by time. */
 export const outageLines = (name: string): Line[] =>

@@ -2,13 +2,16 @@
 import { said } from '../../engine/core/said.ts';
 import type { Incident, LogStatement } from '../../sim/logs/incidents/finding.ts';
 import {
+  answerOf,
   basisPhrase,
-  countsPhrase,
+  eventPhrase,
+  eventsOf,
   incidentLines,
   incidentTitle,
-  noIncident,
+  limitPhrases,
   rowPhrase,
   timelineLines,
+  unexplainedPhrase,
 } from '../../sim/logs/incidentLines.ts';
 import type { LogReport } from '../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../sim/logs/logTime.ts';
@@ -24,7 +27,7 @@ const statementView = (statement: LogStatement, speak: Speak): HTMLElement =>
   element(
     'details',
     { 'data-basis': statement.basis },
-    element('summary', {}, speak(statement.phrase), ' ', element('small', {}, speak(basisPhrase(statement)))),
+    element('summary', {}, speak(eventPhrase(statement)), ' ', element('small', {}, speak(basisPhrase(statement)))),
     element(
       'pre',
       {},
@@ -40,6 +43,10 @@ const incidentView = (incident: Incident, speak: Speak): HTMLElement =>
     element(
       'dl',
       {},
+      ...eventsOf(incident).flatMap((one) => [
+        element('dt', {}, clockText(one.event?.atMs ?? 0)),
+        element('dd', {}, statementView(one, speak)),
+      ]),
       ...incidentLines(incident).flatMap(({ title, statements }) => [
         element('dt', {}, speak(title)),
         element('dd', {}, ...statements.map((one) => statementView(one, speak))),
@@ -71,17 +78,27 @@ const timelineView = ({ timeline, nodes }: LogReport, speak: Speak): HTMLElement
 };
 
 export const logsView = (report: LogReport, speak: Speak): readonly HTMLElement[] => {
-  const { incidents, notes, timeline } = report;
+  const { incidents, unexplained, timeline } = report;
   const isCut = incidents.length > INCIDENTS_MAX || timeline.length > ROWS_MAX;
   const remarks = [
-    ...notes.map(({ phrase }) => phrase),
     ...(isCut ? [said`Only the last ${INCIDENTS_MAX} incidents and ${ROWS_MAX} events are shown.`] : []),
-    countsPhrase(report),
+    ...limitPhrases(report),
   ];
   return [
-    ...(incidents.length === 0
-      ? [element('h3', {}, speak(noIncident()))]
-      : incidents.slice(-INCIDENTS_MAX).map((one) => incidentView(one, speak))),
+    element(
+      'h3',
+      {},
+      answerOf(report)
+        .map((line) => speak(line))
+        .join(' '),
+    ),
+    ...incidents.slice(-INCIDENTS_MAX).map((one) => incidentView(one, speak)),
+    ...(unexplained.length === 0 ? [] : [element('h3', {}, speak(said`Not explained`))]),
+    ...unexplained
+      .slice(0, ROWS_MAX)
+      .map((one) =>
+        element('p', { class: 'unexplained' }, `${one.file}:${one.line}  ${speak(unexplainedPhrase(one))}`),
+      ),
     ...remarks.map((remark) => element('p', { class: 'quiet' }, speak(remark))),
     ...(timeline.length === 0 ? [] : [element('h3', {}, text('logs.timeline')), timelineView(report, speak)]),
   ];

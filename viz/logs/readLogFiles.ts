@@ -3,7 +3,7 @@ import { said } from '../../engine/core/said.ts';
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
 import { encodingOf } from '../../sim/importers/textEncoding.ts';
 import { LogCollector } from '../../sim/logs/read/logCollector.ts';
-import { HEAD_BYTES, contentOf, notText } from '../../sim/logs/read/logContent.ts';
+import { HEAD_BYTES, contentOf, leadingZeros, notText } from '../../sim/logs/read/logContent.ts';
 import { type LogReport, analyseLogs } from '../../sim/logs/logReport.ts';
 import type { HandedFile } from '../check/handedFiles.ts';
 
@@ -25,7 +25,9 @@ export const readLogFiles = async (
         ({ value }) => value,
         () => void collector.notes.push(said`${path} is damaged, and was read only in part.`),
       );
-    const head = await next();
+    let head = await next();
+    while (head !== undefined && leadingZeros(head) === head.length) head = await next();
+    head = head?.subarray(leadingZeros(head));
     if (head !== undefined && contentOf(head) !== 'text') {
       collector.notes.push(said`Skipped ${notText(path)}`);
       await reader.cancel();

@@ -3,7 +3,8 @@ import { resolve } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { LogCollector, type TimeWindow } from '../../../sim/logs/read/logCollector.ts';
-import { analyseLogs } from '../../../sim/logs/logReport.ts';
+import { hasScenario, unsimulated } from '../../../sim/logs/scenario/unsimulated.ts';
+import { type LogAnalysis, analyseLogs } from '../../../sim/logs/logReport.ts';
 import { parseGivenTime } from '../../../sim/logs/logTime.ts';
 
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
@@ -12,7 +13,8 @@ import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 import { readSinglePage, withLogReport } from '../output/singlePage.ts';
 import { styleFor } from '../../node/io/tables.ts';
-import { answersText, notesText, timelineText } from './explainText.ts';
+import { limitsText, reportText } from './explainText.ts';
+import { timelineText } from './timelineText.ts';
 import { readLogs } from './logFiles.ts';
 
 export interface ExplainFlags {
@@ -26,6 +28,9 @@ export interface ExplainFlags {
   readonly verbose?: boolean;
   readonly quiet?: boolean;
 }
+
+/** Longer paths would make the suggested command wider than a terminal. */
+const WORDS_LENGTH_MAX = 39;
 
 const windowOf = (flags: ExplainFlags): TimeWindow =>
   Object.fromEntries(
@@ -52,12 +57,15 @@ const checkFlags = (paths: readonly string[], { scenario, html, why }: ExplainFl
   }
 };
 
-const nextStep = (paths: readonly string[], flags: ExplainFlags): string => {
+const nextStep = ({ primaries }: LogAnalysis, paths: readonly string[], flags: ExplainFlags): readonly string[] => {
+  if (flags.scenario !== undefined || !primaries.some((one) => hasScenario(one) && unsimulated(one) === null))
+    return [];
   const window = (['since', 'until'] as const).flatMap((name) =>
     flags[name] === undefined ? [] : [`--${name}`, flags[name]],
   );
-  const words = paths.length > 4 ? ['FILES'] : paths.map(quoteArgument);
-  return say`To test what would have helped: ${[FAULTLINE, 'explain', ...words, ...window.map(quoteArgument), '--scenario outage.json --why'].join(' ')}`;
+  const given = [...paths, ...window].map(quoteArgument).join(' ');
+  const command = `${FAULTLINE} explain ${given.length > WORDS_LENGTH_MAX ? 'FILES' : given} --scenario outage.json --why`;
+  return [say`Test what would have helped:`, `  ${command}`];
 };
 
 export const explainCommand = async (paths: readonly string[], flags: ExplainFlags): Promise<number> => {
@@ -85,17 +93,19 @@ export const explainCommand = async (paths: readonly string[], flags: ExplainFla
           ),
         ]
       : [
-          answersText(style, report, isVerbose),
+          reportText(style, report, isVerbose),
           tried?.text ?? '',
-          flags.quiet === true ? '' : timelineText(style, report, isVerbose),
-          notesText(report),
-          tried === null &&
-          flags.quiet !== true &&
-          report.incidents.some(
-            ({ outage, successor, loss }) => (outage ?? successor) !== undefined && loss !== undefined,
-          )
-            ? nextStep(paths, flags)
-            : '',
+          isVerbose ? timelineText(style, report) : '',
+          [
+            limitsText(
+              style,
+              report,
+              isVerbose || flags.quiet === true || report.timeline.length === 0
+                ? []
+                : [say`Add --verbose for every event and assumption.`],
+            ),
+            ...(flags.quiet === true ? [] : nextStep(analysis, paths, flags)),
+          ].join('\n'),
         ];
   process.stdout.write(`${sections.filter((text) => text !== '').join('\n\n')}\n`);
   return outputs.finish(tried === null || tried.json.isReproduced ? 0 : 1);

@@ -1,127 +1,183 @@
-/** The report of logs as text: the answers first, then the timeline with a column for each server. */
+/** The report of logs as text: the answer, the gravest incident with its evidence, the others, and what is not explained. */
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { groupBy } from '../../../sim/groupBy.ts';
-import type { Incident, LogStatement } from '../../../sim/logs/incidents/finding.ts';
+import type { Incident } from '../../../sim/logs/incidents/finding.ts';
 import {
-  basisPhrase,
+  answerOf,
+  assumingPhrase,
+  byHarm,
   citationsText,
   commonFolder,
-  countsPhrase,
+  eventPhrase,
+  eventsOf,
   incidentLines,
-  incidentTitle,
-  noIncident,
-  rowPhrase,
-  timelineLines,
+  limitPhrases,
+  unexplainedPhrase,
 } from '../../../sim/logs/incidentLines.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../../sim/logs/logTime.ts';
-import type { TimelineRow } from '../../../sim/logs/logTimeline.ts';
+import type { Place } from '../../../sim/logs/read/givenSettings.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
-import { type Style, indent, toned } from '../../node/io/tables.ts';
+import { type Style, wrap } from '../../node/io/tables.ts';
+import { padded } from './timelineText.ts';
 
-const INCIDENTS_MAX = 10;
-const ROWS_MAX = 120;
+const WIDTH_MAX = 100;
 const TIME_WIDTH = 10;
 const GAP = '  ';
-const COLUMN_WIDTH = { min: 14, max: 34 } as const;
-/** Of a file or a pipe, which has no width of its own. */
-const UNBOUNDED_WIDTH = 220;
+const EVIDENCE_WIDTH_MAX = 32;
+/** The first of these with which the report has no more lines is used. `rows`: of other incidents, and of lines not explained. */
+const SIZES = [
+  { events: 10, rows: 5 },
+  { events: 7, rows: 3 },
+  { events: 5, rows: 2 },
+  { events: 4, rows: 1 },
+] as const;
+const SENTENCES_MAX = 3;
+const LINES_MAX = 26;
+const WHOLE = { events: Infinity, rows: Infinity };
 
-const statementText = ({ colours }: Style, statement: LogStatement, folder: string): string => {
-  const basis = worded(basisPhrase(statement));
-  const note = statement.basis === 'advice' ? basis : `${basis}; ${shown(citationsText(statement.lines, folder))}`;
-  return `${worded(statement.phrase)} ${colours.dim(`[${note}]`)}`;
-};
+interface Layout {
+  readonly style: Style;
+  readonly folder: string;
+  readonly size: typeof WHOLE;
+  /** The lines of the answer, which are not repeated. */
+  readonly answer: readonly string[];
+}
 
-/** Its lines are not wrapped, so that there are few. */
-const incidentText = (style: Style, incident: Incident, folder: string): string =>
-  [
-    style.colours.bold(worded(incidentTitle(incident))),
-    ...incidentLines(incident).map(({ title, statements }) =>
-      indent(
-        `${style.colours.bold(worded(title))}: ${statements.map((one) => statementText(style, one, folder)).join(' ')}`,
-      ),
+type Row = readonly [first: string, text: string, evidence: readonly Place[]];
+
+const narrowed = (style: Style): Style => ({ ...style, width: Math.min(style.width, WIDTH_MAX) });
+
+/** Words that are longer than a line, such as addresses and paths, are broken too. */
+const linesOf = (style: Style, text: string, width: number): readonly string[] =>
+  wrapAnsi(wrap({ ...style, width: width + GAP.length }, text), width, { hard: true }).split('\n');
+
+/** A short report cites one line. Evidence that is too wide for its column gets a line of its own. */
+const tableText = (
+  { style, folder, size }: Layout,
+  rows: readonly Row[],
+  firstWidth: number,
+  indentation: string,
+): string => {
+  const cited = rows.map(([, , places]) =>
+    groupBy(size === WHOLE ? places : places.slice(0, 1), ({ file }) => file).map((same) =>
+      shown(citationsText(same, folder)),
     ),
-  ].join('\n');
-
-/** Those about primaries first, and of these the latest. */
-const chosen = (incidents: readonly Incident[], max: number): readonly Incident[] => {
-  const kept = new Set(
-    incidents.toSorted((a, b) => Number(a.kind === 'primary') - Number(b.kind === 'primary')).slice(-max),
   );
-  return incidents.filter((one) => kept.has(one));
-};
-
-export const answersText = (style: Style, report: LogReport, isVerbose: boolean): string => {
-  const { incidents } = report;
-  if (incidents.length === 0) return toned(style, 'good', worded(noIncident()));
-  const [some, folder] = [isVerbose ? incidents : chosen(incidents, INCIDENTS_MAX), commonFolder(report)];
-  const rest = incidents.length - some.length;
-  return [
-    ...some.map((incident) => incidentText(style, incident, folder)),
-    ...(rest === 0 ? [] : [say`${rest} more {0|incident|incidents}: use --since and --until, or --verbose for all.`]),
-  ].join('\n\n');
-};
-
-const padded = (text: string, width: number): string => text + ' '.repeat(Math.max(0, width - stringWidth(text)));
-
-const columnsText = (
-  style: Style,
-  rows: readonly TimelineRow[],
-  names: readonly string[],
-  width: number,
-): readonly string[] => {
-  const draw = (time: string, cells: readonly string[]): readonly string[] => {
-    const parts = cells.map((cell) => wrapAnsi(cell, width, { hard: true }).split('\n'));
-    return Array.from({ length: Math.max(...parts.map(({ length }) => length)) }, (_, index) =>
-      [padded(index === 0 ? time : '', TIME_WIDTH), ...parts.map((part) => padded(part[index] ?? '', width))]
-        .join(GAP)
-        .trimEnd(),
-    );
-  };
-  return groupBy(timelineLines(rows), ([{ atMs }]) => dayText(atMs)).flatMap((ofDay) => [
-    ...draw(
-      dayText(ofDay[0][0].atMs),
-      names.map((name) => style.colours.bold(shown(name))),
-    ),
-    ...ofDay.flatMap((line) =>
-      draw(
-        clockText(line[0].atMs),
-        names.map((name) =>
-          line.flatMap((row) => (row.node === name ? [toned(style, row.tone, worded(rowPhrase(row)))] : [])).join(),
+  const fitting = cited
+    .flat()
+    .map((text) => stringWidth(text))
+    .filter((width) => width <= EVIDENCE_WIDTH_MAX);
+  const start = indentation.length + firstWidth + GAP.length;
+  const width = style.width - start - Math.max(-GAP.length, ...fitting) - GAP.length;
+  return rows
+    .flatMap(([first, text], row) => {
+      const [lines, all] = [linesOf(style, text, width), cited[row] ?? []];
+      const isBeside = (one: string): boolean => stringWidth(one) <= EVIDENCE_WIDTH_MAX;
+      const [beside, below] = [all.filter(isBeside), all.filter((one) => !isBeside(one))];
+      return [
+        ...Array.from({ length: Math.max(lines.length, beside.length) }, (_, index) =>
+          `${indentation}${padded(index === 0 ? first : '', firstWidth)}${GAP}${padded(lines[index] ?? '', width)}${GAP}${beside[index] === undefined ? '' : style.colours.dim(beside[index])}`.trimEnd(),
         ),
-      ),
-    ),
-  ]);
+        ...below
+          .flatMap((one) => linesOf(style, one, style.width - start))
+          .map((one) => ' '.repeat(style.width - stringWidth(one)) + style.colours.dim(one)),
+      ];
+    })
+    .join('\n');
 };
 
-/** For more servers than there is room for. */
-const listText = (style: Style, rows: readonly TimelineRow[]): readonly string[] => {
-  const width = Math.max(...rows.map(({ node }) => stringWidth(shown(node))));
-  return groupBy(rows, ({ atMs }) => dayText(atMs)).flatMap((ofDay) => [
-    dayText(ofDay[0].atMs),
-    ...ofDay.map((row) =>
-      [clockText(row.atMs), padded(shown(row.node), width), toned(style, row.tone, worded(rowPhrase(row)))].join(GAP),
-    ),
-  ]);
-};
+/** Each day but `knownDay` has a heading. */
+const byDay = (
+  layout: Layout,
+  rows: readonly (readonly [atMs: number, text: string, evidence: readonly Place[]])[],
+  knownDay: string = '',
+): string =>
+  tableText(
+    layout,
+    groupBy(rows, ([atMs]) => dayText(atMs)).flatMap((ofDay, index): readonly Row[] => {
+      const day = dayText(ofDay[0][0]);
+      const heading: Row = [layout.style.colours.dim(day), '', []];
+      return [
+        ...(index === 0 && day === knownDay ? [] : [heading]),
+        ...ofDay.map(([atMs, text, evidence]): Row => [clockText(atMs), text, evidence]),
+      ];
+    }),
+    TIME_WIDTH,
+    GAP,
+  );
 
-export const timelineText = (style: Style, { timeline, nodes, incidents }: LogReport, isVerbose: boolean): string => {
-  const fromMs = (chosen(incidents, INCIDENTS_MAX)[0]?.fromMs ?? Infinity) - 60_000;
-  const start = Math.min(Math.max(0, timeline.length - ROWS_MAX), timeline.filter(({ atMs }) => atMs < fromMs).length);
-  const rows = isVerbose ? timeline : timeline.slice(start, start + ROWS_MAX);
-  if (rows.length === 0) return '';
-  const active = new Set(rows.map(({ node }) => node));
-  const names = nodes.map(({ name }) => name).filter((name) => active.has(name));
-  const room = (style.isUnbounded === true ? UNBOUNDED_WIDTH : style.width) - TIME_WIDTH;
-  const width = Math.min(COLUMN_WIDTH.max, Math.floor(room / names.length) - GAP.length);
-  const rest = timeline.length - rows.length;
+/** A short report has one paragraph for each topic, without evidence. */
+const incidentText = (layout: Layout, incident: Incident): readonly string[] => {
+  const { style, size, answer } = layout;
+  const rows = incidentLines(incident).flatMap(({ title, statements }): readonly Row[] => {
+    const label = style.colours.bold(worded(title));
+    if (size === WHOLE)
+      return statements.map((one, index) => [
+        index === 0 ? label : '',
+        worded(assumingPhrase(one, false)),
+        one.basis === 'advice' ? [] : one.lines,
+      ]);
+    const texts = statements
+      .map((one) => worded(assumingPhrase(one, true)))
+      .filter((text) => !answer.some((line) => line.startsWith(text)));
+    return texts.length === 0 ? [] : [[label, [...new Set(texts)].slice(0, SENTENCES_MAX).join(' '), []]];
+  });
+  const events = eventsOf(incident, size.events).map(
+    (one) => [one.event?.atMs ?? 0, worded(eventPhrase(one)), one.lines] as const,
+  );
   return [
-    ...(width < COLUMN_WIDTH.min ? listText(style, rows) : columnsText(style, rows, names, width)),
-    ...(rest === 0 ? [] : [say`${rest} more {0|event|events}: use --since and --until, or --verbose for all.`]),
-  ].join('\n');
+    byDay(layout, events),
+    tableText(layout, rows, Math.max(0, ...rows.map(([label]) => stringWidth(label))), ''),
+  ];
 };
 
-export const notesText = (report: LogReport): string =>
-  [...report.notes.map(({ phrase }) => worded(phrase)), worded(countsPhrase(report))].join('\n');
+/** `count`: of all, of which `text` may have only some. */
+const section = ({ style, size }: Layout, title: string, text: string, count: number): string => {
+  const rest =
+    count > size.rows
+      ? `\n${GAP}${say`${count - size.rows} more: use --since and --until, or --verbose for all.`}`
+      : '';
+  return count === 0 ? '' : `${style.colours.bold(title)}\n${text}${rest}`;
+};
+
+const textIn = (layout: Layout, report: LogReport): string => {
+  const { style, size } = layout;
+  const { incidents, unexplained } = report;
+  const [gravest, ...others] = byHarm(incidents);
+  const heading = (text: string): string => style.colours.bold(linesOf(style, text, style.width).join('\n'));
+  const briefs = others
+    .slice(0, size.rows)
+    .sort((left, right) => left.fromMs - right.fromMs)
+    .map((one) => [one.fromMs, worded(one.summary.phrase), eventsOf(one)[0]?.lines ?? []] as const);
+  const lines = unexplained.slice(0, size.rows).map((one): Row => ['', worded(unexplainedPhrase(one)), [one]]);
+  return [
+    layout.answer.map(heading).join('\n'),
+    ...(size === WHOLE
+      ? incidents.flatMap((one) => [
+          incidents.length > 1 ? heading(worded(one.summary.phrase)) : '',
+          ...incidentText(layout, one),
+        ])
+      : [
+          ...(gravest === undefined ? [] : incidentText(layout, gravest)),
+          section(layout, say`Other incidents`, byDay(layout, briefs, dayText(gravest?.toMs ?? 0)), others.length),
+        ]),
+    section(layout, say`Not explained`, tableText(layout, lines, 0, ''), unexplained.length),
+  ]
+    .filter((text) => text !== '')
+    .join('\n\n');
+};
+
+export const reportText = (given: Style, report: LogReport, isVerbose: boolean): string => {
+  const [style, folder] = [narrowed(given), commonFolder(report)];
+  const answer = answerOf(report).map((line) => worded(line));
+  const texts = (isVerbose ? [WHOLE] : SIZES).map((size) => textIn({ style, folder, size, answer }, report));
+  return texts.find((text) => text.split('\n').length <= LINES_MAX) ?? texts.at(-1) ?? '';
+};
+
+/** `more`: sentences that follow in the same paragraph. */
+export const limitsText = (style: Style, report: LogReport, more: readonly string[]): string =>
+  linesOf(style, [...limitPhrases(report).map((one) => worded(one)), ...more].join(' '), narrowed(style).width).join(
+    '\n',
+  );

@@ -8,7 +8,7 @@ import { said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
 import { encodingOf } from '../../../sim/importers/textEncoding.ts';
 import type { LogCollector } from '../../../sim/logs/read/logCollector.ts';
-import { HEAD_BYTES, contentOf, notText } from '../../../sim/logs/read/logContent.ts';
+import { HEAD_BYTES, contentOf, leadingZeros, notText } from '../../../sim/logs/read/logContent.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 import { codeOf, reasonOf } from '../../node/io/files.ts';
 import { STDIN_ARGUMENT, STDIN_NAME } from '../ci/standardInput.ts';
@@ -48,17 +48,22 @@ const filesOf = (paths: readonly string[]): readonly LogFile[] => {
   return found;
 };
 
-/** The same bytes, with enough of them in the first chunk to tell what they are. */
+/** The same bytes without leading zeros, with enough of them in the first chunk to tell what they are. */
 async function* withHead(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let head: Buffer | null = Buffer.alloc(0);
   for await (const chunk of chunks) {
-    if (head === null) yield chunk;
-    else if ((head = Buffer.concat([head, chunk])).length >= HEAD_BYTES) {
-      yield head;
-      head = null;
+    if (head === null) {
+      yield chunk;
+      continue;
     }
+    head = Buffer.concat([head, chunk]);
+    const zeros = leadingZeros(head);
+    if (head.length - zeros >= HEAD_BYTES) {
+      yield head.subarray(zeros);
+      head = null;
+    } else head = head.subarray(Math.max(0, zeros - HEAD_BYTES));
   }
-  if (head !== null && head.length > 0) yield head;
+  if (head !== null && head.length > leadingZeros(head)) yield head.subarray(leadingZeros(head));
 }
 
 async function* counted(chunks: AsyncIterable<Buffer>, onBytes: (count: number) => void): AsyncGenerator<Buffer> {

@@ -3,13 +3,13 @@ import { basename } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { incidentTitle } from '../../../sim/logs/incidentLines.ts';
-import type { Incident } from '../../../sim/logs/incidents/finding.ts';
+import type { Findings } from '../../../sim/logs/incidents/finding.ts';
 import { type InferredScenario, failureScenario } from '../../../sim/logs/scenario/inferredScenario.ts';
 import { overflowScenario } from '../../../sim/logs/scenario/overflowScenario.ts';
 import type { LogAnalysis } from '../../../sim/logs/logReport.ts';
 
-const TABLE_LINES_MAX = 20;
-
+import { hasScenario, unsimulated } from '../../../sim/logs/scenario/unsimulated.ts';
+import { listed } from '../../../sim/text/wording.ts';
 import { reproduce } from '../../../sim/logs/scenario/reproduction.ts';
 import { statement } from '../../../sim/outcome/outcome.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
@@ -20,9 +20,11 @@ import { writeTextFile } from '../../node/io/outputs.ts';
 import { parseRunFlags } from '../options/options.ts';
 import { causeDetails, causesTable } from '../output/causesText.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
-import { indent, styleFor } from '../../node/io/tables.ts';
+import { indent, styleFor, wrap } from '../../node/io/tables.ts';
 import { causesOf } from '../run/whyRuns.ts';
 import type { ExplainFlags } from './explainCommand.ts';
+
+const TABLE_LINES_MAX = 20;
 
 export interface TriedScenario {
   readonly json: NonNullable<JsonDocuments['explain']['scenario']>;
@@ -30,7 +32,7 @@ export interface TriedScenario {
 }
 
 /** Of its outage, if it has one. */
-const lengthOf = ({ fromMs, toMs, outage }: Incident): number =>
+const lengthOf = ({ fromMs, toMs, outage }: Findings): number =>
   outage === undefined
     ? 0
     : (outage.ended?.latestMs ?? outage.ended?.earliestMs ?? toMs) - (outage.began.latestMs ?? fromMs);
@@ -39,7 +41,7 @@ const lengthOf = ({ fromMs, toMs, outage }: Incident): number =>
 const scenarioOf = (analysis: LogAnalysis, name: string): InferredScenario | null => {
   const { history, primaries, report } = analysis;
   const [found] = primaries
-    .filter(({ incident }) => incident.loss !== undefined)
+    .filter((one) => hasScenario(one) && unsimulated(one) === null)
     .sort((a, b) => lengthOf(b.incident) - lengthOf(a.incident));
   if (found !== undefined) return failureScenario(analysis, found, name);
   return report.incidents.flatMap((incident) => overflowScenario(history, incident, name) ?? []).at(-1) ?? null;
@@ -53,6 +55,11 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
     quiet: flags.quiet === true,
   });
   const inferred = scenarioOf(analysis, basename(path).replace(/\.json$/i, '') || 'outage');
+  const faults = analysis.primaries.filter(hasScenario).flatMap((one) => unsimulated(one) ?? []);
+  if (inferred === null && faults.length > 0)
+    throw new ConfigError(
+      said`--scenario: a scenario cannot simulate ${allOf(faults, 'list')}; run explain without --scenario for the report`,
+    );
   if (inferred === null)
     throw new ConfigError(
       said`--scenario: these logs show nothing that a scenario could repeat: no failure of a primary with its consequences, and no output buffer that filled during a full sync`,
@@ -67,14 +74,22 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
       ? await causesOf({ scenario, planted: [] }, { ...report, replay }, options)
       : null;
   const { assumptions } = inferred;
+  const { kind, node, fromMs } = inferred.incident;
+  const leftOut = analysis.report.incidents
+    .filter((one) => one.kind !== kind || one.node !== node || one.fromMs !== fromMs)
+    .map(incidentTitle);
   const style = styleFor(process.stdout);
   const lines = [
+    ...(leftOut.length === 0 ? [] : [say`It leaves out ${leftOut.length} {0|incident|incidents}: ${listed(leftOut)}.`]),
+    ...(faults.length === 0 ? [] : [say`It cannot simulate ${allOf(faults, 'list')}.`]),
     ...(assumptions.length === 0 ? [] : [say`The scenario assumes: ${allOf(assumptions, 'list')}.`]),
     say`Settings that the scenario does not list have their defaults.`,
     worded(result.phrase),
     ...(isReproduced
       ? [say`That does not prove the fault: others can leave the same logs.`]
       : [say`Correct the file, and run it. No experiments are made on a run that differs.`]),
+  ].map((line) => wrap(style, line));
+  const results = [
     say`reproduce: ${replay}`,
     ...(causes === null
       ? []
@@ -88,9 +103,11 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
       path,
       ...reproduction,
       assumptions: assumptions.map(statement),
+      leftOut: leftOut.map(statement),
+      unsimulated: faults.map(statement),
       replay,
       ...(causes === null ? {} : { causes }),
     },
-    text: `${say`Scenario ${path}, for ${incidentTitle(inferred.incident)}`}\n${indent(lines.join('\n').trimEnd())}`,
+    text: `${say`Scenario ${path}, for ${incidentTitle(inferred.incident)}`}\n${indent([...lines, ...results].join('\n').trimEnd())}`,
   };
 };

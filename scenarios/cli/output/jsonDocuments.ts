@@ -175,6 +175,10 @@ export interface JsonDocuments {
         readonly path: string;
         /** What was chosen because the logs do not tell it. */
         readonly assumptions: readonly Statement[];
+        /** The other incidents, which the scenario does not repeat. */
+        readonly leftOut: readonly Statement[];
+        /** The faults of those that no scenario can simulate. */
+        readonly unsimulated: readonly Statement[];
         /** With `--why`, if the run reproduces the logs: the experiments. */
         readonly causes?: Causes;
       };

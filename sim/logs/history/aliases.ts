@@ -15,20 +15,9 @@ import { within } from '../within.ts';
 
 const DEFAULT_PORTS: readonly string[] = ['6379', '26379'];
 export const OF_CLUSTERS: readonly string[] = [
-  'clusterId',
-  'clusterState',
-  'failed',
-  'toldFailed',
-  'electionDelayed',
-  'electionStarted',
-  'electionWon',
-  'epochWon',
-  'voteGranted',
-  'voteDenied',
-  'failCleared',
-  'reconfigured',
-  'manualRequested',
-  'manualTimedOut',
+  ...['clusterId', 'clusterState', 'failed', 'toldFailed', 'electionDelayed', 'electionStarted'],
+  ...['electionWon', 'epochWon', 'voteGranted', 'voteDenied', 'failCleared', 'reconfigured'],
+  ...['manualRequested', 'manualTimedOut'],
 ];
 const OF_BROKEN_LINKS: readonly string[] = ['connectFailed', 'connectTimedOut', 'linkTimedOut'];
 const SHORT_ID_LENGTH = 8;
@@ -44,6 +33,8 @@ const isNumeric = (address: string): boolean => /^[\d.]+:\d+$|:.*:/.test(address
 export class Aliases {
   /** The addresses that were given to a server only because no other could have them. */
   readonly assumed: Set<string> = new Set();
+  /** Those that rest on one coincidence: a replica asked for a sync when its primary logged that address. */
+  readonly likely: Set<string> = new Set();
   private readonly claims: Map<string, Set<string>> = new Map();
   /** Aliases of one server, whose log may be missing. Each points to the one that people know better. */
   private readonly same: Map<string, string> = new Map();
@@ -207,6 +198,10 @@ export const aliasesOf = (nodes: readonly LoggedNode[], given: GivenSettings): A
   const aliases = new Aliases();
   const all = placedEntries(nodes);
   for (const node of nodes) claimOwn(aliases, node);
+  // Valkey 9 logs a node's address after its ID.
+  for (const { entry } of all)
+    for (const [, id = '', address = ''] of entry.message.matchAll(/(\w{40}) \((\S+:\d+)\)/g))
+      aliases.equate(id, address);
   claimByName(aliases, nodes, all);
   claimByHistory(aliases, all);
   for (const { id, address } of given.members.values()) aliases.equate(id, address);
@@ -269,6 +264,7 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
     });
   const bySentinel = (name: string): readonly Placed[] =>
     named(name).filter(({ entry }) => !isOfOtherClient(entry.groups[1] ?? ''));
+  const asks = named('replicaAsks').map((one) => ({ ...one, address: one.entry.groups[0] ?? '' }));
   /** Each of `told` names an address, and one of `acted` is that server's own line. */
   const match = (
     told: readonly (Placed & { readonly address: string })[],
@@ -284,14 +280,26 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
           .map(({ node }) => node.name),
       );
       const isAlone = within(told, fromMs - spanMs, toMs + spanMs).every((one) => one.address === address);
-      if (only !== undefined && others.length === 0 && isAlone && aliases.owner(address) === null)
-        aliases.suggest(address, only);
+      if (only === undefined || others.length > 0 || !isAlone) continue;
+      if (aliases.owner(address) === only) aliases.likely.delete(address);
+      if (aliases.owner(address) !== null) continue;
+      aliases.suggest(address, only);
+      if (told === asks && aliases.owner(address) === only) aliases.likely.add(address);
     }
   };
-  const asks = named('replicaAsks').map((one) => ({ ...one, address: one.entry.groups[0] ?? '' }));
   const { stateWaitPromotion, switchPrimary, convertToReplica, reconfSent } = SENTINEL_EVENT;
-  match(events(stateWaitPromotion), bySentinel('promoted'), EXCHANGE_MS);
-  match(events(switchPrimary), bySentinel('promoted'), ANNOUNCED_MS);
+  const promotions = bySentinel('promoted');
+  match(events(stateWaitPromotion), promotions, EXCHANGE_MS);
+  // The replica that a sentinel promotes may know by name what the sentinel knows by number.
+  for (const { entry, atMs } of events(stateWaitPromotion)) {
+    const [address, [promoted]] = [
+      sentinelEventOf(entry)?.primary ?? '',
+      within(promotions, atMs - EXCHANGE_MS, atMs + EXCHANGE_MS),
+    ];
+    if (promoted !== undefined && isNumeric(address) && !isNumeric(promoted.primary) && aliases.owner(address) === null)
+      aliases.equate(address, promoted.primary);
+  }
+  match(events(switchPrimary), promotions, ANNOUNCED_MS);
   match(events(convertToReplica, reconfSent), bySentinel('following'), EXCHANGE_MS);
   match(
     asks,
@@ -307,6 +315,10 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
   });
   const exits = named('exiting').filter(({ entry, node }) => entry.role === 'M' && portOf(node) === undefined);
   match(closed, exits, EXCHANGE_MS, ({ node }, teller) => node !== teller);
+  claimInCluster(aliases, all, named);
+};
+
+const claimInCluster = (aliases: Aliases, all: readonly Placed[], named: (name: string) => readonly Placed[]): void => {
   // The voters of a cluster name the candidate of an epoch.
   const elections = groupBy([...named('electionStarted'), ...named('voteGranted')], ({ entry }) => entry.groups.at(-1));
   for (const same of elections) {

@@ -12,6 +12,7 @@ const CHANGE_MS = MS_PER_SECOND;
 /** A replica prepares its election within this time after its primary is marked as failed. */
 const REACTION_MS = 300;
 const LOOKAHEAD = 12;
+const WARNINGS: readonly string[] = ['warning', 'saveError'];
 const NOTHING: Loaded = { source: 'nothing', keys: null, ageSeconds: null };
 
 export class DataNodeLog {
@@ -24,6 +25,8 @@ export class DataNodeLog {
   private isStarting = false;
   private isStopping = false;
   private readonly isInCluster: boolean;
+  /** Whether it has started with the configuration of a cluster, as far as its log tells. */
+  private isMember: boolean;
   private isManual = false;
   private promotedMs = -Infinity;
   /** The IDs that it knows as failed, and not as replaced, and since when. */
@@ -40,6 +43,7 @@ export class DataNodeLog {
     this.node = node;
     this.aliases = aliases;
     this.isInCluster = node.entries.some(({ name }) => name === 'clusterId' || name === 'clusterState');
+    this.isMember = this.isInCluster;
   }
 
   /** The primary that its events concern. */
@@ -48,7 +52,7 @@ export class DataNodeLog {
   }
 
   /** To be called before `decode`: the letter of a line shows the role, unless a change of it is about to be told. */
-  follow(index: number): void {
+  follow(index: number): readonly LogHappening[] {
     const { role, ms } = this.node.entries[index] as Entry;
     // A replica has no primary, and so the letter M, while it is sent to another.
     const isBetween = this.node.entries
@@ -61,7 +65,9 @@ export class DataNodeLog {
       isBetween ||
       (role === 'S' && this.isPrimary === true && ms - this.promotedMs <= CHANGE_MS) ||
       this.ahead(index, [...OF_START, ...changes]) !== undefined;
+    const { isPrimary: wasPrimary } = this;
     if ((role === 'M' || role === 'S') && !isTold) this.isPrimary = role === 'M';
+    return wasPrimary === null || wasPrimary === this.isPrimary ? [] : [{ kind: 'roleDiffers' }];
   }
 
   decode(index: number): readonly LogHappening[] {
@@ -71,7 +77,7 @@ export class DataNodeLog {
       this.ofRole(entry, index) ??
       this.ofReplica(entry, index) ??
       this.ofPrimary(entry, index) ??
-      this.ofCluster(entry, index) ?? [{ kind: 'alive' }]
+      this.ofCluster(entry, index) ?? [{ kind: WARNINGS.includes(entry.name) ? 'warning' : 'alive' }]
     );
   }
 
@@ -90,6 +96,7 @@ export class DataNodeLog {
     { name, groups: [first = '', second = ''], role }: Entry,
     index: number,
   ): readonly LogHappening[] | null {
+    if (name === 'clusterId') this.isMember = first.startsWith('Node');
     if (OF_START.includes(name)) {
       // A start that fails is followed by another.
       if (this.isStarting && name !== 'starting') return null;
@@ -118,8 +125,10 @@ export class DataNodeLog {
         if (this.node.entries[index - 1]?.name === name) return null;
         this.isStopping = false;
         return [{ kind: 'shutdownFailed' }];
-      case 'finalSave':
-        return [{ kind: 'savingAtExit' }];
+      case 'finalFsync':
+        return [{ kind: 'syncedAtExit' }];
+      case 'aofTruncated':
+        return [{ kind: 'truncated' }];
       case 'replicasInSync':
         return first === second ? [{ kind: 'allInSync' }] : null;
       case 'lagging':
@@ -135,7 +144,7 @@ export class DataNodeLog {
       case 'aofFailed':
         return [{ kind: 'MISCONF', text: first }];
       case 'saveSucceeded':
-        return this.isStopping ? null : [{ kind: 'writable' }];
+        return [{ kind: this.node.entries[index - 1]?.name === 'finalSave' ? 'savedAtExit' : 'writable' }];
       case 'aofRecovered':
         return [{ kind: 'writable' }];
       case 'slowFsync':
@@ -149,7 +158,9 @@ export class DataNodeLog {
 
   private started(role: string, index: number): LogHappening {
     // A cluster's replica starts as a primary, and reads its role a moment later.
-    const next = this.ahead(index, ['connecting', 'following', 'reconfigured'], this.isInCluster ? 2 * CHANGE_MS : 0);
+    const next = this.isMember
+      ? this.ahead(index, ['connecting', 'following', 'reconfigured'], 2 * CHANGE_MS)
+      : undefined;
     const isReplica = role === '' ? this.ahead(index, ['connecting']) !== undefined : role === 'S';
     this.isStarting = false;
     const { loaded } = this;
@@ -169,6 +180,13 @@ export class DataNodeLog {
     return { kind: 'role', change, isPrimary, wasPrimary, primary, address: address || null, former, isEmpty: false };
   }
 
+  private isLoading(index: number): boolean {
+    return (
+      this.ahead(index, ['ready', 'starting', 'connecting'])?.name === 'ready' ||
+      (this.isStarting && this.ahead(index, ['following']) === undefined)
+    );
+  }
+
   /** Who sent the command that a line quotes. */
   private orderedBy(entry: Entry | undefined): { readonly by?: string } {
     const client = entry?.groups[1] ?? '';
@@ -179,16 +197,19 @@ export class DataNodeLog {
   }
 
   private ofRole(
-    { name, groups: [first = '', second = ''], ms }: Entry,
+    { name, groups: [first = '', second = ''], ms, role }: Entry,
     index: number,
   ): readonly LogHappening[] | null {
-    if (!OF_ROLE_CHANGE.includes(name) || this.isStarting) return null;
+    // A replica that loads its snapshot logs the same as a primary that is demoted.
+    if (!OF_ROLE_CHANGE.includes(name) || (name === 'demoting' && this.isLoading(index))) return null;
+    this.isStarting = false;
     const { subject } = this;
     if (OF_DEMOTION.includes(name)) {
       const address =
         this.ahead(index, ['connecting', 'following'])?.groups[0] ?? (name === 'reconfigured' ? first : '');
       const by = name === 'reconfigured' ? { by: 'cluster' } : this.orderedBy(this.ahead(index, ['following']));
-      const wasPrimary = this.isPrimary ?? this.ahead(index, ['demoting']) !== undefined;
+      const wasPrimary =
+        this.isPrimary ?? ((role === 'M' && name === 'reconfigured') || this.ahead(index, ['demoting']) !== undefined);
       if (wasPrimary) return [{ ...this.changed('demoted', false, address), ...by, subject: this.node.name }];
       const isNew = name !== 'demoting' && address !== this.address;
       return isNew ? [{ ...this.changed('unchanged', false, address), ...by }] : null;
@@ -202,7 +223,7 @@ export class DataNodeLog {
     const requested: readonly LogHappening[] =
       name === 'takeover' ? [{ kind: 'requested', text: 'CLUSTER FAILOVER TAKEOVER' }] : [];
     [this.isManual, this.promotedMs] = [false, ms];
-    return [...requested, { ...this.changed('promoted', true, ''), ...by, subject }, ...branched];
+    return [...requested, ...branched, { ...this.changed('promoted', true, ''), ...by, subject }];
   }
 
   private ofReplica(
@@ -312,7 +333,7 @@ export class DataNodeLog {
         return [{ kind: 'failed', ...about(first) }];
       case 'toldFailed':
         this.failed.set(second, ms);
-        return [{ kind: 'toldFailed', ...about(second) }];
+        return [{ kind: 'toldFailed', ...about(second), by: this.aliases.name(first) }];
       case 'failCleared':
         this.failed.delete(first);
         return [{ kind: 'cleared', ...about(first), isPrimary: second.includes('nobody is serving'), text: second }];
@@ -335,17 +356,10 @@ export class DataNodeLog {
         this.isManual = true;
         return [{ kind: 'requested', text: 'CLUSTER FAILOVER' }];
       case 'manualRequested':
-        // The replica's own line, if it is given, begins the incident.
-        return this.aliases.owner(first) === null
-          ? [
-              {
-                kind: 'requested',
-                text: 'CLUSTER FAILOVER',
-                receiver: this.aliases.name(first),
-                subject: this.node.name,
-              },
-            ]
-          : null;
+        return [
+          { kind: 'requested', text: 'CLUSTER FAILOVER', receiver: this.aliases.name(first), subject: this.node.name },
+        ];
+      case 'handoverAborted':
       case 'manualTimedOut':
         this.isManual = false;
         return [{ kind: 'timedOut', ...this.peer(this.address) }];

@@ -15,9 +15,29 @@ export interface Loaded {
   readonly ageSeconds: number | null;
 }
 
+/** `warning`: one that has no other kind. `roleDiffers`: the letter of a line shows a role that no line announced. */
 type OfProcess =
-  | { readonly kind: 'starting' | 'alive' | 'stopping' | 'savingAtExit' | 'shutdownFailed' | 'allInSync' }
-  | { readonly kind: 'slowDisk' | 'writable' | 'fileUnsaved' | 'unresolved' }
+  | {
+      readonly kind:
+        | 'starting'
+        | 'alive'
+        | 'stopping'
+        | 'savedAtExit'
+        | 'syncedAtExit'
+        | 'shutdownFailed'
+        | 'allInSync';
+    }
+  | {
+      readonly kind:
+        | 'slowDisk'
+        | 'writable'
+        | 'fileUnsaved'
+        | 'unresolved'
+        | 'truncated'
+        | 'warning'
+        | 'roleDiffers'
+        | 'mixed';
+    }
   | { readonly kind: 'slowScript'; readonly forMs: number };
 
 /** `branched`: a promoted node has that history up to the offset. `ahead`: a replica had so many bytes more of it. */
@@ -38,9 +58,7 @@ type OfFailover =
   | (Peer & { readonly kind: 'rebooted' | 'promotionSeen' | 'converted' })
   /** `receiver`: the node that got the command, if not the one that logged it. */
   | { readonly kind: 'requested'; readonly receiver?: string }
-  | { readonly kind: 'cannotFailOver' }
-  /** `unsynced`: the replicas that the leader had told to follow, and had not seen in sync. */
-  | { readonly kind: 'endedByTimeout'; readonly unsynced: readonly string[] }
+  | { readonly kind: 'cannotFailOver' | 'endedByTimeout' }
   | { readonly kind: 'votesCounted'; readonly votes: number; readonly needed: number }
   | { readonly kind: 'downAfterSet'; readonly timeoutMs: number };
 
@@ -52,7 +70,7 @@ export type LogHappening = (
   readonly subject?: string;
   /** Of a sentinel's event: what its peer is. */
   readonly instance?: Instance;
-  /** Of a change of role: the sentinel that ordered it, `sentinel` for an unknown one, `client`, or `cluster`. */
+  /** Of a change of role: the sentinel that ordered it, `sentinel` for an unknown one, `client`, or `cluster`. Of `toldFailed`: who told it. */
   readonly by?: string;
   /** Of a start, and of a full sync. */
   readonly loaded?: Loaded;
@@ -79,3 +97,63 @@ export const isRoleChange =
   (change: Logged<'role'>['change']) =>
   (event: LogEvent): event is Logged<'role'> =>
     event.kind === 'role' && event.change === change;
+
+/** SDOWN or FAIL. */
+export const isVerdict: (event: LogEvent) => event is Logged<'suspected' | 'failed' | 'toldFailed'> = isKind(
+  'suspected',
+  'failed',
+  'toldFailed',
+);
+
+/** A replica that gets no answer cannot tell whether the primary or its own link has failed. One that is refused can. */
+export const isRefusal = ({ kind, text = '' }: LogEvent): boolean => kind === 'connectFailed' && /refused/i.test(text);
+
+/** A replica fails in these ways for a moment whenever its primary changes or loads. */
+export const isPassing = ({ kind, text = '' }: LogEvent): boolean =>
+  kind === 'connectFailed' ||
+  kind === 'linkLost' ||
+  (kind === 'syncFailed' &&
+    /^(?:LOADING|NO\w+LINK|\w+DOWN|BUSY|MISCONF|Reading from)|reading bulk count|read response/.test(text));
+
+/** Whether it shows that a replica's link broke or did not come about. */
+export const isOfLink = ({ kind }: LogEvent): boolean =>
+  [
+    'linkLost',
+    'connectFailed',
+    'syncFailed',
+    'discarded',
+    'replicaLost',
+    'replicaTimedOut',
+    'backlogLacking',
+    'overflowed',
+  ].includes(kind);
+
+export const isSync = ({ kind }: LogEvent): boolean =>
+  kind === 'synced' || kind === 'replicaOnline' || kind === 'resumeAccepted';
+
+/** Recoveries, and steps that only accompany other events. */
+const QUIET: ReadonlySet<LogEvent['kind']> = new Set<LogEvent['kind']>([
+  ...(['alive', 'savedAtExit', 'syncedAtExit', 'allInSync', 'lagging', 'writable', 'clusterUp', 'cleared'] as const),
+  ...(['connecting', 'resumeAsked', 'syncBegan', 'historyGiven', 'snapshotStarted', 'branched', 'ahead'] as const),
+  ...(['synced', 'replicaOnline', 'resumeAccepted', 'monitoring', 'downAfterSet', 'sentinelFound'] as const),
+  ...([
+    'replicaFound',
+    'agreementEnded',
+    'voted',
+    'votesCounted',
+    'elected',
+    'selected',
+    'failoverEnded',
+    'tiltEnded',
+  ] as const),
+]);
+
+/** Whether a report must tell it or list it as not explained, unless it is part of a server's setup. */
+export const isNotable = ({ kind }: LogEvent): boolean => !QUIET.has(kind);
+
+/** The server that an event is about. */
+export const concerned = (event: LogEvent): string =>
+  'other' in event &&
+  !isKind('promotionSeen', 'switched', 'candidate', 'timedOut', 'delayed', 'notElected', 'noGoodReplica')(event)
+    ? (event.other ?? '')
+    : event.node;

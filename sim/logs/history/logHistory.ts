@@ -11,6 +11,8 @@ import type { Entry } from '../read/logCollector.ts';
 import { type LogEvent, type Logged, isKind, isRoleChange } from './logEvent.ts';
 import { type LoggedNode, OF_START, loggedNodes } from './loggedNodes.ts';
 import { timeOfDayMs } from '../logTime.ts';
+import { ServerStates } from './serverStates.ts';
+import { setupIn } from './setup.ts';
 import { SentinelLog } from './sentinelLog.ts';
 import { firstFrom, lastUpTo, within } from '../within.ts';
 
@@ -36,6 +38,11 @@ const LOOKAHEAD = 20;
 /** The sentinels announce a promotion within this time. */
 const ANNOUNCED_MS_MAX = 60_000;
 
+/** That a log has no line of some kinds in a time, shown by its lines before and after. That holds only if it is complete. */
+export interface Absence {
+  readonly around: readonly [LogEvent, LogEvent];
+}
+
 export class LogHistory {
   readonly nodes: readonly LoggedNode[];
   readonly aliases: Aliases;
@@ -47,21 +54,27 @@ export class LogHistory {
   /** Whether the logs are of something that would replace a primary: sentinels or a cluster. */
   readonly hasWatchers: boolean;
   readonly endMs: number;
+  /** The lines at which a clock was set back. */
+  readonly jumps: Entry[] = [];
+  readonly states: ServerStates;
+  private readonly setup: ReadonlySet<LogEvent>;
   private readonly byNode: ReadonlyMap<string, readonly LogEvent[]>;
   private readonly byKind: ReadonlyMap<string, readonly LogEvent[]>;
   private readonly byNodeAndKind: ReadonlyMap<string, readonly LogEvent[]>;
 
   constructor(entries: readonly Entry[], given: GivenSettings) {
     this.given = given;
-    this.nodes = loggedNodes(redacted(entries, given));
-    this.aliases = aliasesOf(this.nodes, given);
-    this.clocks = clocksOf(this.nodes, this.aliases);
+    this.nodes = loggedNodes(redacted(entries, given), (entry) => this.jumps.push(entry));
+    // What several sentinels log is true of one of them, but a data node's role and link must be its own.
+    const usable = this.nodes.filter(({ isMixed, isSentinel }) => isSentinel || !isMixed);
+    this.aliases = aliasesOf(usable, given);
+    this.clocks = clocksOf(usable, this.aliases);
     for (const [node, { aheadMs }] of this.clocks)
       for (const entry of node.entries) {
         entry.ms -= aheadMs;
         entry.lastMs -= aheadMs;
       }
-    const all = placedEntries(this.nodes);
+    const all = placedEntries(usable);
     claimByTime(this.aliases, all);
     claimByElimination(this.aliases, all);
     const decoded = this.nodes.flatMap((node) => this.decode(node)).sort((a, b) => a.atMs - b.atMs);
@@ -72,6 +85,12 @@ export class LogHistory {
     this.isCluster = all.some(({ entry }) => OF_CLUSTERS.includes(entry.name));
     this.hasWatchers = this.isCluster || this.nodes.some(({ isSentinel }) => isSentinel);
     this.endMs = this.events.reduce((latest, { untilMs }) => Math.max(latest, untilMs), 0);
+    this.setup = new Set([...this.byNode.values()].flatMap(setupIn));
+    this.states = new ServerStates(this);
+  }
+
+  isSetup(event: LogEvent): boolean {
+    return this.setup.has(event);
   }
 
   /** The events of a kind: of one node, or of all. */
@@ -100,6 +119,16 @@ export class LogHistory {
     return (events[0]?.atMs ?? Infinity) <= fromMs && (events.at(-1)?.untilMs ?? -Infinity) >= toMs;
   }
 
+  /** Null if its log has such a line in that time, or does not span it. */
+  absent(kinds: readonly LogEvent['kind'][], node: string, fromMs: number, toMs: number): Absence | null {
+    const events = this.of(node);
+    const [before, last] = [lastUpTo(events, fromMs), lastUpTo(events, toMs)];
+    const after =
+      firstFrom(events, Math.max(fromMs, toMs)) ?? (last !== undefined && last.untilMs >= toMs ? last : undefined);
+    const isAbsent = kinds.every((kind) => this.between(kind, fromMs, toMs, node).length === 0);
+    return before !== undefined && after !== undefined && isAbsent ? { around: [before, after] } : null;
+  }
+
   /** When a sentinel's delay ends, by the aligned clock. NaN if its line does not tell. */
   delayEndOf({ node, atMs, text = '' }: LogEvent): number {
     const aheadMs = [...this.clocks].find(([{ name }]) => name === node)?.[1].aheadMs ?? 0;
@@ -120,21 +149,41 @@ export class LogHistory {
   }
 
   private decode(node: LoggedNode): readonly LogEvent[] {
+    const [first, untilMs] = [node.entries[0] as Entry, node.entries.at(-1)?.lastMs ?? 0];
+    if (node.isMixed && !node.isSentinel)
+      return [
+        {
+          kind: 'mixed',
+          node: node.name,
+          atMs: first.ms,
+          untilMs,
+          event: first.line,
+          entry: first,
+          subject: '',
+          asPrimary: null,
+        },
+      ];
     const log = node.isSentinel ? new SentinelLog(node, this.aliases) : new DataNodeLog(node, this.aliases);
     return node.entries.flatMap((entry, index) => {
       // A starting server may log a warning first, which is no sign of life of the one before.
       const next = node.entries[index + 1];
-      if (
-        entry.name === 'routine' &&
-        next !== undefined &&
-        OF_START.includes(next.name) &&
-        next.ms - entry.ms < PRELUDE_MS
-      )
-        return [];
-      log.follow(index);
-      const origin = { node: node.name, atMs: entry.ms, untilMs: entry.lastMs, event: entry.line, entry };
+      const preludeMs =
+        entry.name === 'routine' && OF_START.includes(next?.name ?? '') ? (next?.ms ?? 0) - PRELUDE_MS : Infinity;
+      if (entry.ms > preludeMs || (node.isMixed && [...OF_START, 'sentinelId'].includes(entry.name))) return [];
+      const unannounced = log.follow(index);
+      const origin = {
+        node: node.name,
+        atMs: entry.ms,
+        untilMs: entry.lastMs > preludeMs ? entry.ms : entry.lastMs,
+        event: entry.line,
+        entry,
+      };
       const before = { asPrimary: log.isPrimary, subject: log.subject };
-      return log.decode(index).map((happening): LogEvent => ({ ...origin, ...before, ...happening }));
+      return [...unannounced, ...log.decode(index)].map((happening): LogEvent => ({
+        ...origin,
+        ...before,
+        ...happening,
+      }));
     });
   }
 }
@@ -170,12 +219,16 @@ const withPredecessors = (events: readonly LogEvent[]): readonly LogEvent[] => {
 
 /** The log of a replica may name its primary only after the first lines about it. */
 const withLaterNames = (events: readonly LogEvent[]): readonly LogEvent[] => {
-  const primaries = new Map<string, string>();
+  const [primaries, dials] = [new Map<string, string>(), new Map<string, LogEvent>()];
   const namesPrimary = isKind('connectFailed', 'resumeAsked', 'syncBegan', 'synced');
   return events
     .toReversed()
     .map((event) => {
       const { node, kind, subject, entry } = event;
+      // Repeats are folded into their first line, which may come before the first attempt that the log has.
+      const dial = kind === 'connectFailed' ? dials.get(node) : undefined;
+      if (kind === 'connecting') dials.set(node, event);
+      if (subject === '' && dial !== undefined && dial.atMs <= event.untilMs) primaries.set(node, dial.subject);
       if (subject !== '' && (namesPrimary(event) || isRoleChange('promoted')(event))) primaries.set(node, subject);
       else if (kind === 'role' || kind === 'starting') primaries.delete(node);
       return subject === '' && entry.role === 'S' ? { ...event, subject: primaries.get(node) ?? '' } : event;

@@ -12,6 +12,8 @@ import { NO_YEAR, hasYear, yearOf, yearsLater } from '../logTime.ts';
 export interface LoggedNode {
   readonly name: string;
   readonly isSentinel: boolean;
+  /** Whether several servers wrote its lines: it started twice at once, or held two roles. */
+  readonly isMixed: boolean;
   /** Sorted by time. */
   readonly entries: readonly Entry[];
 }
@@ -52,6 +54,35 @@ const oldestFirst = (entries: readonly Entry[]): readonly Entry[] => {
     entries.findIndex(({ name }) => OF_START.includes(name)),
   ];
   return trend < 0 || (trend === 0 && ready >= 0 && ready < start) ? entries.toReversed() : entries;
+};
+
+/** More steps back than this are no jumps of a clock: such lines are not sorted. */
+const JUMPS_MAX = 3;
+const JUMP_MS_MIN = 250;
+
+/**
+ * Moves the lines after a jump of the clock forward, so that they keep their order. An older part of a log that was
+ * appended to a newer one lies wholly before it, and before no start of its own process.
+ */
+const withoutJumps = (entries: readonly Entry[], onJump: (entry: Entry) => void): readonly Entry[] => {
+  const jumps = entries.filter((entry, index) => {
+    const last = entries[index - 1];
+    if (last === undefined || entry.ms >= last.ms - JUMP_MS_MIN || entry.followsText) return false;
+    return (
+      entry.pid === last.pid && (entry.pid > 1 || entry.label !== '') && (entry.role === 'X') === (last.role === 'X')
+    );
+  });
+  const isJump = (entry: Entry): boolean =>
+    entry.ms > (entries[0]?.ms ?? 0) ||
+    (!OF_START.includes(entry.name) &&
+      entries.slice(0, entries.indexOf(entry)).some(({ name, pid }) => name === 'ready' && pid === entry.pid));
+  for (const jump of jumps.length > JUMPS_MAX ? [] : jumps.filter(isJump)) {
+    const index = entries.indexOf(jump);
+    const shiftMs = (entries[index - 1]?.ms ?? 0) - jump.ms;
+    for (const entry of entries.slice(index)) [entry.ms, entry.lastMs] = [entry.ms + shiftMs, entry.lastMs + shiftMs];
+    onJump(jump);
+  }
+  return entries;
 };
 
 /** A server gets ready only after the lines of its start. */
@@ -112,7 +143,13 @@ const joined = (stretches: readonly Stretch[]): readonly Stretch[] => {
       lastOf(chain).pid === first.pid && lastOf(chain).file !== first.file && chain.stem === next.stem;
     const isRestart =
       first.label !== '' ||
-      next.entries.slice(0, 3).some(({ name }) => OF_START.includes(name) || name === 'sentinelId');
+      next.entries.every(
+        ({ name, ms }) => (name === 'routine' || name === 'unresolved') && ms - first.ms < MS_PER_SECOND,
+      ) ||
+      next.entries
+        .filter(({ name }) => name !== 'unresolved')
+        .slice(0, 3)
+        .some(({ name }) => OF_START.includes(name) || name === 'sentinelId');
     const ended = chains
       .slice(-CHAINS_MAX)
       .filter((chain) => isRestart && lastOf(chain).ms <= first.ms && (chain.port ?? port) === (port ?? chain.port))
@@ -156,8 +193,27 @@ const namesOf = (stretches: readonly Stretch[]): readonly string[] => {
     .map((name) => (name.endsWith('#1') && numbers.get(name.slice(0, -2)) === 1 ? name.slice(0, -2) : name));
 };
 
+/** One server changes its letter so often only with lines that announce it. */
+const FLIPS_MAX = 4;
+
+const isMixed = (entries: readonly Entry[]): boolean => {
+  const identities = entries.filter(({ name }) => name === 'ready' || name === 'sentinelId' || name === 'clusterId');
+  const isTwin = ({ name, ms, role, message }: Entry, index: number): boolean => {
+    const last = identities[index - 1];
+    return (
+      last?.name === name &&
+      ms - last.ms < JUMP_MS_MIN &&
+      (name === 'ready' ? role !== last.role : message !== last.message)
+    );
+  };
+  const letters = entries.filter(({ role }) => role === 'M' || role === 'S');
+  const flips = letters.filter(({ role }, index) => role !== (letters[index - 1]?.role ?? role)).length;
+  const changes = entries.filter(({ name }) => [...OF_ROLE_CHANGE, 'starting', 'linkLost'].includes(name)).length;
+  return identities.some(isTwin) || flips > FLIPS_MAX + 2 * changes;
+};
+
 /** Data nodes first. Lines without a year get that of the others. */
-export const loggedNodes = (entries: readonly Entry[]): readonly LoggedNode[] => {
+export const loggedNodes = (entries: readonly Entry[], onJump: (entry: Entry) => void): readonly LoggedNode[] => {
   const dated = entries.find(({ ms }) => hasYear(ms));
   for (const entry of entries)
     if (dated !== undefined && !hasYear(entry.ms)) {
@@ -165,14 +221,23 @@ export const loggedNodes = (entries: readonly Entry[]): readonly LoggedNode[] =>
       entry.ms += shiftMs;
       entry.lastMs += shiftMs;
     }
-  const stretches = groupBy(entries, ({ file }) => file)
-    .flatMap((ofFile) => groupBy(oldestFirst(ofFile), ({ label }) => label))
-    .flatMap(stretchesOf);
+  const stretches = groupBy(entries, ({ file }) => file).flatMap((ofFile) => {
+    const ordered = oldestFirst(ofFile);
+    // A log store has sorted its lines by its own clock.
+    return groupBy(ordered, ({ label }) => label).flatMap((own) =>
+      stretchesOf(ordered === ofFile ? withoutJumps(own, onJump) : own),
+    );
+  });
   const servers = groupBy(stretches, ({ stem, label, isSentinel }) => `${label || stem}\n${isSentinel}`).flatMap(
     joined,
   );
   const names = namesOf(servers);
   return servers
-    .map(({ isSentinel, entries: own }, index) => ({ name: names[index] ?? '', isSentinel, entries: own }))
+    .map(({ isSentinel, entries: own }, index) => ({
+      name: names[index] ?? '',
+      isSentinel,
+      isMixed: isMixed(own),
+      entries: own,
+    }))
     .sort((a, b) => Number(a.isSentinel) - Number(b.isSentinel) || (a.name < b.name ? -1 : 1));
 };

@@ -24,6 +24,8 @@ const INSTANCES = Object.keys(INSTANCE_WORD) as readonly Instance[];
 export const sentinelEventOf = ({ name, groups: [event = '', detail = ''] }: Entry): SentinelEvent | null => {
   if (name !== 'event') return null;
   const words = detail.trim().split(/\s+/);
+  // An instance whose name did not resolve has no host.
+  if (words[3] === '@') words.splice(2, 0, '');
   const at = (index: number): string => (words[index + 1] === undefined ? '' : `${words[index]}:${words[index + 1]}`);
   if (event === SENTINEL_EVENT.switchPrimary)
     return at(3) === ''

@@ -17,8 +17,8 @@ interface Watch {
   /** The epoch of its last attempt. */
   attempt: number;
   isRequested: boolean;
-  /** Of a failover that it leads, once its log has shown the promotion: the replicas that have yet to sync. */
-  syncing: Set<string> | null;
+  /** Whether its log has shown the promotion of a failover that it leads. */
+  hasPromoted: boolean;
 }
 
 /** Only a leader logs these, and only after the promotion. */
@@ -29,6 +29,8 @@ const AFTER_PROMOTION: readonly string[] = [
   SENTINEL_EVENT.reconfDone,
   SENTINEL_EVENT.reconfSentTimeout,
 ];
+/** The events that report a problem, and have no kind of their own. */
+const WARNINGS = /^(?:-failover-abort|-script-(?:error|timeout)|-dup-|\+sentinel-invalid|-monitor)/;
 /** A leader's switch follows its promotion within so many entries. */
 const SWITCH_DISTANCE_MAX = 500;
 
@@ -51,14 +53,17 @@ export class SentinelLog {
     this.aliases = aliases;
   }
 
-  follow(): void {}
+  follow(): readonly LogHappening[] {
+    return [];
+  }
 
   decode(index: number): readonly LogHappening[] {
     const entry = this.node.entries[index] as Entry;
     const event = sentinelEventOf(entry);
     if (event !== null) this.remember(event);
     const happening = event === null ? this.ofMessage(entry) : (this.ofProgress(event, index) ?? this.ofEvent(event));
-    if (happening === null) return [{ kind: 'alive' }];
+    if (happening === null)
+      return [{ kind: entry.name === 'warning' || WARNINGS.test(entry.message) ? 'warning' : 'alive' }];
     const instance = event?.instance ?? null;
     const isOfGroup = instance !== null || ['voted', 'delayed', 'requested'].includes(happening.kind);
     if (!isOfGroup) return [happening];
@@ -83,7 +88,7 @@ export class SentinelLog {
       others: new Map(),
       attempt: 0,
       isRequested: false,
-      syncing: null,
+      hasPromoted: false,
     };
     this.watches.set(name, watch);
     return watch;
@@ -117,6 +122,9 @@ export class SentinelLog {
         this.isStopping = true;
         return isNew ? { kind: 'stopping', text: first } : null;
       }
+      case 'crashed':
+      case 'fatal':
+        return { kind: 'crashed', reason: first };
       case 'exiting':
         return { kind: 'ended', end: { kind: 'exit' } };
       default:
@@ -155,22 +163,20 @@ export class SentinelLog {
   }
 
   /** The last stage of a failover that it leads. In a log that begins there, its first line stands for the promotion. */
-  private ofProgress({ event, address, monitored }: SentinelEvent, index: number): LogHappening | null {
+  private ofProgress({ event, monitored, primary }: SentinelEvent, index: number): LogHappening | null {
     const watch = this.watchOf(monitored);
-    if (event === SENTINEL_EVENT.promotedReplica) watch.syncing = new Set();
-    if (event === SENTINEL_EVENT.switchPrimary || event === SENTINEL_EVENT.tryFailover) watch.syncing = null;
-    if (event === SENTINEL_EVENT.failoverEndForTimeout)
-      return { kind: 'endedByTimeout', unsynced: [...(watch.syncing ?? [])].map((one) => this.aliases.name(one)) };
-    if (!AFTER_PROMOTION.includes(event)) return null;
-    const isFirst = watch.syncing === null;
-    watch.syncing ??= new Set();
-    if (event === SENTINEL_EVENT.reconfDone) watch.syncing.delete(address);
-    else if (event !== SENTINEL_EVENT.stateReconfReplicas) watch.syncing.add(address);
+    if (event === SENTINEL_EVENT.promotedReplica) watch.hasPromoted = true;
+    if (event === SENTINEL_EVENT.switchPrimary || event === SENTINEL_EVENT.tryFailover) watch.hasPromoted = false;
+    if (event === SENTINEL_EVENT.failoverEndForTimeout) return { kind: 'endedByTimeout' };
+    if (!AFTER_PROMOTION.includes(event) || watch.hasPromoted) return null;
+    watch.hasPromoted = true;
     const next = this.node.entries
-      .slice(index, isFirst ? index + SWITCH_DISTANCE_MAX : index)
+      .slice(index, index + SWITCH_DISTANCE_MAX)
       .map(sentinelEventOf)
       .find((one) => one?.event === SENTINEL_EVENT.switchPrimary && one.monitored === monitored);
-    return next ? { kind: 'promotionSeen', other: this.aliases.name(next.address), address: next.address } : null;
+    return next?.primary === primary
+      ? { kind: 'promotionSeen', other: this.aliases.name(next.address), address: next.address }
+      : null;
   }
 
   private ofEvent(parts: SentinelEvent): LogHappening | null {

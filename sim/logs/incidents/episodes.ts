@@ -1,251 +1,299 @@
 /**
- * Groups events into episodes: the times in which a primary was in trouble, or was replaced.
+ * Follows the primary of each shard, and groups events into episodes: from a sign of trouble until the shard serves
+ * again. Restarts and replacements are events within an episode, so those of one shard never overlap.
  *
- * | state    | a sign of trouble                      | it is back | it is replaced |
- * |----------|----------------------------------------|------------|----------------|
- * | open     | joins                                  | back       | replaced       |
- * | back     | joins if it is late news, or opens one | joins      | replaced       |
- * | replaced | joins, until it is promoted again      | joins      | joins          |
+ * | state  | trouble of the primary               | a promotion                         | proof that it serves |
+ * |--------|--------------------------------------|-------------------------------------|----------------------|
+ * | open   | joins                                | joins, with a new primary           | served               |
+ * | served | opens one; late news reopens the last | opens one; reopens after a verdict |                      |
  */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { type LogEvent, isKind, isRoleChange } from '../history/logEvent.ts';
+import { type LogEvent, isKind, isRoleChange, isVerdict } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
-import { firstFrom, lastUpTo } from '../within.ts';
+import { lastUpTo, within } from '../within.ts';
+
+/** A server is its shard's primary from one event until the next tenure. */
+export interface Tenure {
+  readonly node: string;
+  readonly since: LogEvent;
+}
 
 export interface Episode {
   /** Empty if no log names it. */
   readonly primary: string;
-  readonly events: LogEvent[];
-  /** The first evidence that it served again, before any replacement. */
-  back: LogEvent | null;
-  /** The first evidence of a replacement. */
+  readonly events: [LogEvent, ...LogEvent[]];
+  readonly tenures: Tenure[];
+  /** The first evidence of a replacement, and by whom. */
   replaced: LogEvent | null;
   successor: string;
-  /** When the next episode of that primary begins, or it is promoted again. */
+  /** The proof that the shard served again. */
+  served: LogEvent | null;
+  /** The episode before it in its shard. */
+  readonly previous: Episode | null;
+  /** When the next episode of its shard begins. */
   untilMs: number;
 }
 
-type Sign = 'trouble' | 'news' | 'back' | 'replaced';
+interface Shard {
+  primary: string;
+  last: Episode | null;
+  /** Whether others have marked its primary down, and none has reached it since. */
+  isMissed: boolean;
+}
 
 /** Others may still react to a fault for this long after the primary is back. */
-const LATE_MS = 2 * MS_PER_SECOND;
-const ELECTION_MS = 15 * MS_PER_SECOND;
-/** Replicas may start before their primary. */
-const STARTUP_MS = 30 * MS_PER_SECOND;
-/** After this, a replaced primary's events belong to something else. */
-const AFTERMATH_MS = 24 * 3600 * MS_PER_SECOND;
+export const LATE_MS: number = 2 * MS_PER_SECOND;
+export const ELECTION_MS: number = 15 * MS_PER_SECOND;
+/** A primary is taken for a new one that is being set up, if it is demoted this soon after an empty start. */
+const SETUP_MS = 60 * MS_PER_SECOND;
+/** An episode keeps its first events, which tell how it began, and its last. */
+const EVENTS_MAX = 2000;
 
-const ownSign = (event: LogEvent): Sign | null => {
-  const { kind, asPrimary } = event;
-  if (event.kind === 'role')
-    return event.change === 'started'
-      ? event.isPrimary
-        ? 'back'
-        : null
-      : event.change === 'unchanged'
-        ? null
-        : 'replaced';
-  if (asPrimary !== true) return null;
-  if (['stopping', 'crashed', 'starting', 'ended', 'MISCONF', 'slowScript'].includes(kind)) return 'trouble';
-  return kind === 'writable' || kind === 'shutdownFailed' ? 'back' : null;
-};
+const isOwnTrouble = isKind('stopping', 'ended', 'crashed', 'starting', 'MISCONF', 'slowScript');
+const isOwnRecovery = isKind('role', 'writable', 'shutdownFailed', 'clusterUp', 'replicaOnline', 'resumeAccepted');
+const isOfFailover = isKind('agreed', 'candidate', 'elected', 'notElected', 'noGoodReplica', 'timedOut', 'tooOld');
 
-/** Whether a replica's failure says something about its primary. */
-const isOfWorkingLink = (history: LogHistory, { node, subject, atMs, untilMs }: LogEvent): boolean => {
-  const [start, ...links] = (['starting', 'synced', 'syncBegan'] as const).map((kind) =>
-    lastUpTo(history.all(kind, node), atMs),
-  );
-  const hasWorked = start === undefined || links.some((link) => link !== undefined && link.atMs >= start.atMs);
-  return subject !== '' && history.isPrimaryAt(subject, atMs) !== false && (hasWorked || untilMs - atMs > STARTUP_MS);
-};
+const isOpen = (episode: Episode | null | undefined): boolean => episode?.served === null;
 
-const signOf = (history: LogHistory, event: LogEvent): Sign | null => {
-  const isOfPrimary = event.instance === 'primary';
-  switch (event.kind) {
-    case 'suspected':
-      return isOfPrimary ? 'trouble' : null;
-    case 'failed':
-    case 'toldFailed':
-      return isKnownReplica(history, event) ? null : 'trouble';
-    case 'cleared':
-      return isOfPrimary || event.instance === undefined ? 'back' : null;
-    case 'connectFailed':
-      return isOfWorkingLink(history, event) ? 'trouble' : null;
-    case 'linkLost':
-      return event.text === 'timeout' && isOfWorkingLink(history, event) ? 'trouble' : null;
-    case 'syncBegan':
-    case 'synced':
-      return 'back';
-    case 'requested':
-      return 'trouble';
-    case 'rebooted':
-      return isOfPrimary ? 'news' : null;
-    case 'agreed':
-    case 'candidate':
-    case 'elected':
-    case 'notElected':
-    case 'noGoodReplica':
-    case 'timedOut':
-    case 'tooOld':
-      return 'news';
-    case 'promotionSeen':
-    case 'switched':
-      return event.other === event.subject ? null : 'replaced';
-    default:
-      return ownSign(event);
-  }
-};
-
+/** A node that was marked as failed may have no log, which would tell its role. */
 export const isKnownReplica = (history: LogHistory, { subject, atMs, node }: LogEvent): boolean => {
   const own = history.isPrimaryAt(subject, atMs);
   if (own !== null) return !own;
   const cleared = history.between('cleared', atMs, Infinity, node).find(({ other }) => other === subject);
-  const wasReplaced = (['role', 'promotionSeen'] as const).some((kind) =>
-    history
-      .between(kind, atMs, (cleared?.atMs ?? 0) + LATE_MS)
-      .some((one) => one.subject === subject && (kind !== 'role' || one.atMs <= (cleared?.atMs ?? 0))),
+  const toMs = cleared?.atMs ?? 0;
+  const wasReplaced = [
+    ...history.between('role', atMs, toMs),
+    ...history.between('promotionSeen', atMs, toMs + LATE_MS),
+  ];
+  return (
+    /^(?:replica|slave)/.test(cleared?.text ?? '') &&
+    !wasReplaced.some((one) => one.subject === subject) &&
+    history.between('clusterDown', atMs - LATE_MS, atMs + LATE_MS, node).length === 0
   );
-  const isServing = history.between('clusterDown', atMs - LATE_MS, atMs + LATE_MS, node).length > 0;
-  return /^(?:replica|slave)/.test(cleared?.text ?? '') && !wasReplaced && !isServing;
 };
 
-/** A new server is a primary until it is told whom to follow. */
-const isSetup = (history: LogHistory, event: LogEvent): boolean => {
-  if (!isRoleChange('demoted')(event)) return false;
-  const { node, atMs, by } = event;
-  const before = history
-    .between('role', -Infinity, atMs, node)
-    .filter((one) => one !== event)
-    .at(-1);
-  const hasLed = history.between('replicaOnline', before?.atMs ?? -Infinity, atMs, node).length > 0;
-  return (history.isCluster && by !== 'cluster') || (before?.change === 'started' && before.isEmpty && !hasLed);
+/** Whether a server is told whom to follow right after its first start, with no sign of data. */
+export const isFirstDemotion = (history: LogHistory, event: LogEvent): boolean => {
+  const [start, next] = history.all('role', event.node);
+  return (
+    next === event &&
+    event.by !== 'cluster' &&
+    start?.change === 'started' &&
+    start.isEmpty &&
+    history.isSetup(start) &&
+    event.atMs - start.atMs < SETUP_MS &&
+    history.between('replicaOnline', start.atMs, event.atMs, event.node).length === 0
+  );
 };
 
-const isBack = (history: LogHistory, { events }: Episode, event: LogEvent): boolean => {
-  // Valkey's sentinel logs -sdown in a coordinated failover, although the primary was never down.
-  if (event.kind === 'cleared' && events[0]?.kind === 'requested' && !events.some(({ kind }) => kind === 'suspected'))
-    return false;
-  const own = events.findLast((one) => one.node === one.subject && one.kind !== 'role');
-  const isRejecting =
-    events.findLast((one) => one.node === one.subject && isKind('MISCONF', 'starting', 'ended', 'crashed')(one))
-      ?.kind === 'MISCONF';
-  if (event.kind === 'writable') return isRejecting;
-  if (event.kind === 'shutdownFailed') return !isRejecting;
-  if (event.node === event.subject) return true;
-  // While a server waits for its replicas to shut down, it answers now and then, but accepts no writes.
-  const isLeaving = own?.kind === 'stopping' && firstFrom(history.all('ended', own.node), own.atMs) !== undefined;
-  if (isLeaving) return false;
-  // A server that rejects writes still serves its replicas, and one that is loading answers sentinels.
-  if (isRejecting || own?.kind === 'starting') return false;
-  return event.kind === 'cleared' || !events.some(({ kind }) => ['suspected', 'failed', 'toldFailed'].includes(kind));
-};
-
-const joins = ({ back, replaced, events }: Episode, event: LogEvent, sign: Sign): boolean => {
-  if (replaced !== null) {
-    // A sentinel that has switched calls it the primary again only after another failover, which the logs may lack.
-    const isAgain =
-      event.instance === 'primary' &&
-      sign !== 'replaced' &&
-      events.some(({ kind, node, atMs }) => kind === 'switched' && node === event.node && atMs < event.atMs);
-    return !isAgain && event.atMs - replaced.atMs < AFTERMATH_MS;
-  }
-  const last = events.at(-1) as LogEvent;
-  const isOnlyRequested = events[0]?.kind === 'requested' && !events.some(({ kind }) => kind === 'suspected');
-  // A failover that times out does so after failover-timeout, however long that is.
-  if (back === null) return !isOnlyRequested || event.kind === 'timedOut' || event.atMs - last.atMs < ELECTION_MS;
-  const sinceMs = event.atMs - back.atMs;
-  if (sign !== 'trouble') return sinceMs < ELECTION_MS;
-  return sinceMs < LATE_MS && event.node !== event.subject && event.kind !== 'requested';
-};
-
-const successorIn = (event: LogEvent): string =>
-  event.kind === 'role'
-    ? event.isPrimary
-      ? event.node
-      : (event.primary ?? '')
-    : 'other' in event
-      ? (event.other ?? '')
-      : '';
-
-/** An episode keeps its first events, which tell how it began, and its last. */
-const EVENTS_MAX = 2000;
-
-const isOpen = (episode: Episode | undefined): episode is Episode =>
-  episode?.back === null && episode.replaced === null;
-
-class Episodes {
-  readonly all: Episode[] = [];
+class Shards {
+  readonly episodes: Episode[] = [];
   private readonly history: LogHistory;
-  private readonly current: Map<string, Episode> = new Map();
+  /** By the names of their primaries and replicas. */
+  private readonly shards: Map<string, Shard> = new Map();
 
   constructor(history: LogHistory) {
     this.history = history;
   }
 
   add(event: LogEvent): void {
-    const isPromotion = isRoleChange('promoted')(event);
-    const own = isPromotion ? this.current.get(event.node) : undefined;
-    // A primary that restarted as a replica is back when it is promoted.
-    if (isOpen(own)) return this.join(own, { ...event, subject: event.node }, 'back');
-    const followed = this.current.get(event.subject);
-    // A replica that is sent to another primary shows that its own was replaced.
-    if (
-      isRoleChange('unchanged')(event) &&
-      isOpen(followed) &&
-      event.primary !== followed.primary &&
-      (event.by !== undefined || !this.history.isCluster)
-    )
-      return this.join(followed, event, 'replaced');
-    const sign = signOf(this.history, event);
-    if (sign === null) return;
-    const known = followed ?? (isPromotion ? this.onlyOpen() : undefined);
-    const episode = known !== undefined && joins(known, event, sign) ? known : this.open(event, sign);
-    if (episode !== null) this.join(episode, event, sign);
-    if (isPromotion) this.close(event.node, event.atMs);
+    const { node, subject, kind } = event;
+    const own = this.shards.get(node);
+    const isPrimary = own === undefined ? event.asPrimary === true : own.primary === node;
+    if (kind === 'connecting' && (!isPrimary || !isOpen(own?.last))) this.shards.set(node, this.of(subject));
+    if (kind === 'clusterUp') this.coveredAgain(event);
+    if (isRoleChange('promoted')(event)) return this.promoted(event);
+    if (event.kind === 'promotionSeen' || event.kind === 'switched') return this.announced(event, event.other);
+    if (isPrimary && (isOwnTrouble(event) || isOwnRecovery(event))) return this.ofPrimary(event);
+    // What a primary that has become a replica fails to reach is not the primary of its shard.
+    if (subject !== '' && !(isPrimary && event.asPrimary === false)) this.ofOthers(event);
+    else if (isOfFailover(event) || kind === 'requested') this.ofOthers(event);
   }
 
-  /** Outside a cluster, a promotion replaces the primary that is missing, whatever the replica called it. */
-  private onlyOpen(): Episode | undefined {
-    const [only, other] = [...this.current.values()].filter(isOpen);
-    return other === undefined && !this.history.isCluster ? only : undefined;
+  private of(name: string): Shard {
+    const shard = this.shards.get(name) ?? { primary: name, last: null, isMissed: false };
+    this.shards.set(name, shard);
+    return shard;
   }
 
-  private open(event: LogEvent, sign: Sign): Episode | null {
+  private ofPrimary(event: LogEvent): void {
     const { history } = this;
-    const { subject: primary, atMs } = event;
-    // A sentinel that was cut off reports an old switch when it catches up.
-    const isStale = event.kind === 'switched' && history.isPrimaryAt(event.other, atMs - ELECTION_MS) === true;
-    if (sign === 'back' || isStale || isSetup(history, event)) return null;
-    this.close(primary, atMs);
-    const episode: Episode = { primary, events: [], back: null, replaced: null, successor: '', untilMs: Infinity };
-    this.current.set(primary, episode);
-    this.all.push(episode);
-    return episode;
+    const shard = this.of(event.node);
+    const isReplica = event.kind === 'role' && !event.isPrimary;
+    const isTrouble = (isOwnTrouble(event) || isReplica) && event.asPrimary === true && this.hasServed(event);
+    if (isTrouble) this.join(shard, event, event.kind === 'role' ? this.lateFor(shard, event) : false);
+    else if (isOpen(shard.last) && (isOwnTrouble(event) || event.kind === 'role')) this.join(shard, event, false);
+    const next = isReplica && event.primary !== event.node ? (event.primary ?? '') : '';
+    const isOrdered = event.by !== undefined && event.by !== 'client';
+    if (next !== '' && isOpen(shard.last) && (history.isPrimaryAt(next, event.atMs) ?? isOrdered))
+      return this.replace(shard, next, event, history.of(next).length === 0);
+    // A restart explains why it was missed. A cluster takes it back only when the others have cleared FAIL.
+    if (isRoleChange('started')(event) && !history.isCluster) shard.isMissed = false;
+    if (isOwnRecovery(event) && !shard.isMissed) this.serve(shard, event);
   }
 
-  private join(episode: Episode, event: LogEvent, sign: Sign): void {
-    if (sign === 'back' && !(isOpen(episode) && isBack(this.history, episode, event))) return;
-    if (episode.events.length >= EVENTS_MAX) episode.events.pop();
-    episode.events.push(event);
-    if (sign === 'back') episode.back = event;
-    if (sign !== 'replaced' || episode.replaced !== null) return;
-    [episode.replaced, episode.successor] = [event, successorIn(event)];
-    // The news may be so late that the successor has failed since.
-    const itsOwnMs = this.current.get(episode.successor)?.events[0]?.atMs ?? Infinity;
-    if (itsOwnMs < (episode.events[0]?.atMs ?? 0)) this.close(episode.successor, event.atMs);
+  /** A new node of a cluster serves nothing until it has found the cluster up. */
+  private hasServed(event: LogEvent): boolean {
+    const { history } = this;
+    const waiting = history.states.hindrances(event.node, event.atMs - 1).find(({ reason }) => reason === 'cluster');
+    const isNew = waiting?.first.kind === 'starting' && history.isSetup(waiting.first);
+    return !history.isSetup(event) && !isNew && !isFirstDemotion(history, event);
   }
 
-  private close(primary: string, atMs: number): void {
-    const episode = this.current.get(primary);
-    if (episode !== undefined) episode.untilMs = atMs;
-    this.current.delete(primary);
+  private ofOthers(event: LogEvent): void {
+    const { history } = this;
+    const { kind, subject, atMs, instance } = event;
+    if (instance !== undefined && instance !== 'primary') return;
+    const shard = this.of(subject);
+    if (shard.primary !== subject && !this.adopts(shard, event)) return;
+    const { last } = shard;
+    if (kind === 'cleared' && shard.isMissed) shard.isMissed = false;
+    else if (kind === 'cleared' && !isOpen(last)) return;
+    if (kind === 'cleared' || kind === 'synced' || kind === 'syncBegan') {
+      const isPending = kind === 'cleared' && last?.events[0].kind === 'requested' && !last.events.some(isVerdict);
+      return shard.isMissed || isPending ? undefined : this.serve(shard, event);
+    }
+    const isMissed = isVerdict(event) && (kind !== 'toldFailed' || history.of(event.by ?? '').length === 0);
+    const isComplaint = kind === 'connectFailed' || (kind === 'linkLost' && event.text === 'timeout');
+    const isNews = isOfFailover(event) || kind === 'rebooted' || kind === 'requested';
+    if (!(isMissed || isComplaint || isNews) || history.isSetup(event)) return;
+    const isReplica =
+      isVerdict(event) && kind !== 'suspected'
+        ? isKnownReplica(history, event)
+        : history.isPrimaryAt(subject, atMs) === false;
+    if (isReplica && !isOpen(last)) return;
+    const sinceMs = atMs - (last?.served?.atMs ?? -Infinity);
+    if (last !== null && kind !== 'requested' && !isMissed && sinceMs < (isNews ? ELECTION_MS : LATE_MS))
+      return void last.events.push(event);
+    this.join(shard, event, isMissed && sinceMs < LATE_MS && last?.replaced === null);
+    shard.isMissed ||= isMissed || kind === 'agreed';
+    if (kind === 'rebooted' && !shard.isMissed) this.serve(shard, event);
+  }
+
+  /** A verdict that took the cluster down has been overcome when the same node finds it up. */
+  private coveredAgain(up: LogEvent): void {
+    const { history } = this;
+    const downMs = lastUpTo(history.all('clusterDown', up.node), up.atMs)?.atMs ?? -Infinity;
+    for (const { subject } of within(history.of(up.node), downMs - MS_PER_SECOND, downMs).filter(isVerdict)) {
+      const shard = this.of(subject);
+      if (shard.primary !== subject || history.of(subject).length > 0) continue;
+      shard.isMissed = false;
+      this.serve(shard, up);
+    }
+  }
+
+  /** The logs may lack a failover to a server without a log. A sentinel that has yet to learn of the last one does not show that. */
+  private adopts(shard: Shard, { node, subject, instance, atMs, kind }: LogEvent): boolean {
+    const switchedMs = lastUpTo(this.history.all('switched', node), atMs - 1)?.atMs ?? -Infinity;
+    const isCurrent = instance === 'primary' && switchedMs >= (shard.last?.replaced?.atMs ?? -Infinity);
+    if (
+      !isCurrent ||
+      isOpen(shard.last) ||
+      !['suspected', 'agreed', 'candidate'].includes(kind) ||
+      this.history.covers(subject, atMs, -Infinity)
+    )
+      return false;
+    shard.primary = subject;
+    return true;
+  }
+
+  /** A failover that a verdict has started may go on although the primary is back. */
+  private lateFor({ last }: Shard, { atMs }: LogEvent): boolean {
+    return last?.replaced === null && atMs - (last.served?.atMs ?? atMs) < ELECTION_MS && last.events.some(isVerdict);
+  }
+
+  private promoted(event: LogEvent): void {
+    const { node, subject } = event;
+    const known = [this.shards.get(node), this.shards.get(subject)];
+    // Outside a cluster, a promotion replaces the primary that is missing, whatever the replica called it.
+    const isUnknown = !this.history.isCluster && this.history.of(subject).length === 0;
+    const [only, other] = isUnknown ? [...new Set(this.shards.values())].filter(({ last }) => isOpen(last)) : [];
+    const shard =
+      known.find((one) => isOpen(one?.last)) ?? (other === undefined ? only : undefined) ?? this.of(subject);
+    if (shard.primary === node && !isOpen(shard.last) && shard.last?.successor === node)
+      return void shard.last.events.push(event);
+    this.join(shard, event, this.lateFor(shard, event));
+    if (shard.primary !== node) return this.replace(shard, node, event, true);
+    shard.isMissed = false;
+    this.serve(shard, event);
+  }
+
+  /** The successor's own log comes first, if it is given. Others may learn of a failover long after the next one. */
+  private announced(event: LogEvent, successor: string): void {
+    const shard = this.of(event.subject);
+    if (shard.primary !== event.subject || successor === event.subject) return;
+    const { history } = this;
+    if (
+      history.covers(successor, event.atMs - LATE_MS, event.atMs) ||
+      history.all('role', successor).some(isRoleChange('promoted'))
+    )
+      return;
+    const served = shard.last?.replaced === null && shard.last.served?.kind === 'clusterUp' ? shard.last.served : null;
+    this.join(shard, event, served !== null || this.lateFor(shard, event));
+    this.replace(shard, successor, event, true);
+    if (served !== null) (shard.last as Episode).served = served;
+  }
+
+  private join(shard: Shard, event: LogEvent, isLate: boolean): void {
+    const { primary, last } = shard;
+    // A failover on request that came to nothing leaves no line of its end.
+    const isStale =
+      last !== null &&
+      last.events.every((one, index) => one.kind === 'requested' || (index > 0 && isOfFailover(one))) &&
+      event.kind !== 'timedOut' &&
+      event.atMs - (last.events.at(-1)?.atMs ?? 0) > ELECTION_MS;
+    if (last !== null && (isLate || (isOpen(last) && !isStale))) {
+      last.served = null;
+      if (last.events.length >= EVENTS_MAX) last.events.pop();
+      if (last.events.at(-1) !== event) last.events.push(event);
+      return;
+    }
+    if (last !== null) last.untilMs = event.atMs;
+    const tenures = [{ node: primary, since: event }];
+    shard.last = {
+      primary,
+      events: [event],
+      tenures,
+      replaced: null,
+      successor: '',
+      served: null,
+      previous: last,
+      untilMs: Infinity,
+    };
+    this.episodes.push(shard.last);
+  }
+
+  /** `isProof`: whether the event shows that the successor was running. */
+  private replace(shard: Shard, successor: string, event: LogEvent, isProof: boolean): void {
+    const episode = shard.last as Episode;
+    // A node of a cluster that has lost its slots follows the primary of another shard.
+    const wasPromoted = this.history
+      .between('role', episode.events[0].atMs - ELECTION_MS, event.atMs + LATE_MS, successor)
+      .some(isRoleChange('promoted'));
+    if (this.history.isCluster && !isProof && !wasPromoted) {
+      this.shards.set(
+        shard.primary,
+        this.of(successor) === shard ? { ...shard, primary: successor, last: null } : this.of(successor),
+      );
+      [episode.served, shard.primary] = [event, ''];
+      return;
+    }
+    if (episode.replaced === null) [episode.replaced, episode.successor] = [event, successor];
+    episode.tenures.push({ node: successor, since: event });
+    [shard.primary, shard.isMissed] = [successor, false];
+    this.shards.set(successor, shard);
+    if (isProof) this.serve(shard, event);
+  }
+
+  private serve({ last, primary }: Shard, event: LogEvent): void {
+    if (last?.served === null && this.history.states.hindrances(primary, event.atMs).length === 0) last.served = event;
   }
 }
 
 export const episodesOf = (history: LogHistory): readonly Episode[] => {
-  const episodes = new Episodes(history);
-  for (const event of history.events) episodes.add(event);
-  return episodes.all;
+  const shards = new Shards(history);
+  for (const event of history.events) shards.add(event);
+  return shards.episodes;
 };
 
 /** The events of an episode up to the replacement of its primary. */
@@ -256,8 +304,5 @@ export const signsOf = ({ events, replaced }: Episode): readonly LogEvent[] =>
 export const promotionIn = ({ events, successor }: Episode): LogEvent | undefined =>
   events.find((event) => isRoleChange('promoted')(event) && event.node === successor);
 
-/** A replica that gets no answer cannot tell whether the primary or its own link has failed. */
-export const isWeak = (event: LogEvent): boolean =>
-  (event.kind === 'connectFailed' || event.kind === 'linkLost') && !isRefusal(event);
-
-export const isRefusal = ({ kind, text = '' }: LogEvent): boolean => kind === 'connectFailed' && /refused/i.test(text);
+/** Until when its first primary was that of the shard. */
+export const endOfTenure = ({ replaced, served, untilMs }: Episode): number => (replaced ?? served)?.atMs ?? untilMs;

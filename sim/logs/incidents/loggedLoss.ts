@@ -1,28 +1,41 @@
 /**
  * What was lost when a primary was replaced or restarted.
  *
- * Always holds: a number of bytes comes from two replication offsets of one history. The stream also carries the
- * sentinels' messages and unacknowledged writes, so the number is an upper limit.
+ * Always holds: "nothing" needs lines that prove it, and none that contradicts it. A number of bytes comes from two
+ * replication offsets of one history. The stream also carries the sentinels' messages and unacknowledged writes, so the
+ * number is an upper limit.
  */
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { duration, listed } from '../../text/wording.ts';
-import { type Episode, isRefusal, promotionIn, signsOf } from './episodes.ts';
-import { type LogStatement, type LoggedLoss, about, advice } from './finding.ts';
-import { type LogEvent, type Logged, isKind, isRoleChange } from '../history/logEvent.ts';
+import { duration } from '../../text/wording.ts';
+import { type Episode, endOfTenure, promotionIn } from './episodes.ts';
+import { type LogStatement, type LoggedLoss, about, advised, namesPhrase } from './finding.ts';
+import { type LogEvent, type Logged, isKind, isRefusal, isRoleChange } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { minReplicasIn } from './minReplicas.ts';
 import { clockText } from '../logTime.ts';
-import { firstFrom, lastUpTo } from '../within.ts';
+import { firstFrom, lastUpTo, within } from '../within.ts';
 
 export interface LossAccount {
   readonly loss: LoggedLoss;
   readonly statements: readonly LogStatement[];
 }
 
-const { shown, inferred, unknown } = about('loss');
-/** Replicas reconnect to a restarted primary within this time. */
-const RESYNC_MS = 120 * MS_PER_SECOND;
+/** An episode with all its events, also those of the former primary's return. */
+interface Case {
+  readonly history: LogHistory;
+  readonly episode: Episode;
+  readonly events: readonly LogEvent[];
+  /** Those that the primary logged. */
+  readonly own: readonly LogEvent[];
+  readonly name: string;
+  /** By when the primary had stopped serving. */
+  readonly failedMs: number;
+}
+
+const { inferred, unknown } = about('loss');
+/** Both ends of a link log its loss within this time. */
+const NOTICED_MS = 2 * MS_PER_SECOND;
 
 const account = (extent: LoggedLoss['extent'], ...statements: readonly LogStatement[]): LossAccount => ({
   loss: { extent },
@@ -31,310 +44,262 @@ const account = (extent: LoggedLoss['extent'], ...statements: readonly LogStatem
 
 const grouped = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',');
 
+const startsIn = (events: readonly LogEvent[]): readonly Logged<'role'>[] => events.filter(isRoleChange('started'));
+
+/** A server that had the data replaced it with a snapshot without keys. */
+const afterEmptyCopy = ({ episode, events, own }: Case): LossAccount | null => {
+  const copy = events.filter(isKind('synced')).find(({ loaded }) => loaded?.keys === 0);
+  const isOfData = copy?.node === episode.primary ? !startsIn(own).some(({ isEmpty }) => isEmpty) : own.length === 0;
+  if (copy === undefined || !isOfData) return null;
+  const sentence = said`All data is lost: ${copy.node} discarded its own to copy ${copy.subject}, which had no keys.`;
+  return account('everything', inferred('everything', sentence, ['hadData'], copy));
+};
+
+/** A successor that had not synced since it started empty has nothing of the former primary. */
+const afterEmptySuccessor = ({ history, episode, name }: Case): LossAccount | null => {
+  const promotion = promotionIn(episode);
+  if (promotion === undefined) return null;
+  const { node, atMs } = promotion;
+  const start = history.between('role', -Infinity, atMs, node).findLast(isRoleChange('started'));
+  const [flush, sync] = (['discarded', 'syncBegan'] as const).map((kind) => lastUpTo(history.all(kind, node), atMs));
+  const isBare =
+    start === undefined && history.between('branched', atMs - NOTICED_MS, atMs + NOTICED_MS, node)[0]?.offset === 1;
+  const emptied =
+    (flush?.atMs ?? 0) > (start?.atMs ?? 0) ? flush : start?.isEmpty === true ? start : isBare ? sync : undefined;
+  const noSync = emptied && history.absent(['synced'], node, emptied.atMs, atMs);
+  if (!noSync) return null;
+  const sentence = said`All data that ${name} had is lost: ${node} had none, and was promoted before it completed a sync.`;
+  return account('everything', inferred('everything', sentence, ['hadData'], noSync));
+};
+
 const bytesLost = (
-  history: LogHistory,
-  { successor, events }: Episode,
+  { history, episode, events, name }: Case,
   bytes: number,
-  name: string,
   ...evidence: readonly (LogEvent | undefined)[]
 ): LossAccount => {
-  const found = inferred(
-    'diverged',
-    said`At most ${grouped(bytes)} bytes of writes, which ${name} had and ${successor} did not.`,
-    said`no third server accepted writes`,
-    ...evidence,
-  );
+  const sentence = said`At most ${grouped(bytes)} bytes of writes are lost, which ${name} had and ${episode.successor} did not.`;
   const cure = said`Set min-replicas-to-write 1, so that a primary without replicas rejects writes, and have clients ask for the primary again after a timeout.`;
   // After a requested failover, the old primary can keep replicas, and so go on accepting writes.
-  const isCure = minReplicasIn(history) === null && events[0]?.kind !== 'requested' && !events.some(isKind('MISCONF'));
-  return { loss: { extent: 'bytes', bytesMax: bytes }, statements: isCure ? [found, advice(found, cure)] : [found] };
-};
-
-/** What a primary that shuts down logs of its replicas. */
-const atShutdown = (
-  history: LogHistory,
-  { primary, successor }: Episode,
-  name: string,
-  fromMs: number,
-  toMs: number,
-): LogStatement | undefined => {
-  const inSync = history.between('allInSync', fromMs, toMs, primary)[0];
-  const lagging = history.between('lagging', fromMs, toMs, primary).find(({ other }) => other === successor);
-  if (lagging !== undefined)
-    return inferred(
-      'lagging',
-      said`At most ${grouped(lagging.bytes)} bytes from before its shutdown, which ${successor} had not confirmed.`,
-      said`${successor} kept what it had confirmed to ${name}`,
-      lagging,
-    );
-  if (inSync === undefined) return undefined;
-  const lastOf = (
-    kind: 'suspected' | 'cleared' | 'replicaLost' | 'replicaOnline' | 'resumeAccepted',
-    node?: string,
-  ): number =>
-    history.between(kind, -Infinity, inSync.atMs, node).findLast(({ other }) => other === successor)?.atMs ?? 0;
-  const isAway =
-    history.between('starting', fromMs, toMs, successor).length > 0 ||
-    lastOf('suspected') > lastOf('cleared') ||
-    lastOf('replicaLost', primary) > Math.max(lastOf('replicaOnline', primary), lastOf('resumeAccepted', primary));
-  return isAway
-    ? undefined
-    : inferred(
-        'inSync',
-        said`Nothing from before its shutdown: its replicas were in sync.`,
-        said`${successor} was one of them`,
-        inSync,
-      );
-};
-
-const secondPrimary = (
-  history: LogHistory,
-  { primary, replaced }: Episode,
-  demotion: LogEvent | undefined,
-  name: string,
-): readonly LogStatement[] => {
-  const seen = history
-    .between('cleared', replaced?.atMs ?? Infinity, (demotion?.atMs ?? 0) - MS_PER_SECOND)
-    .find(({ other }) => other === primary);
-  if (demotion === undefined || replaced === null || demotion.atMs - replaced.atMs < MS_PER_SECOND) return [];
-  const until = clockText(demotion.atMs);
-  return [
-    seen === undefined
-      ? shown('secondPrimary', said`${name} was still a primary until ${until}.`, demotion)
-      : shown(
-          'secondPrimary',
-          said`${name} replied again from ${clockText(seen.atMs)}, and was still a primary until ${until}.`,
-          seen,
-          demotion,
-        ),
-  ];
-};
-
-/** A successor that started empty, and did not sync before its promotion, has nothing of the former primary. */
-const afterEmptySuccessor = (history: LogHistory, episode: Episode, name: string): LossAccount | null => {
-  const promotion = promotionIn(episode);
-  if (promotion === undefined) return null;
-  const { node, atMs } = promotion;
-  const start = history.between('role', -Infinity, atMs, node).findLast(isRoleChange('started'));
-  const began = start && lastUpTo(history.all('starting', node), start.atMs);
-  if (start?.isEmpty !== true || start.isPrimary || began === undefined) return null;
-  const hasTried = history.between('connectFailed', start.atMs, atMs, node).length > 0;
-  const hasLinked = (['synced', 'syncBegan', 'resumeAsked', 'linkLost'] as const).some(
-    (kind) => history.between(kind, start.atMs, atMs, node).length > 0,
+  const isCure =
+    minReplicasIn(history) === null && events.some(isKind('suspected')) && !events.some(isKind('MISCONF', 'requested'));
+  const statements = advised(
+    inferred('diverged', sentence, ['twoServers', 'complete'], ...evidence),
+    isCure ? cure : undefined,
   );
-  if (!hasTried || hasLinked) return null;
-  const found = inferred(
-    'everything',
-    said`Everything that ${name} had: ${node} loaded no data when it started, and was promoted before any sync.`,
-    said`it had data before, and no other copy is left`,
-    began,
-    start,
-    promotion,
-  );
-  return account('everything', found);
-};
-
-/** A successor that was promoted during its first full sync has only what it had before. */
-const afterUnfinishedSync = (history: LogHistory, episode: Episode, name: string): LossAccount | null => {
-  const promotion = promotionIn(episode);
-  if (promotion === undefined) return null;
-  const { node, atMs } = promotion;
-  const [branch] = history.between('branched', atMs - MS_PER_SECOND, atMs + MS_PER_SECOND, node);
-  const began = lastUpTo(history.all('syncBegan', node), atMs);
-  const start = history.between('role', -Infinity, atMs, node).findLast(isRoleChange('started'));
-  const hasSynced = history.between('synced', start?.atMs ?? -Infinity, atMs, node).length > 0;
-  if (branch?.offset !== 1 || began === undefined || hasSynced || start?.isEmpty === false) return null;
-  return account(
-    'everything',
-    inferred(
-      'everything',
-      said`Everything that ${name} had: ${node} was promoted before its first full sync had finished.`,
-      said`${node} had no earlier copy, and no other is left`,
-      began,
-      branch,
-    ),
-  );
+  return { loss: { extent: 'bytes', bytesMax: bytes }, statements };
 };
 
 /** The former primary asks its successor to resume its history, and so tells how far that went. */
-const afterReplacement = (history: LogHistory, episode: Episode, name: string): LossAccount => {
-  const { primary, successor, untilMs, events } = episode;
-  const replaced = episode.replaced as LogEvent;
-  const [fromMs, promotedMs] = [events[0]?.atMs ?? 0, (promotionIn(episode) ?? replaced).atMs];
-  const branch = history.between('branched', promotedMs - MS_PER_SECOND, promotedMs + MS_PER_SECOND, successor)[0];
-  const demotion = history.between('role', fromMs, untilMs, primary).find(isRoleChange('demoted'));
-  const start = history.between('role', fromMs, demotion?.atMs ?? untilMs, primary).findLast(isRoleChange('started'));
+const afterRejoining = (given: Case): LossAccount | null => {
+  const { history, episode, events, own, name } = given;
+  const { primary, successor, tenures } = episode;
+  const promotedMs = (promotionIn(episode) ?? episode.replaced)?.atMs ?? 0;
+  const [branch] = history.between('branched', promotedMs - MS_PER_SECOND, promotedMs + MS_PER_SECOND, successor);
+  const demotion = own.find(isRoleChange('demoted'));
   const asked = demotion && firstFrom(history.all('resumeAsked', primary), demotion.atMs);
   const result = asked && firstFrom(history.all('synced', primary), asked.atMs);
-  const ahead = history.between('ahead', promotedMs, untilMs, successor).find(({ other }) => other === primary);
-  const hasStarted = start !== undefined || history.between('starting', fromMs, asked?.atMs ?? 0, primary).length > 0;
-  const bytes =
-    asked !== undefined && asked.replicationId === branch?.replicationId ? asked.offset - branch.offset : null;
-  if (!hasStarted && bytes !== null && bytes > 0) {
-    const { loss, statements } = bytesLost(history, episode, bytes, name, asked, branch, ahead);
-    return { loss, statements: [...statements, ...secondPrimary(history, episode, demotion, name)] };
+  const noStart = asked && history.absent(['starting'], primary, episode.events[0].atMs, (result ?? asked).atMs);
+  if (!asked || !noStart) {
+    const ahead = history
+      .between('ahead', promotedMs, events.at(-1)?.atMs ?? 0, successor)
+      .find(({ other }) => other === primary);
+    return ahead === undefined || own.length > 0 || events.some(isRefusal)
+      ? null
+      : bytesLost(given, ahead.bytes, ahead);
   }
-  // A partial sync is granted only to a server that has nothing which its new primary lacks.
-  if (!hasStarted && (bytes !== null || result?.isFull === false))
+  if (asked.replicationId === branch?.replicationId && asked.offset > branch.offset)
+    return bytesLost(given, asked.offset - branch.offset, asked, branch);
+  // A partial resync is granted only to a server that has nothing which its new primary lacks.
+  if (result?.isFull !== false || result.subject !== successor || tenures.length > 2 || own.some(isKind('discarded')))
+    return null;
+  const sentence = said`No write was lost: ${successor} had all that ${name} had, and let it resume replication.`;
+  return account('none', inferred('nothing', sentence, ['twoServers'], asked, result, noStart));
+};
+
+/** What the successor had not received. */
+const unreplicated = ({ history, episode, own, name, failedMs }: Case): LossAccount => {
+  const { primary, successor } = episode;
+  const promotion = promotionIn(episode) ?? (episode.replaced as LogEvent);
+  const lost = history.states.linkLoss(successor, primary, promotion.atMs);
+  const noSync =
+    lost &&
+    promotionIn(episode) &&
+    lost.atMs < failedMs - NOTICED_MS &&
+    history.absent(['synced'], successor, lost.atMs, promotion.atMs);
+  if (lost && noSync) {
+    const sentence = said`Every write that ${name} accepted after ${clockText(lost.atMs)} is lost: ${successor} had no link to it from then until its promotion.`;
+    return account('some', inferred('cutOff', sentence, ['anyWrites', 'stayed'], lost, noSync));
+  }
+  const lagging = own.filter(isKind('lagging')).find(({ other }) => other === successor);
+  const last = lagging ?? own.find(isKind('allInSync'));
+  const isKept =
+    last &&
+    (lost?.atMs ?? 0) >= last.atMs &&
+    !own.some((one) => one.kind === 'replicaLost' && one.other === successor && one.atMs <= last.atMs);
+  const noStart =
+    isKept &&
+    lost !== undefined &&
+    history.absent(['starting', 'discarded', 'ended'], successor, lost.atMs, promotion.atMs);
+  const isFirstEnd = last !== undefined && !own.some((one) => one.atMs < last.atMs && one.kind === 'starting');
+  if (!noStart || !isFirstEnd)
     return account(
-      'none',
-      inferred(
-        'nothing',
-        said`Nothing: ${successor} had all that ${name} had.`,
-        said`no third server accepted writes`,
-        asked,
-        branch,
-        result,
+      'unknown',
+      unknown(
+        'unreplicated',
+        said`Any write that ${name} had not yet sent to ${successor} is lost. No line tells whether there was one.`,
+        promotion,
       ),
     );
-  const wasRestarted = hasStarted || signsOf(episode).some(isRefusal);
-  if (ahead !== undefined && !wasRestarted) return bytesLost(history, episode, ahead.bytes, name, ahead);
-  const before =
-    atShutdown(history, episode, name, fromMs, promotedMs) ??
-    unknown(
-      'unreplicated',
-      said`Cannot be known: no line tells how much ${name} had acknowledged that ${successor} had not received.`,
-      branch ?? replaced,
-    );
-  const flush = demotion && history.between('discarded', demotion.atMs, untilMs, primary)[0];
-  if (
-    start?.isPrimary !== true ||
-    demotion === undefined ||
-    demotion.atMs - start.atMs < MS_PER_SECOND ||
-    history.isCluster
-  )
-    return account('unknown', before);
-  const second = shown(
-    'secondPrimary',
-    flush === undefined
-      ? said`${name} was a primary again from ${clockText(start.atMs)} to ${clockText(demotion.atMs)}.`
-      : said`${name} was a primary again from ${clockText(start.atMs)} to ${clockText(demotion.atMs)}, and then discarded its data with any writes from that time.`,
-    start,
-    demotion,
-    flush,
+  return account(
+    'unknown',
+    lagging === undefined
+      ? inferred(
+          'inSync',
+          said`No write from before its shutdown was lost: ${name} found its replicas in sync, and ${successor} was linked to it.`,
+          [],
+          last,
+          lost,
+          noStart,
+        )
+      : inferred(
+          'lagging',
+          said`At most ${grouped(lagging.bytes)} bytes from before its shutdown are lost, which ${successor} had not confirmed.`,
+          [],
+          lagging,
+          noStart,
+        ),
   );
-  return account('unknown', before, second);
 };
 
-/** The replicas that replaced their data with that of a restarted primary. */
-const copiesOf = (history: LogHistory, { primary }: Episode, atMs: number): readonly Logged<'discarded'>[] => {
-  const flushes = history.between('discarded', atMs, atMs + RESYNC_MS).filter(({ subject }) => subject === primary);
-  return [...new Map(flushes.toReversed().map((one) => [one.node, one])).values()].toReversed();
+/** The time in which the former primary could accept writes beside its successor. */
+const secondPrimary = ({ history, episode: { replaced, primary }, own, name }: Case): readonly LogStatement[] => {
+  const demotion = own.find((one) => isRoleChange('demoted')(one) && one.atMs > (replaced?.atMs ?? Infinity));
+  const flush = demotion && own.find(({ kind, atMs }) => kind === 'discarded' && atMs >= demotion.atMs);
+  if (replaced === null || demotion === undefined || flush === undefined || history.isCluster) return [];
+  const start = lastUpTo(startsIn(own), demotion.atMs);
+  const from = (start?.atMs ?? 0) > replaced.atMs ? (start as LogEvent) : replaced;
+  const noChange = history.absent(['starting'], primary, from.atMs + 1, demotion.atMs);
+  if (noChange === null || demotion.atMs - from.atMs < MS_PER_SECOND) return [];
+  const sentence = said`Any write that a client sent to ${name} from ${clockText(from.atMs)} to ${clockText(demotion.atMs)} is lost: it was a second primary.`;
+  return [inferred('secondPrimary', sentence, ['stayed'], from, demotion, flush, noChange)];
 };
 
-const afterRestart = (history: LogHistory, episode: Episode, start: Logged<'role'>, name: string): LossAccount => {
-  const { primary } = episode;
-  const { loaded, atMs } = start;
-  const copies = copiesOf(history, episode, episode.back?.atMs ?? atMs);
-  const began = lastUpTo(history.all('starting', primary), atMs);
-  const hasSynced = history.between('synced', atMs, episode.back?.atMs ?? 0, primary).length > 0;
-  if (start.isEmpty && began !== undefined && !hasSynced) {
-    const replicas = listed(copies.map(({ node }) => node).sort());
-    const sentence =
-      copies.length === 0
-        ? said`Everything that ${name} had: it loaded no data when it started.`
-        : said`Everything: ${name} loaded no data when it started, and full syncs then copied that to ${replicas}.`;
-    const found = inferred(
-      'everything',
-      sentence,
-      said`it had data before, and no other copy is left`,
-      began,
-      start,
-      ...copies,
-    );
-    return account(
-      'everything',
-      found,
-      advice(found, said`Keep an AOF on a volume, or do not restart a primary before a replica has replaced it.`),
-    );
-  }
-  const own = episode.events.filter(({ node }) => node === primary);
-  const [exit, stop] = [own.findLast(isKind('ended')), own.find(isKind('stopping'))];
-  const saved = stop !== undefined && history.between('savingAtExit', stop.atMs, atMs, primary).length > 0;
-  if (exit !== undefined && (loaded?.source === 'aof' || (saved && loaded?.source === 'snapshot')))
+const afterEmptyStart = ({ history, episode, events, name }: Case, start: Logged<'role'>): LossAccount | null => {
+  const began = lastUpTo(history.all('starting', start.node), start.atMs);
+  const copies = events.filter(
+    ({ kind, subject, atMs }) => kind === 'discarded' && subject === episode.primary && atMs >= start.atMs,
+  );
+  const isReplaced =
+    episode.replaced !== null &&
+    !copies.some(({ node, atMs }) => node === episode.successor && atMs < endOfTenure(episode));
+  if (began === undefined || isReplaced || !start.isPrimary) return null;
+  const sentence =
+    copies.length === 0
+      ? said`All data that ${name} had is lost: it loaded none when it started.`
+      : said`All data is lost: ${name} loaded none when it started, and full syncs then emptied ${namesPhrase(copies.map(({ node }) => node))}.`;
+  const found = inferred('everything', sentence, ['hadData', 'complete'], began, start, ...copies);
+  return account(
+    'everything',
+    ...advised(found, said`Keep an AOF on a volume, or do not restart a primary before a replica has replaced it.`),
+  );
+};
+
+/** A server that shuts down in order logs which files it has brought up to date. */
+const afterRestart = ({ history, own, name }: Case, start: Logged<'role'>): LossAccount => {
+  const { loaded, node, atMs } = start;
+  const stop = own.findLast((one) => one.kind === 'stopping' && one.atMs <= atMs);
+  const last = within(history.of(node), stop?.atMs ?? Infinity, atMs);
+  const [exit, fsync, save] = (['ended', 'syncedAtExit', 'savedAtExit'] as const).map((kind) =>
+    last.find(isKind(kind)),
+  );
+  const proof = loaded?.source === 'aof' ? fsync : loaded?.source === 'snapshot' ? save : undefined;
+  const isPlain = startsIn(own).length === 1 && !own.some(isKind('truncated', 'discarded', 'crashed', 'MISCONF'));
+  const isNewest = (loaded?.ageSeconds ?? 0) * MS_PER_SECOND <= atMs - (stop?.atMs ?? 0) + NOTICED_MS;
+  if (exit !== undefined && proof !== undefined && isPlain && isNewest)
     return account(
       'none',
       inferred(
         'saved',
-        said`Nothing: ${name} shut down in order, and loaded its data again.`,
-        said`it loaded the files that it had written`,
+        said`No write was lost: ${name} saved its data as it shut down, and loaded that file again.`,
+        ['sameFiles', 'complete'],
+        proof,
         exit,
         start,
       ),
     );
-  if (loaded?.source === 'snapshot') {
-    const found =
-      loaded.ageSeconds === null
-        ? inferred(
-            'snapshot',
-            said`All writes since the snapshot that ${name} loaded. Their total size cannot be known: it includes whatever no replica received.`,
-            said`there were any`,
-            start,
-          )
-        : inferred(
-            'snapshot',
-            said`All writes since the snapshot that ${name} loaded, which was ${duration(loaded.ageSeconds * MS_PER_SECOND)} old. Their total size cannot be known: it includes whatever no replica received.`,
-            said`there were any`,
-            start,
-          );
-    return account('some', found, advice(found, said`Set appendonly yes, first with CONFIG SET and then in the file.`));
+  const noFsync =
+    stop && exit && loaded?.source === 'aof' && history.absent(['syncedAtExit'], node, stop.atMs, exit.atMs);
+  if (noFsync) {
+    const sentence = said`The writes since the AOF was turned off are lost: ${name} had no AOF open when it shut down, but then loaded an older one.`;
+    const cure = said`The snapshot of that shutdown still has them: copy dump.rdb before ${name} saves again.`;
+    return account(
+      'some',
+      ...advised(inferred('staleAof', sentence, ['anyWrites'], noFsync, save, start), save && cure),
+    );
   }
+  if (loaded?.source !== 'snapshot' || (proof !== undefined && isNewest))
+    return account(
+      'unknown',
+      unknown('aof', said`No line tells whether the data that ${name} loaded had all that it had acknowledged.`, start),
+    );
+  const sentence =
+    loaded.ageSeconds === null
+      ? said`All writes since the snapshot that ${name} loaded are lost.`
+      : said`All writes since the snapshot that ${name} loaded are lost. It was ${duration(loaded.ageSeconds * MS_PER_SECOND)} old.`;
   return account(
-    'unknown',
-    unknown(
-      'aof',
-      said`Cannot be known: no line tells whether what ${name} loaded had all that it had acknowledged.`,
-      start,
+    'some',
+    ...advised(
+      inferred('snapshot', sentence, ['anyWrites', 'hadData'], start),
+      said`Set appendonly yes, first with CONFIG SET and then in the file.`,
     ),
   );
 };
 
-export const lossOf = (history: LogHistory, episode: Episode, name: string): LossAccount => {
-  const { back, replaced, primary, events } = episode;
-  const [first] = events;
-  const start = history.between('role', first?.atMs ?? 0, back?.atMs ?? 0, primary).findLast(isRoleChange('started'));
-  const isCopied =
-    start !== undefined &&
-    copiesOf(history, episode, start.atMs).some(
-      ({ node, atMs }) => node === episode.successor && atMs < (replaced?.atMs ?? 0),
-    );
-  if (replaced !== null && !isCopied)
-    return (
-      afterEmptySuccessor(history, episode, name) ??
-      afterUnfinishedSync(history, episode, name) ??
-      afterReplacement(history, episode, name)
-    );
-  if (start !== undefined) return afterRestart(history, episode, start, name);
-  const copy = history
-    .between('synced', back?.atMs ?? Infinity, (back?.atMs ?? 0) + RESYNC_MS)
-    .find(({ subject }) => subject === primary);
-  if (copy?.isFull === true && copy.loaded?.keys === 0)
+const withoutRestart = ({ history, episode: { primary, served }, events, own, name }: Case): LossAccount => {
+  const [first] = events as [LogEvent];
+  const flush = own.find(isKind('discarded'));
+  if (flush !== undefined)
     return account(
-      'everything',
+      'some',
       inferred(
-        'everything',
-        said`Everything: ${copy.node} discarded its data to copy ${name}, which had no keys.`,
-        said`it had data before, and no other copy is left`,
-        copy,
+        'overwritten',
+        said`Whatever ${name} had and ${flush.subject} did not is lost: it replaced its data with that server's.`,
+        ['hadData'],
+        flush,
       ),
     );
-  const isSame =
-    back !== null &&
+  const same =
+    served &&
     !events.some(isKind('rebooted')) &&
-    history.covers(primary, first?.atMs ?? 0, back.atMs - MS_PER_SECOND) &&
-    history.between('starting', first?.atMs ?? 0, back.atMs + MS_PER_SECOND, primary).length === 0;
-  return isSame
+    history.absent(['starting', 'discarded'], primary, first.atMs, served.atMs - MS_PER_SECOND);
+  return same && same.around[0].entry.pid === same.around[1].entry.pid
     ? account(
         'none',
         inferred(
           'nothing',
-          said`Nothing: ${name} was neither restarted nor replaced.`,
-          said`these logs are complete`,
-          back,
+          said`No write was lost: the same process of ${name} ran before and after, and stayed the primary.`,
+          [],
+          same,
         ),
       )
-    : account(
-        'unknown',
-        unknown('unseen', said`Cannot be known: the logs do not show with what data ${name} continued.`, back ?? first),
-      );
+    : account('unknown', unknown('unseen', said`No line tells what became of the data of ${name}.`, served ?? first));
+};
+
+export const lossOf = (
+  history: LogHistory,
+  episode: Episode,
+  events: readonly LogEvent[],
+  name: string,
+  failedMs: number,
+): LossAccount => {
+  const own = within(history.of(episode.primary), events[0]?.atMs ?? 0, events.at(-1)?.untilMs ?? 0);
+  const given = { history, episode, events, own, name, failedMs };
+  const starts = startsIn(own).filter(({ atMs }) => atMs <= endOfTenure(episode));
+  const [empty, start] = [starts.findLast(({ isEmpty }) => isEmpty), starts.at(-1)];
+  const total = (empty && afterEmptyStart(given, empty)) ?? afterEmptySuccessor(given) ?? afterEmptyCopy(given);
+  if (total !== null) return total;
+  if (episode.replaced === null)
+    return start === undefined || own.some(isKind('discarded')) ? withoutRestart(given) : afterRestart(given, start);
+  const { loss, statements } = afterRejoining(given) ?? unreplicated(given);
+  return { loss, statements: [...statements, ...secondPrimary(given)] };
 };

@@ -5,9 +5,7 @@ import { type LogEvent, isKind } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { clockText } from '../logTime.ts';
 import type { Setting } from '../read/givenSettings.ts';
-import { type Incident, type LogStatement, about } from './finding.ts';
-import { incidentOf } from './replicaIncidents.ts';
-import { settingCitation } from './timeouts.ts';
+import { type Findings, type LogStatement, about } from './finding.ts';
 
 /** A replica that reconnects sooner is no incident. */
 const REJECTING_MS = 1.5 * MS_PER_SECOND;
@@ -38,12 +36,12 @@ const rejection = (setting: Setting, first: LogEvent, last?: LogEvent): LogState
   return about('writes').inferred(
     'tooFewReplicas',
     last === undefined
-      ? said`Rejected with NOREPLICAS by ${node} from ${from}. The logs show no end of that.`
-      : said`Rejected with NOREPLICAS by ${node} from ${from} until ${clockText(last.atMs)}.`,
-    said`it ran with min-replicas-to-write ${setting.value}`,
+      ? said`${node} rejected writes with NOREPLICAS from ${from}. The logs show no end of that.`
+      : said`${node} rejected writes with NOREPLICAS from ${from} until ${clockText(last.atMs)}.`,
+    ['configured', 'complete'],
     first,
     last,
-    settingCitation(setting),
+    setting,
   );
 };
 
@@ -55,13 +53,15 @@ export const rejectionAfter = (history: LogHistory, promotion: LogEvent | undefi
   return (last?.atMs ?? history.endMs) - promotion.atMs < REJECTING_MS ? [] : [rejection(setting, promotion, last)];
 };
 
-const tooFewReplicas = (setting: Setting, first: LogEvent, last?: LogEvent): Incident =>
-  incidentOf('replication', first.node, last === undefined ? [first] : [first, last], [
-    about('what').shown('replicaLost', said`${first.node} lost a replica at ${clockText(first.atMs)}.`, first),
-    rejection(setting, first, last),
-  ]);
+const tooFewReplicas = (setting: Setting, first: LogEvent, last?: LogEvent): Findings => ({
+  kind: 'replication',
+  node: first.node,
+  fromMs: first.atMs,
+  toMs: (last ?? first).atMs,
+  statements: [rejection(setting, first, last)],
+});
 
-export const minReplicasIncidents = (history: LogHistory): readonly Incident[] => {
+export const minReplicasIncidents = (history: LogHistory): readonly Findings[] => {
   const setting = minReplicasIn(history);
   if (setting === null) return [];
   const needed = Number(setting.value);
@@ -69,7 +69,7 @@ export const minReplicasIncidents = (history: LogHistory): readonly Incident[] =
   return history.nodes.flatMap(({ name }) => {
     const events = history.of(name);
     const online = new Set<string>();
-    const found: Incident[] = [];
+    const found: Findings[] = [];
     // Only after its start does the log show all its replicas.
     let isKnown = false;
     let first: LogEvent | null = null;

@@ -1,363 +1,406 @@
 /**
- * From when to when a primary's writes were impossible, and where that time went.
+ * From when to when a shard had no serving primary, and where that time went.
  *
- * Always holds: a limit is null unless a line and a known timeout support it.
+ * Always holds: from the latest beginning to the earliest end, lines show without a break that it did not serve. The
+ * latest end is a proof that it did. Each other limit is null unless a line and a known timeout support it.
  */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
-import { allOf, phrase } from '../../text/phrase.ts';
 import { duration } from '../../text/wording.ts';
-import { type Episode, isWeak, promotionIn, signsOf } from './episodes.ts';
-import { type Evidence, type LogStatement, type LoggedOutage, type TimeBounds, about } from './finding.ts';
-import { type LogEvent, isKind } from '../history/logEvent.ts';
+import { ELECTION_MS, type Episode, LATE_MS, type Tenure, promotionIn, signsOf } from './episodes.ts';
+import {
+  type Assumption,
+  type Evidence,
+  type LogStatement,
+  type LoggedOutage,
+  type TimeBounds,
+  about,
+} from './finding.ts';
+import { type LogEvent, isKind, isRefusal, isRoleChange, isSync, isVerdict } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
+import type { Hindrance } from '../history/serverStates.ts';
 import { clockText } from '../logTime.ts';
 import { enoughReplicas, minReplicasIn } from './minReplicas.ts';
-import { downAfterOf, givenTimeout, settingCitation } from './timeouts.ts';
-import { firstFrom, lastUpTo } from '../within.ts';
+import { downAfterOf, givenTimeout, neverReached } from './timeouts.ts';
+import { firstFrom, lastUpTo, within } from '../within.ts';
 
-/** What one piece of evidence says about a time. */
-interface Limit extends TimeBounds {
+/** Evidence that a primary did not serve from `fromMs` to `toMs`. That began no sooner than `earliestMs`. */
+export interface Stretch {
+  readonly sign: LogEvent;
+  readonly earliestMs: number | null;
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly assumes: readonly Assumption[];
   readonly evidence: Evidence;
 }
 
 /** A line follows its cause within this time, also on a busy machine and with the error of aligned clocks. */
 const SLACK_MS = 300;
-/** An election at its first attempt ends within this time. */
-const ELECTION_MS_MAX = 5000;
-/** A sentinel sends PING every second. */
+/** A sentinel sends PING every second, and a replica tries to connect as often. */
 const PING_MS = MS_PER_SECOND + SLACK_MS;
 /** A leader reads INFO every second, and tells the others within two. */
 const ANNOUNCED_MS = 3 * MS_PER_SECOND + SLACK_MS;
 const SPREAD_MS = 5 * MS_PER_SECOND;
 const TILT_MS = 31 * MS_PER_SECOND;
-/** A later "ok" without a "fail" is taken to belong to another outage, whose lines were left out. */
-const OUTAGE_MS_USUAL = 60 * MS_PER_SECOND;
 const TENTH_MS = 100;
 const SIGNS_MAX = 200;
 
 const { inferred, unknown } = about('writes');
 
-const limit = (earliestMs: number | null, latestMs: number | null, ...evidence: Evidence): Limit => ({
-  earliestMs,
-  latestMs,
-  evidence,
-});
+/** A process that ends closes its connections at once. A machine that lost power resets them only when it is back. */
+const closing = (
+  history: LogHistory,
+  primary: string,
+  fromMs: number,
+  toMs: number,
+  node?: string,
+): LogEvent | undefined => {
+  const lost = history
+    .between('linkLost', fromMs, toMs, node)
+    .findLast(({ subject, text }) => subject === primary && text !== 'timeout');
+  if (lost === undefined || history.between('starting', lost.atMs - PING_MS, lost.atMs + PING_MS, primary).length > 0)
+    return undefined;
+  return history.states.hindrances(lost.node, lost.atMs).some(({ reason }) => reason === 'cluster') ? undefined : lost;
+};
 
-const bySuspicion = (history: LogHistory, event: LogEvent): Limit => {
-  const { node, atMs } = event;
-  const timeout = downAfterOf(history, event);
-  if (timeout === null) return limit(null, atMs, event);
-  const dueMs = atMs - timeout.ms;
+const byHindrance = (history: LogHistory, { reason, first, last, end }: Hindrance): Stretch => {
+  const { kind, node, atMs } = first;
+  const before = lastUpTo(history.of(node), atMs - 1);
+  const isLogged =
+    reason === 'role' ? isRoleChange('demoted')(first) : isKind('stopping', 'crashed', 'MISCONF', 'clusterDown')(first);
+  // The first line of a log may be that of a start which failed.
+  const isDated = isLogged && (kind !== 'crashed' || before !== undefined);
+  return {
+    sign: first,
+    earliestMs: isDated ? atMs - SLACK_MS : kind === 'starting' ? (before?.untilMs ?? null) : null,
+    fromMs: atMs,
+    // The AOF can recover without a line.
+    toMs: reason === 'aof' && end?.kind !== 'writable' ? last.untilMs : (end?.atMs ?? Infinity),
+    assumes: reason === 'snapshot' ? ['stopsWrites'] : reason === 'role' ? ['used'] : [],
+    evidence: [kind === 'starting' ? before : undefined, first],
+  };
+};
+
+/** The next line of an observer by which it no longer misses a primary, or else its last line. */
+const missedUntil = (history: LogHistory, { node, subject, atMs, kind }: LogEvent): number => {
+  const events = within(history.of(node), atMs, Infinity).slice(1, SIGNS_MAX);
+  const isOfLink = kind === 'connectFailed' || kind === 'linkLost';
+  const index = events.findIndex((one) =>
+    isOfLink
+      ? isKind('resumeAsked', 'syncBegan', 'syncFailed', 'starting', 'role')(one)
+      : isKind('sentinelUp', 'starting', 'reset', 'tilt')(one) || (one.kind === 'cleared' && one.other === subject),
+  );
+  const [before, end] = [index < 0 ? events : events.slice(0, index), events[index]];
+  if (end?.kind === 'role' || (end?.kind === 'cleared' && kind === 'suspected')) return end.atMs - PING_MS;
+  return before.reduce((latest, one) => (isOfLink && one.kind !== kind ? latest : Math.max(latest, one.untilMs)), atMs);
+};
+
+const bySuspicion = (history: LogHistory, sign: LogEvent): Stretch => {
+  const { node, atMs } = sign;
+  const timeout = downAfterOf(history, sign);
+  const dueMs = atMs - (timeout?.ms ?? 0);
   // These delay the verdict, or start its count again. A primary that reports itself as a replica gets 20 s more.
   const isDelayed =
-    history.isPrimaryAt(event.subject, atMs) === false ||
+    history.isPrimaryAt(sign.subject, atMs) === false ||
     history.between('tilt', dueMs - TILT_MS, atMs, node).length > 0 ||
     (['reset', 'sentinelUp', 'monitoring', 'switched'] as const).some((kind) =>
       history
         .between(kind, dueMs - PING_MS, atMs, node)
-        .some(({ monitored }) => (monitored ?? event.monitored) === event.monitored),
+        .some(({ monitored }) => (monitored ?? sign.monitored) === sign.monitored),
     );
-  return limit(isDelayed ? null : dueMs - PING_MS, Math.min(atMs, dueMs + PING_MS), event, ...timeout.evidence);
+  const [earliestMs, fromMs] = [
+    timeout === null || isDelayed ? null : dueMs - PING_MS,
+    Math.min(atMs, dueMs + PING_MS),
+  ];
+  const evidence = [sign, ...(timeout?.evidence ?? [])];
+  return {
+    sign,
+    earliestMs,
+    fromMs,
+    toMs: Math.max(fromMs, missedUntil(history, sign)),
+    assumes: ['unreachable'],
+    evidence,
+  };
 };
 
-/** A node is pinged within half the timeout, and the suspicions of the others spread within another half. */
-const byVerdict = (history: LogHistory, event: LogEvent): Limit => {
+/**
+ * A node is pinged within half the timeout, and the suspicions of the others spread within another half. FAIL stays for
+ * some time after the node is back.
+ */
+const byFailure = (history: LogHistory, sign: LogEvent, endMs: number): Stretch => {
+  const { node, atMs } = sign;
   const timeout = givenTimeout(history, 'cluster-node-timeout', 1);
-  if (timeout === null) return limit(null, event.atMs, event);
-  const dueMs = event.atMs - timeout.ms;
-  const earliestMs = dueMs - timeout.ms - PING_MS;
+  const earliestMs = atMs - 2 * (timeout?.ms ?? 0) - PING_MS;
   // A verdict waits for a majority, and a node that starts counts from then.
   const isDelayed =
-    wasClusterDown(history, event.node, event.atMs - PING_MS) ||
-    history.between('starting', earliestMs, event.atMs, event.node).length > 0;
-  return limit(isDelayed ? null : earliestMs, dueMs + SLACK_MS, event, ...timeout.evidence);
-};
-
-const wasClusterDown = (history: LogHistory, node: string, atMs: number): boolean => {
-  const [down, up] = (['clusterDown', 'clusterUp'] as const).map((kind) => lastUpTo(history.all(kind, node), atMs));
-  if (down !== undefined || up !== undefined) return (down?.atMs ?? 0) > (up?.atMs ?? 0);
-  // Its log may begin after the cluster went down.
-  const [next] = history.between('clusterUp', atMs, atMs + OUTAGE_MS_USUAL, node);
-  return (
-    next !== undefined &&
-    (['clusterDown', 'starting'] as const).every((kind) => history.between(kind, atMs, next.atMs, node).length === 0)
-  );
-};
-
-/** A process that ends closes its connections at once. A machine that lost power resets them only when it is back. */
-const byClosedLink = (history: LogHistory, lost: LogEvent, next: LogEvent): Limit =>
-  limit(wasClusterDown(history, lost.node, lost.atMs) ? null : lost.atMs - SLACK_MS, lost.atMs, lost, next);
-
-const byReplica = (history: LogHistory, event: LogEvent): Limit => {
-  const { kind, node, atMs, subject } = event;
-  const lost = lastUpTo(history.all('linkLost', node), atMs);
-  if (kind === 'linkLost') {
-    const timeout = givenTimeout(history, 'repl-timeout', MS_PER_SECOND);
-    // The last data came at most one period of the primary's PING before the fault.
-    return limit(timeout === null ? null : atMs - timeout.ms - 2 * PING_MS, atMs, event, ...(timeout?.evidence ?? []));
-  }
-  const isDirect =
-    lost?.subject === subject &&
-    lost.text !== 'timeout' &&
-    atMs - lost.atMs <= 2 * PING_MS &&
-    history.between('resumeAsked', lost.atMs, atMs, node).length === 0;
-  return isDirect ? byClosedLink(history, lost, event) : limit(null, atMs, event);
-};
-
-const byRestart = (history: LogHistory, start: LogEvent): Limit => {
-  const last = lastUpTo(history.of(start.node), start.atMs - 1);
-  const lost = history
-    .between('linkLost', last?.untilMs ?? Infinity, start.atMs + SLACK_MS)
-    .findLast(({ subject, text }) => subject === start.node && text !== 'timeout');
-  // A reset that comes with the start may be that of a rebooted machine.
-  const isClosed = lost !== undefined && (lost.atMs < start.atMs - PING_MS || history.hasWatchers);
-  return isClosed ? byClosedLink(history, lost, start) : limit(last?.untilMs ?? null, start.atMs, last, start);
-};
-
-const beginBy = (history: LogHistory, event: LogEvent): Limit | null => {
-  const { atMs } = event;
-  switch (event.kind) {
-    case 'suspected':
-      return bySuspicion(history, event);
-    case 'failed':
-    case 'toldFailed':
-      return byVerdict(history, event);
-    case 'connectFailed':
-    case 'linkLost':
-      return byReplica(history, event);
-    case 'stopping':
-    case 'crashed':
-    case 'MISCONF':
-      return limit(atMs - SLACK_MS, atMs + SLACK_MS, event);
-    case 'slowScript':
-      return limit(atMs - event.forMs - SLACK_MS, atMs - event.forMs + SLACK_MS, event);
-    case 'starting':
-      return byRestart(history, event);
-    case 'candidate':
-      return event.isManual ? null : limit(null, atMs, event);
-    case 'ended':
-    case 'agreed':
-    case 'rebooted':
-      return limit(null, atMs, event);
-    default:
-      return null;
-  }
-};
-
-/** The first sign sets the latest time. Signs that can be about that same moment set the earliest. */
-const beginOf = (history: LogHistory, episode: Episode): Limit | null => {
-  const signs = signsOf(episode).slice(0, SIGNS_MAX);
-  const verdict = signs.find(isKind('suspected', 'failed', 'toldFailed'));
-  const timedMs = verdict === undefined ? null : (beginBy(history, verdict)?.earliestMs ?? null);
-  // A replica that lost the primary long before the others did had a problem of its own.
-  const isOwnProblem = (event: LogEvent, { earliestMs, latestMs }: Limit): boolean =>
-    verdict !== undefined &&
-    isWeak(event) &&
-    (timedMs === null ? earliestMs === null || event.kind === 'linkLost' : (latestMs ?? 0) < timedMs);
-  const limits = signs.flatMap((event) => {
-    const found = beginBy(history, event);
-    return found === null || isOwnProblem(event, found) ? [] : [found];
-  });
-  const [first] = limits.toSorted((left, right) => (left.latestMs ?? 0) - (right.latestMs ?? 0));
-  if (first === undefined) return null;
-  // What others notice of a shutdown comes later than its own line.
-  if (first.evidence.some((one) => one !== undefined && 'kind' in one && one.kind === 'stopping')) return first;
-  const fitting = limits.filter(({ earliestMs }) => earliestMs !== null && earliestMs <= (first.latestMs ?? 0));
-  const [best] = fitting.sort((left, right) => (right.earliestMs ?? 0) - (left.earliestMs ?? 0));
-  return limit(best?.earliestMs ?? null, first.latestMs, ...first.evidence, ...(best?.evidence ?? []));
-};
-
-/** A node of a cluster serves only once it finds the cluster up. */
-const servingFrom = (history: LogHistory, event: LogEvent, isStart: boolean): Limit | null => {
-  const { node, atMs } = event;
-  const isWaiting = history.isCluster && (isStart || wasClusterDown(history, node, atMs));
-  const from = isWaiting ? firstFrom(history.all('clusterUp', node), atMs) : event;
-  if (from !== undefined) return limit(from.atMs, from.atMs + SLACK_MS, event, from);
-  // Its log may end before that line. The others find the cluster up as soon as they know of a promotion.
-  if (history.covers(node, Infinity, atMs + SPREAD_MS)) return null;
-  const other = isStart ? undefined : history.between('clusterUp', atMs, atMs + SPREAD_MS)[0];
-  return other === undefined ? limit(atMs, null, event) : limit(atMs, other.atMs + SLACK_MS, event, other);
-};
-
-/** Without the successor's log, its promotion lies between the votes for it and the first news of it. */
-const endByHearsay = (history: LogHistory, episode: Episode, news: LogEvent): Limit => {
-  const signs = signsOf(episode);
-  const verdict = signs.find(isKind('failed', 'toldFailed'));
-  const vote = history.isCluster ? undefined : history.between('voted', signs[0]?.atMs ?? Infinity, news.atMs)[0];
-  const earliest = signs.findLast(isKind('elected')) ?? vote ?? verdict;
-  const isDown = verdict !== undefined && wasClusterDown(history, verdict.node, verdict.atMs + SLACK_MS);
-  const up = isDown ? firstFrom(history.all('clusterUp', verdict.node), verdict.atMs + SLACK_MS) : undefined;
-  // The cluster is also up again when the former primary is back.
-  const isBack =
-    up !== undefined &&
+    history.states.hindrances(node, earliestMs, atMs - PING_MS).some(({ reason }) => reason !== 'role') ||
     history
-      .between('cleared', up.atMs - SLACK_MS, up.atMs, up.node)
-      .some((one) => one.other === episode.primary && one.isPrimary);
-  const latest = up === undefined || isBack ? news : up;
-  return limit(earliest?.atMs ?? null, latest.atMs + SLACK_MS, earliest, latest);
+      .between('clusterDown', earliestMs - (timeout?.ms ?? 0), atMs - PING_MS)
+      .some((one) => one.node !== sign.subject);
+  return {
+    sign,
+    earliestMs: timeout === null || isDelayed ? null : earliestMs,
+    fromMs: Math.min(atMs, atMs - (timeout?.ms ?? 0) + SLACK_MS),
+    toMs: endMs - atMs < LATE_MS ? endMs : atMs,
+    assumes: ['unreachable'],
+    evidence: [sign, ...(timeout?.evidence ?? [])],
+  };
 };
 
-const endByReplacement = (history: LogHistory, episode: Episode): Limit | null => {
-  const { events, replaced, successor } = episode;
-  if (replaced === null) return null;
-  const promotion = promotionIn(episode);
-  const told = events.filter(isKind('promotionSeen', 'switched')).filter(({ other }) => other === successor);
-  const last = told.findLast(({ atMs }) => atMs <= (told[0]?.atMs ?? 0) + SPREAD_MS);
-  if (promotion === undefined) return endByHearsay(history, episode, last ?? replaced);
-  const own = servingFrom(history, promotion, false);
-  if (own === null || promotion.by === 'client' || history.isCluster) return own;
-  return limit(
-    promotion.atMs,
-    last === undefined ? promotion.atMs + ANNOUNCED_MS : Math.max(last.atMs, promotion.atMs),
-    promotion,
-    last,
-  );
+const byReplica = (history: LogHistory, sign: LogEvent): Stretch => {
+  const { kind, node, atMs, subject, untilMs } = sign;
+  const timeout = kind === 'linkLost' ? givenTimeout(history, 'repl-timeout', MS_PER_SECOND) : null;
+  const lost =
+    kind === 'connectFailed' && sign.text !== 'timeout'
+      ? closing(history, subject, atMs - 2 * PING_MS, atMs, node)
+      : undefined;
+  const closed = lost && history.between('resumeAsked', lost.atMs, atMs, node).length === 0 ? lost : undefined;
+  // The last data came at most one period of the primary's PING before the fault.
+  const silentMs = timeout === null ? null : atMs - timeout.ms - 2 * PING_MS;
+  return {
+    sign,
+    earliestMs: closed === undefined ? silentMs : closed.atMs - SLACK_MS,
+    fromMs: closed?.atMs ?? atMs,
+    toMs: Math.max(untilMs, missedUntil(history, sign)),
+    assumes: isRefusal(sign) ? [] : ['unreachable'],
+    evidence: [closed, sign, ...(timeout?.evidence ?? [])],
+  };
 };
 
-const endByReturn = (history: LogHistory, { back, events }: Episode): Limit | null => {
-  if (back === null) return null;
-  const { kind, node, subject, atMs } = back;
-  if (node === subject) return servingFrom(history, back, kind === 'role');
-  // The others serve its slots again only when they clear its FAIL state.
-  if (kind === 'cleared' && history.isCluster) return limit(null, atMs + SPREAD_MS, back);
-  if (kind !== 'cleared') {
-    const failure = events.findLast((one) => one.node === node && one.kind === 'connectFailed');
-    // A cluster's primary serves its replicas some seconds before its clients.
-    return limit(failure?.untilMs ?? null, history.isCluster ? atMs + SPREAD_MS : atMs, back);
+/** Whether a server's own log shows that its process ran at a time; null if that log does not tell. */
+export const wasRunning = (history: LogHistory, node: string, atMs: number): boolean | null => {
+  const [before, after] = [lastUpTo(history.of(node), atMs), firstFrom(history.of(node), atMs)];
+  if (history.states.hindrances(node, atMs).some(({ reason }) => reason === 'process')) return false;
+  return before === undefined || after === undefined || after.kind === 'starting' ? null : true;
+};
+
+/** What others logged of a primary. One observer alone may have had a problem of its own. */
+const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs: number): readonly Stretch[] => {
+  const signs = episode.events
+    .filter(({ subject, node }) => subject === primary && node !== primary)
+    .slice(0, SIGNS_MAX);
+  const all = signs.flatMap((sign): readonly Stretch[] => {
+    const { kind, node, atMs } = sign;
+    if (kind === 'suspected') return neverReached(history, sign) === undefined ? [bySuspicion(history, sign)] : [];
+    // A log may begin after its own verdict.
+    const isImplied =
+      kind === 'agreed'
+        ? sign.agreeing > 1
+        : kind === 'candidate' &&
+          history.isCluster &&
+          !sign.isManual &&
+          endMs - atMs < LATE_MS &&
+          episode.replaced !== null;
+    if (isImplied && !signs.some((one) => isVerdict(one) && one.node === node))
+      return [
+        {
+          sign,
+          earliestMs: null,
+          fromMs: atMs,
+          toMs: kind === 'agreed' ? missedUntil(history, sign) : endMs,
+          assumes: ['unreachable'],
+          evidence: [sign],
+        },
+      ];
+    if (isVerdict(sign)) return [byFailure(history, sign, endMs)];
+    return sign.kind === 'connectFailed' || sign.kind === 'linkLost' ? [byReplica(history, sign)] : [];
+  });
+  return all.flatMap((one): readonly Stretch[] => {
+    const { sign, fromMs, toMs } = one;
+    const isRunning = wasRunning(history, primary, sign.atMs);
+    const next = firstFrom(history.of(primary), sign.atMs);
+    const readyMs = history
+      .between('role', fromMs + 1, Infinity, primary)
+      .find(({ change }) => change === 'started')?.atMs;
+    // What does not time out at a running primary has failed at the replica's end, as a name that does not resolve.
+    if (sign.kind === 'connectFailed' && sign.text !== 'timeout' && isRunning === true) return [];
+    if (isRefusal(sign)) {
+      const downMs = isRunning === null && history.of(primary).length > 0 ? (next?.atMs ?? Infinity) : toMs;
+      return [{ ...one, toMs: Math.min(downMs, readyMs ?? Infinity) }];
+    }
+    const isShared =
+      next?.kind === 'starting' ||
+      sign.kind === 'candidate' ||
+      (isVerdict(sign) && (sign.kind !== 'suspected' || toMs >= endMs)) ||
+      signs.some(
+        (other) => other.kind === 'agreed' && other.agreeing > 1 && within([other], fromMs, toMs).length > 0,
+      ) ||
+      all.some(
+        (other) => other.sign.node !== sign.node && other.fromMs <= toMs + LATE_MS && fromMs <= other.toMs + LATE_MS,
+      );
+    return isShared ? [{ ...one, toMs: Math.min(toMs, readyMs ?? Infinity) }] : [];
+  });
+};
+
+/** Sorted by time. */
+const allStretches = (history: LogHistory, episode: Episode): readonly Stretch[] =>
+  episode.tenures
+    .flatMap(({ node, since }, index) => {
+      const endMs = (episode.tenures[index + 1]?.since ?? episode.served)?.atMs ?? episode.untilMs;
+      const own = history.states
+        .hindrances(node, since.atMs, endMs)
+        .filter(
+          ({ first, end }) =>
+            (first.atMs < endMs || end?.atMs === endMs) && (index === 0 || (end?.atMs ?? Infinity) > since.atMs),
+        );
+      const scripts = episode.events.filter(isKind('slowScript')).map((sign): Stretch => {
+        const fromMs = sign.atMs - sign.forMs;
+        return { sign, earliestMs: fromMs - SLACK_MS, fromMs, toMs: sign.atMs, assumes: [], evidence: [sign] };
+      });
+      // News of a promotion comes after it.
+      const news = episode.tenures[index + 1]?.since;
+      const isHeard = news !== undefined && !isRoleChange('promoted')(news);
+      const lastMs = isHeard
+        ? (signsOf(episode).findLast(isKind('elected', 'agreed', 'suspected', 'failed', 'toldFailed'))?.atMs ?? endMs)
+        : endMs;
+      const startMs = index === 0 ? (episode.previous?.served?.atMs ?? -Infinity) : since.atMs;
+      return [
+        ...own.map((one) => byHindrance(history, one)),
+        ...(index === 0 ? scripts : []),
+        ...byOthers(history, episode, node, endMs),
+      ]
+        .map((one) => ({
+          ...one,
+          earliestMs: index === 0 ? one.earliestMs : null,
+          fromMs: Math.max(one.fromMs, startMs),
+          toMs: Math.min(one.toMs, Math.max(lastMs, Math.min(one.fromMs, endMs))),
+        }))
+        .filter(({ fromMs, toMs }) => fromMs <= toMs);
+    })
+    .sort((left, right) => left.fromMs - right.fromMs);
+
+/** Empty if no line shows an outage. Two servers that swap their roles within a second leave none. */
+export const stretchesOf = (history: LogHistory, episode: Episode): readonly Stretch[] => {
+  const all = allStretches(history, episode);
+  return all.every(({ sign, fromMs, toMs }) => sign.kind === 'role' && toMs - fromMs < MS_PER_SECOND) ? [] : all;
+};
+
+/** The first stretch sets the latest time. Those that can be about that same moment set the earliest. */
+const beginOf = (history: LogHistory, episode: Episode, stretches: readonly Stretch[]): Stretch => {
+  const [first] = stretches as [Stretch];
+  const { sign } = first;
+  const lost =
+    sign.kind === 'starting' ? closing(history, sign.node, first.earliestMs ?? Infinity, sign.atMs) : undefined;
+  if (lost !== undefined)
+    return { ...first, earliestMs: lost.atMs - SLACK_MS, fromMs: lost.atMs, evidence: [lost, sign] };
+  const best = stretches
+    .filter(
+      (one) =>
+        (one.sign.node !== episode.primary || isRefusal(sign)) &&
+        one.sign.atMs <= first.toMs + PING_MS * Number(isRefusal(sign)) &&
+        (one.earliestMs ?? Infinity) <= first.fromMs,
+    )
+    .reduce((one, other) => ((other.earliestMs ?? 0) > (one.earliestMs ?? 0) ? other : one), first);
+  // One observer alone proves no outage, but may have been right. A closed link then shows only that a machine is back.
+  const isDoubted = sign.node !== episode.primary && episode.events[0].atMs < (best.earliestMs ?? 0) - LATE_MS;
+  const limits = [isDoubted ? null : best.earliestMs, episode.previous?.served?.atMs].flatMap((ms) => ms ?? []);
+  const earliestMs = limits.length === 0 ? null : Math.max(...limits);
+  return { ...first, earliestMs, evidence: [...first.evidence, ...best.evidence] };
+};
+
+/** By when clients could use the primary that the proof is about. Null if it may still have been loading. */
+const latestEnd = (
+  history: LogHistory,
+  { tenures, events }: Episode,
+  proof: LogEvent,
+): readonly [number | null, LogEvent?] => {
+  const primary = tenures.at(-1)?.node ?? '';
+  const { kind, node, atMs } = proof;
+  const isLogged = history.covers(primary, atMs, -Infinity);
+  if (
+    kind === 'role' &&
+    node === primary &&
+    proof.change === 'promoted' &&
+    !history.isCluster &&
+    proof.by !== 'client'
+  ) {
+    const told = history.between('switched', atMs, atMs + ELECTION_MS).filter(({ other }) => other === primary);
+    const last = told.findLast((one) => one.atMs <= (told[0]?.atMs ?? 0) + SPREAD_MS);
+    return last === undefined ? [atMs + ANNOUNCED_MS] : [last.atMs, last];
   }
+  if (node === primary || isKind('promotionSeen', 'switched', 'clusterUp')(proof)) return [atMs + SLACK_MS];
+  // A cluster's primary serves its replicas some seconds before its clients.
+  if (history.isCluster) return [atMs + (isLogged ? SLACK_MS : SPREAD_MS)];
+  const ready = history.between('role', atMs - LATE_MS, atMs, primary).at(-1);
+  if (ready !== undefined) return [ready.atMs + SLACK_MS, ready];
   // A server that is loading answers sentinels, but not clients.
-  const isRestarted = history
-    .between('rebooted', atMs - 2 * SPREAD_MS, atMs + 2 * SPREAD_MS)
-    .some(({ other }) => other === subject);
-  const synced = history.between('syncBegan', atMs - SPREAD_MS, Infinity).find((one) => one.subject === subject);
-  const verdict = events.findLast((one) => one.kind === 'suspected' && one.atMs < atMs);
-  return limit(
-    isRestarted ? atMs - 2 * PING_MS : (verdict?.atMs ?? null),
-    isRestarted ? (synced?.atMs ?? null) : atMs,
-    back,
-  );
-};
-
-/** A verdict that took the cluster down has been overcome when the cluster is up again. */
-const endByClusterUp = (history: LogHistory, episode: Episode): Limit | null => {
-  const verdict = episode.events.find(isKind('failed', 'toldFailed'));
-  const down = verdict && history.between('clusterDown', verdict.atMs, verdict.atMs + SLACK_MS, verdict.node)[0];
-  const up = down && firstFrom(history.all('clusterUp', down.node), down.atMs);
-  return down === undefined || up === undefined ? null : limit(down.atMs, up.atMs + SLACK_MS, down, up);
+  const isRestarted =
+    !isSync(proof) &&
+    kind !== 'syncBegan' &&
+    !isLogged &&
+    (events.some(isRefusal) ||
+      history.between('rebooted', atMs - 2 * SPREAD_MS, atMs + 2 * SPREAD_MS).some(({ other }) => other === primary));
+  const sync = history
+    .between('syncBegan', atMs - SPREAD_MS, atMs + ELECTION_MS)
+    .find(({ subject }) => subject === primary);
+  return isRestarted ? [sync === undefined ? null : Math.max(atMs, sync.atMs)] : [atMs];
 };
 
 /** Under a given `min-replicas-to-write`, a promoted or restarted primary accepts writes once it has that many. */
-const withReplicas = (history: LogHistory, node: string, end: Limit): Limit => {
+const withReplicas = (
+  history: LogHistory,
+  node: string,
+  sinceMs: number,
+  end: TimeBounds,
+): readonly [TimeBounds, Evidence] => {
   const setting = minReplicasIn(history);
-  if (setting === null) return end;
-  const sinceMs = lastUpTo(history.all('role', node), end.latestMs ?? end.earliestMs ?? 0)?.atMs ?? Infinity;
-  const enough = enoughReplicas(history, node, sinceMs, setting);
-  const evidence = [...end.evidence, enough, settingCitation(setting)];
-  if (enough === undefined) return limit(end.earliestMs, null, ...evidence);
-  const latestMs = end.latestMs === null ? null : Math.max(end.latestMs, enough.atMs + SLACK_MS);
-  return limit(Math.max(end.earliestMs ?? 0, enough.atMs - SLACK_MS), latestMs, ...evidence);
+  const role = history.between('role', sinceMs, end.latestMs ?? end.earliestMs ?? 0, node).at(-1);
+  if (setting === null || role === undefined) return [end, []];
+  const enough = enoughReplicas(history, node, role.atMs, setting);
+  if (enough === undefined) return [{ ...end, latestMs: null }, [setting]];
+  const isUnbroken = (end.earliestMs ?? 0) >= role.atMs;
+  const earliestMs = isUnbroken ? Math.max(end.earliestMs ?? 0, enough.atMs - SLACK_MS) : end.earliestMs;
+  return [{ earliestMs, latestMs: end.latestMs && Math.max(end.latestMs, enough.atMs + SLACK_MS) }, [enough, setting]];
 };
 
-const outward = ({ earliestMs, latestMs }: TimeBounds): TimeBounds => ({
+export const outward = ({ earliestMs, latestMs }: TimeBounds): TimeBounds => ({
   earliestMs: earliestMs === null ? null : Math.floor(earliestMs / TENTH_MS) * TENTH_MS,
   latestMs: latestMs === null ? null : Math.ceil(latestMs / TENTH_MS) * TENTH_MS,
 });
 
-const timePhrase = ({ earliestMs, latestMs }: TimeBounds): Phrase | string =>
-  earliestMs === null
-    ? said`${clockText(latestMs ?? 0)} or earlier`
-    : latestMs === null
-      ? said`${clockText(earliestMs)} or later`
-      : `${clockText(earliestMs)}–${clockText(latestMs)}`;
+/** The shortest and the longest time between two others. */
+export const lengthOf = (from: TimeBounds, to: TimeBounds | null): readonly [number, number | null] => [
+  Math.max(0, (to?.earliestMs ?? 0) - (from.latestMs ?? Infinity)),
+  to === null || to.latestMs === null || from.earliestMs === null ? null : to.latestMs - from.earliestMs,
+];
 
 /** Null if neither limit says anything. */
-const lengthPhrase = (from: TimeBounds, to: TimeBounds): Phrase | null => {
-  const shortest = to.earliestMs === null || from.latestMs === null ? 0 : Math.max(0, to.earliestMs - from.latestMs);
-  const longest = to.latestMs === null || from.earliestMs === null ? null : to.latestMs - from.earliestMs;
-  if (longest === null) return shortest === 0 ? null : said`at least ${duration(shortest)}`;
-  return shortest === 0
-    ? said`at most ${duration(longest)}`
-    : said`${msAsSeconds(shortest, 1)} to ${duration(longest)}`;
+export const lengthPhrase = ([shortest, longest]: ReturnType<typeof lengthOf>, digits: number = 1): Phrase | null => {
+  const [low, high] = [msAsSeconds(shortest, digits), said`${msAsSeconds(longest ?? shortest, digits)} s`];
+  if (longest === null) return shortest === 0 ? null : said`at least ${high}`;
+  return shortest === 0 ? said`at most ${high}` : said`${low} to ${high}`;
 };
 
-const phasesOf = (
-  history: LogHistory,
-  episode: Episode,
-  began: TimeBounds,
-  isReplaced: boolean,
-): LogStatement | null => {
-  const signs = signsOf(episode);
-  const [agreed, election] = [signs.find(isKind('agreed', 'failed', 'toldFailed')), signs.findLast(isKind('elected'))];
-  // A vote before it shows that a sentinel whose log is missing reached ODOWN sooner.
-  const isLate =
-    agreed?.kind === 'agreed' &&
-    history.between('voted', signs[0]?.atMs ?? 0, agreed.atMs - SLACK_MS, agreed.node).length > 0;
-  const verdict = isLate ? undefined : agreed;
-  // A cluster's node logs a failover of others only when it sees the former primary again.
-  const isPrompt = episode.replaced?.kind === 'promotionSeen' && episode.replaced.entry.name !== 'shardFailover';
-  const request =
-    signs.findLast(isKind('requested')) ?? (promotionIn(episode)?.by === 'client' ? promotionIn(episode) : undefined);
-  const promotion = promotionIn(episode) ?? (isPrompt ? (episode.replaced ?? undefined) : undefined);
-  const [start, ready] = [signs.findLast(isKind('starting')), episode.back?.kind === 'role' ? episode.back : undefined];
-  const up = ready && firstFrom(history.all('clusterUp', ready.node), ready.atMs);
-  const since = (name: 'detection' | 'restart', end: LogEvent | undefined): readonly Phrase[] => {
-    const time = end === undefined ? null : lengthPhrase(began, outward({ earliestMs: end.atMs, latestMs: end.atMs }));
-    return time === null ? [] : [phrase(`phase.${name}`, { time })];
-  };
-  const span = (
-    name: 'operator' | 'election' | 'promotion' | 'loading' | 'rejected',
-    from?: LogEvent,
-    to?: LogEvent,
-  ): readonly Phrase[] =>
-    from === undefined || to === undefined || to.atMs <= from.atMs
-      ? []
-      : [phrase(`phase.${name}`, { time: duration(to.atMs - from.atMs) })];
-  // Without the candidate's log, a long wait may as well have been one for an operator.
-  const isUnseen =
-    promotionIn(episode) === undefined &&
-    request === undefined &&
-    (promotion?.atMs ?? 0) - (verdict?.atMs ?? 0) > ELECTION_MS_MAX;
-  const abort = signs.findLast(isKind('notElected', 'noGoodReplica', 'timedOut'));
-  const winner = (election ?? promotionIn(episode))?.node;
-  const attempt = signs.findLast(
-    ({ kind, node, atMs }) => kind === 'candidate' && node === winner && atMs <= (election?.atMs ?? Infinity),
+export const outageStatement = (
+  { began, ended }: LoggedOutage,
+  assumes: readonly Assumption[],
+  evidence: Evidence,
+): LogStatement => {
+  const [first = '', last = ''] = [began.earliestMs ?? began.latestMs, ended?.latestMs ?? ended?.earliestMs].map((ms) =>
+    clockText(ms ?? 0),
   );
-  const waitedMs = verdict === undefined || attempt === undefined ? 0 : attempt.atMs - verdict.atMs;
-  const hasFailed = abort !== undefined && abort.atMs > (verdict?.atMs ?? 0) && abort.atMs < (attempt?.atMs ?? 0);
-  const retry = request === undefined && waitedMs > (hasFailed ? 0 : ELECTION_MS_MAX) ? attempt : undefined;
-  const waited = hasFailed
-    ? said`failed attempts and waiting ${duration(waitedMs)}`
-    : said`waiting for the winning attempt ${duration(waitedMs)}`;
-  const parts = isReplaced
-    ? [
-        ...since('detection', verdict),
-        ...span('operator', verdict, request),
-        ...(retry === undefined ? [] : [waited]),
-        ...span(
-          'election',
-          request ?? retry ?? verdict,
-          election ?? (verdict?.kind === 'agreed' || isUnseen ? undefined : promotion),
-        ),
-        ...span('promotion', election, promotion),
-      ]
-    : [...since('restart', ready && start), ...span('loading', start, ready), ...span('rejected', ready, up)];
-  if (parts.length === 0) return null;
-  const evidence = isReplaced ? [verdict, election, promotion] : [start, ready, up];
-  return about('time').inferred(
-    'phases',
-    said`${allOf(parts, 'list')}.`,
-    said`it began within those limits`,
-    ...evidence,
-  );
+  const from = began.earliestMs === null ? said`${first} or earlier` : said`${first} at the earliest`;
+  const to = ended?.latestMs === null ? said`${last} or later` : said`${last} at the latest`;
+  const length = lengthPhrase(lengthOf(began, ended));
+  const sentence =
+    ended === null
+      ? began.earliestMs === null
+        ? said`Writes stopped by ${first}. The logs show no end of that.`
+        : said`Writes stopped between ${first} and ${clockText(began.latestMs ?? 0)}. The logs show no end of that.`
+      : length === null
+        ? said`Writes failed from ${from} to ${to}.`
+        : said`Writes failed for ${length}, from ${from} to ${to}.`;
+  return inferred('outage', sentence, [...assumes, 'complete'], ...evidence);
 };
 
-const assumptionOf = ({ evidence: [first] }: Limit): Phrase => {
-  const event = first !== undefined && 'kind' in first ? first : undefined;
-  if (event?.entry.name === 'saveFailed') return said`stop-writes-on-bgsave-error is on`;
-  if (event?.kind === 'linkLost' && event.text !== 'timeout') return said`it served until its connections closed`;
-  return event?.node === event?.subject ? said`it served until then` : said`clients could not reach it either`;
+const phasesOf = (episode: Episode, began: TimeBounds): readonly LogStatement[] => {
+  const [verdict, promotion] = [signsOf(episode).find(isKind('agreed', 'failed')), promotionIn(episode)];
+  if (verdict === undefined || promotion === undefined) return [];
+  const detection = lengthPhrase(lengthOf(began, outward({ earliestMs: verdict.atMs, latestMs: verdict.atMs })));
+  if (detection === null) return [];
+  const sentence = said`Detection took ${detection}, and the promotion followed ${duration(promotion.atMs - verdict.atMs)} later.`;
+  return [about('time').inferred('phases', sentence, ['complete'], verdict, promotion)];
 };
 
 export interface OutageAccount {
@@ -365,58 +408,63 @@ export interface OutageAccount {
   readonly statements: readonly LogStatement[];
 }
 
-/** Null if no line shows that the primary failed. */
-export const outageOf = (history: LogHistory, episode: Episode): OutageAccount | null => {
-  const begin = beginOf(history, episode);
-  if (begin === null) return null;
-  const [returned, replaced] = [endByReturn(history, episode), endByReplacement(history, episode)];
-  const isReplaced = replaced !== null && (returned?.latestMs ?? Infinity) > (replaced.earliestMs ?? 0);
-  // If either may have come first, the limits cover both.
-  const isEither = isReplaced && returned !== null && (returned.earliestMs ?? 0) < (replaced.earliestMs ?? 0);
-  const served = isEither
-    ? { ...replaced, earliestMs: returned.earliestMs }
-    : isReplaced
-      ? replaced
-      : (returned ?? (episode.back === null ? endByClusterUp(history, episode) : null));
-  const alone = isReplaced
-    ? isEither
-      ? null
-      : episode.successor
-    : episode.back?.kind === 'role'
-      ? episode.primary
-      : null;
-  const end = served === null || alone === null ? served : withReplicas(history, alone, served);
-  const [began, ended] = [
-    outward(begin),
-    end === null || (end.earliestMs ?? end.latestMs) === null ? null : outward(end),
+/** `nextMs`: when the next outage of its shard may have begun. */
+export const outageOf = (
+  history: LogHistory,
+  episode: Episode,
+  stretches: readonly Stretch[],
+  nextMs: number,
+): OutageAccount => {
+  const begin = beginOf(history, episode, stretches);
+  const chain = [begin];
+  let knownMs = begin.toMs;
+  for (const one of stretches) {
+    const isBack = episode.tenures.some(({ node }) =>
+      within(history.of(node), knownMs, one.fromMs - 1).some(isKind('role', 'clusterUp', 'writable')),
+    );
+    if (one.toMs <= knownMs || one.fromMs > knownMs + (isBack ? 0 : PING_MS)) continue;
+    knownMs = one.toMs;
+    chain.push(one);
+  }
+  const { served, tenures, events } = episode;
+  // The log of a successor may end before it finds the cluster up.
+  const { node: last, since } = tenures.at(-1) as Tenure;
+  const isCutShort = served === null && tenures.length > 1 && !history.covers(last, Infinity, since.atMs + SPREAD_MS);
+  if (isCutShort) knownMs = Math.min(knownMs, since.atMs);
+  const [latestMs, news] = served === null ? [null] : latestEnd(history, episode, served);
+  const end = { earliestMs: knownMs, latestMs: latestMs && Math.max(knownMs, latestMs) };
+  const [limits, settings] = withReplicas(history, last, begin.fromMs, end);
+  const [began, wide] = [outward({ earliestMs: begin.earliestMs, latestMs: begin.fromMs }), outward(limits)];
+  const clipped = (ms: number | null): number | null => (nextMs < (ms ?? Infinity) ? nextMs : ms);
+  const outage = {
+    began: { ...began, latestMs: clipped(began.latestMs) },
+    ended:
+      served === null && !isCutShort
+        ? null
+        : { earliestMs: clipped(wide.earliestMs), latestMs: clipped(wide.latestMs) },
+  };
+  const ownsSlots =
+    episode.replaced?.kind === 'role' ? episode.replaced.change === 'promoted' : events.some(isKind('candidate'));
+  const assumes: readonly Assumption[] = [
+    ...chain.flatMap((one) => one.assumes),
+    ...(began.earliestMs === null || isVerdict(begin.sign) ? [] : (['served'] as const)),
+    ...(history.isCluster && !ownsSlots ? (['slots'] as const) : []),
+    ...(settings.length === 0 ? [] : (['configured'] as const)),
   ];
-  const [from, length] = [timePhrase(began), ended === null ? null : lengthPhrase(began, ended)];
-  const sentence =
-    ended === null
-      ? said`Impossible since ${from}. The logs show no end of that.`
-      : length === null
-        ? said`Impossible from ${from} until ${timePhrase(ended)}.`
-        : said`Impossible from ${from} until ${timePhrase(ended)}, for ${length}.`;
   const setting = history.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
-  const isUntimed =
-    began.earliestMs === null &&
-    history.given.all(setting).length === 0 &&
-    signsOf(episode).some(isKind('suspected', 'failed', 'toldFailed'));
-  const phases = phasesOf(history, episode, began, isReplaced);
+  const isUntimed = began.earliestMs === null && history.given.all(setting).length === 0 && isVerdict(begin.sign);
   return {
-    outage: { began, ended },
+    outage,
     statements: [
-      inferred('outage', sentence, assumptionOf(begin), ...begin.evidence.slice(0, 4), ...(end?.evidence ?? [])),
+      outageStatement(outage, assumes, [...begin.evidence, served ?? undefined, news, ...settings]),
       ...(isUntimed
-        ? [
-            unknown(
-              'untimed',
-              said`The configuration file with ${setting} would tell when it began.`,
-              ...begin.evidence,
-            ),
-          ]
+        ? [unknown('untimed', said`The configuration file with ${setting} would tell when it began.`, begin.sign)]
         : []),
-      ...(phases === null ? [] : [phases]),
+      ...phasesOf(episode, began),
     ],
   };
 };
+
+/** When an outage may have begun, as its statement has it. */
+export const earliestOf = (history: LogHistory, episode: Episode, stretches: readonly Stretch[]): number =>
+  outward({ earliestMs: beginOf(history, episode, stretches).earliestMs, latestMs: null }).earliestMs ?? Infinity;

@@ -1,7 +1,6 @@
 /** The timeouts of a deployment, as far as its files or its logs tell them. */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Evidence } from './finding.ts';
-import type { Setting } from '../read/givenSettings.ts';
 import type { LogEvent } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { lastUpTo } from '../within.ts';
@@ -13,18 +12,13 @@ export interface Timeout {
 
 /** A sentinel checks its timeouts this often. */
 const TICK_MS = 100;
+const DOWN_AFTER_MS_DEFAULT = 30_000;
 const SEARCH_MS = 3600 * MS_PER_SECOND;
-
-export const settingCitation = ({ file, line, name, value }: Setting): Evidence[number] => ({
-  file,
-  line,
-  text: `${name} ${value}`,
-});
 
 export const givenTimeout = (history: LogHistory, name: string, unitMs: number, monitored?: string): Timeout | null => {
   const setting = history.given.only(name, monitored);
   const ms = Number(setting?.value) * unitMs;
-  return setting === null || !(ms > 0) ? null : { ms, evidence: [settingCitation(setting)] };
+  return setting === null || !(ms > 0) ? null : { ms, evidence: [setting] };
 };
 
 /**
@@ -60,4 +54,15 @@ export const downAfterOf = (history: LogHistory, suspicion: LogEvent): Timeout |
   const set = lastUpTo(history.all('downAfterSet', node), atMs);
   if (set !== undefined && set.monitored === monitored) return { ms: set.timeoutMs, evidence: [set] };
   return givenTimeout(history, 'down-after-milliseconds', 1, monitored) ?? measuredDownAfter(history, node, suspicion);
+};
+
+/** The start of a sentinel that marked its primary down as soon as it could, and had learnt nothing from it. */
+export const neverReached = (history: LogHistory, suspicion: LogEvent): LogEvent | undefined => {
+  const { node, atMs } = suspicion;
+  const start = lastUpTo(history.all('monitoring', node), atMs);
+  const dueMs = (start?.atMs ?? -Infinity) + (downAfterOf(history, suspicion)?.ms ?? DOWN_AFTER_MS_DEFAULT);
+  const hasLearnt = (['replicaFound', 'sentinelFound'] as const).some(
+    (kind) => history.between(kind, start?.atMs ?? 0, atMs, node).length > 0,
+  );
+  return atMs < dueMs + 3 * MS_PER_SECOND && !hasLearnt ? start : undefined;
 };

@@ -28,7 +28,7 @@ export interface Member {
 const SETTING =
   /^[\s>-]{0,20}(?:sentinel (down-after-milliseconds|failover-timeout) (\S+)|(cluster-node-timeout|cluster-require-full-coverage|cluster-(?:replica|slave)-(?:validity-factor|no-failover)|(?:replica|slave)-priority|repl-timeout|min-(?:replicas|slaves)-(?:to-write|max-lag)|client-output-buffer-limit (?:replica|slave)|stop-writes-on-bgsave-error|appendfsync|appendonly|save(?= +"?\d+ \d))) +"?([\w ]{1,40}?)"?$/i;
 const SECRET =
-  /^[\s>-]{0,20}(?:requirepass|(?:master|primary)auth|sentinel (?:sentinel-pass|auth-pass \S+)) +"?(.*?)"?$/i;
+  /^[\s>-]{0,20}(?:requirepass|(?:master|primary)auth|sentinel (?:sentinel-pass|auth-pass \S+)) +(["']?)(.*?)\1$/i;
 const KNOWN = /^sentinel known-sentinel (\S+) (\S+) (\d+) (\w{40})/;
 const MEMBER = /^(\w{40}) ([^\s@,]+:\d+)\S* (\S+) /;
 const INFO = /^((?:replica|slave)_priority|used_memory):(\d+)$/;
@@ -58,7 +58,7 @@ export class GivenSettings {
     if (setting) keep(setting[1] ?? setting[3] ?? '', setting[4] ?? '', setting[2]);
     else if (info) keep(info[1] ?? '', info[2] ?? '');
     else if (known) keep('known-sentinel', known[4] ?? '', known[1]);
-    else if (secret && this.secrets.size < ITEMS_MAX) this.secrets.add(detached(secret[1] ?? ''));
+    else if (secret && this.secrets.size < ITEMS_MAX) this.secrets.add(detached(secret[2] ?? ''));
     else if (member && this.members.size < ITEMS_MAX) {
       const [id = '', address = ''] = member.slice(1).map(detached);
       this.members.set(id, { id, address, hasSlots: /connected \d/.test(text) });

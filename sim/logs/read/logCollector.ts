@@ -4,20 +4,22 @@
  * Always holds: memory is bounded, however long the input is. Repeats are folded, and beyond `ENTRIES_MAX` the entries
  * that are farthest from the time of interest are dropped.
  */
-import type { Said } from '../../../engine/core/said.ts';
+import { hashText } from '../../../engine/core/hash.ts';
+import { type Said, said } from '../../../engine/core/said.ts';
 import { MS_PER_DAY, MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { type Message, type MessageName, decodeMessage, isMessage } from '../../events/logMessages.ts';
+import { type MessageName, decodeMessage, isMessage } from '../../events/logMessages.ts';
 
 import { detached } from './detached.ts';
 import { GivenSettings, type Place } from './givenSettings.ts';
 import { type GivenTime, ZONE_STEP_MS, givenMs, hasYear, nearestMultiple, yearsLater } from '../logTime.ts';
-import { type Labels, type ServerLine, linesIn, readLine } from './readLine.ts';
-import { isRoutine } from './routine.ts';
+import { Records } from './exportedRecords.ts';
+import { type Labels, type ServerLine, linesIn, readFields, readLine } from './readLine.ts';
+import { isAlarm, kindOfUnknown } from './routine.ts';
 
 /** A line of a server, with its repeats. */
 export interface Entry extends Place, Pick<ServerLine, 'label' | 'pid' | 'role' | 'message'> {
-  /** `routine`: it shows only that its process was running. */
-  readonly name: MessageName | 'routine';
+  /** `routine`: it shows only that its process was running. `warning`: an unknown one; its group is a hash of its words. */
+  readonly name: MessageName | 'routine' | 'warning';
   readonly groups: readonly string[];
   /** Whether its time has only whole seconds. */
   readonly isCoarse: boolean;
@@ -48,7 +50,16 @@ export interface LineCounts {
   overlong: number;
 }
 
-export const LINE_LENGTH_MAX = 65_536;
+/** Lines that may matter, but that have no place in the order of events. */
+export interface Stray extends Place {
+  /** `alarm`: text without a time that reports a fatal error. `signal`: its line has only the time in UTC. */
+  readonly kind: 'overlong' | 'alarm' | 'signal';
+  /** Of a signal: its name and time. */
+  readonly signal?: { readonly name: string; readonly ms: number };
+  count: number;
+}
+
+const STRAYS_MAX = 100;
 export const ENTRIES_MAX = 60_000;
 const MESSAGE_LENGTH_MAX = 1000;
 const SOURCES_MAX = 2000;
@@ -62,6 +73,7 @@ const SAME_TIME_MAX = 200;
 const REPEATED: ReadonlySet<Entry['name']> = new Set<Entry['name']>([
   ...(['connecting', 'handshake', 'connectFailed', 'connectTimedOut', 'rejected', 'resumeAsked', 'syncAsked'] as const),
   ...(['saveFailed', 'aofFailed', 'slowFsync', 'unresolved', 'fileUnsaved', 'cannotFailOver', 'votesCounted'] as const),
+  'warning',
 ]);
 const REPEAT_GAP_MS_MAX = 130_000;
 /** Routine lines are folded only while they show that their process kept running. */
@@ -87,7 +99,8 @@ export class LogCollector {
   readonly window: TimeWindow;
   /** What the reader of the files has skipped. */
   readonly notes: Said[] = [];
-  firstOverlong: Place | null = null;
+  /** The first of each kind in each file. */
+  readonly strays: Stray[] = [];
 
   /** Entries outside these times were dropped. */
   kept: { readonly fromMs: number; readonly toMs: number } = { fromMs: -Infinity, toMs: Infinity };
@@ -101,8 +114,7 @@ export class LogCollector {
   private file = '';
   private line = 0;
   private followsText = false;
-  private unfinished = '';
-  private isOverlong = false;
+  private records: Records = this.newRecords();
 
   constructor(window: TimeWindow = {}) {
     this.window = window;
@@ -112,17 +124,11 @@ export class LogCollector {
   begin(file: string): void {
     this.endFile();
     this.file = file;
-    this.line = 0;
   }
 
   /** A piece of the file's text, which may end anywhere. */
   write(piece: string): void {
-    const text = piece.includes('\r') ? piece.replace(/\r(?=[^\r\n])/g, '\n') : piece;
-    let from = 0;
-    for (let to = text.indexOf('\n'); to >= 0; from = to + 1, to = text.indexOf('\n', from))
-      this.endLine(text.slice(from, to));
-    this.isOverlong ||= this.unfinished.length + text.length - from > LINE_LENGTH_MAX;
-    this.unfinished = this.isOverlong ? '' : this.unfinished + text.slice(from);
+    this.records.write(piece);
   }
 
   /** In the order of the input. */
@@ -133,30 +139,46 @@ export class LogCollector {
   }
 
   private endFile(): void {
-    if (this.unfinished !== '' || this.isOverlong) this.endLine('');
+    if (this.records.end()) this.notes.push(said`In ${this.file}, the numbers count entries instead of lines.`);
+    this.records = this.newRecords();
     for (const source of this.sources.values()) this.addSignal(source, null);
     this.sources.clear();
     this.tailed.clear();
   }
 
-  private endLine(rest: string): void {
-    const { counts, isOverlong } = this;
-    const text = (this.unfinished + rest).trimEnd();
-    this.unfinished = '';
-    this.isOverlong = false;
-    this.line++;
-    if (isOverlong || text.length > LINE_LENGTH_MAX) {
-      counts.overlong++;
-      this.firstOverlong ??= this.place;
-      return;
-    }
-    const found = text === '' ? null : readLine(text, this.labels);
+  private newRecords(): Records {
+    return new Records({
+      text: (text, line) => this.readText(text, line),
+      fields: (fields, line) => {
+        this.line = line;
+        const found = readFields(fields, this.labels);
+        for (const one of found === null ? [] : linesIn(found)) this.add(one);
+        return found !== null;
+      },
+      overlong: (line) => {
+        this.counts.overlong++;
+        this.addStray({ kind: 'overlong', file: this.file, line, count: 1 });
+      },
+    });
+  }
+
+  private addStray(stray: Stray): void {
+    const same = this.strays.find(({ kind, file }) => kind === stray.kind && file === stray.file);
+    if (same !== undefined) same.count++;
+    else if (this.strays.length < STRAYS_MAX) this.strays.push(stray);
+  }
+
+  private readText(text: string, line: number): void {
+    if (text === '') return;
+    this.line = line;
+    const found = readLine(text, this.labels);
     if (found !== null) for (const one of linesIn(this.withTailed(found, text))) this.add(one);
-    else if (text !== '') {
+    else {
       const [, prefix = '', file] = (text.endsWith(' <==') && TAIL_HEADER.exec(text)) || [];
       if (file !== undefined && this.tailed.size < TAILED_MAX)
         this.tailed.set(detached(prefix), detached(stemOf(file)));
-      counts[this.given.read(text.trimStart(), this.place) ? 'settings' : 'other']++;
+      if (isAlarm(text)) this.addStray({ kind: 'alarm', ...this.place, count: 1 });
+      this.counts[this.given.read(text.trimStart(), this.place) ? 'settings' : 'other']++;
       this.followsText = true;
     }
   }
@@ -193,17 +215,22 @@ export class LogCollector {
     const message = isKnown ? detached(text.slice(0, MESSAGE_LENGTH_MAX)) : '';
     const decoded = isKnown ? decodeMessage(message) : null;
     const name = decoded?.name;
-    this.counts[isKnown || isRoutine(text) ? 'understood' : 'notUnderstood']++;
+    const kind = isKnown ? 'known' : kindOfUnknown(text, line.isWarning);
+    this.counts[kind === 'known' || kind === 'routine' ? 'understood' : 'notUnderstood']++;
     if (line.role === 'C' && name === 'saveError')
       this.sourceOf(line).saveError = { text: message.replace(/temp-\d+/, 'temp-*'), ms: line.ms, line: this.line };
+    if (kind === 'warning' && line.precision !== 'unix') return this.addWarning(line, text);
     if (line.role === 'C' && name !== 'starting' && name !== 'version') return;
     const source = this.sourceOf(line);
     if (line.precision === 'unix') {
       if (name === 'signalled') source.signal ??= { ...line, message, ...this.place };
+      else if (kind === 'warning') this.addStray({ kind: 'alarm', ...this.place, count: 1 });
       return;
     }
     this.addSignal(source, line);
-    const isNews = decoded !== null && (name !== 'saveSucceeded' || source.hasFailedSave);
+    // A save succeeds all the time. It is news after a failure, and at a shutdown.
+    const isNews =
+      decoded !== null && (name !== 'saveSucceeded' || source.hasFailedSave || source.last?.name === 'finalSave');
     if (name === 'saveFailed' || name === 'saveSucceeded') source.hasFailedSave = name === 'saveFailed';
     const error = name === 'saveFailed' ? this.sources.get(line.label)?.saveError : null;
     if (error && Math.abs(line.ms - error.ms) <= MS_PER_SECOND)
@@ -212,27 +239,54 @@ export class LogCollector {
     this.followsText = false;
   }
 
+  /** That of a child counts as its parent's. */
+  private addWarning(line: ServerLine, text: string): void {
+    const parent =
+      line.role === 'C' ? [...this.sources.values()].findLast(({ last }) => last?.label === line.label) : undefined;
+    const { pid, role } = parent?.last ?? { pid: line.pid, role: line.role === 'C' ? '' : line.role };
+    const own = { ...line, pid, role };
+    const groups = [String(hashText(text.slice(0, MESSAGE_LENGTH_MAX).replace(/\w*\d\w*/g, '')))];
+    this.keep(parent ?? this.sourceOf(own), own, '', { name: 'warning', groups }, this.line);
+  }
+
+  /** The server acts on a signal within a tick, and logs that with the local time. Without such a line, it has none. */
   private addSignal(source: Source, next: ServerLine | null): void {
     const { signal, last } = source;
     if (signal === null) return;
     source.signal = null;
-    const nearMs = next?.ms ?? (last !== null && hasYear(last.ms) ? null : last?.lastMs);
-    const localMs = signal.ms + nearestMultiple((nearMs ?? signal.ms) - signal.ms, ZONE_STEP_MS);
-    // The server acts on a signal within a tick, and logs that with a better time.
-    const ms =
-      [next?.ms, last?.lastMs].find((one = 0) => one >= localMs && one - localMs < 2 * MS_PER_SECOND) ?? localMs;
-    const line = { ...signal, role: last?.role ?? next?.role ?? '', ms };
-    this.keep(source, line, signal.message, decodeMessage(signal.message), signal.line);
+    const { file, line, message } = signal;
+    const decoded = decodeMessage(message);
+    const ms = [next?.ms, last?.name === 'shutdownRequested' ? last.ms : undefined].find((one) => {
+      const afterMs = (one ?? NaN) - signal.ms;
+      return Math.abs(afterMs - nearestMultiple(afterMs, ZONE_STEP_MS) - MS_PER_SECOND) <= MS_PER_SECOND;
+    });
+    if (ms !== undefined)
+      this.keep(source, { ...signal, role: last?.role ?? next?.role ?? '', ms }, message, decoded, line);
+    else
+      this.addStray({
+        kind: 'signal',
+        file,
+        line,
+        count: 1,
+        signal: { name: decoded?.groups[0] ?? '', ms: signal.ms },
+      });
   }
 
-  private keep(source: Source, line: ServerLine, message: string, decoded: Message | null, number: number): void {
+  private keep(
+    source: Source,
+    line: ServerLine,
+    message: string,
+    decoded: Pick<Entry, 'name' | 'groups'> | null,
+    number: number,
+  ): void {
     const name = decoded?.name ?? 'routine';
     const { last, repeats } = source;
     const isNewYear = last !== null && !hasYear(line.ms) && last.ms - line.ms > 300 * MS_PER_DAY;
     const ms = isNewYear ? yearsLater(line.ms, 1) : line.ms;
     if (ms < this.kept.fromMs || ms > this.kept.toMs) return;
     const isRepeated = name === 'routine' || REPEATED.has(name);
-    const same = isRepeated ? repeats.get(message) : undefined;
+    const key = name === 'warning' ? (decoded?.groups[0] ?? '') : message;
+    const same = isRepeated ? repeats.get(key) : undefined;
     const gapMs = ms - (same?.lastMs ?? Infinity);
     if (
       same?.role === line.role &&
@@ -266,7 +320,7 @@ export class LogCollector {
     };
     if (repeats.size > 0 && (!isRepeated || repeats.size >= REPEATS_MAX || ms < (last?.ms ?? 0) - ROUTINE_GAP_MS_MAX))
       repeats.clear();
-    if (isRepeated) repeats.set(message, entry);
+    if (isRepeated) repeats.set(key, entry);
     source.routines = name === 'routine' ? source.routines + 1 : 0;
     if (source.routines > 2 && last !== null) this.idle.add(last);
     source.last = entry;
@@ -299,11 +353,12 @@ export class LogCollector {
 const withoutCopies = (entries: readonly Entry[]): Entry[] => {
   const byTime = new Map<number, Entry[]>();
   return entries.filter((entry) => {
-    const { file, label, pid, role, ms, message } = entry;
+    const { file, label, pid, role, ms, message, groups } = entry;
     const same = byTime.get(ms);
     const isCopy = same?.some(
       (one) =>
         one.message === message &&
+        one.groups[0] === groups[0] &&
         one.label === label &&
         one.pid === pid &&
         one.role === role &&

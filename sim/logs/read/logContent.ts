@@ -18,3 +18,12 @@ export const contentOf = (head: Uint8Array): 'text' | 'gzip' | 'binary' => {
 };
 
 export const notText = (file: string): Said => said`${file}: not a text file or a gzip of one; unpack archives first`;
+
+/** So many are no part of a character, in any encoding. */
+const ZEROS_MIN = 4;
+
+/** A log that was truncated while its server wrote to it begins with zero bytes, as many as it had before. */
+export const leadingZeros = (head: Uint8Array): number => {
+  const count = head.findIndex((byte) => byte !== 0);
+  return count < 0 ? head.length : count < ZEROS_MIN ? 0 : count;
+};

@@ -7,6 +7,7 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { isMessage } from '../../events/logMessages.ts';
 import { withoutAnsi } from '../../text/withoutAnsi.ts';
 import { detached } from './detached.ts';
+import { type Fields, fieldsIn, knownFields } from './recordFields.ts';
 import { MONTHS, NO_YEAR, dayMs, monthOf, timeOfDayMs } from '../logTime.ts';
 
 export interface ServerLine {
@@ -19,6 +20,7 @@ export interface ServerLine {
   readonly ms: number;
   /** `seconds`: the time has no fraction. `unix`: nor is it local, since a signal handler wrote it. */
   readonly precision: 'ms' | 'seconds' | 'unix';
+  readonly isWarning: boolean;
   readonly message: string;
 }
 
@@ -27,7 +29,7 @@ const TIME = raw`\d\d:\d\d:\d\d`;
 const DATE = raw`(\d\d?) (${MONTHS}) (?:(\d{4}) )?(${TIME}(?:\.\d+)?)`;
 const ISO = raw`(\d{4})-(\d\d)-(\d\d)[T ](${TIME}(?:[.,]\d+)?)(?:Z|[-+]\d\d:?\d\d)?`;
 /** Markdown escapes a level, or takes it for markup and drops it. */
-const LEVEL = raw` +(?:\\?[-.*#] +)?`;
+const LEVEL = raw`(?: UTC)? +(?:\\?[-.*#] +)?`;
 
 const USUAL = new RegExp(raw`(?:(?<!\d)(\d{1,10}):|\b)([MSCX]) ${DATE}${LEVEL}`);
 const OLD = new RegExp(raw`\[(\d{1,10})\]() ${DATE}${LEVEL}`);
@@ -43,7 +45,7 @@ const ISO_TIME = new RegExp(ISO);
 const SYSLOG_TIME = new RegExp(raw`(${MONTHS}) +(\d\d?) (${TIME}(?:\.\d+)?)`);
 const KLOG_TIME = new RegExp(raw`\b[IWEF](\d\d)(\d\d) (${TIME}\.\d+)`);
 
-const ROLES: Readonly<Record<string, string>> = { primary: 'M', replica: 'S', sentinel: 'X' };
+const ROLES: Readonly<Record<string, string>> = { primary: 'M', replica: 'S', sentinel: 'X', M: 'M', S: 'S', X: 'X' };
 
 /** The parts of a prefix that are the same for no two lines, or for all. */
 const NO_NAME = new RegExp(
@@ -112,60 +114,18 @@ const timeIn = (text: string): Pick<ServerLine, 'ms' | 'precision'> | null => {
   return date === null ? null : { ms: dateMs(date), precision: (date[3] ?? '').length > 8 ? 'ms' : 'seconds' };
 };
 
-const MESSAGE_FIELDS: readonly string[] = [
-  'log',
-  'MESSAGE',
-  'line',
-  'message',
-  'msg',
-  'textPayload',
-  '_msg',
-  '@message',
-  'body',
-];
-const TIME_FIELDS: readonly string[] = ['timestamp', '__REALTIME_TIMESTAMP', 'time', '@timestamp', 'ts'];
-/** Of each list, the first field that is present is a part of the name. */
-const NAME_FIELDS = [
-  ['pod', 'pod_name', 'logStreamName', '_HOSTNAME', 'hostname', 'host'],
-  ['container', 'container_name', 'CONTAINER_NAME', 'SYSLOG_IDENTIFIER'],
-];
 const NESTING_MAX = 3;
 
-type Fields = Readonly<Record<string, unknown>>;
-
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
-
-const fieldIn = (fields: Fields, names: readonly string[], depth: number = NESTING_MAX): string | undefined => {
-  for (const name of names) {
-    const value = fields[name];
-    if (typeof value === 'string' || typeof value === 'number') return String(value);
-  }
-  for (const inner of depth > 1 ? Object.values(fields) : []) {
-    const found = isFields(inner) ? fieldIn(inner, names, depth - 1) : undefined;
-    if (found !== undefined) return found;
-  }
-  return undefined;
-};
-
-const fieldsIn = (text: string): Fields | null => {
-  try {
-    const parsed: unknown = JSON.parse(text);
-    return isFields(parsed) ? parsed : null;
-  } catch {
-    return null;
-  }
-};
-
 const ofFields = (fields: Fields, outer: string, labels: Labels, depth: number): ServerLine | null => {
-  const message = fieldIn(fields, MESSAGE_FIELDS, 1)?.trimEnd();
-  if (message === undefined) return null;
-  const label = NAME_FIELDS.flatMap((names) => fieldIn(fields, names) ?? []).join('/') || outer;
+  const { message: whole, source, part, time: stamp = '', role, pid, level = '' } = knownFields(fields);
+  if (whole === undefined) return null;
+  const message = whole.trimEnd();
+  const label = ([source ?? [], part ?? []].flat().join('/') || outer).slice(0, LABEL_LENGTH_MAX);
   const inner = depth > 1 ? read(message, labels, depth - 1) : null;
-  if (inner !== null) return label === '' ? inner : { ...inner, label: label.slice(0, LABEL_LENGTH_MAX) };
-  const [time, role] = [timeIn(fieldIn(fields, TIME_FIELDS, 1) ?? ''), fieldIn(fields, ['role'], 1)];
+  if (inner !== null) return label === '' ? inner : { ...inner, label };
+  const time = timeIn(stamp);
   if (time === null || (role === undefined && !isMessage(message))) return null;
-  const pid = Number(fieldIn(fields, ['pid', '_PID'], 1)) || 0;
-  return { label: label.slice(0, LABEL_LENGTH_MAX), pid, role: roleOf(role), ...time, message };
+  return { label, pid: Number(pid) || 0, role: roleOf(role), ...time, isWarning: /^warn/i.test(level), message };
 };
 
 const roleOf = (word: string | undefined): string =>
@@ -191,8 +151,8 @@ const read = (given: string, labels: Labels, depth: number): ServerLine | null =
           role: role ?? '',
           ms: time.ms,
           precision: time.precision,
-          // The end of a table's row, or of a quotation.
-          message: /[ |`"]/.test(message.at(-1) ?? '') ? withoutFrame(message) : message,
+          isWarning: whole.includes('# ') || whole.includes(' level=warn'),
+          message: FRAME.includes(message.at(-1) ?? '') || message[0] === '*' ? withoutFrame(message) : message,
         };
   const usual = USUAL.exec(text) ?? OLD.exec(text) ?? BARE.exec(text);
   if (usual !== null) return lineAt(usual, usual[1], usual[2], { ms: dateMs(usual.slice(3)), precision: 'ms' });
@@ -210,11 +170,18 @@ const read = (given: string, labels: Labels, depth: number): ServerLine | null =
   return line !== null && (line.role !== '' || /redis|valkey|sentinel/i.test(line.label)) ? line : null;
 };
 
+/** The end of a table's row, of a quotation, or of bold text. */
+const FRAME = ' |`"*';
+
 const withoutFrame = (message: string): string => {
   let end = message.length;
-  while (end > 0 && ' |`"'.includes(message[end - 1] as string)) end--;
-  return message.slice(0, end);
+  while (end > 0 && FRAME.includes(message[end - 1] as string)) end--;
+  return message.slice(0, end).replace(/^\*+/, '');
 };
+
+/** Null if it is no entry of a server. */
+export const readFields = (fields: Fields, labels: Labels): ServerLine | null =>
+  ofFields(fields, '', labels, NESTING_MAX);
 
 /** Null if no server wrote the line. */
 export const readLine = (text: string, labels: Labels = new Map()): ServerLine | null =>

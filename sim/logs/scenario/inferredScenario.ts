@@ -6,7 +6,7 @@ import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/inde
 import { duration } from '../../text/wording.ts';
 import { VERSION_DEFAULT } from '../../topology/topology.ts';
 import { signsOf } from '../incidents/episodes.ts';
-import type { Incident } from '../incidents/finding.ts';
+import type { Findings } from '../incidents/finding.ts';
 import { type Comparison, failureComparison } from './reproduction.ts';
 import { type LogEvent, isKind, isRoleChange } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
@@ -20,7 +20,7 @@ import { lastUpTo, within } from '../within.ts';
 export interface InferredScenario {
   /** The contents of a scenario file. */
   readonly file: object;
-  readonly incident: Incident;
+  readonly incident: Findings;
   readonly comparison: Comparison;
   /** What was chosen because the logs do not tell it. */
   readonly assumptions: readonly Phrase[];
@@ -288,7 +288,7 @@ const faultSteps = (draft: Draft, { processes, lost }: Watchers, forMs: number |
       const words = first?.kind === 'requested' ? (first.text ?? '').split(' ') : [];
       const isOfSentinel = words[0] === 'SENTINEL';
       const to = isOfSentinel ? processes[0]?.name : words[0] === 'CLUSTER' ? 'a replica of slot 0' : target;
-      const isDown = draft.found.incident.statements.some(({ kind }) => kind === 'restarted');
+      const isDown = draft.history.between('starting', draft.beganMs, episode.untilMs, episode.primary).length > 0;
       return [
         ...(isDown ? each(draft.assumed('fault', 'kill')) : []),
         ...(words.length === 0
@@ -299,8 +299,13 @@ const faultSteps = (draft: Draft, { processes, lost }: Watchers, forMs: number |
     case 'shutdown':
       return each('terminate');
     case 'killed':
-    case 'crashed':
       return each('kill');
+    case 'crashed':
+      draft.assumptions.push(said`a kill in place of the fatal error, which cannot be simulated`);
+      return each('kill');
+    case 'slowScript':
+      draft.assumptions.push(said`a pause in place of the script, which cannot be simulated`);
+      return each('pause');
     case 'diskError':
       return each(draft.assumed('fault', 'fullDisk'));
     case 'slowDisk':

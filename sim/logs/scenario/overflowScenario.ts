@@ -2,17 +2,17 @@
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
-import type { Incident } from '../incidents/finding.ts';
+import type { Findings } from '../incidents/finding.ts';
 import { type InferredScenario, versionIn } from './inferredScenario.ts';
 import type { LogHistory } from '../history/logHistory.ts';
-import { fillRateOf } from '../incidents/replicaIncidents.ts';
+import { fillRateOf } from '../incidents/lesserIncidents.ts';
 import { overflowComparison } from './reproduction.ts';
 
 const START_AT_MS = 20_000;
 const DATA_ASSUMED = '1GB';
 
 /** Null unless the buffer filled during a full sync. */
-export const overflowScenario = (history: LogHistory, incident: Incident, name: string): InferredScenario | null => {
+export const overflowScenario = (history: LogHistory, incident: Findings, name: string): InferredScenario | null => {
   const overflows = history
     .between('overflowed', incident.fromMs, incident.toMs)
     .filter(({ other }) => other === incident.node);

@@ -38,22 +38,18 @@ const stagePhrase = (stage: Stage): Phrase =>
   })[stage];
 
 type Stage =
-  | 'MISCONF'
-  | 'requested'
-  | 'noMajority'
-  | 'otherPrimary'
-  | 'overflowed'
-  | 'overflowedAgain'
-  | 'suspected'
-  | 'agreed'
-  | 'notElected'
-  | 'noGoodReplica'
-  | 'timedOut'
-  | 'tooOld'
-  | 'promoted'
-  | 'restarted'
-  | 'emptied'
-  | 'demoted';
+  | ('MISCONF' | 'requested' | 'noMajority' | 'otherPrimary' | 'overflowed' | 'overflowedAgain' | 'suspected')
+  | (
+      | 'agreed'
+      | 'notElected'
+      | 'noGoodReplica'
+      | 'timedOut'
+      | 'tooOld'
+      | 'promoted'
+      | 'restarted'
+      | 'emptied'
+      | 'demoted'
+    );
 
 const stageOf = (event: LogEvent): Stage | null => {
   switch (event.kind) {
@@ -122,7 +118,7 @@ const stagesOf = ({ history, primaries }: LogAnalysis, found: PrimaryIncident): 
     );
   const before = stages.includes('promoted') ? stages.indexOf('promoted') : stages.length;
   if (isRetried) stages.splice(before, 0, 'notElected');
-  if (found.incident.statements.some(({ kind }) => kind === 'noMajority')) stages.unshift('noMajority');
+  if (found.incident.statements.some(({ kind }) => kind === 'minority')) stages.unshift('noMajority');
   if (isHelped) stages.splice(stages.indexOf('promoted'), 0, 'requested');
   return [...new Set([...(isJoint ? (['otherPrimary'] as const) : []), ...stages])];
 };
@@ -171,7 +167,9 @@ export const failureComparison = (analysis: LogAnalysis, found: PrimaryIncident,
       const same = run.primaries.find(({ episode }) => episode.primary === primary);
       return same === undefined ? [] : stagesOf(run, same).filter(isVisible);
     },
-    excludesPromotion: found.episode.back !== null || logged.some((stage) => !['suspected', 'agreed'].includes(stage)),
+    excludesPromotion:
+      (found.episode.served !== null && found.episode.replaced === null) ||
+      logged.some((stage) => !['suspected', 'agreed'].includes(stage)),
   };
 };
 

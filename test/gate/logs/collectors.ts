@@ -9,6 +9,8 @@ export interface Line {
   readonly text: string;
   /** On its server's clock. */
   readonly ms: number;
+  /** In the simulation. */
+  readonly atMs?: number;
 }
 
 export type Files = Record<string, string>;
@@ -74,15 +76,17 @@ export const COLLECTORS: Record<string, (lines: readonly Line[]) => Files> = {
 export interface Damage {
   readonly isSkewed?: boolean;
   readonly lacksNodes?: boolean;
+  /** Each log begins and ends at any line. */
   readonly isCut?: boolean;
+  /** Each log lacks up to three stretches of lines. */
+  readonly hasGaps?: boolean;
   readonly lacksConfiguration?: boolean;
 }
 
 export const START_MS = 1_700_000_000_500;
 
-export const linesOf = ({ logs, report }: Recording, damage: Damage, seed: string) => {
+export const linesOf = ({ logs }: Recording, damage: Damage, seed: string) => {
   const random = seedrandom(seed);
-  const firstMs = Math.min(...report.strikes.map(({ atMs }) => atMs ?? Infinity), 15_000);
   const servers = Object.keys(logs).filter(
     (_, index) => damage.lacksNodes !== true || random() < 0.6 || index === seed.length % 3,
   );
@@ -95,12 +99,20 @@ export const linesOf = ({ logs, report }: Recording, damage: Damage, seed: strin
     ]),
   );
   const lines = servers.flatMap((server) => {
-    const [skewMs, cutMs] = [skews.get(server) ?? 0, damage.isCut === true ? firstMs * (0.5 + random() * 0.8) : 0];
-    return (logs[server] ?? [])
-      .filter(({ atMs }) => atMs >= cutMs)
+    const [skewMs, all] = [skews.get(server) ?? 0, logs[server] ?? []];
+    const anyLine = () => Math.floor(random() * all.length);
+    const [from = 0, to = Infinity] =
+      damage.isCut === true ? [anyLine(), anyLine() + anyLine()].sort((a, b) => a - b) : [];
+    const gaps = (damage.hasGaps === true ? [1, 4, 30] : []).map(
+      (length) => [anyLine(), random() * length + 1] as const,
+    );
+    return all
+      .filter(
+        (_, index) => index >= from && index <= to && !gaps.some(([at, length]) => index >= at && index < at + length),
+      )
       .map(({ text: whole, atMs }) => {
         // A collector keeps what Valkey writes to standard error apart.
-        const text = whole.replace(/^monotonic: .*?present/, '');
+        const text = whole.replace(/^monotonic: .*?present|[\r\n]/g, '');
         const ms = (Date.parse(`${CORE.exec(text)?.[3]} UTC`) || Math.floor(START_MS + atMs)) + skewMs;
         const shifted = text
           .replace(CORE, `$1:$2 ${ownDate(ms)} $4 $5`)

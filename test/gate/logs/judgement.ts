@@ -1,294 +1,232 @@
-/** Compares what `explain` says of a run's logs with what the simulator knows of that run. */
-import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
-import type { Incident, LogStatement, TimeBounds } from '../../../sim/logs/incidents/finding.ts';
+/** Compares all that `explain` says of a run's logs with what the simulator knows of that run. There is no default. */
+import type {
+  Incident,
+  InferredKind,
+  LogStatement,
+  ShownKind,
+  UnknownKind,
+} from '../../../sim/logs/incidents/finding.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
-import { START_MS } from './collectors.ts';
+import { COLLECTORS, type Damage, type Files, type Line, analysed, configurationOf, linesOf } from './collectors.ts';
+import { ASSUMED, CERTAIN, INFERRED, UNKNOWN } from './inferredChecks.ts';
 import type { Recording } from './recording.ts';
+import { SHOWN } from './shownChecks.ts';
+import { type Claim, TOLERANCE_MS, type TrueLine, Truth } from './truth.ts';
 
-/** For each cause that a statement can name: the steps of a plan that it is true of. */
-const FAULTS: Record<string, RegExp> = {
-  killed: /kill|stop|recreate|terminate|deletePod|upgrade|rollingUpdate|drain|pause/,
-  ended: /kill|stop|recreate|terminate|deletePod|upgrade|rollingUpdate|drain|power|newAddress|Disk|ioError/,
-  network: /partition|clog|lossy|jitter|bandwidth|reset/,
-  slowDisk: /Disk/,
-};
-/** The causes that count as named. */
-const NAMED = [
-  'killed',
-  'ended',
-  'shutdown',
-  'crashed',
-  'restarted',
-  'diskError',
-  'slowDisk',
-  'slowScript',
-  'network',
-  'requested',
-];
+/** `conditional`: its conclusion is wrong, and so is an assumption that it names. */
+export type Verdict = 'true' | 'false' | 'conditional';
+
+/** Lines that a report must cite or list, in this test's own words. */
+const NOTABLE =
+  / MODE enabled|election won|REPLICAOF \S+ enabled|Reconfiguring myself|\+sdown|\+switch-master|-failover-abort|\+tilt |as failing|Error |Failed |Timeout |is now ready to exit|Truncating|Guru|timedout|overcoming/;
+
 /** Faults that leave a trace of their kind, if they hit a primary. */
 const TRACED =
   /^(?:kill|stop|recreate|terminate|deletePod|upgrade|fullDisk|slowDisk|stuckDisk|command|promote|partition)$/;
-const TOLERANCE_MS = 350;
+
+/** These are told only where they end something. */
+const RECOVERIES = ['inSync', 'cleared', 'replicaBack', 'clusterUp', 'diskRecovered'];
+
+const shapeOf = (text: string): string =>
+  text
+    .replace(/^\S+ (?:\S+ ){4}/, '')
+    .replace(/\w*\d\w*/g, '')
+    .slice(0, 40);
 
 export class Judge {
-  private readonly run: Recording;
-  private readonly report: LogReport;
-  /** From the report's clock to simulated time. */
-  private readonly zeroMs: number;
-  /** Whether all clocks are corrected alike. If not, times are not compared. */
-  readonly isAligned: boolean;
+  readonly truth: Truth;
+  readonly report: LogReport;
 
-  constructor(run: Recording, report: LogReport, skews: ReadonlyMap<string, number>) {
-    this.run = run;
-    this.report = report;
-    const errors = report.nodes.map(({ name, clockAheadMs }) => (skews.get(name) ?? 0) - clockAheadMs);
-    const hasWrongClock = run.report.strikes.some(({ entry }) => entry.do === 'clockJump' || entry.do === 'drift');
-    // Lines without a year are dated in 2000.
-    const isDated = (report.nodes[0]?.fromMs ?? 0) > Date.UTC(2020, 0);
-    this.zeroMs = (isDated ? START_MS : new Date(START_MS).setUTCFullYear(2000)) + (errors[0] ?? 0);
-    this.isAligned = !hasWrongClock && Math.max(...errors) - Math.min(...errors) < TOLERANCE_MS;
+  constructor(
+    run: Recording,
+    damage: Damage,
+    seed: string,
+    collect: (lines: readonly Line[]) => Files = COLLECTORS['files'] ?? (() => ({})),
+  ) {
+    const { lines } = linesOf(run, damage, seed);
+    const files = { ...collect(lines), ...(damage.lacksConfiguration === true ? {} : configurationOf(run)) };
+    this.truth = new Truth(run, lines, files, Object.keys(damage).length === 0);
+    this.report = analysed(files).report;
   }
 
-  /** The statements marked as shown that are false, and wrong names. */
-  falseStatements(): string[] {
-    const { nodes, incidents } = this.report;
-    return [
-      ...nodes.filter(({ name }) => !(name in this.run.logs)).map(({ name }) => `no server is called ${name}`),
-      ...nodes.flatMap(({ name, addresses }) =>
-        addresses
-          .filter((address) => this.ownersOf(address).length > 0 && !this.ownersOf(address).includes(name))
-          .map((address) => `${address} is not ${name}`),
-      ),
-      ...incidents.flatMap((incident) =>
-        incident.statements
-          .filter((one) => one.lines.length === 0 || (one.basis === 'shown' && !this.isTrue(incident, one)))
-          .map(({ text }) => text),
-      ),
-    ];
-  }
-
-  /** Inferences that the run refutes. */
-  wrongInferences(): string[] {
+  claims(): Claim[] {
     return this.report.incidents.flatMap((incident) =>
-      incident.statements
-        .filter((one) => one.basis === 'inferred' && !this.isSound(incident, one))
-        .map(({ text }) => text),
+      incident.statements.map((one) => this.truth.claim(this.report, incident, one)),
     );
   }
 
-  /** Promotions and full syncs of the run that the timeline lacks. */
-  missing(): string[] {
-    const has = (event: DomainEvent, words: RegExp) =>
-      this.report.timeline.some(
-        ({ node, text, atMs, untilMs }) =>
-          node === event.node && words.test(text) && this.isNear(event.atMs, atMs, untilMs),
+  verdictOf(claim: Claim): Verdict {
+    const { incident, statement, lines, truth } = claim;
+    const { kind, basis, event, assumes = [] } = statement;
+    const isCited =
+      statement.lines.length > 0 &&
+      statement.lines.every(
+        (one) =>
+          truth.lineAt(one)?.text.replace(/ +/g, ' ').includes(one.text.replace('temp-*', 'temp-').slice(0, 25)) !==
+          false,
       );
-    return this.run.events
-      .filter((event) =>
-        event.kind === 'role'
-          ? event.change === 'promoted' && event.former !== null && this.wasElected(event) && !has(event, /^promoted/)
-          : event.kind === 'synced' && !has(event, /^in sync/),
-      )
-      .map(({ node, kind, atMs }) => `${node} ${kind} ${atMs}`);
+    const errorMs =
+      event === undefined || lines[0] === undefined ? 0 : event.atMs - truth.reportMs(lines[0], this.report);
+    if (
+      !isCited ||
+      (Math.abs(errorMs) > TOLERANCE_MS &&
+        !truth.hasWrongClock &&
+        !/signal-handler|Write error|Failed opening/.test(lines[0]?.text ?? ''))
+    )
+      return 'false';
+    if (basis === 'advice')
+      return incident.statements.some((one) => one.kind === kind && one.basis !== 'advice') ? 'true' : 'false';
+    if (basis === 'shown') return SHOWN[kind as ShownKind](claim) ? 'true' : 'false';
+    if (basis === 'unknown') return UNKNOWN[kind as UnknownKind](claim) ? 'true' : 'false';
+    if (ASSUMED.complete(claim) && CERTAIN[kind as InferredKind]?.(claim) === false) return 'false';
+    if (INFERRED[kind as InferredKind](claim)) return 'true';
+    return assumes.every((name) => ASSUMED[name](claim)) ? 'false' : 'conditional';
+  }
+
+  /** Of all statements if the logs are whole, and else of the shown ones. */
+  falseClaims(): Claim[] {
+    return this.claims().filter(
+      (one) => (this.truth.isWhole || one.statement.basis === 'shown') && this.verdictOf(one) === 'false',
+    );
   }
 
   /** For each incident of a primary that a fault with a trace caused: whether its cause is named. */
   causes(): boolean[] {
-    return this.report.incidents
-      .filter(
-        (incident) =>
-          incident.kind === 'primary' &&
-          this.stepsBefore(incident)
-            .slice(-1)
-            .some((step) => TRACED.test(step)),
-      )
-      .map(({ statements }) => statements.some(({ topic, kind }) => topic === 'cause' && NAMED.includes(kind)));
-  }
-
-  private wasElected({ node, atMs }: DomainEvent): boolean {
-    return (
-      this.run.scenario.topology.cluster === undefined ||
-      this.run.events.some((one) => one.kind === 'elected' && one.node === node && Math.abs(one.atMs - atMs) < 100)
-    );
-  }
-
-  private isNear(trueMs: number, fromMs: number, toMs: number = fromMs): boolean {
-    return (
-      !this.isAligned || (trueMs >= fromMs - this.zeroMs - TOLERANCE_MS && trueMs <= toMs - this.zeroMs + TOLERANCE_MS)
-    );
-  }
-
-  private ownersOf(alias: string): string[] {
-    const owners = this.run.events.flatMap((event) => {
-      const [address, name] =
-        event.kind === 'role' ? [event.address, event.primary] : 'other' in event ? [event.address, event.other] : [];
-      return address?.startsWith(alias) === true && typeof name === 'string' && name in this.run.logs ? [name] : [];
-    });
-    return alias in this.run.logs ? [alias] : [...new Set(owners)];
-  }
-
-  /** The run's events of a server, or of any if the report does not tell which is meant. */
-  private eventsOf(name: string): readonly DomainEvent[] {
-    const owners = this.ownersOf(name);
-    return this.run.events.filter(({ node }) => owners.length === 0 || owners.includes(node));
-  }
-
-  private hadRole(name: string, isPrimary: boolean, { fromMs, toMs }: Incident): boolean {
-    const roles = this.eventsOf(name).filter((event) => event.kind === 'role');
-    const before = roles.findLast(({ atMs }) => atMs < fromMs - this.zeroMs - 1000);
-    return [before, ...roles.filter(({ atMs }) => this.isNear(atMs, fromMs - 1000, toMs))].some(
-      (one) => one?.isPrimary === isPrimary,
-    );
-  }
-
-  private stepsBefore({ fromMs }: Incident): string[] {
-    return this.run.report.strikes
-      .filter(
-        ({ atMs, resolved }) =>
-          resolved !== null && atMs !== null && (!this.isAligned || atMs <= fromMs - this.zeroMs + TOLERANCE_MS),
-      )
-      .map(({ entry }) => entry.do);
-  }
-
-  /** The simulated time of the first time of day in a statement. */
-  private timeIn({ fromMs }: Incident, { text }: LogStatement): number {
-    return Date.parse(`${new Date(fromMs).toISOString().slice(0, 11)}${/\d\d:\d\d:\d\d\.\d/.exec(text)?.[0]}Z`);
-  }
-
-  private isTrue(incident: Incident, statement: LogStatement): boolean {
-    const { node, successor = '' } = incident;
-    const values = Object.values(statement.phrase.values);
-    const atMs = this.timeIn(incident, statement);
-    const happened = (name: unknown, isMeant: (event: DomainEvent) => boolean, isTimed = true) =>
-      this.eventsOf(String(name)).some(
-        (event) => isMeant(event) && (!isTimed || this.isNear(event.atMs, atMs, atMs + 100)),
+    return this.report.incidents.flatMap((incident) => {
+      const { truth, latest, primary } = this.truth.claim(
+        this.report,
+        incident,
+        incident.statements[0] as LogStatement,
       );
-    const anywhere = (isMeant: (event: DomainEvent) => boolean, isTimed = true) => happened('?', isMeant, isTimed);
-    const isAbout = (event: DomainEvent) =>
-      'other' in event &&
-      (this.ownersOf(node).length === 0 || [...this.ownersOf(node), event.address].includes(event.other));
-    const changed = (change: string) => (event: DomainEvent) => event.kind === 'role' && event.change === change;
-    switch (statement.kind) {
-      case 'suspected':
-        return anywhere((event) => event.kind === 'suspected' && event.isPrimary && isAbout(event));
-      case 'replicaDown':
-      case 'failed':
-        return (
-          anywhere((event) => ['suspected', 'failed', 'toldFailed'].includes(event.kind) && isAbout(event)) &&
-          (!/the (?:primary|replica)/.test(statement.text) ||
-            this.hadRole(node, statement.kind === 'failed', incident) ||
-            this.run.scenario.topology.cluster === undefined)
-        );
-      case 'promoted':
-        return happened(successor, changed('promoted'));
-      case 'announced':
-        return happened(successor, (event) => event.kind === 'role' && event.isPrimary, false);
-      case 'demoted':
-        return (
-          happened(node, changed('demoted')) &&
-          (!statement.text.includes('discarded') || happened(node, ({ kind }) => kind === 'discarded', false))
-        );
-      case 'restarted':
-        return happened(
-          node,
-          (event) => event.kind === 'ended' && (!statement.text.includes('no shutdown') || event.end.status !== 0),
-          false,
-        );
-      case 'stopped':
-      case 'impaired':
-      case 'unlinked':
-        return this.hadRole(node, true, incident);
-      case 'notElected':
-        return happened(
-          values[0],
-          statement.text.includes('since it knew at least')
-            ? (event) => event.kind === 'notElected' && event.votes === values[1] && event.known >= Number(values[3])
-            : ({ kind }) => kind === 'candidate' || kind === 'notElected',
-          false,
-        );
-      case 'noGoodReplica':
-      case 'tooOld':
-        return happened(values[0], ({ kind }) => kind === statement.kind, false);
-      case 'clusterDown':
-        return happened(node, ({ kind }) => kind === 'clusterDown', false);
-      case 'inSync':
-        return happened(node, ({ kind }) => kind === 'synced', false);
-      case 'requested':
-        return (
-          this.run.report.operator !== undefined ||
-          this.run.scenario.topology.processes.some(
-            ({ preStop, entrypoint }) => (preStop ?? entrypoint) !== undefined,
-          ) ||
-          this.run.report.strikes.some(({ entry }) => ['command', 'promote', 'follow'].includes(entry.do))
-        );
-      default:
-        // The others quote one line.
-        return true;
-    }
+      const last = truth.steps(/./, primary, -Infinity, latest(incident.fromMs)).at(-1);
+      const isNamed = incident.statements.some(
+        ({ topic, basis, kind }) => topic === 'cause' && basis !== 'unknown' && kind !== 'notRestarted',
+      );
+      const isOrdered = incident.statements.some(({ text }) => text.includes('by a client'));
+      return incident.kind === 'primary' && incident.loss !== undefined && TRACED.test(last?.entry.do ?? '')
+        ? isNamed || isOrdered
+        : [];
+    });
   }
 
-  private contains({ earliestMs, latestMs }: TimeBounds, trueMs: number): boolean {
-    return this.isNear(trueMs, earliestMs ?? -Infinity, latestMs ?? Infinity);
+  /** False statements, wrong names, overlapping outages, and lines that are neither told nor listed. */
+  faults(): string[] {
+    const { truth, report } = this;
+    // In a container, a log whose clock goes back cannot be told from those of two servers.
+    const isSteady =
+      truth.isWhole && !(truth.hasWrongClock && report.nodes.length > Object.keys(truth.run.logs).length);
+    return [
+      ...this.falseClaims().map(({ statement: { basis, kind, text } }) => `${basis} ${kind}: ${text}`),
+      ...(isSteady ? report.nodes : [])
+        .filter(({ name }) => !(name in truth.run.logs))
+        .map(({ name }) => `name: no server is called ${name}`),
+      ...(truth.isWhole ? report.nodes : []).flatMap(({ name, addresses }) =>
+        addresses
+          .filter(
+            (address) =>
+              truth.ownersOf(address).length > 0 && !truth.ownersOf(address).includes(truth.ownersOf(name)[0] ?? ''),
+          )
+          .map((address) => `address: ${address} is not ${name}`),
+      ),
+      ...(isSteady ? [...this.overlaps(), ...this.falseSummaries()] : []),
+      ...this.unaccounted().map(({ server, text }) => `unaccounted: ${server} ${text}`),
+    ];
   }
 
-  private holdsOutage({ node, outage }: Incident): boolean {
-    if (outage === undefined || !this.isAligned) return true;
-    const { began, ended } = outage;
-    const { strikes, outcome } = this.run.report;
-    const spans = outcome?.availability.groups.flatMap(({ outages }) => outages) ?? [];
-    const ends = this.eventsOf(node).filter(({ kind }) => kind === 'ended' || kind === 'MISCONF');
-    const starts = [
-      ...strikes.map(({ atMs }) => atMs ?? NaN),
-      ...ends.map(({ atMs }) => atMs),
-      ...spans.map(({ fromMs }) => fromMs),
-    ];
-    const [fromMs, toMs] = [
-      (began.latestMs ?? 0) - this.zeroMs + TOLERANCE_MS,
-      (ended?.earliestMs ?? 0) - this.zeroMs - TOLERANCE_MS,
-    ];
-    const endMs = outcome?.availability.endMs ?? 0;
-    const wasDown =
-      outcome?.availability.downtime.measured !== true ||
-      toMs <= fromMs ||
-      fromMs > endMs ||
-      spans.some((span) => span.fromMs <= fromMs && (span.toMs ?? Infinity) >= Math.min(toMs, endMs));
-    const needsReplicas = /min-replicas-to-write\W+[1-9]/.test(JSON.stringify(this.run.scenario.topology));
-    const recoveries = [
-      ...this.run.events
+  /** Its lengths are those of the outage, which has a check of its own. */
+  private falseSummaries(): string[] {
+    return this.report.incidents.flatMap((incident) => {
+      const { truth, primary, successor, earliest, latest } = this.truth.claim(
+        this.report,
+        incident,
+        incident.statements[0] as LogStatement,
+      );
+      const { text } = incident.summary;
+      const [fromMs, toMs] = [earliest(incident.outage?.began.earliestMs ?? 0), latest(incident.toMs)];
+      const isDown = primary.length === 0 || truth.events(['ended'], primary, fromMs, toMs).length > 0;
+      const isReplaced =
+        successor.length === 0 || truth.events(['role'], successor, 0, toMs).some(({ isPrimary }) => isPrimary);
+      const isTold = (words: RegExp, ...kinds: string[]) =>
+        !words.test(text) || incident.statements.some(({ kind }) => kinds.includes(kind));
+      const isTrue =
+        (!text.includes('went down') || isDown) &&
+        isReplaced &&
+        isTold(/to shut down at/, 'shutdown', 'stopped') &&
+        isTold(/had a fatal/, 'crashed') &&
+        isTold(/unreachable/, 'suspected', 'failed', 'unlinked') &&
+        isTold(/save its data/, 'diskError') &&
+        isTold(/made a replica/, 'demoted') &&
+        isTold(/Writes/, 'outage');
+      return isTrue ? [] : `summary: ${text}`;
+    });
+  }
+
+  private overlaps(): string[] {
+    const outages = this.report.incidents
+      .filter(({ outage }) => outage !== undefined)
+      .sort((a, b) => (a.outage?.began.latestMs ?? 0) - (b.outage?.began.latestMs ?? 0));
+    const serversOf = ({ node, successor = '' }: Incident) =>
+      [node, successor].flatMap((name) => this.truth.ownersOf(name));
+    return outages.flatMap((one, index) =>
+      outages
+        .slice(index + 1)
         .filter(
-          (event) =>
-            (event.kind === 'role' && event.isPrimary) ||
-            event.kind === 'clusterUp' ||
-            (needsReplicas && event.kind === 'synced'),
+          (other) =>
+            this.truth.run.scenario.topology.cluster === undefined ||
+            serversOf(one).includes(serversOf(other)[0] ?? ''),
         )
-        .map(({ atMs }) => atMs),
-      ...strikes.map(({ atMs, entry }) => (atMs ?? NaN) + (entry.forMs ?? 0)),
-      ...spans.map((span) => span.toMs ?? NaN),
-      this.run.scenario.durationMs,
-    ];
-    return (
-      starts.some((ms) => this.contains(began, ms)) &&
-      wasDown &&
-      (ended === null || recoveries.some((ms) => this.contains(ended, ms)))
+        .filter(
+          ({ outage }) =>
+            (one.outage?.ended?.latestMs ?? one.outage?.ended?.earliestMs ?? Infinity) >
+            (outage?.began.earliestMs ?? outage?.began.latestMs ?? 0),
+        )
+        .map((other) => `overlap: the outages of ${one.node} and ${other.node}`),
     );
   }
 
-  private isSound(incident: Incident, { kind, topic }: LogStatement): boolean {
-    const { loss, fromMs, toMs, outage, node } = incident;
-    if (kind === 'outage') return this.holdsOutage(incident);
-    if (kind === 'tooFewReplicas') return this.eventsOf(incident.node).some((event) => event.kind === 'NOREPLICAS');
-    if (topic === 'cause')
-      return this.stepsBefore({ ...incident, fromMs: toMs }).some((step) => FAULTS[kind]?.test(step) ?? true);
-    if (topic !== 'loss' || !this.isAligned) return true;
-    const { lostWrites, lost } = this.run.report.ledger;
-    const during = lostWrites.filter(
-      ({ acknowledgedMs, chain }) =>
-        this.isNear(acknowledgedMs, (outage?.began.earliestMs ?? fromMs) - 1000, toMs) &&
-        this.ownersOf(node).includes(chain[0]?.node ?? ''),
-    );
-    if (kind === 'nothing' || kind === 'saved') return during.length === 0;
-    // No write is shorter than 30 bytes.
-    if (kind === 'diverged') return during.length * 30 <= (loss?.bytesMax ?? 0);
-    return kind !== 'everything' || lost > 0;
+  /** The lines of the events that a report shows, and that one of more logs neither cites nor lists. */
+  droppedBy(fuller: Judge): string[] {
+    const keyOf = ({ server, text }: TrueLine) => `${server} ${shapeOf(text)}`;
+    const kept = new Set(fuller.accounted().map(keyOf));
+    return this.claims()
+      .filter(
+        ({ statement: { basis, event, kind } }) =>
+          basis === 'shown' && event !== undefined && !RECOVERIES.includes(kind),
+      )
+      .flatMap(({ lines }) => lines.map(keyOf))
+      .filter((key) => !kept.has(key));
+  }
+
+  /** The lines that statements cite, and those that are listed as not explained. */
+  private accounted(): TrueLine[] {
+    const { incidents, unexplained } = this.report;
+    const places = incidents.flatMap(({ statements }) => statements.flatMap(({ lines }) => lines));
+    return [...places, ...unexplained].flatMap((place) => this.truth.lineAt(place) ?? []);
+  }
+
+  /** A line is accounted for with its repeats, and with the lines of the same moment. A first sync may fail harmlessly. */
+  private unaccounted(): TrueLine[] {
+    const cited = this.accounted();
+    const shapes = new Set(cited.map(({ server, text }) => `${server} ${shapeOf(text)}`));
+    const firstStepMs = Math.min(...this.truth.run.report.strikes.map(({ atMs }) => atMs ?? Infinity));
+    const starts = new Map(this.truth.lines.toReversed().map((line) => [line.server, line]));
+    return this.truth.lines.filter((line) => {
+      const { server, text, atMs } = line;
+      const isFirstSync =
+        text.includes('Flushing') &&
+        line === this.truth.lines.find((one) => one.server === server && one.text.includes('Flushing old data')) &&
+        /config/.test(starts.get(server)?.text ?? '');
+      const isLater =
+        atMs > (starts.get(server)?.atMs ?? 0) + 30_000 || (this.truth.isWhole && atMs > firstStepMs + 5000);
+      const isNotable =
+        atMs > firstStepMs &&
+        !isFirstSync &&
+        (/Error (?:cond|reply)|Timeout conn|Flushing old data|is starting/.test(text) ? isLater : NOTABLE.test(text));
+      return (
+        isNotable &&
+        !shapes.has(`${server} ${shapeOf(text)}`) &&
+        !cited.some((one) => one.server === server && Math.abs(one.atMs - atMs) < TOLERANCE_MS)
+      );
+    });
   }
 }

@@ -1,101 +1,148 @@
 /** The oracle of `explain`: real binaries write logs in the simulation, which knows what happened. */
-import { expect, test } from 'vitest';
-import type { VersionName } from '../../../engine/versions.ts';
-import { withVersions } from '../../../scenarios/authoring/topologies.ts';
-import { scenarios } from '../../../scenarios/index.ts';
-import { unsupportedIn } from '../../../scenarios/node/binary/unsupported.ts';
-import { type ResolvedScenario, expandScenario } from '../../../sim/index.ts';
-import { resolvedScenario } from '../../simulation/resolved.ts';
+import { describe, expect, test } from 'vitest';
+import { limitsText, reportText } from '../../../scenarios/cli/explain/explainText.ts';
+import { styleFor } from '../../../scenarios/node/io/tables.ts';
+import { answerOf } from '../../../sim/logs/incidentLines.ts';
+import { inWords } from '../../../sim/text/phrase.ts';
 import { requireTool } from '../../support/requireTool.ts';
 import { countOf, sampleOf, skipUnlessDue, skipUnlessNightly } from '../../support/shares.ts';
 import { requireVersions } from '../../support/versionPrograms.ts';
-import { DEFECTS } from '../causes/defects.ts';
-import { withDefect } from '../causes/healthy.ts';
-import { LATER_DEFECTS } from '../causes/laterDefects.ts';
-import { loaded } from '../causes/search.ts';
-import { COLLECTORS, type Damage, analysed, configurationOf, linesOf } from './collectors.ts';
+import { COLLECTORS, type Damage, linesOf } from './collectors.ts';
 import { Judge } from './judgement.ts';
-import { recorded } from './recording.ts';
+import { type Mention, outageMentions, totalLossMentions } from './recall.ts';
+import type { Recording } from './recording.ts';
+import { FIRST_SEED, fixedRuns, healthyRun, nameOf, randomRun } from './runs.ts';
 
-const VERSIONS: readonly VersionName[] = [
-  'redis-7.0',
-  'valkey-9',
-  'redis-6.2',
-  'redis-8.8',
-  'redis-7.4',
-  'valkey-8',
-  'redis-7.2',
-];
 const DAMAGES: Readonly<Record<string, Damage>> = {
-  skew: { isSkewed: true },
-  nodes: { lacksNodes: true },
   cut: { isCut: true },
-  noconf: { lacksConfiguration: true },
-  worst: { isSkewed: true, lacksNodes: true, isCut: true, lacksConfiguration: true },
+  gaps: { hasGaps: true },
+  nodes: { lacksNodes: true },
+  skew: { isSkewed: true, lacksConfiguration: true },
+  worst: { isSkewed: true, lacksNodes: true, isCut: true, hasGaps: true, lacksConfiguration: true },
 };
-
-/**
- * One binary cannot run an upgrade, nor a directive that only the engine has. The judge knows one fixed deployment, so
- * scenarios that draw theirs are left out.
- */
-const isRunnable = (scenario: ResolvedScenario): boolean =>
-  !scenario.name.endsWith('/random') &&
-  unsupportedIn(expandScenario(scenario, 1)) === null &&
-  !/"upgrade"|end-overtaken-failovers/.test(JSON.stringify(scenario));
-
-/** In turn, but Redis 6.2 rejects the directives about listpacks. */
-const versionFor = (scenario: ResolvedScenario, index: number): VersionName => {
-  const version = VERSIONS[index % VERSIONS.length] as VersionName;
-  return version === 'redis-6.2' && JSON.stringify(scenario).includes('listpack') ? 'redis-7.0' : version;
-};
-
-/** Outside the nightly run, every thirteenth. */
-const CASES = sampleOf(
-  [
-    ...scenarios.map(({ name }) => [name, resolvedScenario(name)] as const),
-    ...[...DEFECTS, ...LATER_DEFECTS].map((defect) => [defect.name, loaded(withDefect(defect, 1))] as const),
-  ].map(([name, scenario], index) => [name, versionFor(scenario, index), scenario] as const),
-  13,
-).filter(([, , scenario]) => isRunnable(scenario));
-
+const FORMATS = Object.entries(COLLECTORS);
+const TIMEOUT = { timeout: 900_000 };
 /** Its replica is refused hundreds of times a second. */
 const SLOW = 'the old primary has no masterauth';
 
-const oracle = (): void => {
-  const causes: boolean[] = [];
+const seeds = (count: number): number[] => Array.from({ length: count }, (_, index) => FIRST_SEED + index);
 
-  test.for(CASES)('%s on %s', { timeout: 900_000 }, ([name, version, scenario], context) => {
-    if (name === SLOW) skipUnlessDue(context);
-    if (name === 'cluster/hundred-nodes') skipUnlessNightly(context);
-    const run = recorded({ ...scenario, topology: withVersions(scenario.topology, version) }, 1, version);
-    const judged = (damage: Damage, seed: string, collect: (typeof COLLECTORS)[string]): Judge | null => {
-      const { lines, skews } = linesOf(run, damage, seed);
-      const configuration = damage.lacksConfiguration === true ? {} : configurationOf(run);
-      // A quiet server has no line after its start.
-      return lines.length === 0
-        ? null
-        : new Judge(run, analysed({ ...collect(lines), ...configuration }).report, skews);
-    };
-    // Replicas that are refused log thousands of lines.
-    const collectors = Object.entries(COLLECTORS).filter(
-      (_, index) => Object.values(run.logs).flat().length < 20_000 || index % 9 === 0,
-    );
-    for (const [index, [collector, collect]] of collectors.entries()) {
-      const whole = judged({}, name, collect) ?? expect.fail('no log');
-      expect([...whole.falseStatements(), ...whole.wrongInferences(), ...whole.missing()], collector).toEqual([]);
-      if (index === 0) causes.push(...whole.causes());
-      const [kind, damage] = Object.entries(DAMAGES)[index % Object.keys(DAMAGES).length] ?? expect.fail('no damage');
-      expect(judged(damage, `${name} ${collector}`, collect)?.falseStatements() ?? [], `${collector}, ${kind}`).toEqual(
-        [],
-      );
+/** What the runs have shown so far. */
+class Tally {
+  readonly verdicts: Record<string, number> = {};
+  readonly causes: boolean[] = [];
+  readonly outages: Mention[] = [];
+  readonly losses: Mention[] = [];
+
+  add(judge: Judge): void {
+    for (const claim of judge.claims()) {
+      const key = `${claim.statement.basis} ${judge.verdictOf(claim)}`;
+      this.verdicts[key] = (this.verdicts[key] ?? 0) + 1;
     }
+    this.causes.push(...judge.causes());
+    this.outages.push(...outageMentions(judge));
+    this.losses.push(...totalLossMentions(judge));
+  }
+}
+
+/** A share is a small sample, so it may fall short of the whole by two standard deviations. */
+const expectShare = (hits: readonly boolean[], share: number): void => {
+  const allowance = countOf(0, Math.max(1, 2 * Math.sqrt(share * (1 - share) * hits.length)));
+  expect(hits.filter(Boolean).length).toBeGreaterThanOrEqual(share * hits.length - allowance);
+};
+
+const expectReadable = ({ report }: Judge): void => {
+  const style = styleFor({});
+  const lines = `${reportText(style, report, false)}\n\n${limitsText(style, report, [])}`.split('\n');
+  expect(lines.filter(({ length }) => length > 100)).toEqual([]);
+  expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(40);
+};
+
+/** Whole as files and through one collector, and with each kind of damage. */
+const expectTrue = (run: Recording, name: string, turn: number, tally: Tally): void => {
+  const whole = new Judge(run, {}, name);
+  tally.add(whole);
+  expect(whole.faults()).toEqual([]);
+  expectReadable(whole);
+  if (inWords(answerOf(whole.report)[1] ?? '').startsWith('No acknowledged write was lost'))
+    expect(whole.report.incidents.flatMap(({ loss }) => loss?.extent ?? [])).toSatisfy((all: string[]) =>
+      all.every((one) => one === 'none'),
+    );
+  const [format, collect] = FORMATS[turn % FORMATS.length] ?? expect.fail('no collector');
+  expect(new Judge(run, {}, name, collect).faults(), format).toEqual([]);
+  for (const [kind, damage] of Object.entries(DAMAGES)) {
+    if (linesOf(run, damage, name).lines.every(({ text }) => !/^\d+:[MSX] /.test(text))) continue;
+    const damaged = new Judge(run, damage, name);
+    expect(damaged.faults(), kind).toEqual([]);
+    if (kind === 'nodes') expect(damaged.droppedBy(whole), 'events that more logs remove').toEqual([]);
+  }
+};
+
+const oracle = (): void => {
+  describe('random plans', () => {
+    const tally = new Tally();
+
+    test.for(seeds(countOf(200, 16)).map((seed) => [nameOf(seed), seed] as const))('%s', TIMEOUT, ([name, seed]) =>
+      expectTrue(randomRun(seed), name, seed, tally),
+    );
+
+    test('outages and total losses are reported, and few conclusions rest on a wrong assumption', () => {
+      const { verdicts, outages, losses } = tally;
+      const counted = (all: readonly Mention[]) =>
+        ['reported', 'listed', 'missed']
+          .map((kind) => `${all.filter((one) => one === kind).length} ${kind}`)
+          .join(', ');
+      process.stdout.write(
+        `Outages: ${counted(outages)}. Total losses: ${counted(losses)}. Statements: ${JSON.stringify(verdicts)}\n`,
+      );
+      expect(verdicts['shown true']).toBeGreaterThan(100);
+      for (const mentions of [outages, losses]) {
+        expectShare(
+          mentions.map((one) => one !== 'missed'),
+          0.95,
+        );
+        expectShare(
+          mentions.map((one) => one === 'reported'),
+          0.8,
+        );
+      }
+      const [sound, conditional] = [verdicts['inferred true'] ?? 0, verdicts['inferred conditional'] ?? 0];
+      expectShare([...Array<boolean>(sound).fill(true), ...Array<boolean>(conditional).fill(false)], 0.9);
+    });
   });
 
-  test('the cause is named for at least 80 % of the faults that leave a trace', () => {
-    expect(causes.length).toBeGreaterThan(5);
-    // A share is a sample of about ten faults, so it may fall short of the whole by two standard deviations.
-    const allowance = countOf(0, 2 * Math.sqrt(0.8 * 0.2 * causes.length));
-    expect(causes.filter(Boolean).length).toBeGreaterThanOrEqual(0.8 * causes.length - allowance);
+  describe('fixed plans', () => {
+    const tally = new Tally();
+
+    test.for(
+      sampleOf(
+        fixedRuns().map((row, index) => [...row, index] as const),
+        13,
+      ),
+    )('%s on %s', TIMEOUT, ([name, , run, index], context) => {
+      if (name === SLOW) skipUnlessDue(context);
+      if (name === 'cluster/hundred-nodes') skipUnlessNightly(context);
+      expectTrue(run(), name, index, tally);
+    });
+
+    test('the cause is named for at least 80 % of the faults that leave a trace', () => {
+      expect(tally.causes.length).toBeGreaterThan(3);
+      expectShare(tally.causes, 0.8);
+    });
+  });
+
+  test('runs without a fault give no incident, and nothing that is not explained', { timeout: 3_600_000 }, () => {
+    const wanted = countOf(50, 4);
+    const clean: string[] = [];
+    // Some workloads crash an old server by themselves.
+    for (const seed of seeds(wanted + 10)) {
+      const run = clean.length < wanted ? healthyRun(seed) : null;
+      if (run === null || run.events.some(({ kind }) => kind === 'ended')) continue;
+      const { incidents, unexplained } = new Judge(run, {}, '').report;
+      expect([...incidents.map(({ summary }) => summary.text), ...unexplained], nameOf(seed)).toEqual([]);
+      clean.push(nameOf(seed));
+    }
+    expect(clean).toHaveLength(wanted);
   });
 };
 

@@ -7,8 +7,8 @@ import { A, B, C, PRIMARY, reportOf } from './excerpt.ts';
 test('a late ODOWN is not a missing one, whatever the spacing', () => {
   const { incidents, text } = reportOf('1 X +sdown master shop 10.0.0.1  6379', `41 X +odown ${PRIMARY} #quorum 2/2`);
   expect(incidents).toMatchObject([{ node: '10.0.0.1:6379' }]);
-  expect(text).toMatch(/40\.0 s before the first ODOWN/);
-  expect(text).not.toMatch(/too few/);
+  expect(text).toContain('had a quorum');
+  expect(text).not.toContain('fewer sentinels');
 });
 
 test('a requested failover is one incident, although its first line names no address', () => {
@@ -24,7 +24,7 @@ test('an attempt that ends with the log has its reason, and no invented epoch', 
 });
 
 test('a voter dates a failover by its vote, not by the later news of it', () => {
-  const { incidents, text } = reportOf(
+  const { incidents } = reportOf(
     `1 M Marking node ${A} as failing (quorum reached).`,
     '1 M Cluster state changed: fail',
     `2 M Failover auth granted to ${B} for epoch 7`,
@@ -39,7 +39,7 @@ test('a voter dates a failover by its vote, not by the later news of it', () => 
     'primary bbbbbbbb',
     'primary bbbbbbbb',
   ]);
-  expect(text).toMatch(/election 1\.0 s/);
+  expect(incidents[0]?.outage?.ended?.latestMs).toBe(Date.parse('2025-03-03T02:11:02Z'));
   expect(incidents[1]?.outage?.ended).not.toBeNull();
 });
 
@@ -90,8 +90,10 @@ test('a primary with too few replicas rejects writes, if its configuration says 
     analysed({ 'x.log': log.join('\n'), 'x.conf': conf }).report.incidents.flatMap(({ statements }) =>
       statements.map((one) => one.text),
     );
-  expect(told('min-replicas-to-write 1')).toContain('Rejected with NOREPLICAS by x from 02:11:10.0 until 02:11:14.0.');
-  expect(told('min-replicas-to-write 0')).toEqual([]);
+  expect(told('min-replicas-to-write 1')).toContain(
+    'x rejected writes with NOREPLICAS from 02:11:10.0 until 02:11:14.0.',
+  );
+  expect(told('min-replicas-to-write 0').join()).not.toContain('NOREPLICAS');
 });
 
 test('under min-replicas-to-write, an outage ends when the restarted primary has its replicas', () => {
@@ -157,14 +159,14 @@ test('after a requested failover, the successor rejects writes until it has its 
     'x.conf': 'min-replicas-to-write 1',
   };
   const told = analysed(files).report.incidents.flatMap(({ statements }) => statements.map((one) => one.text));
-  expect(told).toContain('Rejected with NOREPLICAS by b from 02:11:07.4 until 02:11:18.5.');
+  expect(told).toContain('b rejected writes with NOREPLICAS from 02:11:07.4 until 02:11:18.5.');
 });
 
 test('a restart that a sentinel only notices afterwards is no open outage', () => {
   const { incidents, text } = reportOf(`1 X +reboot ${PRIMARY}`);
   expect(incidents[0]).not.toHaveProperty('outage');
-  expect(text).toMatch(/do not tell how long the restart kept clients waiting/);
-  expect(text).not.toMatch(/before its result/);
+  expect(text).toMatch(/stopped accepting writes, or for how long/);
+  expect(text).not.toMatch(/no promotion/);
 });
 
 test('a start that fails is an incident', () => {
@@ -173,7 +175,7 @@ test('a start that fails is an incident', () => {
     '1 M Failed listening on port 6379 (tcp), aborting.',
   );
   expect(incidents).toHaveLength(1);
-  expect(text).toMatch(/logged a fatal error at 02:11:01\.0: Failed listening on port 6379/);
+  expect(text).toMatch(/logged a fatal error: Failed listening on port 6379/);
 });
 
 const stamped = (...lines: readonly string[]): string =>
@@ -188,7 +190,7 @@ test('a stray election against a primary that a voter finds up is no outage', ()
     ),
     'voter.log': stamped(`11 M Failover auth denied to ${B}: its master is up`, '40 M Background saving started'),
   }).report;
-  expect(incidents.flatMap(({ statements }) => statements.map(({ kind }) => kind))).toContain('onlyCandidate');
+  expect(incidents.flatMap(({ statements }) => statements.map(({ kind }) => kind))).toContain('voteDenied');
   expect(incidents.filter(({ outage }) => outage !== undefined)).toEqual([]);
 });
 
@@ -218,7 +220,7 @@ test('a requested failover that times out after three minutes is one incident', 
   ];
   const { incidents } = analysed({ 'x.log': log.join('\n') }).report;
   expect(incidents).toHaveLength(1);
-  expect(incidents[0]?.statements.map(({ text }) => text).join()).toContain('gave up at 02:14:10');
+  expect(incidents[0]?.statements.map(({ text }) => text).join()).toContain('x gave up');
 });
 
 test('a second switch is not taken for a longer down-after-milliseconds', () => {
@@ -274,7 +276,7 @@ test('a replica that is promoted during its first sync has nothing, and saw its 
 
 test("a primary's log tells of a manual failover that timed out", () => {
   const { text } = reportOf(`4 M Manual failover requested by replica ${B} ().`, '9 M Manual failover timed out.');
-  expect(text).toMatch(/sent CLUSTER FAILOVER to bbbbbbbb .* timed out at 02:11:09/);
+  expect(text).toMatch(/bbbbbbbb received CLUSTER FAILOVER .* x gave up/);
   expect(text).not.toMatch(/crash|before its result/);
 });
 
@@ -364,8 +366,8 @@ test.each([
   [PRIMARY, true],
   ['master shop 10.0.0.9 6379', false],
 ])('resets of %s explain a missing failover: %s', (reset, isTold) => {
-  const { text } = reportOf(`1 X +sdown ${PRIMARY}`, `10 X +reset-master ${reset}`, `20 X +reset-master ${reset}`);
-  expect(text.includes('was reset 2 times')).toBe(isTold);
+  const { incidents } = reportOf(`1 X +sdown ${PRIMARY}`, `10 X +reset-master ${reset}`, `20 X +reset-master ${reset}`);
+  expect(incidents[0]?.statements.some(({ kind, event }) => kind === 'resets' && event?.count === 2)).toBe(isTold);
 });
 
 test.each([':', ' :'])('votes are an election, also if their result is not logged (%j)', (colon) => {
@@ -375,8 +377,7 @@ test.each([':', ' :'])('votes are an election, also if their result is not logge
     `2 M Failover auth denied to ${B}${colon} can't vote about this master before 9897 milliseconds`,
     `30 M Clear FAIL state for node ${A}: master without slots is reachable again.`,
   );
-  expect(text).toMatch(/was asked for its vote at 02:11:02/);
-  expect(text).not.toMatch(/no election/);
+  expect(text).toContain('x denied bbbbbbbb its vote');
   expect(rows).toContain('denies bbbbbbbb its vote');
 });
 
@@ -392,7 +393,7 @@ test('a refused shutdown does not end the time in which writes are rejected', ()
 
 test.each(['Background saving terminated with success', 'DB saved on disk'])('%s ends it', (line) => {
   const { text } = reportOf(...FULL_DISK, ...REFUSED_SHUTDOWN, `30 M ${line}`);
-  expect(text).toMatch(/until 02:11:30\.0/);
+  expect(text).toMatch(/to 02:11:30\.3 at the latest/);
 });
 
 test('a replica that the primary resumes is in sync', () => {
@@ -400,7 +401,7 @@ test('a replica that the primary resumes is in sync', () => {
     '1 M Disconnecting timedout replica (streaming sync): 10.0.0.2:6379',
     '2 M Partial resynchronization request from 10.0.0.2:6379 accepted. Sending 0 bytes of backlog.',
   );
-  expect(text).toContain('It was in sync at 02:11:02.0');
+  expect(text).toContain('x let 10.0.0.2:6379 resume replication');
 });
 
 test('a primary that waits for its replicas to shut down is not back when it answers a sentinel', () => {
@@ -421,7 +422,9 @@ test('a primary that waits for its replicas to shut down is not back when it ans
     ].join('\n'),
   }).report;
   expect(incidents).toMatchObject([{ node: 'a', successor: '127.0.0.1:7002' }]);
-  expect(incidents[0]?.statements.map(({ text }) => text).join(' ')).toMatch(/Impossible from 02:11:19\.7–02:11:20\.3/);
+  expect(incidents[0]?.statements.map(({ text }) => text).join(' ')).toMatch(
+    /from 02:11:19\.7 at the earliest to 02:11:40/,
+  );
 });
 
 test.each(['kim@box:/srv/7005$ ', '[root@box 7005]# '])('the prompt %j before a line names no server', (prompt) => {
@@ -466,7 +469,7 @@ test('one sync that times out is an incident', () => {
     `1 S Full resync from master: ${A}:5`,
     "59 S Timeout receiving bulk data from MASTER... 'repl-timeout'",
   );
-  expect(text).toMatch(/failed at 02:11:59\.0.*repl-timeout/);
+  expect(text).toMatch(/could not sync: .*repl-timeout/);
 });
 
 test('a replica that has not synced since its start is not said to have been away for long', () => {
@@ -477,7 +480,7 @@ test('a replica that has not synced since its start is not said to have been awa
     '6 S Cluster state changed: fail',
     '9 S Currently unable to failover: Disconnected from master for longer than allowed.',
   );
-  expect(text).toContain('has not synced since its start');
+  expect(text).toContain('had not synced since its start');
 });
 
 test('a cluster node is known by the address that it logs', () => {

@@ -30,8 +30,8 @@ test('the SDOWN of a leader that is already reconfiguring replicas is no outage'
   expect(text).not.toMatch(/too few/);
 });
 
-test('a failover that ends by timeout names the replica that did not sync', () => {
-  const { text } = reportOf(
+test('a failover that ends by timeout is one incident', () => {
+  const { incidents, text } = reportOf(
     `1 X +promoted-slave ${replica(2)}`,
     `1 X +slave-reconf-sent ${replica(3)}`,
     `2 X +slave-reconf-done ${replica(3)}`,
@@ -39,22 +39,23 @@ test('a failover that ends by timeout names the replica that did not sync', () =
     `50 X +failover-end-for-timeout ${PRIMARY}`,
     `50 X ${SWITCH}`,
   );
-  expect(text).toContain('by failover-timeout, at 02:11:50.0. Its log does not show 10.0.0.4:6379 in sync');
+  expect(incidents).toHaveLength(1);
+  expect(text).toContain('waited until failover-timeout');
 });
 
-test.each([
-  [[], 'waiting for the winning attempt 29.0 s, election 1.0 s'],
-  [[`12 X -failover-abort-not-elected ${PRIMARY}`], 'failed attempts and waiting 29.0 s, election 1.0 s'],
-])('the time before the winning attempt is not that of the election: %j', (between, phases) => {
-  const { text } = reportOf(
-    `1 X ${ODOWN}`,
-    ...between,
-    `30 X +try-failover ${PRIMARY}`,
-    `31 X +elected-leader ${PRIMARY}`,
-    `32 X +promoted-slave ${replica(2)}`,
-  );
-  expect(text).toContain(phases);
-});
+test.each([[[]], [[`12 X -failover-abort-not-elected ${PRIMARY}`]]])(
+  'an outage lasts until the winning attempt: %j',
+  (between) => {
+    const { text } = reportOf(
+      `1 X ${ODOWN}`,
+      ...between,
+      `30 X +try-failover ${PRIMARY}`,
+      `31 X +elected-leader ${PRIMARY}`,
+      `32 X +promoted-slave ${replica(2)}`,
+    );
+    expect(text).toContain('Writes failed for at least 30.0 s');
+  },
+);
 
 test('a replica that is ruled out at first is the reason for a late election', () => {
   const { text } = reportOf(
@@ -65,7 +66,7 @@ test('a replica that is ruled out at first is the reason for a late election', (
     '20 S Starting a failover election for epoch 7.',
     '20 S Failover election won: I am the new master.',
   );
-  expect(text).toContain('out at 02:11:07.0. It stood for election only at 02:11:20.0');
+  expect(text).toContain('x did not stand for election');
 });
 
 test('a manual failover pauses writes until the promotion', () => {
@@ -76,7 +77,7 @@ test('a manual failover pauses writes until the promotion', () => {
     '7 S Failover election won: I am the new master.',
     `7 M Setting secondary replication ID to ${A}, valid up to offset: 9. New replication ID is ${B}`,
   );
-  expect(text).toContain('Paused from about 02:11:05.0 until the promotion at 02:11:07.0');
+  expect(text).toContain('paused from about 02:11:05.0 until the promotion at 02:11:07.0');
 });
 
 test.each([
@@ -96,11 +97,8 @@ test.each([
     ['Lagging replica 10.0.0.2:6379 reported offset 100 behind master, lag=9, state=online.'],
     'At most 100 bytes from before',
   ],
-  [['1 of 1 replicas are in sync when shutting down.'], 'Nothing from before its shutdown'],
-  [
-    ['Connection with replica 10.0.0.2:6379 lost.', '1 of 1 replicas are in sync when shutting down.'],
-    'Cannot be known',
-  ],
+  [['1 of 1 replicas are in sync when shutting down.'], 'No write from before its shutdown'],
+  [['Connection with replica 10.0.0.2:6379 lost.', '1 of 1 replicas are in sync when shutting down.'], 'No line tells'],
 ])('the loss at a shutdown rests on what the primary logged of its successor: %j', (lines, loss) => {
   const line = (second: number, role: string, text: string) => `7:${role} 03 Mar 2025 02:11:${second}.000 * ${text}`;
   const { report } = analysed({
@@ -123,7 +121,7 @@ test('a lost election is told although it is the last line', () => {
     `1 X +try-failover ${PRIMARY}`,
     `11 X -failover-abort-not-elected ${PRIMARY}`,
   );
-  expect(text).toContain('did not get the votes');
+  expect(text).toContain('did not get enough votes');
   expect(text).not.toContain('before its result');
 });
 
@@ -185,7 +183,7 @@ test.each([
   const { incidents, text } = reportOf(...lines);
   expect(incidents).toHaveLength(1);
   expect(incidents[0]).not.toHaveProperty('outage');
-  expect(text).toContain('A client sent CLUSTER FAILOVER');
+  expect(text).toContain('received CLUSTER FAILOVER from a client');
 });
 
 test.each([
@@ -207,7 +205,8 @@ test('a sentinel that started later does not show that nobody noticed an outage'
     `30 S Full resync from master: ${A}:5`,
     `40 X Sentinel ID is ${B}`,
   );
-  expect(text).toContain('The log of a sentinel from that time');
+  expect(text).toContain('Writes failed');
+  expect(text).not.toContain('marked');
 });
 
 test('a log that begins while the cluster is down dates the end by its return', () => {
@@ -272,7 +271,7 @@ test.each(['Failover election won', 'configEpoch set to 7 after successful failo
 );
 
 test('a primary that is told FAILOVER does not try to replace itself', () => {
-  expect(reportOf('1 M FAILOVER requested to any replica.').text).toContain('The primary x began a failover');
+  expect(reportOf('1 M FAILOVER requested to any replica.').text).toContain('x received FAILOVER');
 });
 
 test('a wait from an earlier attempt is why no failover begins', () => {

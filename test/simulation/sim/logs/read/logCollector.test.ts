@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ENTRIES_MAX, LINE_LENGTH_MAX, LogCollector } from '../../../../../sim/logs/read/logCollector.ts';
+import { ENTRIES_MAX, LogCollector } from '../../../../../sim/logs/read/logCollector.ts';
+import { RECORD_LENGTH_MAX } from '../../../../../sim/logs/read/exportedRecords.ts';
 import { analyseLogs } from '../../../../../sim/logs/logReport.ts';
 import { dayMs, parseGivenTime } from '../../../../../sim/logs/logTime.ts';
 import { logLineText } from '../../../../../engine/core/logLine.ts';
@@ -74,26 +75,27 @@ test.each([
 
 test('an overlong line is skipped, and named', () => {
   const { report } = analysed({
-    'a.log': `${line(START_MS, 'x'.repeat(LINE_LENGTH_MAX))}${line(START_MS, 'Ready to accept connections')}`,
+    'a.log': `${line(START_MS, 'x'.repeat(RECORD_LENGTH_MAX))}${line(START_MS, 'Ready to accept connections')}`,
   });
   expect(report.lines).toMatchObject({ overlong: 1, understood: 1 });
-  expect(report.notes[0]?.text).toMatch(/skipped, first a\.log:1/);
-  expect(() => analysed({ 'a.log': 'x'.repeat(LINE_LENGTH_MAX + 1) })).toThrow(/^a\.log:1: longer than/);
+  expect(report.unexplained).toMatchObject([{ file: 'a.log', line: 1, text: expect.stringContaining('skipped') }]);
+  expect(() => analysed({ 'a.log': 'x'.repeat(RECORD_LENGTH_MAX + 1) })).toThrow(/^a\.log:1: longer than/);
 });
 
-test('no password reaches the report', () => {
+test.each(['"', "'"])('no password in %s reaches the report', (quote) => {
   const errors = [
     "Unable to AUTH to MASTER: -ERR unknown command 'AUTH', with args beginning with: 'hunter2'",
     'Unexpected reply to PSYNC from master: -ERR Tr0ub4dor&3 redis://app:sesame@db',
   ];
   const text = [0, 1000].flatMap((ms) =>
-    [...errors, 'my password is swordfish'].map((message) => line(START_MS + ms, message)),
+    [...errors, 'my password is swordfish', 'Error: swordfish'].map((message) => line(START_MS + ms, message)),
   );
   const { report } = analysed({
     'a.log': text.join(''),
-    'a.conf': 'masterauth "Tr0ub4dor&3"\nrequirepass other-secret',
+    'a.conf': `masterauth ${quote}Tr0ub4dor&3${quote}\nrequirepass other-secret`,
   });
-  expect(report.lines.notUnderstood).toBe(2);
+  expect(report.lines.notUnderstood).toBe(4);
+  expect(report.unexplained).toMatchObject([{ line: 4, count: 2 }]);
   expect(JSON.stringify(report)).toContain('[redacted]');
   expect(JSON.stringify(report)).not.toMatch(/hunter2|Tr0ub4dor|sesame|swordfish|other-secret/);
 });

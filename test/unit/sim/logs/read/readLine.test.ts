@@ -29,7 +29,15 @@ test.each([
     '',
   ],
 ])('%j has the label %j', (line, label) =>
-  expect(readLine(line)).toEqual({ label, pid: 7, role: 'X', ms: MS, precision: 'ms', message: MESSAGE }),
+  expect(readLine(line)).toEqual({
+    label,
+    pid: 7,
+    role: 'X',
+    ms: MS,
+    precision: 'ms',
+    isWarning: true,
+    message: MESSAGE,
+  }),
 );
 
 test.each([

@@ -1,0 +1,110 @@
+/**
+ * The states of each data node over time, from its own log: why it could not serve as a primary, and its link.
+ *
+ * | hindrance  | begins with                          | ends with                         |
+ * |------------|--------------------------------------|-----------------------------------|
+ * | `process`  | a shutdown, a fatal error or a start | being ready, or a failed shutdown |
+ * | `role`     | becoming a replica                   | becoming a primary                |
+ * | `snapshot` | a failed save                        | a successful one, or a start      |
+ * | `aof`      | a failed write to the AOF            | its recovery, or a start          |
+ * | `cluster`  | finding the cluster down, or a start | finding it up                     |
+ */
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { lastUpTo, within } from '../within.ts';
+import { type LogEvent, isKind } from './logEvent.ts';
+import type { LogHistory } from './logHistory.ts';
+
+type Reason = 'process' | 'role' | 'snapshot' | 'aof' | 'cluster';
+
+/** A time in which a server could not accept writes, for one reason. */
+export interface Hindrance {
+  readonly reason: Reason;
+  readonly first: LogEvent;
+  /** The last line that repeats it. */
+  last: LogEvent;
+  /** Null if its log shows none. */
+  end: LogEvent | null;
+}
+
+interface State {
+  readonly atMs: number;
+  readonly hindrances: readonly Hindrance[];
+}
+
+/** If a log begins this long before "Cluster state changed: ok", the cluster is taken to be down from its first line. */
+const OUTAGE_MS_USUAL = 60 * MS_PER_SECOND;
+/** A primary may keep a replica's former connection for repl-timeout. */
+const STALE_MS = 70 * MS_PER_SECOND;
+
+/** Only a server that is ready logs these. */
+const showsReady = isKind('role', 'replicaOnline', 'resumeAccepted', 'synced', 'clusterUp');
+
+const diskReason = ({ entry }: LogEvent): Reason => (entry.name.startsWith('aof') ? 'aof' : 'snapshot');
+
+const statesOf = (history: LogHistory, node: string): readonly State[] => {
+  const events = history.of(node);
+  const stopsWrites = history.given.only('stop-writes-on-bgsave-error')?.value !== 'no';
+  const [open, states] = [new Map<Reason, Hindrance>(), new Array<State>()];
+  const set = (reason: Reason, holds: boolean, event: LogEvent): void => {
+    const standing = open.get(reason);
+    if (standing !== undefined) standing[holds ? 'last' : 'end'] = event;
+    if (holds === (standing !== undefined)) return;
+    if (holds) open.set(reason, { reason, first: event, last: event, end: null });
+    else open.delete(reason);
+    states.push({ atMs: event.atMs, hindrances: [...open.values()] });
+  };
+  const [first, known] = [events[0], events.find(isKind('starting', 'clusterUp', 'clusterDown'))];
+  if (first !== undefined && known?.kind === 'clusterUp' && known.atMs - first.atMs < OUTAGE_MS_USUAL)
+    set('cluster', true, first);
+  for (const event of events) {
+    const { kind } = event;
+    const isPrimary = event.kind === 'role' ? event.isPrimary : event.asPrimary;
+    if (isPrimary !== null) set('role', !isPrimary, event);
+    if (isKind('stopping', 'ended', 'crashed', 'starting')(event)) set('process', true, event);
+    else if (kind === 'shutdownFailed' || (showsReady(event) && open.get('process')?.last.kind !== 'stopping'))
+      set('process', false, event);
+    if (kind === 'starting') for (const reason of ['snapshot', 'aof'] as const) set(reason, false, event);
+    if (kind === 'writable' || (kind === 'MISCONF' && (stopsWrites || diskReason(event) === 'aof')))
+      set(diskReason(event), kind === 'MISCONF', event);
+    if (kind === 'clusterUp' || kind === 'clusterDown' || (kind === 'starting' && history.isCluster))
+      set('cluster', kind !== 'clusterUp', event);
+  }
+  return states;
+};
+
+export class ServerStates {
+  private readonly history: LogHistory;
+  private readonly states: ReadonlyMap<string, readonly State[]>;
+
+  constructor(history: LogHistory) {
+    this.history = history;
+    const servers = history.nodes.filter(({ isSentinel }) => !isSentinel);
+    this.states = new Map(servers.map(({ name }) => [name, statesOf(history, name)]));
+  }
+
+  /** Those that stand at a time, or at any moment until a second one. Empty if its log was not given. */
+  hindrances(node: string, fromMs: number, toMs: number = -Infinity): readonly Hindrance[] {
+    const states = this.states.get(node) ?? [];
+    const later = within(states, fromMs, toMs);
+    return [...new Set([lastUpTo(states, fromMs) ?? [], later].flat().flatMap(({ hindrances }) => hindrances))];
+  }
+
+  /** The line since which a replica had been without its link to a primary, at a time. Either of them may log it. */
+  linkLoss(replica: string, primary: string, atMs: number): LogEvent | undefined {
+    const { history } = this;
+    const isOfReplica = (event: LogEvent): boolean => 'other' in event && event.other === replica;
+    const joins = (['replicaOnline', 'resumeAccepted'] as const).flatMap((kind) =>
+      history.between(kind, -Infinity, atMs, primary).filter(isOfReplica),
+    );
+    const joinedMs = joins.reduce((latest, join) => Math.max(latest, join.atMs), -Infinity);
+    const sinceMs = Math.max(joinedMs, lastUpTo(history.all('synced', replica), atMs)?.atMs ?? -Infinity);
+    const own = within(history.of(replica), sinceMs, atMs).find(
+      isKind('linkLost', 'connectFailed', 'starting', 'ended'),
+    );
+    const losses = history.between('replicaLost', -Infinity, atMs, primary).filter(isOfReplica);
+    const hasNoOther =
+      history.between('starting', -Infinity, joinedMs, primary).length > 0 && losses.length >= joins.length;
+    const dropped = losses.find((one) => one.atMs > sinceMs && (hasNoOther || one.atMs > sinceMs + STALE_MS));
+    return (dropped?.atMs ?? Infinity) < (own?.atMs ?? Infinity) ? dropped : own;
+  }
+}

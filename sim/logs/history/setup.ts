@@ -1,0 +1,31 @@
+/** The events with which a healthy server begins: its first start, its first connections, and its first sync. */
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { type LogEvent, isKind, isPassing, isRoleChange } from './logEvent.ts';
+
+/** Replicas may start before their primary. */
+const STARTUP_MS = 30 * MS_PER_SECOND;
+
+/** `events`: those of one server. What other logs say does not matter, so no further log hides an event. */
+export const setupIn = (events: readonly LogEvent[]): readonly LogEvent[] => {
+  const from = events.findIndex(({ kind }) => kind !== 'alive' && kind !== 'warning');
+  const first = events[from];
+  if (first === undefined || from > events.findIndex(({ atMs }) => atMs === first.atMs) + 1) return [];
+  if (!isKind('starting', 'sentinelUp')(first) && !isRoleChange('started')(first)) return [];
+  const next = events.findIndex((one, index) => index > from && isKind('starting', 'stopping', 'crashed')(one));
+  const life = events.slice(from, next < 0 ? undefined : next);
+  const [start, synced] = [life.find(isRoleChange('started')), life.find(isKind('synced'))];
+  const early = life.slice(0, synced === undefined ? undefined : life.indexOf(synced));
+  const isPrompt = synced !== undefined && synced.atMs - first.atMs < STARTUP_MS;
+  // CLUSTER REPLICATE is refused by a node that has slots or keys.
+  const isNewMember = events.some(({ entry }) => entry.message.startsWith('No cluster configuration'));
+  const joining = early.find(
+    (one) => isNewMember && (one.kind === 'roleDiffers' || isRoleChange('demoted')(one)) && one.by !== 'cluster',
+  );
+  const hasNoData = start?.isEmpty === true && (!start.isPrimary || joining !== undefined);
+  const up = life.find(isKind('clusterUp'));
+  return [
+    ...[first, start ?? [], joining ?? []].flat(),
+    ...early.filter((one) => (one.kind === 'discarded' ? hasNoData : isPrompt && isPassing(one))),
+    ...life.filter(({ kind, atMs }) => kind === 'clusterDown' && up !== undefined && atMs < up.atMs),
+  ];
+};

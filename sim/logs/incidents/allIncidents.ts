@@ -1,0 +1,144 @@
+/** Gives each event that has a sentence to one incident: to the episode of a primary if it is part of that. */
+import { MS_PER_DAY } from '../../../engine/core/units.ts';
+import { groupBy } from '../../groupBy.ts';
+import { ELECTION_MS, type Episode, LATE_MS, isFirstDemotion, promotionIn } from './episodes.ts';
+import { sentenceOf } from './eventStatements.ts';
+import type { Findings } from './finding.ts';
+import { type LogEvent, concerned, isKind, isOfLink, isPassing, isRoleChange, isSync } from '../history/logEvent.ts';
+import type { LogHistory } from '../history/logHistory.ts';
+import { lesserIncidents } from './lesserIncidents.ts';
+import { minReplicasIncidents } from './minReplicas.ts';
+import { type Stretch, earliestOf, stretchesOf } from './outageBounds.ts';
+import { type PrimaryIncident, primaryIncident } from './primaryIncident.ts';
+import { firstFrom, lastUpTo, within } from '../within.ts';
+
+/** So many episodes can be open at once, in a cluster. */
+const CONCURRENT_MAX = 50;
+
+/** The time in which an episode concerns a server. */
+interface Claim {
+  readonly episode: Episode;
+  readonly atMs: number;
+  /** When its shard served again, and when a former primary had rejoined it. */
+  readonly servedMs: number;
+  readonly untilMs: number;
+}
+
+const claimOf = (history: LogHistory, episode: Episode, node: string): Claim => {
+  const { events, served, replaced, tenures } = episode;
+  const servedMs = served?.atMs ?? Math.min(episode.untilMs, history.endMs);
+  // That the successor had lost its link before is part of the story.
+  const promotion = node === episode.successor ? promotionIn(episode) : undefined;
+  const lost = promotion && history.states.linkLoss(node, episode.primary, promotion.atMs);
+  const lostMs = Math.max(lost?.atMs ?? Infinity, (episode.previous?.served?.atMs ?? -Infinity) + LATE_MS);
+  const claim = { episode, atMs: Math.min(events[0].atMs - LATE_MS, lostMs), servedMs, untilMs: servedMs + LATE_MS };
+  if (replaced === null || node === tenures.at(-1)?.node) return claim;
+  const isLogged = history.of(node).length > 0;
+  const rejoined = isLogged
+    ? firstFrom(history.all('synced', node), replaced.atMs)
+    : history.between('converted', replaced.atMs, replaced.atMs + MS_PER_DAY).find(({ other }) => other === node);
+  return {
+    ...claim,
+    untilMs: Math.max(
+      claim.untilMs,
+      (rejoined?.atMs ?? replaced.atMs + MS_PER_DAY) + (isLogged ? LATE_MS : ELECTION_MS),
+    ),
+  };
+};
+
+const ownersIn = (
+  history: LogHistory,
+  episodes: ReadonlyMap<Episode, readonly Stretch[]>,
+): ((event: LogEvent) => Episode | undefined) => {
+  const joined = new Map(
+    [...episodes].flatMap(([episode, stretches]) =>
+      [...stretches.map(({ sign }) => sign), ...episode.events, episode.served].map(
+        (event) => [event, episode] as const,
+      ),
+    ),
+  );
+  const claims = [...episodes.keys()]
+    .flatMap((episode) => episode.tenures.map(({ node }) => ({ node, ...claimOf(history, episode, node) })))
+    .sort((left, right) => left.atMs - right.atMs);
+  const byNode = new Map(groupBy(claims, ({ node }) => node).map((same) => [same[0].node, same]));
+  const claimOn = (node: string, atMs: number): Claim | undefined => {
+    const begun = within(byNode.get(node) ?? [], atMs - 2 * LATE_MS, atMs);
+    const near = [lastUpTo(byNode.get(node) ?? [], atMs - 2 * LATE_MS), ...begun];
+    return near.find((one) => atMs <= (one?.servedMs ?? -Infinity)) ?? near.at(-1);
+  };
+  /** What concerns a whole cluster, or a sentinel, belongs to an episode that it lies within. */
+  const during = (fromMs: number, toMs: number, lateMs: number = 0): Episode | undefined =>
+    within(claims, -Infinity, fromMs + LATE_MS)
+      .slice(-CONCURRENT_MAX)
+      .findLast(
+        ({ servedMs, episode }) =>
+          fromMs <= servedMs + lateMs && toMs <= servedMs + ELECTION_MS && episodes.get(episode)?.length !== 0,
+      )?.episode;
+  /** By replica: the episode in which it last lost its link. What follows from that belongs there too. */
+  const broken = new Map<string, Episode | undefined>();
+  const ownerOf = (event: LogEvent): Episode | undefined => {
+    const { kind, node, atMs } = event;
+    if (kind === 'discarded' || kind === 'backlogLacking' || isSync(event)) return broken.get(concerned(event));
+    if (joined.has(event)) return joined.get(event);
+    if (kind === 'clusterDown')
+      return during(atMs, firstFrom(history.all('clusterUp', node), atMs)?.atMs ?? history.endMs);
+    const down = kind === 'clusterUp' ? lastUpTo(history.all('clusterDown', node), atMs) : undefined;
+    if (down !== undefined) return ownerOf(down);
+    if (kind === 'tilt' || kind === 'unresolved') return during(atMs, atMs, kind === 'tilt' ? 0 : ELECTION_MS);
+    if (kind === 'overflowed' || (kind === 'syncFailed' && !isPassing(event)) || history.isSetup(event))
+      return undefined;
+    const own = claimOn(concerned(event), atMs);
+    if (own !== undefined && atMs <= own.untilMs) return own.episode;
+    const isOfPeer =
+      event.instance === 'sentinel' ||
+      (event.instance === 'replica' && isKind('suspected', 'cleared', 'rebooted')(event));
+    const isOfShard =
+      isOfLink(event) ||
+      isRoleChange('unchanged')(event) ||
+      event.monitored !== undefined ||
+      isKind('promotionSeen', 'candidate', 'cannotFailOver')(event);
+    const shared = isOfShard && !isOfPeer ? claimOn(event.subject, atMs) : undefined;
+    const untilMs = Math.max(
+      (shared?.servedMs ?? 0) + ELECTION_MS,
+      event.monitored === undefined ? 0 : (shared?.untilMs ?? 0),
+    );
+    return atMs <= untilMs ? shared?.episode : undefined;
+  };
+  return (event) => {
+    const owner = ownerOf(event);
+    if (isOfLink(event) || isKind('role', 'starting')(event)) broken.set(concerned(event), owner);
+    return owner;
+  };
+};
+
+export interface AllIncidents {
+  readonly primaries: readonly PrimaryIncident[];
+  readonly others: readonly Findings[];
+  /** The events that a statement tells. */
+  readonly told: ReadonlySet<LogEvent>;
+}
+
+/** `fromMs`: earlier events are left out. */
+export const allIncidents = (history: LogHistory, episodes: readonly Episode[], fromMs: number): AllIncidents => {
+  const stretches = new Map(episodes.map((episode) => [episode, stretchesOf(history, episode)]));
+  const ownerOf = ownersIn(history, stretches);
+  const events = within(history.events, fromMs, Infinity).filter(
+    (event) =>
+      sentenceOf(history, event) !== null && !(isRoleChange('demoted')(event) && isFirstDemotion(history, event)),
+  );
+  const owners = new Map(events.map((event) => [event, ownerOf(event)]));
+  const owned = new Map(groupBy(events, (event) => owners.get(event)).map((same) => [owners.get(same[0]), same]));
+  const nextMs = new Map<Episode | null, number>();
+  for (const [episode, own] of [...stretches].toReversed())
+    nextMs.set(
+      episode.previous,
+      own.length === 0 ? (nextMs.get(episode) ?? Infinity) : earliestOf(history, episode, own),
+    );
+  return {
+    primaries: [...stretches].map(([episode, own]) =>
+      primaryIncident(history, episode, owned.get(episode) ?? episode.events, own, nextMs.get(episode) ?? Infinity),
+    ),
+    others: [...lesserIncidents(history, owned.get(undefined) ?? []), ...minReplicasIncidents(history)],
+    told: new Set(events),
+  };
+};

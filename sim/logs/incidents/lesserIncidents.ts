@@ -1,0 +1,208 @@
+/** The incidents outside the episodes of primaries: those of replicas, sentinels and disks, and a cluster that is down. */
+import { said } from '../../../engine/core/said.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { groupBy } from '../../groupBy.ts';
+import { amountText, duration, rateText } from '../../text/wording.ts';
+import { UNNAMED, eventStatements } from './eventStatements.ts';
+import { type Findings, type LogStatement, about, advised } from './finding.ts';
+import { type LogEvent, type Logged, concerned, isKind, isNotable, isOfLink, isSync } from '../history/logEvent.ts';
+import type { LogHistory } from '../history/logHistory.ts';
+import { clockText } from '../logTime.ts';
+import { minority } from './obstacles.ts';
+import { outageStatement, outward } from './outageBounds.ts';
+import { firstFrom, lastUpTo } from '../within.ts';
+
+type Series = readonly [LogEvent, ...LogEvent[]];
+
+const [what, cause] = [about('what'), about('cause')];
+/** Events that are farther apart than this belong to different incidents. */
+const GAP_MS = 15 * 60 * MS_PER_SECOND;
+/** The nodes of a cluster find it down within this time of each other. */
+const TOGETHER_MS = 5 * MS_PER_SECOND;
+const LOOP_MIN = 3;
+
+/** Splits events that are sorted by time where there is a gap. */
+const seriesOf = (events: readonly LogEvent[], gapMs: number): readonly Series[] => {
+  let [number, untilMs] = [0, Infinity];
+  return groupBy(events, (event) => {
+    if (event.atMs - untilMs > gapMs) number++;
+    untilMs = untilMs === Infinity ? event.untilMs : Math.max(untilMs, event.untilMs);
+    return number;
+  });
+};
+
+const incidentOf = (
+  kind: Findings['kind'],
+  node: string,
+  events: readonly LogEvent[],
+  statements: readonly LogStatement[],
+): Findings => ({
+  kind,
+  node,
+  fromMs: events[0]?.atMs ?? 0,
+  toMs: events.reduce((latest, { untilMs }) => Math.max(latest, untilMs), 0),
+  statements,
+});
+
+/** In bytes per second, from how fast the buffer filled. */
+export const fillRateOf = (
+  history: LogHistory,
+  overflows: readonly Logged<'overflowed'>[],
+): { readonly rate: number; readonly start: LogEvent } | null => {
+  const rates = overflows.slice(0, 100).flatMap(({ node, atMs, bytes }) => {
+    const start = lastUpTo(history.all('snapshotStarted', node), atMs);
+    const isSyncing =
+      start !== undefined && start.atMs < atMs && history.between('replicaOnline', start.atMs, atMs, node).length === 0;
+    return isSyncing ? [{ rate: (bytes * MS_PER_SECOND) / (atMs - start.atMs), start }] : [];
+  });
+  return rates.sort((left, right) => left.rate - right.rate)[rates.length >> 1] ?? null;
+};
+
+/** One piece of advice: a full buffer or a timeout explains why the backlog was too small. */
+const cureOf = (
+  history: LogHistory,
+  events: Series,
+  told: readonly LogStatement[],
+  replica: string,
+): readonly LogStatement[] => {
+  const overflows = events.filter(isKind('overflowed'));
+  const fill = fillRateOf(history, overflows);
+  if (fill !== null) {
+    const sentence = said`Writes filled the buffer at ${rateText(fill.rate)} while the snapshot was made and sent.`;
+    const cure = said`Raise both limits of client-output-buffer-limit replica to ${amountText(fill.rate)} for each second that a full sync takes, if the primary has that memory.`;
+    return advised(cause.inferred('writeRate', sentence, ['emptyBuffer'], fill.start, overflows[0]), cure);
+  }
+  const cures = [
+    ['overflowed', said`Raise client-output-buffer-limit replica, or find out why ${replica} reads slowly.`],
+    [
+      'replicaTimedOut',
+      said`Find out what stalls ${replica} or its link. If that is loading its data, raise repl-timeout.`,
+    ],
+    ['backlog', said`Raise repl-backlog-size to the bytes written during such an absence.`],
+  ] as const;
+  return cures
+    .flatMap(([kind, cure]) => told.filter((one) => one.kind === kind).flatMap((one) => advised(one, cure).slice(1)))
+    .slice(0, 1);
+};
+
+const loopsOf = (history: LogHistory, replica: string, fromMs: number, toMs: number): readonly LogStatement[] => {
+  const sinceMs = Math.max(
+    fromMs - GAP_MS,
+    (lastUpTo(history.all('synced', replica), fromMs - MS_PER_SECOND)?.atMs ?? 0) + 1,
+  );
+  const syncs = history.between('syncBegan', sinceMs, toMs, replica);
+  const asks = history.between('resumeAsked', sinceMs, toMs, replica).filter((ask) => {
+    const result = firstFrom(history.all('synced', replica), ask.atMs);
+    return result?.isFull === false && result.atMs - ask.atMs < MS_PER_SECOND;
+  });
+  const [same] = groupBy(asks, ({ offset }) => offset).toSorted((left, right) => right.length - left.length);
+  const roundMs = ((syncs.at(-1)?.atMs ?? 0) - (syncs[0]?.atMs ?? 0)) / (syncs.length - 1);
+  return [
+    ...(syncs.length < LOOP_MIN
+      ? []
+      : [
+          cause.shown(
+            'syncLoop',
+            said`${replica} began ${syncs.length} full syncs, one every ${duration(roundMs)} on average.`,
+            syncs,
+          ),
+        ]),
+    ...(same === undefined || same.length < LOOP_MIN
+      ? []
+      : advised(
+          cause.shown(
+            'resumeLoop',
+            said`${replica} resumed ${same.length} times from the same offset, ${same[0].offset}, so it received nothing in between.`,
+            same,
+          ),
+          said`Look in the log of its primary for output buffer limits: one large value can exceed them at each attempt.`,
+        )),
+  ];
+};
+
+const kindOf = (history: LogHistory, node: string, events: Series): Findings['kind'] => {
+  const isSentinel = history.nodes.some((one) => one.name === node && one.isSentinel);
+  if (isSentinel || events.some(({ instance }) => instance === 'sentinel')) return 'sentinel';
+  if (
+    events.some(
+      (one) =>
+        isOfLink(one) ||
+        one.instance === 'replica' ||
+        (one.node === node && one.asPrimary === false && one.kind === 'starting'),
+    )
+  )
+    return 'replication';
+  if (events.every(isKind('slowDisk', 'MISCONF', 'writable'))) return 'disk';
+  return events.some((one) => one.node !== node && history.isCluster) ? 'cluster' : 'server';
+};
+
+/** A sync counts only if no later line shows that the link broke again. */
+const serverIncident = (history: LogHistory, node: string, series: Series): readonly Findings[] => {
+  const notable = series.filter((one) => isNotable(one) && !history.isSetup(one));
+  const [first, last] = [
+    notable[0],
+    notable.findLast((one) => isOfLink(one) || (one.node === node && one.kind !== 'role')),
+  ];
+  if (first === undefined) return [];
+  const later = (['synced', 'replicaOnline', 'resumeAccepted'] as const)
+    .flatMap(
+      (kind) =>
+        history
+          .between(kind, last?.untilMs ?? Infinity, Infinity, kind === 'synced' ? node : undefined)
+          .find((one) => concerned(one) === node) ?? [],
+    )
+    .filter((one) => one.node !== last?.node || one.atMs > last.untilMs || one.entry.line > last.entry.line);
+  const loops = loopsOf(history, node, first.atMs, last?.untilMs ?? 0);
+  const done = loops.some(({ kind }) => kind === 'resumeLoop') ? undefined : later[0];
+  const events = [
+    first,
+    ...series.slice(series.indexOf(first) + 1).filter((one) => !isSync(one)),
+    ...(done === undefined ? [] : [done]),
+  ] as const;
+  const [kind, told] = [kindOf(history, node, events), eventStatements(history, events)];
+  const doubt =
+    kind === 'replication' && last !== undefined && done === undefined && history.isPrimaryAt(node, Infinity) !== true
+      ? [what.unknown('neverInSync', said`No line shows ${node} in sync after ${clockText(last.untilMs)}.`, last)]
+      : [];
+  return [incidentOf(kind, node, events, [...told, ...loops, ...doubt, ...cureOf(history, events, told, node)])];
+};
+
+/** The outage is that of the primary which recovered last. */
+const clusterIncident = (history: LogHistory, downs: Series): Findings => {
+  const upOf = ({ node, atMs }: LogEvent): LogEvent | undefined => firstFrom(history.all('clusterUp', node), atMs);
+  const events = [...new Set([...downs, ...downs.flatMap((one) => upOf(one) ?? [])])].sort((a, b) => a.atMs - b.atMs);
+  // A node that was reset is alone in a cluster without slots.
+  const members = downs.filter(
+    ({ node, atMs }) => history.between('roleDiffers', atMs - MS_PER_SECOND, atMs, node).length === 0,
+  );
+  const [down] = members
+    .filter(
+      (one) =>
+        one.asPrimary === true && history.between('role', one.atMs, upOf(one)?.atMs ?? Infinity, one.node).length === 0,
+    )
+    .sort((left, right) => (upOf(right)?.atMs ?? history.endMs) - (upOf(left)?.atMs ?? history.endMs));
+  const statements = [...eventStatements(history, events), ...minority(history, down ?? members[0])];
+  if (down === undefined) return incidentOf('cluster', downs[0].node, events, statements);
+  const up = upOf(down);
+  const boundsOf = ({ atMs }: LogEvent): ReturnType<typeof outward> => outward({ earliestMs: atMs, latestMs: atMs });
+  const outage = { began: boundsOf(down), ended: up === undefined ? null : boundsOf(up) };
+  return {
+    ...incidentOf('cluster', down.node, events, [
+      ...statements,
+      outageStatement(outage, ['served', 'slots'], [down, up]),
+    ]),
+    outage,
+  };
+};
+
+/** `events`: those that belong to no episode. */
+export const lesserIncidents = (history: LogHistory, events: readonly LogEvent[]): readonly Findings[] => {
+  const downs = events.filter((one) => one.kind === 'clusterDown' && !history.isSetup(one));
+  const others = events.filter((one) => !isKind('clusterDown', 'clusterUp')(one));
+  return [
+    ...seriesOf(downs, TOGETHER_MS).map((series) => clusterIncident(history, series)),
+    ...groupBy(others, concerned).flatMap((same) =>
+      seriesOf(same, GAP_MS).flatMap((series) => serverIncident(history, concerned(series[0]) || UNNAMED, series)),
+    ),
+  ];
+};

@@ -1,0 +1,191 @@
+/**
+ * Splits the text of a file into records, by its structure: the objects of a JSON document, the rows of a CSV file
+ * with a header, or else lines.
+ *
+ * Always holds: the text may come in any pieces, and no more than one record of `RECORD_LENGTH_MAX` is held.
+ */
+import { type Fields, fieldsIn, isMessageField } from './recordFields.ts';
+
+export const RECORD_LENGTH_MAX = 65_536;
+
+/** `line`: the number of the line on which the record begins. */
+export interface RecordSink {
+  readonly text: (text: string, line: number) => void;
+  /** Returns whether it was a log entry. */
+  readonly fields: (fields: Fields, line: number) => boolean;
+  readonly overlong: (line: number) => void;
+}
+
+/** The format is told from so many characters. */
+const HEAD_LENGTH = 2000;
+/** An array of objects, an object with a line break after its brace, or one that holds an array of objects. */
+const DOCUMENT = /^\s*(?:\[\s*\{\s*"|\{\s*\n\s*"|\{"[^\n]*?":\s*\[\s*\{)/;
+const SEPARATORS: readonly string[] = [',', '\t', ';'];
+const COLUMN = /^[\w@ .()/-]{0,60}$/;
+const DEPTH_MAX = 100;
+
+const cellsOf = (row: string, separator: string): string[] =>
+  [
+    ...`${separator}${row}`.matchAll(
+      new RegExp(`${separator}(?:"((?:[^"]|"")*)"(?=${separator}|$)|([^${separator}]*))`, 'g'),
+    ),
+  ].map(([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain);
+
+class Table {
+  private readonly separator: string;
+  private readonly columns: readonly string[];
+  private readonly messageAt: number;
+  /** The lines so far of a row whose quoted cell has line breaks. */
+  private open: { readonly text: string; readonly line: number } | null = null;
+
+  constructor(separator: string, columns: readonly string[]) {
+    this.separator = separator;
+    this.columns = columns;
+    this.messageAt = columns.findIndex(isMessageField);
+  }
+
+  static withHeader(line: string): Table | null {
+    for (const separator of SEPARATORS) {
+      const columns = cellsOf(line, separator).map((cell) => cell.trim());
+      if (columns.length > 1 && columns.some(isMessageField) && columns.every((name) => COLUMN.test(name)))
+        return new Table(separator, columns);
+    }
+    return null;
+  }
+
+  read(text: string, line: number, sink: RecordSink): void {
+    const row = this.open === null ? { text, line } : { text: `${this.open.text}\n${text}`, line: this.open.line };
+    const wasOpen = this.open !== null;
+    const isOpen =
+      wasOpen !== (text.split('"').length % 2 === 0) &&
+      (wasOpen || text.startsWith('"') || text.includes(`${this.separator}"`));
+    this.open = isOpen && row.text.length <= RECORD_LENGTH_MAX ? row : null;
+    if (row.text.length > RECORD_LENGTH_MAX) return sink.overlong(row.line);
+    if (isOpen) return;
+    const cells = cellsOf(row.text, this.separator);
+    // Some tools do not quote a message that has the separator.
+    const message = cells.splice(this.messageAt, Math.max(1, cells.length - this.columns.length + 1));
+    cells.splice(this.messageAt, 0, message.join(this.separator));
+    const fields = Object.fromEntries(this.columns.map((name, index) => [name, cells[index]]));
+    if (!sink.fields(fields, row.line)) sink.text(cells[this.messageAt] ?? '', row.line);
+  }
+}
+
+/** An object that has begun. `from`: its place in the held text; negative if it is too long, or holds entries. */
+interface Opened {
+  from: number;
+  readonly line: number;
+  readonly isItem: boolean;
+}
+
+const JSON_MARKS = /["\\{}[\]\n]/g;
+
+/** Finds the objects of a JSON document that are items of an array, or stand alone. */
+class JsonDocument {
+  private held = '';
+  private line = 1;
+  private isInString = false;
+  /** The place in the held text of a character that a backslash escapes. */
+  private escaped = -1;
+  /** Null for an array. */
+  private readonly opened: (Opened | null)[] = [];
+  /** The last object that was dropped for its length, unless an entry was found inside it. */
+  private lost: Opened | null = null;
+  /** Entries that share a line are numbered as if each had its own. */
+  private number = 0;
+  hasSharedLines = false;
+
+  write(piece: string, sink: RecordSink): void {
+    const marks = new RegExp(JSON_MARKS);
+    marks.lastIndex = this.held.length;
+    const text = this.held + piece;
+    for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text))
+      this.step(mark[0], mark.index, text, sink);
+    const items = this.opened.filter((one): one is Opened => one !== null && one.isItem && one.from >= 0);
+    const kept = items.find(({ from }) => text.length - from <= RECORD_LENGTH_MAX)?.from ?? text.length;
+    for (const item of items) item.from -= kept;
+    this.escaped -= kept;
+    this.held = text.slice(kept);
+    this.lost = items.findLast(({ from }) => from < 0) ?? this.lost;
+  }
+
+  private step(mark: string, index: number, text: string, sink: RecordSink): void {
+    const { opened } = this;
+    if (mark === '\n') [this.line, this.isInString] = [this.line + 1, false];
+    else if (index === this.escaped) return;
+    else if (mark === '"') this.isInString = !this.isInString;
+    else if (this.isInString) this.escaped = mark === '\\' ? index + 1 : this.escaped;
+    else if ((mark === '{' || mark === '[') && opened.length < DEPTH_MAX)
+      opened.push(mark === '[' ? null : { from: index, line: this.line, isItem: (opened.at(-1) ?? null) === null });
+    else if (mark === '}' || mark === ']') this.close(opened.pop() ?? null, index, text, sink);
+  }
+
+  private close(object: Opened | null, index: number, text: string, sink: RecordSink): void {
+    if (object === null || !object.isItem) return;
+    const isLong = object.from >= 0 && index - object.from > RECORD_LENGTH_MAX;
+    if (isLong || object === this.lost) sink.overlong(object.line);
+    const fields = isLong || object.from < 0 ? null : fieldsIn(text.slice(object.from, index + 1));
+    const number = Math.max(object.line, this.number + 1);
+    if (fields === null || !sink.fields(fields, number)) return;
+    this.hasSharedLines ||= number > object.line;
+    this.number = number;
+    this.lost = null;
+    for (const outer of this.opened) if (outer !== null) outer.from = -1;
+  }
+}
+
+export class Records {
+  private readonly sink: RecordSink;
+  /** The first text, until there is enough to tell the format. */
+  private head: string | null = '';
+  private format: JsonDocument | Table | null = null;
+  private line = 0;
+  private unfinished = '';
+  private isOverlong = false;
+
+  constructor(sink: RecordSink) {
+    this.sink = sink;
+  }
+
+  write(piece: string): void {
+    if (this.head === null) this.read(piece);
+    else if ((this.head += piece).length >= HEAD_LENGTH) this.readHead();
+  }
+
+  /** Returns whether the numbers of records count entries instead of lines. */
+  end(): boolean {
+    this.readHead();
+    if (this.unfinished !== '' || this.isOverlong) this.endLine('');
+    return this.format instanceof JsonDocument && this.format.hasSharedLines;
+  }
+
+  private readHead(): void {
+    const { head } = this;
+    if (head === null) return;
+    this.head = null;
+    if (DOCUMENT.test(head.slice(0, HEAD_LENGTH))) this.format = new JsonDocument();
+    this.read(head);
+  }
+
+  private read(piece: string): void {
+    if (this.format instanceof JsonDocument) return this.format.write(piece, this.sink);
+    const text = piece.includes('\r') ? piece.replace(/\r(?=[^\r\n])/g, '\n') : piece;
+    let from = 0;
+    for (let to = text.indexOf('\n'); to >= 0; from = to + 1, to = text.indexOf('\n', from))
+      this.endLine(text.slice(from, to));
+    this.isOverlong ||= this.unfinished.length + text.length - from > RECORD_LENGTH_MAX;
+    this.unfinished = this.isOverlong ? '' : this.unfinished + text.slice(from);
+  }
+
+  private endLine(rest: string): void {
+    const { sink, isOverlong, format } = this;
+    const text = (this.unfinished + rest).trimEnd();
+    this.unfinished = '';
+    this.isOverlong = false;
+    const line = ++this.line;
+    if (isOverlong || text.length > RECORD_LENGTH_MAX) return sink.overlong(line);
+    if (format instanceof Table) return format.read(text, line, sink);
+    if (line === 1 && text.length < HEAD_LENGTH) this.format = Table.withHeader(text);
+    if (this.format === null) sink.text(text, line);
+  }
+}

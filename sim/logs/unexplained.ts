@@ -1,0 +1,107 @@
+/** The lines that may matter, and that no statement tells. While one bears on an incident, nothing reassures about it. */
+import type { Phrase } from '../../engine/core/message.ts';
+import { said } from '../../engine/core/said.ts';
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
+import { groupBy } from '../groupBy.ts';
+import { type Statement, statement } from '../outcome/outcome.ts';
+import { type LogEvent, isNotable } from './history/logEvent.ts';
+import type { LogHistory } from './history/logHistory.ts';
+import { sentenceOf } from './incidents/eventStatements.ts';
+import { type Findings, type LogStatement, about } from './incidents/finding.ts';
+import { clockText } from './logTime.ts';
+import { RECORD_LENGTH_MAX } from './read/exportedRecords.ts';
+import type { Place } from './read/givenSettings.ts';
+import type { Stray } from './read/logCollector.ts';
+import { within } from './within.ts';
+
+/** A line that no statement tells, with those of its server that are like it. The words of an unknown one are not kept. */
+export interface Unexplained extends Statement, Place {
+  /** How many there are. `line` is the first. */
+  readonly count: number;
+}
+
+/** A line bears on an incident of its server if it is this close to it. */
+const NEAR_MS = 60 * MS_PER_SECOND;
+const REASSURING: readonly LogStatement['kind'][] = ['nothing', 'saved', 'inSync'];
+
+const eventPhrase = (history: LogHistory, event: LogEvent): Phrase => {
+  const { kind, node, entry } = event;
+  if (kind === 'mixed') return said`The lines of the data nodes cannot be told apart, and were not used.`;
+  if (entry.name === 'warning') return said`${node} logged a warning that Faultline does not know.`;
+  if (kind === 'roleDiffers') return said`${node} changed its role, and no line tells how.`;
+  return sentenceOf(history, event)?.[1] ?? said`${node} logged: ${entry.message}`;
+};
+
+const strayPhrase = ({ kind, signal }: Stray): Phrase => {
+  if (signal !== undefined)
+    return said`A server received ${signal.name} at ${clockText(signal.ms)} UTC. Its local time is unknown, and no shutdown is logged at that moment.`;
+  return kind === 'alarm'
+    ? said`This text reports an error or a signal, but has no local time.`
+    : said`This line has over ${RECORD_LENGTH_MAX} characters, and was skipped.`;
+};
+
+/** An assertion or a signal makes a server log a long report, for which its fatal error stands. */
+const isOfCrashReport = (history: LogHistory, { kind, node, atMs }: LogEvent): boolean =>
+  kind === 'warning' &&
+  history
+    .between('crashed', atMs - MS_PER_SECOND, atMs + MS_PER_SECOND, node)
+    .some(({ entry, reason }) => entry.name === 'crashed' || reason.includes('signal'));
+
+export const untoldIn = (
+  history: LogHistory,
+  events: readonly LogEvent[],
+  told: ReadonlySet<LogEvent>,
+): readonly LogEvent[] =>
+  events.filter(
+    (event) => isNotable(event) && !told.has(event) && !history.isSetup(event) && !isOfCrashReport(history, event),
+  );
+
+/** Sorted by time, with those last that have none. */
+export const unexplainedOf = (
+  history: LogHistory,
+  untold: readonly LogEvent[],
+  strays: readonly Stray[],
+): readonly Unexplained[] => [
+  ...groupBy(
+    untold,
+    ({ node, kind, entry }) =>
+      `${node} ${kind} ${entry.name} ${entry.name === 'warning' || entry.name === 'event' ? entry.groups[0] : ''}`,
+  ).map((same) => {
+    const { file, line } = same[0].entry;
+    const count = same.reduce(
+      (sum, { kind, entry }) => sum + (kind === 'roleDiffers' || kind === 'mixed' ? 1 : entry.count),
+      0,
+    );
+    return { file, line, count, ...statement(eventPhrase(history, same[0])) };
+  }),
+  ...strays.map((stray) => ({
+    file: stray.file,
+    line: stray.line,
+    count: stray.count,
+    ...statement(strayPhrase(stray)),
+  })),
+];
+
+/** Withdraws what an unexplained line may contradict: reassurance, advice, and that the logs cannot tell. */
+export const qualified = (incident: Findings, untold: readonly LogEvent[]): Findings => {
+  const { node, successor, fromMs, toMs, statements, loss } = incident;
+  const files = new Set(statements.flatMap(({ lines }) => lines.map(({ file }) => file)));
+  const bearing = within(untold, -Infinity, toMs + NEAR_MS).filter(
+    (one) =>
+      one.untilMs >= fromMs - NEAR_MS && (files.has(one.entry.file) || one.node === node || one.node === successor),
+  );
+  const [first] = bearing;
+  if (first === undefined) return incident;
+  const isWithdrawn = ({ basis, kind, topic }: LogStatement): boolean =>
+    basis === 'unknown' || (topic === 'loss' && REASSURING.includes(kind));
+  const doubt = said`This is not determined. A line of ${first.node} that is not explained may bear on it.`;
+  const topics = new Set(statements.filter(isWithdrawn).map(({ topic }) => topic));
+  return {
+    ...incident,
+    ...(loss?.extent === 'none' ? { loss: { extent: 'unknown' } } : {}),
+    statements: [
+      ...statements.filter((one) => !isWithdrawn(one) && !(one.basis === 'advice' && one.kind === 'backlog')),
+      ...[...topics].map((topic) => about(topic).unknown('unexplained', doubt, ...bearing)),
+    ],
+  };
+};

@@ -1,0 +1,368 @@
+/**
+ * For each kind of inferred statement: whether its conclusion is true of the run. For each assumption: whether it held.
+ * An inference is false if all its assumptions held and its conclusion does not.
+ */
+import type { Assumption, InferredKind, UnknownKind } from '../../../sim/logs/incidents/finding.ts';
+import { type Check, SHOWN, happened } from './shownChecks.ts';
+import { type Claim, NETWORK, TOLERANCE_MS } from './truth.ts';
+
+/** Faults that keep clients waiting, and of which the server logs nothing. */
+const UNLOGGED = /^(?:pause|stuckDisk|slowDisk)$|"PAUSE"/;
+
+const spanOf = ({ incident: { outage, fromMs, toMs }, earliest, latest }: Claim) =>
+  [earliest(Math.min(fromMs, outage?.began.earliestMs ?? outage?.began.latestMs ?? fromMs)), latest(toMs)] as const;
+
+/** The times of day in a statement, on the report's clock. */
+const timesIn = ({ text, incident }: Claim): number[] =>
+  [...text.matchAll(/\d\d:\d\d:\d\d\.\d/g)].map(([time]) =>
+    Date.parse(`${new Date(incident.fromMs).toISOString().slice(0, 11)}${time}Z`),
+  );
+
+const stepIn = (claim: Claim, what: RegExp, nodes: readonly string[] | null, earlierMs = 0): boolean =>
+  claim.truth.steps(what, nodes, spanOf(claim)[0] - earlierMs, spanOf(claim)[1]).length > 0;
+
+/** The servers that the incident makes the primary of its shard, each from the line that says so. */
+const tenuresOf = (claim: Claim) => {
+  const { truth, incident, primary, successor } = claim;
+  const changes = incident.statements
+    .filter(({ kind, basis }) => basis !== 'advice' && ['promoted', 'announced', 'demoted', 'started'].includes(kind))
+    .map(({ kind, text, lines: [first] }) => ({
+      kind,
+      nodes: truth.namedIn(text).at(-1) ?? [],
+      atMs: (first && truth.lineAt(first)?.atMs) ?? 0,
+    }));
+  const replacedMs = Math.min(
+    ...changes
+      .filter(({ kind, nodes }) => kind !== 'started' && nodes.some((one) => successor.includes(one)))
+      .map(({ atMs }) => atMs),
+  );
+  return { replacedMs, all: [...primary, ...successor, ...changes.flatMap(({ nodes }) => nodes)] };
+};
+
+/** What no assumption excuses: the primary ran at the earliest beginning, and one ran by the latest end. */
+const hasTrueLimits: Check = (claim) => {
+  const { truth, incident, primary, earliest, latest } = claim;
+  const { began, ended } = incident.outage ?? { began: null, ended: null };
+  if (began === null || began.latestMs === null) return false;
+  const { all } = tenuresOf(claim);
+  const [sinceMs, endMs] = [began.earliestMs, ended?.latestMs ?? null];
+  return (
+    (sinceMs === null ||
+      primary.length === 0 ||
+      truth.wasPrimary(primary, earliest(sinceMs), latest(began.latestMs))) &&
+    (endMs === null || all.length === 0 || truth.wasPrimary(all, earliest(ended?.earliestMs ?? 0), latest(endMs)))
+  );
+};
+
+/** No write was acknowledged from its latest beginning to its earliest end, and no pause had begun sooner. */
+const outage: Check = (claim) => {
+  const { truth, incident, primary, successor, earliest, latest } = claim;
+  const { began, ended } = incident.outage ?? {};
+  const { replacedMs } = tenuresOf(claim);
+  const [fromMs, toMs] = [latest(began?.latestMs ?? 0), earliest(ended?.earliestMs ?? 0)];
+  const served = [
+    ...truth.served(primary, fromMs, Math.min(toMs, replacedMs)),
+    ...truth.served(successor, Math.max(fromMs, replacedMs), toMs),
+  ];
+  const sinceMs = earliest(began?.earliestMs ?? 0);
+  const wasPaused = truth
+    .steps(/^pause$/, primary, sinceMs, sinceMs)
+    .some(({ endedMs }) => (endedMs ?? Infinity) >= fromMs);
+  return (
+    served.length === 0 && !wasPaused && (truth.run.scenario.topology.cluster === undefined || ASSUMED.slots(claim))
+  );
+};
+
+const ends =
+  (kinds: RegExp): Check =>
+  (claim) => {
+    const toMs = Math.max(...claim.lines.map(({ atMs }) => atMs));
+    const end = claim.truth.events(['ended'], claim.primary.length === 0 ? null : claim.primary, 0, toMs).at(-1);
+    return end !== undefined && kinds.test(`${end.end.kind} ${end.end.status ?? 0}`);
+  };
+
+const nothingLost: Check = (claim) => claim.truth.lost(claim.primary, ...spanOf(claim)).length === 0;
+
+/** No write is shorter than 30 bytes. */
+const atMost: Check = (claim) => {
+  const bytes = Number(/most ([\d,]+) bytes/.exec(claim.text)?.[1]?.replaceAll(',', ''));
+  const lastMs = claim.statement.kind === 'lagging' ? (claim.lines[0]?.atMs ?? 0) : Infinity;
+  return (
+    claim.truth.lost(claim.primary, ...spanOf(claim)).filter(({ acknowledgedMs }) => acknowledgedMs < lastMs).length *
+      30 <=
+    bytes
+  );
+};
+
+/** The ledger counts each write of the primary in that time as lost, unless it could not read the data back. */
+const allLost = ({ truth, primary }: Claim, fromMs: number, toMs: number): boolean => {
+  const { lostWrites, unknown } = truth.run.report.ledger;
+  const lost = lostWrites.filter(
+    ({ node, acknowledgedMs }) => primary.includes(node ?? '') && acknowledgedMs >= fromMs,
+  );
+  return (
+    unknown > 0 || lost.length >= truth.served(primary, fromMs, toMs).filter(({ probe }) => probe === undefined).length
+  );
+};
+
+/** The start that a statement cites last, and the end before it. */
+const restartOf = ({ truth, lines }: Claim) => {
+  const ready = lines.findLast(({ text }) => /Ready to accept/.test(text));
+  return { ready, end: truth.events(['ended'], [ready?.server ?? ''], 0, ready?.atMs ?? 0).at(-1) };
+};
+
+/** The clients' writes to its shard, before the loss. */
+const writesBefore = ({ truth, primary, lines }: Claim) => {
+  const shard = truth.run.scenario.topology.cluster === undefined ? Object.keys(truth.run.logs) : primary;
+  const untilMs = lines[0]?.atMs ?? 0;
+  return { shard, untilMs, count: truth.served(shard, 0, untilMs).filter(({ probe }) => probe === undefined).length };
+};
+
+const everything: Check = (claim) => {
+  const { lostWrites, unknown } = claim.truth.run.report.ledger;
+  const { shard, untilMs, count } = writesBefore(claim);
+  const lost = lostWrites.filter(({ node, acknowledgedMs }) => shard.includes(node ?? '') && acknowledgedMs <= untilMs);
+  // Registers that were overwritten before count as superseded, and the plan may have deleted keys.
+  return unknown > 0 || (count > 0 && lost.length >= count / 2);
+};
+
+/** The part of a kind's claim that must be true whatever it assumes. */
+export const CERTAIN: Partial<Record<InferredKind, Check>> = {
+  outage: hasTrueLimits,
+  cutOff: (claim) =>
+    claim.truth.events(['role'], claim.successor, ...spanOf(claim)).some(({ change }) => change === 'promoted'),
+};
+
+export const INFERRED: Record<InferredKind, Check> = {
+  started: happened(['role'], (event, { truth }) => {
+    const loaded = truth.run.logs[event.node]?.findLast(
+      ({ text, atMs }) => /keys loaded|loaded from app/.test(text) && atMs <= event.atMs,
+    );
+    return (
+      event.kind === 'role' && event.isPrimary && (event.isEmpty || loaded?.text.includes('keys loaded: 0') === true)
+    );
+  }),
+  announced: SHOWN.announced,
+  outage,
+  paused: (claim) => {
+    const [fromMs = 0, toMs = 0] = timesIn(claim);
+    return claim.truth.served(claim.primary, claim.latest(fromMs), claim.earliest(toMs)).length === 0;
+  },
+  phases: ({ truth, text, lines: [verdict, promotion], earliest, latest }) => {
+    const [, amount, unit] = /followed ([\d.]+) (m?s)/.exec(text) ?? [];
+    const errorMs = Number(amount) * (unit === 's' ? 1000 : 1) - ((promotion?.atMs ?? 0) - (verdict?.atMs ?? 0));
+    return (
+      Math.abs(errorMs) <= latest(0) - earliest(0) &&
+      truth.events(['agreed', 'failed'], [verdict?.server ?? ''], 0, promotion?.atMs ?? 0).length > 0
+    );
+  },
+  tooFewReplicas: (claim) => {
+    const [fromMs = 0, toMs = fromMs] = timesIn(claim);
+    return (
+      claim.truth.served(claim.truth.namedIn(claim.text)[0] ?? [], claim.latest(fromMs) + 1000, claim.earliest(toMs))
+        .length === 0
+    );
+  },
+  killed: ends(/^kill/),
+  lost: ends(/^(?:kill|power|exit [^0])/),
+  ended: ends(/./),
+  network: (claim) =>
+    stepIn(claim, NETWORK, null, 10_000) ||
+    (claim.text.includes('PAUSE') && stepIn(claim, /"PAUSE"|"requirepass"/, claim.primary)),
+  notRestarted: ({ truth, primary, incident, latest, lines: [, after] }) =>
+    truth.events(['ended'], primary, latest(incident.outage?.began.latestMs ?? incident.fromMs), after?.atMs ?? 0)
+      .length === 0,
+  slowDisk: (claim) => stepIn(claim, /Disk/, claim.primary, 5000),
+  wrongRole: ({ truth, text, lines: [ready] }) =>
+    truth
+      .events(['role'], [ready?.server ?? ''], ready?.atMs ?? 0, (ready?.atMs ?? 0) + 2000)
+      .some(
+        (one) =>
+          !one.isPrimary &&
+          truth.namedIn(text).every((owners) => owners.includes(one.node) || owners.includes(one.primary ?? '')),
+      ),
+  writeRate: ({ text, lines: [start, full] }) => {
+    const [, amount, unit = ''] = /at ([\d.]+) (\w+)\/s/.exec(text) ?? [];
+    const rate = Number(amount) * 1024 ** ['B', 'KB', 'MB', 'GB'].indexOf(unit);
+    const bytes = Number(/omem=(\d+)/.exec(full?.text ?? '')?.[1]);
+    return Math.abs(Math.log((rate * ((full?.atMs ?? 0) - (start?.atMs ?? 0))) / 1000 / bytes)) < Math.log(2);
+  },
+  minority: (claim) =>
+    stepIn(claim, /^(?:kill|stop|power|pause|terminate|recreate|\w+Disk|ioError)$/, null, 10_000) ||
+    stepIn(claim, NETWORK, null, 10_000),
+  notElected: happened(['notElected'], (event, { text }) => {
+    const [votes, , known = 0] = (text.match(/ \d+ /g) ?? []).map(Number);
+    return event.kind === 'notElected' && event.votes === votes && event.known >= known;
+  }),
+  noQuorum: ({ truth, lines: [first] }) =>
+    truth.events(['agreed'], [first?.server ?? ''], first?.atMs ?? 0, (first?.atMs ?? 0) + 2500).length === 0,
+  forgotten: ({ truth, text, lines: [first, last] }) =>
+    truth.events(
+      [text.includes('the replicas') ? 'replicaFound' : 'sentinelFound'],
+      [first?.server ?? ''],
+      (first?.atMs ?? 0) + 1,
+      (last?.atMs ?? 0) - 3000,
+    ).length === 0,
+  promotionUndone: ({ truth, text, lines: [choice, undoing] }) =>
+    truth
+      .events(['role'], truth.namedIn(text)[0] ?? null, choice?.atMs ?? 0, undoing?.atMs ?? 0)
+      .some(({ isPrimary }) => isPrimary),
+  slowDetection: ({ truth, text }) => {
+    const values = JSON.stringify(truth.run.scenario.topology).matchAll(
+      /(?:down-after-milliseconds","[^"]+|cluster-node-timeout)","(\d+)/g,
+    );
+    return [30_000, ...[...values].map(([, ms]) => Number(ms))].some(
+      (ms) => Math.abs(ms - Number(/about (\d+)/.exec(text)?.[1])) <= 200,
+    );
+  },
+  tooOld: ({ truth, lines: [start, stale] }) =>
+    truth.events(['synced'], [stale?.server ?? ''], start?.atMs ?? 0, stale?.atMs ?? 0).length === 0,
+  nothing: nothingLost,
+  saved: nothingLost,
+  inSync: (claim) =>
+    claim.truth
+      .lost(claim.primary, ...spanOf(claim))
+      .every(({ acknowledgedMs }) => acknowledgedMs > (claim.lines[0]?.atMs ?? 0)),
+  lagging: atMost,
+  diverged: atMost,
+  cutOff: (claim) => {
+    const [fromMs, toMs] = [claim.latest(timesIn(claim)[0] ?? 0), tenuresOf(claim).replacedMs];
+    return claim.truth.events(['synced'], claim.successor, fromMs, toMs).length === 0 && allLost(claim, fromMs, toMs);
+  },
+  secondPrimary: (claim) => {
+    const [fromMs = 0, toMs = 0] = timesIn(claim);
+    return (
+      claim.truth.wasPrimary(claim.primary, claim.earliest(toMs), claim.latest(toMs)) &&
+      allLost(claim, claim.latest(fromMs), claim.earliest(toMs))
+    );
+  },
+  overwritten: ({ truth, text, lines: [flush] }) => {
+    const role = truth.events(['role'], [flush?.server ?? ''], 0, flush?.atMs ?? 0).at(-1);
+    return truth
+      .namedIn(text)
+      .every((owners) => owners.includes(role?.node ?? '') || owners.includes(role?.primary ?? ''));
+  },
+  snapshot: (claim) => {
+    const { ready, end } = restartOf(claim);
+    const savedMs = (ready?.atMs ?? 0) - (Number(/It was ([\d.]+) s old/.exec(claim.text)?.[1] ?? 0) - 1) * 1000;
+    return end !== undefined && allLost(claim, savedMs, end.atMs);
+  },
+  staleAof: (claim) => {
+    const { ready, end } = restartOf(claim);
+    const off = claim.truth.steps(/"appendonly","no"/, [ready?.server ?? ''], 0, end?.atMs ?? 0).at(-1);
+    return off !== undefined && allLost(claim, (off.endedMs ?? Infinity) + TOLERANCE_MS, end?.atMs ?? 0);
+  },
+  everything,
+};
+
+const isOtherPromoted = (claim: Claim): boolean =>
+  claim.truth
+    .events(['role'], null, spanOf(claim)[0], Infinity)
+    .some(({ change, wasPrimary, isPrimary }) => isPrimary && (change === 'promoted' || wasPrimary === false));
+
+export const ASSUMED: Record<Assumption, Check> = {
+  complete: ({ truth }) => truth.isWhole && !truth.hasWrongClock,
+  served: (claim) => !stepIn(claim, UNLOGGED, claim.primary),
+  unreachable: (claim) => !stepIn(claim, NETWORK, null),
+  used: (claim) =>
+    claim.truth.run.served.every(
+      ({ fromMs, toMs }) => fromMs < spanOf(claim)[0] + 1000 || toMs > spanOf(claim)[1] - 1000,
+    ),
+  readOnly: ({ truth }) => truth.steps(/read-only","no/, null, 0, Infinity).length === 0,
+  stopsWrites: ({ truth }) =>
+    !/"stop-writes-on-bgsave-error","no"|"save",""/.test(
+      JSON.stringify([truth.run.scenario.topology, truth.run.scenario.plan]),
+    ),
+  slots: (claim) =>
+    claim.primary.length === 0 ||
+    [spanOf(claim)[0], claim.latest(claim.incident.outage?.began.latestMs ?? 0)].some(
+      (ms) =>
+        (claim.truth.run.slots.findLast((one) => claim.primary.includes(one.node) && one.atMs <= ms)?.count ?? 0) > 0,
+    ),
+  allSlots: ({ truth }) => truth.steps(/Slots|Node$|SETSLOT|recreate/, null, 0, Infinity).length === 0,
+  configured: ({ truth }) => truth.steps(/"min-/, null, 0, Infinity).length === 0,
+  noProxy: (claim) => !stepIn(claim, /^(?:newAddress|wrongName|point)$/, null, 60_000),
+  onlyFault: (claim) => claim.truth.steps(/^[a-z]/, null, ...spanOf(claim)).length <= 1,
+  noReboot: (claim) => !stepIn(claim, /^power$/, claim.primary, 60_000),
+  voteWon: SHOWN.announced,
+  emptyBuffer: () => true,
+  hadData: (claim) => writesBefore(claim).count > 0 && !isOtherPromoted(claim),
+  anyWrites: () => true,
+  sameFiles: (claim) =>
+    claim.truth.steps(/^(?:recreate|power|bitRot|undoneRename|lyingFsync|tornWrites)$/, claim.primary, ...spanOf(claim))
+      .length === 0,
+  twoServers: (claim) =>
+    claim.truth.run.scenario.topology.cluster !== undefined ||
+    claim.truth.run.served.every(
+      ({ node, fromMs }) =>
+        [...claim.primary, ...claim.successor].includes(node) || fromMs < spanOf(claim)[0] || fromMs > spanOf(claim)[1],
+    ),
+  stayed: (claim) =>
+    claim.truth
+      .events(['role'], claim.successor, tenuresOf(claim).replacedMs, Infinity)
+      .every(({ isPrimary, change }) => isPrimary && change !== 'started') &&
+    !claim.truth.wasPrimary(claim.primary, claim.truth.run.endMs, claim.truth.run.endMs),
+};
+
+/** The given logs of those servers have no such line in the time of the incident. */
+const noLine =
+  (words: RegExp, serversOf: (claim: Claim) => readonly string[]): Check =>
+  (claim) =>
+    !claim.truth.lines.some(
+      ({ server, text, atMs }) =>
+        serversOf(claim).includes(server) &&
+        words.test(text) &&
+        atMs > spanOf(claim)[0] + 2 * TOLERANCE_MS &&
+        atMs < spanOf(claim)[1] - 2 * TOLERANCE_MS,
+    );
+
+const ENDING = /ready to exit|crashed by signal|Guru Meditation/;
+const primaryOf = ({ primary }: Claim) => primary;
+/** Of the lines that came before the first one of a statement. */
+const before = (claim: Claim): Claim => ({ ...claim, latest: () => claim.lines[0]?.atMs ?? 0 });
+
+/** For each kind of statement that the logs do not tell something: that they do not. */
+export const UNKNOWN: Record<UnknownKind, Check> = {
+  noOutage: (claim) =>
+    noLine(
+      ENDING,
+      primaryOf,
+    )({
+      ...claim,
+      latest: () =>
+        tenuresOf(claim).replacedMs === Infinity ? (claim.lines[0]?.atMs ?? 0) : tenuresOf(claim).replacedMs,
+    }),
+  disputed: (claim) => noLine(ENDING, primaryOf)(before(claim)),
+  neverReached: ({ truth, lines: [start, verdict] }) =>
+    truth.events(['replicaFound'], [start?.server ?? ''], (start?.atMs ?? 0) + TOLERANCE_MS, verdict?.atMs ?? 0)
+      .length === 0,
+  role: ({ truth, incident }) => !truth.lines.some(({ server }) => server === incident.node),
+  untimed: ({ truth, text }) =>
+    !Object.values(truth.files).some((file) =>
+      new RegExp(`^(?:sentinel )?${/with (\S+)/.exec(text)?.[1]} `, 'm').test(file),
+    ),
+  neverInSync: ({ truth, incident, lines: [last] }) =>
+    !truth.lines.some(
+      ({ server, text, atMs }) =>
+        server === incident.node &&
+        /Finished with success|accepted a Partial Resynchronization\.$/.test(text) &&
+        atMs > (last?.atMs ?? 0) + TOLERANCE_MS &&
+        !/Dual|Primary <->/.test(text),
+    ),
+  noFailover: (claim) =>
+    claim.truth
+      .events(['role'], [...new Set(claim.truth.lines.map(({ server }) => server))], spanOf(claim)[0], Infinity)
+      .every(
+        ({ change, former }) =>
+          change !== 'promoted' || !claim.truth.ownersOf(former ?? '').some((one) => claim.primary.includes(one)),
+      ),
+  unfit: SHOWN.noGoodReplica,
+  unreachable: (claim) => noLine(ENDING, primaryOf)(before(claim)),
+  silent: (claim) => noLine(ENDING, primaryOf)(before(claim)),
+  endedHow: (claim) => noLine(ENDING, primaryOf)(before(claim)),
+  unreplicated: ({ incident }) => incident.loss?.extent === 'unknown',
+  aof: ({ truth, lines: [ready] }) =>
+    truth.lines.some(({ server }) => server === ready?.server) && /Ready to accept/.test(ready?.text ?? ''),
+  unseen: ({ incident }) => incident.loss?.extent === 'unknown',
+  unexplained: ({ lines }) => lines.length > 0,
+};

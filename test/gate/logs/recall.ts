@@ -1,0 +1,74 @@
+/** What a report must not be silent about: the outages that outlast the detection timeout, and the total losses. */
+import type { Judge } from './judgement.ts';
+import type { Truth } from './truth.ts';
+
+export type Mention = 'reported' | 'listed' | 'missed';
+
+/** Without sentinels or a cluster, only replicas detect anything. */
+const detectionMsOf = ({ run }: Truth): number => {
+  const text = JSON.stringify(run.scenario.topology);
+  const [, ms] = /(?:down-after-milliseconds","[^"]+|cluster-node-timeout)","(\d+)/.exec(text) ?? [];
+  return ms === undefined ? 1000 * Number(/repl-timeout","(\d+)/.exec(text)?.[1] ?? 60) : Number(ms);
+};
+
+/**
+ * The times in which a probe's writes failed because its shard had no serving primary: the server that it had used
+ * last was down, paused, a replica, refusing writes or cut off. A client that is slow to follow is no outage.
+ */
+export const outagesOf = (truth: Truth): { fromMs: number; toMs: number }[] => {
+  const { failing, served, states } = truth.run;
+  const all = failing.flatMap(({ probe, fromMs, toMs }) => {
+    const own = served.filter((one) => one.probe === probe);
+    const nodes = [own.findLast((one) => one.toMs <= fromMs), own.find((one) => one.toMs >= toMs)].flatMap(
+      (one) => one?.node ?? [],
+    );
+    const shard = truth.run.scenario.topology.cluster === undefined ? states.map(({ name }) => name) : nodes;
+    const serves = (node: string, ms: number) =>
+      truth.wasPrimary([node], ms, ms) &&
+      truth.steps(/^(?:pause|partition|fullDisk|stuckDisk)$/, [node], ms, ms).length === 0;
+    let lengthMs = 0;
+    for (let ms = fromMs; ms < toMs; ms += 100) if (!shard.some((node) => serves(node, ms))) lengthMs += 100;
+    return shard.length > 0 && lengthMs > detectionMsOf(truth) ? { fromMs, toMs } : [];
+  });
+  // In a cluster, several probes notice one outage.
+  return all.filter(
+    (one, index) => !all.slice(0, index).some((other) => other.fromMs < one.toMs && one.fromMs < other.toMs),
+  );
+};
+
+const isListed = ({ report, truth }: Judge, fromMs: number, toMs: number): boolean =>
+  report.unexplained.some((place) => {
+    const atMs = truth.lineAt(place)?.atMs ?? NaN;
+    return atMs >= fromMs && atMs <= toMs;
+  });
+
+/** An outage is reported if a stated one overlaps it, and listed if the report leaves open whether writes failed then. */
+export const outageMentions = (judge: Judge): Mention[] =>
+  outagesOf(judge.truth).map(({ fromMs, toMs }) => {
+    const isReported = judge
+      .claims()
+      .some(({ statement: { kind }, incident: { outage, ...span }, earliest, latest }) => {
+        const [beginMs, endMs] = [
+          outage?.began.earliestMs ?? span.fromMs,
+          outage?.ended === null ? Infinity : (outage?.ended.latestMs ?? span.toMs),
+        ];
+        return kind === 'outage' && earliest(beginMs) <= toMs && latest(endMs) >= fromMs;
+      });
+    const isDoubted = judge
+      .claims()
+      .some(
+        ({ statement: { topic }, incident, earliest, latest }) =>
+          topic === 'writes' && earliest(incident.fromMs) <= toMs && latest(incident.toMs) >= fromMs,
+      );
+    return isReported ? 'reported' : isDoubted || isListed(judge, fromMs, toMs) ? 'listed' : 'missed';
+  });
+
+export const totalLossMentions = (judge: Judge): Mention[] => {
+  const data = judge.truth.run.report.outcome?.data;
+  if (data?.measured !== true || !['dataset', 'shard'].includes(data.value.extent)) return [];
+  const extents = judge.report.incidents.map(({ loss }) => loss?.extent);
+  if (extents.includes('everything')) return ['reported'];
+  return [
+    extents.some((one) => one !== undefined && one !== 'none') || isListed(judge, 0, Infinity) ? 'listed' : 'missed',
+  ];
+};

@@ -1,0 +1,71 @@
+/** The runs whose logs the oracle reads, on real binaries of seven versions. */
+import type { VersionName } from '../../../engine/versions.ts';
+import { withVersions } from '../../../scenarios/authoring/topologies.ts';
+import { scenarios } from '../../../scenarios/index.ts';
+import { unsupportedIn } from '../../../scenarios/node/binary/unsupported.ts';
+import { type ResolvedScenario, expandScenario } from '../../../sim/index.ts';
+import { resolvedScenario } from '../../simulation/resolved.ts';
+import { SEED } from '../../support/seed.ts';
+import { DEFECTS } from '../causes/defects.ts';
+import { withDefect } from '../causes/healthy.ts';
+import { LATER_DEFECTS } from '../causes/laterDefects.ts';
+import { loaded } from '../causes/search.ts';
+import { type Recording, recorded } from './recording.ts';
+
+const VERSIONS: readonly VersionName[] = [
+  'redis-7.0',
+  'valkey-9',
+  'redis-6.2',
+  'redis-8.8',
+  'redis-7.4',
+  'valkey-8',
+  'redis-7.2',
+];
+const FAMILIES = ['sentinel', 'cluster', 'replication', 'persistence'];
+
+/** Each seed of the tests has a thousand of its own. */
+export const FIRST_SEED: number = (SEED % 1_000_000) * 1000;
+
+const drawn = (seed: number) => {
+  const [name, version] = [
+    `${FAMILIES[seed % FAMILIES.length]}/random`,
+    VERSIONS[seed % VERSIONS.length] ?? 'redis-7.0',
+  ];
+  return {
+    name,
+    version,
+    scenario: { ...resolvedScenario(name), plan: { generate: 'random', versions: [version] } },
+  } as const;
+};
+
+export const nameOf = (seed: number): string => `${drawn(seed).name} on ${drawn(seed).version}, seed ${seed}`;
+
+/** The seed also selects the family and the version. */
+export const randomRun = (seed: number): Recording => recorded(drawn(seed).scenario, seed, drawn(seed).version);
+
+/** The same deployment and clients without any step. */
+export const healthyRun = (seed: number): Recording =>
+  recorded({ ...expandScenario(drawn(seed).scenario, seed), plan: [] }, seed, drawn(seed).version);
+
+/** One binary cannot run an upgrade, nor a directive that only the engine has. */
+const isRunnable = (scenario: ResolvedScenario): boolean =>
+  !scenario.name.endsWith('/random') &&
+  unsupportedIn(expandScenario(scenario, 1)) === null &&
+  !/"upgrade"|end-overtaken-failovers/.test(JSON.stringify(scenario));
+
+/** In turn, but Redis 6.2 rejects the directives about listpacks. */
+const versionFor = (scenario: ResolvedScenario, index: number): VersionName => {
+  const version = VERSIONS[index % VERSIONS.length] as VersionName;
+  return version === 'redis-6.2' && JSON.stringify(scenario).includes('listpack') ? 'redis-7.0' : version;
+};
+
+/** The built-in scenarios and the injected defects of `--why`, which have what random plans lack: scripts, passwords and limits. */
+export const fixedRuns = () =>
+  [
+    ...scenarios.map(({ name }) => [name, resolvedScenario(name)] as const),
+    ...[...DEFECTS, ...LATER_DEFECTS].map((defect) => [defect.name, loaded(withDefect(defect, 1))] as const),
+  ].flatMap(([name, scenario], index) => {
+    const version = versionFor(scenario, index);
+    const run = () => recorded({ ...scenario, topology: withVersions(scenario.topology, version) }, 1, version);
+    return isRunnable(scenario) ? [[name, version, run] as const] : [];
+  });

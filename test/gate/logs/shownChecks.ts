@@ -1,0 +1,180 @@
+/** For each kind of shown statement: whether the simulator saw what it says, or else whether it quotes its lines. */
+import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
+import type { ShownKind } from '../../../sim/logs/incidents/finding.ts';
+import { type Claim, TOLERANCE_MS } from './truth.ts';
+
+export type Check = (claim: Claim) => boolean;
+
+const namesOnly = ({ truth, text }: Claim, servers: readonly string[]): boolean =>
+  truth.namedIn(text).every((owners) => owners.some((one) => servers.includes(one)));
+
+/** Each cited line has these words. The sentence names only its writer, and servers that it names. */
+export const quotes =
+  (words: RegExp): Check =>
+  (claim) => {
+    const { lines, truth } = claim;
+    const named = lines.flatMap(({ server, text }) => [
+      server,
+      ...truth.namedIn(text.replace(/(\S+) (\d{4,5})\b/g, '$1:$2')).flat(),
+    ]);
+    return lines.length > 0 && lines.every(({ text }) => words.test(text)) && namesOnly(claim, named);
+  };
+
+/** The writer of each cited line did this at that time. The sentence names only it and the servers concerned. */
+export const happened =
+  (
+    kinds: readonly DomainEvent['kind'][],
+    holds: (event: DomainEvent, claim: Claim) => boolean = () => true,
+    spanMs = TOLERANCE_MS,
+  ): Check =>
+  (claim) => {
+    const found = claim.lines.map(({ server, atMs }) =>
+      claim.truth.events(kinds, [server], atMs - spanMs, atMs + spanMs).filter((one) => holds(one, claim)),
+    );
+    const named = found.flat().flatMap((one) => {
+      const [other, address] =
+        one.kind === 'role' ? [one.primary, one.address] : 'other' in one ? [one.other, one.address] : [];
+      return [one.node, other ?? '', ...claim.truth.ownersOf(address ?? '')];
+    });
+    return found.length > 0 && found.every(({ length }) => length > 0) && namesOnly(claim, named);
+  };
+
+const either =
+  (...checks: readonly Check[]): Check =>
+  (claim) =>
+    claim.lines.length > 0 && checks.some((check) => check(claim));
+
+const both =
+  (...checks: readonly Check[]): Check =>
+  (claim) =>
+    checks.every((check) => check(claim));
+
+/** What follows its colon is in a cited line. */
+const repeats: Check = ({ text, statement }) => {
+  const words = /: (.*?)\.?$/.exec(text)?.[1] ?? '';
+  return statement.lines.some(
+    (line) => line.text.includes(words) || (words === 'timeout' && line.text.startsWith('Timeout')),
+  );
+};
+
+/** It blames a client only where a step, an operator or a script sends commands. */
+const isOrderTrue: Check = ({ truth, text, lines: [first] }) => {
+  const { report, scenario } = truth.run;
+  const atMs = first?.atMs ?? 0;
+  return (
+    !/a client/.test(text) ||
+    report.operator !== undefined ||
+    scenario.topology.processes.some(({ preStop, entrypoint }) => (preStop ?? entrypoint) !== undefined) ||
+    // A paused server reads a command late.
+    report.strikes.some(
+      ({ entry, atMs: sentMs }) =>
+        /^(?:command|promote|follow|\w+(?:Node|Replica))$/.test(entry.do) &&
+        (sentMs ?? Infinity) <= atMs + TOLERANCE_MS,
+    )
+  );
+};
+
+const isRole = (isPrimary: boolean) => (event: DomainEvent) => event.kind === 'role' && event.isPrimary === isPrimary;
+const isAbout = (word: RegExp) => (event: DomainEvent) => word.test(event.text ?? '');
+const setIn =
+  (setting: RegExp): Check =>
+  ({ truth, statement }) =>
+    statement.lines.every(({ file, line }) => setting.test(truth.files[file]?.split('\n')[line - 1] ?? ''));
+/** Its count is that of such lines, from the first that it cites. */
+const counts =
+  (words: RegExp): Check =>
+  ({ truth, text, lines: [first] }) =>
+    truth.lines.filter((one) => one.server === first?.server && one.atMs >= first.atMs && words.test(one.text))
+      .length >= Number(/(\d+) (?:full syncs|times)/.exec(text)?.[1]);
+
+export const SHOWN: Record<ShownKind, Check> = {
+  shutdown: quotes(/scheduling shutdown|User requested shutdown/),
+  shutdownFailed: quotes(/can't exit|[Ee]rrors trying to shut down/),
+  stopped: happened(['ended']),
+  crashed: both(repeats, happened(['ended', 'crashed'], undefined, 2000)),
+  restarted: either(
+    quotes(/is starting|version=|Running mode|Server initialized|I'm \w{40}|Sentinel ID/),
+    both(
+      quotes(/\+reboot/),
+      ({ truth, text, lines: [first] }) =>
+        truth.events(['ended'], truth.namedIn(text).at(-1) ?? null, 0, first?.atMs ?? 0).length > 0,
+    ),
+  ),
+  started: both(quotes(/Ready to accept/), ({ text, lines }) =>
+    lines.every(
+      (line) => !/as a (?:primary|replica)/.test(text) || /^\d+:M/.test(line.text) === text.includes('as a primary'),
+    ),
+  ),
+  truncated: quotes(/Truncating the AOF/),
+  diskError: both(repeats, quotes(/saving|save in background|AOF file|RDB file|DB file/)),
+  diskRecovered: quotes(/terminated with success|DB saved on disk|looks solved/),
+  slowDisk: quotes(/fsync is taking too long/),
+  slowScript: quotes(/script detected/),
+  fileUnsaved: quotes(/not able to save the new configuration/),
+  promoted: both(happened(['role'], isRole(true)), isOrderTrue),
+  demoted: both(happened(['role'], isRole(false)), isOrderTrue),
+  following: (claim) =>
+    claim.lines.every(({ server, atMs }) => {
+      const roles = claim.truth.events(['role'], [server], 0, atMs + TOLERANCE_MS).slice(-2);
+      return namesOnly(claim, [
+        ...claim.lines.map((one) => one.server),
+        ...roles.flatMap((one) => [one.primary ?? '', ...claim.truth.ownersOf(one.address ?? '')]),
+      ]);
+    }),
+  discarded: quotes(/Flushing old data/),
+  inSync: either(
+    happened(
+      ['synced'],
+      (event, { text }) => event.kind === 'synced' && event.isFull === text.includes('full sync'),
+      2000,
+    ),
+    quotes(/Synchronization with \w+ \S+ succeeded|Partial resynchronization request from \S+ accepted/),
+  ),
+  unlinked: either(
+    quotes(/Connection with \w+ lost|timeout: no data/),
+    both(repeats, quotes(/Error condition|Unable to connect|Timeout connecting/)),
+  ),
+  syncFailed: repeats,
+  replicaLost: quotes(/Connection with \w+ \S+ lost/),
+  replicaTimedOut: quotes(/Disconnecting timedout/),
+  overflowed: quotes(/flags=S.*overcoming of output buffer limits/),
+  backlog: quotes(/for lack of backlog/),
+  syncLoop: counts(/Full resync from|initialize RDB channel/),
+  resumeLoop: both(counts(/Trying a partial/), ({ text, lines }) =>
+    lines.every((line) => line.text.includes(`:${/offset, (\d+)/.exec(text)?.[1]})`)),
+  ),
+  suspected: happened(['suspected'], isAbout(/^\+sdown master/)),
+  replicaDown: either(happened(['suspected'], isAbout(/^\+sdown slave/)), quotes(/\+sdown slave :/)),
+  sentinelsDown: quotes(/\+sdown sentinel/),
+  failed: quotes(/Marking node .* as failing|FAIL message received/),
+  cleared: quotes(/-sdown (?:master|sentinel)|Clear FAIL state/),
+  replicaBack: happened(['cleared'], isAbout(/^-sdown slave/)),
+  agreed: happened(['agreed']),
+  requested: both(quotes(/FAILOVER|[Ff]ailover (?:user )?request|Taking over|paused/), isOrderTrue),
+  attempted: happened(['candidate']),
+  announced: ({ truth, text, lines: [first] }) =>
+    truth.events(['role'], truth.namedIn(text).at(-1) ?? null, 0, (first?.atMs ?? 0) + TOLERANCE_MS).some(isRole(true)),
+  converted: quotes(/\+convert-to-slave/),
+  notElected: either(happened(['notElected']), both(repeats, quotes(/unable to failover/)), ({ text, lines }) =>
+    lines.every((line) =>
+      line.text.includes(
+        text.replace(/.* had (\d+) of the (\d+) .*/, 'quorum: $2. Number of votes received so far: $1'),
+      ),
+    ),
+  ),
+  noGoodReplica: happened(['noGoodReplica']),
+  notPromoted: happened(['timedOut']),
+  manualTimedOut: quotes(/Manual failover timed out|FAILOVER to .* aborted/),
+  endedByTimeout: quotes(/\+failover-end-for-timeout/),
+  delayed: ({ text, lines }) => lines.every((line) => line.text.includes(` ${/before (\S+)/.exec(text)?.[1]} `)),
+  resets: quotes(/\+reset-master/),
+  tilt: happened(['tilt']),
+  unresolved: ({ text, lines }) =>
+    lines.every((line) => line.text.includes(`resolve hostname '${/resolve (.*)\.$/.exec(text)?.[1]}'`)),
+  tooOld: quotes(/Disconnected from \w+ for longer than allowed/),
+  voteDenied: both(repeats, quotes(/Failover auth denied/)),
+  clusterDown: happened(['clusterDown']),
+  clusterUp: happened(['clusterUp']),
+  priority: setIn(/priority 0$/),
+  barred: setIn(/no-failover yes$/),
+};

@@ -1,0 +1,165 @@
+/** Answers from a recording what a report of its logs may claim. Times are simulated, unless they are a report's. */
+import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
+import type { Citation, Incident, LogStatement } from '../../../sim/logs/incidents/finding.ts';
+import type { LogReport } from '../../../sim/logs/logReport.ts';
+import { type Files, type Line, START_MS } from './collectors.ts';
+import type { Recording } from './recording.ts';
+
+export const TOLERANCE_MS = 350;
+export const NETWORK = /^(?:partition|clog|lossy|slow|jitter|bandwidth|reset|newAddress|\w+Names?|point)$/;
+const YEAR_SHIFT_MS = START_MS - new Date(START_MS).setUTCFullYear(2000);
+const NAME = /[\w.-]+:\d{2,5}\b|[\w-]+/g;
+
+export interface TrueLine extends Line {
+  readonly atMs: number;
+}
+
+/** A statement, with all that a check needs. */
+export interface Claim {
+  readonly truth: Truth;
+  readonly incident: Incident;
+  readonly statement: LogStatement;
+  readonly text: string;
+  /** The lines of servers that it cites. */
+  readonly lines: readonly TrueLine[];
+  /** The servers that the incident's primary and its successor can be. */
+  readonly primary: readonly string[];
+  readonly successor: readonly string[];
+  /** The simulated times that a time of the report can be, given the errors of the clocks. */
+  readonly earliest: (reportMs: number) => number;
+  readonly latest: (reportMs: number) => number;
+}
+
+export class Truth {
+  readonly run: Recording;
+  readonly lines: readonly TrueLine[];
+  readonly files: Files;
+  readonly isWhole: boolean;
+  /** Whether a step moved a clock by more than the tolerance. */
+  readonly hasWrongClock: boolean;
+
+  constructor(run: Recording, lines: readonly TrueLine[], files: Files, isWhole: boolean) {
+    [this.run, this.lines, this.files, this.isWhole] = [run, lines, files, isWhole];
+    this.hasWrongClock = Object.values(run.logs).some((own) => {
+      const errors = own.flatMap(
+        ({ text, atMs }) => Date.parse(`${/\d+ \w+ \d+ [\d:.]+/.exec(text)?.[0]} UTC`) - atMs || [],
+      );
+      return errors.some((ms) => Math.abs(ms - (errors[0] ?? 0)) > TOLERANCE_MS);
+    });
+  }
+
+  /** Undefined for a line of a configuration file. */
+  lineAt({ file, line }: Pick<Citation, 'file' | 'line'>): TrueLine | undefined {
+    if (file.startsWith('conf/')) return undefined;
+    if (file !== 'all.log') return this.lines.filter(({ server }) => file === `logs/${server}.log`)[line - 1];
+    const [first = ''] = (this.files[file] ?? '').split('\n', 1);
+    const [oldest] = this.lines;
+    const isOldestFirst = first.includes(oldest?.server ?? '') && first.includes(oldest?.text.slice(-12) ?? '');
+    return this.lines.at(isOldestFirst ? line - 1 : -line);
+  }
+
+  /** The time that a report should give a line. */
+  reportMs({ server, ms }: TrueLine, { nodes }: LogReport): number {
+    const own = nodes.filter(({ name }) => this.ownersOf(name).includes(server));
+    const aheadMs =
+      (own.find(({ fromMs, toMs, clockAheadMs }) => ms - clockAheadMs >= fromMs && ms - clockAheadMs <= toMs) ?? own[0])
+        ?.clockAheadMs ?? 0;
+    const isDated = (nodes[0]?.fromMs ?? 0) > Date.UTC(2020, 0);
+    return ms - aheadMs - (isDated ? 0 : YEAR_SHIFT_MS);
+  }
+
+  claim(report: LogReport, incident: Incident, statement: LogStatement): Claim {
+    const linesOf = ({ lines }: LogStatement) => lines.flatMap((one) => this.lineAt(one) ?? []);
+    const lines = linesOf(statement);
+    const errors = incident.statements.flatMap(linesOf).map((line) => this.reportMs(line, report) - line.atMs);
+    const [most, least] = [Math.max(...errors), Math.min(...errors)];
+    return {
+      ...{ truth: this, incident, statement, text: statement.text, lines },
+      ...{ primary: this.ownersOf(incident.node), successor: this.ownersOf(incident.successor ?? '') },
+      earliest: (ms) => ms - most - TOLERANCE_MS,
+      latest: (ms) => ms - least + TOLERANCE_MS,
+    };
+  }
+
+  /** The servers that have had a name, an address, an ID or its beginning. */
+  ownersOf(alias: string): readonly string[] {
+    const { logs, owners } = this.run;
+    const [server = ''] = alias.split(/[[#]|\..*\.local:6379/);
+    if (server in logs) return [server];
+    return /^\w{8}$/.test(alias)
+      ? Object.keys(owners).flatMap((id) => (id.startsWith(alias) ? (owners[id] ?? []) : []))
+      : (owners[alias] ?? []);
+  }
+
+  /** For each server that a text names: those that it can be. */
+  namedIn(text: string): readonly (readonly string[])[] {
+    return (text.replace(/\(likely [^)]*\)/, '').match(NAME) ?? [])
+      .map((word) => this.ownersOf(word))
+      .filter(({ length }) => length > 0);
+  }
+
+  events<Kind extends DomainEvent['kind']>(
+    kinds: readonly Kind[],
+    nodes: readonly string[] | null,
+    fromMs: number,
+    toMs: number,
+  ) {
+    return this.run.events.filter(
+      (one): one is DomainEvent & { kind: Kind } =>
+        kinds.includes(one.kind as Kind) &&
+        nodes?.includes(one.node) !== false &&
+        one.atMs >= fromMs &&
+        one.atMs <= toMs,
+    );
+  }
+
+  /** The steps that were in effect at some moment, and that hit one of those servers. */
+  steps(what: RegExp, nodes: readonly string[] | null, fromMs: number, toMs: number) {
+    return this.run.report.strikes.filter(
+      ({ entry, atMs, endedMs, targets, resolved }) =>
+        what.test(entry.do === 'command' ? JSON.stringify(entry.with) : entry.do) &&
+        atMs !== null &&
+        resolved !== null &&
+        atMs <= toMs &&
+        (entry.do === 'command'
+          ? atMs + Number(/"PAUSE","(\d+)/.exec(JSON.stringify(entry.with))?.[1] ?? 0)
+          : (endedMs ?? Infinity)) >= fromMs &&
+        (nodes === null ||
+          targets === undefined ||
+          targets.some((one) => nodes.includes(one) || nodes.some((node) => this.machineOf(node) === one))),
+    );
+  }
+
+  private machineOf(node: string): string | undefined {
+    return this.run.scenario.topology.processes.find(({ name }) => name === node)?.machine;
+  }
+
+  /** Whether a server was a running, loaded primary at some moment, and in a cluster found that up. */
+  wasPrimary(nodes: readonly string[], fromMs: number, toMs: number): boolean {
+    return nodes.some((node) => {
+      let [isPrimary, isUp] = [false, this.run.scenario.topology.cluster === undefined];
+      for (const event of this.events(['role', 'ended', 'clusterUp', 'clusterDown'], [node], -Infinity, toMs)) {
+        if (event.atMs >= fromMs && isPrimary && isUp) return true;
+        if (event.kind === 'role' || event.kind === 'ended') isPrimary = event.kind === 'role' && event.isPrimary;
+        if (event.kind !== 'role' && this.run.scenario.topology.cluster !== undefined)
+          isUp = event.kind === 'clusterUp';
+      }
+      return isPrimary && isUp;
+    });
+  }
+
+  /** The acknowledged writes that one of those servers executed wholly within a time. */
+  served(nodes: readonly string[], fromMs: number, toMs: number) {
+    return this.run.served.filter((one) => nodes.includes(one.node) && one.fromMs >= fromMs && one.toMs <= toMs);
+  }
+
+  /** The writes of those servers whose last copy on one of them went within a time. */
+  lost(nodes: readonly string[], fromMs: number, toMs: number) {
+    return this.run.report.ledger.lostWrites.filter(
+      ({ node, chain }) =>
+        nodes.includes(node ?? '') &&
+        chain.some(({ node: holder, atMs }) => nodes.includes(holder) && atMs >= fromMs) &&
+        chain.every(({ atMs, fate }) => atMs <= toMs && fate !== 'moved' && fate !== 'taken' && fate !== 'evicted'),
+    );
+  }
+}

@@ -1,0 +1,144 @@
+/** Logs in which one line decides. The report must tell it, and must not reassure against it. */
+import { expect, test } from 'vitest';
+import { reportText } from '../../../../scenarios/cli/explain/explainText.ts';
+import { styleFor } from '../../../../scenarios/node/io/tables.ts';
+import { type Files, analysed } from '../../../gate/logs/collectors.ts';
+import { caseFolder, filesIn, outageFiles } from '../../../support/outageLogs.ts';
+
+const caseFiles = (name: string): Files => filesIn(caseFolder(name));
+/** The short report on one line, without its column of evidence. */
+const printed = (files: Files): string =>
+  reportText(styleFor({}), analysed(files).report, false)
+    .replaceAll(/ +\S+\.(?:log|txt):\d+$/gm, '')
+    .replaceAll(/\s+/g, ' ');
+
+test.each<[string, number, RegExp, RegExp]>([
+  [
+    'cut-mid-retry',
+    1,
+    /^The primary 10\.7\.0\.11:6379 went down by 01:00:1.*refused\. \(8 times, until 01:00:45/,
+    /No incident/,
+  ],
+  ['wrong-password-once', 1, /^cache-2 could not sync: NOAUTH.*Set masterauth/, /No incident/],
+  [
+    'resume-loop-replica',
+    1,
+    /^cache-2 resumed 6 times from the same offset, 7001.*output buffer limits/,
+    /No incident/,
+  ],
+  [
+    'lone-primary-wiped',
+    1,
+    /^The primary cache-1 was made a replica at 11:05:40.*from then on\. All its data.*READONLY/,
+    /No incident/,
+  ],
+  ['stale-aof', 1, /since the AOF was turned off are lost.*copy dump\.rdb/, /No (?:acknowledged )?write was lost/],
+  [
+    'back-as-replica',
+    1,
+    /failed for 30 to 32 s.*came back as a replica of 10\.7\.0\.99.*answers PING.*stale replicaof/,
+    /primary 10\.7\.0\.99/,
+  ],
+  [
+    'demoted-by-hand',
+    1,
+    /at 16:40:00, and cache-2 replaced it.* 29 to 31 s.*READONLY\. Sentinels wait/,
+    /whether cache-1 stopped/,
+  ],
+  ['promotion-undone', 1, /^10\.7\.0\.12:6379 did become a primary, but sentinel-2 made it a replica/, /ACL/],
+  [
+    'bold-line',
+    1,
+    /exceeded client-output-buffer-limit replica.*19:00:00\.1.*19:02:10\.0.*Raise both limits/,
+    /repl-backlog-size/,
+  ],
+  [
+    'older-replica',
+    1,
+    /RDB format version 12.*discarded its data.*Upgrade that replica, and do not let it be promoted/,
+    /log of its primary/,
+  ],
+  [
+    'promoted-while-cut-off',
+    1,
+    /21:09:40\.0 cache-1 lost its replica.*Every write that cache-1 accepted after 21:09:40\.0 is lost/,
+    /cannot show/,
+  ],
+  ['failed-start', 1, /between 02:00:00\.1 and 04:30:00\.1.*redis-check-aof --fix/, /04:29/],
+  [
+    'signal-time',
+    0,
+    /^1 line is not explained.*SIGTERM at 12:00:00\.0 UTC\. Its local time is unknown/,
+    /10:30|No incident/,
+  ],
+  ['fork-failure-scenario', 1, /fork: Cannot allocate memory.*vm\.overcommit_memory/, /disk space/],
+])('%s', (name, count, right, wrong) => {
+  expect(printed(caseFiles(name))).toMatch(right);
+  expect(printed(caseFiles(name))).not.toMatch(wrong);
+  expect(analysed(caseFiles(name)).report.incidents).toHaveLength(count);
+});
+
+test('the last line of a failed start does not date the outage', () => {
+  const line = caseFiles('failed-start')['cache-1.log']?.trimEnd().split('\n').at(-1) ?? '';
+  expect(analysed({ 'a.log': line }).report.incidents[0]?.outage?.began.earliestMs).toBeNull();
+});
+
+const UNKNOWN = '205:M 14 Mar 2026 13:00:00.500 # The volume went away while a file was open';
+const orderly = (...more: readonly string[]): Files => {
+  const [first = '', ...rest] = caseFiles('stale-aof')['cache-1.log']?.split('\n') ?? [];
+  return {
+    'a.log': [first, '205:M 14 Mar 2026 13:00:00.300 * Calling fsync() on the AOF file.', ...more, ...rest].join('\n'),
+  };
+};
+
+test('an orderly restart loses nothing, unless a line is not explained', () => {
+  expect(printed(orderly())).toContain('No acknowledged write was lost.');
+  expect(printed(orderly(UNKNOWN))).not.toMatch(/write was lost/);
+  expect(analysed(orderly(UNKNOWN)).report).toMatchObject({
+    incidents: [{ loss: { extent: 'unknown' } }],
+    unexplained: [{ file: 'a.log', line: 3, count: 1 }],
+  });
+});
+
+test('the logs are not said to be silent while a line is not explained', () => {
+  const files = outageFiles('killed');
+  const warning = '1:M 23 Dec 2026 10:08:31.000 # Something odd'.replace(
+    /^1/,
+    /^\d+/.exec(files['redis-a.log']?.split('\n')[10] ?? '')?.[0] ?? '',
+  );
+  expect(printed(files)).toContain('The logs cannot show');
+  expect(printed({ ...files, 'redis-a.log': `${files['redis-a.log']}${warning}\n` })).not.toMatch(
+    /cannot show|No line tells/,
+  );
+});
+
+test.each([
+  ['a warning', [UNKNOWN, UNKNOWN.replace(':00.5', ':09.5')], 2],
+  ['a failure at any level', ['7:M 14 Mar 2026 13:00:00.500 * Unable to mount volume 3'], 1],
+  [
+    "a child's warning",
+    ['7:M 14 Mar 2026 13:00:00.100 * Background saving started by pid 9', UNKNOWN.replace('205:M', '9:C')],
+    1,
+  ],
+  [
+    'a change of role',
+    ['7:M 14 Mar 2026 13:00:00.100 * DB saved on disk', '7:S 14 Mar 2026 13:09:00.100 * DB saved on disk'],
+    1,
+  ],
+  [
+    'a start that fails',
+    ['7:M 14 Mar 2026 13:00:00.100 * DB saved on disk', '*** FATAL CONFIG FILE ERROR (Redis 7.2.4) ***'],
+    1,
+  ],
+])('%s that no statement tells rules out "No incident"', (_, lines, count) => {
+  const files = { 'a.log': lines.join('\n') };
+  expect(analysed(files).report).toMatchObject({ incidents: [], unexplained: [{ count }] });
+  expect(printed(files)).toMatch(/^\d lines? (?:is|are) not explained/);
+});
+
+test('a clock that is set back does not reorder a log', () => {
+  const log = outageFiles('killed')['redis-c.log']?.replaceAll(/ 10:(08:3[7-9]|08:[45]|09)/g, ' 09:$1') ?? '';
+  const { incidents, notes } = analysed({ 'c.log': log }).report;
+  expect(incidents[0]).toMatchObject({ successor: 'c', outage: {} });
+  expect(notes[0]?.text).toContain('The clock was set back at c.log:');
+});
