@@ -78,11 +78,6 @@ export const eventsOf = ({ statements }: Incident, max: number = Infinity): read
   return some.filter((one) => kept.has(one));
 };
 
-export const eventPhrase = ({ phrase, event }: LogStatement): Phrase =>
-  event === undefined || event.count === 1
-    ? phrase
-    : said`${phrase} (${event.count} times, until ${clockText(event.untilMs)})`;
-
 /** A statement with its assumptions. That the logs are complete is said once, at the end. */
 export const assumingPhrase = ({ phrase, assumes = [] }: LogStatement, isShort: boolean): Phrase => {
   const own = assumes.filter((name) => name !== 'complete' && !(isShort && USUAL.includes(name)));

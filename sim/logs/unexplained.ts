@@ -12,7 +12,7 @@ import { clockText } from './logTime.ts';
 import { RECORD_LENGTH_MAX } from './read/exportedRecords.ts';
 import type { Place } from './read/givenSettings.ts';
 import type { Stray } from './read/logCollector.ts';
-import { within } from './within.ts';
+import { lastBefore, within } from './within.ts';
 
 /** A line that no statement tells, with those of its server that are like it. The words of an unknown one are not kept. */
 export interface Unexplained extends Statement, Place {
@@ -22,6 +22,8 @@ export interface Unexplained extends Statement, Place {
 
 /** A line bears on an incident of its server if it is this close to it. */
 const NEAR_MS = 60 * MS_PER_SECOND;
+/** So many earlier lines are looked at for repeats that last into it. */
+const EARLIER_MAX = 200;
 const REASSURING: readonly LogStatement['kind'][] = ['nothing', 'saved', 'inSync'];
 
 const eventPhrase = (history: LogHistory, event: LogEvent): Phrase => {
@@ -36,7 +38,7 @@ const strayPhrase = ({ kind, signal }: Stray): Phrase => {
   if (signal !== undefined)
     return said`A server received ${signal.name} at ${clockText(signal.ms)} UTC. Its local time is unknown, and no shutdown is logged at that moment.`;
   return kind === 'alarm'
-    ? said`This text reports an error or a signal, but has no local time.`
+    ? said`This line reports an error or a signal that belongs to no event.`
     : said`This line has over ${RECORD_LENGTH_MAX} characters, and was skipped.`;
 };
 
@@ -86,7 +88,11 @@ export const unexplainedOf = (
 export const qualified = (incident: Findings, untold: readonly LogEvent[]): Findings => {
   const { node, successor, fromMs, toMs, statements, loss } = incident;
   const files = new Set(statements.flatMap(({ lines }) => lines.map(({ file }) => file)));
-  const bearing = within(untold, -Infinity, toMs + NEAR_MS).filter(
+  const near = [
+    ...lastBefore(untold, fromMs - NEAR_MS, EARLIER_MAX),
+    ...within(untold, fromMs - NEAR_MS, toMs + NEAR_MS),
+  ];
+  const bearing = near.filter(
     (one) =>
       one.untilMs >= fromMs - NEAR_MS && (files.has(one.entry.file) || one.node === node || one.node === successor),
   );
@@ -101,7 +107,7 @@ export const qualified = (incident: Findings, untold: readonly LogEvent[]): Find
     ...(loss?.extent === 'none' ? { loss: { extent: 'unknown' } } : {}),
     statements: [
       ...statements.filter((one) => !isWithdrawn(one) && !(one.basis === 'advice' && one.kind === 'backlog')),
-      ...[...topics].map((topic) => about(topic).unknown('unexplained', doubt, ...bearing)),
+      ...[...topics].map((topic) => about(topic).unknown('unexplained', doubt, first)),
     ],
   };
 };

@@ -25,3 +25,13 @@ export const lastUpTo = <Item extends Timed>(items: readonly Item[], atMs: numbe
 
 export const firstFrom = <Item extends Timed>(items: readonly Item[], atMs: number): Item | undefined =>
   items[countUpTo(items, atMs, false)];
+
+/** At most `count`, up to a time. */
+export const lastBefore = <Item extends Timed>(
+  items: readonly Item[],
+  atMs: number,
+  count: number,
+): readonly Item[] => {
+  const end = countUpTo(items, atMs, true);
+  return items.slice(Math.max(0, end - count), end);
+};

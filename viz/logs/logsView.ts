@@ -4,7 +4,6 @@ import type { Incident, LogStatement } from '../../sim/logs/incidents/finding.ts
 import {
   answerOf,
   basisPhrase,
-  eventPhrase,
   eventsOf,
   incidentLines,
   incidentTitle,
@@ -13,6 +12,7 @@ import {
   timelineLines,
   unexplainedPhrase,
 } from '../../sim/logs/incidentLines.ts';
+import { eventPhrase } from '../../sim/logs/incidents/summary.ts';
 import type { LogReport } from '../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../sim/logs/logTime.ts';
 import type { Speak } from '../texts/spoken.ts';

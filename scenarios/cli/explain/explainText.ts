@@ -9,12 +9,12 @@ import {
   byHarm,
   citationsText,
   commonFolder,
-  eventPhrase,
   eventsOf,
   incidentLines,
   limitPhrases,
   unexplainedPhrase,
 } from '../../../sim/logs/incidentLines.ts';
+import { eventPhrase } from '../../../sim/logs/incidents/summary.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../../sim/logs/logTime.ts';
 import type { Place } from '../../../sim/logs/read/givenSettings.ts';
@@ -142,10 +142,9 @@ const section = ({ style, size }: Layout, title: string, text: string, count: nu
   return count === 0 ? '' : `${style.colours.bold(title)}\n${text}${rest}`;
 };
 
-const textIn = (layout: Layout, report: LogReport): string => {
+const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonly Incident[]): string => {
   const { style, size } = layout;
   const { incidents, unexplained } = report;
-  const [gravest, ...others] = byHarm(incidents);
   const heading = (text: string): string => style.colours.bold(linesOf(style, text, style.width).join('\n'));
   const briefs = others
     .slice(0, size.rows)
@@ -171,8 +170,9 @@ const textIn = (layout: Layout, report: LogReport): string => {
 
 export const reportText = (given: Style, report: LogReport, isVerbose: boolean): string => {
   const [style, folder] = [narrowed(given), commonFolder(report)];
+  const ranked = byHarm(report.incidents);
   const answer = answerOf(report).map((line) => worded(line));
-  const texts = (isVerbose ? [WHOLE] : SIZES).map((size) => textIn({ style, folder, size, answer }, report));
+  const texts = (isVerbose ? [WHOLE] : SIZES).map((size) => textIn({ style, folder, size, answer }, report, ranked));
   return texts.find((text) => text.split('\n').length <= LINES_MAX) ?? texts.at(-1) ?? '';
 };
 

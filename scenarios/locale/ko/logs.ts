@@ -290,7 +290,6 @@ export const logsKorean: Readonly<Record<string, string>> = {
   '{0} exited.': '{0:이} 종료됐습니다.',
   '{0} logged a fatal error: {1}.': '{0:이} 치명적 오류를 기록했습니다: {1}.',
   'Back up the AOF, and repair it with redis-check-aof --fix.': 'AOF를 백업한 뒤 redis-check-aof --fix로 복구하세요.',
-  '{0} began to start.': '{0:이} 시작 절차에 들어갔습니다.',
   '{0} cut an incomplete command off the end of its AOF.': '{0:이} AOF 끝의 불완전한 명령을 잘라 냈습니다.',
   '{0} could not save its data: {1}.': '{0:이} 데이터를 저장하지 못했습니다: {1}.',
   '{0} could save its data again.': '{0:이} 다시 데이터를 저장할 수 있게 됐습니다.',
@@ -473,9 +472,6 @@ export const logsKorean: Readonly<Record<string, string>> = {
   'The primary {0} went down': '프라이머리 {0:이} 다운됐습니다',
   'The primary {0} could not save its data': '프라이머리 {0:이} 데이터를 저장하지 못했습니다',
   'A script blocked the primary {0}': '스크립트가 프라이머리 {0:을} 막았습니다',
-  'by {0}': '늦어도 {0}에',
-  'at {0}': '{0}에',
-  '{0} {1}, and {2} replaced it.': '{1} {0}. {2:이} 그 자리를 대신했습니다.',
   '{0} replaced the primary {1} by {2}.': '늦어도 {2}에 {0:이} 프라이머리 {1:을} 대신했습니다.',
   '{0} Writes likely failed from then on.': '{0} 그때부터 쓰기가 실패한 것으로 보입니다.',
   '{0} No line shows that writes resumed.': '{0} 쓰기가 재개됐음을 보여 주는 줄은 없습니다.',
@@ -497,9 +493,14 @@ export const logsKorean: Readonly<Record<string, string>> = {
   '{0} changed its role, and no line tells how.': '{0}의 역할이 바뀌었지만, 어떻게 바뀌었는지는 로그에 없습니다.',
   'A server received {0} at {1} UTC. Its local time is unknown, and no shutdown is logged at that moment.':
     '서버가 UTC {1}에 {0:을} 받았습니다. 현지 시각은 알 수 없고, 그때의 종료 기록도 없습니다.',
-  'This text reports an error or a signal, but has no local time.':
-    '오류나 시그널을 알리는 내용이지만 현지 시각이 없습니다.',
   'This line has over {0} characters, and was skipped.': '{0}자를 넘는 줄이라 건너뛰었습니다.',
   'This is not determined. A line of {0} that is not explained may bear on it.':
     '판단할 수 없습니다. {0}의 설명되지 않은 줄이 관련 있을 수 있습니다.',
+  '{0} at {1}': '{1}에 {0}',
+  '{0} by {1}': '늦어도 {1}에 {0}',
+  '{0}, and {1} replaced it.': '{0}. {1:이} 그 자리를 대신했습니다.',
+  'This line reports an error or a signal that belongs to no event.':
+    '어느 이벤트에도 속하지 않는 오류나 시그널을 알리는 줄입니다.',
+  '{0} started.': '{0:이} 시작됐습니다.',
+  '{0} hours': '{0}시간',
 };

@@ -161,7 +161,7 @@ const hasSnapshotAt = (starts: readonly Placed[], atMs: number): boolean =>
 /** A replica that is given a replication ID has connected to the primary that made it, or to a replica of that. */
 const claimByHistory = (aliases: Aliases, all: readonly Placed[]): void => {
   const hasRelays = all.some(({ entry }) => entry.name === 'replicaAsks' && entry.role === 'S');
-  const starts = all.filter(({ entry }) => entry.name === 'snapshotStarted');
+  const starts = all.filter(({ entry }) => entry.name === 'snapshotStarted' || entry.name === 'replicaAsks');
   const snapshots = new Map(groupBy(starts, ({ node }) => node).map((same) => [same[0].node.name, same]));
   const makers = new Map<string, string>();
   const predecessors = new Map<string, string>();
@@ -178,9 +178,17 @@ const claimByHistory = (aliases: Aliases, all: readonly Placed[]): void => {
   const demoted = new Set<LoggedNode>();
   // A replica of a replica learns a promoted node's ID too, but without being sent to another primary.
   const sent = new Set<LoggedNode>();
-  for (const { node, entry, primary, atMs } of all) {
+  // Redis 8 logs no ID at a sync over its own channel. The next line with an ID tells which one that was.
+  const unnamed = new Map<LoggedNode, Placed>();
+  for (const one of all) {
+    const { node, entry } = one;
     const [id = ''] = entry.groups;
-    const maker = entry.name === 'fullSync' || entry.name === 'historyChanged' ? makers.get(id) : undefined;
+    const sync = entry.name === 'branched' || entry.name === 'resumeAsked' ? unnamed.get(node) : undefined;
+    if (entry.name === 'channelSync') unnamed.set(node, one);
+    else if (sync !== undefined || entry.name === 'starting' || entry.name === 'fullSync') unnamed.delete(node);
+    const { primary, atMs } = sync ?? one;
+    const maker =
+      entry.name === 'fullSync' || entry.name === 'historyChanged' || sync !== undefined ? makers.get(id) : undefined;
     const isDirect =
       maker !== undefined && (branches.has(id) ? sent.delete(node) : hasSnapshotAt(snapshots.get(maker) ?? [], atMs));
     if (isDirect && maker !== node.name) aliases.suggest(primary, maker);

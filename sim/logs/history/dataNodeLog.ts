@@ -28,7 +28,9 @@ export class DataNodeLog {
   /** Whether it has started with the configuration of a cluster, as far as its log tells. */
   private isMember: boolean;
   private isManual = false;
-  private promotedMs = -Infinity;
+  /** When its role or its primary last changed, and the time of the line that is being read. */
+  private changedMs = -Infinity;
+  private nowMs = 0;
   /** The IDs that it knows as failed, and not as replaced, and since when. */
   private readonly failed: Map<string, number> = new Map();
   /** The ID of its primary, if its log has no address of that. */
@@ -54,6 +56,7 @@ export class DataNodeLog {
   /** To be called before `decode`: the letter of a line shows the role, unless a change of it is about to be told. */
   follow(index: number): readonly LogHappening[] {
     const { role, ms } = this.node.entries[index] as Entry;
+    this.nowMs = ms;
     // A replica has no primary, and so the letter M, while it is sent to another.
     const isBetween = this.node.entries
       .slice(Math.max(0, index - 1), index + 1)
@@ -63,7 +66,7 @@ export class DataNodeLog {
     const isTold =
       this.isStarting ||
       isBetween ||
-      (role === 'S' && this.isPrimary === true && ms - this.promotedMs <= CHANGE_MS) ||
+      (role === 'S' && this.isPrimary === true && ms - this.changedMs <= CHANGE_MS) ||
       this.ahead(index, [...OF_START, ...changes]) !== undefined;
     const { isPrimary: wasPrimary } = this;
     if ((role === 'M' || role === 'S') && !isTold) this.isPrimary = role === 'M';
@@ -174,7 +177,7 @@ export class DataNodeLog {
 
   private changed(change: RoleChange['change'], isPrimary: boolean, address: string): RoleChange {
     const [wasPrimary, former] = [this.isPrimary, this.address || null];
-    this.isPrimary = isPrimary;
+    [this.isPrimary, this.changedMs] = [isPrimary, this.nowMs];
     [this.address, this.primaryId] = [address, ''];
     const primary = address === '' ? null : this.aliases.name(address);
     return { kind: 'role', change, isPrimary, wasPrimary, primary, address: address || null, former, isEmpty: false };
@@ -211,7 +214,8 @@ export class DataNodeLog {
       const wasPrimary =
         this.isPrimary ?? ((role === 'M' && name === 'reconfigured') || this.ahead(index, ['demoting']) !== undefined);
       if (wasPrimary) return [{ ...this.changed('demoted', false, address), ...by, subject: this.node.name }];
-      const isNew = name !== 'demoting' && address !== this.address;
+      const isNew =
+        name !== 'demoting' && (address !== this.address || (name === 'following' && ms - this.changedMs > CHANGE_MS));
       return isNew ? [{ ...this.changed('unchanged', false, address), ...by }] : null;
     }
     const branched: readonly LogHappening[] =
@@ -222,7 +226,7 @@ export class DataNodeLog {
     const by = isElected ? { by: 'cluster' } : this.orderedBy(this.ahead(index, ['promoted']));
     const requested: readonly LogHappening[] =
       name === 'takeover' ? [{ kind: 'requested', text: 'CLUSTER FAILOVER TAKEOVER' }] : [];
-    [this.isManual, this.promotedMs] = [false, ms];
+    this.isManual = false;
     return [...requested, ...branched, { ...this.changed('promoted', true, ''), ...by, subject }];
   }
 

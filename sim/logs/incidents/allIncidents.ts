@@ -10,7 +10,7 @@ import { lesserIncidents } from './lesserIncidents.ts';
 import { minReplicasIncidents } from './minReplicas.ts';
 import { type Stretch, earliestOf, stretchesOf } from './outageBounds.ts';
 import { type PrimaryIncident, primaryIncident } from './primaryIncident.ts';
-import { firstFrom, lastUpTo, within } from '../within.ts';
+import { firstFrom, lastBefore, lastUpTo, within } from '../within.ts';
 
 /** So many episodes can be open at once, in a cluster. */
 const CONCURRENT_MAX = 50;
@@ -68,12 +68,10 @@ const ownersIn = (
   };
   /** What concerns a whole cluster, or a sentinel, belongs to an episode that it lies within. */
   const during = (fromMs: number, toMs: number, lateMs: number = 0): Episode | undefined =>
-    within(claims, -Infinity, fromMs + LATE_MS)
-      .slice(-CONCURRENT_MAX)
-      .findLast(
-        ({ servedMs, episode }) =>
-          fromMs <= servedMs + lateMs && toMs <= servedMs + ELECTION_MS && episodes.get(episode)?.length !== 0,
-      )?.episode;
+    lastBefore(claims, fromMs + LATE_MS, CONCURRENT_MAX).findLast(
+      ({ servedMs, episode }) =>
+        fromMs <= servedMs + lateMs && toMs <= servedMs + ELECTION_MS && episodes.get(episode)?.length !== 0,
+    )?.episode;
   /** By replica: the episode in which it last lost its link. What follows from that belongs there too. */
   const broken = new Map<string, Episode | undefined>();
   const ownerOf = (event: LogEvent): Episode | undefined => {

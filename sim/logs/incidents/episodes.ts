@@ -161,13 +161,21 @@ class Shards {
       isVerdict(event) && kind !== 'suspected'
         ? isKnownReplica(history, event)
         : history.isPrimaryAt(subject, atMs) === false;
-    if (isReplica && !isOpen(last)) return;
+    if ((isReplica || (isComplaint && !this.hasLinked(event))) && !isOpen(last)) return;
     const sinceMs = atMs - (last?.served?.atMs ?? -Infinity);
     if (last !== null && kind !== 'requested' && !isMissed && sinceMs < (isNews ? ELECTION_MS : LATE_MS))
       return void last.events.push(event);
     this.join(shard, event, isMissed && sinceMs < LATE_MS && last?.replaced === null);
     shard.isMissed ||= isMissed || kind === 'agreed';
     if (kind === 'rebooted' && !shard.isMissed) this.serve(shard, event);
+  }
+
+  /** An address that a replica was only told to follow need never have been a primary. */
+  private hasLinked({ node, atMs }: LogEvent): boolean {
+    const [toldMs = 0, ...linkedMs] = (['role', 'synced', 'syncBegan'] as const).map(
+      (kind) => lastUpTo(this.history.all(kind, node), atMs)?.atMs ?? 0,
+    );
+    return Math.max(...linkedMs) >= toldMs;
   }
 
   /** A verdict that took the cluster down has been overcome when the same node finds it up. */

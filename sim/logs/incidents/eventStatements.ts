@@ -60,7 +60,7 @@ const ofProcess = (event: LogEvent, who: Wording): Sentence | null => {
       ];
     case 'starting':
     case 'sentinelUp':
-      return ['restarted', said`${who} began to start.`];
+      return ['restarted', said`${who} started.`];
     case 'truncated':
       return ['truncated', said`${who} cut an incomplete command off the end of its AOF.`];
     case 'MISCONF':

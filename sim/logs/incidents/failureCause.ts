@@ -227,7 +227,12 @@ export const causeOf = (
   name: string,
 ): FailureCause => {
   const [first] = episode.events;
-  const signs = stretches.map(({ sign }) => sign).filter(({ kind }) => kind !== 'clusterDown' && kind !== 'alive');
+  const signs = stretches
+    .map(({ sign }) => sign)
+    .filter(
+      ({ kind, node, subject }) =>
+        kind !== 'clusterDown' && kind !== 'alive' && [node, subject].includes(episode.primary),
+    );
   // Replicas lose a server that is killed before sentinels miss it, unless a short timeout dates their verdict earlier.
   const sign =
     (signs[0] && isVerdict(signs[0])

@@ -30,20 +30,30 @@ export type ShownKind =
   | ('suspected' | 'failed' | 'replicaDown' | 'sentinelsDown' | 'cleared' | 'replicaBack' | 'agreed')
   | ('requested' | 'attempted' | 'announced' | 'converted' | 'notElected' | 'noGoodReplica' | 'notPromoted')
   | ('manualTimedOut' | 'endedByTimeout' | 'delayed' | 'resets' | 'tilt' | 'unresolved' | 'tooOld' | 'voteDenied')
-  | ('clusterDown' | 'clusterUp' | 'priority' | 'barred');
+  | ('clusterDown' | 'clusterUp' | 'priority' | 'barred' | 'replicasDown');
 
 /** The kinds of statement that follow from lines. */
 export type InferredKind =
   | ('started' | 'announced' | 'outage' | 'paused' | 'phases' | 'tooFewReplicas')
   | ('killed' | 'lost' | 'ended' | 'network' | 'notRestarted' | 'slowDisk' | 'wrongRole' | 'writeRate' | 'minority')
-  | ('notElected' | 'noQuorum' | 'forgotten' | 'promotionUndone' | 'slowDetection' | 'tooOld')
+  | ('notElected' | 'noQuorum' | 'noMajority' | 'forgotten' | 'promotionUndone' | 'slowDetection' | 'tooOld')
   | ('nothing' | 'saved' | 'inSync' | 'lagging' | 'diverged' | 'cutOff' | 'secondPrimary' | 'overwritten')
   | ('snapshot' | 'staleAof' | 'everything');
 
 /** The kinds of statement that say what the logs leave open. */
 export type UnknownKind =
-  | ('noOutage' | 'disputed' | 'neverReached' | 'role' | 'untimed' | 'neverInSync' | 'noFailover' | 'unfit')
-  | ('unreachable' | 'silent' | 'endedHow' | 'unreplicated' | 'aof' | 'unseen' | 'unexplained');
+  | (
+      | 'noOutage'
+      | 'disputed'
+      | 'onlyReplicas'
+      | 'neverReached'
+      | 'role'
+      | 'untimed'
+      | 'neverInSync'
+      | 'noFailover'
+      | 'unfit'
+    )
+  | ('noSentinelLog' | 'unreachable' | 'silent' | 'endedHow' | 'unreplicated' | 'aof' | 'unseen' | 'unexplained');
 
 /** What an inference can rest on, besides its lines. */
 export type Assumption =

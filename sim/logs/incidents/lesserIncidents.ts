@@ -10,7 +10,7 @@ import type { LogHistory } from '../history/logHistory.ts';
 import { clockText } from '../logTime.ts';
 import { minority } from './obstacles.ts';
 import { outageStatement, outward } from './outageBounds.ts';
-import { firstFrom, lastUpTo } from '../within.ts';
+import { firstFrom, lastUpTo, within } from '../within.ts';
 
 type Series = readonly [LogEvent, ...LogEvent[]];
 
@@ -137,23 +137,25 @@ const kindOf = (history: LogHistory, node: string, events: Series): Findings['ki
 };
 
 /** A sync counts only if no later line shows that the link broke again. */
-const serverIncident = (history: LogHistory, node: string, series: Series): readonly Findings[] => {
+const serverIncident = (
+  history: LogHistory,
+  node: string,
+  series: Series,
+  syncs: readonly LogEvent[],
+): readonly Findings[] => {
   const notable = series.filter((one) => isNotable(one) && !history.isSetup(one));
   const [first, last] = [
     notable[0],
     notable.findLast((one) => isOfLink(one) || (one.node === node && one.kind !== 'role')),
   ];
   if (first === undefined) return [];
-  const later = (['synced', 'replicaOnline', 'resumeAccepted'] as const)
-    .flatMap(
-      (kind) =>
-        history
-          .between(kind, last?.untilMs ?? Infinity, Infinity, kind === 'synced' ? node : undefined)
-          .find((one) => concerned(one) === node) ?? [],
-    )
-    .filter((one) => one.node !== last?.node || one.atMs > last.untilMs || one.entry.line > last.entry.line);
+  const later = within(syncs, last?.untilMs ?? Infinity, Infinity).filter(
+    (one) => one.node !== last?.node || one.atMs > last.untilMs || one.entry.line > last.entry.line,
+  );
   const loops = loopsOf(history, node, first.atMs, last?.untilMs ?? 0);
-  const done = loops.some(({ kind }) => kind === 'resumeLoop') ? undefined : later[0];
+  const done = loops.some(({ kind }) => kind === 'resumeLoop')
+    ? undefined
+    : (later.slice(0, 2).find((one) => one.node === node) ?? later[0]);
   const events = [
     first,
     ...series.slice(series.indexOf(first) + 1).filter((one) => !isSync(one)),
@@ -181,7 +183,7 @@ const clusterIncident = (history: LogHistory, downs: Series): Findings => {
         one.asPrimary === true && history.between('role', one.atMs, upOf(one)?.atMs ?? Infinity, one.node).length === 0,
     )
     .sort((left, right) => (upOf(right)?.atMs ?? history.endMs) - (upOf(left)?.atMs ?? history.endMs));
-  const statements = [...eventStatements(history, events), ...minority(history, down ?? members[0])];
+  const statements = [...eventStatements(history, events), ...minority(history, down ?? members[0], 'minority')];
   if (down === undefined) return incidentOf('cluster', downs[0].node, events, statements);
   const up = upOf(down);
   const boundsOf = ({ atMs }: LogEvent): ReturnType<typeof outward> => outward({ earliestMs: atMs, latestMs: atMs });
@@ -198,11 +200,14 @@ const clusterIncident = (history: LogHistory, downs: Series): Findings => {
 /** `events`: those that belong to no episode. */
 export const lesserIncidents = (history: LogHistory, events: readonly LogEvent[]): readonly Findings[] => {
   const downs = events.filter((one) => one.kind === 'clusterDown' && !history.isSetup(one));
+  const syncs = new Map(groupBy(history.events.filter(isSync), concerned).map((same) => [concerned(same[0]), same]));
   const others = events.filter((one) => !isKind('clusterDown', 'clusterUp')(one));
   return [
     ...seriesOf(downs, TOGETHER_MS).map((series) => clusterIncident(history, series)),
     ...groupBy(others, concerned).flatMap((same) =>
-      seriesOf(same, GAP_MS).flatMap((series) => serverIncident(history, concerned(series[0]) || UNNAMED, series)),
+      seriesOf(same, GAP_MS).flatMap((series) =>
+        serverIncident(history, concerned(series[0]) || UNNAMED, series, syncs.get(concerned(series[0])) ?? []),
+      ),
     ),
   ];
 };

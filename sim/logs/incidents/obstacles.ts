@@ -47,7 +47,7 @@ const markedDown = (missed: readonly Logged<'suspected'>[], advice?: Said): read
   const [first] = missed;
   if (first === undefined) return [];
   const sentence = said`${first.node} had marked ${namesPhrase(missed.map(({ other }) => other))} down.`;
-  return advised(shown(first.instance === 'replica' ? 'replicaDown' : 'sentinelsDown', sentence, missed), advice);
+  return advised(shown(first.instance === 'replica' ? 'replicasDown' : 'sentinelsDown', sentence, missed), advice);
 };
 
 /** A sentinel finds the others and the replicas only through a working primary. */
@@ -160,17 +160,23 @@ const noQuorum = ({ history, episode, signs, toMs }: Wait): readonly LogStatemen
 };
 
 /** A cluster that is down without a verdict lacks the majority which a verdict needs. */
-export const minority = (history: LogHistory, down: LogEvent | undefined): readonly LogStatement[] => {
+export const minority = (
+  history: LogHistory,
+  down: LogEvent | undefined,
+  kind: 'minority' | 'noMajority',
+): readonly LogStatement[] => {
   if (down?.kind !== 'clusterDown' || down.text === UNSERVED) return [];
   const { node, atMs } = down;
   const isUnjudged = (['failed', 'toldFailed', 'candidate', 'tooOld'] as const).every(
     // An election follows a verdict, whose line may be missing.
-    (kind) =>
-      history.between(kind, atMs - 7 * STAGE_MS, atMs + (kind.endsWith('ailed') ? MS_PER_SECOND : STAGE_MS), node)
+    (sign) =>
+      history.between(sign, atMs - 7 * STAGE_MS, atMs + (sign.endsWith('ailed') ? MS_PER_SECOND : STAGE_MS), node)
         .length === 0,
   );
   const sentence = said`${node} could not reach a majority of the primaries, which a failover needs too.`;
-  return isUnjudged ? [about('cause').inferred('minority', sentence, ['allSlots', 'complete'], down)] : [];
+  return isUnjudged
+    ? [about(kind === 'minority' ? 'cause' : 'failover').inferred(kind, sentence, ['allSlots', 'complete'], down)]
+    : [];
 };
 
 /** Such a replica logs that its data is too old, however short its absence was. */
@@ -217,7 +223,7 @@ const noFailover = ({ history, episode, signs }: Wait): readonly LogStatement[] 
   const sentence = history.hasWatchers
     ? said`These logs show no promotion. Later lines, or the logs of the replicas, would tell more.`
     : said`These logs show no promotion. If there are sentinels, their logs would tell why.`;
-  return [unknown('noFailover', sentence, first)];
+  return [unknown(history.hasWatchers ? 'noFailover' : 'noSentinelLog', sentence, first)];
 };
 
 export const obstaclesOf = (

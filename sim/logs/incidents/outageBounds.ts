@@ -6,7 +6,7 @@
  */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
-import { MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
+import { MS_PER_MINUTE, MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
 import { duration } from '../../text/wording.ts';
 import { ELECTION_MS, type Episode, LATE_MS, type Tenure, promotionIn, signsOf } from './episodes.ts';
 import {
@@ -365,11 +365,26 @@ export const lengthOf = (from: TimeBounds, to: TimeBounds | null): readonly [num
   to === null || to.latestMs === null || from.earliestMs === null ? null : to.latestMs - from.earliestMs,
 ];
 
-/** Null if neither limit says anything. */
-export const lengthPhrase = ([shortest, longest]: ReturnType<typeof lengthOf>, digits: number = 1): Phrase | null => {
-  const [low, high] = [msAsSeconds(shortest, digits), said`${msAsSeconds(longest ?? shortest, digits)} s`];
-  if (longest === null) return shortest === 0 ? null : said`at least ${high}`;
-  return shortest === 0 ? said`at most ${high}` : said`${low} to ${high}`;
+/** Null if neither limit says anything. `isRough`: in whole seconds, minutes or hours. */
+export const lengthPhrase = (
+  [shortest, longest]: ReturnType<typeof lengthOf>,
+  isRough: boolean = false,
+): Phrase | null => {
+  const size = shortest || (longest ?? 0);
+  const unitMs = !isRough
+    ? TENTH_MS
+    : ([60 * MS_PER_MINUTE, MS_PER_MINUTE].find((ms) => size >= 3 * ms) ?? MS_PER_SECOND);
+  const [low, high] = [Math.floor(shortest / unitMs), longest === null ? null : Math.ceil(longest / unitMs)];
+  const textOf = (count: number): string => (isRough ? String(count) : msAsSeconds(count * unitMs, 1));
+  const count = textOf(high ?? low);
+  const last =
+    unitMs <= MS_PER_SECOND
+      ? said`${count} s`
+      : unitMs === MS_PER_MINUTE
+        ? said`${count} minutes`
+        : said`${count} hours`;
+  if (high === null) return low === 0 ? null : said`at least ${last}`;
+  return low === high ? last : low === 0 ? said`at most ${last}` : said`${textOf(low)} to ${last}`;
 };
 
 export const outageStatement = (

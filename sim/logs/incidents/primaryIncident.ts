@@ -72,7 +72,7 @@ const withoutOutage = (history: LogHistory, episode: Episode, name: string): Log
     );
   const observers = namesPhrase(complaints.map(({ node }) => node));
   return unknown(
-    'disputed',
+    complaints.some(isKind('suspected')) ? 'disputed' : 'onlyReplicas',
     said`Only ${observers} missed ${name}. No line tells whether clients could reach it.`,
     ...complaints,
   );
@@ -126,7 +126,7 @@ export const primaryIncident = (
     statements: [
       ...told,
       ...causes,
-      ...(isUnjudged ? minority(history, down) : []),
+      ...(isUnjudged ? minority(history, down, 'noMajority') : []),
       ...writes,
       ...obstaclesOf(history, episode, events, account !== null),
       ...(loss?.statements ?? []),

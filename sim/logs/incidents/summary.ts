@@ -16,6 +16,11 @@ const LEADING: readonly LogStatement['kind'][] = [
   ...(['promotionUndone', 'notPromoted', 'noGoodReplica', 'notElected', 'manualTimedOut'] as const),
 ];
 
+export const eventPhrase = ({ phrase, event }: LogStatement): Phrase =>
+  event === undefined || event.count === 1
+    ? phrase
+    : said`${phrase} (${event.count} times, until ${clockText(event.untilMs)})`;
+
 const secondText = (ms: number): string => clockText(ms).slice(0, -2);
 
 const faultPhrase = ({ node, statements }: Findings, fault: FaultKind): Phrase | undefined => {
@@ -40,12 +45,10 @@ const happening = (incident: Findings, fault: FaultKind | undefined): Phrase => 
   const what = fault === undefined || outage === undefined ? undefined : faultPhrase(incident, fault);
   if (what !== undefined) {
     const { earliestMs, latestMs } = outage?.began ?? {};
-    const time = latestMs ?? 0;
-    const when =
-      time - (earliestMs ?? 0) > EXACT_MS
-        ? said`by ${secondText(time + MS_PER_SECOND - 1)}`
-        : said`at ${secondText(time)}`;
-    return successor === undefined ? said`${what} ${when}.` : said`${what} ${when}, and ${successor} replaced it.`;
+    const isExact = (latestMs ?? 0) - (earliestMs ?? 0) <= EXACT_MS;
+    const time = secondText((latestMs ?? 0) + (isExact ? 0 : MS_PER_SECOND - 1));
+    const when = isExact ? said`${what} at ${time}` : said`${what} by ${time}`;
+    return successor === undefined ? said`${when}.` : said`${when}, and ${successor} replaced it.`;
   }
   const change = events.find(({ kind }) => ['promoted', 'announced', 'demoted'].includes(kind));
   if (successor !== undefined)
@@ -55,7 +58,7 @@ const happening = (incident: Findings, fault: FaultKind | undefined): Phrase => 
     LEADING.flatMap((kind) => statements.filter((one) => one.kind === kind))[0] ??
     first ??
     (statements[0] as LogStatement);
-  return lead.phrase;
+  return eventPhrase(lead);
 };
 
 /** `fault`: that of a primary. */
@@ -66,9 +69,7 @@ export const summaryOf = (incident: Findings, fault?: FaultKind): Phrase => {
   const isDoubtful = statements.some(
     ({ kind, assumes }) => kind === 'outage' && assumes?.some((one) => DOUBTFUL.includes(one)),
   );
-  const [shortest, longest] = lengthOf(outage.began, outage.ended);
-  const whole = (round: (value: number) => number, ms: number): number => round(ms / MS_PER_SECOND) * MS_PER_SECOND;
-  const length = lengthPhrase([whole(Math.floor, shortest), longest === null ? null : whole(Math.ceil, longest)], 0);
+  const length = lengthPhrase(lengthOf(outage.began, outage.ended), true);
   if (outage.ended === null)
     return isDoubtful
       ? said`${what} Writes likely failed from then on.`

@@ -141,7 +141,11 @@ export class LogCollector {
   private endFile(): void {
     if (this.records.end()) this.notes.push(said`In ${this.file}, the numbers count entries instead of lines.`);
     this.records = this.newRecords();
-    for (const source of this.sources.values()) this.addSignal(source, null);
+    for (const source of this.sources.values()) {
+      this.addSignal(source, null);
+      if (source.saveError !== null)
+        this.addStray({ kind: 'alarm', file: this.file, line: source.saveError.line, count: 1 });
+    }
     this.sources.clear();
     this.tailed.clear();
   }
@@ -232,7 +236,9 @@ export class LogCollector {
     const isNews =
       decoded !== null && (name !== 'saveSucceeded' || source.hasFailedSave || source.last?.name === 'finalSave');
     if (name === 'saveFailed' || name === 'saveSucceeded') source.hasFailedSave = name === 'saveFailed';
-    const error = name === 'saveFailed' ? this.sources.get(line.label)?.saveError : null;
+    const child = name === 'saveFailed' ? this.sources.get(line.label) : undefined;
+    const error = child?.saveError;
+    if (child !== undefined) child.saveError = null;
     if (error && Math.abs(line.ms - error.ms) <= MS_PER_SECOND)
       this.keep(source, line, error.text, { name: 'saveFailed', groups: [error.text] }, error.line);
     else this.keep(source, line, isNews ? message : '', isNews ? decoded : null, this.line);

@@ -118,7 +118,7 @@ const stagesOf = ({ history, primaries }: LogAnalysis, found: PrimaryIncident): 
     );
   const before = stages.includes('promoted') ? stages.indexOf('promoted') : stages.length;
   if (isRetried) stages.splice(before, 0, 'notElected');
-  if (found.incident.statements.some(({ kind }) => kind === 'minority')) stages.unshift('noMajority');
+  if (found.incident.statements.some(({ kind }) => kind === 'noMajority')) stages.unshift('noMajority');
   if (isHelped) stages.splice(stages.indexOf('promoted'), 0, 'requested');
   return [...new Set([...(isJoint ? (['otherPrimary'] as const) : []), ...stages])];
 };

@@ -81,6 +81,10 @@ const ends =
     return end !== undefined && kinds.test(`${end.end.kind} ${end.end.status ?? 0}`);
   };
 
+const minority: Check = (claim) =>
+  stepIn(claim, /^(?:kill|stop|power|pause|terminate|recreate|\w+Disk|ioError)$/, null, 10_000) ||
+  stepIn(claim, NETWORK, null, 10_000);
+
 const nothingLost: Check = (claim) => claim.truth.lost(claim.primary, ...spanOf(claim)).length === 0;
 
 /** No write is shorter than 30 bytes. */
@@ -187,9 +191,8 @@ export const INFERRED: Record<InferredKind, Check> = {
     const bytes = Number(/omem=(\d+)/.exec(full?.text ?? '')?.[1]);
     return Math.abs(Math.log((rate * ((full?.atMs ?? 0) - (start?.atMs ?? 0))) / 1000 / bytes)) < Math.log(2);
   },
-  minority: (claim) =>
-    stepIn(claim, /^(?:kill|stop|power|pause|terminate|recreate|\w+Disk|ioError)$/, null, 10_000) ||
-    stepIn(claim, NETWORK, null, 10_000),
+  minority,
+  noMajority: minority,
   notElected: happened(['notElected'], (event, { text }) => {
     const [votes, , known = 0] = (text.match(/ \d+ /g) ?? []).map(Number);
     return event.kind === 'notElected' && event.votes === votes && event.known >= known;
@@ -218,7 +221,7 @@ export const INFERRED: Record<InferredKind, Check> = {
   tooOld: ({ truth, lines: [start, stale] }) =>
     truth.events(['synced'], [stale?.server ?? ''], start?.atMs ?? 0, stale?.atMs ?? 0).length === 0,
   nothing: nothingLost,
-  saved: nothingLost,
+  saved: ({ truth, primary, lines }) => truth.lost(primary, lines[0]?.atMs ?? 0, lines.at(-1)?.atMs ?? 0).length === 0,
   inSync: (claim) =>
     claim.truth
       .lost(claim.primary, ...spanOf(claim))
@@ -321,6 +324,15 @@ const primaryOf = ({ primary }: Claim) => primary;
 /** Of the lines that came before the first one of a statement. */
 const before = (claim: Claim): Claim => ({ ...claim, latest: () => claim.lines[0]?.atMs ?? 0 });
 
+const noFailover: Check = (claim) =>
+  claim.truth
+    .events(['role'], [...new Set(claim.truth.lines.map(({ server }) => server))], spanOf(claim)[0], Infinity)
+    .every(
+      ({ change, former }) =>
+        change !== 'promoted' || !claim.truth.ownersOf(former ?? '').some((one) => claim.primary.includes(one)),
+    );
+const noEnding: Check = (claim) => noLine(ENDING, primaryOf)(before(claim));
+
 /** For each kind of statement that the logs do not tell something: that they do not. */
 export const UNKNOWN: Record<UnknownKind, Check> = {
   noOutage: (claim) =>
@@ -332,7 +344,8 @@ export const UNKNOWN: Record<UnknownKind, Check> = {
       latest: () =>
         tenuresOf(claim).replacedMs === Infinity ? (claim.lines[0]?.atMs ?? 0) : tenuresOf(claim).replacedMs,
     }),
-  disputed: (claim) => noLine(ENDING, primaryOf)(before(claim)),
+  disputed: noEnding,
+  onlyReplicas: noEnding,
   neverReached: ({ truth, lines: [start, verdict] }) =>
     truth.events(['replicaFound'], [start?.server ?? ''], (start?.atMs ?? 0) + TOLERANCE_MS, verdict?.atMs ?? 0)
       .length === 0,
@@ -349,17 +362,12 @@ export const UNKNOWN: Record<UnknownKind, Check> = {
         atMs > (last?.atMs ?? 0) + TOLERANCE_MS &&
         !/Dual|Primary <->/.test(text),
     ),
-  noFailover: (claim) =>
-    claim.truth
-      .events(['role'], [...new Set(claim.truth.lines.map(({ server }) => server))], spanOf(claim)[0], Infinity)
-      .every(
-        ({ change, former }) =>
-          change !== 'promoted' || !claim.truth.ownersOf(former ?? '').some((one) => claim.primary.includes(one)),
-      ),
+  noFailover,
+  noSentinelLog: noFailover,
   unfit: SHOWN.noGoodReplica,
-  unreachable: (claim) => noLine(ENDING, primaryOf)(before(claim)),
-  silent: (claim) => noLine(ENDING, primaryOf)(before(claim)),
-  endedHow: (claim) => noLine(ENDING, primaryOf)(before(claim)),
+  unreachable: noEnding,
+  silent: noEnding,
+  endedHow: noEnding,
   unreplicated: ({ incident }) => incident.loss?.extent === 'unknown',
   aof: ({ truth, lines: [ready] }) =>
     truth.lines.some(({ server }) => server === ready?.server) && /Ready to accept/.test(ready?.text ?? ''),

@@ -128,7 +128,8 @@ export class Judge {
           )
           .map((address) => `address: ${address} is not ${name}`),
       ),
-      ...(isSteady ? [...this.overlaps(), ...this.falseSummaries()] : []),
+      ...(isSteady ? this.overlaps() : []),
+      ...(truth.isWhole && !truth.hasWrongClock ? this.falseSummaries() : []),
       ...this.unaccounted().map(({ server, text }) => `unaccounted: ${server} ${text}`),
     ];
   }

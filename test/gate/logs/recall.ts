@@ -67,7 +67,9 @@ export const totalLossMentions = (judge: Judge): Mention[] => {
   const data = judge.truth.run.report.outcome?.data;
   if (data?.measured !== true || !['dataset', 'shard'].includes(data.value.extent)) return [];
   const extents = judge.report.incidents.map(({ loss }) => loss?.extent);
-  if (extents.includes('everything')) return ['reported'];
+  // A snapshot may be older than all the data.
+  const isSinceSnapshot = judge.claims().some(({ statement }) => statement.kind === 'snapshot');
+  if (extents.includes('everything') || isSinceSnapshot) return ['reported'];
   return [
     extents.some((one) => one !== undefined && one !== 'none') || isListed(judge, 0, Infinity) ? 'listed' : 'missed',
   ];

@@ -115,7 +115,8 @@ export const SHOWN: Record<ShownKind, Check> = {
   demoted: both(happened(['role'], isRole(false)), isOrderTrue),
   following: (claim) =>
     claim.lines.every(({ server, atMs }) => {
-      const roles = claim.truth.events(['role'], [server], 0, atMs + TOLERANCE_MS).slice(-2);
+      const all = claim.truth.events(['role'], [server], 0, atMs + TOLERANCE_MS);
+      const roles = all.filter((_, index) => (all[index + 1]?.atMs ?? Infinity) >= atMs - TOLERANCE_MS);
       return namesOnly(claim, [
         ...claim.lines.map((one) => one.server),
         ...roles.flatMap((one) => [one.primary ?? '', ...claim.truth.ownersOf(one.address ?? '')]),
@@ -145,6 +146,7 @@ export const SHOWN: Record<ShownKind, Check> = {
   ),
   suspected: happened(['suspected'], isAbout(/^\+sdown master/)),
   replicaDown: either(happened(['suspected'], isAbout(/^\+sdown slave/)), quotes(/\+sdown slave :/)),
+  replicasDown: quotes(/\+sdown slave/),
   sentinelsDown: quotes(/\+sdown sentinel/),
   failed: quotes(/Marking node .* as failing|FAIL message received/),
   cleared: quotes(/-sdown (?:master|sentinel)|Clear FAIL state/),
