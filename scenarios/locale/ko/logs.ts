@@ -503,4 +503,6 @@ export const logsKorean: Readonly<Record<string, string>> = {
     '어느 이벤트에도 속하지 않는 오류나 시그널을 알리는 줄입니다.',
   '{0} started.': '{0:이} 시작됐습니다.',
   '{0} hours': '{0}시간',
+  'No line tells whether the primary, the replica or the network stalled, or whether writes failed.':
+    '프라이머리, 복제본, 네트워크 중 무엇이 멈췄는지, 쓰기가 실패했는지 알려 주는 줄은 없습니다.',
 };

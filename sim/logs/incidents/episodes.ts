@@ -56,7 +56,7 @@ const isOfFailover = isKind('agreed', 'candidate', 'elected', 'notElected', 'noG
 const isOpen = (episode: Episode | null | undefined): boolean => episode?.served === null;
 
 /** A node that was marked as failed may have no log, which would tell its role. */
-export const isKnownReplica = (history: LogHistory, { subject, atMs, node }: LogEvent): boolean => {
+const isKnownReplica = (history: LogHistory, { subject, atMs, node }: LogEvent): boolean => {
   const own = history.isPrimaryAt(subject, atMs);
   if (own !== null) return !own;
   const cleared = history.between('cleared', atMs, Infinity, node).find(({ other }) => other === subject);

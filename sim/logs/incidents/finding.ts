@@ -46,6 +46,7 @@ export type UnknownKind =
       | 'noOutage'
       | 'disputed'
       | 'onlyReplicas'
+      | 'stalled'
       | 'neverReached'
       | 'role'
       | 'untimed'

@@ -136,6 +136,13 @@ const kindOf = (history: LogHistory, node: string, events: Series): Findings['ki
   return events.some((one) => one.node !== node && history.isCluster) ? 'cluster' : 'server';
 };
 
+/** A primary that stalls for longer than repl-timeout leaves the same lines as a replica that does. */
+const stallOf = (events: readonly LogEvent[]): readonly LogStatement[] => {
+  const timeout = events.find((one) => one.kind === 'replicaTimedOut' || (isOfLink(one) && one.text === 'timeout'));
+  const sentence = said`No line tells whether the primary, the replica or the network stalled, or whether writes failed.`;
+  return timeout === undefined ? [] : [about('writes').unknown('stalled', sentence, timeout)];
+};
+
 /** A sync counts only if no later line shows that the link broke again. */
 const serverIncident = (
   history: LogHistory,
@@ -166,7 +173,15 @@ const serverIncident = (
     kind === 'replication' && last !== undefined && done === undefined && history.isPrimaryAt(node, Infinity) !== true
       ? [what.unknown('neverInSync', said`No line shows ${node} in sync after ${clockText(last.untilMs)}.`, last)]
       : [];
-  return [incidentOf(kind, node, events, [...told, ...loops, ...doubt, ...cureOf(history, events, told, node)])];
+  return [
+    incidentOf(kind, node, events, [
+      ...told,
+      ...loops,
+      ...doubt,
+      ...stallOf(events),
+      ...cureOf(history, events, told, node),
+    ]),
+  ];
 };
 
 /** The outage is that of the primary which recovered last. */

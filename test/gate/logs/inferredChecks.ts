@@ -346,6 +346,13 @@ export const UNKNOWN: Record<UnknownKind, Check> = {
     }),
   disputed: noEnding,
   onlyReplicas: noEnding,
+  stalled: ({ truth, lines: [timeout] }) =>
+    !truth.lines.some(
+      ({ server, text, atMs }) =>
+        ENDING.test(text) &&
+        Math.abs(atMs - (timeout?.atMs ?? 0)) < TOLERANCE_MS &&
+        truth.wasPrimary([server], atMs - TOLERANCE_MS, atMs),
+    ),
   neverReached: ({ truth, lines: [start, verdict] }) =>
     truth.events(['replicaFound'], [start?.server ?? ''], (start?.atMs ?? 0) + TOLERANCE_MS, verdict?.atMs ?? 0)
       .length === 0,

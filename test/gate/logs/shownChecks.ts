@@ -9,7 +9,7 @@ const namesOnly = ({ truth, text }: Claim, servers: readonly string[]): boolean 
   truth.namedIn(text).every((owners) => owners.some((one) => servers.includes(one)));
 
 /** Each cited line has these words. The sentence names only its writer, and servers that it names. */
-export const quotes =
+const quotes =
   (words: RegExp): Check =>
   (claim) => {
     const { lines, truth } = claim;
