@@ -74,7 +74,7 @@ const PATTERNS = {
   resumed: '<sync>: \\w+ accepted a Partial Resynchronization',
   historyChanged: '<primary> replication ID changed to (\\w+)',
   syncFailed:
-    "(?:Replica bio thread: )?((?:I/O error (?:trying to sync with|reading bulk count from) <primary>|Timeout receiving bulk data|<primary> did not reply to PSYNC|Failed to read response from the server|Failed trying to load the <primary> synchronization DB|Can't handle RDB format version|Write error or short write writing to the DB dump file|Opening the temp file needed for|Failed trying to rename the temp DB).*)",
+    "(?:Replica bio thread: )?((?:I/O error (?:trying to sync with|reading bulk count from) <primary>|Timeout receiving bulk data|<primary> did not (?:reply to PSYNC|respond to command during SYNC)|Failed to read response from the server|Failed trying to load the <primary> synchronization DB|Can't handle RDB format version|Write error or short write writing to the DB dump file|Opening the temp file needed for|Failed trying to rename the temp DB).*)",
   linkLost: '(Connection with <primary> lost)',
   linkTimedOut: '<primary> timeout: no data nor PING received',
   branched: 'Setting secondary replication ID to (\\w+), valid up to offset: (\\d+)\\. New replication ID is (\\w+)',

@@ -157,8 +157,6 @@ export const logsKorean: Readonly<Record<string, string>> = {
     '쿼럼에 필요한 만큼의 센티널이 서로 다른 서버에서 연결돼 있게 하세요.',
   '{0} would not try before {1} on its clock: a sentinel waits twice failover-timeout after an attempt or a vote.':
     '{0:은} 자기 시계로 {1} 전에는 시도하지 않습니다. 센티널은 시도하거나 투표한 뒤 failover-timeout의 두 배를 기다립니다.',
-  'cluster-replica-validity-factor 0 would let such a replica take over, and lose for good every write that it lacks.':
-    'cluster-replica-validity-factor를 0으로 하면 이 복제본이 승격될 수 있지만, 복제본에 없는 쓰기는 모두 영영 유실됩니다.',
   'cluster-replica-no-failover is on in {0}.': '{0}에 cluster-replica-no-failover가 켜져 있습니다.',
   'Detection waited for {0}, which is about {1}.': '감지는 {0:을} 기다렸고, 그 값은 약 {1}입니다.',
   'Lower {0} for a faster failover, at the risk of needless ones.':
@@ -505,4 +503,8 @@ export const logsKorean: Readonly<Record<string, string>> = {
   '{0} hours': '{0}시간',
   'No line tells whether the primary, the replica or the network stalled, or whether writes failed.':
     '프라이머리, 복제본, 네트워크 중 무엇이 멈췄는지, 쓰기가 실패했는지 알려 주는 줄은 없습니다.',
+  'Bring the primary back if its data is intact. Otherwise, cluster-replica-validity-factor 0 lets such a replica take over, and loses every write that it lacks.':
+    '데이터가 온전하다면 프라이머리를 복구하세요. 그렇지 않다면 cluster-replica-validity-factor 0으로 이런 복제본이 역할을 넘겨받게 할 수 있지만, 복제본에 없는 쓰기는 모두 잃습니다.',
+  '{0} saved a newer snapshot as it shut down. Find that file before it saves again: check dir, dbfilename and its volume.':
+    '{0:은} 종료하면서 더 새로운 스냅샷을 저장했습니다. 다시 저장하기 전에 그 파일을 찾으세요. dir, dbfilename, 볼륨을 확인하세요.',
 };

@@ -113,7 +113,9 @@ export const isPassing = ({ kind, text = '' }: LogEvent): boolean =>
   kind === 'connectFailed' ||
   kind === 'linkLost' ||
   (kind === 'syncFailed' &&
-    /^(?:LOADING|NO\w+LINK|\w+DOWN|BUSY|MISCONF|Reading from)|reading bulk count|read response/.test(text));
+    /^(?:LOADING|NO\w+LINK|\w+DOWN|BUSY|MISCONF|Reading from)|reading bulk count|read response|did not respond/.test(
+      text,
+    ));
 
 /** Whether it shows that a replica's link broke or did not come about. */
 export const isOfLink = ({ kind }: LogEvent): boolean =>

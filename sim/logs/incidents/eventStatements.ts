@@ -219,7 +219,7 @@ const ofFailover = (event: LogEvent, who: Wording, other: Wording): Sentence | n
       return [
         'tooOld',
         said`${who} did not stand for election: its data was older than cluster-replica-validity-factor allows.`,
-        said`cluster-replica-validity-factor 0 would let such a replica take over, and lose for good every write that it lacks.`,
+        said`Bring the primary back if its data is intact. Otherwise, cluster-replica-validity-factor 0 lets such a replica take over, and loses every write that it lacks.`,
       ];
     default:
       return null;

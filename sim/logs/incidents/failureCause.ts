@@ -10,7 +10,7 @@ import { type Episode, endOfTenure } from './episodes.ts';
 import { type LogStatement, about, advised } from './finding.ts';
 import { type LogEvent, isKind, isRefusal, isVerdict } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
-import { type Stretch, wasRunning } from './outageBounds.ts';
+import { BOOT_MS, type Stretch, wasRunning } from './outageBounds.ts';
 import { firstFrom, lastUpTo, within } from '../within.ts';
 
 /** `lost`: it restarted without a shutdown. `silent`: it did not restart. `unreachable`: not even that is known. */
@@ -53,10 +53,9 @@ const endedCause = (
   const start = next?.kind === 'starting' ? next : undefined;
   const last = start && lastUpTo(history.of(primary), start.atMs - 1);
   const noShutdown = start && last && history.absent(['stopping', 'ended', 'crashed'], primary, last.atMs, start.atMs);
-  // A machine that is back from a power loss refuses connections for a moment too.
   const isRefused =
     isRefusal(sign) &&
-    sign.atMs < Math.min((start?.atMs ?? Infinity) - MS_PER_SECOND, episode.events.find(isVerdict)?.atMs ?? Infinity);
+    sign.atMs < Math.min((start?.atMs ?? Infinity) - BOOT_MS, episode.events.find(isVerdict)?.atMs ?? Infinity);
   if (noShutdown && isRefused)
     return cause(
       'killed',
@@ -85,10 +84,14 @@ const endedCause = (
       : said`The log of ${name} before that time would tell a shutdown from a crash.`,
     sign,
   );
-  if (isRefusal(sign) && wasRunning(history, primary, sign.atMs) !== true)
+  // A later refusal counts too, if the primary has logged nothing since the first sign.
+  const refusal = [sign, ...(next === undefined ? episode.events : [])].find(
+    (one) => isRefusal(one) && one.subject === primary && one.atMs <= endOfTenure(episode),
+  );
+  if (refusal !== undefined && wasRunning(history, primary, refusal.atMs) !== true)
     return cause(
       'killed',
-      inferred('ended', said`The process of ${name} had ended: its port refused connections.`, ['noProxy'], sign),
+      inferred('ended', said`The process of ${name} had ended: its port refused connections.`, ['noProxy'], refusal),
       how,
     );
   const reboot = within(history.all('rebooted'), sign.atMs, episode.untilMs).find(({ other }) => other === primary);

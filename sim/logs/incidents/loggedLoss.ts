@@ -249,8 +249,10 @@ const afterRestart = ({ history, own, name }: Case, start: Logged<'role'>): Loss
   return account(
     'some',
     ...advised(
-      inferred('snapshot', sentence, ['anyWrites', 'hadData'], start),
-      said`Set appendonly yes, first with CONFIG SET and then in the file.`,
+      inferred('snapshot', sentence, ['anyWrites', 'hadData'], start, proof),
+      proof === undefined
+        ? said`Set appendonly yes, first with CONFIG SET and then in the file.`
+        : said`${name} saved a newer snapshot as it shut down. Find that file before it saves again: check dir, dbfilename and its volume.`,
     ),
   );
 };

@@ -41,6 +41,8 @@ const SLACK_MS = 300;
 const PING_MS = MS_PER_SECOND + SLACK_MS;
 /** A leader reads INFO every second, and tells the others within two. */
 const ANNOUNCED_MS = 3 * MS_PER_SECOND + SLACK_MS;
+/** A machine that is back from a power loss resets and refuses connections for this long before its server starts. */
+export const BOOT_MS = MS_PER_SECOND;
 const SPREAD_MS = 5 * MS_PER_SECOND;
 const TILT_MS = 31 * MS_PER_SECOND;
 const TENTH_MS = 100;
@@ -59,7 +61,7 @@ const closing = (
   const lost = history
     .between('linkLost', fromMs, toMs, node)
     .findLast(({ subject, text }) => subject === primary && text !== 'timeout');
-  if (lost === undefined || history.between('starting', lost.atMs - PING_MS, lost.atMs + PING_MS, primary).length > 0)
+  if (lost === undefined || history.between('starting', lost.atMs - PING_MS, lost.atMs + BOOT_MS, primary).length > 0)
     return undefined;
   return history.states.hindrances(lost.node, lost.atMs).some(({ reason }) => reason === 'cluster') ? undefined : lost;
 };

@@ -18,8 +18,13 @@ export interface RecordSink {
 
 /** The format is told from so many characters. */
 const HEAD_LENGTH = 2000;
-/** An array of objects, an object with a line break after its brace, or one that holds an array of objects. */
-const DOCUMENT = /^\s*(?:\[\s*\{\s*"|\{\s*\n\s*"|\{"[^\n]*?":\s*\[\s*\{)/;
+/**
+ * An array of objects, an object with a line break after its brace, or one that holds an array of objects. Fences,
+ * comments and commands may precede it.
+ */
+const DOCUMENT = /^\s*(?:(?:```|#|\/\/|\$ ).*\s+){0,5}(?:\[\s*\{\s*"|\{\s*\n\s*"|\{"[^\n]*?":\s*\[\s*\{)/;
+/** Titles may precede the header of a table. */
+const HEADER_LINE_MAX = 10;
 const SEPARATORS: readonly string[] = [',', '\t', ';'];
 const COLUMN = /^[\w@ .()/-]{0,60}$/;
 const DEPTH_MAX = 100;
@@ -46,7 +51,7 @@ class Table {
 
   static withHeader(line: string): Table | null {
     for (const separator of SEPARATORS) {
-      const columns = cellsOf(line, separator).map((cell) => cell.trim());
+      const columns = cellsOf(line, separator).map((cell) => cell.replaceAll(' ', ''));
       if (columns.length > 1 && columns.some(isMessageField) && columns.every((name) => COLUMN.test(name)))
         return new Table(separator, columns);
     }
@@ -185,7 +190,7 @@ export class Records {
     const line = ++this.line;
     if (isOverlong || text.length > RECORD_LENGTH_MAX) return sink.overlong(line);
     if (format instanceof Table) return format.read(text, line, sink);
-    if (line === 1 && text.length < HEAD_LENGTH) this.format = Table.withHeader(text);
+    if (line <= HEADER_LINE_MAX && text.length < HEAD_LENGTH) this.format = Table.withHeader(text);
     if (this.format === null) sink.text(text, line);
   }
 }

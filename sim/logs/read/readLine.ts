@@ -132,7 +132,8 @@ const roleOf = (word: string | undefined): string =>
   word === undefined ? '' : Object.hasOwn(ROLES, word) ? (ROLES[word] as string) : 'C';
 
 const read = (given: string, labels: Labels, depth: number): ServerLine | null => {
-  const text = given.includes('\x1b') ? withoutAnsi(given) : given;
+  const plain = given.includes('\x1b') ? withoutAnsi(given) : given;
+  const text = plain.includes('\xa0') ? plain.replaceAll('\xa0', ' ') : plain;
   const brace = /\},?$/.test(text.slice(-2)) ? text.indexOf('{"') : -1;
   const fields = brace < 0 || brace > PREFIX_LENGTH_MAX ? null : fieldsIn(text.slice(brace).replace(/,$/, ''));
   if (fields !== null) return ofFields(fields, cachedLabel(labels, text.slice(0, brace)), labels, depth);

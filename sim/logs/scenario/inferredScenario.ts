@@ -8,7 +8,7 @@ import { VERSION_DEFAULT } from '../../topology/topology.ts';
 import { signsOf } from '../incidents/episodes.ts';
 import type { Findings } from '../incidents/finding.ts';
 import { type Comparison, failureComparison } from './reproduction.ts';
-import { type LogEvent, isKind, isRoleChange } from '../history/logEvent.ts';
+import { type LogEvent, isKind, isRoleChange, isVerdict } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import type { LogAnalysis } from '../logReport.ts';
 import { nearestMultiple } from '../logTime.ts';
@@ -57,7 +57,9 @@ class Draft {
     this.signs = signsOf(found.episode);
     const { earliestMs, latestMs } = found.incident.outage?.began ?? {};
     const lastMs = latestMs ?? found.incident.fromMs;
-    this.beganMs = ((earliestMs ?? lastMs) + lastMs) / 2;
+    // A fault that nobody marked down was short, however long its server had logged nothing.
+    const firstMs = Math.max(earliestMs ?? lastMs, this.signs.some(isVerdict) ? 0 : lastMs - MS_PER_SECOND);
+    this.beganMs = (firstMs + lastMs) / 2;
   }
 
   /** A name that scenarios allow, and that is no address. */
@@ -438,7 +440,7 @@ export const failureScenario = (
     : [...history.given.members.values()].filter(({ hasSlots }) => hasSlots).length || draft.assumed('primaries', 3);
   const others = Array.from(
     { length: Math.max(0, Math.min(shards, SERVERS_MAX) * (perShard + 1) - 1) },
-    (_, index) => `node-${index + 2}`,
+    (_, index) => `node ${index + 2}`,
   );
   const dataNodes = history.isCluster
     ? [found.episode.primary, ...others].map((node) => ({ name: node }))

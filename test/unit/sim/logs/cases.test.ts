@@ -142,3 +142,45 @@ test('a clock that is set back does not reorder a log', () => {
   expect(incidents[0]).toMatchObject({ successor: 'c', outage: {} });
   expect(notes[0]?.text).toContain('The clock was set back at c.log:');
 });
+
+const logOf = (...lines: readonly string[]): string =>
+  lines.map((line) => line.replace(/^(\S+) (\S+) /, '$1 14 Mar 2026 13:00:$2 ')).join('\n');
+const restartAt = (second: string, ...loading: readonly string[]): readonly string[] =>
+  [
+    '# oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
+    '# Server initialized',
+    ...loading,
+    '* Ready to accept connections',
+  ].map((message, index) => `9:${index === 0 ? 'C' : 'M'} ${second} ${message}`);
+
+test('a closed link dates a kill, also if the primary is back within seconds', () => {
+  const text = printed({
+    'a.log': logOf('7:M 01.000 * Synchronization with replica 10.0.0.2:6379 succeeded', ...restartAt('21.100')),
+    'b.log': logOf(
+      '8:S 00.500 * Connecting to MASTER 10.0.0.1:6379',
+      '8:S 01.000 * MASTER <-> REPLICA sync: Finished with success',
+      '8:S 20.000 # Connection with master lost.',
+      '8:S 20.000 * Reconnecting to MASTER 10.0.0.1:6379',
+      '8:S 20.000 # Failed to read response from the server: Success',
+      '8:S 20.000 # Master did not respond to command during SYNC handshake',
+      '8:S 20.800 * Connecting to MASTER 10.0.0.1:6379',
+      '8:S 20.800 # Error condition on socket for SYNC: Connection refused',
+    ),
+  });
+  expect(text).toContain('Writes failed for 1 to 2 s.');
+  expect(text).not.toMatch(/not explained/i);
+});
+
+test('a snapshot that is older than the last shutdown is not the file that was saved', () => {
+  const text = printed({
+    'a.log': logOf(
+      '7:M 27.000 # User requested shutdown...',
+      '7:M 27.000 * Saving the final RDB snapshot before exiting.',
+      '7:M 27.000 * DB saved on disk',
+      '7:M 27.000 # Redis is now ready to exit, bye bye...',
+      ...restartAt('29.000', '* RDB age 17 seconds', '* DB loaded from disk: 0.000 seconds'),
+    ),
+  });
+  expect(text).toMatch(/are lost.*a saved a newer snapshot as it shut down/);
+  expect(text).not.toContain('appendonly');
+});

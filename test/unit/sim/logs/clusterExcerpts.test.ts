@@ -68,3 +68,24 @@ test.each([`FAIL message received from ${C} about     ${A}`, 'a line that is dam
     expect(text.includes('aaaaaaaa')).toBe(verdict.startsWith('FAIL'));
   },
 );
+
+test('a server whose port refuses connections after the verdict has ended', () => {
+  const { text } = reportOf(
+    `10 S FAIL message received from ${C} about ${A}`,
+    '10 S Cluster state changed: fail',
+    '10 S Start of election delayed for 700 milliseconds (rank #0, offset 14).',
+    '14 S Connecting to MASTER 10.0.0.1:6379',
+    '14 S Error condition on socket for SYNC: Connection refused',
+    '20 S Failover election won',
+  );
+  expect(text).toContain('had ended: its port refused connections');
+});
+
+test('the nodes that a scenario adds do not take the name of a logged one', () => {
+  const analysis = analysed({
+    'node-3.log': log('10 M User requested shutdown...', '10 M Redis is now ready to exit, bye bye...'),
+    'node-2.log': log(...REFUSED, '20 S Failover election won'),
+  });
+  const { file } = failureScenario(analysis, analysis.primaries[0] ?? expect.fail('no incident'), 'x') ?? {};
+  expect(new Set(JSON.stringify(file).match(/"name":"(?:node|server)-\d+"/g)).size).toBe(6);
+});

@@ -70,7 +70,13 @@ const summariesOf = ({ incidents, unexplained }: LogReport) => [
 ];
 const expected = summariesOf(analysed(outageFiles('killed')).report);
 
-test.each(Object.entries(EXPORTS))('%s reads like the files, in any pieces', (_, text) =>
+const PASTED = {
+  'a table with a title': `sep=,\nExported logs\n\n${EXPORTS['Logs Insights, CSV']?.replace('@logStream', '@Log Stream')}`,
+  'a document in a fence': `\`\`\`json\n// from Grafana\n${EXPORTS['Grafana']}\n\`\`\`\n`,
+  'no-break spaces': LINES.map(({ server, text }) => `${server} | ${text.replaceAll(' ', '\xa0')}`).join('\n'),
+};
+
+test.each(Object.entries({ ...EXPORTS, ...PASTED }))('%s reads like the files, in any pieces', (_, text) =>
   fc.assert(
     fc.property(fc.oneof(fc.integer({ min: 7, max: 300 }), fc.constant(text.length)), (size) => {
       const collector = new LogCollector();
