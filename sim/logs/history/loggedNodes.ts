@@ -8,6 +8,7 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
 import { type Entry, stemOf } from '../read/logCollector.ts';
 import { NO_YEAR, hasYear, yearOf, yearsLater } from '../logTime.ts';
+import { firstFrom } from '../within.ts';
 
 export interface LoggedNode {
   readonly name: string;
@@ -106,6 +107,13 @@ const isOfOther = (open: Stretch, next: Entry): boolean => {
 const stretchesOf = (ofSource: readonly Entry[]): readonly Stretch[] => {
   const sentinels = new Set(ofSource.filter(({ name }) => OF_SENTINELS.includes(name)).map(({ pid }) => pid));
   const isOfSentinel = ({ role, pid }: Entry): boolean => role === 'X' || (role === '' && sentinels.has(pid));
+  const served = ofSource
+    .filter(({ role }) => role !== 'C')
+    .map(({ ms }) => ({ atMs: ms }))
+    .sort((a, b) => a.atMs - b.atMs);
+  // A server that becomes a daemon logs its first lines under another pid.
+  const isFailedStart = ({ name, ms }: Entry): boolean =>
+    OF_START.includes(name) && (firstFrom(served, ms)?.atMs ?? Infinity) > ms + 2 * MS_PER_SECOND;
   return groupBy(ofSource, (entry) => `${entry.pid} ${isOfSentinel(entry)}`).flatMap((same) => {
     const stretches: Stretch[] = [];
     for (const entry of same) {
@@ -119,9 +127,8 @@ const stretchesOf = (ofSource: readonly Entry[]): readonly Stretch[] => {
           entries: [entry],
         });
     }
-    // A server that becomes a daemon logs its first lines under another pid.
     return stretches.filter(({ entries }) =>
-      entries.some(({ role, name }) => role !== 'C' && (role !== '' || name !== 'routine')),
+      entries.some((one) => (one.role === 'C' ? isFailedStart(one) : one.role !== '' || one.name !== 'routine')),
     );
   });
 };
@@ -154,7 +161,15 @@ const joined = (stretches: readonly Stretch[]): readonly Stretch[] => {
       .slice(-CHAINS_MAX)
       .filter((chain) => isRestart && lastOf(chain).ms <= first.ms && (chain.port ?? port) === (port ?? chain.port))
       .filter((chain) => !isStranger(chain, next));
-    const [chain] = ended.length === 1 ? ended : chains.slice(-CHAINS_MAX).filter(isRotated);
+    // A gap may have hidden an earlier restart.
+    const isSeries =
+      !first.followsText &&
+      ended.length === chains.length &&
+      ended.slice(1).every((one, index) => firstOf(one).ms >= lastOf(ended[index] as Stretch).ms);
+    const [chain] =
+      ended.length === 1 || (ended.length > 1 && isSeries)
+        ? ended.slice(-1)
+        : chains.slice(-CHAINS_MAX).filter(isRotated);
     if (chain === undefined) chains.push({ ...next, port });
     else {
       for (const entry of next.entries) chain.entries.push(entry);

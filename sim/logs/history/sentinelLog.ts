@@ -96,7 +96,7 @@ export class SentinelLog {
 
   private ofMessage({ name, groups: [first = '', second = '', third] }: Entry): LogHappening | null {
     if (OF_START.includes(name) || name === 'sentinelId') {
-      const isNew = !this.isStarting;
+      const isNew = !this.isStarting || name === 'starting';
       [this.isStarting, this.isStopping] = [name !== 'sentinelId', false];
       // Its file may have been replaced.
       for (const { others } of this.watches.values()) others.clear();

@@ -9,7 +9,8 @@ const STARTUP_MS = 30 * MS_PER_SECOND;
 export const setupIn = (events: readonly LogEvent[]): readonly LogEvent[] => {
   const from = events.findIndex(({ kind }) => kind !== 'alive' && kind !== 'warning');
   const first = events[from];
-  if (first === undefined || from > events.findIndex(({ atMs }) => atMs === first.atMs) + 1) return [];
+  // Any earlier line, even a routine one, shows that this start is a restart.
+  if (first === undefined || first.atMs - (events[0]?.atMs ?? 0) > MS_PER_SECOND) return [];
   if (!isKind('starting', 'sentinelUp')(first) && !isRoleChange('started')(first)) return [];
   const next = events.findIndex((one, index) => index > from && isKind('starting', 'stopping', 'crashed')(one));
   const life = events.slice(from, next < 0 ? undefined : next);

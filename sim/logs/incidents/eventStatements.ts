@@ -250,6 +250,10 @@ const SHARED: readonly ShownKind[] = [
   ...(['agreed', 'announced', 'clusterDown', 'clusterUp', 'following', 'delayed', 'requested'] as const),
 ];
 
+/** A promotion that its line does not name. */
+const isImplied = ({ kind, entry }: LogEvent): boolean =>
+  kind === 'promotionSeen' && (entry.name === 'clusterState' || entry.message.includes('reconf-'));
+
 const statementOf = (history: LogHistory, same: readonly [LogEvent, ...LogEvent[]]): readonly LogStatement[] => {
   const [first] = same;
   const [kind, sentence, advice] = sentenceOf(history, first, namesPhrase(same.map(({ node }) => node))) as Sentence;
@@ -265,8 +269,8 @@ const statementOf = (history: LogHistory, same: readonly [LogEvent, ...LogEvent[
     first.kind === 'role' && first.change === 'started' && first.isEmpty && first.isPrimary && !history.isCluster;
   const found = began
     ? inferred('started', said`${first.node} was running again as a primary, likely without data.`, ['complete'], first)
-    : first.kind === 'promotionSeen' && first.entry.name === 'clusterState'
-      ? inferred('announced', sentence, ['voteWon'], ...same)
+    : isImplied(first)
+      ? inferred('announced', sentence, [history.isCluster ? 'voteWon' : 'complete'], ...same)
       : shown(kind, sentence, same);
   return advised({ ...found, event }, advice);
 };
@@ -289,7 +293,7 @@ export const eventStatements = (history: LogHistory, events: readonly LogEvent[]
         ),
       );
     const words = kind === 'overflowed' ? '' : inWords(sentence);
-    const key = `${kind} ${event.entry.name === 'clusterState'} ${SHARED.includes(kind) ? '' : event.node} ${words}`;
+    const key = `${kind} ${isImplied(event)} ${SHARED.includes(kind) ? '' : event.node} ${words}`;
     const known = open.get(key) ?? [];
     const group = known.findLast(
       (one) => event.atMs - one[0].atMs < TOGETHER_MS || one.some(({ node }) => node === event.node),

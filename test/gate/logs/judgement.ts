@@ -219,10 +219,16 @@ export class Judge {
         /config/.test(starts.get(server)?.text ?? '');
       const isLater =
         atMs > (starts.get(server)?.atMs ?? 0) + 30_000 || (this.truth.isWhole && atMs > firstStepMs + 5000);
+      const isRestart =
+        text.includes('is starting') &&
+        this.truth.lines.some(
+          (one) => one.server === server && one.atMs < atMs - 2500 && /^\d+:[MSX] |is starting/.test(one.text),
+        );
       const isNotable =
         atMs > firstStepMs &&
         !isFirstSync &&
-        (/Error (?:cond|reply)|Timeout conn|Flushing old data|is starting/.test(text) ? isLater : NOTABLE.test(text));
+        (isRestart ||
+          (/Error (?:cond|reply)|Timeout conn|Flushing old data/.test(text) ? isLater : NOTABLE.test(text)));
       return (
         isNotable &&
         !shapes.has(`${server} ${shapeOf(text)}`) &&

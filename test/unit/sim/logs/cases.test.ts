@@ -171,6 +171,16 @@ test('a closed link dates a kill, also if the primary is back within seconds', (
   expect(text).not.toMatch(/not explained/i);
 });
 
+test.each([
+  ['at the end of a log', ['7:M 01.000 * DB saved on disk', ...restartAt('21.000').slice(0, 1)]],
+  [
+    'after a gap that hides another',
+    ['7:M 01.000 * DB saved on disk', '8:M 11.000 * DB saved on disk', ...restartAt('21.000')],
+  ],
+])('a restart is told %s', (_, lines) =>
+  expect(printed({ 'a.log': logOf(...lines) })).toMatch(/13:00:21\.0 +a\S* started/),
+);
+
 test('a snapshot that is older than the last shutdown is not the file that was saved', () => {
   const text = printed({
     'a.log': logOf(
