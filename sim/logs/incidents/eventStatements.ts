@@ -234,7 +234,7 @@ export const sentenceOf = (
 ): Sentence | null => {
   if (event.kind === 'role') return ofRole(event, who, isCluster);
   const other =
-    'other' in event && aliases.likely.has(event.address ?? '')
+    'other' in event && [aliases.likely, aliases.assumed].some((doubtful) => doubtful.has(event.address ?? ''))
       ? said`${event.address ?? ''} (likely ${event.other ?? ''})`
       : ('other' in event && event.other) || UNNAMED;
   return (

@@ -298,7 +298,8 @@ const beginOf = (history: LogHistory, episode: Episode, stretches: readonly Stre
   const isDoubted = sign.node !== episode.primary && episode.events[0].atMs < (best.earliestMs ?? 0) - LATE_MS;
   const limits = [isDoubted ? null : best.earliestMs, episode.previous?.served?.atMs].flatMap((ms) => ms ?? []);
   const earliestMs = limits.length === 0 ? null : Math.max(...limits);
-  return { ...first, earliestMs, evidence: [...first.evidence, ...best.evidence] };
+  const assumes = best === first || isVerdict(best.sign) ? first.assumes : [...first.assumes, 'served' as const];
+  return { ...first, earliestMs, assumes, evidence: [...first.evidence, ...best.evidence] };
 };
 
 /** By when clients could use the primary that the proof is about. Null if it may still have been loading. */

@@ -134,10 +134,13 @@ const oracle = (): void => {
   test('runs without a fault give no incident, and nothing that is not explained', { timeout: 3_600_000 }, () => {
     const wanted = countOf(50, 4);
     const clean: string[] = [];
-    // Some workloads crash an old server by themselves.
+    // Some workloads crash an old server by themselves, and a new cluster may move a replica.
+    const isEventful = ({ events, logs }: Recording) =>
+      events.some(({ kind }) => kind === 'ended') ||
+      Object.values(logs).some((lines) => lines.some(({ text }) => text.includes('Migrating to orphaned')));
     for (const seed of seeds(wanted + 10)) {
       const run = clean.length < wanted ? healthyRun(seed) : null;
-      if (run === null || run.events.some(({ kind }) => kind === 'ended')) continue;
+      if (run === null || isEventful(run)) continue;
       const { incidents, unexplained } = new Judge(run, {}, '').report;
       expect([...incidents.map(({ summary }) => summary.text), ...unexplained], nameOf(seed)).toEqual([]);
       clean.push(nameOf(seed));

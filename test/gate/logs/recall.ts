@@ -15,7 +15,7 @@ const detectionMsOf = ({ run }: Truth): number => {
  * The times in which a probe's writes failed because its shard had no serving primary: the server that it had used
  * last was down, paused, a replica, refusing writes or cut off. A client that is slow to follow is no outage.
  */
-export const outagesOf = (truth: Truth): { fromMs: number; toMs: number }[] => {
+const outagesOf = (truth: Truth): { fromMs: number; toMs: number }[] => {
   const { failing, served, states } = truth.run;
   const all = failing.flatMap(({ probe, fromMs, toMs }) => {
     const own = served.filter((one) => one.probe === probe);

@@ -181,6 +181,28 @@ test.each([
   expect(printed({ 'a.log': logOf(...lines) })).toMatch(/13:00:21\.0 +a\S* started/),
 );
 
+test('a handover does not reassure if the former primary then comes back as a second one', () => {
+  const lossOf = (...later: readonly string[]) =>
+    analysed({
+      'a.log': logOf(
+        '7:M 05.000 * FAILOVER requested to any replica.',
+        '7:M 05.010 * Failover target b:6379 is synced, failing over.',
+        '7:S 05.010 * Before turning into a replica, using my own master parameters to synthesize a cached master: I may be able to synchronize with the new master with just a partial transfer.',
+        '7:S 05.010 * Connecting to MASTER b:6379',
+        `7:S 05.020 * Trying a partial resynchronization (request ${'a'.repeat(40)}:100).`,
+        '7:S 05.030 * MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.',
+        ...later,
+      ),
+      'b.log': logOf(
+        '8:S 01.000 * Connecting to MASTER a:6379',
+        '8:S 01.100 * MASTER <-> REPLICA sync: Finished with success',
+        `8:M 05.025 * Setting secondary replication ID to ${'a'.repeat(40)}, valid up to offset: 100. New replication ID is ${'b'.repeat(40)}`,
+        "8:M 05.025 * MASTER MODE enabled (failover request from 'id=5 addr=10.0.0.1:32768 laddr=10.0.0.2:6379 fd=12 name=')",
+      ),
+    }).report.incidents[0]?.loss?.extent;
+  expect([lossOf(), lossOf(...restartAt('05.300'))]).toEqual(['none', 'unknown']);
+});
+
 test('a snapshot that is older than the last shutdown is not the file that was saved', () => {
   const text = printed({
     'a.log': logOf(
