@@ -47,7 +47,7 @@ const LINES: readonly (readonly [line: string, status: number, text: string])[] 
   ],
   ['init project/compose.yaml --no-workflow', 0, 'faultline.yaml'],
   ['run scenarios/wiped.json --why', 0, 'appendonly yes'],
-  ['explain logs', 0, 'failover from n1 to n2'],
+  ['explain logs', 0, 'and n2 replaced it'],
   ['explore scenarios/short.json --seeds 2 --json', 0, '"runs": 2'],
   ['replay runs/changed.json --json', 0, '"lost": 0'],
   ['shrink failures/compat-pair-seed9-unavailable-ms.json --runs 3 --json', 1, '"shrunk"'],

@@ -42,7 +42,7 @@ const PING_MS = MS_PER_SECOND + SLACK_MS;
 /** A leader reads INFO every second, and tells the others within two. */
 const ANNOUNCED_MS = 3 * MS_PER_SECOND + SLACK_MS;
 /** A machine that is back from a power loss resets and refuses connections for this long before its server starts. */
-export const BOOT_MS = MS_PER_SECOND;
+export const BOOT_MS: number = MS_PER_SECOND;
 const SPREAD_MS = 5 * MS_PER_SECOND;
 const TILT_MS = 31 * MS_PER_SECOND;
 const TENTH_MS = 100;

@@ -199,8 +199,8 @@ test('a handover does not reassure if the former primary then comes back as a se
         `8:M 05.025 * Setting secondary replication ID to ${'a'.repeat(40)}, valid up to offset: 100. New replication ID is ${'b'.repeat(40)}`,
         "8:M 05.025 * MASTER MODE enabled (failover request from 'id=5 addr=10.0.0.1:32768 laddr=10.0.0.2:6379 fd=12 name=')",
       ),
-    }).report.incidents[0]?.loss?.extent;
-  expect([lossOf(), lossOf(...restartAt('05.300'))]).toEqual(['none', 'unknown']);
+    }).report.incidents.flatMap(({ loss }) => loss?.extent ?? []);
+  expect([lossOf(), lossOf(...restartAt('05.300'))]).toEqual([['none'], ['unknown']]);
 });
 
 test('a snapshot that is older than the last shutdown is not the file that was saved', () => {
