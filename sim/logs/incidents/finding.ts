@@ -46,7 +46,7 @@ export type UnknownKind =
       | 'noOutage'
       | 'disputed'
       | 'onlyReplicas'
-      | 'stalled'
+      | 'timedOutLink'
       | 'neverReached'
       | 'role'
       | 'untimed'

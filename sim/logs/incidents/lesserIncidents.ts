@@ -140,7 +140,7 @@ const kindOf = (history: LogHistory, node: string, events: Series): Findings['ki
 const stallOf = (events: readonly LogEvent[]): readonly LogStatement[] => {
   const timeout = events.find((one) => one.kind === 'replicaTimedOut' || (isOfLink(one) && one.text === 'timeout'));
   const sentence = said`No line tells whether the primary, the replica or the network stalled, or whether writes failed.`;
-  return timeout === undefined ? [] : [about('writes').unknown('stalled', sentence, timeout)];
+  return timeout === undefined ? [] : [about('writes').unknown('timedOutLink', sentence, timeout)];
 };
 
 /** A sync counts only if no later line shows that the link broke again. */

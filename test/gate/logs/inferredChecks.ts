@@ -346,7 +346,7 @@ export const UNKNOWN: Record<UnknownKind, Check> = {
     }),
   disputed: noEnding,
   onlyReplicas: noEnding,
-  stalled: ({ truth, lines: [timeout] }) =>
+  timedOutLink: ({ truth, lines: [timeout] }) =>
     !truth.lines.some(
       ({ server, text, atMs }) =>
         ENDING.test(text) &&
