@@ -243,6 +243,8 @@ export class AofWriter {
     this.isNoted = true;
     this.writtenPosition ??= at;
     this.note('written', this.writtenPosition);
+    // Earlier syncs count only from now on.
+    this.hasNewlySynced ||= isSynced;
     if (isSynced) this.note('synced', at);
   }
 

@@ -102,6 +102,15 @@ test.each<[VersionName, RegExp]>([
   else expect(reached).toEqual([1, 0]);
 });
 
+test('WAITAOF is answered when the first rewrite ends after the sync of its write', () => {
+  const session = deployment.session(deployment.server('server', 'rdb-key-save-delay 1000000', undefined, 'redis-7.2'));
+  session.ask('MSET', 'a', '1', 'b', '2');
+  session.ask('CONFIG', 'SET', 'appendonly', 'yes');
+  const beganMs = deployment.world.kernel.now / 1000;
+  expect(session.pipeline(['SET', 'k', 'v'], ['WAITAOF', '1', '0', '4500'])[1]).toEqual([1, 0]);
+  expect(deployment.world.kernel.now / 1000 - beganMs).toSatisfy((ms: number) => ms > 2000 && ms < 3500);
+});
+
 /** Under writes that never stop. */
 test.each<[VersionName, boolean]>([
   ['redis-7.2', false],
