@@ -77,7 +77,9 @@ export class Judge {
     if (basis === 'advice')
       return incident.statements.some((one) => one.kind === kind && one.basis !== 'advice') ? 'true' : 'false';
     if (basis === 'shown') return SHOWN[kind as ShownKind](claim) ? 'true' : 'false';
-    if (basis === 'unknown') return UNKNOWN[kind as UnknownKind](claim) ? 'true' : 'false';
+    // Every report says that it assumes that no clock jumped.
+    if (basis === 'unknown')
+      return UNKNOWN[kind as UnknownKind](claim) ? 'true' : truth.hasWrongClock ? 'conditional' : 'false';
     if (ASSUMED.complete(claim) && CERTAIN[kind as InferredKind]?.(claim) === false) return 'false';
     if (INFERRED[kind as InferredKind](claim)) return 'true';
     return assumes.every((name) => ASSUMED[name](claim)) ? 'false' : 'conditional';
