@@ -96,8 +96,11 @@ export const runDisagreements = (outcome: RunOutcome, truth: Truth): readonly st
     }),
 ];
 
-/** The milliseconds that the first group of `pattern` gives in seconds; NaN if it does not match. */
-const msIn = (text: string, pattern: RegExp): number => Number(pattern.exec(text)?.[1]) * 1000;
+/** The milliseconds of the first group of `pattern`, in the unit of the second or in seconds; NaN without a match. */
+const msIn = (text: string, pattern: RegExp): number => {
+  const [, amount, unit] = pattern.exec(text) ?? [];
+  return Number(amount) * (unit === 'ms' ? 1 : 1000);
+};
 
 const describesLoss = (text: string, loss: Loss): boolean => {
   const hasSpan = (pattern: RegExp): boolean =>
@@ -106,7 +109,7 @@ const describesLoss = (text: string, loss: Loss): boolean => {
   if (loss.kind === 'shard') return text.includes('all data that');
   if (loss.isOngoing) return text.includes('until the partition ended');
   return (
-    hasSpan(/([\d.]+) s of writes on/) ||
+    hasSpan(/([\d.]+) (m?s) of writes on/) ||
     (loss.kind === 'discarded'
       ? hasSpan(/wrote to \S+ for ([\d.]+) s/)
       : msIn(text, /last RDB snapshot \(up to ([\d.]+) s/) >= loss.spanMs - WRITE_MS)

@@ -73,6 +73,11 @@ describe('findings', () => {
     expect(says('--save ""')).toMatch(/restarts empty$/);
   });
 
+  test('a server without a password is named by the port that the host publishes', () => {
+    const topology = load('services:\n  cache:\n    image: redis:7.0\n    ports: ["16379:6379"]\n');
+    expect(String(suspect(topology, 'empty-password').suspicion.says)).toMatch(/^port 16379 is published/);
+  });
+
   test('a chart gets its sentinels, though its pods are called otherwise then', () => {
     const files = [{ file: 'v.yaml', text: 'auth: { password: x }\n' }];
     const { suspicion, proof } = suspect(importDeployment(files, noOtherFiles), 'no-sentinels');
