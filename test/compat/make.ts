@@ -1,7 +1,7 @@
 /**
  * Makes the newest generation of the corpus with this build, from what is written by hand in its folder (README.md):
  *
- *     npm run build && npx tsc -b test && node build/test/compat/make.js v4
+ *     npm run build && npx tsc -b test && node build/test/compat/make.js v5
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -63,6 +63,8 @@ const SEARCHES: Readonly<Record<string, string>> = {
 const MAKERS: readonly string[] = [
   `run scenarios/failover.json ${BINARY} --save runs/binary.json --server-logs logs --quiet`,
   'run scenarios/wiped.json --change appendonly=yes --save runs/changed.json --quiet',
+  'run scenarios/random.json --save runs/random.json --quiet',
+  'run scenarios/commands.json --save runs/commands.json --quiet',
   'up managed --failover-delay 1s --save runs/managed.json --quiet -- node apps/outside.mjs',
   'explain logs --scenario explained/outage.json --quiet',
   'run scenarios/short.json --trace traces/short.jsonl --quiet',
@@ -91,10 +93,9 @@ const CHECKS: Readonly<Record<string, string>> = {
 /** What they print and write is recorded, and so is how they end. */
 const LINES: readonly string[] = [
   `replay runs/binary.json ${BINARY} --json`,
-  'replay runs/changed.json --json',
-  'replay runs/managed.json --json',
+  'replay runs/random.json --json',
+  'run scenarios/commands.json --require lost<=0% --json',
   'run explained/outage.json --json',
-  'run managed/closes --failover-delay 2s --quiet',
   ...Object.values(PRINTED),
   'explain logs --scenario outage.json --html logs.html --quiet',
   ...Object.entries(SEARCHES).map(
@@ -209,5 +210,5 @@ const make = async (generation: string): Promise<void> => {
 };
 
 const [generation] = process.argv.slice(2);
-if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v4');
+if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v5');
 await make(generation);

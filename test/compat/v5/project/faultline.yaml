@@ -1,0 +1,7 @@
+# `progress` is the only key that v4 does not have.
+files: [compose.yaml]
+progress: ["SET order:*"]
+require: [rto<=15s]
+baseline: ../baselines/project.json
+seeds: 1
+within: 10s
