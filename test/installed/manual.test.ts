@@ -18,7 +18,8 @@ const link = (folder: string, name: string, target: string): void => {
   if (!existsSync(join(folder, 'node_modules', name))) symlinkSync(target, join(folder, 'node_modules', name));
 };
 
-const follow = async (page: string, source: string): Promise<void> => {
+/** `project` has the package from `source`, for the pages that do not install it. */
+const follow = async (page: string, source: string, project: string): Promise<void> => {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-reader-'));
   const serving: ChildProcess[] = [];
   onTestFinished(async () => {
@@ -42,7 +43,7 @@ const follow = async (page: string, source: string): Promise<void> => {
   const blocks = blocksOf(page).filter(({ mark }) => !mark.startsWith('not run'));
   if (!blocks.some(({ text }) => text.includes('npm install'))) {
     // The other guides begin where the tutorial has its first deployment.
-    const installed = join(inject('fromTarball'), 'node_modules', 'faultline');
+    const installed = join(project, 'node_modules', 'faultline');
     link(folder, 'faultline', installed);
     link(folder, '.bin/faultline', join(installed, 'bin', 'faultline'));
     writeFileSync(
@@ -80,8 +81,10 @@ const follow = async (page: string, source: string): Promise<void> => {
 const OTHERS = guides().filter((page) => page !== TUTORIAL);
 
 test.each(['README.md', TUTORIAL, ...shareOf(OTHERS, 3)])('%s works with the tarball', { timeout: 600_000 }, (page) =>
-  follow(page, inject('tarball')),
+  follow(page, inject('tarball'), inject('fromTarball')),
 );
 
 // Every run installs from a git URL, and compares the result with the tarball: `package.test.ts`.
-nightlyCases([TUTORIAL], '%s works with a git URL', (page) => follow(page, inject('repository')));
+nightlyCases(['README.md', TUTORIAL, ...OTHERS], '%s works with a git URL', (page) =>
+  follow(page, inject('repository'), inject('fromGit')),
+);
