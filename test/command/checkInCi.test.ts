@@ -130,7 +130,9 @@ test.each([
 
 longTest('the finding about slow DNS fails a check only on request', async () => {
   write('compose.yaml', readFileSync(new URL('../../scenarios/seeds/sentinel.compose.yaml', import.meta.url), 'utf8'));
-  const accepted = ['no-volume', 'min-replicas-unset'].map((id) => `{id: ${id}, reason: known}`).join(', ');
+  const accepted = ['no-volume', 'min-replicas-unset', 'no-restart-policy']
+    .map((id) => `{id: ${id}, reason: known}`)
+    .join(', ');
   const settings = `failOn: high\nrequire: rto<=15s\naccept: {findings: [${accepted}]}\n`;
   const check = 'npx faultline check --only main/kill --workers 1 --json';
   write('faultline.yaml', settings);

@@ -14,6 +14,8 @@ import { BOTH_KINDS, type Side, WireClient, withSides } from '../support/sentine
 import { longTest } from '../support/shares.ts';
 
 const TEST_MS = 90_000;
+/** One start of our server takes over a second on a slow machine. */
+const START_MS_MAX = 4000;
 const MONITOR = `sentinel monitor ${NAME} 127.0.0.1 1 1`;
 const ID = 'b'.repeat(40);
 
@@ -223,7 +225,7 @@ describe("a sentinel's configuration file beside redis-sentinel 7.0", () =>
         expect(Object.values(outcomes[0] ?? {}).filter((one) => one.startsWith('1 ')).length).toBeGreaterThan(40);
         expect(outcomes[1]).toEqual(outcomes[0]);
       },
-      TEST_MS,
+      FILES.length * START_MS_MAX,
     );
 
     test(
