@@ -8,12 +8,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { QueueEvents } from 'bullmq';
 import { Redis } from 'ioredis';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { NOTHING_OWN } from '../../scenarios/node/runner/ownModules.ts';
-import { PREFIX, ableWith, announce, queueName } from '../../scenarios/cli/explore/queue/sharedSearch.ts';
+import { connectTo, parseRedisAddress } from '../../scenarios/cli/explore/queue/redisConnection.ts';
+import {
+  PREFIX,
+  ableWith,
+  announce,
+  queueName,
+  refuse,
+  refusedBy,
+} from '../../scenarios/cli/explore/queue/sharedSearch.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { COMMAND, type Said } from '../support/programs.ts';
-import { type ServerProcess, eventually, startServerProcess } from '../support/redisServer.ts';
+import { type ServerProcess, eventually, freePort, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { longTest } from '../support/shares.ts';
 
@@ -179,7 +187,17 @@ describe('a search on several machines', () =>
         await other.stop();
       }
       worker();
-      expect((await search.ended).status).toBe(0);
+      const { status, errors } = await search.ended;
+      expect(status, errors).toBe(0);
+    });
+
+    test('refused workers are told once, although the server is demoted while they are read', async () => {
+      const client = await connectTo(parseRedisAddress(address, '--queue'));
+      onTestFinished(() => client.disconnect());
+      await refuse(client, 'queue', 'a worker');
+      redis.cli('REPLICAOF', '127.0.0.1', String(await freePort()));
+      client.once('close', () => redis.cli('REPLICAOF', 'NO', 'ONE'));
+      expect([await refusedBy(client, 'queue'), await refusedBy(client, 'queue')]).toEqual([['a worker'], []]);
     });
 
     test('a worker of another build, or with other code, is refused by name, and the search says so', async () => {

@@ -20,7 +20,7 @@ import { shown, worded } from '../../../node/io/language.ts';
 import type { ExploreProgress } from '../../output/progress.ts';
 import type { JobPool, Stop } from '../../../node/io/workerPool.ts';
 import { GivenOut } from './givenOut.ts';
-import { Absence, type RedisAddress, connectTo, explained, parseRedisAddress } from './redisConnection.ts';
+import { Absence, type RedisAddress, connectTo, explained, isAborted, parseRedisAddress } from './redisConnection.ts';
 import {
   type Able,
   KEPT_SECONDS,
@@ -114,7 +114,10 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     this.round = round;
     try {
       if (!round.isOver)
-        this.giveOut(round, jobs).catch((error: unknown) => round.fail(explained(error, this.address)));
+        this.giveOut(round, jobs).catch((error: unknown) => {
+          // `onBeat` gives out again what was aborted.
+          if (!isAborted(error)) round.fail(explained(error, this.address));
+        });
       return await round.results;
     } finally {
       clearTimeout(timer);

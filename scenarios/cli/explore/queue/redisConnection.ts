@@ -98,6 +98,9 @@ export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis
 
 const tryWrite = (client: Redis): Promise<number> => client.del(`${PREFIX}:writable`);
 
+/** Whether the connection was lost in the middle of a pipeline, whose other commands ioredis does not repeat. */
+export const isAborted = (error: unknown): boolean => error instanceof Error && error.name === 'AbortError';
+
 /** An error reply becomes a `ConfigError` that names the server. */
 export const explained = (error: unknown, { shown }: RedisAddress): unknown =>
   error instanceof Error && error.name === 'ReplyError' ? new ConfigError(said`${shown}: ${reasonOf(error)}`) : error;

@@ -93,11 +93,12 @@ export const refuse = async (client: Redis, queue: string, worker: string): Prom
     .exec();
 };
 
-/** Each is told once. */
+/** Each is told once. It uses no transaction, which a failover would abort instead of repeating it. */
 export const refusedBy = async (client: Redis, queue: string): Promise<readonly string[]> => {
   const key = `${PREFIX}:refused:${queue}`;
-  const [told] = (await client.multi().lrange(key, 0, -1).del(key).exec()) ?? [];
-  return Array.isArray(told?.[1]) ? told[1].map(String) : [];
+  const workers = await client.lrange(key, 0, -1);
+  if (workers.length > 0) await client.ltrim(key, workers.length, -1);
+  return workers;
 };
 
 /** A setup without its code: what `publish` writes. */
