@@ -213,7 +213,7 @@ describeInChromium('the ways in', () => {
       await handOver('compose.yaml', COMPOSE);
       await page.waitForSelector('.check-progress[data-phase=done]');
       const cells = await page.locator('#check button.cell').count();
-      expect(await page.textContent('#check .fault-list')).toContain('Writes fail: until someone steps in');
+      expect(await page.textContent('#check .fault-list')).toContain('Writes fail: while that lasts');
       expect(await labelProblemsAtAllSizes(page)).toEqual([]);
       await page.click('text=Build corrected files');
       const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Download compose.yaml')]);
