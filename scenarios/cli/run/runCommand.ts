@@ -31,7 +31,6 @@ import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { stopping, waitForDebugger } from './inspect.ts';
 import { judged } from '../../node/runner/judged.ts';
 import { withTapes } from '../../node/runner/taped.ts';
-import { variationFor, varyInputs } from './vary.ts';
 import { type LoadedOwn, NOTHING_OWN, loadOwn, ownModules } from '../../node/runner/ownModules.ts';
 import { parseRunFlags } from '../options/options.ts';
 import { FileWriter, Outputs, checkOutput } from '../../node/io/outputs.ts';
@@ -105,7 +104,7 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
     throw new ConfigError(said`--why and --change cannot be used with --vary or --inspect`);
   const apps = flags.inspect === true ? stopping(named) : named;
   const own = { ...(await ownModules(flags.module ?? [], flags.property ?? null)), ...real };
-  const variation = flags.vary === undefined ? null : variationFor(flags.vary, options);
+  const variation = flags.vary === undefined ? null : (await import('./vary.ts')).variationFor(flags.vary, options);
   const inputs = await loadInputs(targets, apps.length === 0 ? own : { ...own, apps }, flags);
   for (const { argument } of inputs.filter(({ lacksBinary }) => lacksBinary === true))
     process.stderr.write(
@@ -114,7 +113,9 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
   if (flags.inspect === true) waitForDebugger();
   // A saved run has its seed, but what is typed counts.
   const seeded = flags.seed === undefined ? inputs : inputs.map((input): Input => ({ ...input, seed: null }));
-  return variation === null ? runInputs(seeded, options) : varyInputs(seeded, options, variation);
+  return variation === null
+    ? runInputs(seeded, options)
+    : (await import('./vary.ts')).varyInputs(seeded, options, variation);
 };
 
 /** What `run` does once it knows what to run, and how. */

@@ -11,7 +11,6 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { AnyProperty, CheckFactory, OwnParts, WorkloadFactory } from '../../../sim/index.ts';
 import type { AppSpec } from '../app/appSpec.ts';
-import { appWorkloads } from '../app/js/appWorkload.ts';
 import type { Binaries } from '../binary/binaries.ts';
 import { realServers } from '../binary/realServers.ts';
 import { shownPath } from '../io/files.ts';
@@ -65,13 +64,17 @@ export const loadOwn = async ({ checks, workloads, property, apps = [], binaries
   const [found] = await loadEach<AnyProperty>(property === null ? [] : [property], 'property');
   const parts = {
     checks: await loadEach<CheckFactory>(checks, 'check'),
-    workloads: [
-      ...(await loadEach<WorkloadFactory>(workloads, 'workload')),
-      ...apps.flatMap((app) => appWorkloads(app)),
-    ],
+    workloads: [...(await loadEach<WorkloadFactory>(workloads, 'workload')), ...(await workloadsOf(apps))],
     ...(binaries === undefined ? {} : { realServers: realServers(binaries) }),
   };
   return { parts, property: found ?? null };
+};
+
+/** A run without applications does not pay for loading their runtime. */
+const workloadsOf = async (apps: readonly AppSpec[]): Promise<readonly WorkloadFactory[]> => {
+  if (apps.length === 0) return [];
+  const { appWorkloads } = await import('../app/js/appWorkload.ts');
+  return apps.flatMap((app) => appWorkloads(app));
 };
 
 type Exported = 'check' | 'workload' | 'property';

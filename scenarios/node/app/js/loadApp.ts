@@ -15,7 +15,6 @@ import { isDebugged } from '../watchdog/watchdog.ts';
 import { shownPath } from '../../io/files.ts';
 import { notFound } from './modules/loadProblems.ts';
 import { isCommonJs, needsCompiling, resolveCommonJs } from './modules/moduleKind.ts';
-import { readStandIns } from './readStandIns.ts';
 
 /** How an application runs in the simulation. */
 export interface AppOptions {
@@ -87,6 +86,8 @@ export const loadApp = async (path: string, options: AppOptions = {}): Promise<A
   const standIns = await loadStandIns(
     options.standIns instanceof URL ? fileURLToPath(options.standIns) : options.standIns,
   );
+  // It needs the whole runtime, and every command loads this file.
+  const { readStandIns } = await import('./readStandIns.ts');
   const { modules } = readStandIns({ ...spec, bundle: null, standIns });
   return { ...spec, standIns, ...(await bundleOf(path, file, modules)) };
 };
