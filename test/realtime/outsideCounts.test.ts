@@ -15,6 +15,9 @@ const FAULTS: readonly Step[] = [
   { do: 'kill', target: 'n1', forMs: 1500 },
 ];
 
+/** On a busy machine a library takes seconds to load, so the program's clock and the fault's start after that. */
+const LOADER = `require(process.env.LIBRARY); console.error('loaded'); require('./test/support/apps/ownCount.cjs')`;
+
 const cases = fc.record({
   payload: fc.constantFrom('unique', 'large', 'awkward'),
   fault: fc.constantFrom(...FAULTS),
@@ -26,12 +29,11 @@ type Own = Readonly<Record<'acknowledged' | 'received' | 'receivedTwice' | 'miss
 const run = async (library: string, pattern: string, { payload, fault, afterMs }: Case) => {
   const redis = await up('standalone');
   const env = { ...process.env, ...redis.env, LIBRARY: library, PATTERN: pattern, PAYLOAD: payload };
-  const child = execFile(process.execPath, ['test/support/apps/ownCount.cjs'], {
-    env: { ...env, TIMES: '1000,9000,13000' },
-  });
+  const child = execFile(process.execPath, ['-e', LOADER], { env: { ...env, TIMES: '1000,9000,13000,1500' } });
   const stalls = monitorEventLoopDelay();
   try {
     const line = new Promise<string>((resolve) => child.stdout?.once('data', resolve));
+    await new Promise((resolve) => child.stderr?.once('data', resolve));
     await sleep(1500 + afterMs);
     stalls.enable();
     await redis.inject(fault);

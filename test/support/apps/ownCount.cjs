@@ -1,6 +1,6 @@
 // Uses Redis as LIBRARY, PATTERN and PAYLOAD say, keeps its own count of what happened, and prints it at the end.
 const { LIBRARY, PATTERN, PAYLOAD, REDIS_URL, REDIS_SENTINELS, REDIS_SENTINEL_NAME, REDIS_PASSWORD } = process.env;
-const [FROM_MS, UNTIL_MS, COUNT_MS] = process.env.TIMES.split(',').map(Number);
+const [FROM_MS, UNTIL_MS, COUNT_MS, QUIET_MS] = process.env.TIMES.split(',').map(Number);
 const STEP_MS = 50;
 const started = Date.now();
 const now = () => Date.now() - started;
@@ -162,7 +162,10 @@ const QUEUES = {
 
 const repeats = (texts) => texts.length - new Set(texts).size;
 
-setTimeout(() => {
+setTimeout(async () => {
+  // In real time a worker may be behind, and a job that is on its way would be in one count and not in the other.
+  for (let seen = QUIET_MS ? -1 : Infinity; seen < own.received.length; await sleep(QUIET_MS))
+    seen = own.received.length;
   const { acknowledged, received, stored, ...counts } = own;
   const distinct = new Set(received);
   console.log(
