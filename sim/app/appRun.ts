@@ -198,6 +198,11 @@ export class AppRun {
     return this.app instanceof OutsideClient && !this.app.isScripted;
   }
 
+  /** Since when an outside client has had no connection; otherwise infinite. */
+  get leftMs(): number {
+    return this.app instanceof OutsideClient ? this.app.leftMicros / MICROS_PER_MS : Infinity;
+  }
+
   /** The simulated time that passed at full speed, and so did not pass for an outside client. */
   get skipped(): readonly Skip[] {
     return this.app instanceof OutsideClient ? this.app.skipped : [];

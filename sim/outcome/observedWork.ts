@@ -183,8 +183,11 @@ export class ObservedWork {
     // A test may linger once it has seen a success. A late reply is none, because the client may have given it up.
     const untilMs = app.isOutside && !isLastLate ? (lastServedMs ?? 0) : around.endMs;
     const { works } = app;
+    // A library also sends calls that were given up in its queue, so the last work is due while the client stays.
+    const stayedMs = Math.max(untilMs, Math.min(app.leftMs, around.endMs));
+    const idle = [...outages, ...around.skipped];
     const overdueIn = (successes: readonly number[]): Overdue | undefined =>
-      overdueOf(successes, troubles, [...outages, ...around.skipped], untilMs);
+      overdueOf(successes, troubles, idle, successes.at(-1) === lastServedMs ? stayedMs : untilMs);
     // Keys reach a shard irregularly, so only one that is never used again counts.
     const abandoned = ({ successes, slots = [] }: Work & { readonly slots?: readonly number[] }): Overdue | undefined =>
       indexesByShard(this.ended, slots)

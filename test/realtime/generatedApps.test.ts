@@ -10,6 +10,7 @@ import { type Step, runScenario } from '../../sim/index.ts';
 import {
   FILE,
   type Program,
+  alone,
   declaredProblem,
   isHealthy,
   kindOf,
@@ -30,6 +31,11 @@ const tryProgram = async (program: Program) => {
   try {
     const env = { ...process.env, ...redis.env, PROGRAM: JSON.stringify(program) };
     const child = promisify(execFile)(process.execPath, [FILE], { env });
+    // On a busy machine, loading a client library can take longer than the time until the fault.
+    const served = new Promise<void>((resolve) =>
+      child.child.stdout?.on('data', (text: string) => /^ok /m.test(text) && resolve()),
+    );
+    await Promise.race([served, child]);
     stalls.enable();
     await sleep(program.faultAtMs);
     await redis.inject(program.place.fault as Step);
@@ -43,15 +49,9 @@ const tryProgram = async (program: Program) => {
   }
 };
 
-test('generated programs', { timeout: 3_600_000 }, async () => {
-  // Nothing restarts a process here.
-  const all = fc
-    .sample(programs, { numRuns: countOf(40, AT_ONCE), unbiased: true })
-    .map((program): Program => ({
-      ...program,
-      exitsAtMs: 30_000,
-      reaction: program.reaction === 'crashes' ? 'ends' : program.reaction,
-    }));
+/** `healthy`: for each healthy program, `figure` or the reason why it got none. */
+const judge = async (all: readonly Program[]) => {
+  let stopped = 0;
   const wrong: string[] = [];
   const healthy: string[] = [];
   for (let first = 0; first < all.length; first += AT_ONCE) {
@@ -70,11 +70,25 @@ test('generated programs', { timeout: 3_600_000 }, async () => {
       wrong.push(
         ...problems.flatMap((problem) => (problem === null ? [] : [`${problem}: ${JSON.stringify(program)}`])),
       );
+      stopped += Number(truth.isStopped);
       // From outside, nothing shows that a subscriber has left, or that a client waits before it reconnects.
       if (isHealthy(program, truth) && program.subscriber !== 'leaves' && program.reaction !== 'slowly')
         healthy.push(observed.downtime.measured ? kindOf(observed) : observed.downtime.reason.text);
     }
   }
+  return { wrong, healthy, stopped };
+};
+
+test('generated programs', { timeout: 3_600_000 }, async () => {
+  // Nothing restarts a process here.
+  const all = fc
+    .sample(programs, { numRuns: countOf(40, AT_ONCE), unbiased: true })
+    .map((program): Program => ({
+      ...program,
+      exitsAtMs: 30_000,
+      reaction: program.reaction === 'crashes' ? 'ends' : program.reaction,
+    }));
+  const { wrong, healthy } = await judge(all);
   const withheld = healthy.filter((kind) => kind !== 'figure');
   process.stdout.write(
     `${healthy.length - withheld.length} of ${healthy.length} healthy programs got a figure\n${withheld.join('\n')}\n`,
@@ -82,3 +96,19 @@ test('generated programs', { timeout: 3_600_000 }, async () => {
   expect(wrong).toEqual([]);
   expect(withheld.length).toBeLessThanOrEqual(Math.ceil(healthy.length / 10));
 });
+
+test(
+  'a program that has stopped does not pass when its library delivers its last calls',
+  { timeout: 3_600_000 },
+  async () => {
+    const outlasting = programs.filter(
+      ({ place: { fault } }) =>
+        fault.do === 'kill' && fault.target === 'n1' && !('forMs' in fault && fault.forMs < 2000),
+    );
+    const all = fc.sample(outlasting, { numRuns: countOf(16, AT_ONCE), unbiased: true }).map((one): Program => {
+      const work = { ...one.work, everyMs: Math.min(one.work.everyMs, 250), isPlain: false, keepsCalls: true };
+      return { ...one, ...alone, work, library: 'ioredis', reaction: 'ends', faultAtMs: 3000, exitsAtMs: 30_000 };
+    });
+    expect(await judge(all)).toMatchObject({ wrong: [], stopped: all.length });
+  },
+);

@@ -66,6 +66,7 @@ export class OutsideClient {
   private isSilent = false;
   private hash = 0;
   private lastAt = 0;
+  private unlinkedAt = 0;
 
   /** `place`: its index among the outside clients. */
   constructor(spec: OutsideSpec, place: number) {
@@ -93,6 +94,11 @@ export class OutsideClient {
   /** The earliest time of a further arrival. */
   get nextMicros(): number {
     return Math.max(this.lastAt, this.running.kernel.now) + 1;
+  }
+
+  /** When its last connection ended; infinite while it has one. */
+  get leftMicros(): number {
+    return this.links.size > 0 ? Infinity : this.unlinkedAt;
   }
 
   get isScripted(): boolean {
@@ -174,7 +180,7 @@ export class OutsideClient {
 
   /** Its process has ended. */
   exited(): void {
-    this.links.clear();
+    for (const number of this.links.keys()) this.unlink(number);
     for (const number of [...this.listeners.keys()]) this.ended(number, 'reset');
   }
 
@@ -215,9 +221,13 @@ export class OutsideClient {
     if (attempt !== undefined) links.set(number, { attempt, connection: null });
   }
 
+  private unlink(number: number): void {
+    if (this.links.delete(number)) this.unlinkedAt = this.running.kernel.now;
+  }
+
   private drop(number: number, how: 'close' | 'reset'): void {
     const link = this.links.get(number);
-    this.links.delete(number);
+    this.unlink(number);
     if (link?.connection === null) link.attempt.cancel();
     else link?.connection[how]();
   }
@@ -225,7 +235,7 @@ export class OutsideClient {
   private ended(number: number, problem: NetError | null): void {
     const listener = this.listeners.get(number);
     this.hash = hashText(problem ?? '', this.hash ^ number) >>> 0;
-    this.links.delete(number);
+    this.unlink(number);
     this.listeners.delete(number);
     listener?.onClose(problem);
   }

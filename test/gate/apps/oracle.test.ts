@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { countOf } from '../../support/shares.ts';
-import { isHealthy, kindOf, patternOf, programs } from './programs.ts';
+import { alone, isHealthy, kindOf, patternOf, programs } from './programs.ts';
 import { run, tryProgram } from './simulated.ts';
 
 test('generated programs', { timeout: 3_600_000 }, async () => {
@@ -21,8 +21,6 @@ test('generated programs', { timeout: 3_600_000 }, async () => {
   expect(Math.min(broken, healthy.length)).toBeGreaterThan(5);
   expect(figures / healthy.length).toBeGreaterThanOrEqual(0.9);
 });
-
-const alone = { heartbeat: null, subscriber: null, worker: null, againMs: null, exitsAtMs: null };
 
 test('a program that abandons one shard does not pass', { timeout: 3_600_000 }, async () => {
   const inCluster = programs.filter(({ place }) => place.shape === 'cluster');

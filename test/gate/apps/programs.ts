@@ -64,6 +64,9 @@ export const programs = fc
 
 export type Program = typeof programs extends fc.Arbitrary<infer One> ? One : never;
 
+/** Leaves a program only its work, and one fault. */
+export const alone = { heartbeat: null, subscriber: null, worker: null, againMs: null, exitsAtMs: null };
+
 export const patternOf = ({ work }: Program) =>
   `${{ set: 'SET', get: 'GET', transaction: 'SET', script: 'EVAL' }[work.command]} order:*`;
 

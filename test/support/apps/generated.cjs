@@ -15,7 +15,9 @@ const DELAYS_MS = { givesUp: null, hangs: 600_000, slowly: 7000 };
 const ioredis = (delayMs, fails) => {
   const Redis = require('ioredis');
   const retry = () => delayMs;
-  const options = { retryStrategy: retry, ...(fails && { maxRetriesPerRequest: 0, commandTimeout: 1500 }) };
+  // Without a limit on retries, it still sends a call that has timed out once it has a connection again.
+  const maxRetriesPerRequest = work.keepsCalls ? null : 0;
+  const options = { retryStrategy: retry, ...(fails && { maxRetriesPerRequest, commandTimeout: 1500 }) };
   const redis = REDIS_NODES
     ? new Redis.Cluster(placesIn(REDIS_NODES), { redisOptions: fails ? { commandTimeout: 1500 } : {} })
     : REDIS_SENTINELS

@@ -719,3 +719,37 @@ test('a producer that goes on does not hide a consumer that died during a job', 
     reason: { text: expect.stringContaining('waited for q until') },
   });
 });
+
+describe('regular work that ends with its first success after an outage', () => {
+  const downtimeOf = (then: 'stays' | 'leaves' | 'reads' | 'ends') => {
+    const { run, pass, send, finish } = session();
+    for (let count = 0; count < 20; count++) {
+      send(`SET order:${count} paid`);
+      pass(80);
+    }
+    run.inject({ do: 'kill', target: 'n1', forMs: 2500 });
+    pass(2700);
+    let close: () => void = ignore;
+    run.connect(
+      'outside',
+      { host: 'n1', port: 6379 },
+      { onData: ignore, onWritable: ignore, onClose: ignore },
+      (link) => {
+        link.write(encodeCommand(['SET', 'order:20', 'paid'].map(bytes)));
+        close = () => link.close();
+      },
+    );
+    pass(100);
+    if (then === 'leaves') close();
+    if (then === 'reads') send('GET order:20');
+    if (then !== 'ends') pass(10_000);
+    return finish().downtime;
+  };
+
+  test('is not measured if the client stays, because its library may have sent an abandoned call', () =>
+    expect(downtimeOf('stays')).toMatchObject(unmeasured('sent SET order:* regularly')));
+
+  test.each(['leaves', 'reads', 'ends'] as const)('has a downtime if the client then %s', (then) =>
+    expect(downtimeOf(then)).toMatchObject({ value: { recovery: 'recovered', totalMs: expect.closeTo(2700, -2) } }),
+  );
+});
