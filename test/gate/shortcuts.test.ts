@@ -35,15 +35,13 @@ describe('the default has the verdicts and findings of --seeds 12', () => {
     expectAgreement(sample(file)),
   );
 
-  test.each(shareOf(['standalone', 'replication', 'sentinel', 'cluster'] as const))(
-    'generated %s deployments',
-    (kind) =>
-      fc.assert(
-        fc.asyncProperty(anySettings(kind), (settings) => expectAgreement(composeFile(settings), countOf('', '/kill'))),
-        sampled(`shortcuts ${kind}`, 3, 1),
-      ),
-    LONG_MS,
-  );
+  describe.each(shareOf(['standalone', 'replication', 'sentinel', 'cluster'] as const))('generated %s', (kind) => {
+    test.each(fc.sample(anySettings(kind), sampled(`shortcuts ${kind}`, 3, 1)))(
+      'deployment %#: %j',
+      (settings) => expectAgreement(composeFile(settings), countOf('', '/kill')),
+      LONG_MS,
+    );
+  });
 
   test('a loss that one seed in twelve shows is found, because the downtime varies', async () => {
     const { report } = await checkDeployment([sample('kubernetes.values.yaml')], {
