@@ -122,7 +122,7 @@ describe('BullMQ on our server as on redis-server', () =>
               { connection, autorun: false },
             ),
           );
-          await queue.add('late', {}, { delay: 500 });
+          const late = await queue.add('late', {}, { delay: 500 });
           await queue.add('low', {}, { priority: 10 });
           await queue.add('high', {}, { priority: 1 });
           await queue.add('middle', {}, { priority: 5 });
@@ -132,9 +132,11 @@ describe('BullMQ on our server as on redis-server', () =>
           const done = finished(worker, 7);
           void worker.run();
           await done;
+          expect((await queue.getJob(late.id as string))?.processedOn).toBeGreaterThanOrEqual(late.timestamp + 500);
           const failed = await queue.getFailed();
           return {
-            begin: order.slice(0, 4),
+            // Once it is due, the delayed job overtakes those with a priority, so its place depends on the machine.
+            begin: order.filter((job) => job !== 'late').slice(0, 4),
             times: order.toSorted(),
             failed: failed.map((job) => `${job.name} ${job.failedReason} ${job.attemptsMade}`),
           };
