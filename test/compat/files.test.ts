@@ -82,7 +82,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   );
 
   // The web UI has never run binaries.
-  test.each([...filesIn('reports'), ...filesIn('runs')].filter((file) => file !== 'runs/binary.json'))(
+  test.each([...filesIn('reports'), ...filesIn('runs')].filter((file) => !file.startsWith('runs/binary')))(
     'the page opens %s',
     (file) => {
       const { scenario, seed } = readSource(textOf(file), file, 99, readerIn(null));

@@ -7,7 +7,7 @@ import { faultlineAt } from '../support/inProcess.ts';
 import { outsideProject } from '../support/outsideProject.ts';
 import type { Said } from '../support/programs.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
-import { type Line, brokenIn, judgedIn, shapeOf } from './shape.ts';
+import { type Line, argumentsOf, brokenIn, judgedIn, shapeOf } from './shape.ts';
 
 interface Sharded {
   readonly shard: { readonly build: string };
@@ -24,7 +24,7 @@ for (const generation of GENERATIONS) cpSync(join(CORPUS, generation), join(proj
 afterAll(() => rmSync(project, { recursive: true }));
 
 const faultline = (generation: string, line: string): Promise<Said> =>
-  faultlineAt({ cwd: join(project, generation), env: { NO_COLOR: '1' } }, ...line.split(' '));
+  faultlineAt({ cwd: join(project, generation), env: { NO_COLOR: '1' } }, ...argumentsOf(line));
 
 describe.each(GENERATIONS)('for %s', (generation) => {
   const folder = join(CORPUS, generation);

@@ -1,7 +1,7 @@
 /**
  * Makes the newest generation of the corpus with this build, from what is written by hand in its folder (README.md):
  *
- *     npm run build && npx tsc -b test && node build/test/compat/make.js v5
+ *     npm run build && npx tsc -b test && node build/test/compat/make.js v6
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,8 @@ import { CORPUS } from './generations.ts';
 import { makeData } from './makeData.ts';
 import { makeLesson, makeLinks, makeSandboxLinks } from './makeLinks.ts';
 import { flagsOf, namesNow } from './names.ts';
-import { type Line, type Shape, judgedIn, shapeOf } from './shape.ts';
+import { type Line, type Shape, argumentsOf, judgedIn, shapeOf } from './shape.ts';
+import { makePageLinks, withWebUi } from './pageLinks.ts';
 
 const COMMANDS = [
   'run',
@@ -47,26 +48,28 @@ const MADE = [
   'checks',
   'baselines',
   'lessons',
-  'logs',
-  'explained',
+  'created',
   'programs/names',
 ];
 
 const BINARY = '--binary redis-server';
+const PROGRESS = "run scenarios/crash.json --app apps/orders.mjs --progress 'SET order:*'";
+const FAMILIES = ['replication', 'persistence', 'sentinel', 'cluster'];
 
 /** By the names of their states in `campaigns`. Each runs twice, so that its second round has a mutated plan. */
 const SEARCHES: Readonly<Record<string, string>> = {
-  pair: 'explore scenarios/pair.json --seed 8 --objective outage --no-shrink',
+  random: 'explore replication/random --objective outage --no-shrink',
 };
 
 /** Each writes the files that it names. */
 const MAKERS: readonly string[] = [
-  `run scenarios/failover.json ${BINARY} --save runs/binary.json --server-logs logs --quiet`,
-  'run scenarios/wiped.json --change appendonly=yes --save runs/changed.json --quiet',
-  'run scenarios/random.json --save runs/random.json --quiet',
-  'run scenarios/commands.json --save runs/commands.json --quiet',
-  'up managed --failover-delay 1s --save runs/managed.json --quiet -- node apps/outside.mjs',
-  'explain logs --scenario explained/outage.json --quiet',
+  ...FAMILIES.flatMap((family) => [
+    `run ${family}/random --save runs/random-${family}.json --quiet`,
+    `run ${family}/random --seed 2 ${BINARY} --save runs/binary-${family}.json --quiet`,
+  ]),
+  `${PROGRESS} --save runs/progress.json --quiet`,
+  "up managed --failover-delay 1s --progress 'SET key:*' --save runs/managed.json --quiet -- node apps/outside.mjs",
+  'new created/template',
   'run scenarios/short.json --trace traces/short.jsonl --quiet',
   'explore scenarios/pair.json --seed 9 --seeds 1 --out failures --quiet',
   ...Object.entries(SEARCHES).flatMap(([name, line]) =>
@@ -76,8 +79,7 @@ const MAKERS: readonly string[] = [
 
 /** By the names of the files that keep what they print. */
 const PRINTED: Readonly<Record<string, string>> = {
-  'explained/why.json': 'run scenarios/wiped.json --why --workers 1 --json',
-  'explained/report.json': 'explain logs --json',
+  'reports/random.json': 'run replication/random --seed 3 --json',
 };
 
 /** By the names of their files in `baselines`, to which their configuration files refer. */
@@ -92,12 +94,10 @@ const CHECKS: Readonly<Record<string, string>> = {
 
 /** What they print and write is recorded, and so is how they end. */
 const LINES: readonly string[] = [
-  `replay runs/binary.json ${BINARY} --json`,
-  'replay runs/random.json --json',
-  'run scenarios/commands.json --require lost<=0% --json',
-  'run explained/outage.json --json',
-  ...Object.values(PRINTED),
-  'explain logs --scenario outage.json --html logs.html --quiet',
+  ...FAMILIES.map((family) => `replay runs/binary-${family}.json ${BINARY} --json`),
+  'replay runs/progress.json --json',
+  `${PROGRESS} --require rto<=1s --json`,
+  'run created/template.json --json',
   ...Object.entries(SEARCHES).map(
     ([name, line]) => `${line} --seeds 4 --resume campaigns/${name}.json --workers 1 --quiet`,
   ),
@@ -129,7 +129,7 @@ const recorded = (directory: string, lines: readonly string[]): readonly Line[] 
     const listed = (): readonly string[] => readdirSync(copy, { recursive: true, encoding: 'utf8' });
     return lines.map((line) => {
       const before = new Set(listed());
-      const { status, stdout } = spawnSync(process.execPath, [COMMAND, ...line.split(' ')], {
+      const { status, stdout } = spawnSync(process.execPath, [COMMAND, ...argumentsOf(line)], {
         cwd: copy,
         encoding: 'utf8',
       });
@@ -147,7 +147,7 @@ const recorded = (directory: string, lines: readonly string[]): readonly Line[] 
 /** The document that `check --html` embeds in its page. */
 const checkDocumentOf = (directory: string, line: string): string =>
   inCopyOf(directory, (copy) => {
-    spawnSync(process.execPath, [COMMAND, ...line.split(' '), '--html', 'check.html'], { cwd: copy });
+    spawnSync(process.execPath, [COMMAND, ...argumentsOf(line), '--html', 'check.html'], { cwd: copy });
     const [, document] =
       /<script type="application\/json" id="given">(\{"faultlineCheck".*?)<\/script>/s.exec(
         readFileSync(join(copy, 'check.html'), 'utf8'),
@@ -161,7 +161,7 @@ const make = async (generation: string): Promise<void> => {
   const write = (file: string, value: unknown): void =>
     writeFileSync(join(directory, file), `${JSON.stringify(value, null, 1)}\n`);
   const faultline = (line: string): string => {
-    const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...line.split(' ')], {
+    const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...argumentsOf(line)], {
       cwd: directory,
       encoding: 'utf8',
     });
@@ -191,8 +191,9 @@ const make = async (generation: string): Promise<void> => {
   );
   write('names.json', namesNow());
   write('deployments.json', deployedIn(directory));
-  write('links.json', await makeLinks(join(directory, 'runs/changed.json')));
+  write('links.json', await makeLinks(join(directory, 'runs/random-replication.json')));
   write('sandbox.json', await makeSandboxLinks());
+  write('pages.json', await withWebUi(makePageLinks));
   write('routes.json', makeRoutes());
   for (const [name, specifier, declarations] of [
     ['main', 'faultline', 'scenarios/api/library'],
@@ -210,5 +211,5 @@ const make = async (generation: string): Promise<void> => {
 };
 
 const [generation] = process.argv.slice(2);
-if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v5');
+if (generation === undefined || !/^v\d+$/.test(generation)) throw new Error('make.js: name the generation, such as v6');
 await make(generation);

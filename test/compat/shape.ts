@@ -81,3 +81,7 @@ export interface Line {
   /** Names of the files that it wrote. */
   readonly files: readonly string[];
 }
+
+/** Splits a command line at its spaces, except between single quotes. */
+export const argumentsOf = (line: string): readonly string[] =>
+  [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
