@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { type TestProjectInlineConfiguration, defineConfig } from 'vitest/config';
 import { LongestFirst } from './test/support/longestFirst.ts';
 import { resultsReporter } from './test/support/resultsReporter.ts';
+import { NIGHTLY_TAG } from './test/support/tiers.ts';
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
 
@@ -29,6 +30,7 @@ const project = (name: string, groupOrder: number, options: Options): TestProjec
     name,
     sequence: { groupOrder },
     setupFiles: ['./test/support/seed.ts', './test/support/compiler.ts'],
+    tags: [NIGHTLY_TAG],
     testTimeout: 300_000,
     hookTimeout: 60_000,
     // Modules hold no state, so files can share them. Loading them again takes longer than most tests.

@@ -28,8 +28,8 @@ import { faultline, faultlineJson } from '../support/inProcess.ts';
 import { COMMAND } from '../support/programs.ts';
 import { eventually } from '../support/redisServer.ts';
 import { requireTool } from '../support/requireTool.ts';
-import { longTest, shareOf } from '../support/shares.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const binary = 'redis-server';
 const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
@@ -75,7 +75,7 @@ const processesOf = (cache: string): readonly string[] =>
 
 const reports = (): void => {
   test.each(
-    shareOf(['redis-7.0', 'valkey-9', 'redis-6.2', 'redis-8.8', 'redis-7.2', 'redis-7.4', 'valkey-8'] as const, 4),
+    fewerInCi(['redis-7.0', 'valkey-9', 'redis-6.2', 'redis-8.8', 'redis-7.2', 'redis-7.4', 'valkey-8'] as const, 4),
   )('%s repeats a seed, and its position is the one that it states itself', (version) => {
     const lines: string[] = [];
     const scenario = pair([command(at(7000), 'n1', 'ROLE')]);
@@ -285,7 +285,7 @@ const commands = (): void => {
     expect((await faultline('view', saved)).errors).toContain('real servers cannot run in the web UI');
   });
 
-  longTest('--why runs its experiments on it', async () => {
+  test('--why runs its experiments on it', { tags: 'nightly' }, async () => {
     const why = (await faultline('run', name, '--binary', binary, '--why', '--verbose')).out;
     expect(why).toMatch(/as it ran +180 .*\n +min-replicas-to-write 1 +102 /);
     expect(why).toMatch(/--binary \S+redis-server --change/);
@@ -308,7 +308,7 @@ const commands = (): void => {
     expect(out).toContain('A node does that once enough primaries have reported');
   });
 
-  longTest('explore finds a failure on it, and shrinks it to a file that replays', async () => {
+  test('explore finds a failure on it, and shrinks it to a file that replays', { tags: 'nightly' }, async () => {
     writeFileSync(file('noLoss.mjs'), 'export const property = ({ ledger }) => ledger.lost === 0;');
     const flags = ['--binary', binary, '--property', file('noLoss.mjs')];
     const { out, status } = await faultline('explore', name, '--seeds', '2', '--out', file('found'), ...flags);

@@ -18,13 +18,13 @@ import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { machine } from '../support/machine/testMachine.ts';
 import { eventually } from '../support/redisServer.ts';
 import { requireVersions } from '../support/versionPrograms.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const shardOf = (node: ClusterProcess | undefined): string => node?.cli('CLUSTER', 'MYSHARDID') ?? '';
 const knows = (by: ClusterProcess, node: ClusterProcess): boolean => lineOf(by, node) !== '';
 
 requireVersions(() =>
-  describe.each(shareOf(['redis-8.8', 'valkey-9', 'redis-7.2', 'valkey-8'] as const))(
+  describe.each(fewerInCi(['redis-8.8', 'valkey-9', 'redis-7.2', 'valkey-8'] as const))(
     'a cluster of %s and ours',
     (version) => {
       simulatedTest('one CLUSTER FORGET reaches all, whoever is told', async () => {

@@ -17,7 +17,7 @@ import {
 import { RawClient } from '../support/rawClient.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { type ScriptedStep, startScriptedPrimary } from '../support/scriptedPrimary.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const KEYS = 20_000;
 /** Clients are served while a snapshot is read, each time so many bytes more are there. */
@@ -56,7 +56,7 @@ const hasFile = (server: ServerProcess): boolean => machine().files.exists(join(
 describe('repl-diskless-load', () =>
   requireRedis(() => {
     for (const mode of MODES) {
-      for (const [primaryKind, replicaKind] of shareOf(PAIRS, 2)) {
+      for (const [primaryKind, replicaKind] of fewerInCi(PAIRS, 2)) {
         simulatedTest(`${mode}: ${replicaKind} loads from ${primaryKind} without a file, and follows`, () =>
           withServers([primary(primaryKind), replica(replicaKind, mode)], async (one, two) => {
             if (one === undefined || two === undefined) return;
@@ -176,7 +176,7 @@ describe('repl-diskless-load', () =>
       ['is damaged', ['damaged']],
       ['goes in the middle, twice, then comes', ['half', 'half', 'whole']],
     ];
-    for (const mode of shareOf(['swapdb', 'disabled', 'on-empty-db'])) {
+    for (const mode of fewerInCi(['swapdb', 'disabled', 'on-empty-db'])) {
       for (const [name, script] of scripts) {
         // Without the socket the mark is what ends the file, so another one is waited for for ever.
         if (mode === 'disabled' && script[0] === 'wrongMark') continue;

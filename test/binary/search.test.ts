@@ -9,8 +9,8 @@ import type { RunReport } from '../../sim/report.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { faultline, faultlineJson } from '../support/inProcess.ts';
 import { requireTool } from '../support/requireTool.ts';
-import { shareOf } from '../support/shares.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const binary = 'redis-server';
 const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
@@ -33,7 +33,7 @@ const early = (): void => {
     Array.from({ length: 20 }, (_, index) => [name, index + 1] as const),
   );
   // In this one, a sentinel is hindered less than 40 s before the early end.
-  test.each([['sentinel/chaos', 12] as const, ...shareOf(seeds, 1)])(
+  test.each([['sentinel/chaos', 12] as const, ...fewerInCi(seeds, 1)])(
     '%s, seed %i: the verdicts are those of the full run',
     (name, seed) => {
       const resultOf = (report: RunReport) => ({

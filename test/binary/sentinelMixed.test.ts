@@ -6,7 +6,7 @@ import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { Deployment, type DeploymentPlan, NAME } from '../support/sentinelDeployment.ts';
 import { type VersionedKind, requireVersions, supplied } from '../support/versionPrograms.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 interface Mix {
   readonly what: string;
@@ -54,7 +54,7 @@ const failOver = ({ what, servers, sentinels }: Mix): void => {
 };
 
 requireVersions(() =>
-  describe.each(shareOf(supplied(['valkey-9', 'redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'redis-6.2'])))(
+  describe.each(fewerInCi(supplied(['valkey-9', 'redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'redis-6.2'])))(
     'sentinels of both kinds of %s',
     (version) => {
       const mixes = mixesOf(`real ${version}`, `our ${version}`);

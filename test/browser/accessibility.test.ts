@@ -9,7 +9,7 @@ import { violations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { choose, openPanel, showEveryLane } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
-import { longTest, shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 /** Short, with a failover and a few losses. */
 const RUN = 'scenario=lessons/manual-failover&seed=1';
@@ -72,7 +72,7 @@ describeInChromium('for everybody', () => {
   };
 
   test.each(
-    shareOf([
+    fewerInCi([
       ['dark', 'ko'],
       ['light', 'en'],
     ] as const),
@@ -113,8 +113,8 @@ describeInChromium('for everybody', () => {
     90_000,
   );
 
-  longTest(
-    'axe finds nothing grave in a lesson, neither at its question nor at its end',
+  test(
+    'axe finds nothing grave in a lesson, neither at its question nor at its end', { tags: 'nightly' },
     async () => {
       const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme: 'dark' });
       await page.goto(`${server.address}?lesson=manual-failover&lang=en`);
@@ -130,7 +130,6 @@ describeInChromium('for everybody', () => {
       await page.waitForSelector('.conclusion');
       expect(await violations(page)).toEqual([]);
     },
-    60_000,
   );
 
   test('on a phone nothing scrolls aside, and fingers pan and pinch', async () => {

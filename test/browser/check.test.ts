@@ -14,7 +14,6 @@ import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { servePage } from '../support/pageServer.ts';
 import { COMMAND } from '../support/programs.ts';
-import { longTest } from '../support/shares.ts';
 
 const FILE = fileURLToPath(new URL('../../scenarios/seeds/sentinel.compose.yaml', import.meta.url));
 
@@ -42,7 +41,7 @@ const faultline = (...argv: readonly string[]): string => {
 };
 
 describeInChromium('the report of a check', () => {
-  longTest('each cell opens its worst run, which is the one that the command line shows', async () => {
+  test('each cell opens its worst run, which is the one that the command line shows', { tags: 'nightly' }, async () => {
     const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
     const browser = await launchChromium();
     try {
@@ -161,8 +160,8 @@ describeInChromium('the report of a check', () => {
     }
   }, 240_000);
 
-  longTest(
-    'a size that is typed in is checked, and its headroom is plotted',
+  test(
+    'a size that is typed in is checked, and its headroom is plotted', { tags: 'nightly' },
     async () => {
       const server = await servePage();
       const browser = await launchChromium();
@@ -193,6 +192,5 @@ describeInChromium('the report of a check', () => {
         server.close();
       }
     },
-    240_000,
   );
 });

@@ -12,7 +12,6 @@ import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { choose } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
-import { longTest } from '../support/shares.ts';
 
 const COMPOSE = 'services:\n  redis:\n    image: redis:7.0\n    restart: always\n';
 
@@ -138,7 +137,7 @@ describeInChromium('the ways in', () => {
     expect(await page.textContent('[data-name=n2] .datum')).toBe('x = 5');
   });
 
-  longTest('answers are shuffled, and the sentinels show their suspicion and its tally', async () => {
+  test('answers are shuffled, and the sentinels show their suspicion and its tally', { tags: 'nightly' }, async () => {
     const orders = new Set<string>();
     // The same order twelve times has a probability of 1 in 360 million.
     for (let load = 0; load < 12 && orders.size < 2; load++) {
@@ -158,8 +157,8 @@ describeInChromium('the ways in', () => {
     ]);
   });
 
-  longTest(
-    'Explore starts with a few cards, finds Kubernetes, and shows the outcome that the run then has',
+  test(
+    'Explore starts with a few cards, finds Kubernetes, and shows the outcome that the run then has', { tags: 'nightly' },
     async () => {
       await page.goto(server.address);
       await page.tap('[data-way=explore]');
@@ -206,8 +205,8 @@ describeInChromium('the ways in', () => {
     expect(await first.locator('button b').allTextContents()).toEqual(['● all slots', '■ down', '■ down']);
   });
 
-  longTest(
-    'the results of a check link their evidence, export corrected files, and survive a change of language',
+  test(
+    'the results of a check link their evidence, export corrected files, and survive a change of language', { tags: 'nightly' },
     async () => {
       await page.goto(server.address);
       await handOver('compose.yaml', COMPOSE);

@@ -7,7 +7,7 @@ import { scenarios } from '../../scenarios/index.ts';
 import { useHashPage } from '../support/hashInPage.ts';
 import { hashOnNode } from '../support/hashOnNode.ts';
 import { describeInChromium } from '../support/inChromium.ts';
-import { shareOf, longTest, sampleOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const MAIN_JOB = 'replication/primary-power-loss';
 const SOME: readonly string[] = [
@@ -27,10 +27,10 @@ const ALL = scenarios
   .filter((name) => !/resharding-crash-\w+-(?!keys)|^(?:lessons|incidents|claims)\/|hundred-nodes/.test(name));
 
 const CASES = [
-  ...shareOf([2, 3, 4, 5, 6, 7, 8, 9, 10]).map((seed) => [MAIN_JOB, seed] as const),
+  ...fewerInCi([2, 3, 4, 5, 6, 7, 8, 9, 10]).map((seed) => [MAIN_JOB, seed] as const),
   ...SOME.map((name) => [name, 2] as const),
-  ...sampleOf(ALL, 5).map((name) => [name, 1] as const),
-  ...shareOf(ALL.filter((name) => name.endsWith('/chaos'))).map((name) => [name, 3] as const),
+  ...fewerInCi(ALL, { every: 5 }).map((name) => [name, 1] as const),
+  ...fewerInCi(ALL.filter((name) => name.endsWith('/chaos'))).map((name) => [name, 3] as const),
 ];
 
 describeInChromium('in the browser', () => {
@@ -41,7 +41,7 @@ describeInChromium('in the browser', () => {
   };
 
   test.each(CASES)('%s with seed %i has the same trace hash as on Node', expectSameHash);
-  longTest('a hundred nodes have the same trace hash as on Node', () => expectSameHash('cluster/hundred-nodes', 1));
+  test('a hundred nodes have the same trace hash as on Node', { tags: 'nightly' }, () => expectSameHash('cluster/hundred-nodes', 1));
 
   test('the form runs by keyboard and shows the report, on a phone too', async () => {
     await page().setViewportSize({ width: 375, height: 700 });

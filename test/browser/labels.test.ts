@@ -9,9 +9,9 @@ import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { VIEWPORTS, labelProblems, labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { choose } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const SCENARIOS = shareOf(
+const SCENARIOS = fewerInCi(
   [
     'sentinel/helm-three-pods',
     'cluster/minority-partition',
@@ -38,7 +38,7 @@ const SCENARIOS = shareOf(
 );
 const STEPS_MAX = 60;
 const CROWDED = ['lost-majority', 'split-brain', 'which-replica'];
-const LESSONS = shareOf([...new Set([...CROWDED, ...lessons.map(({ name }) => name)])]);
+const LESSONS = fewerInCi([...new Set([...CROWDED, ...lessons.map(({ name }) => name)])]);
 
 describeInChromium('labels', () => {
   let server: PageServer;
@@ -86,7 +86,7 @@ describeInChromium('labels', () => {
     ]);
   });
 
-  describe.each(shareOf(['ko', 'en']))('in %s', (language) => {
+  describe.each(fewerInCi(['ko', 'en']))('in %s', (language) => {
     const open = async (query: string, ready: string): Promise<void> => {
       await page.goto(`${server.address}?lang=${language}&${query}`);
       await page.waitForSelector(ready);

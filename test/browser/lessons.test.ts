@@ -11,7 +11,7 @@ import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import { type ResolvedScenario, runScenario } from '../../sim/index.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 /** What the page offers to tests; `viz/main.ts` declares the same for itself. */
 interface PageGlobals {
@@ -27,7 +27,7 @@ const holds = (shown: string, { min, max, is }: Omit<LessonClaim, 'figure'>, isM
   return value + slack >= (min ?? 0) && (max === undefined || value - slack <= max);
 };
 
-const TAKEN = [...new Set([...lessons.slice(0, 1), ...shareOf(lessons, 4)])];
+const TAKEN = [...new Set([...lessons.slice(0, 1), ...fewerInCi(lessons, 4)])];
 
 describeInChromium('lessons in the browser', () => {
   let server: PageServer;

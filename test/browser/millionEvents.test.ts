@@ -4,7 +4,6 @@ import { useHashPage } from '../support/hashInPage.ts';
 import { describeInChromium } from '../support/inChromium.ts';
 import { type PageGlobals, handOverLongRun, openLongRun } from '../support/longRun.ts';
 import { showEveryLane } from '../support/pagePanels.ts';
-import { longTest } from '../support/shares.ts';
 
 describeInChromium('a million events', () => {
   const { page, errors } = useHashPage();
@@ -18,7 +17,7 @@ describeInChromium('a million events', () => {
     expect(await page().getByRole('button', { name: 'Stop', exact: true }).count()).toBe(0);
   });
 
-  longTest('is opened', async () => {
+  test('is opened', { tags: 'nightly' }, async () => {
     expect(await openLongRun(page())).toBeGreaterThanOrEqual(1_000_000);
     await showEveryLane(page());
     expect(errors).toEqual([]);

@@ -14,7 +14,7 @@ import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { COMMAND } from '../support/programs.ts';
-import { longTest, shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 interface Ready {
   readonly url: string;
@@ -76,7 +76,7 @@ describeInChromium('the sandbox', () => {
     server.close();
   });
 
-  longTest('builds a Sentinel deployment, loses a write in a partition, and shares the same run', async () => {
+  test('builds a Sentinel deployment, loses a write in a partition, and shares the same run', { tags: 'nightly' }, async () => {
     const page = await open('./');
     await page.click('[data-way=sandbox]');
     await page.waitForSelector('.sandbox [data-name=s3]');
@@ -174,7 +174,7 @@ describeInChromium('the sandbox', () => {
     await sees(page, '.prompt [role=alert]', 'at most 600 characters');
   });
 
-  longTest('neither a busy script nor FLUSHALL solves a challenge', async () => {
+  test('neither a busy script nor FLUSHALL solves a challenge', { tags: 'nightly' }, async () => {
     const missed = async (page: Page) => {
       await press(page, 'Check my solution');
       await sees(page, '#challenge h3', 'Not solved yet');
@@ -256,7 +256,7 @@ describeInChromium('the sandbox', () => {
     expect(await violations(page)).toEqual([]);
   });
 
-  test.each(shareOf(['ko', 'en']))(
+  test.each(fewerInCi(['ko', 'en']))(
     'has no overlapping or clipped label in %s, with the largest deployments',
     async (language) => {
       const page = await open(`sandbox.html?lang=${language}`);
@@ -277,7 +277,7 @@ describeInChromium('the sandbox', () => {
     },
   );
 
-  longTest('grades a challenge of each kind', async () => {
+  test('grades a challenge of each kind', { tags: 'nightly' }, async () => {
     const page = await open('sandbox.html#challenge=wipe');
     expect(await page.getByRole('button', { name: 'Add a replica' }).isDisabled()).toBe(true);
     await type(page, 'SET a 1');
@@ -350,7 +350,7 @@ describeInChromium('the sandbox', () => {
     await sees(page, '#alert', 'the link is corrupt');
   });
 
-  longTest('a finished run plays on after a kill, and follows a typed write to its loss', async () => {
+  test('a finished run plays on after a kill, and follows a typed write to its loss', { tags: 'nightly' }, async () => {
     const page = await open('./?scenario=sentinel/minority-primary&seed=1&now=25000000&from=0&to=60000000&lanes=bands');
     await sees(page, '#clock', '25.0');
     await choose(page, 'n1', 'Run a command…');

@@ -19,7 +19,6 @@ import { openPanel } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { finished } from '../support/finished.ts';
 import { COMMAND } from '../support/programs.ts';
-import { longTest } from '../support/shares.ts';
 
 const NAME = 'replication/primary-killed';
 const FORK_MICROS = 4_000_000;
@@ -129,7 +128,7 @@ describeInChromium('the timeline in the browser', () => {
     forkAddress = page.url();
   });
 
-  longTest('a shared link shows the same bytes, and says when it cannot', async () => {
+  test('a shared link shows the same bytes, and says when it cannot', { tags: 'nightly' }, async () => {
     expect(await open(forkAddress)).toBe(hashOnNode(NAME, 5));
     await another(hashOnNode(NAME, 5));
     await statusSays('the run is reproduced exactly');
@@ -280,7 +279,7 @@ describeInChromium('the timeline in the browser', () => {
     expect(await page.locator('.forks > li > ul > li > ul > li > ul > li').count()).toBe(1);
   });
 
-  longTest('what is hidden stays hidden in the link', async () => {
+  test('what is hidden stays hidden in the link', { tags: 'nightly' }, async () => {
     await openPanel(page, 'filters');
     await page.getByLabel('client', { exact: true }).uncheck();
     await page.getByLabel('redis-replica-1', { exact: true }).uncheck();

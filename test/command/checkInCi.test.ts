@@ -6,7 +6,6 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { typeLine } from '../support/inProcess.ts';
 import { COMMAND, type Said } from '../support/programs.ts';
-import { longTest } from '../support/shares.ts';
 
 const PASSWORD = 'correct-horse-battery';
 const DURABLE = `services:
@@ -128,7 +127,7 @@ test.each([
   expect([status, errors.trimEnd().split('\n')]).toEqual([2, [expect.stringMatching(message)]]);
 });
 
-longTest('the finding about slow DNS fails a check only on request', async () => {
+test('the finding about slow DNS fails a check only on request', { tags: 'nightly' }, async () => {
   write('compose.yaml', readFileSync(new URL('../../scenarios/seeds/sentinel.compose.yaml', import.meta.url), 'utf8'));
   const accepted = ['no-volume', 'min-replicas-unset', 'no-restart-policy']
     .map((id) => `{id: ${id}, reason: known}`)

@@ -8,7 +8,7 @@ import { COLLECTORS } from '../gate/logs/collectors.ts';
 import { faultline, faultlineJson } from '../support/inProcess.ts';
 import { caseFolder, outageFiles, outageFolder, outageLines } from '../support/outageLogs.ts';
 import { COMMAND } from '../support/programs.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -103,7 +103,7 @@ test('a terminal does not obey the text of a log', async () => {
 });
 
 test.each(
-  shareOf<[string, string[], RegExp]>(
+  fewerInCi<[string, string[], RegExp]>(
     [
       ['paused', ['suspected', 'agreed', 'promoted', 'demoted'], /min-replicas-to-write 1/],
       ['buffer', ['overflowed', 'overflowedAgain'], /client-output-buffer-limit/],

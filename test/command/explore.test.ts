@@ -13,7 +13,6 @@ import { shrinkCommand } from '../../scenarios/cli/explore/shrinkCommand.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { COMMAND, type Said } from '../support/programs.ts';
-import { longTest } from '../support/shares.ts';
 
 const BUG = 'acknowledgedWriteDropped';
 
@@ -47,8 +46,8 @@ const filesIn = (name: string): Readonly<Record<string, string>> =>
     ]),
   );
 
-longTest(
-  'the objective outage ranks by the downtime that run prints, with that of the minority beside it',
+test(
+  'the objective outage ranks by the downtime that run prints, with that of the minority beside it', { tags: 'nightly' },
   async () => {
     const words = 'explore sentinel/minority-primary --objective outage --seeds 2 --no-mutate --workers 1'.split(' ');
     const { worst, downtimeMs } = JSON.parse((await faultline(...words, '--json')).out) as ExploreReport;
@@ -213,8 +212,8 @@ describe('explore', () => {
     await expect(exploreCommand([path, path], {})).rejects.toThrow(/is specified twice$/);
   });
 
-  longTest(
-    '--stop-at-first ends with the first failure, whatever the workers; who goes on loses and repeats nothing',
+  test(
+    '--stop-at-first ends with the first failure, whatever the workers; who goes on loses and repeats nothing', { tags: 'nightly' },
     async () => {
       const words = ['explore', 'small.json', '--inject-bug', BUG, '--no-shrink', '--json', '--out', 'first'];
       const stopped = await Promise.all(

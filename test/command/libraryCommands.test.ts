@@ -2,7 +2,6 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { longTest } from '../support/shares.ts';
 import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
 import type { RunReport } from '../../sim/index.ts';
 import { type OutsideProject, type Said, outsideProject } from '../support/outsideProject.ts';
@@ -29,7 +28,7 @@ export const property = async ({ ledger }) => {
 });
 afterAll(() => rmSync(project.directory, { recursive: true }));
 
-longTest('an async assertion fails a run and a campaign, and is shrunk and replayed', () => {
+test('an async assertion fails a run and a campaign, and is shrunk and replayed', { tags: 'nightly' }, () => {
   for (const seeds of ['', '--seeds 2 --workers 2']) {
     const { status, out } = faultline(`run short.json --property kept.mjs ${seeds}`);
     expect(status).toBe(1);

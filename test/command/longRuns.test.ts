@@ -1,7 +1,6 @@
 /** Runs of the command that take a while: whole tables and campaigns. */
 import { expect, test } from 'vitest';
 import { faultline, faultlineJson as json } from '../support/inProcess.ts';
-import { ROTATION } from '../support/rotation.ts';
 
 const SCENARIO = 'replication/primary-power-loss';
 const COMPOSE = 'scenarios/seeds/sentinel.compose.yaml';
@@ -34,8 +33,8 @@ test('a campaign does not depend on the number of workers', async () => {
   expect(shards).toEqual([3, 3]);
 });
 
-test('a search with mutated plans finds no violation in the chaos of Sentinel and Cluster', async () => {
-  const seeds = ['--seed', String(1 + 16 * ROTATION), '--seeds', '16'];
+test('a search with mutated plans finds no violation in the chaos of Sentinel and Cluster', { tags: 'nightly' }, async () => {
+  const seeds = ['--seed', '65', '--seeds', '16'];
   const said = await faultline('explore', 'sentinel/chaos', 'cluster/chaos', ...seeds, '--no-shrink', '--quiet');
   expect(said.status, said.out).toBe(0);
 });

@@ -8,7 +8,6 @@ import { mergeCommand } from '../../scenarios/cli/explore/mergeCommand.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { type Said } from '../support/programs.ts';
-import { longTest } from '../support/shares.ts';
 
 /** Two seconds with a plan that each seed draws anew: some are smaller than others. */
 const small = {
@@ -110,7 +109,7 @@ describe('merge', () => {
     );
   });
 
-  longTest('as text too, but for the time that it took; whatever encoding a shell gave the reports', async () => {
+  test('as text too, but for the time that it took; whatever encoding a shell gave the reports', { tags: 'nightly' }, async () => {
     const bytes = readFileSync(join(directory, '2.json'), 'utf8');
     writeFileSync(
       join(directory, 'powershell.json'),
@@ -127,7 +126,7 @@ describe('merge', () => {
     );
   });
 
-  longTest('shards that made new plans of their own runs count together', async () => {
+  test('shards that made new plans of their own runs count together', { tags: 'nightly' }, async () => {
     const parts = await Promise.all(
       [1, 2].map(async (shard) => {
         const { out } = await faultline(

@@ -6,7 +6,6 @@ import { afterAll, describe, expect, test } from 'vitest';
 import type { CheckReport } from '../../scenarios/check/table.ts';
 import type { Texts } from '../support/deploymentTexts.ts';
 import { faultlineAt } from '../support/inProcess.ts';
-import { longTest } from '../support/shares.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'faultline-published-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -86,8 +85,8 @@ describe('charts', () => {
     );
   });
 
-  longTest(
-    "CloudPirates' chart fails over after its own 1.5 s, and a restarted primary without a volume empties its replicas",
+  test(
+    "CloudPirates' chart fails over after its own 1.5 s, and a restarted primary without a volume empties its replicas", { tags: 'nightly' },
     async () => {
       const found = await rows(AMBIGUOUS, 'redis-0/', '--chart', 'cloudpirates/redis');
       expect(found['redis-0/power']).toEqual(['recovers', between(1500, 5000)]);
@@ -95,7 +94,7 @@ describe('charts', () => {
     },
   );
 
-  longTest("the Valkey project's chart keeps a restarted primary waiting, and hands over before a drain", async () => {
+  test("the Valkey project's chart keeps a restarted primary waiting, and hands over before a drain", { tags: 'nightly' }, async () => {
     const values =
       'replica: { enabled: true, replicas: 2 }\npersistence: { enabled: true, size: 1Gi }\nsentinel: { enabled: true, replicas: 5, password: example, downAfterMilliseconds: 3000 }\n';
     const found = await rows({ 'v.yaml': values }, 'valkey-0/');

@@ -8,8 +8,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
 import type { SavedRun } from '../../scenarios/index.ts';
 import { type OutsideProject, type Said, outsideProject } from '../support/outsideProject.ts';
-import { shareOf } from '../support/shares.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 let project: OutsideProject;
 beforeAll(() => {
@@ -24,7 +24,7 @@ const faultline = (words: string): Said => project.type(`node_modules/.bin/fault
 
 describe('planted bugs are found, saved, shrunk, and replayed by the printed line', () => {
   test.each(
-    shareOf([
+    fewerInCi([
       ['offsetNotAdvanced', 'replication/chaos', 'history-prefix'],
       ['electsWithoutMajority', 'sentinel/chaos', 'failover-needs-quorum-and-majority'],
       ['electsWithOneVote', 'cluster/chaos', 'elected-by-majority'],

@@ -7,7 +7,6 @@ import { findCauses } from '../../scenarios/api/library.ts';
 import type { Causes } from '../../sim/why/causes.ts';
 import { HARMLESS } from '../gate/causes/healthy.ts';
 import { faultline, faultlineJson } from '../support/inProcess.ts';
-import { longTest } from '../support/shares.ts';
 
 const STUCK = 'test/simulation/outages/renamed-config.json';
 const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
@@ -40,7 +39,7 @@ test('the commands repeat the experiments, which depend neither on --workers nor
   expect(found.experiments.map(({ result }) => result)).toEqual(causes.experiments.map(({ result }) => result));
 });
 
-longTest('a saved run has the same causes', async () => {
+test('a saved run has the same causes', { tags: 'nightly' }, async () => {
   const saved = join(directory, 'run.json');
   expect((await faultline('run', STUCK, '--save', saved)).status).toBe(1);
   const causes = await causesOf('replay', saved);
@@ -62,8 +61,8 @@ const TUNING = `
   .trim()
   .split(/,\s+/);
 
-longTest(
-  'among the 60 settings of imported files, the one that matters is located, and its secret is kept',
+test(
+  'among the 60 settings of imported files, the one that matters is located, and its secret is kept', { tags: 'nightly' },
   async () => {
     const settings = [...HARMLESS, ...TUNING];
     expect(settings).toHaveLength(60);

@@ -3,7 +3,6 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkDisagreements } from './agreement.ts';
 import { observedCheck } from './observedRuns.ts';
-import { nightlyCases } from '../support/shares.ts';
 
 const SEEDS = 'scenarios/seeds';
 
@@ -17,4 +16,4 @@ const expectConfirmed = async (name: string): Promise<void> => {
 };
 
 test.each(others)('the oracle confirms each row and the summary of %s', expectConfirmed);
-nightlyCases(LARGEST, 'the oracle confirms each row and the summary of %s', expectConfirmed);
+test.each(LARGEST)('the oracle confirms each row and the summary of %s', { tags: 'nightly' }, expectConfirmed);

@@ -10,13 +10,13 @@ import { compareSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { deploymentNumber } from '../races/deployments.ts';
 import { checkDeployment } from '../support/inProcess.ts';
-import { shareOf, countOf } from '../support/shares.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
+import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 
 const LONG_MS = 3_600_000;
 
 /** Outside the nightly run, the larger deployments get one seed and only the faults that replace a server. */
-const NARROWED = countOf<NodeCheckOptions>({}, { only: '/replace', seeds: 1 });
+const NARROWED: NodeCheckOptions = IS_NIGHTLY ? {} : { only: '/replace', seeds: 1 };
 
 /** The findings whose fix replaces the primary. */
 const OF_PRIMARY = ['restarts-empty', 'no-volume', 'no-restart-policy', 'min-replicas-unset', 'memory-limit-kills'];
@@ -107,7 +107,7 @@ const limited = ({ file, text }: DeploymentFile, limit: string): DeploymentFile 
 });
 
 describe('all parts of a report agree', () => {
-  test.each(shareOf(['replication', 'sentinel', 'standalone', 'cluster'] as const, 2))(
+  test.each(fewerInCi(['replication', 'sentinel', 'standalone', 'cluster'] as const, 2))(
     'generated %s deployments',
     (kind) =>
       fc.assert(
@@ -119,7 +119,7 @@ describe('all parts of a report agree', () => {
     LONG_MS,
   );
 
-  test.each(shareOf(['replication', 'standalone', 'sentinel'] as const))(
+  test.each(fewerInCi(['replication', 'standalone', 'sentinel'] as const))(
     'generated %s deployments with a size',
     (kind) =>
       fc.assert(
@@ -139,7 +139,7 @@ describe('all parts of a report agree', () => {
     LONG_MS,
   );
 
-  test.each(shareOf([4, 0, 2, 6, 8, 10]))(
+  test.each(fewerInCi([4, 0, 2, 6, 8, 10]))(
     'generated Kubernetes deployment %i',
     async (number) => void (await expectConsistent(deploymentNumber(number).file, { seeds: 2, ...NARROWED })),
     LONG_MS,

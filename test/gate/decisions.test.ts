@@ -14,8 +14,8 @@ import type { CheckRow } from '../../scenarios/check/table.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { inWords } from '../../sim/text/phrase.ts';
 import { checkDeployment } from '../support/inProcess.ts';
-import { shareOf } from '../support/shares.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const tableOf = async (file: DeploymentFile, options: NodeCheckOptions = {}) =>
   (await checkDeployment([file], { findings: false, variables: { REDIS_PASSWORD: 'example' }, ...options })).report;
@@ -90,7 +90,7 @@ const holds = async (settings: Settings): Promise<void> => {
   }
 };
 
-test.each(['standalone', ...shareOf(['sentinel', 'replication', 'cluster'] as const)] as const)(
+test.each(['standalone', ...fewerInCi(['sentinel', 'replication', 'cluster'] as const)] as const)(
   'each planted defect gets a recommendation, and the first makes nothing worse without saying so: %s',
   (kind) =>
     fc.assert(fc.asyncProperty(anySettings(kind), holds), {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { faultlineAt } from '../support/inProcess.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const checkIn = async (cwd: string, line: string) => {
   const {
@@ -170,7 +170,7 @@ test.each([
 });
 
 test.each(
-  shareOf([
+  fewerInCi([
     'sentinel.compose.yaml',
     'kubernetes.values.yaml',
     'cluster.compose.yaml',

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { stringify } from 'yaml';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { SEED } from '../support/seed.ts';
-import { countOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 export interface Settings {
   readonly kind: 'standalone' | 'replication' | 'sentinel' | 'cluster';
@@ -51,7 +51,7 @@ export const anySettings = (kind: Settings['kind']): fc.Arbitrary<Settings> =>
  */
 export const sampled = <Case>(name: string, all: number, first: number): fc.Parameters<Case> => ({
   seed: SEED ^ fc.hash(name),
-  numRuns: countOf(all, first),
+  numRuns: fewerInCi(all, first),
   endOnFailure: true,
   unbiased: true,
 });

@@ -9,9 +9,9 @@ import {
   checkDeployment,
 } from '../../scenarios/check/checkDeployment.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
-import { countOf } from '../support/shares.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
 import type { CheckRunner } from '../../scenarios/check/runs.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 /** Makes each run once, so that it can be judged many times. */
 class Runs {
@@ -93,7 +93,7 @@ describe.each(['standalone', 'replication'] as const)('of a %s deployment', (kin
         const file = composeFile(settings);
         const verdicts = new Set<boolean>();
         for (const require of [...REQUIREMENTS, 'lost<=100%']) {
-          const options = { only: 'main/', seeds: kind === 'standalone' ? countOf(2, 1) : 1, require };
+          const options = { only: 'main/', seeds: kind === 'standalone' ? fewerInCi(2, 1) : 1, require };
           const { ok } = await made.check(file, options);
           const all = made.asked;
           const passes: boolean[] = [];

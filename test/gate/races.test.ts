@@ -10,7 +10,7 @@ import { deploymentNumber } from '../races/deployments.ts';
 import { answersFor, ratesOf } from '../races/oracle.ts';
 import { composeFile } from './deployments.ts';
 import { checkDeployment } from '../support/inProcess.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const ORDINAL = readFileSync(new URL('cases/ordinal-primary.yaml', import.meta.url), 'utf8');
 
@@ -60,7 +60,7 @@ test('a pod that returns as a replica of itself delays the failover, if the sent
 });
 
 test.each(
-  shareOf([
+  fewerInCi([
     [3, 'main/restart'],
     [0, 'mem/rolling-update'],
   ] as const),

@@ -9,8 +9,8 @@ import { twinsOf } from '../../scenarios/check/interchangeable.ts';
 import { type DeploymentFile, runScenario } from '../../sim/index.ts';
 import { readSeed } from '../simulation/resolved.ts';
 import { checkDeployment } from '../support/inProcess.ts';
-import { nightlyCases, shareOf, countOf } from '../support/shares.ts';
 import { anySettings, composeFile, sampled } from './deployments.ts';
+import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 
 const LONG_MS = 1_800_000;
 
@@ -31,14 +31,14 @@ const expectAgreement = async (file: DeploymentFile, only = ''): Promise<void> =
 describe('the default has the verdicts and findings of --seeds 12', () => {
   const samples = ['replication', 'sentinel', 'cluster'].map((name) => `${name}.compose.yaml`);
   test('the whole table of a single server', () => expectAgreement(sample('standalone.compose.yaml')));
-  nightlyCases([...samples, 'kubernetes.values.yaml', 'five-pods.values.yaml'], 'the whole table of %s', (file) =>
+  test.each([...samples, 'kubernetes.values.yaml', 'five-pods.values.yaml'])('the whole table of %s', { tags: 'nightly' }, (file) =>
     expectAgreement(sample(file)),
   );
 
-  describe.each(shareOf(['standalone', 'replication', 'sentinel', 'cluster'] as const))('generated %s', (kind) => {
+  describe.each(fewerInCi(['standalone', 'replication', 'sentinel', 'cluster'] as const))('generated %s', (kind) => {
     test.each(fc.sample(anySettings(kind), sampled(`shortcuts ${kind}`, 3, 1)))(
       'deployment %#: %j',
-      (settings) => expectAgreement(composeFile(settings), countOf('', '/kill')),
+      (settings) => expectAgreement(composeFile(settings), IS_NIGHTLY ? '' : '/kill'),
       LONG_MS,
     );
   });
@@ -53,7 +53,7 @@ describe('the default has the verdicts and findings of --seeds 12', () => {
 });
 
 describe('a run that ends early', () => {
-  test.each(shareOf(['sentinel.compose.yaml', 'kubernetes.values.yaml', 'cluster.compose.yaml']))(
+  test.each(fewerInCi(['sentinel.compose.yaml', 'kubernetes.values.yaml', 'cluster.compose.yaml']))(
     'has the outcome of the full run: %s',
     async (file) => {
       const topology = loadDeployment({ files: [sample(file)], place: null }, {});

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, inject, onTestFinished, test, vi } from 'vitest';
 import { blocksOf, guides, missingPiece } from '../support/manualPages.ts';
 import { ROOT } from '../support/sources.ts';
-import { shareOf, nightlyCases } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const TUTORIAL = 'docs/guides/tutorial.md';
 /** What the pages assume that the reader's project has. */
@@ -80,11 +80,11 @@ const follow = async (page: string, source: string, project: string): Promise<vo
 
 const OTHERS = guides().filter((page) => page !== TUTORIAL);
 
-test.each(['README.md', TUTORIAL, ...shareOf(OTHERS, 3)])('%s works with the tarball', { timeout: 600_000 }, (page) =>
+test.each(['README.md', TUTORIAL, ...fewerInCi(OTHERS, 3)])('%s works with the tarball', { timeout: 600_000 }, (page) =>
   follow(page, inject('tarball'), inject('fromTarball')),
 );
 
 // Every run installs from a git URL, and compares the result with the tarball: `package.test.ts`.
-nightlyCases(['README.md', TUTORIAL, ...OTHERS], '%s works with a git URL', (page) =>
+test.each(['README.md', TUTORIAL, ...OTHERS])('%s works with a git URL', { tags: 'nightly' }, (page) =>
   follow(page, inject('repository'), inject('fromGit')),
 );

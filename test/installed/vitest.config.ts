@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { LongestFirst } from '../support/longestFirst.ts';
 import { resultsReporter } from '../support/resultsReporter.ts';
+import { NIGHTLY_TAG } from '../support/tiers.ts';
 
 export default defineConfig({
   test: {
@@ -12,6 +13,7 @@ export default defineConfig({
     reporters: ['default', resultsReporter],
     maxWorkers: 2,
     sequence: { sequencer: LongestFirst },
+    tags: [NIGHTLY_TAG],
     testTimeout: 180_000,
     hookTimeout: 60_000,
   },

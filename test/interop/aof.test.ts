@@ -17,7 +17,7 @@ import {
   withServers,
 } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const TEST_MS = 60_000;
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
@@ -165,7 +165,7 @@ describe('the append-only file', () =>
       }
     }
 
-    it.each(shareOf([1, 2, 3, 4]))(
+    it.each(fewerInCi([1, 2, 3, 4]))(
       'has the same bytes after the same commands, seed %i',
       async (seed) =>
         withDirectory(async (root) => {

@@ -5,9 +5,9 @@ import { ErrorReply, type Reply } from '../../engine/protocol/reply.ts';
 import { type DocumentedCall, documentedCalls } from '../support/documentedCommands.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { startServerProcess } from '../support/redisServer.ts';
-import { shareOf } from '../support/shares.ts';
 import { unsupportedCommands } from '../support/unsupportedCommands.ts';
 import { requireVersions, supplied } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 /** They would end or block the server, or make it connect somewhere. Only their existence is compared. */
 const NOT_SENT =
@@ -70,7 +70,7 @@ const VERSIONS = [
 ] as const;
 
 requireVersions(() =>
-  test.each(shareOf(supplied(VERSIONS), 2))('%s', { timeout: 120_000 }, async (version) => {
+  test.each(fewerInCi(supplied(VERSIONS), 2))('%s', { timeout: 120_000 }, async (version) => {
     const [real, ours] = await Promise.all([
       startServerProcess(`real ${version}`),
       startServerProcess(`our ${version}`),

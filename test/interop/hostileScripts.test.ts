@@ -7,11 +7,11 @@ import { OK } from '../../engine/protocol/reply.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { countOf, shareOf } from '../support/shares.ts';
 import { startFuzzedServer } from '../support/fuzzedServer.ts';
 import { fuzzScripts } from '../support/scriptFuzz.ts';
 import { wireText } from '../support/wireText.ts';
 import { HOSTILE_SCRIPTS } from './hostileTable.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 
@@ -122,7 +122,7 @@ describe('a server that is asked for too much', () => {
 
   afterAll(() => server?.stop());
 
-  test.each(shareOf(EXHAUSTING, 11))('refuses %s', async (_about, script, answer) => {
+  test.each(fewerInCi(EXHAUSTING, 11))('refuses %s', async (_about, script, answer) => {
     expect(await wireText(server.port, ['EVAL', script, '0'])).toMatch(answer);
     expect(server.log()).not.toContain('unforeseen');
   });
@@ -142,7 +142,7 @@ const SCRIPT_MEMORY_MB_MAX = 4000;
 test('whatever is drawn, the server goes on', async () => {
   const server = await startFuzzedServer();
   try {
-    const count = await fuzzScripts({ port: server.port, seed: 1, durationMs: countOf(30_000, 4000) });
+    const count = await fuzzScripts({ port: server.port, seed: 1, durationMs: fewerInCi(30_000, 4000) });
     expect(count).toBeGreaterThan(10);
     server.check(SCRIPT_MEMORY_MB_MAX);
   } finally {

@@ -10,7 +10,7 @@ import { versionOf } from '../../engine/versions.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, eventually, startServerProcess } from '../support/redisServer.ts';
 import { requireVersions, supplied, REDIS_8 } from '../support/versionPrograms.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 type Line = readonly string[];
 
@@ -580,7 +580,7 @@ const CONVERSATIONS: Readonly<Record<string, readonly Line[]>> = {
 
 requireVersions(() =>
   describe.each(
-    shareOf(supplied(['redis-8.8', 'valkey-9', 'redis-7.2', 'redis-7.4', 'redis-8.2', 'valkey-8', 'valkey-8.1']), 3),
+    fewerInCi(supplied(['redis-8.8', 'valkey-9', 'redis-7.2', 'redis-7.4', 'redis-8.2', 'valkey-8', 'valkey-8.1']), 3),
   )('later commands beside %s', (version) => {
     let servers: readonly ServerProcess[] = [];
     beforeAll(async () => {

@@ -11,7 +11,6 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { NAME } from '../support/sentinelDeployment.ts';
 import { type SentinelRun, runSentinel } from '../support/sentinelRuns.ts';
 import { BOTH_KINDS, type Side, WireClient, withSides } from '../support/sentinelSides.ts';
-import { longTest } from '../support/shares.ts';
 
 const TEST_MS = 90_000;
 /** One start of our server takes over a second on a slow machine. */
@@ -208,8 +207,8 @@ describe("a sentinel's configuration file beside redis-sentinel 7.0", () =>
 
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    longTest(
-      'both refuse the same lines with the same words',
+    test(
+      'both refuse the same lines with the same words', { tags: 'nightly' },
       async () => {
         const outcomes = await Promise.all(
           BOTH_KINDS.map(async (kind) => {
@@ -225,7 +224,6 @@ describe("a sentinel's configuration file beside redis-sentinel 7.0", () =>
         expect(Object.values(outcomes[0] ?? {}).filter((one) => one.startsWith('1 ')).length).toBeGreaterThan(40);
         expect(outcomes[1]).toEqual(outcomes[0]);
       },
-      FILES.length * START_MS_MAX,
     );
 
     test(

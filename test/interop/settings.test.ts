@@ -13,8 +13,8 @@ import { directivesOf } from '../../engine/server/config/laterParameters.ts';
 import { VERSION_NAMES, type VersionName, versionOf } from '../../engine/versions.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
-import { shareOf } from '../support/shares.ts';
 import { REAL_VERSIONS, programOf, requireVersions } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const configOf = (version: VersionName): Config => new Config(undefined, versionOf(version));
 
@@ -141,7 +141,7 @@ const compare = (version: VersionName): void => {
     const unknown = NAMES.filter((name) => defaults[name] === undefined && !PLACES.includes(name));
     const accepted = unknown.filter((name) => directiveProblem(config, [name, '1']) === null);
     // Each name costs a process.
-    const sample = [...accepted, ...unknown.filter((name) => GIVEN_UP.includes(name)), ...shareOf(unknown, 4)];
+    const sample = [...accepted, ...unknown.filter((name) => GIVEN_UP.includes(name)), ...fewerInCi(unknown, 4)];
     expect(
       [...new Set(sample)].filter((name) => printed(version, folder, `--${name}`, '1').includes('not listen anywhere')),
     ).toEqual(accepted);

@@ -7,10 +7,10 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ShellName } from '../../sim/shell/dialects.ts';
 import { requireTool } from '../support/requireTool.ts';
-import { countOf } from '../support/shares.ts';
 import { MODES, RealShells, verdictOf } from '../support/shell/comparedShells.ts';
 import { generatedScripts } from '../support/shell/generatedScripts.ts';
 import { BASH_IDIOMS, PORTABLE_IDIOMS } from '../support/shell/idioms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 /** One script per line, with `@@` for a line end. They are written for Bash. */
 const SNIPPETS = readFileSync(new URL('../support/shell/snippets.txt', import.meta.url), 'utf8')
@@ -47,13 +47,13 @@ const compare = (shell: ShellName): void => {
   test('generated scripts', () =>
     expectSame(
       'generated',
-      fc.sample(generatedScripts(shell === 'bash'), countOf(3000, 200)),
+      fc.sample(generatedScripts(shell === 'bash'), fewerInCi(3000, 200)),
       shell === 'ash' ? 0.75 : 0.85,
     ));
 
   if (shell !== 'bash')
     test("generated scripts with Bash's extensions", () =>
-      expectSame('extensions', fc.sample(generatedScripts(true, false), countOf(1000, 60)), 0.1));
+      expectSame('extensions', fc.sample(generatedScripts(true, false), fewerInCi(1000, 60)), 0.1));
 };
 
 requireTool('busybox', () =>

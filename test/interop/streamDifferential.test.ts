@@ -9,7 +9,6 @@ import { ErrorReply, type Reply } from '../../engine/protocol/reply.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import type { VersionName } from '../../engine/versions.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { countOf, shareOf } from '../support/shares.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
 import { CLIENTS, ComparedServer } from './comparedServer.ts';
 import {
@@ -27,8 +26,9 @@ import {
   runsOf,
 } from '../support/randomCommands.ts';
 import { until } from '../support/serverState.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const RUNS = runsOf(countOf(36, 12));
+const RUNS = runsOf(fewerInCi(36, 12));
 const RUN_MS_MAX = 1000;
 const PROPERTY_MS_MAX = 35_000;
 const TEST_MS = 60_000 + RUNS * RUN_MS_MAX;
@@ -434,7 +434,7 @@ requireRedis(() => compareStreams('redis-7.0'));
 // Redis 6.2 is left out: it wraps commands in MULTI by other rules, which are not modelled. `redis6.test.ts` compares
 // the rest of its stream and its single file.
 requireVersions(() =>
-  shareOf(REAL_VERSIONS.filter((version) => version !== 'redis-7.0' && version !== 'redis-6.2').reverse()).forEach(
+  fewerInCi(REAL_VERSIONS.filter((version) => version !== 'redis-7.0' && version !== 'redis-6.2').reverse()).forEach(
     compareStreams,
   ),
 );

@@ -8,8 +8,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { configName } from '../../engine/protocol/wireNames.ts';
 import { type VersionName, readsSnapshotsOf, versionOf } from '../../engine/versions.ts';
 import { type ServerProcess, eventually, startServerProcess } from '../support/redisServer.ts';
-import { shareOf } from '../support/shares.ts';
 import { REAL_VERSIONS, type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const KINDS: readonly VersionedKind[] = REAL_VERSIONS.flatMap((version): readonly VersionedKind[] => [
   `real ${version}`,
@@ -66,7 +66,7 @@ requireVersions(() =>
       );
     });
 
-    test.each(shareOf(PAIRS, REAL_VERSIONS.length * 2))('%s follows %s', async (replica, primary) => {
+    test.each(fewerInCi(PAIRS, REAL_VERSIONS.length * 2))('%s follows %s', async (replica, primary) => {
       const [follower, leader] = [of(replica), of(primary)];
       // They may have a history in common, and would go on from there without a snapshot.
       expect(leader.cli('DEBUG', 'CHANGE-REPL-ID')).toBe('OK');

@@ -8,9 +8,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type PlanEntry, type PlanTime, type RunReport, runScenario } from '../../sim/index.ts';
 import { resolvedScenario, safetyProblems, withPlan } from '../simulation/resolved.ts';
-import { countOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const PLANS = Number(process.env['FAULTLINE_PLANS'] ?? countOf(150, 30));
+const PLANS = Number(process.env['FAULTLINE_PLANS'] ?? fewerInCi(150, 30));
 const SCENARIO = 'replication/primary-power-loss';
 const FAULTS_FROM_MS = 2000;
 const DURATION_MS = 40_000;

@@ -13,8 +13,8 @@ import { RdbError } from '../../engine/persistence/rdbError.ts';
 import { DirectCall } from '../support/directCall.ts';
 import { randomData } from '../support/randomData.ts';
 import { loadRdb, saveRdb } from '../support/rdbFiles.ts';
-import { ROTATION } from '../support/rotation.ts';
-import { countOf } from '../support/shares.ts';
+import { SEED } from '../support/seed.ts';
+import { IS_NIGHTLY } from '../support/tiers.ts';
 
 const filled = (commands: readonly (readonly string[])[]): DirectCall => {
   const direct = new DirectCall();
@@ -112,11 +112,11 @@ describe('RDB files', () => {
   });
 
   test('without a checksum, structure is checked all the same: a refusal or sound values, never a crash', () => {
-    const step = countOf(5, 47);
+    const step = IS_NIGHTLY ? 5 : 47;
     for (const commands of [small, stream]) {
       const file = saveRdb(filled(commands).keyspace, false);
       for (let at = 9; at < file.length; at++) {
-        for (let value = ROTATION % step; value < 256; value += step) {
+        for (let value = SEED % step; value < 256; value += step) {
           load(file.slice(0, at) + String.fromCharCode(value) + file.slice(at + 1), false);
         }
       }

@@ -12,7 +12,7 @@ import { type ClusterProcess, startNode, untilServing, withNodes } from '../supp
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const TEST_MS = 240_000;
 const COUNTERS = 200;
@@ -217,7 +217,7 @@ const CLUSTERS: readonly {
 
 describe("redis-cli's cluster manager", () =>
   requireRedis(() => {
-    for (const { name, kinds, extra } of shareOf(CLUSTERS)) {
+    for (const { name, kinds, extra } of fewerInCi(CLUSTERS)) {
       it(
         `creates, reshards and rebalances a cluster of ${name}`,
         async () => {

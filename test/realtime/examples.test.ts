@@ -6,7 +6,6 @@ import { EXAMPLES, hasToolchain, runInCopy } from '../support/examples.ts';
 import { COMMAND } from '../support/programs.ts';
 import { withRealShape } from '../support/realShapes.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { longTest } from '../support/shares.ts';
 
 describe.each(EXAMPLES)('the example $folder', (example) => {
   const { folder, command } = example;
@@ -29,7 +28,7 @@ describe.each(EXAMPLES)('the example $folder', (example) => {
   });
 
   requireRedis(() => {
-    longTest('passes on real Redis', () =>
+    it('passes on real Redis', { tags: 'nightly' }, () =>
       withRealShape('sentinel', async (variables, injected) => {
         const { status, output } = await runInCopy(source, command, variables);
         expect(status, output).toBe(0);

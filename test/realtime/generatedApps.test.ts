@@ -21,7 +21,7 @@ import {
   resultOf,
   truthOf,
 } from '../gate/apps/programs.ts';
-import { countOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const AT_ONCE = 4;
 
@@ -82,7 +82,7 @@ const judge = async (all: readonly Program[]) => {
 test('generated programs', { timeout: 3_600_000 }, async () => {
   // Nothing restarts a process here.
   const all = fc
-    .sample(programs, { numRuns: countOf(40, AT_ONCE), unbiased: true })
+    .sample(programs, { numRuns: fewerInCi(40, AT_ONCE), unbiased: true })
     .map((program): Program => ({
       ...program,
       exitsAtMs: 30_000,
@@ -105,7 +105,7 @@ test(
       ({ place: { fault } }) =>
         fault.do === 'kill' && fault.target === 'n1' && !('forMs' in fault && fault.forMs < 2000),
     );
-    const all = fc.sample(outlasting, { numRuns: countOf(16, AT_ONCE), unbiased: true }).map((one): Program => {
+    const all = fc.sample(outlasting, { numRuns: fewerInCi(16, AT_ONCE), unbiased: true }).map((one): Program => {
       const work = { ...one.work, everyMs: Math.min(one.work.everyMs, 250), isPlain: false, keepsCalls: true };
       return { ...one, ...alone, work, library: 'ioredis', reaction: 'ends', faultAtMs: 3000, exitsAtMs: 30_000 };
     });

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { up } from '../../scenarios/api/up.ts';
 import type { AppReport, Step } from '../../sim/index.ts';
-import { countOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const FAULTS: readonly Step[] = [
   { do: 'reset', with: { from: 'outside', to: 'n1' } },
@@ -83,6 +83,6 @@ test.concurrent.each<[string, string, (app: AppReport, own: Own, given: Case & {
       expect(own.acknowledged).toBeGreaterThan(0);
       compare(app, own, { ...given, stallMs });
     }),
-    { numRuns: countOf(8, 1), endOnFailure: true, includeErrorInReport: true },
+    { numRuns: fewerInCi(8, 1), endOnFailure: true, includeErrorInReport: true },
   ),
 );

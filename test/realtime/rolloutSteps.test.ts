@@ -30,8 +30,8 @@ import { type Definition, definedByCompose, definedByFiles, hasCompose } from '.
 import { type Site, followSteps } from '../support/rollout/followSteps.ts';
 import { Servers, forAll, until } from '../support/rollout/servers.ts';
 import { WRITTEN_KEY, Writer } from '../support/rollout/writer.ts';
-import { shareOf } from '../support/shares.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 /** Its primary is `main`, which sentinels monitor as `shop`. */
 interface Given {
@@ -216,7 +216,7 @@ const DOWN_AFTER = { 'down-after-milliseconds': /^5000$/ };
 
 /** The longest come first. */
 const ALL_CASES: readonly Case[] = [
-  ...shareOf([...new Set(['redis-7.0', ...REAL_VERSIONS] as const)]).map((version): Case => ({
+  ...fewerInCi([...new Set(['redis-7.0', ...REAL_VERSIONS] as const)]).map((version): Case => ({
     procedure: 'in stages, with a failback',
     given: inMemory(version),
     advice: ofFinding('min-replicas-unset'),

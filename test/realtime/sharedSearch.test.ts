@@ -23,7 +23,6 @@ import { resolvedScenario } from '../simulation/resolved.ts';
 import { COMMAND, type Said } from '../support/programs.ts';
 import { type ServerProcess, eventually, freePort, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { longTest } from '../support/shares.ts';
 
 const small = {
   ...resolvedScenario('replication/link-cut'),
@@ -81,8 +80,8 @@ describe('a search on several machines', () =>
     const worker = (...words: readonly string[]): Running => start('worker', address, '--workers', '1', ...words);
     const SEARCH = ['explore', 'small.json', '--json', '--out', 'failures'];
 
-    longTest(
-      'the report is the same to the byte, though a worker is killed again and again in the middle of a run',
+    test(
+      'the report is the same to the byte, though a worker is killed again and again in the middle of a run', { tags: 'nightly' },
       async () => {
         const words = [...SEARCH, '--seeds', '150', '--machines', '2', '--property', 'own.mjs'];
         const alone = await start(...words).ended;
@@ -110,8 +109,8 @@ describe('a search on several machines', () =>
       },
     );
 
-    longTest(
-      'a search that is killed goes on from its last round; rounds for several machines are a search of their own, wherever it runs',
+    test(
+      'a search that is killed goes on from its last round; rounds for several machines are a search of their own, wherever it runs', { tags: 'nightly' },
       async () => {
         const words = [...SEARCH, '--seeds', '260', '--machines', '2'];
         const alone = start(...words);
@@ -135,7 +134,7 @@ describe('a search on several machines', () =>
       },
     );
 
-    longTest('Redis may go away and come back without anything that it knew', async () => {
+    test('Redis may go away and come back without anything that it knew', { tags: 'nightly' }, async () => {
       const words = [...SEARCH, '--seeds', '130'];
       const alone = start(...words);
       const server = await startServerProcess('redis');
@@ -156,7 +155,7 @@ describe('a search on several machines', () =>
       }
     });
 
-    longTest('a user without administrative commands can search, and one without scripts gets one line', async () => {
+    test('a user without administrative commands can search, and one without scripts gets one line', { tags: 'nightly' }, async () => {
       const words = [...SEARCH, '--seeds', '8'];
       redis.cli('ACL', 'SETUSER', 'plain', 'on', '>secret', '~*', '&*', '+@all', '-@admin');
       const target = `redis://plain:secret@127.0.0.1:${redis.port}`;
@@ -170,7 +169,7 @@ describe('a search on several machines', () =>
       }
     });
 
-    longTest('a server that is demoted is reported, and the search continues once it is a primary again', async () => {
+    test('a server that is demoted is reported, and the search continues once it is a primary again', { tags: 'nightly' }, async () => {
       const words = [...SEARCH, '--seeds', '8', '--queue', address];
       const other = await startServerProcess('redis');
       const search = start(...words);

@@ -18,7 +18,6 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { ASKS_SENTINEL, scriptedPods } from '../support/scriptedPods.ts';
 import { startSentinelProcess } from '../support/sentinelProcess.ts';
 import { REAL_VERSIONS, programOf, requireVersions } from '../support/versionPrograms.ts';
-import { longTest } from '../support/shares.ts';
 
 interface Printed {
   readonly output: string | undefined;
@@ -225,7 +224,7 @@ const realFailover = async (): Promise<{ readonly downtimeMs: number; readonly k
 
 describe('a script that asks Sentinel', () =>
   requireRedis(() => {
-    longTest('makes a restarted primary its own replica, which delays the failover and keeps the data', async () => {
+    test('makes a restarted primary its own replica, which delays the failover and keeps the data', { tags: 'nightly' }, async () => {
       const text = scriptedPods({ script: ASKS_SENTINEL, isEphemeral: true });
       const topology = importDeployment([{ file: 'a.yaml', text }], noOtherFiles);
       const simulated = runFaultCase(caseScenario(topology, faultCaseNamed(topology, 'store-0/kill'), 50_000), 1);

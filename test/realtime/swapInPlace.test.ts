@@ -15,7 +15,6 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
 import { type Words, anyWrite, runsOf } from '../support/randomCommands.ts';
 import { digest, fields, until, untilInStep, untilLinked } from '../support/serverState.ts';
-import { longTest } from '../support/shares.ts';
 
 /** How often every process is changed over. */
 const ROUNDS = runsOf(2);
@@ -227,8 +226,8 @@ describe('a running deployment is changed over in place', () =>
       TEST_MS,
     );
 
-    longTest(
-      'with the append-only file: data carry over, synchronisations are full, nothing is lost',
+    it(
+      'with the append-only file: data carry over, synchronisations are full, nothing is lost', { tags: 'nightly' },
       () =>
         withDeployment(['--appendonly', 'yes'], async (deployment) => {
           const { primary, replicas } = deployment;
@@ -249,6 +248,5 @@ describe('a running deployment is changed over in place', () =>
           }
           await expectNothingLost(deployment);
         }),
-      TEST_MS,
     );
   }));

@@ -9,10 +9,10 @@ import { type AppReport, type PlanEntry, runScenario } from '../../sim/index.ts'
 import { APP_FIGURES, UNKNOWN, harmsOf } from '../../sim/outcome/appFigures.ts';
 import { scenario } from '../support/appRun.ts';
 import { resolvedScenario } from './resolved.ts';
-import { countOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const FILE = fileURLToPath(new URL('../support/apps/ownCount.cjs', import.meta.url));
-const RUNS = countOf(20, 3);
+const RUNS = fewerInCi(20, 3);
 
 /** Replies are slow, so that some are in flight when a fault is injected. */
 const SLOW: PlanEntry = { when: at(900), do: 'clog', with: { from: 'redis', to: 'ownCount', delayMs: 120 } };

@@ -17,11 +17,11 @@ import {
 } from '../../scenarios/authoring/plan.ts';
 import { MOVED_TAG, slotClients, threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
 import { type LostWrite, type PlanEntry, type RunReport, runScenario } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
 import { causesOf, verdictOf } from './reportedCase.ts';
 import { safetyProblems, withPlan } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const SEEDS = shareOf([1, 2, 3, 4, 5, 6, 7, 8], 2);
+const SEEDS = fewerInCi([1, 2, 3, 4, 5, 6, 7, 8], 2);
 const MOVE_MS = 5000;
 const move = (atMs: number, from = 'n1', to = 'n2'): PlanEntry =>
   moveSlots(at(atMs), from, to, '1000-3000', { atomic: true });

@@ -4,12 +4,12 @@
  */
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 import { expectTrueStory } from './trueStory.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const SEEDS = shareOf([1, 2, 3]);
-const PLANS = shareOf(
+const SEEDS = fewerInCi([1, 2, 3]);
+const PLANS = fewerInCi(
   Array.from({ length: 50 }, (_, index) => index + 1),
   3,
 );
@@ -32,7 +32,7 @@ describe.each(['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'clus
 });
 
 test.each(
-  shareOf(
+  fewerInCi(
     ['replication/chaos', 'sentinel/chaos', 'cluster/chaos', 'persistence/chaos'].flatMap(
       (name) =>
         [

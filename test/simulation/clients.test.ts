@@ -24,7 +24,7 @@ import { clientsPage } from '../../scenarios/tools/clients/clientsPage.ts';
 import { readRecord, recordText } from '../../scenarios/tools/clients/clientsRecord.ts';
 import { isWithin } from '../../scenarios/cli/compare/comparison.ts';
 import { runScenario } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const read = (...place: readonly string[]): string => readFileSync(join(packageRoot(), ...place), 'utf8');
 const RECORD = read('test', 'measurements', 'clients.jsonl');
@@ -83,7 +83,7 @@ const SHARE = [
   'bullmq defaults cluster-failover',
 ];
 
-test.each(shareOf(SHARE, 3))('again: %s', async (name) => {
+test.each(fewerInCi(SHARE, 3))('again: %s', async (name) => {
   const cell = named(name);
   const [job] = await jobsOf([cell]);
   if (job === undefined) expect.fail('one job for one row');

@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import { type PlanEntry, type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 import { clusterFailovers } from '../../sim/report.ts';
-import { shareOf } from '../support/shares.ts';
 import { listedScenario, resolvedScenario, safetyProblems, withPlan } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const at = (atMs: number): PlanEntry['when'] => ({ atMs });
 const verdictOf = (report: RunReport, name: string): string | undefined =>
@@ -86,7 +86,7 @@ describe('a node that takes slots over without a greater epoch', () => {
   const shorter = plan.map((entry): PlanEntry => ({ ...entry, when: at(10_000), forMs: 12_000 }));
   const scenario = withPlan('cluster/minority-partition', shorter, 24_000, 6000);
 
-  test.each(shareOf([1, 2]))('is caught by safety, seed %i', (seed) => {
+  test.each(fewerInCi([1, 2]))('is caught by safety, seed %i', (seed) => {
     const report = runScenario(scenario, seed, { bugs: ['staleSlotMap'] });
     expect(verdictOf(report, 'slot-epochs-never-go-back')).toBe('violated');
     expect(report.failures.join('\n')).toMatch(

@@ -9,12 +9,12 @@ import { at, kill } from '../../scenarios/authoring/plan.ts';
 import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
-import { longTest, shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 import { expectTrueStory } from './trueStory.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const SEEDS = shareOf([1, 2, 3]);
+const SEEDS = fewerInCi([1, 2, 3]);
 
 const verdictOf = (report: RunReport, name: string): string =>
   report.verdicts.find((one) => one.name === name)?.verdict ?? 'no such check';
@@ -23,7 +23,7 @@ const run = rememberedRuns();
 /** Those about slots that move are in `reshardingScenarios.test.ts`. */
 testEveryScenario(/^cluster\/(?!chaos|hundred-nodes|resharding|adding-|removing-)/, SEEDS, run);
 
-longTest('a hundred nodes replace a dead primary', () => {
+test('a hundred nodes replace a dead primary', { tags: 'nightly' }, () => {
   const name = 'cluster/hundred-nodes';
   const report = run(name, 1);
   expect([...report.failures, ...safetyProblems(report)], report.replay).toEqual([]);

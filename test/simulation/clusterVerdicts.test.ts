@@ -6,10 +6,10 @@ import { describe, expect, test } from 'vitest';
 import { clusterFailoverText } from '../../scenarios/cli/output/clusterReport.ts';
 import { styleFor } from '../../scenarios/node/io/tables.ts';
 import { clusterFailovers } from '../../sim/report.ts';
-import { shareOf } from '../support/shares.ts';
 import { causesOf, command, runCase, verdictOf } from './reportedCase.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const VARIANTS = shareOf([
+const VARIANTS = fewerInCi([
   { seed: 1, version: 'redis-7.0' },
   { seed: 2, version: 'redis-8.2' },
   { seed: 3, version: 'redis-7.2' },

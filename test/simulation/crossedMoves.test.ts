@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { at, fixSlots, moveSlots } from '../../scenarios/authoring/plan.ts';
 import type { PlanEntry, RunReport } from '../../sim/index.ts';
 import { runScenario } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
 import { safetyProblems, withPlan } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const run = (seed: number, ...then: readonly PlanEntry[]): RunReport =>
   runScenario(
@@ -24,7 +24,7 @@ const run = (seed: number, ...then: readonly PlanEntry[]): RunReport =>
     seed,
   );
 
-test.each(shareOf([1, 2, 3, 4, 5, 6]))(
+test.each(fewerInCi([1, 2, 3, 4, 5, 6]))(
   'seed %i: slots without an owner, for a known reason; fix gives them one',
   (seed) => {
     const left = run(seed);

@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { type RunReport, type TraceRecord, runScenario, verifyScenario } from '../../sim/index.ts';
 import { runInSteps } from '../../sim/run/run.ts';
-import { shareOf, sampleOf } from '../support/shares.ts';
 import { listedScenario, resolvedScenario } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const SEED = 7;
 /** Differs from the first only beyond 32 bits. */
@@ -25,7 +25,7 @@ const IN_EVERY_WAY: readonly string[] = [
 ];
 
 /** Every kind of deployment and of client. */
-const REPEATED: readonly string[] = shareOf(
+const REPEATED: readonly string[] = fewerInCi(
   [
     'replication/primary-power-loss',
     'persistence/chaos',
@@ -70,9 +70,9 @@ describe.each(REPEATED)('%s', (name) => {
 });
 
 test.each(
-  sampleOf(
+  fewerInCi(
     scenarios.map(({ name }) => name).filter((name) => /^(?:incidents|lessons|claims)\//.test(name)),
-    20,
+    { every: 20 },
   ),
 )('%s is verified', (name) => expect(verifyScenario(resolvedScenario(name), SEED)).toMatchObject({ equal: true }));
 

@@ -10,11 +10,11 @@ import { runScenario } from '../../sim/run/run.ts';
 import { Streams } from '../../sim/random/streams.ts';
 import type { PlanEntry, ResolvedScenario, RunReport } from '../../sim/index.ts';
 import type { TraceRecord } from '../../sim/trace/traceEvent.ts';
-import { shareOf } from '../support/shares.ts';
 import { safetyProblems } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 /** Every share includes the first plan: without it no snapshot fails. */
-const PLANS = [...new Set([1, ...shareOf([1, 2, 3, 4])])];
+const PLANS = [...new Set([1, ...fewerInCi([1, 2, 3, 4])])];
 const REPLICAS = ['redis-replica-1', 'redis-replica-2'] as const;
 const OTHERS = ['redis-main', 'C1', 'C2', 'C3', 'P1'];
 /** So large that a snapshot takes many segments. */

@@ -4,14 +4,14 @@
  */
 import { expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
 import { withDrawnSettings } from '../support/drawnSettings.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const CHAOS = ['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'] as const;
 
 test.each(
-  shareOf(
+  fewerInCi(
     [6, 1].flatMap((seed) => CHAOS.map((name) => [name, seed] as const)),
     4,
   ),

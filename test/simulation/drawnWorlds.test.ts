@@ -3,9 +3,9 @@
  */
 import { describe, expect, test } from 'vitest';
 import { runTwice } from '../determinism/twice.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const SEEDS: readonly number[] = shareOf(
+const SEEDS: readonly number[] = fewerInCi(
   Array.from({ length: 60 }, (_, index) => index + 1),
   15,
 );

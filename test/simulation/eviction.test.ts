@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import type { ClientSpec } from '../../sim/scenario.ts';
-import { shareOf } from '../support/shares.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const EVICTED = 'evicted because its primary was out of memory';
 
@@ -40,7 +40,7 @@ const LRU = [
 ];
 
 describe('evicted keys', () => {
-  test.each(shareOf(['cluster/chaos', 'sentinel/chaos', 'replication/chaos', 'persistence/chaos'], 2))(
+  test.each(fewerInCi(['cluster/chaos', 'sentinel/chaos', 'replication/chaos', 'persistence/chaos'], 2))(
     '%s: are lost with a reason, whatever strikes',
     (name) => {
       let evicted = 0;

@@ -10,6 +10,8 @@ import { styleFor } from '../../scenarios/node/io/tables.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
+import { expectTrueStory } from './trueStory.ts';
 
 const SEED = 1;
 
@@ -29,6 +31,8 @@ test.each(incidents.map(({ scenario }) => scenario.name))('%s is as its report s
   const report = run(name.slice('incidents/'.length));
   expect({ replay: report.replay, problems: problems(report) }).toEqual({ replay: report.replay, problems: [] });
   expect(report.ledger.bugs).toBe(0);
+  const scenario = resolvedScenario(name);
+  for (const seed of fewerInCi([SEED, 2, 3])) expectTrueStory(scenario, seed === SEED ? report : runScenario(scenario, seed));
 });
 
 test('the report of a run says where it was reported', () => {

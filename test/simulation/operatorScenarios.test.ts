@@ -1,11 +1,11 @@
 /** The scenarios with a Kubernetes operator. */
 import { expect, test } from 'vitest';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const run = rememberedRuns();
 
-testEveryScenario(/^operator\//, shareOf([1, 2, 3], 2), run);
+testEveryScenario(/^operator\//, fewerInCi([1, 2, 3], 2), run);
 
 test('the loss of the dataset is attributed to the promotion', () => {
   const { outcome, ledger } = run('operator/promotes-empty-pod', 1);

@@ -5,8 +5,8 @@ import { runReportText } from '../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../scenarios/node/io/tables.ts';
 import { runScenario } from '../../sim/index.ts';
 import { loaded, searched } from '../gate/causes/search.ts';
-import { shareOf, skipUnlessDue, nightlyCases } from '../support/shares.ts';
 import { falseSteps } from '../support/stepFacts.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 interface Outage {
   readonly says: readonly RegExp[];
@@ -218,8 +218,8 @@ describe('the report', () => {
     expect(runScenario(scenario, 1).explanation?.accounts?.downtime?.blockers).toEqual([]);
   });
 
-  test.for(Object.entries(OUTAGES))('of %s is true, and tells the mechanism', ([name, { says, never }], context) => {
-    if (name === 'script-outlasts-detection') skipUnlessDue(context);
+  for (const [name, { says, never }] of Object.entries(OUTAGES))
+  test(`of ${name} is true, and tells the mechanism`, { tags: name === 'script-outlasts-detection' ? 'nightly' : [] }, () => {
     const scenario = scenarioOf(name);
     const report = runScenario(scenario, 1);
     const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, report);
@@ -260,7 +260,7 @@ describe('the experiments', () => {
     expect(report.verdicts.find(({ name }) => name === 'newest-claim-stays')?.verdict).toBe('holds');
   });
 
-  test.each(shareOf(Object.entries(OUTAGES), 3))('on %s name the cause', { timeout: 240_000 }, (name, { cause }) => {
+  test.each(fewerInCi(Object.entries(OUTAGES), 3))('on %s name the cause', { timeout: 240_000 }, (name, { cause }) => {
     const { causes } = searched(scenarioOf(name));
     expect(causes.experiments.slice(0, 3).map(({ text }) => text)).toContainEqual(expect.stringMatching(cause));
     expect(causes.runs).toBeLessThan(40);
@@ -535,9 +535,8 @@ test('writes that only the old primary had were not replicated, although it flus
   expect([...new Set(causes)]).toEqual([expect.stringMatching(/already been replaced/)]);
 });
 
-nightlyCases(
-  ['one-sided-masterauth'],
-  'an earlier loss of everything is no gain, although snapshots are configured: %s',
+test.each(
+  ['one-sided-masterauth'])('an earlier loss of everything is no gain, although snapshots are configured: %s', { tags: 'nightly' },
   (name) => {
     const { causes } = searched(scenarioOf(name));
     expect(causes.experiments.map(({ text }) => text).join()).not.toMatch(/449 writes are lost instead/);

@@ -5,8 +5,8 @@
 import { expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
 import { downtimeLengths } from '../../sim/outcome/availability.ts';
-import { shareOf } from '../support/shares.ts';
 import { resolvedScenario } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 type Seconds = readonly [min: number, max: number];
 
@@ -24,7 +24,7 @@ const BOUNDS: readonly (readonly [name: string, downtime: Seconds, cutOff: Secon
 ];
 
 test.each(BOUNDS)('%s', (name, downtime, cutOff) => {
-  for (const seed of shareOf([1, 2, 3, 4, 5])) {
+  for (const seed of fewerInCi([1, 2, 3, 4, 5])) {
     const { outcome } = runScenario(resolvedScenario(name), seed);
     const { downtimeMs, cutOffMs = 0 } = downtimeLengths(outcome?.availability ?? expect.fail('no outcome'));
     for (const [lengthMs, [min, max]] of [

@@ -9,11 +9,11 @@ import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catal
 import { runScenario } from '../../sim/run/run.ts';
 import { Streams } from '../../sim/random/streams.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { safetyProblems } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-testEveryScenario(/^persistence\/(?!chaos)/, shareOf([1, 2, 3, 4]), rememberedRuns());
+testEveryScenario(/^persistence\/(?!chaos)/, fewerInCi([1, 2, 3, 4]), rememberedRuns());
 
 const PLANS: readonly number[] = Array.from({ length: 20 }, (_, index) => index + 1);
 const PLANS_FIRST = 2;
@@ -53,7 +53,7 @@ const randomScenario = (policy: 'always' | 'everysec' | 'no', plan: number, lone
 
 describe('random kills, power losses and disk faults', () => {
   for (const policy of ['always', 'everysec', 'no'] as const) {
-    test.each(shareOf(PLANS, PLANS_FIRST))(`under ${policy}, plan %i`, (plan) => {
+    test.each(fewerInCi(PLANS, PLANS_FIRST))(`under ${policy}, plan %i`, (plan) => {
       for (const lone of [true, false]) {
         const scenario = randomScenario(policy, plan, lone);
         const report = runScenario(scenario, plan);

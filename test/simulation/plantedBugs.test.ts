@@ -5,10 +5,10 @@
 import { describe, expect, test } from 'vitest';
 import type { PlantedBugs, SentinelBugs } from '../../engine/index.ts';
 import { type PlanEntry, type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
 import { rememberedRuns } from './everyScenario.ts';
 import { resolvedScenario } from './resolved.ts';
 import { sentinelScenario } from './sentinelWorld.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 interface Case {
   readonly bug: keyof PlantedBugs | keyof SentinelBugs;
@@ -81,7 +81,7 @@ const cases: readonly Case[] = [
     caughtBy: ['history-prefix', 'ledger-no-bugs'],
   },
 ];
-const SEEDS = shareOf([0, 1, 2]);
+const SEEDS = fewerInCi([0, 1, 2]);
 const clean = rememberedRuns();
 
 const verdictOf = (report: RunReport, name: string): string | undefined =>

@@ -9,14 +9,14 @@ import type { RunReport } from '../../sim/report.ts';
 import { runScenario } from '../../sim/run/run.ts';
 import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { hasDefect } from '../../sim/verify/excuses/defects.ts';
-import { shareOf } from '../support/shares.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const NAMES = ['replication/random', 'persistence/random', 'sentinel/random', 'cluster/random'];
 const SEEDS = Array.from({ length: 120 }, (_, index) => index + 1);
 const named = (name: string): ResolvedScenario => findScenario(name) as ResolvedScenario;
 
 describe.each(NAMES)('%s', (name) => {
-  test.each(shareOf(SEEDS, 6))('raises no alarm with seed %i', (seed) =>
+  test.each(fewerInCi(SEEDS, 6))('raises no alarm with seed %i', (seed) =>
     expect(runScenario(named(name), seed).failures).toEqual([]),
   );
 

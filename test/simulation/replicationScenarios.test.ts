@@ -9,11 +9,11 @@ import {
   type TraceRecord,
   runScenario,
 } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { listedScenario, resolvedScenario, safetyProblems } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const SEEDS = shareOf([1, 2, 3]);
+const SEEDS = fewerInCi([1, 2, 3]);
 
 const run = rememberedRuns();
 const reports = (name: string): readonly RunReport[] => SEEDS.map((seed) => run(name, seed));

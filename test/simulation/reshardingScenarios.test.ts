@@ -7,19 +7,19 @@ import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import { slotClients } from '../../scenarios/catalog/cluster/deployment.ts';
 import { afterStep, at, fixSlots, kill, moveSlots } from '../../scenarios/authoring/plan.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { resolvedScenario, safetyProblems, withPlan } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const detailOf = (report: RunReport, name: string): string =>
   report.verdicts.find((one) => one.name === name)?.detail ?? 'no such check';
 const outcomesOf = (report: RunReport): readonly string[] => report.strikes.map(({ outcome }) => outcome);
 
-const SEEDS = shareOf([1, 2, 3]);
+const SEEDS = fewerInCi([1, 2, 3]);
 const [FIRST = 1] = SEEDS;
 const run = rememberedRuns();
 testEveryScenario(/^cluster\/(?:resharding$|adding-|removing-)/, SEEDS, run);
-for (const victim of shareOf(['source', 'target', 'mover']))
+for (const victim of fewerInCi(['source', 'target', 'mover']))
   testEveryScenario(new RegExp(`^cluster/resharding-crash-${victim}`), SEEDS, run);
 
 test.each(['cluster/resharding', 'cluster/adding-a-node', 'cluster/removing-a-node'])(

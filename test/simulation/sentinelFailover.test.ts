@@ -13,9 +13,9 @@ import type { Note } from '../../engine/index.ts';
 import { recordsOfTrace } from '../../sim/verify/causes/causeRecord.ts';
 import { explain } from '../../sim/verify/causes/explain.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
-import { shareOf } from '../support/shares.ts';
 import { safetyProblems } from './resolved.ts';
 import { NAME, deployment, sentinelScenario } from './sentinelWorld.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const entry = (atMs: number, kind: string, target?: string, more: Partial<PlanEntry> = {}): PlanEntry => ({
   when: { atMs },
@@ -88,7 +88,7 @@ const FAULTS: readonly (readonly [name: string, plan: readonly PlanEntry[], caus
 describe.each(FAULTS)('%s', (_, plan, cause) => {
   const scenario = sentinelScenario(plan, {}, KEPT);
 
-  test.each(shareOf([1, 2, 3]))('seed %i: a failover, every promise kept, every loss explained', (seed) => {
+  test.each(fewerInCi([1, 2, 3]))('seed %i: a failover, every promise kept, every loss explained', (seed) => {
     const report = runScenario(scenario, seed);
     expect(problemsOf(report)).toEqual(CLEAN(report));
     expect(report.ledger.unknown).toBe(0);

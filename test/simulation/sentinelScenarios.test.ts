@@ -14,11 +14,11 @@ import type {
 } from '../../sim/index.ts';
 import { runScenario } from '../../sim/index.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
-import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { listedScenario, safetyProblems } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const SEEDS = shareOf([1, 2, 3]);
+const SEEDS = fewerInCi([1, 2, 3]);
 
 type Change = (scenario: ExpandedScenario) => ResolvedScenario;
 

@@ -11,9 +11,9 @@ import { Visit, ask } from '../../sim/run/visit.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import type { Speeds } from '../../sim/topology/size.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { safetyProblems } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const MB = 1024 * 1024;
 const SPEEDS = { network: 1000, disk: 1000, save: 100, load: 200, write: 500, flush: 1000, fork: 100_000 };
@@ -67,7 +67,7 @@ const resynced = (topology: Topology) => {
 
 const near = (seconds: number) => expect.toSatisfy((ms: number) => Math.abs(ms / 1000 - seconds) < 1 + seconds * 0.04);
 
-testEveryScenario(/^size\//, shareOf([1, 2, 3]), rememberedRuns());
+testEveryScenario(/^size\//, fewerInCi([1, 2, 3]), rememberedRuns());
 
 test('the servers report the declared memory, keys and growth of the stream', () => {
   const infoAt = (seconds: number) => {
@@ -170,7 +170,7 @@ test('a visit is the same run, although the run becomes longer', () => {
 test.each(['sentinel/chaos', 'cluster/chaos', 'persistence/chaos'])(
   '%s violates no safety invariant at size',
   (name) => {
-    for (const seed of shareOf([1, 2, 3, 4, 5, 6, 7, 8])) {
+    for (const seed of fewerInCi([1, 2, 3, 4, 5, 6, 7, 8])) {
       const report = runScenario(atSize(name, { data: '1GB', writeRate: '4MB/s' }), seed);
       expect({ seed, problems: safetyProblems(report) }).toEqual({ seed, problems: [] });
     }

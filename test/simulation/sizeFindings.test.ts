@@ -8,7 +8,6 @@ import { findHeadroom } from '../../scenarios/check/headroom.ts';
 import { Runs } from '../../scenarios/check/runs.ts';
 import { checkDeployment } from '../../scenarios/index.ts';
 import type { WrittenSize } from '../../sim/topology/sizeFields.ts';
-import { longTest } from '../support/shares.ts';
 
 const MB = 1024 * 1024;
 const SPEEDS = { save: '100MB/s', load: '100MB/s', flush: '1GB/s' };
@@ -109,7 +108,7 @@ test.each<[string, string, Partial<WrittenSize>, RegExp]>([
   expect([isBad(outcome), outcome.problems]).toEqual([false, []]);
 });
 
-longTest('a result near its limit is marginal, and the fix needs no restart', async () => {
+test('a result near its limit is marginal, and the fix needs no restart', { tags: 'nightly' }, async () => {
   // A sync takes 10.5 s, in which 105 MB are written.
   const check = (limit: number) =>
     checkDeployment([{ file: 'compose.yaml', text: compose(`--client-output-buffer-limit replica ${limit}mb 0 0`) }], {
@@ -129,7 +128,7 @@ longTest('a result near its limit is marginal, and the fix needs no restart', as
   );
 });
 
-longTest('the headroom is where the writes of one sync fill the output buffer', async () => {
+test('the headroom is where the writes of one sync fill the output buffer', { tags: 'nightly' }, async () => {
   const text = compose('--client-output-buffer-limit replica 100mb 0 0');
   const size = { data: '200MB', writeRate: '40MB/s', speeds: { ...SPEEDS, write: '400MB/s' } };
   const topology = loadDeployment({ files: [{ file: 'compose.yaml', text }], place: null }, { size });

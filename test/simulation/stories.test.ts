@@ -1,19 +1,19 @@
-/** The stories of the scenarios that neither `testEveryScenario` nor `chaos.test.ts` runs. */
+/** The stories of the scenarios that `testEveryScenario`, `chaos.test.ts` and `incidents.test.ts` do not run. */
 import { test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/index.ts';
-import { shareOf } from '../support/shares.ts';
 import { resolvedScenario } from './resolved.ts';
 import { expectTrueStory } from './trueStory.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const SEEDS = shareOf([1, 2, 3]);
+const SEEDS = fewerInCi([1, 2, 3]);
 
 const check = (name: string): void => {
   const scenario = resolvedScenario(name);
   for (const seed of SEEDS) expectTrueStory(scenario, runScenario(scenario, seed));
 };
 
-test.each(scenarios.map(({ name }) => name).filter((name) => /^(?:lessons|incidents|claims|managed)\//.test(name)))(
+test.each(scenarios.map(({ name }) => name).filter((name) => /^(?:lessons|claims|managed)\//.test(name)))(
   '%s',
   check,
 );

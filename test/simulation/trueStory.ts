@@ -8,11 +8,11 @@ import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
 import { downtimeMsOf } from '../../sim/outcome/figures.ts';
 import { inWords } from '../../sim/text/phrase.ts';
 import { readingProblems } from '../support/readableReport.ts';
-import { sampleOf } from '../support/shares.ts';
 import { falseSteps } from '../support/stepFacts.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 /** Checking the facts repeats the run. Outside the nightly run, that is done for every fifth fixed plan. */
-const REPEATED: readonly string[] = sampleOf(scenarios, 5).map(({ name }) => name);
+const REPEATED: readonly string[] = fewerInCi(scenarios, { every: 5 }).map(({ name }) => name);
 
 /** What a scenario's headline says must be a step of its story. */
 const CLAUSES: readonly (readonly [clause: RegExp, code: RegExp])[] = [

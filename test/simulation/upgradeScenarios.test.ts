@@ -1,5 +1,5 @@
 /** The way to another version, as its scenarios show it. */
-import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-testEveryScenario(/^upgrade\//, shareOf([1, 2, 3]), rememberedRuns());
+testEveryScenario(/^upgrade\//, fewerInCi([1, 2, 3]), rememberedRuns());

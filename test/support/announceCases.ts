@@ -1,11 +1,11 @@
 /** Vitest's global setup: says which cases the run takes, and gives all workers the same seed. */
 import type { TestProject } from 'vitest/node';
-import { IS_NIGHTLY, ROTATION } from './rotation.ts';
 import { SEED } from './seed.ts';
+import { IS_NIGHTLY } from './tiers.ts';
 
 export const setup = ({ vitest }: TestProject): void => {
   process.env['FAULTLINE_INTEROP_SEED'] = String(SEED);
-  const cases = IS_NIGHTLY ? 'all' : `the share of rotation ${ROTATION}`;
+  const cases = IS_NIGHTLY ? 'all' : 'those of CI';
   process.stdout.write(`Cases: ${cases}, with FAULTLINE_INTEROP_SEED=${SEED}\n`);
   if (vitest.projects.every(({ name }) => name === 'quick'))
     process.stdout.write('Skipped: real Redis, browsers, oracles and most whole runs (npm run test:slow)\n');

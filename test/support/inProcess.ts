@@ -4,6 +4,7 @@
  * as the user's modules, a budget or `--workers 2`, still gets them.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { vi } from 'vitest';
 import { builtProgram } from '../../engine/node/packageRoot.ts';
@@ -28,6 +29,17 @@ const NEEDS_PROCESS =
 /** The command and its arguments, without a pipe, a redirection or a second command. */
 const PLAIN_LINE = /^(?:npx (?:--no -- )?)?faultline ((?:'[^']*'|[^'|&;<>`\n])*)$/;
 
+const outcomes = new Map<string, unknown>();
+
+/** Runs are deterministic, so tests that check the same deployment share them, unless they include custom code. */
+const runShared = async (setup: SeedSetup, job: SeedTask['job']): Promise<unknown> => {
+  const run = async (): Promise<unknown> => runSeedJob(setup, await loadOwn(setup.own), structuredClone(job));
+  if (job.kind !== 'check' || Object.values(setup.own).flat().some(Boolean)) return run();
+  const key = createHash('sha256').update(JSON.stringify([setup, job])).digest('hex');
+  if (!outcomes.has(key)) outcomes.set(key, await run());
+  return outcomes.get(key);
+};
+
 /** Stands in for a thread of `seedWorker.ts`. Jobs and results are copied, as messages are. */
 class SameThread extends EventEmitter {
   private readonly setup: SeedSetup;
@@ -40,7 +52,7 @@ class SameThread extends EventEmitter {
   postMessage(job: SeedTask['job']): void {
     setImmediate(async () => {
       try {
-        const result = await runSeedJob(this.setup, await loadOwn(this.setup.own), structuredClone(job));
+        const result = await runShared(this.setup, job);
         this.emit('message', structuredClone(result));
       } catch (error) {
         this.emit('error', error);

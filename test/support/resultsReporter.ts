@@ -1,15 +1,19 @@
 /**
  * Appends the results of each test file to the file `FAULTLINE_RESULTS`, as soon as it has ended. A line is a kind, a tab
- * and a subject: `passed`, `failed` or `skipped` for a test, `took` with the seconds of a file, and `done` for a file
- * without a failure. At the end, it prints what the skipped tests need.
+ * and a subject: `passed`, `failed`, `skipped` or `nightly` (left to the nightly run) for a test, `took` with the seconds
+ * of a file, `slow` with those of a slow test, and `done` for a file without a failure. At the end, it prints what the
+ * skipped tests need.
  */
 import { appendFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';
+import { IS_NIGHTLY, NIGHTLY_TAG } from './tiers.ts';
 
 const ERROR_LENGTH_MAX = 600;
 
 const line = (kind: string, name: string, errors: readonly { readonly message?: string }[] = []): string =>
   `${kind}\t${[name, ...errors.slice(0, 1).map(({ message = '' }) => message.slice(0, ERROR_LENGTH_MAX))].join(': ').replace(/\s+/g, ' ')}\n`;
+
+const seconds = (durationMs: number): string => `${(durationMs / 1000).toFixed(1)} s`;
 
 const linesOf = (module: TestModule): readonly string[] => {
   const file = module.relativeModuleId;
@@ -18,13 +22,19 @@ const linesOf = (module: TestModule): readonly string[] => {
     ...[module, ...module.children.allSuites()]
       .filter((suite) => suite.errors().length > 0)
       .map((suite) => line('failed', file, suite.errors())),
-    ...[...module.children.allTests()].map((test) => {
+    ...[...module.children.allTests()].flatMap((test) => {
       const result = test.result();
       const { state, errors } = result;
       const reason = result.state === 'skipped' && result.note !== undefined ? ` (${result.note})` : '';
-      return line(state === 'pending' ? 'failed' : state, `${file}: ${test.fullName}${reason}`, errors);
+      const name = `${file}: ${test.fullName}${reason}`;
+      if (!IS_NIGHTLY && test.tags.includes(NIGHTLY_TAG.name)) return [line('nightly', name)];
+      const timing = test.diagnostic();
+      return [
+        line(state === 'pending' ? 'failed' : state, name, errors),
+        ...(timing?.slow === true ? [line('slow', `${seconds(timing.duration)} ${name}`)] : []),
+      ];
     }),
-    line('took', `${((duration + collectDuration) / 1000).toFixed(1)} s ${file}`),
+    line('took', `${seconds(duration + collectDuration)} ${file}`),
     ...(module.ok() ? [line('done', file)] : []),
   ];
 };

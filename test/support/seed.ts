@@ -1,13 +1,11 @@
 /**
- * What random tests draw with, as Vitest's setup file for each of them: the same on every run of one `ROTATION`, so that
- * luck has no say in whether a commit passes. FAULTLINE_INTEROP_SEED is another seed, or `new`, to find what nobody knows yet. Each
- * run prints its seed first.
+ * The seed of random tests, as Vitest's setup file. It is fixed, so that luck cannot decide whether a commit passes.
+ * FAULTLINE_INTEROP_SEED sets another one, or `new`; the nightly run derives it from the date. Each run prints its seed.
  */
 import fc from 'fast-check';
-import { ROTATION } from './rotation.ts';
 
-const USUAL = 20_230_115 + ROTATION;
-const given = process.env['FAULTLINE_INTEROP_SEED'] ?? USUAL;
+const CI_SEED = 20_230_119;
+const given = process.env['FAULTLINE_INTEROP_SEED'] ?? CI_SEED;
 
 export const SEED: number = given === 'new' ? Date.now() & 0x7fffffff : Number(given);
 if (!Number.isSafeInteger(SEED))

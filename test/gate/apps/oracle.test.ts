@@ -1,15 +1,15 @@
 /** The downtime of generated programs, with and without `--progress`, agrees with what they count themselves. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { countOf } from '../../support/shares.ts';
 import { alone, isHealthy, kindOf, patternOf, programs } from './programs.ts';
 import { run, tryProgram } from './simulated.ts';
+import { fewerInCi } from '../../support/tiers.ts';
 
 test('generated programs', { timeout: 3_600_000 }, async () => {
   const wrong: string[] = [];
   const healthy: string[] = [];
   let broken = 0;
-  for (const program of fc.sample(programs, { numRuns: countOf(300, 40), unbiased: true })) {
+  for (const program of fc.sample(programs, { numRuns: fewerInCi(300, 40), unbiased: true })) {
     const { problems, observed } = await tryProgram(program);
     wrong.push(...problems.map((problem) => `${problem}: ${JSON.stringify(program)}`));
     if (isHealthy(program, observed.truth)) healthy.push(kindOf(observed.result));
@@ -24,7 +24,7 @@ test('generated programs', { timeout: 3_600_000 }, async () => {
 
 test('a program that abandons one shard does not pass', { timeout: 3_600_000 }, async () => {
   const inCluster = programs.filter(({ place }) => place.shape === 'cluster');
-  for (const one of fc.sample(inCluster, { numRuns: countOf(20, 3), unbiased: true })) {
+  for (const one of fc.sample(inCluster, { numRuns: fewerInCi(20, 3), unbiased: true })) {
     const { problems, observed } = await tryProgram({ ...one, ...alone, reaction: 'abandons' });
     expect([observed.truth.isStopped, problems], JSON.stringify(one)).toEqual([true, []]);
   }
@@ -33,7 +33,7 @@ test('a program that abandons one shard does not pass', { timeout: 3_600_000 }, 
 test('a pause of work that comes at random is no outage', { timeout: 3_600_000 }, async () => {
   const killed = programs.filter(({ place }) => place.shape === 'managed' && place.fault.do === 'kill');
   const kinds: string[] = [];
-  for (const one of fc.sample(killed, { numRuns: countOf(150, 30), unbiased: true })) {
+  for (const one of fc.sample(killed, { numRuns: fewerInCi(150, 30), unbiased: true })) {
     const work = { ...one.work, everyMs: 1000, waits: true, isRandom: true };
     const { lines, result } = await run({ ...one, ...alone, work, reaction: 'resumes' }, [patternOf(one)]);
     kinds.push(kindOf(result));

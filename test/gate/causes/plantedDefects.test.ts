@@ -3,16 +3,16 @@ import { expect, test } from 'vitest';
 import { runScenario } from '../../../sim/index.ts';
 import { amountOf, harmsIn, isClearlyLess, observe } from '../../../sim/why/observation.ts';
 import { readingProblems } from '../../support/readableReport.ts';
-import { shareOf, sampleOf } from '../../support/shares.ts';
 import { falseSteps } from '../../support/stepFacts.ts';
 import { DEFECTS } from './defects.ts';
 import { HARMLESS, withDefect } from './healthy.ts';
 import { LATER_DEFECTS } from './laterDefects.ts';
 import { loaded, searched } from './search.ts';
+import { fewerInCi } from '../../support/tiers.ts';
 
 /** Outside the nightly run, every fifth defect with one seed. */
-const CASES = sampleOf([...DEFECTS, ...LATER_DEFECTS], 5).flatMap((defect) =>
-  shareOf([1, 2, 3]).map((seed) => [defect.name, seed, defect] as const),
+const CASES = fewerInCi([...DEFECTS, ...LATER_DEFECTS], { every: 5 }).flatMap((defect) =>
+  fewerInCi([1, 2, 3]).map((seed) => [defect.name, seed, defect] as const),
 );
 
 test('there are at least 30 defects', () => expect(DEFECTS.length + LATER_DEFECTS.length).toBeGreaterThanOrEqual(30));

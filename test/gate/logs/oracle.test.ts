@@ -5,13 +5,13 @@ import { styleFor } from '../../../scenarios/node/io/tables.ts';
 import { answerOf } from '../../../sim/logs/incidentLines.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
 import { requireTool } from '../../support/requireTool.ts';
-import { countOf, sampleOf, skipUnlessDue, skipUnlessNightly } from '../../support/shares.ts';
 import { requireVersions } from '../../support/versionPrograms.ts';
 import { COLLECTORS, type Damage, analysed, linesOf } from './collectors.ts';
 import { Judge } from './judgement.ts';
 import { type Mention, outageMentions, totalLossMentions } from './recall.ts';
 import type { Recording } from './recording.ts';
 import { FIRST_SEED, fixedRuns, healthyRun, nameOf, randomRun } from './runs.ts';
+import { fewerInCi } from '../../support/tiers.ts';
 
 const DAMAGES: Readonly<Record<string, Damage>> = {
   cut: { isCut: true },
@@ -47,7 +47,7 @@ class Tally {
 
 /** A share is a small sample, so it may fall short of the whole by two standard deviations. */
 const expectShare = (hits: readonly boolean[], share: number): void => {
-  const allowance = countOf(0, Math.max(1, 2 * Math.sqrt(share * (1 - share) * hits.length)));
+  const allowance = fewerInCi(0, Math.max(1, 2 * Math.sqrt(share * (1 - share) * hits.length)));
   expect(hits.filter(Boolean).length).toBeGreaterThanOrEqual(share * hits.length - allowance);
 };
 
@@ -94,7 +94,7 @@ const oracle = (): void => {
   describe('random plans', () => {
     const tally = new Tally();
 
-    test.for(seeds(countOf(200, 16)).map((seed) => [nameOf(seed), seed] as const))('%s', TIMEOUT, ([name, seed]) =>
+    test.for(seeds(fewerInCi(200, 16)).map((seed) => [nameOf(seed), seed] as const))('%s', TIMEOUT, ([name, seed]) =>
       expectTrue(randomRun(seed), name, seed, tally),
     );
 
@@ -135,9 +135,9 @@ const oracle = (): void => {
     const tally = new Tally();
 
     test.for(
-      sampleOf(
+      fewerInCi(
         fixedRuns().map((row, index) => [...row, index] as const),
-        13,
+        { every: 13 },
       ),
     )('%s on %s', TIMEOUT, ([name, , run, index], context) => {
       if (name === SLOW) skipUnlessDue(context);
@@ -152,7 +152,7 @@ const oracle = (): void => {
   });
 
   test('runs without a fault give no incident, and nothing that is not explained', { timeout: 3_600_000 }, () => {
-    const wanted = countOf(50, 4);
+    const wanted = fewerInCi(50, 4);
     const clean: string[] = [];
     // Some workloads crash an old server by themselves, and a new cluster may move a replica.
     const isEventful = ({ events, logs }: Recording) =>

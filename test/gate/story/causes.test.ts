@@ -6,14 +6,14 @@ import { type ExpandedScenario, type RunReport, expandScenario, runScenario } fr
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
 import { resolvedScenario } from '../../simulation/resolved.ts';
 import { SEED } from '../../support/seed.ts';
-import { countOf, sampleOf } from '../../support/shares.ts';
 import { loaded } from '../causes/search.ts';
 import { isHarmed, isSameHarm, namedIn, toldBy } from './oracle.ts';
 import { generatedScenarios, withHarmlessStep } from './plans.ts';
+import { fewerInCi } from '../../support/tiers.ts';
 
 const TIMEOUT = { timeout: 3_600_000 };
 
-const generated = generatedScenarios(countOf(300, 50), SEED);
+const generated = generatedScenarios(fewerInCi(300, 50), SEED);
 const reports = new Map<ExpandedScenario, RunReport>();
 
 const reportOf = (scenario: ExpandedScenario): RunReport => {
@@ -25,7 +25,7 @@ const reportOf = (scenario: ExpandedScenario): RunReport => {
 const shown = ({ name, plan }: ExpandedScenario): string => `${name} ${JSON.stringify(plan)}`;
 
 describe('a harmless step changes neither the causes nor the consequences', () => {
-  const catalogue = sampleOf(scenarios, 10)
+  const catalogue = fewerInCi(scenarios, { every: 10 })
     .filter(({ name }) => name !== 'cluster/hundred-nodes')
     .map(({ name }) => expandScenario(resolvedScenario(name), SEED));
 

@@ -4,13 +4,13 @@ import { scenarios } from '../../../scenarios/index.ts';
 import { expandScenario } from '../../../sim/index.ts';
 import { resolvedScenario } from '../../simulation/resolved.ts';
 import { readingProblems } from '../../support/readableReport.ts';
-import { sampleOf } from '../../support/shares.ts';
 import { searched } from '../causes/search.ts';
+import { fewerInCi } from '../../support/tiers.ts';
 
 /** One run of this scenario takes longer than all reruns of most others. */
 const NAMES = scenarios.map(({ name }) => name).filter((name) => name !== 'cluster/hundred-nodes');
 
-test.each(sampleOf(NAMES, 30))('%s', { timeout: 900_000 }, (name) => {
+test.each(fewerInCi(NAMES, { every: 30 }))('%s', { timeout: 900_000 }, (name) => {
   const scenario = expandScenario(resolvedScenario(name), 1);
   const { report, causes } = searched(scenario);
   expect(readingProblems(scenario, { ...report, causes })).toEqual([]);

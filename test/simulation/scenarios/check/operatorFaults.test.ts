@@ -5,11 +5,10 @@ import { faultCaseNamed, operatorFailures } from '../../../../scenarios/check/fa
 import { changeOf } from '../../../../scenarios/check/findings/change.ts';
 import { checkDeployment } from '../../../../scenarios/index.ts';
 import { failover, load } from '../../../unit/sim/operators/operatedRun.ts';
-import { longTest } from '../../../support/shares.ts';
 
 const text = readFileSync('test/gate/cases/operator.yaml', 'utf8');
 
-longTest("an operator's rolling update needs no manual recovery, and nothing is omitted", async () => {
+test("an operator's rolling update needs no manual recovery, and nothing is omitted", { tags: 'nightly' }, async () => {
   const options = { only: 'rfr-shop/rolling', seeds: 1, findings: false, require: 'rto<=15s' };
   const { ok, report } = await checkDeployment([{ file: 'operator.yaml', text }], options);
   expect([ok, report.faults.map(({ availability }) => availability)]).toEqual([true, ['recovers']]);

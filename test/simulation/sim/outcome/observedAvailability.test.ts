@@ -5,14 +5,14 @@ import { FIDELITY_SCENARIOS } from '../../../../scenarios/tools/fidelity/fidelit
 import { runScenario } from '../../../../sim/index.ts';
 import { downtimeLengths } from '../../../../sim/outcome/availability.ts';
 import { resolvedScenario } from '../../resolved.ts';
-import { shareOf } from '../../../support/shares.ts';
+import { fewerInCi } from '../../../support/tiers.ts';
 
 /** Discarded writes, a crash that is no downtime before it, and one shard of several. */
 const FIRST = ['sentinel/minority-primary', 'replication/wait-and-still-lost', 'cluster/partial-coverage'];
 /** Clients write ten times a second. */
 const TOLERANCE_MS = 200;
 
-test.each(shareOf([...new Set([...FIRST, ...FIDELITY_SCENARIOS])], FIRST.length))('%s', (name) => {
+test.each(fewerInCi([...new Set([...FIRST, ...FIDELITY_SCENARIOS])], FIRST.length))('%s', (name) => {
   const scenario = resolvedScenario(name);
   const known = downtimeLengths(runScenario(scenario, 1).outcome?.availability ?? expect.fail('no outcome'));
   const { figures } = measureVirtual(scenario, 1);

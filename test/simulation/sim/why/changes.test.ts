@@ -9,9 +9,9 @@ import { placesOf } from '../../../../sim/why/settingPlaces.ts';
 import { healthy, set } from '../../../gate/causes/healthy.ts';
 import { loaded } from '../../../gate/causes/search.ts';
 import { resolvedScenario } from '../../resolved.ts';
-import { sampleOf } from '../../../support/shares.ts';
+import { fewerInCi } from '../../../support/tiers.ts';
 
-test.each(sampleOf(scenarios, 8).map(({ name }) => name))('%s', (name) => {
+test.each(fewerInCi(scenarios, { every: 8 }).map(({ name }) => name))('%s', (name) => {
   const scenario = expandScenario(resolvedScenario(name), 1);
   const changes = changesOf(scenario);
   expect(new Set(changes.map(({ id }) => id)).size).toBe(changes.length);

@@ -5,8 +5,8 @@ import type { Holding } from '../../../../../viz/model/mechanism/holdings.ts';
 import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
 import { Board } from '../../../../../viz/model/story/boardState.ts';
 import { finished } from '../../../../support/finished.ts';
-import { sampleOf } from '../../../../support/shares.ts';
 import { resolvedScenario } from '../../../resolved.ts';
+import { fewerInCi } from '../../../../support/tiers.ts';
 
 /** Each has a loss that the account tells, so that silence cannot pass. */
 const WITH_LOSS = ['sentinel/minority-primary', 'cluster/minority-partition', 'replication/primary-power-loss'];
@@ -54,7 +54,7 @@ test.each(WITH_LOSS)('%s shows the loss of its verdict on the node that discards
   expectAgreement(run);
 });
 
-test.each(sampleOf(CATALOGUE, 12))('%s has the counts of its account on the stage', (name) => {
+test.each(fewerInCi(CATALOGUE, { every: 12 }))('%s has the counts of its account on the stage', (name) => {
   expectAgreement(open(name));
 });
 
