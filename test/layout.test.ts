@@ -83,7 +83,6 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/cli/up',
   'scenarios/cli/catalog',
   'scenarios/cli',
-  'scenarios/tools',
   'viz/texts',
   'viz/model',
   'viz/worker',
@@ -124,7 +123,6 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
     'bullmq',
     'ioredis',
   ],
-  'scenarios/tools': ['commander', 'rolldown'],
   viz: ['d3'],
   'viz/bundling': ['vite'],
 };

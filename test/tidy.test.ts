@@ -206,8 +206,8 @@ const COMMAND_FILE = 'sim/text/command.ts';
 /** `--help` and its Korean name the command alone, as its reader has just run it. */
 const HELP =
   /^(?:scenarios\/cli\/(?:helpExamples|program|liveCommands|runFlags|commandLine)|engine\/node\/(?:commandLine|serverMain)|scenarios\/locale\/ko\/(?:help|live))\.ts$/;
-/** The manual, whose readers have installed Faultline, and the Korean of stored texts. */
-const MANUAL = /^(?:scenarios\/tools\/(?:\w+\/)?\w+(?:Page|Section)|scenarios\/locale\/ko\/retired)\.ts$/;
+/** The Korean of stored texts. */
+const STORED = /^scenarios\/locale\/ko\/retired\.ts$/;
 
 /** The package is not on anybody's PATH, and plain npx would fetch a stranger's where it is not installed. */
 const checkTypedCommands = (source: Source): readonly string[] =>
@@ -218,7 +218,7 @@ const checkTypedCommands = (source: Source): readonly string[] =>
         source.withStrings,
         /npx\W+(?:[\w-]+\W+){0,2}?faultline\b|\bfaultline (?:run|replay|shrink|explore|check|init|up|inject|merge|worker|new|schema|view|quorum|claims|compare|server|list|--help)\b/g,
         ([found]) =>
-          (found.startsWith('npx') ? MANUAL : HELP).test(source.path)
+          (found.startsWith('npx') ? STORED : HELP).test(source.path)
             ? null
             : `'${found}': use FAULTLINE of ${COMMAND_FILE}`,
       );

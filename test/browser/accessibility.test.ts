@@ -113,24 +113,21 @@ describeInChromium('for everybody', () => {
     90_000,
   );
 
-  test(
-    'axe finds nothing grave in a lesson, neither at its question nor at its end', { tags: 'nightly' },
-    async () => {
-      const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme: 'dark' });
-      await page.goto(`${server.address}?lesson=manual-failover&lang=en`);
-      await page.waitForSelector('body[data-lesson=open]');
-      while ((await page.getAttribute('.places [aria-current]', 'data-kind')) !== 'question')
-        await page.click('.moves button.primary');
-      expect(await violations(page)).toEqual([]);
-      await page.emulateMedia({ colorScheme: 'light' });
-      await page.check('.prediction input >> nth=0');
+  test('axe finds nothing grave in a lesson, neither at its question nor at its end', { tags: 'nightly' }, async () => {
+    const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme: 'dark' });
+    await page.goto(`${server.address}?lesson=manual-failover&lang=en`);
+    await page.waitForSelector('body[data-lesson=open]');
+    while ((await page.getAttribute('.places [aria-current]', 'data-kind')) !== 'question')
       await page.click('.moves button.primary');
-      while ((await page.getAttribute('.places [aria-current]', 'data-kind')) !== 'compare')
-        await page.click('.moves button.primary');
-      await page.waitForSelector('.conclusion');
-      expect(await violations(page)).toEqual([]);
-    },
-  );
+    expect(await violations(page)).toEqual([]);
+    await page.emulateMedia({ colorScheme: 'light' });
+    await page.check('.prediction input >> nth=0');
+    await page.click('.moves button.primary');
+    while ((await page.getAttribute('.places [aria-current]', 'data-kind')) !== 'compare')
+      await page.click('.moves button.primary');
+    await page.waitForSelector('.conclusion');
+    expect(await violations(page)).toEqual([]);
+  });
 
   test('on a phone nothing scrolls aside, and fingers pan and pinch', async () => {
     const page = await newPage({ viewport: { width: 375, height: 740 }, hasTouch: true, isMobile: true });

@@ -160,37 +160,34 @@ describeInChromium('the report of a check', () => {
     }
   }, 240_000);
 
-  test(
-    'a size that is typed in is checked, and its headroom is plotted', { tags: 'nightly' },
-    async () => {
-      const server = await servePage();
-      const browser = await launchChromium();
-      try {
-        const page = await (await browser.newContext({ locale: 'en-GB' })).newPage();
-        const file = {
-          name: 'compose.yaml',
-          mimeType: 'text/yaml',
-          buffer: Buffer.from(COMPOSE.replace(/^.*redis\.conf.*\n/gm, '')),
-        };
-        await page.goto(server.address);
-        await page.click('.way[data-way=test]');
-        await page.fill('#size-data', 'much');
-        await page.setInputFiles('#deployment', file);
-        await page.waitForSelector('#test [role=alert]:has-text("expected a size")');
-        await page.fill('#size-data', '2GB');
-        await page.fill('#size-rate', '40MB/s');
-        await page.check('#size-headroom');
-        await page.setInputFiles('#deployment', file);
-        await page.waitForSelector('#check .headroom .position', { timeout: 280_000 });
-        expect(await page.textContent('#check')).toMatch(/resync-loop[^]*2 GB of data/);
-        // The deployment is above the boundary, which passes its write rate at the fourth point.
-        const heightOf = async (selector: string) => Number(await page.getAttribute(selector, 'cy'));
-        expect(await heightOf('.headroom .position')).toBeLessThan(await heightOf('.headroom circle >> nth=3'));
-        expect(await violations(page)).toEqual([]);
-      } finally {
-        await browser.close();
-        server.close();
-      }
-    },
-  );
+  test('a size that is typed in is checked, and its headroom is plotted', { tags: 'nightly' }, async () => {
+    const server = await servePage();
+    const browser = await launchChromium();
+    try {
+      const page = await (await browser.newContext({ locale: 'en-GB' })).newPage();
+      const file = {
+        name: 'compose.yaml',
+        mimeType: 'text/yaml',
+        buffer: Buffer.from(COMPOSE.replace(/^.*redis\.conf.*\n/gm, '')),
+      };
+      await page.goto(server.address);
+      await page.click('.way[data-way=test]');
+      await page.fill('#size-data', 'much');
+      await page.setInputFiles('#deployment', file);
+      await page.waitForSelector('#test [role=alert]:has-text("expected a size")');
+      await page.fill('#size-data', '2GB');
+      await page.fill('#size-rate', '40MB/s');
+      await page.check('#size-headroom');
+      await page.setInputFiles('#deployment', file);
+      await page.waitForSelector('#check .headroom .position', { timeout: 280_000 });
+      expect(await page.textContent('#check')).toMatch(/resync-loop[^]*2 GB of data/);
+      // The deployment is above the boundary, which passes its write rate at the fourth point.
+      const heightOf = async (selector: string) => Number(await page.getAttribute(selector, 'cy'));
+      expect(await heightOf('.headroom .position')).toBeLessThan(await heightOf('.headroom circle >> nth=3'));
+      expect(await violations(page)).toEqual([]);
+    } finally {
+      await browser.close();
+      server.close();
+    }
+  });
 });

@@ -158,7 +158,8 @@ describeInChromium('the ways in', () => {
   });
 
   test(
-    'Explore starts with a few cards, finds Kubernetes, and shows the outcome that the run then has', { tags: 'nightly' },
+    'Explore starts with a few cards, finds Kubernetes, and shows the outcome that the run then has',
+    { tags: 'nightly' },
     async () => {
       await page.goto(server.address);
       await page.tap('[data-way=explore]');
@@ -206,7 +207,8 @@ describeInChromium('the ways in', () => {
   });
 
   test(
-    'the results of a check link their evidence, export corrected files, and survive a change of language', { tags: 'nightly' },
+    'the results of a check link their evidence, export corrected files, and survive a change of language',
+    { tags: 'nightly' },
     async () => {
       await page.goto(server.address);
       await handOver('compose.yaml', COMPOSE);

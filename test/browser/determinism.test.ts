@@ -41,7 +41,9 @@ describeInChromium('in the browser', () => {
   };
 
   test.each(CASES)('%s with seed %i has the same trace hash as on Node', expectSameHash);
-  test('a hundred nodes have the same trace hash as on Node', { tags: 'nightly' }, () => expectSameHash('cluster/hundred-nodes', 1));
+  test('a hundred nodes have the same trace hash as on Node', { tags: 'nightly' }, () =>
+    expectSameHash('cluster/hundred-nodes', 1),
+  );
 
   test('the form runs by keyboard and shows the report, on a phone too', async () => {
     await page().setViewportSize({ width: 375, height: 700 });

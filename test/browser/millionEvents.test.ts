@@ -1,4 +1,4 @@
-/** A run of a million events in a real browser: it can be stopped, and it opens. `test/bench/page.ts` measures its speed. */
+/** A run of a million events in a real browser: it can be stopped, and it opens. `test/tools/bench/page.ts` measures its speed. */
 import { expect, test } from 'vitest';
 import { useHashPage } from '../support/hashInPage.ts';
 import { describeInChromium } from '../support/inChromium.ts';

@@ -76,60 +76,64 @@ describeInChromium('the sandbox', () => {
     server.close();
   });
 
-  test('builds a Sentinel deployment, loses a write in a partition, and shares the same run', { tags: 'nightly' }, async () => {
-    const page = await open('./');
-    await page.click('[data-way=sandbox]');
-    await page.waitForSelector('.sandbox [data-name=s3]');
-    await page.getByRole('combobox', { name: 'Deployment' }).selectOption('Standalone');
-    await node(page, 's3').waitFor({ state: 'detached' });
-    for (const name of ['replica', 'replica', 'sentinel', 'sentinel', 'sentinel']) await press(page, `Add a ${name}`);
-    await node(page, 's3').waitFor();
-    await type(page, 'SET kept 1');
-    await sees(page, '.fate', 'Applied on n1, n2, n3.');
+  test(
+    'builds a Sentinel deployment, loses a write in a partition, and shares the same run',
+    { tags: 'nightly' },
+    async () => {
+      const page = await open('./');
+      await page.click('[data-way=sandbox]');
+      await page.waitForSelector('.sandbox [data-name=s3]');
+      await page.getByRole('combobox', { name: 'Deployment' }).selectOption('Standalone');
+      await node(page, 's3').waitFor({ state: 'detached' });
+      for (const name of ['replica', 'replica', 'sentinel', 'sentinel', 'sentinel']) await press(page, `Add a ${name}`);
+      await node(page, 's3').waitFor();
+      await type(page, 'SET kept 1');
+      await sees(page, '.fate', 'Applied on n1, n2, n3.');
 
-    const [from, to] = await cutOf(page);
-    await page.mouse.move(from.x, from.y);
-    await page.mouse.down();
-    await page.mouse.move(to.x, to.y, { steps: 4 });
-    await page.mouse.up();
-    await sees(page, '.side', /^1 of 3 sentinels$/);
-    await sees(page, '.side', '2 of 3 sentinels: majority');
-    await page.selectOption('#speed', '5');
-    await sees(page, '#events li', 'There are now two primaries');
-    await type(page, 'SET mine hello');
-    await sees(page, '.transcript > div', /SET mine helloOKApplied on n1, but not on n[23], which is a primary\./);
-    expect(await labelProblemsAtAllSizes(page)).toEqual([]);
-    await press(page, 'Heal');
-    await sees(page, '.transcript > div', /SET mine helloOKLost/);
-    expect(await page.textContent('#verdict')).toBe('1 acknowledged write lost');
-    await press(page, 'Pause');
-    await type(page, 'MGET kept mine');
-    await sees(page, '.transcript pre', /1\) "1"\s2\) \(nil\)/);
+      const [from, to] = await cutOf(page);
+      await page.mouse.move(from.x, from.y);
+      await page.mouse.down();
+      await page.mouse.move(to.x, to.y, { steps: 4 });
+      await page.mouse.up();
+      await sees(page, '.side', /^1 of 3 sentinels$/);
+      await sees(page, '.side', '2 of 3 sentinels: majority');
+      await page.selectOption('#speed', '5');
+      await sees(page, '#events li', 'There are now two primaries');
+      await type(page, 'SET mine hello');
+      await sees(page, '.transcript > div', /SET mine helloOKApplied on n1, but not on n[23], which is a primary\./);
+      expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+      await press(page, 'Heal');
+      await sees(page, '.transcript > div', /SET mine helloOKLost/);
+      expect(await page.textContent('#verdict')).toBe('1 acknowledged write lost');
+      await press(page, 'Pause');
+      await type(page, 'MGET kept mine');
+      await sees(page, '.transcript pre', /1\) "1"\s2\) \(nil\)/);
 
-    const session = async (one: Page) => {
-      await sees(one, '#events', 'discards 1 acknowledged write');
-      await one.locator('#events li', { hasText: 'still being computed' }).waitFor({ state: 'detached' });
-      const shown = await Promise.all(['.transcript', '#events', '#clock'].map((part) => one.textContent(part)));
-      await one.click('#tab-report');
-      await sees(one, '#outcome li', /set mine hello from cli1/i);
-      return [...shown, await one.textContent('#outcome')];
-    };
-    const played = await session(page);
-    await page.click('#share');
-    await sees(page, '#status', /copied/i);
-    const shared = await open(await page.evaluate<string>('navigator.clipboard.readText()'));
-    await sees(shared, '#status', 'reproduced exactly');
-    expect(await session(shared)).toEqual(played);
+      const session = async (one: Page) => {
+        await sees(one, '#events', 'discards 1 acknowledged write');
+        await one.locator('#events li', { hasText: 'still being computed' }).waitFor({ state: 'detached' });
+        const shown = await Promise.all(['.transcript', '#events', '#clock'].map((part) => one.textContent(part)));
+        await one.click('#tab-report');
+        await sees(one, '#outcome li', /set mine hello from cli1/i);
+        return [...shown, await one.textContent('#outcome')];
+      };
+      const played = await session(page);
+      await page.click('#share');
+      await sees(page, '#status', /copied/i);
+      const shared = await open(await page.evaluate<string>('navigator.clipboard.readText()'));
+      await sees(shared, '#status', 'reproduced exactly');
+      expect(await session(shared)).toEqual(played);
 
-    await page.click('.more summary');
-    const [download] = await Promise.all([page.waitForEvent('download'), page.click('[data-choice=export]')]);
-    const file: unknown = JSON.parse(readFileSync(await download.path(), 'utf8'));
-    const { traceHash, ledger } = runScenario(readScenario(file, 'sandbox.json', readerIn(null)), 1);
-    expect([ledger.lost, played.at(-1)]).toEqual([1, expect.stringContaining(traceHash)]);
-    await page.click('#outcome [data-action=story]');
-    await page.waitForFunction(`window.faultline?.current?.report.traceHash === '${traceHash}'`);
-    await node(page, 'cli1').waitFor();
-  });
+      await page.click('.more summary');
+      const [download] = await Promise.all([page.waitForEvent('download'), page.click('[data-choice=export]')]);
+      const file: unknown = JSON.parse(readFileSync(await download.path(), 'utf8'));
+      const { traceHash, ledger } = runScenario(readScenario(file, 'sandbox.json', readerIn(null)), 1);
+      expect([ledger.lost, played.at(-1)]).toEqual([1, expect.stringContaining(traceHash)]);
+      await page.click('#outcome [data-action=story]');
+      await page.waitForFunction(`window.faultline?.current?.report.traceHash === '${traceHash}'`);
+      await node(page, 'cli1').waitFor();
+    },
+  );
 
   test('a typed value is followed on the stage from SET to its erasure', async () => {
     const page = await open('sandbox.html');

@@ -47,7 +47,8 @@ const filesIn = (name: string): Readonly<Record<string, string>> =>
   );
 
 test(
-  'the objective outage ranks by the downtime that run prints, with that of the minority beside it', { tags: 'nightly' },
+  'the objective outage ranks by the downtime that run prints, with that of the minority beside it',
+  { tags: 'nightly' },
   async () => {
     const words = 'explore sentinel/minority-primary --objective outage --seeds 2 --no-mutate --workers 1'.split(' ');
     const { worst, downtimeMs } = JSON.parse((await faultline(...words, '--json')).out) as ExploreReport;
@@ -213,7 +214,8 @@ describe('explore', () => {
   });
 
   test(
-    '--stop-at-first ends with the first failure, whatever the workers; who goes on loses and repeats nothing', { tags: 'nightly' },
+    '--stop-at-first ends with the first failure, whatever the workers; who goes on loses and repeats nothing',
+    { tags: 'nightly' },
     async () => {
       const words = ['explore', 'small.json', '--inject-bug', BUG, '--no-shrink', '--json', '--out', 'first'];
       const stopped = await Promise.all(

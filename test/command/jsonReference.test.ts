@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { buildProgram } from '../../scenarios/cli/program.ts';
-import { jsonDocuments } from '../../scenarios/tools/reference/jsonPage.ts';
-import { type Shape, alternativesOf, fieldsOf } from '../../scenarios/tools/reference/shapes.ts';
+import { jsonDocuments } from '../tools/reference/jsonPage.ts';
+import { type Shape, alternativesOf, fieldsOf } from '../tools/reference/shapes.ts';
 import { faultlineJson } from '../support/inProcess.ts';
 import { ROOT } from '../support/sources.ts';
 

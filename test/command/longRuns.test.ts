@@ -33,8 +33,12 @@ test('a campaign does not depend on the number of workers', async () => {
   expect(shards).toEqual([3, 3]);
 });
 
-test('a search with mutated plans finds no violation in the chaos of Sentinel and Cluster', { tags: 'nightly' }, async () => {
-  const seeds = ['--seed', '65', '--seeds', '16'];
-  const said = await faultline('explore', 'sentinel/chaos', 'cluster/chaos', ...seeds, '--no-shrink', '--quiet');
-  expect(said.status, said.out).toBe(0);
-});
+test(
+  'a search with mutated plans finds no violation in the chaos of Sentinel and Cluster',
+  { tags: 'nightly' },
+  async () => {
+    const seeds = ['--seed', '65', '--seeds', '16'];
+    const said = await faultline('explore', 'sentinel/chaos', 'cluster/chaos', ...seeds, '--no-shrink', '--quiet');
+    expect(said.status, said.out).toBe(0);
+  },
+);

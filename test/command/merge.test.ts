@@ -109,22 +109,26 @@ describe('merge', () => {
     );
   });
 
-  test('as text too, but for the time that it took; whatever encoding a shell gave the reports', { tags: 'nightly' }, async () => {
-    const bytes = readFileSync(join(directory, '2.json'), 'utf8');
-    writeFileSync(
-      join(directory, 'powershell.json'),
-      Buffer.from(`\uFEFF${bytes.replaceAll('\n', '\r\n')}`, 'utf16le'),
-    );
-    const [alone, merged] = [
-      await faultline(...SEARCH),
-      await faultline('merge', '1.json', 'powershell.json', '3.json', '--property', 'own.mjs'),
-    ];
-    expect(merged.out).toBe(alone.out.replace(/; 60 runs in .*\n$/, '\n'));
-    expect(merged.status).toBe(1);
-    expect((await faultline('merge', '1.json', '2.json', '3.json', '--property', 'own.mjs', '--quiet')).out).toBe(
-      (await faultline(...SEARCH, '--quiet')).out,
-    );
-  });
+  test(
+    'as text too, but for the time that it took; whatever encoding a shell gave the reports',
+    { tags: 'nightly' },
+    async () => {
+      const bytes = readFileSync(join(directory, '2.json'), 'utf8');
+      writeFileSync(
+        join(directory, 'powershell.json'),
+        Buffer.from(`\uFEFF${bytes.replaceAll('\n', '\r\n')}`, 'utf16le'),
+      );
+      const [alone, merged] = [
+        await faultline(...SEARCH),
+        await faultline('merge', '1.json', 'powershell.json', '3.json', '--property', 'own.mjs'),
+      ];
+      expect(merged.out).toBe(alone.out.replace(/; 60 runs in .*\n$/, '\n'));
+      expect(merged.status).toBe(1);
+      expect((await faultline('merge', '1.json', '2.json', '3.json', '--property', 'own.mjs', '--quiet')).out).toBe(
+        (await faultline(...SEARCH, '--quiet')).out,
+      );
+    },
+  );
 
   test('shards that made new plans of their own runs count together', { tags: 'nightly' }, async () => {
     const parts = await Promise.all(

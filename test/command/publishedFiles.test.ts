@@ -86,7 +86,8 @@ describe('charts', () => {
   });
 
   test(
-    "CloudPirates' chart fails over after its own 1.5 s, and a restarted primary without a volume empties its replicas", { tags: 'nightly' },
+    "CloudPirates' chart fails over after its own 1.5 s, and a restarted primary without a volume empties its replicas",
+    { tags: 'nightly' },
     async () => {
       const found = await rows(AMBIGUOUS, 'redis-0/', '--chart', 'cloudpirates/redis');
       expect(found['redis-0/power']).toEqual(['recovers', between(1500, 5000)]);
@@ -94,18 +95,22 @@ describe('charts', () => {
     },
   );
 
-  test("the Valkey project's chart keeps a restarted primary waiting, and hands over before a drain", { tags: 'nightly' }, async () => {
-    const values =
-      'replica: { enabled: true, replicas: 2 }\npersistence: { enabled: true, size: 1Gi }\nsentinel: { enabled: true, replicas: 5, password: example, downAfterMilliseconds: 3000 }\n';
-    const found = await rows({ 'v.yaml': values }, 'valkey-0/');
-    expect(found['valkey-0/kill']).toEqual(['recovers', between(3000, 7000)]);
-    expect(found['valkey-0/drain']?.[1]).toBeLessThan(3000);
-    const unguarded = await rows(
-      { 'v.yaml': values.replace('password', 'restartFailoverWaitSeconds: 0, password') },
-      'valkey-0/kill',
-    );
-    expect(unguarded['valkey-0/kill']?.[0]).toBe('loses data');
-  });
+  test(
+    "the Valkey project's chart keeps a restarted primary waiting, and hands over before a drain",
+    { tags: 'nightly' },
+    async () => {
+      const values =
+        'replica: { enabled: true, replicas: 2 }\npersistence: { enabled: true, size: 1Gi }\nsentinel: { enabled: true, replicas: 5, password: example, downAfterMilliseconds: 3000 }\n';
+      const found = await rows({ 'v.yaml': values }, 'valkey-0/');
+      expect(found['valkey-0/kill']).toEqual(['recovers', between(3000, 7000)]);
+      expect(found['valkey-0/drain']?.[1]).toBeLessThan(3000);
+      const unguarded = await rows(
+        { 'v.yaml': values.replace('password', 'restartFailoverWaitSeconds: 0, password') },
+        'valkey-0/kill',
+      );
+      expect(unguarded['valkey-0/kill']?.[0]).toBe('loses data');
+    },
+  );
 
   test("the Valkey project's chart keeps the promoted primary when all pods restart", async () => {
     const values =

@@ -62,7 +62,8 @@ const TUNING = `
   .split(/,\s+/);
 
 test(
-  'among the 60 settings of imported files, the one that matters is located, and its secret is kept', { tags: 'nightly' },
+  'among the 60 settings of imported files, the one that matters is located, and its secret is kept',
+  { tags: 'nightly' },
   async () => {
     const settings = [...HARMLESS, ...TUNING];
     expect(settings).toHaveLength(60);

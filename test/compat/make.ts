@@ -78,9 +78,7 @@ const MAKERS: readonly string[] = [
 ];
 
 /** By the names of the files that keep what they print. */
-const PRINTED: Readonly<Record<string, string>> = {
-  'reports/random.json': 'run replication/random --seed 3 --json',
-};
+const PRINTED: Readonly<Record<string, string>> = { 'reports/random.json': 'run replication/random --seed 3 --json' };
 
 /** By the names of their files in `baselines`, to which their configuration files refer. */
 const GATES: Readonly<Record<string, string>> = {

@@ -8,7 +8,7 @@ import { isEmptying } from '../../scenarios/check/races.ts';
 import { isSurvived } from '../../scenarios/check/table.ts';
 import { compareSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
-import { deploymentNumber } from '../races/deployments.ts';
+import { deploymentNumber } from '../tools/races/deployments.ts';
 import { checkDeployment } from '../support/inProcess.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
 import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';

@@ -11,11 +11,11 @@ import { describe, expect, test } from 'vitest';
 import * as arbitraries from '../../scenarios/api/arbitraries.ts';
 import * as library from '../../scenarios/api/library.ts';
 import * as matchers from '../../scenarios/api/matchers.ts';
-import { apiPage, entryPoints, optionTypes } from '../../scenarios/tools/reference/apiPage.ts';
-import { commandsPage } from '../../scenarios/tools/reference/commandsPage.ts';
-import { findingsPage } from '../../scenarios/tools/reference/findingsPage.ts';
-import { jsonPage } from '../../scenarios/tools/reference/jsonPage.ts';
-import { definitionOf, fieldsOf } from '../../scenarios/tools/reference/shapes.ts';
+import { apiPage, entryPoints, optionTypes } from '../tools/reference/apiPage.ts';
+import { commandsPage } from '../tools/reference/commandsPage.ts';
+import { findingsPage } from '../tools/reference/findingsPage.ts';
+import { jsonPage } from '../tools/reference/jsonPage.ts';
+import { definitionOf, fieldsOf } from '../tools/reference/shapes.ts';
 import { ROOT, sources } from '../support/sources.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');

@@ -7,8 +7,8 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { scenarioPage } from '../../scenarios/tools/scenarioPage.ts';
-import { scenarioTypes } from '../../scenarios/tools/scenarioTypes.ts';
+import { scenarioPage } from '../tools/reference/scenarioPage.ts';
+import { scenarioTypes } from '../tools/reference/scenarioTypes.ts';
 import { schemaText } from '../../scenarios/cli/catalog/schemaCommand.ts';
 import { configSchemaText } from '../../scenarios/cli/ci/configFields.ts';
 import { openApi } from '../../scenarios/node/live/openApi.ts';

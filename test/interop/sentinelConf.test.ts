@@ -207,24 +207,21 @@ describe("a sentinel's configuration file beside redis-sentinel 7.0", () =>
 
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    test(
-      'both refuse the same lines with the same words', { tags: 'nightly' },
-      async () => {
-        const outcomes = await Promise.all(
-          BOTH_KINDS.map(async (kind) => {
-            const found: Record<string, string> = {};
-            for (const text of FILES) {
-              const file = join(directory, kind, 'sentinel.conf').replace(`/${kind}/`, `/${kind}-`);
-              writeFileSync(file, `port ${await freePort()}\nbind 127.0.0.1\n${text}`, 'latin1');
-              found[text] = outcome(await runSentinel(kind, file, directory));
-            }
-            return found;
-          }),
-        );
-        expect(Object.values(outcomes[0] ?? {}).filter((one) => one.startsWith('1 ')).length).toBeGreaterThan(40);
-        expect(outcomes[1]).toEqual(outcomes[0]);
-      },
-    );
+    test('both refuse the same lines with the same words', { tags: 'nightly' }, async () => {
+      const outcomes = await Promise.all(
+        BOTH_KINDS.map(async (kind) => {
+          const found: Record<string, string> = {};
+          for (const text of FILES) {
+            const file = join(directory, kind, 'sentinel.conf').replace(`/${kind}/`, `/${kind}-`);
+            writeFileSync(file, `port ${await freePort()}\nbind 127.0.0.1\n${text}`, 'latin1');
+            found[text] = outcome(await runSentinel(kind, file, directory));
+          }
+          return found;
+        }),
+      );
+      expect(Object.values(outcomes[0] ?? {}).filter((one) => one.startsWith('1 ')).length).toBeGreaterThan(40);
+      expect(outcomes[1]).toEqual(outcomes[0]);
+    });
 
     test(
       'both write the same file after the same changes, comments and quotes kept',

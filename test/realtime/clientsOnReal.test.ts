@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
-import { CELLS, differencesOf, isSameCell, medianOf, nameOf } from '../../scenarios/tools/clients/clientFigures.ts';
-import { runReal } from '../../scenarios/tools/clients/clientRuns.ts';
-import { readRecord } from '../../scenarios/tools/clients/clientsRecord.ts';
+import { CELLS, differencesOf, isSameCell, medianOf, nameOf } from '../tools/clients/clientFigures.ts';
+import { runReal } from '../tools/clients/clientRuns.ts';
+import { readRecord } from '../tools/clients/clientsRecord.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
 /**

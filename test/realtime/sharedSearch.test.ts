@@ -81,7 +81,8 @@ describe('a search on several machines', () =>
     const SEARCH = ['explore', 'small.json', '--json', '--out', 'failures'];
 
     test(
-      'the report is the same to the byte, though a worker is killed again and again in the middle of a run', { tags: 'nightly' },
+      'the report is the same to the byte, though a worker is killed again and again in the middle of a run',
+      { tags: 'nightly' },
       async () => {
         const words = [...SEARCH, '--seeds', '150', '--machines', '2', '--property', 'own.mjs'];
         const alone = await start(...words).ended;
@@ -110,7 +111,8 @@ describe('a search on several machines', () =>
     );
 
     test(
-      'a search that is killed goes on from its last round; rounds for several machines are a search of their own, wherever it runs', { tags: 'nightly' },
+      'a search that is killed goes on from its last round; rounds for several machines are a search of their own, wherever it runs',
+      { tags: 'nightly' },
       async () => {
         const words = [...SEARCH, '--seeds', '260', '--machines', '2'];
         const alone = start(...words);
@@ -155,40 +157,51 @@ describe('a search on several machines', () =>
       }
     });
 
-    test('a user without administrative commands can search, and one without scripts gets one line', { tags: 'nightly' }, async () => {
-      const words = [...SEARCH, '--seeds', '8'];
-      redis.cli('ACL', 'SETUSER', 'plain', 'on', '>secret', '~*', '&*', '+@all', '-@admin');
-      const target = `redis://plain:secret@127.0.0.1:${redis.port}`;
-      const [alone, helper] = [start(...words), start('worker', target, '--workers', '1')];
-      expect(await start(...words, '--queue', target).ended).toMatchObject({ status: 0, out: (await alone.ended).out });
-      helper.child.kill('SIGKILL');
-      for (const denied of ['-@scripting', '-hset']) {
-        redis.cli('ACL', 'SETUSER', 'plain', '+@all', denied);
-        const { status, errors } = await start(...words, '--queue', target).ended;
-        expect([status, errors]).toEqual([2, expect.stringMatching(/: cannot be accessed \(NOPERM .*\)\n$/)]);
-      }
-    });
-
-    test('a server that is demoted is reported, and the search continues once it is a primary again', { tags: 'nightly' }, async () => {
-      const words = [...SEARCH, '--seeds', '8', '--queue', address];
-      const other = await startServerProcess('redis');
-      const search = start(...words);
-      try {
-        await eventually(search.errors, (errors) => errors.includes('waiting for workers'), 30_000);
-        redis.cli('REPLICAOF', '127.0.0.1', String(other.port));
-        expect(await start(...words).ended).toMatchObject({
-          status: 2,
-          errors: `faultline: ${address}: this is a read-only replica; use the address of its primary\n`,
+    test(
+      'a user without administrative commands can search, and one without scripts gets one line',
+      { tags: 'nightly' },
+      async () => {
+        const words = [...SEARCH, '--seeds', '8'];
+        redis.cli('ACL', 'SETUSER', 'plain', 'on', '>secret', '~*', '&*', '+@all', '-@admin');
+        const target = `redis://plain:secret@127.0.0.1:${redis.port}`;
+        const [alone, helper] = [start(...words), start('worker', target, '--workers', '1')];
+        expect(await start(...words, '--queue', target).ended).toMatchObject({
+          status: 0,
+          out: (await alone.ended).out,
         });
-        await eventually(search.errors, (errors) => errors.includes('has become a read-only replica'), 30_000);
-      } finally {
-        redis.cli('REPLICAOF', 'NO', 'ONE');
-        await other.stop();
-      }
-      worker();
-      const { status, errors } = await search.ended;
-      expect(status, errors).toBe(0);
-    });
+        helper.child.kill('SIGKILL');
+        for (const denied of ['-@scripting', '-hset']) {
+          redis.cli('ACL', 'SETUSER', 'plain', '+@all', denied);
+          const { status, errors } = await start(...words, '--queue', target).ended;
+          expect([status, errors]).toEqual([2, expect.stringMatching(/: cannot be accessed \(NOPERM .*\)\n$/)]);
+        }
+      },
+    );
+
+    test(
+      'a server that is demoted is reported, and the search continues once it is a primary again',
+      { tags: 'nightly' },
+      async () => {
+        const words = [...SEARCH, '--seeds', '8', '--queue', address];
+        const other = await startServerProcess('redis');
+        const search = start(...words);
+        try {
+          await eventually(search.errors, (errors) => errors.includes('waiting for workers'), 30_000);
+          redis.cli('REPLICAOF', '127.0.0.1', String(other.port));
+          expect(await start(...words).ended).toMatchObject({
+            status: 2,
+            errors: `faultline: ${address}: this is a read-only replica; use the address of its primary\n`,
+          });
+          await eventually(search.errors, (errors) => errors.includes('has become a read-only replica'), 30_000);
+        } finally {
+          redis.cli('REPLICAOF', 'NO', 'ONE');
+          await other.stop();
+        }
+        worker();
+        const { status, errors } = await search.ended;
+        expect(status, errors).toBe(0);
+      },
+    );
 
     test('refused workers are told once, although the server is demoted while they are read', async () => {
       const client = await connectTo(parseRedisAddress(address, '--queue'));

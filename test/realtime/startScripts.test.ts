@@ -224,16 +224,20 @@ const realFailover = async (): Promise<{ readonly downtimeMs: number; readonly k
 
 describe('a script that asks Sentinel', () =>
   requireRedis(() => {
-    test('makes a restarted primary its own replica, which delays the failover and keeps the data', { tags: 'nightly' }, async () => {
-      const text = scriptedPods({ script: ASKS_SENTINEL, isEphemeral: true });
-      const topology = importDeployment([{ file: 'a.yaml', text }], noOtherFiles);
-      const simulated = runFaultCase(caseScenario(topology, faultCaseNamed(topology, 'store-0/kill'), 50_000), 1);
-      const real = await realFailover();
-      expect([real.keys, simulated.lost]).toEqual([KEYS, 0]);
-      // Down-after and two INFO periods, counted from the first INFO that shows the role; that may take another period.
-      for (const downtimeMs of [real.downtimeMs, simulated.writeOutageMs]) {
-        expect(downtimeMs).toBeGreaterThan(25_000);
-        expect(downtimeMs).toBeLessThan(38_000);
-      }
-    });
+    test(
+      'makes a restarted primary its own replica, which delays the failover and keeps the data',
+      { tags: 'nightly' },
+      async () => {
+        const text = scriptedPods({ script: ASKS_SENTINEL, isEphemeral: true });
+        const topology = importDeployment([{ file: 'a.yaml', text }], noOtherFiles);
+        const simulated = runFaultCase(caseScenario(topology, faultCaseNamed(topology, 'store-0/kill'), 50_000), 1);
+        const real = await realFailover();
+        expect([real.keys, simulated.lost]).toEqual([KEYS, 0]);
+        // Down-after and two INFO periods, counted from the first INFO that shows the role; that may take another period.
+        for (const downtimeMs of [real.downtimeMs, simulated.writeOutageMs]) {
+          expect(downtimeMs).toBeGreaterThan(25_000);
+          expect(downtimeMs).toBeLessThan(38_000);
+        }
+      },
+    );
   }));

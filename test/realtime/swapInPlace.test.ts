@@ -227,7 +227,8 @@ describe('a running deployment is changed over in place', () =>
     );
 
     it(
-      'with the append-only file: data carry over, synchronisations are full, nothing is lost', { tags: 'nightly' },
+      'with the append-only file: data carry over, synchronisations are full, nothing is lost',
+      { tags: 'nightly' },
       () =>
         withDeployment(['--appendonly', 'yes'], async (deployment) => {
           const { primary, replicas } = deployment;

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
-import { type Advice, LEAVE, type Shown, TAKE } from '../../scenarios/tools/clients/clientAdvice.ts';
+import { type Advice, LEAVE, type Shown, TAKE } from '../tools/clients/clientAdvice.ts';
 import {
   CELLS,
   type ClientCell,
@@ -17,11 +17,11 @@ import {
   isSameCell,
   medianOf,
   nameOf,
-} from '../../scenarios/tools/clients/clientFigures.ts';
-import { CELLS_ON_REAL_REDIS } from '../../scenarios/tools/clients/clientRows.ts';
-import { jobsOf, pageFacts } from '../../scenarios/tools/clients/clientRuns.ts';
-import { clientsPage } from '../../scenarios/tools/clients/clientsPage.ts';
-import { readRecord, recordText } from '../../scenarios/tools/clients/clientsRecord.ts';
+} from '../tools/clients/clientFigures.ts';
+import { CELLS_ON_REAL_REDIS } from '../tools/clients/clientRows.ts';
+import { jobsOf, pageFacts } from '../tools/clients/clientRuns.ts';
+import { clientsPage } from '../tools/clients/clientsPage.ts';
+import { readRecord, recordText } from '../tools/clients/clientsRecord.ts';
 import { isWithin } from '../../scenarios/cli/compare/comparison.ts';
 import { runScenario } from '../../sim/index.ts';
 import { fewerInCi } from '../support/tiers.ts';

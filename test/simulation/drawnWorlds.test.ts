@@ -2,7 +2,7 @@
  * A small share of `npm run determinism`: drawn worlds, each run twice, with equal hashes; and different seeds differ.
  */
 import { describe, expect, test } from 'vitest';
-import { runTwice } from '../determinism/twice.ts';
+import { runTwice } from '../tools/determinism/twice.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEEDS: readonly number[] = fewerInCi(

@@ -32,7 +32,8 @@ test.each(incidents.map(({ scenario }) => scenario.name))('%s is as its report s
   expect({ replay: report.replay, problems: problems(report) }).toEqual({ replay: report.replay, problems: [] });
   expect(report.ledger.bugs).toBe(0);
   const scenario = resolvedScenario(name);
-  for (const seed of fewerInCi([SEED, 2, 3])) expectTrueStory(scenario, seed === SEED ? report : runScenario(scenario, seed));
+  for (const seed of fewerInCi([SEED, 2, 3]))
+    expectTrueStory(scenario, seed === SEED ? report : runScenario(scenario, seed));
 });
 
 test('the report of a run says where it was reported', () => {

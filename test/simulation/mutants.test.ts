@@ -8,8 +8,8 @@ import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catal
 import { at, follow, kill, point, power, promote, threeClients } from '../../scenarios/authoring/plan.ts';
 import { type LostWrite, type PlanEntry, type ResolvedScenario, type Topology, runScenario } from '../../sim/index.ts';
 import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
-import { checksWith, hunt } from '../mutants/search.ts';
-import { MUTANTS } from '../mutants/table.ts';
+import { checksWith, hunt } from '../tools/mutants/search.ts';
+import { MUTANTS } from '../tools/mutants/table.ts';
 
 const SEEDS_MAX = 40;
 

@@ -219,16 +219,20 @@ describe('the report', () => {
   });
 
   for (const [name, { says, never }] of Object.entries(OUTAGES))
-  test(`of ${name} is true, and tells the mechanism`, { tags: name === 'script-outlasts-detection' ? 'nightly' : [] }, () => {
-    const scenario = scenarioOf(name);
-    const report = runScenario(scenario, 1);
-    const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, report);
-    for (const pattern of says) expect(text).toMatch(pattern);
-    expect(text).not.toMatch(/NOT TESTED|not determined/);
-    if (never !== undefined) expect(text).not.toMatch(never);
-    expect(text).toMatch(/^Test wh.* --why$/m);
-    expect(falseSteps(scenario, report)).toEqual([]);
-  });
+    test(
+      `of ${name} is true, and tells the mechanism`,
+      { tags: name === 'script-outlasts-detection' ? 'nightly' : [] },
+      () => {
+        const scenario = scenarioOf(name);
+        const report = runScenario(scenario, 1);
+        const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, report);
+        for (const pattern of says) expect(text).toMatch(pattern);
+        expect(text).not.toMatch(/NOT TESTED|not determined/);
+        if (never !== undefined) expect(text).not.toMatch(never);
+        expect(text).toMatch(/^Test wh.* --why$/m);
+        expect(falseSteps(scenario, report)).toEqual([]);
+      },
+    );
 });
 
 test('the usual delay of gossip is not told as a missing majority', () => {
@@ -535,8 +539,9 @@ test('writes that only the old primary had were not replicated, although it flus
   expect([...new Set(causes)]).toEqual([expect.stringMatching(/already been replaced/)]);
 });
 
-test.each(
-  ['one-sided-masterauth'])('an earlier loss of everything is no gain, although snapshots are configured: %s', { tags: 'nightly' },
+test.each(['one-sided-masterauth'])(
+  'an earlier loss of everything is no gain, although snapshots are configured: %s',
+  { tags: 'nightly' },
   (name) => {
     const { causes } = searched(scenarioOf(name));
     expect(causes.experiments.map(({ text }) => text).join()).not.toMatch(/449 writes are lost instead/);

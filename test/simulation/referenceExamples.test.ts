@@ -1,6 +1,6 @@
 /** The examples of `docs/reference/scenarios.md` run. */
 import { describe, expect, test } from 'vitest';
-import { scenarioPage } from '../../scenarios/tools/scenarioPage.ts';
+import { scenarioPage } from '../tools/reference/scenarioPage.ts';
 import { readerIn } from '../../scenarios/node/io/files.ts';
 import { readScenario } from '../../scenarios/index.ts';
 import { KINDS } from '../../sim/fault/kinds.ts';

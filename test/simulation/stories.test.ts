@@ -13,7 +13,4 @@ const check = (name: string): void => {
   for (const seed of SEEDS) expectTrueStory(scenario, runScenario(scenario, seed));
 };
 
-test.each(scenarios.map(({ name }) => name).filter((name) => /^(?:lessons|claims|managed)\//.test(name)))(
-  '%s',
-  check,
-);
+test.each(scenarios.map(({ name }) => name).filter((name) => /^(?:lessons|claims|managed)\//.test(name)))('%s', check);

@@ -35,7 +35,9 @@ const outcomes = new Map<string, unknown>();
 const runShared = async (setup: SeedSetup, job: SeedTask['job']): Promise<unknown> => {
   const run = async (): Promise<unknown> => runSeedJob(setup, await loadOwn(setup.own), structuredClone(job));
   if (job.kind !== 'check' || Object.values(setup.own).flat().some(Boolean)) return run();
-  const key = createHash('sha256').update(JSON.stringify([setup, job])).digest('hex');
+  const key = createHash('sha256')
+    .update(JSON.stringify([setup, job]))
+    .digest('hex');
   if (!outcomes.has(key)) outcomes.set(key, await run());
   return outcomes.get(key);
 };

@@ -82,7 +82,7 @@ export const sentencesInSources = (): readonly Sentence[] => {
     if (!/\b(?:said|say)`|\b(?:plural|table)\(/.test(text)) continue;
     for (const code of codesIn(
       parseSync(file, text).program as unknown as Node,
-      /^scenarios\/(?:node|api|cli|tools)\//.test(file),
+      /^scenarios\/(?:node|api|cli)\//.test(file),
     ))
       if (/\p{L}/u.test(code.replace(/\{\d+\}/g, '')) && !found.has(code)) found.set(code, file);
   }

@@ -28,7 +28,7 @@ export const sources: readonly Source[] = ['engine', 'sim', 'scenarios', 'viz']
 
 /** Whether the file is in a folder that may use Node.js. */
 export const needsNode = (path: string): boolean =>
-  /^(?:engine\/node|scenarios\/(?:node|api|cli|tools)|viz\/bundling)\//.test(path);
+  /^(?:engine\/node|scenarios\/(?:node|api|cli)|viz\/bundling)\//.test(path);
 
 /** Every match of `pattern` in the chosen text, as `path:line: message`. */
 export const findAll = (

@@ -1,4 +1,4 @@
-"""Ten failover tests, which `test/bench/pytest.ts` times with the plugin and on real processes."""
+"""Ten failover tests, which `test/tools/bench/pytest.ts` times with the plugin and on real processes."""
 
 import time
 

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { scenarioOf } from '../../../../scenarios/tools/clients/clientRuns.ts';
-import { readRecord } from '../../../../scenarios/tools/clients/clientsRecord.ts';
+import { scenarioOf } from '../../../tools/clients/clientRuns.ts';
+import { readRecord } from '../../../tools/clients/clientsRecord.ts';
 import { isWithin } from '../../../../scenarios/cli/compare/comparison.ts';
 import type { History } from '../../../../sim/client/history.ts';
 import { CLIENT_LIBRARIES, type ClientLibrary } from '../../../../sim/scenario.ts';

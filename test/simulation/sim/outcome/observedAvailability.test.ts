@@ -1,7 +1,7 @@
 /** What can be seen of real servers gives the downtime that the simulation knows exactly. */
 import { expect, test } from 'vitest';
 import { measureVirtual } from '../../../../scenarios/cli/compare/measureVirtual.ts';
-import { FIDELITY_SCENARIOS } from '../../../../scenarios/tools/fidelity/fidelityList.ts';
+import { FIDELITY_SCENARIOS } from '../../../tools/fidelity/fidelityList.ts';
 import { runScenario } from '../../../../sim/index.ts';
 import { downtimeLengths } from '../../../../sim/outcome/availability.ts';
 import { resolvedScenario } from '../../resolved.ts';

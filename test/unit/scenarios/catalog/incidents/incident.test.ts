@@ -1,7 +1,7 @@
 /** The incidents as data: links, names, and what is said of them; and the page that is made of it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { incidentsPage } from '../../../../../scenarios/tools/incidentsPage.ts';
+import { incidentsPage } from '../../../../tools/reference/incidentsPage.ts';
 import { incidents, scenarios } from '../../../../../scenarios/index.ts';
 
 const PAGE = new URL('../../../../../docs/reference/incidents.md', import.meta.url);

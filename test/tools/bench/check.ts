@@ -1,0 +1,105 @@
+/**
+ * The CPU time of the command, against released versions and against itself on a smaller cluster. The two sides of each
+ * ratio run in turn.
+ */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { stringify } from 'yaml';
+import { packageRoot } from '../../../engine/node/packageRoot.ts';
+import { release } from './release.ts';
+import type { Progress } from './scenario.ts';
+import type { BenchRow } from './server.ts';
+
+const ROOT = packageRoot();
+const SAMPLES = ['sentinel.compose.yaml', 'cluster.compose.yaml', 'kubernetes.values.yaml'];
+const SPEEDUP = 5;
+const GROWTH_MAX = 10;
+/** Each with the release that it must not be slower than. */
+const CAMPAIGNS = [
+  ['cluster/primary-killed', '7248f32'],
+  ['replication/primary-power-loss', 'fa176cb'],
+  ['sentinel/primary-killed', '3fd339ea'],
+] as const;
+const SINGLE_RUNS = ['sentinel/primary-killed', 'cluster/primary-killed', 'replication/primary-power-loss'];
+
+/** Prints the microseconds of all threads to descriptor 3. */
+const REPORTER = `data:text/javascript,${encodeURIComponent(`
+  import { writeSync } from 'node:fs';
+  import { isMainThread } from 'node:worker_threads';
+  if (isMainThread) process.on('exit', () => writeSync(3, String(process.cpuUsage().user + process.cpuUsage().system)));
+`)}`;
+
+const cpuSeconds = (folder: string, words: readonly string[]): number => {
+  const { bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { bin: { faultline: string } };
+  const command = ['--import', REPORTER, join(folder, bin.faultline), ...words, '--quiet'];
+  const { status, output } = spawnSync(process.execPath, command, {
+    cwd: ROOT,
+    stdio: ['ignore', 'ignore', 'inherit', 'pipe'],
+  });
+  const micros = Number(output[3]?.toString());
+  if (status !== 0 || !(micros > 0)) throw new Error(`failed in ${folder}: ${words.join(' ')}`);
+  return micros / 1e6;
+};
+
+const clusterFile = (nodes: number): string => {
+  const node = {
+    image: 'redis:7.2',
+    restart: 'always',
+    command: 'redis-server --cluster-enabled yes --appendonly yes --requirepass example --masterauth example',
+  };
+  const services = Object.fromEntries(Array.from({ length: nodes }, (_, index) => [`node-${index}`, { ...node }]));
+  const places = Object.keys(services).map((name) => `${name}:6379`);
+  const command = `redis-cli -a example --cluster create ${places.join(' ')} --cluster-replicas 1 --cluster-yes`;
+  const file = join(ROOT, 'build', `cluster-${nodes}.compose.yaml`);
+  writeFileSync(file, stringify({ services: { ...services, create: { image: node.image, command } } }));
+  return file;
+};
+
+/** The ratio is `against / value`: higher is better. */
+export const checkBench = (onProgress: Progress): readonly BenchRow[] => {
+  const row = (
+    name: string,
+    target: number,
+    repetitions: number,
+    ours: () => number,
+    other: () => number,
+  ): BenchRow => {
+    const all = Array.from({ length: repetitions }, () => {
+      const [value, against] = [ours(), other()];
+      onProgress(`${name}: ${value.toFixed(1)} s against ${against.toFixed(1)} s`);
+      return { name, unit: 'CPU s', target, value, against, ratio: against / value };
+    });
+    return all.sort((left, right) => left.ratio - right.ratio)[Math.floor(repetitions / 2)] as BenchRow;
+  };
+  const check = (folder: string, file: string) => (): number => cpuSeconds(folder, ['check', file, '--workers', '2']);
+  return [
+    ...SAMPLES.map((name) => {
+      const file = join('scenarios/seeds', name);
+      return row(`check ${name}, against fa176cb`, SPEEDUP, 1, check(ROOT, file), check(release('fa176cb'), file));
+    }),
+    row(
+      'check of 30 cluster nodes, against 6',
+      1 / GROWTH_MAX,
+      1,
+      check(ROOT, clusterFile(30)),
+      check(ROOT, clusterFile(6)),
+    ),
+    ...CAMPAIGNS.map(([scenario, commit]) => {
+      const campaign = (folder: string) => (): number =>
+        cpuSeconds(folder, ['run', scenario, '--seeds', '60', '--workers', '1']);
+      return row(`60 seeds of ${scenario}, against ${commit}`, 1, 3, campaign(ROOT), campaign(release(commit)));
+    }),
+    ...SINGLE_RUNS.map((scenario) => {
+      const run = (folder: string) => (): number => cpuSeconds(folder, ['run', scenario]);
+      return row(`one run of ${scenario}, against 3fd339ea`, 1, 7, run(ROOT), run(release('3fd339ea')));
+    }),
+  ];
+};
+
+/** `node build/test/tools/bench/check.js`: these figures alone. */
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  for (const { name, ratio, target } of checkBench((line) => process.stderr.write(`${line}\n`)))
+    process.stdout.write(`${name}: ratio ${ratio.toFixed(2)} (target ${target})\n`);
+}

@@ -1,0 +1,176 @@
+/** The web UI in Chromium: frames with a run of a million events, a second look at a node, and a fault in the sandbox. */
+import type { Browser, Page } from 'playwright-core';
+import { launchChromium } from '../../support/inChromium.ts';
+import { openLongRun } from '../../support/longRun.ts';
+import { showEveryLane } from '../../support/pagePanels.ts';
+import { servePage } from '../../support/pageServer.ts';
+import type { BenchRow } from './server.ts';
+
+const FRAMES = 60;
+
+/**
+ * Frame times while a person does something: `zoom` wheel steps into the run first, then `gesture` before each frame.
+ */
+interface Gesture {
+  readonly name: string;
+  readonly zoom: number;
+  readonly mode: string;
+  readonly gesture: 'pan' | 'zoom' | 'drag';
+}
+
+const GESTURES: readonly Gesture[] = [
+  { name: 'the whole run, panned', zoom: 3, mode: 'real', gesture: 'pan' },
+  { name: 'a tenth of it, panned', zoom: 10, mode: 'real', gesture: 'pan' },
+  { name: 'as many arrows as there may be, dragged', zoom: 25, mode: 'real', gesture: 'drag' },
+  { name: 'milliseconds, panned', zoom: 40, mode: 'real', gesture: 'pan' },
+  { name: 'from the whole run in and out again', zoom: 0, mode: 'real', gesture: 'zoom' },
+  { name: 'in the order of steps, panned', zoom: 3, mode: 'steps', gesture: 'pan' },
+];
+
+/** Runs in the page: milliseconds from frame to frame, sorted. */
+const frameTimes = async ({
+  zoom,
+  gesture,
+  frames,
+}: {
+  zoom: number;
+  gesture: Gesture['gesture'];
+  frames: number;
+}): Promise<number[]> => {
+  const stage = document.querySelector('.stage') as HTMLElement;
+  const box = stage.getBoundingClientRect();
+  const wheel = (deltaX: number, deltaY: number): void =>
+    void stage.dispatchEvent(
+      new WheelEvent('wheel', {
+        deltaX,
+        deltaY,
+        clientX: box.left + box.width / 2,
+        clientY: box.top + 60,
+        bubbles: true,
+        cancelable: true,
+      }),
+    );
+  const pointer = (type: string, x: number): void =>
+    void stage.dispatchEvent(
+      new PointerEvent(type, {
+        pointerId: 1,
+        button: 0,
+        clientX: box.left + box.width / 2 + x,
+        clientY: box.top + 60,
+        bubbles: true,
+      }),
+    );
+  const nextFrame = (): Promise<number> =>
+    new Promise((resolve) => {
+      requestAnimationFrame(resolve);
+    });
+  // A synthetic pointer cannot be captured.
+  stage.setPointerCapture = () => undefined;
+  document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '0', bubbles: true }));
+  for (let step = 0; step < zoom; step++) wheel(0, -100);
+  await new Promise((resolve) => {
+    setTimeout(resolve, 300);
+  });
+  const times: number[] = [];
+  if (gesture === 'drag') pointer('pointerdown', 0);
+  let before = await nextFrame();
+  for (let frame = 0; frame < frames; frame++) {
+    const there = frame < frames / 2;
+    if (gesture === 'pan') wheel(there ? 15 : -15, 0);
+    else if (gesture === 'zoom') wheel(0, there ? -40 : 40);
+    else pointer('pointermove', (there ? frame : frames - frame) * -10);
+    const now = await nextFrame();
+    times.push(now - before);
+    before = now;
+  }
+  if (gesture === 'drag') pointer('pointerup', 0);
+  return times.sort((left, right) => left - right);
+};
+
+/** Runs in the page: how long it takes until a node says what it is, after a click on its name. */
+const lookMs = async (name: string): Promise<number> => {
+  document.querySelector('#node')?.replaceChildren();
+  const began = performance.now();
+  ([...document.querySelectorAll('.names button')] as HTMLElement[]).find(({ title }) => title === name)?.click();
+  while (document.querySelector('#node pre') === null) {
+    await new Promise((resolve) => {
+      setTimeout(resolve, 1);
+    });
+  }
+  return performance.now() - began;
+};
+
+const median = (times: readonly number[]): number =>
+  [...times].sort((left, right) => left - right)[times.length >> 1] as number;
+
+/** For a duration, less is better: the ratio is `against` over the value. */
+const row = (name: string, value: number, against: number, target: number): BenchRow => ({
+  name,
+  unit: 'ms',
+  value,
+  against,
+  ratio: against / value,
+  target,
+});
+
+/** Runs in the page: the time from frame to frame while nothing happens. */
+const idleFrameMs = async (frames: number): Promise<number> => {
+  const began = await new Promise<number>(requestAnimationFrame);
+  for (let frame = 1; frame < frames; frame++) await new Promise(requestAnimationFrame);
+  return ((await new Promise<number>(requestAnimationFrame)) - began) / frames;
+};
+
+const timelineRows = async (page: Page, idleMs: number): Promise<readonly BenchRow[]> => {
+  await openLongRun(page);
+  await showEveryLane(page);
+  const rows: BenchRow[] = [];
+  for (const { name, zoom, mode, gesture } of GESTURES) {
+    await page.selectOption('#mode', mode);
+    const times = await page.evaluate(frameTimes, { zoom, gesture, frames: FRAMES });
+    rows.push(row(`a frame of a million events: ${name}`, median(times), idleMs, 0.9));
+  }
+  await page.selectOption('#mode', 'real');
+  const strip = await page.locator('#overview').boundingBox();
+  if (strip === null) throw new Error('the page has no overview');
+  await page.mouse.click(strip.x + strip.width * 0.4, strip.y + strip.height / 2);
+  const first = await page.evaluate(lookMs, 'redis-replica-1');
+  // The worker prepares for the next look after it has replied.
+  await page.waitForTimeout(first);
+  return [
+    ...rows,
+    row('a second look at a node, against the first', await page.evaluate(lookMs, 'redis-replica-2'), first, 2),
+  ];
+};
+
+const sandboxRow = async (browser: Browser, address: string, idleMs: number): Promise<BenchRow> => {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  await page.goto(`${address}sandbox.html`);
+  const times: number[] = [];
+  for (const name of ['n1', 'n2', 'n3', 's1', 's2', 's3']) {
+    await page.locator(`#whiteboard [data-name=${name}]`).locator('.body, .lid').first().click({ force: true });
+    times.push(
+      await page.evaluate<number>(`new Promise((done) => {
+        const from = performance.now();
+        const node = document.querySelector('[data-name=${name}]');
+        new MutationObserver(() => node.matches('.dead') && done(performance.now() - from)).observe(node, { attributes: true });
+        document.querySelector('[role=menuitem]').click();
+      })`),
+    );
+  }
+  return row('the sandbox shows a kill, against six frames', median(times), 6 * idleMs, 1);
+};
+
+/** Each against the frames of an idle page. */
+export const pageBench = async (progress: (line: string) => void): Promise<readonly BenchRow[]> => {
+  progress('web UI: a million events, and the sandbox');
+  const [server, browser] = [await servePage(), await launchChromium()];
+  try {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, locale: 'en-GB' });
+    const idleMs = await page.evaluate(idleFrameMs, FRAMES);
+    await page.goto(server.address);
+    return [...(await timelineRows(page, idleMs)), await sandboxRow(browser, server.address, idleMs)];
+  } finally {
+    await browser.close();
+    server.close();
+  }
+};

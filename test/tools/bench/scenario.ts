@@ -1,0 +1,81 @@
+/**
+ * The speed of the whole virtual world: virtual seconds per wall second, on one core, with three clients at 10
+ * operations a second, hash and online checks on: `replication/primary-power-loss` as it is, and 60 seconds of the
+ * deployment with sentinels.
+ *
+ * These rates have no target. Events per virtual second by kind are listed with them: the cheapest way to be fast is to
+ * do less, and a drop there must be explained.
+ */
+import { fileURLToPath } from 'node:url';
+import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
+import { loadApp } from '../../../scenarios/node/app/js/loadApp.ts';
+import { readerIn } from '../../../scenarios/node/io/files.ts';
+import { resolve } from '../../../scenarios/index.ts';
+import { primaryPowerLoss } from '../../../scenarios/catalog/replication/primaryPowerLoss.ts';
+import { primaryKilled } from '../../../scenarios/catalog/sentinel/primaryDies.ts';
+import { type OwnParts, type Scenario, runScenario } from '../../../sim/index.ts';
+import type { BenchRow } from './server.ts';
+
+const SENTINEL_MS = 60_000;
+const REPETITIONS = 7;
+/** A repetition runs seed after seed for at least this long: one run alone would measure the clock. */
+const REPETITION_MS_MIN = 1000;
+
+export interface ScenarioRow extends BenchRow {
+  readonly eventsPerVirtualSecond: Readonly<Record<string, number>>;
+}
+
+export const replicationBench = (onProgress: Progress): ScenarioRow =>
+  measure('replication scenario, three clients', primaryPowerLoss, onProgress);
+
+export const sentinelBench = (onProgress: Progress): ScenarioRow =>
+  measure(
+    'sentinel deployment, three clients',
+    { ...primaryKilled, plan: [], durationMs: SENTINEL_MS, settlingMs: 0 },
+    onProgress,
+  );
+
+/** 10 increments a second each. */
+export const appsBench = async (onProgress: Progress): Promise<ScenarioRow> => {
+  const app = await loadApp(fileURLToPath(new URL('../../../../test/support/apps/counter.cjs', import.meta.url)), {
+    instances: 3,
+  });
+  return measure(
+    'sentinel deployment, three processes with ioredis',
+    { ...primaryKilled, workload: { clients: [], probes: [] }, plan: [], durationMs: SENTINEL_MS, settlingMs: 0 },
+    onProgress,
+    { workloads: appWorkloads(app) },
+  );
+};
+
+export type Progress = (line: string) => void;
+
+export const measure = (name: string, unresolved: Scenario, onProgress: Progress, own: OwnParts = {}): ScenarioRow => {
+  const scenario = resolve(unresolved, readerIn(null));
+  const repetitions = [];
+  let seed = 1;
+  // The first one warms up the compiler.
+  for (let repetition = 0; repetition <= REPETITIONS; repetition++) {
+    const started = performance.now();
+    let virtualMs = 0;
+    while (performance.now() - started < REPETITION_MS_MIN) virtualMs += runScenario(scenario, seed++, own).virtualMs;
+    const value = virtualMs / (performance.now() - started);
+    if (repetition > 0) repetitions.push({ value, against: 1, ratio: value });
+    onProgress(`${name}: ${Math.round(value)} virtual seconds a second`);
+  }
+  const median = repetitions.sort((left, right) => left.ratio - right.ratio)[Math.floor(REPETITIONS / 2)];
+  if (median === undefined) throw new Error('no repetition was measured');
+  const report = runScenario(scenario, 1, own);
+  return {
+    name,
+    unit: 'virtual seconds/second',
+    target: 0,
+    ...median,
+    eventsPerVirtualSecond: Object.fromEntries(
+      Object.entries(report.eventsByKind).map(([kind, count]) => [
+        kind,
+        Math.round((count * 100_000) / report.virtualMs) / 100,
+      ]),
+    ),
+  };
+};

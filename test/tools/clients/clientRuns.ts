@@ -1,0 +1,132 @@
+/**
+ * Runs the programs of `scenarios/clients`: in the virtual world on worker threads, and as ordinary processes on real
+ * Redis.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { packageRoot } from '../../../engine/node/packageRoot.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { AppSpec } from '../../../scenarios/node/app/appSpec.ts';
+import { loadApp } from '../../../scenarios/node/app/js/loadApp.ts';
+import { loadInput } from '../../../scenarios/cli/options/inputs.ts';
+import { STALL_MS_MAX } from '../fidelity/fidelityState.ts';
+import { findPrograms } from '../../../scenarios/node/real/programs.ts';
+import { checkGround, runTogether } from '../../../scenarios/node/real/realRunner.ts';
+import { networkKindOf } from '../../../scenarios/node/real/net/worldNetwork.ts';
+import { WorkerPool } from '../../../scenarios/node/io/workerPool.ts';
+import { type ClientCell, type ClientFigures, type MeasuredCell, nameOf } from './clientFigures.ts';
+import { type ClientLibrary, FAILURES } from './clientRows.ts';
+import type { PageFacts } from './clientsPage.ts';
+import { readRecoveries } from './recoverySection.ts';
+import type { ClientJob } from './clientsWorker.ts';
+
+export interface ClientRunOptions {
+  /** Of each cell. */
+  readonly runs: number;
+  /** At the same time. */
+  readonly parallel: number;
+  onProgress(done: number): void;
+}
+
+/** A real run on a machine that was too busy is made again. */
+const ATTEMPTS_MAX = 3;
+
+export const scenarioOf = (failure: string): ResolvedScenario =>
+  loadInput(join(packageRoot(), 'scenarios', 'clients', `${failure}.json`)).scenario;
+
+/** What the page says besides figures. */
+export const pageFacts = (): PageFacts => {
+  const { devDependencies } = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as {
+    readonly devDependencies: Readonly<Record<string, string>>;
+  };
+  return {
+    versions: Object.fromEntries(['ioredis', 'redis', 'bullmq'].map((name) => [name, devDependencies[name] ?? ''])),
+    failures: Object.fromEntries(
+      Object.values(FAILURES)
+        .flat()
+        .map((failure) => [failure, scenarioOf(failure).teaches]),
+    ),
+    recoveries: readRecoveries(),
+  };
+};
+
+/** Each cell over the seeds from 1. Rejects with a `ScenarioError` for a program that did not come to its end. */
+export const runVirtual = async (
+  cells: readonly ClientCell[],
+  { runs, parallel, onProgress }: ClientRunOptions,
+): Promise<readonly MeasuredCell[]> => {
+  const jobs = (await jobsOf(cells)).flatMap((job) =>
+    Array.from({ length: runs }, (_, index): ClientJob => ({ ...job, seed: index + 1 })),
+  );
+  const lines = await new WorkerPool<ClientJob, string>({
+    program: new URL('./clientsWorker.js', import.meta.url),
+    setup: null,
+    workers: parallel,
+  }).runAndClose(jobs, onProgress);
+  return cells.map((cell, index) => ({
+    ...cell,
+    world: 'virtual',
+    runs: lines.slice(index * runs, (index + 1) * runs).map((line) => figuresIn(line, cell)),
+  }));
+};
+
+/** The same on real Redis. Rejects where there can be no real run. */
+export const runReal = async (
+  cells: readonly ClientCell[],
+  { runs, parallel, onProgress }: ClientRunOptions,
+): Promise<readonly MeasuredCell[]> => {
+  const network = networkKindOf(undefined);
+  await checkGround(network);
+  const programs = findPrograms(null, null);
+  const jobs = (await jobsOf(cells)).flatMap((job) => Array.from({ length: runs }, () => job));
+  const lines: string[] = [];
+  let next = 0;
+  let done = 0;
+  await runTogether(Math.min(parallel, jobs.length), async (runner) => {
+    while (next < jobs.length) {
+      const place = next++;
+      const { scenario, app } = jobs[place] as ClientJob;
+      for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+        const { applications = [], stallMs } = await runner.run({
+          scenario,
+          apps: [app],
+          seed: 1,
+          programs,
+          network,
+          replay: '',
+          onProgress: () => undefined,
+        });
+        lines[place] = applications[0]?.output.at(-1)?.text ?? '';
+        if (stallMs <= STALL_MS_MAX) break;
+      }
+      onProgress(++done);
+    }
+  });
+  return cells.map((cell, index) => ({
+    ...cell,
+    world: 'real',
+    runs: lines.slice(index * runs, (index + 1) * runs).map((line) => figuresIn(line, cell)),
+  }));
+};
+
+export const jobsOf = async (cells: readonly ClientCell[]): Promise<readonly ClientJob[]> => {
+  const apps = new Map<ClientLibrary, AppSpec>();
+  const scenarios = new Map<string, ResolvedScenario>();
+  const jobs: ClientJob[] = [];
+  for (const { library, settings, failure } of cells) {
+    const app =
+      apps.get(library) ??
+      (await loadApp(join(packageRoot(), 'scenarios', 'clients', `${library}.mjs`), { watchdogMs: 0 }));
+    const scenario = scenarios.get(failure) ?? scenarioOf(failure);
+    apps.set(library, app);
+    scenarios.set(failure, scenario);
+    jobs.push({ scenario, app: { ...app, env: settings === '' ? {} : { SETTINGS: settings } }, seed: 1 });
+  }
+  return jobs;
+};
+
+const figuresIn = (line: string, cell: ClientCell): ClientFigures => {
+  if (line.startsWith('{"asked":')) return JSON.parse(line) as ClientFigures;
+  throw new ScenarioError(`${nameOf(cell)}: exited without reporting its metrics: ${line || 'no output'}`);
+};

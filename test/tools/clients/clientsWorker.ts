@@ -1,0 +1,20 @@
+/**
+ * A worker thread that runs programs of `scenarios/clients`, and answers with what each said of itself in its last
+ * line.
+ */
+import { parentPort } from 'node:worker_threads';
+import { runScenario } from '../../../sim/index.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { AppSpec } from '../../../scenarios/node/app/appSpec.ts';
+import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
+
+export interface ClientJob {
+  readonly scenario: ResolvedScenario;
+  readonly app: AppSpec;
+  readonly seed: number;
+}
+
+parentPort?.on('message', ({ scenario, app, seed }: ClientJob) => {
+  const { apps = [] } = runScenario(scenario, seed, { workloads: appWorkloads(app) });
+  parentPort?.postMessage(apps[0]?.output.at(-1)?.text ?? '');
+});

@@ -1,0 +1,69 @@
+/**
+ * What guidance brings: how many runs a search needs until it sees a planted bug, with fresh seeds alone and with half
+ * of the plans made from those of interesting runs.
+ */
+import { Campaign, type CampaignSetup } from '../../../sim/explore/campaign.ts';
+import { scenarioOf } from '../../../sim/explore/candidate.ts';
+import { type RunSummary, summaryOf } from '../../../sim/explore/runSummary.ts';
+import { type Hunted, tryAgainst } from './search.ts';
+
+/** Small, so that guidance begins early: the first round of a search has fresh seeds only. */
+const ROUND_RUNS = 8;
+/** Searches begin so far apart that they share no seed. */
+const SEEDS_APART = 10_000;
+
+export interface Guidance {
+  /** Medians over all searches. */
+  readonly fresh: number;
+  readonly guided: number;
+}
+
+/** The number of the run that sees the bug; `runsMax` + 1: none of so many does. */
+const runsUntilSeen = (hunted: Hunted, setup: CampaignSetup, runsMax: number): number => {
+  const campaign = new Campaign(setup);
+  for (let runs = 0; ;) {
+    const round = campaign.nextRound(runsMax);
+    if (round.length === 0) return runsMax + 1;
+    const summaries: RunSummary[] = [];
+    for (const candidate of round) {
+      runs++;
+      const { checks, report } = tryAgainst(
+        { ...hunted, scenario: scenarioOf(hunted.scenario, candidate) },
+        candidate.seed,
+      );
+      if (checks.length > 0 || report === null) return runs;
+      summaries.push(summaryOf(hunted.scenario, candidate, report));
+    }
+    campaign.absorb(round, summaries);
+  }
+};
+
+const median = (values: readonly number[]): number => {
+  const sorted = [...values].sort((left, right) => left - right);
+  const middle = sorted.length >> 1;
+  return sorted.length % 2 === 1
+    ? (sorted[middle] as number)
+    : ((sorted[middle - 1] as number) + (sorted[middle] as number)) / 2;
+};
+
+export const guidanceFor = (hunted: Hunted, searches: number, runsMax: number): Guidance => {
+  const runs = (mutates: boolean): number =>
+    median(
+      Array.from({ length: searches }, (_, ordinal) =>
+        runsUntilSeen(
+          hunted,
+          {
+            scenario: hunted.scenario,
+            firstSeed: 1 + ordinal * SEEDS_APART,
+            shard: 0,
+            shards: 1,
+            objective: null,
+            mutates,
+            roundRuns: ROUND_RUNS,
+          },
+          runsMax,
+        ),
+      ),
+    );
+  return { fresh: runs(false), guided: runs(true) };
+};

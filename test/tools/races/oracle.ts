@@ -1,0 +1,103 @@
+/**
+ * Compares the default check of a fault with two references: `--seeds 30`, and 30 plain seeds that use none of the code
+ * that looks for races. All share their runs, which end early; `test/gate/shortcuts.test.ts` shows that this changes no
+ * outcome.
+ */
+import { type CaseOutcome, runFaultCase } from '../../../scenarios/check/caseRun.ts';
+import { scenarioCalled } from '../../../scenarios/check/caseScenario.ts';
+import { checkDeployment } from '../../../scenarios/check/checkDeployment.ts';
+import { faultCaseNamed } from '../../../scenarios/check/failures.ts';
+import { isEmptying } from '../../../scenarios/check/races.ts';
+import { breachesOf, parseRequirements } from '../../../scenarios/check/requirements.ts';
+import type { CheckJob, CheckRunner } from '../../../scenarios/check/runs.ts';
+import { rowOf } from '../../../scenarios/check/table.ts';
+import type { DeploymentFile } from '../../../sim/index.ts';
+
+const SEEDS = 30;
+const REQUIREMENTS: readonly string[] = ['rpo<=2s', 'rto<=5s', 'rto<=20s'];
+
+/** What one way of checking says about a fault. */
+export interface Answer {
+  /** Whether it finds the loss of a shard or the dataset without a requirement. */
+  readonly losesAll: boolean;
+  /** For each requirement, whether no run breaks it. */
+  readonly passes: readonly boolean[];
+  readonly runs: number;
+}
+
+export interface Answers {
+  readonly byDefault: Answer;
+  readonly bySeeds: Answer;
+  readonly plain: Answer;
+  /** With a released `checkDeployment`: its default, and its `--seeds 30`. */
+  readonly released?: { readonly byDefault: Answer; readonly bySeeds: Answer };
+}
+
+export const answersFor = async (
+  file: DeploymentFile,
+  fault: string,
+  released?: typeof checkDeployment,
+): Promise<Answers> => {
+  const known = new Map<string, CaseOutcome>();
+  const run = ({ scenario, seed }: Pick<CheckJob, 'scenario' | 'seed'>): CaseOutcome => {
+    const key = JSON.stringify([{ ...scenario, name: '' }, seed]);
+    const outcome = known.get(key) ?? runFaultCase(scenario, seed, {}, true);
+    known.set(key, outcome);
+    return outcome;
+  };
+  const runner: CheckRunner = async (jobs, _phase, done) => {
+    for (const [index, job] of jobs.entries()) done(index, run(job));
+    // Vitest's worker must reply to its parent.
+    await new Promise(setImmediate);
+  };
+  const options = { runner, only: fault, findings: false };
+  const answerOf = async (check: typeof checkDeployment, more: object): Promise<Answer> => {
+    const [row] = (await check([file], { ...options, ...more })).report.faults;
+    if (row === undefined) throw new Error(`${fault} was not run in\n${file.text}`);
+    const passes: boolean[] = [];
+    for (const require of REQUIREMENTS)
+      passes.push((await check([file], { ...options, ...more, require })).required?.broken.length === 0);
+    return { losesAll: isEmptying(row), passes, runs: row.runs + (row.race?.runs ?? 0) };
+  };
+  const both = async (check: typeof checkDeployment) => ({
+    byDefault: await answerOf(check, {}),
+    bySeeds: await answerOf(check, { seeds: SEEDS }),
+  });
+  const { topology, report } = await checkDeployment([file], options);
+  const scenario = scenarioCalled(topology, fault, report.withinMs);
+  const outcomes = Array.from({ length: SEEDS }, (_, index) => run({ scenario, seed: index + 1 }));
+  const row = rowOf(faultCaseNamed(topology, fault), outcomes);
+  return {
+    ...(await both(checkDeployment)),
+    plain: {
+      losesAll: outcomes.some(isEmptying),
+      passes: REQUIREMENTS.map((text) => breachesOf(parseRequirements(text), row).length === 0),
+      runs: SEEDS,
+    },
+    ...(released === undefined ? {} : { released: await both(released) }),
+  };
+};
+
+export interface Rates {
+  /** Total losses that the reference finds, and how many of them the default finds. */
+  readonly losses: number;
+  readonly found: number;
+  /** Requirements that the reference passes, and how many of them the default passes. */
+  readonly passes: number;
+  readonly passed: number;
+  /** Requirements that only the default passes. */
+  readonly falsePasses: number;
+}
+
+export const ratesOf = (pairs: readonly (readonly [own: Answer, reference: Answer])[]): Rates => {
+  const requirements = pairs.flatMap(([own, reference]) =>
+    reference.passes.map((passes, index) => [own.passes[index], passes] as const),
+  );
+  return {
+    losses: pairs.filter(([, reference]) => reference.losesAll).length,
+    found: pairs.filter(([own, reference]) => reference.losesAll && own.losesAll).length,
+    passes: requirements.filter(([, reference]) => reference).length,
+    passed: requirements.filter(([own, reference]) => reference && own).length,
+    falsePasses: requirements.filter(([own, reference]) => !reference && own).length,
+  };
+};

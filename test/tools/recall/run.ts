@@ -1,0 +1,116 @@
+/**
+ * `npm run recall [-- --minutes 60 --state DIRECTORY --only redis-7.0.0]`: searches each release of `bugs.ts` for at most
+ * that long, shrinking included, and prints which of its bugs were found. It installs the releases from conda-forge, and
+ * resumes from the state directory, which also gets the shrunk failures. One thread runs at a time, so the minutes are
+ * an upper bound of the CPU time.
+ */
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { flagsOf, positiveOf } from '../../support/flags.ts';
+import { BUGS, type Bug, type Family } from './bugs.ts';
+import { scenarioFor, searchSeed } from './search.ts';
+
+const SERVERS = 'build/recall/servers';
+const MS_PER_MINUTE = 60_000;
+
+/** One seed of one scenario on one release. */
+interface Line {
+  readonly release: string;
+  readonly family: Family;
+  readonly seed: number;
+  readonly ms: number;
+  readonly failures: readonly string[];
+  readonly found: readonly string[];
+}
+
+const { values } = flagsOf({
+  options: {
+    minutes: { type: 'string', default: '60' },
+    state: { type: 'string', default: 'faultline-nightly/recall' },
+    only: { type: 'string', multiple: true },
+    'shrink-runs': { type: 'string', default: '60' },
+  },
+});
+const budgetMs = positiveOf('minutes', values.minutes) * MS_PER_MINUTE;
+const shrinkRuns = positiveOf('shrink-runs', values['shrink-runs']);
+const stateFile = join(values.state, 'runs.jsonl');
+
+const pathOf = (release: string): string => {
+  const [product, number] = release.split('-');
+  const home = resolve(SERVERS, release);
+  const path = join(home, 'bin', `${product}-server`);
+  if (!existsSync(path))
+    execFileSync(
+      'micromamba',
+      ['create', '-y', '-q', '-p', home, '-c', 'conda-forge', '--override-channels', `${product}-server=${number}`],
+      { stdio: 'inherit' },
+    );
+  return path;
+};
+
+const stored = (release: string): Line[] =>
+  (existsSync(stateFile) ? readFileSync(stateFile, 'utf8').split('\n').slice(0, -1) : [])
+    .map((line) => JSON.parse(line) as Line)
+    .filter((line) => line.release === release);
+
+const msOf = (lines: readonly Line[]): number => lines.reduce((sum, { ms }) => sum + ms, 0);
+
+/** The scenario that has had the least time gets the next seed, while it is expected to reach a bug that is still missing. */
+const search = (release: string): void => {
+  const lines = stored(release);
+  const path = pathOf(release);
+  const of = (family: Family): readonly Line[] => lines.filter((line) => line.family === family);
+  while (msOf(lines) < budgetMs) {
+    const missing = BUGS.filter(
+      ({ affected, issue }) => affected === release && !lines.some(({ found }) => found.includes(issue)),
+    );
+    const [family] = missing.map((bug) => bug.family).sort((left, right) => msOf(of(left)) - msOf(of(right)));
+    if (family === undefined) return;
+    const [seed, started] = [of(family).length + 1, performance.now()];
+    const { failures, finds } = searchSeed(missing, scenarioFor(family, path), seed, { path, pathOf, shrinkRuns });
+    for (const { issue, scenario, detail } of finds) {
+      writeFileSync(
+        join(values.state, `${issue.replace('#', '-')}-seed${seed}.json`),
+        JSON.stringify(scenario, null, 2),
+      );
+      process.stdout.write(`${issue}: ${family}/random, seed ${seed}: ${detail}\n`);
+    }
+    const line: Line = {
+      release,
+      family,
+      seed,
+      ms: Math.round(performance.now() - started),
+      failures: failures.map(({ check, cause }) => `${check}: ${cause}`),
+      found: finds.map(({ issue }) => issue),
+    };
+    lines.push(line);
+    appendFileSync(stateFile, `${JSON.stringify(line)}\n`);
+  }
+};
+
+const rowOf = ({ issue, says, affected, family }: Bug): { readonly isFound: boolean; readonly text: string } => {
+  const lines = stored(affected);
+  const find = lines.find(({ found }) => found.includes(issue));
+  const seeds = lines.filter((line) => line.family === family).length;
+  const result =
+    find === undefined
+      ? `missed in ${seeds} seeds of \`${family}/random\``
+      : `\`${find.family}/random\`, seed ${find.seed}`;
+  return {
+    isFound: find !== undefined,
+    text: `| ${issue} | ${says} | ${affected.replace('redis-', '')} | ${result} |`,
+  };
+};
+
+mkdirSync(values.state, { recursive: true });
+for (const release of values.only ?? new Set(BUGS.map(({ affected }) => affected))) search(release);
+const rows = BUGS.map(rowOf);
+process.stdout.write(
+  [
+    '| Fix | Bug | Redis | Found by |',
+    '|---|---|---|---|',
+    ...rows.map(({ text }) => text),
+    `\n${rows.filter(({ isFound }) => isFound).length} of ${rows.length} found\n`,
+  ].join('\n'),
+);

@@ -1,0 +1,53 @@
+/** One run of the sweep, on the engine or on a real binary, reduced to what the two are compared by. */
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { PER_CENT } from '../../../engine/core/units.ts';
+import { ApplicationError } from '../../../sim/app/applicationError.ts';
+import { runScenario } from '../../../sim/index.ts';
+import { downtimeLengths } from '../../../sim/outcome/availability.ts';
+import type { NodeHistory } from '../../../sim/outcome/outcome.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { rounded } from '../../../scenarios/cli/compare/comparison.ts';
+import type { Binaries } from '../../../scenarios/node/binary/binaries.ts';
+import { realServers } from '../../../scenarios/node/binary/realServers.ts';
+
+export interface SweepJob {
+  readonly scenario: ResolvedScenario;
+  readonly seed: number;
+  /** Null: the engine runs it. */
+  readonly binaries: Binaries | null;
+}
+
+export interface SweepFigures {
+  readonly lostPercent: number;
+  /** Null: it was not measured. */
+  readonly downtimeMs: number | null;
+  /** The nodes that became primaries after they had been replicas. */
+  readonly promoted: readonly string[];
+}
+
+/** `refused`: why the run could not be made. */
+export type SweepRun = SweepFigures | { readonly refused: string };
+
+const wasPromoted = ({ states }: NodeHistory): boolean => {
+  const replica = states.findIndex(({ state }) => state === 'replica' || state === 'stale');
+  return replica >= 0 && states.slice(replica).some(({ state }) => state === 'primary');
+};
+
+export const sweepRun = ({ scenario, seed, binaries }: SweepJob): SweepRun => {
+  try {
+    const options = binaries === null ? {} : { realServers: realServers(binaries) };
+    const { ledger, outcome, nodeHistories = [] } = runScenario(scenario, seed, options);
+    const downtimeMs = outcome === undefined ? null : downtimeLengths(outcome.availability).downtimeMs;
+    return {
+      lostPercent: rounded((ledger.lost * PER_CENT) / Math.max(1, ledger.acknowledged)),
+      downtimeMs: downtimeMs === null ? null : Math.round(downtimeMs),
+      promoted: nodeHistories.filter(wasPromoted).map(({ name }) => name),
+    };
+  } catch (error) {
+    if (!(error instanceof ScenarioError || error instanceof ConfigError || error instanceof ApplicationError))
+      throw error;
+    const paths = (binaries?.servers ?? []).map(({ path }) => path);
+    const message = paths.reduce((text, path) => text.replaceAll(path, 'the server'), error.message);
+    return { refused: message.replace(`${scenario.name}: `, '') };
+  }
+};

@@ -1,0 +1,34 @@
+/** The finished runs of the engine or of the binaries. Each is appended to a file, so that a sweep can resume. */
+import { appendFileSync, existsSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { parseJson } from '../../../scenarios/node/io/parseJson.ts';
+import type { SweepRun } from './sweepRun.ts';
+
+export class SweepState {
+  private readonly file: string;
+  private readonly runs: Map<string, SweepRun> = new Map();
+
+  /** Drops a last line that an interruption has cut short. */
+  constructor(file: string) {
+    this.file = file;
+    mkdirSync(dirname(file), { recursive: true });
+    if (!existsSync(file)) return;
+    const content = readFileSync(file);
+    const length = content.lastIndexOf('\n') + 1;
+    truncateSync(file, length);
+    for (const [index, line] of content.toString('utf8', 0, length).split('\n').slice(0, -1).entries()) {
+      const [key, seed, run] = parseJson(line, `${file}:${index + 1}`) as [string, number, SweepRun];
+      this.runs.set(`${key} ${seed}`, run);
+    }
+  }
+
+  /** `key`: that of a row. */
+  get(key: string, seed: number): SweepRun | undefined {
+    return this.runs.get(`${key} ${seed}`);
+  }
+
+  add(key: string, seed: number, run: SweepRun): void {
+    this.runs.set(`${key} ${seed}`, run);
+    appendFileSync(this.file, `${JSON.stringify([key, seed, run])}\n`);
+  }
+}
