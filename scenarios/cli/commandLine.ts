@@ -7,6 +7,7 @@
 import { CommanderError } from 'commander';
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
+import { withoutCredentials } from '../node/io/credentials.ts';
 
 const HELP_CODES: readonly string[] = ['commander.helpDisplayed', 'commander.version', 'commander.help'];
 
@@ -14,13 +15,12 @@ const SERVER_HELP: readonly string[] = ['-h', '--help'];
 
 const oneLine = (text: string): string => text.replace(/^error: /, '').replace(/\s*\n\s*/g, ' ');
 
-const fail = async (message: Sentence, status: number): Promise<number> => {
+const statusOf = async (error: unknown, argv: readonly string[]): Promise<number> => {
   const { worded } = await import('../node/io/language.ts');
-  process.stderr.write(`faultline: ${oneLine(worded(message))}\n`);
-  return status;
-};
-
-const statusOf = async (error: unknown): Promise<number> => {
+  const fail = (message: Sentence, status: number): number => {
+    process.stderr.write(`faultline: ${oneLine(withoutCredentials(worded(message), argv))}\n`);
+    return status;
+  };
   if (error instanceof CommanderError) {
     // Bare `faultline` prints the help as an answer to wrong usage.
     if (HELP_CODES.includes(error.code)) return error.exitCode === 0 ? 0 : 2;
@@ -31,14 +31,14 @@ const statusOf = async (error: unknown): Promise<number> => {
   if (error instanceof ConfigError || error instanceof ScenarioError) {
     const problems =
       error instanceof ScenarioError ? (await import('../../sim/schema/problems.ts')).problemsOf(error) : [error.said];
-    for (const problem of problems) await fail(problem, 2);
+    for (const problem of problems) fail(problem, 2);
     const { ImportError } = await import('../../sim/importers/warnings.ts');
-    for (const warning of error instanceof ImportError ? error.warnings : []) await fail(said`note: ${warning}`, 2);
+    for (const warning of error instanceof ImportError ? error.warnings : []) fail(said`note: ${warning}`, 2);
     process.stderr.write(place);
     return 2;
   }
   if (frames.length > 0 && error instanceof Error) {
-    const status = await fail(said`error in your code: ${`${error.name}: ${error.message}`}`, 1);
+    const status = fail(said`error in your code: ${`${error.name}: ${error.message}`}`, 1);
     process.stderr.write(place);
     return status;
   }
@@ -70,4 +70,5 @@ const command = async (given: readonly string[]): Promise<number> => {
 };
 
 /** Resolves with the exit status. */
-export const runCommandLine = (argv: readonly string[]): Promise<number> => command(argv).catch(statusOf);
+export const runCommandLine = (argv: readonly string[]): Promise<number> =>
+  command(argv).catch((error: unknown) => statusOf(error, argv));

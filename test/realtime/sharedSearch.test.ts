@@ -2,10 +2,13 @@
  * A search whose runs are made by worker processes, with a real redis-server between them: whatever dies on the way,
  * the report is the one that a single process prints.
  */
+import { pathToFileURL } from 'node:url';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { once } from 'node:events';
+import { createServer } from 'node:tls';
 import { QueueEvents } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -87,7 +90,7 @@ describe('a search on several machines', () =>
         const words = [...SEARCH, '--seeds', '150', '--machines', '2', '--property', 'own.mjs'];
         const alone = await start(...words).ended;
         expect(alone.status).toBe(1);
-        const own = { ...NOTHING_OWN, property: new URL(`file://${join(directory, 'own.mjs')}`).href };
+        const own = { ...NOTHING_OWN, property: pathToFileURL(join(directory, 'own.mjs')).href };
         const events = new QueueEvents(queueName(ableWith(own)), {
           connection: { host: '127.0.0.1', port: redis.port },
           prefix: PREFIX,
@@ -202,6 +205,34 @@ describe('a search on several machines', () =>
         expect(status, errors).toBe(0);
       },
     );
+
+    test('a TLS connection sends the name of its server', async () => {
+      const names: string[] = [];
+      const endpoint = createServer({
+        SNICallback: (name, done) => {
+          names.push(name);
+          done(new Error('no certificate'));
+        },
+      });
+      const port = await freePort();
+      await once(endpoint.listen(port, '127.0.0.1'), 'listening');
+      onTestFinished(() => void endpoint.close());
+      await expect(connectTo(parseRedisAddress(`rediss://localhost:${port}`, '--queue'))).rejects.toThrow('localhost');
+      expect(names).toEqual(['localhost']);
+    });
+
+    test('a cluster is refused in one line, with or without its slots', async () => {
+      const node = await startServerProcess('redis', ['--cluster-enabled', 'yes']);
+      onTestFinished(async () => void (await node.stop()));
+      const connect = () => connectTo(parseRedisAddress(`redis://127.0.0.1:${node.port}`, '--queue'));
+      await expect(connect()).rejects.toThrow('cannot run on Redis Cluster');
+      node.cli('CLUSTER', 'ADDSLOTSRANGE', '0', '16383');
+      await eventually(
+        () => node.cli('CLUSTER', 'INFO'),
+        (info) => info.includes('cluster_state:ok'),
+      );
+      await expect(connect()).rejects.toThrow('cannot run on Redis Cluster');
+    });
 
     test('refused workers are told once, although the server is demoted while they are read', async () => {
       const client = await connectTo(parseRedisAddress(address, '--queue'));

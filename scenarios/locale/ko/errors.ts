@@ -279,6 +279,9 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '{0}: a read-only replica for {1} s': '{0}: {1}초 동안 읽기 전용 복제본이었습니다',
   '{0}: the server has become a read-only replica; waiting for a primary':
     '{0}: 서버가 읽기 전용 복제본이 되었습니다. 프라이머리를 기다립니다',
+  '{0}: expected the path of a file, not a URL': '{0}: URL이 아니라 파일 경로가 필요합니다',
+  'a queue cannot run on Redis Cluster; use a server without cluster mode':
+    '큐는 Redis Cluster에서 실행할 수 없습니다. 클러스터 모드가 아닌 서버를 사용하세요',
   'this is a read-only replica; use the address of its primary':
     '읽기 전용 복제본입니다. 프라이머리의 주소를 사용하세요',
   'the search has expired after a day of inactivity': '탐색이 없어졌습니다. 하루 동안 아무도 이어 가지 않았습니다',

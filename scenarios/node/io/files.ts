@@ -6,6 +6,7 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { encodingOf } from '../../../sim/importers/textEncoding.ts';
 import { type ReadText, UnreadableFileError } from '../../../sim/topology/topology.ts';
+import { withoutCredentials } from './credentials.ts';
 
 /** Largest file that is read, where nobody says otherwise. */
 export const FILE_BYTES_MAX: number = 64 * 1024 * 1024;
@@ -32,6 +33,8 @@ export const readTextFile = (path: string, bytesMax: number = FILE_BYTES_MAX): s
     return decodeText(readFileSync(path));
   } catch (error) {
     if (error instanceof ScenarioError) throw error;
+    if (/^[a-z][\w+.-]+:\/\//i.test(path))
+      throw new ScenarioError(said`${withoutCredentials(path)}: expected the path of a file, not a URL`);
     const message = said`${path}: ${reasonOf(error)}`;
     throw isMissing(error) ? new ScenarioError(message) : new UnreadableFileError(message);
   }

@@ -4,12 +4,14 @@
  * Always holds: what is wrong at the beginning is one line at once. Later it may be away for a while, and is waited
  * for.
  */
+import { isIP } from 'node:net';
 import { Redis, type RedisOptions } from 'ioredis';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { codeOf } from '../../../node/io/files.ts';
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import { PREFIX } from './sharedSearch.ts';
+import { withoutCredentials } from '../../../node/io/credentials.ts';
 
 export interface RedisAddress {
   /** Without user and password: `redis://host:6379`. */
@@ -39,19 +41,22 @@ export const parseRedisAddress = (text: string, flag: string): RedisAddress => {
     url.search !== ''
   ) {
     throw new ConfigError(
-      said`${flag}: expected an address such as redis://host:6379, redis://:PASSWORD@host:6379/0 or rediss://host:6379, got '${text.replace(/\/\/.*@/, '//')}'`,
+      said`${flag}: expected an address such as redis://host:6379, redis://:PASSWORD@host:6379/0 or rediss://host:6379, got '${withoutCredentials(text)}'`,
     );
   }
   const port = url.port === '' ? PORT_DEFAULT : Number(url.port);
+  const host = url.hostname.replace(/^\[|\]$/g, '');
+  // Some endpoints route by the server name (SNI), which ioredis does not send by default. It cannot be an IP address.
+  const tls = isIP(host) === 0 ? { servername: host } : {};
   return {
     shown: `${url.protocol}//${url.hostname}:${port}${database === '' ? '' : `/${database}`}`,
     options: {
-      host: url.hostname.replace(/^\[|\]$/g, ''),
+      host,
       port,
       db: Number(database),
       ...(url.username === '' ? {} : { username: decoded(url.username) }),
       ...(url.password === '' ? {} : { password: decoded(url.password) }),
-      ...(url.protocol === 'rediss:' ? { tls: {} } : {}),
+      ...(url.protocol === 'rediss:' ? { tls } : {}),
     },
   };
 };
@@ -96,7 +101,8 @@ export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis
   return client;
 };
 
-const tryWrite = (client: Redis): Promise<number> => client.del(`${PREFIX}:writable`);
+/** The keys are in different slots, as those of a search are, so a cluster refuses them. */
+const tryWrite = (client: Redis): Promise<number> => client.del(`${PREFIX}:writable`, `${PREFIX}:unsharded`);
 
 /** Whether the connection was lost in the middle of a pipeline, whose other commands ioredis does not repeat. */
 export const isAborted = (error: unknown): boolean => error instanceof Error && error.name === 'AbortError';
@@ -111,6 +117,8 @@ const reasonOf = (problem: unknown): Sentence => {
   if (message.startsWith('NOAUTH')) return said`password required: redis://:PASSWORD@host:6379`;
   if (message.startsWith('WRONGPASS')) return said`invalid username or password`;
   if (message.startsWith('READONLY')) return said`this is a read-only replica; use the address of its primary`;
+  if (/^(?:CROSSSLOT|CLUSTERDOWN|MOVED)/.test(message))
+    return said`a queue cannot run on Redis Cluster; use a server without cluster mode`;
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return said`host not found`;
   if (code === 'ECONNREFUSED') return said`connection refused`;
   if (code === 'ETIMEDOUT') return said`connection timed out`;

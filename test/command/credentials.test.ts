@@ -1,0 +1,44 @@
+/** A URL that is given in place of a file is refused without its password. */
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { checkDeployment, faultlineAt } from '../support/inProcess.ts';
+
+const URLS = [
+  'redis://:hunter2@127.0.0.1:1',
+  'rediss://me:hunter2@127.0.0.1:1/0',
+  'redis://:hunter2/hunter2@hunter2@127.0.0.1:1',
+  "valkey://me:hunter2 'hunter2%40@127.0.0.1:1",
+  'https://hunter2@127.0.0.1:1/compose.yaml',
+];
+
+test.each([
+  ...['check', 'run', 'explore', 'explain', 'replay', 'shrink', 'merge', 'init', 'compare'].map(
+    (name) => `${name} URL`,
+  ),
+  'URL',
+  'new scenario URL',
+  'check -f URL',
+  'check --config URL',
+  'check URL --json --junit report.xml --sarif report.sarif',
+  'run sentinel/primary-killed --info URL',
+  'run sentinel/primary-killed --seed URL',
+])('faultline %s', async (line) => {
+  const cwd = mkdtempSync(join(tmpdir(), 'faultline-credentials-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  for (const url of URLS) {
+    const { status, out, errors } = await faultlineAt(
+      { cwd },
+      ...line.split(' ').map((word) => word.replace('URL', url)),
+    );
+    const files = readdirSync(cwd).map((name) => readFileSync(join(cwd, name), 'utf8'));
+    expect(status).toBe(2);
+    expect(errors).toContain('127.0.0.1');
+    expect([out, errors, ...files].join('\n')).not.toContain('hunter2');
+  }
+});
+
+test.each(URLS)('checkDeployment(%j)', (url) =>
+  expect(checkDeployment([url])).rejects.toThrow(/^\w+:\/\/127\S*: expected the path of a file, not a URL$/),
+);
