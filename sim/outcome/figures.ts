@@ -31,6 +31,8 @@ export interface Figure {
   readonly name: FigureName;
   /** In English, to be followed by the value. */
   readonly what: string;
+  /** For the schema, where `what` does not say enough. */
+  readonly description?: string;
   readonly isMs: boolean;
   /** True: smaller is better; null: neither is. */
   readonly isBad: boolean | null;
@@ -61,7 +63,15 @@ export const FIGURES: readonly Figure[] = [
   { name: 'lost', what: 'lost writes', isMs: false, isBad: true, of: ({ ledger }) => ledger.lost },
   { name: 'bugs', what: 'unexpected lost writes', isMs: false, isBad: true, of: ({ ledger }) => ledger.bugs },
   { name: 'unknown', what: 'unverified writes', isMs: false, isBad: true, of: ({ ledger }) => ledger.unknown },
-  { name: 'unavailableMs', what: 'unavailable ms', isMs: true, isBad: true, of: ({ unavailableMs }) => unavailableMs },
+  {
+    name: 'unavailableMs',
+    what: 'unavailable ms',
+    description:
+      'ms without writes in the least affected zone; writes that are discarded later count as service, so a split brain can meet this bound: prefer downtimeMs',
+    isMs: true,
+    isBad: true,
+    of: ({ unavailableMs }) => unavailableMs,
+  },
   {
     name: 'waitedLost',
     what: 'lost writes acknowledged by WAIT',
@@ -93,5 +103,13 @@ export const FIGURES: readonly Figure[] = [
     isBad: true,
     of: ({ verdicts }) => verdicts.filter(({ verdict }) => verdict === 'violated').length,
   },
-  { name: 'downtimeMs', what: 'downtime ms', isMs: true, isBad: true, of: downtimeMsOf },
+  {
+    name: 'downtimeMs',
+    what: 'downtime ms',
+    description:
+      'the downtime that reports print, in ms; it includes the time in which writes are accepted and later discarded',
+    isMs: true,
+    isBad: true,
+    of: downtimeMsOf,
+  },
 ];

@@ -17,7 +17,7 @@
  *       },
  *     });
  *
- *     export const property = ({ unavailableMs }) => (unavailableMs <= 60_000 ? null : `no writes for ${unavailableMs} ms`);
+ *     export const property = ({ ledger }) => (ledger.lost <= 100 ? null : `${ledger.lost} writes were lost`);
  *
  * All three get `always` and `sometimes` too: `check/statements.ts`.
  *

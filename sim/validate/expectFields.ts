@@ -74,9 +74,9 @@ const LOG: ObjectField = object<LogExpectation>('LogExpectation', 'log lines tha
 const NAME = name('a process');
 const NAMES = list('all of the primaries', PRIMARIES_MAX, NAME, 1);
 
-const FIGURE_FIELDS = Object.fromEntries(FIGURES.map((figure) => [figure.name, bounds(figure.what)])) as Described<
-  Pick<Expectations, FigureName>
->;
+const FIGURE_FIELDS = Object.fromEntries(
+  FIGURES.map((figure) => [figure.name, bounds(figure.description ?? figure.what)]),
+) as Described<Pick<Expectations, FigureName>>;
 
 export const EXPECTS: ObjectField = or(
   { verdicts: {} },

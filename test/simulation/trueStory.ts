@@ -58,6 +58,9 @@ export const expectTrueStory = (scenario: ResolvedScenario, report: RunReport): 
       steps.map((step) => step.code),
       `${scenario.teaches} ${clause}`,
     ).toContainEqual(expect.stringMatching(code));
+  // The catalogue sets no upper bound, which a user's slow application would exceed under `--app`.
+  const downtimeMsMin = scenario.expects.downtimeMs?.min;
+  if (downtimeMsMin !== undefined) expect(downtimeMsOf(report)).toBeLessThan(2 * downtimeMsMin);
   // Harm that a plan caused is traced back to that plan.
   const isHarmed = report.ledger.lost > 0 || steps.some(({ code }) => /^(?:served|stuck)\b/.test(code));
   if (isHarmed) expect(Object.values(account?.faults ?? {}).flat()).not.toEqual([]);

@@ -37,5 +37,6 @@ export const partialCoverage: Scenario = {
     verdicts: { ...clusterUnelected, 'history-prefix': 'not exercised', 'equal-offset-equal-data': 'not exercised' },
     lost: { max: 0 },
     unavailableMs: { max: 1000 },
+    downtimeMs: { min: 20_000 },
   },
 };

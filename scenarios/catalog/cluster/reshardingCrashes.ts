@@ -33,6 +33,8 @@ interface Crash {
   readonly lost: Bounds;
   /** Of the slot that moves: the probe of the first range writes there. */
   readonly unavailableMs: Bounds;
+  /** Of the most affected slots, where that is longer. */
+  readonly downtimeMs?: Bounds;
   readonly verdicts?: Expectations['verdicts'];
 }
 
@@ -55,13 +57,14 @@ const NO_KEY_MOVED: Expectations['verdicts'] = {
 /** The source sends clients on to a node that sends them back, until the slot is fixed. */
 const IN_A_CIRCLE: Expectations['verdicts'] = { 'no-key-lost-or-doubled': 'holds', 'redirects-bounded': 'violated' };
 
-/** Bounds and verdicts were measured over 50 seeds each. */
+/** Bounds and verdicts were measured over 50 seeds each, and those of `downtimeMs` over 8. */
 const CRASHES: readonly Crash[] = [
   {
     victim: 'source',
     step: 'importing',
     lost: NOTHING,
     unavailableMs: UNTIL_THE_START,
+    downtimeMs: { min: 20_000 },
     verdicts: NO_KEY_MOVED,
     teaches:
       'A node that is importing a slot ignores ownership updates for it: when the source is replaced, it reports the cluster as down.',
@@ -71,6 +74,7 @@ const CRASHES: readonly Crash[] = [
     step: 'migrating',
     lost: NOTHING,
     unavailableMs: UNTIL_THE_START,
+    downtimeMs: { min: 20_000 },
     verdicts: NO_KEY_MOVED,
     teaches:
       'If the source dies before the first key moves, the migration state is lost; the importing node stays down until the source returns.',
@@ -82,6 +86,7 @@ const CRASHES: readonly Crash[] = [
     step: 'keys',
     lost: { min: 60, max: 200 },
     unavailableMs: UNTIL_THE_START,
+    downtimeMs: { min: 20_000 },
     teaches:
       'The source dies between two MIGRATEs: its replica serves the slot without the keys that had moved, and --cluster fix gives up.',
   },
@@ -90,6 +95,7 @@ const CRASHES: readonly Crash[] = [
     step: 'empty',
     lost: NOTHING,
     unavailableMs: MOMENT,
+    downtimeMs: { min: 5000 },
     teaches:
       'Once all keys have moved, the target is notified first: the slot stays available even if the source dies.',
   },
@@ -98,6 +104,7 @@ const CRASHES: readonly Crash[] = [
     step: 'target',
     lost: NOTHING,
     unavailableMs: MOMENT,
+    downtimeMs: { min: 5000 },
     teaches:
       "The target owns the slot before the source is notified: its new epoch overrides the promoted replica's older claim.",
   },
@@ -106,6 +113,7 @@ const CRASHES: readonly Crash[] = [
     step: 'source',
     lost: NOTHING,
     unavailableMs: MOMENT,
+    downtimeMs: { min: 5000 },
     teaches: 'Source and target agree on the new owner: the other nodes learn of it through gossip.',
   },
   {
@@ -133,6 +141,7 @@ const CRASHES: readonly Crash[] = [
     step: 'keys',
     lost: { max: 80 },
     unavailableMs: ELECTION,
+    downtimeMs: { min: 10_000 },
     verdicts: IN_A_CIRCLE,
     teaches:
       'ASK keeps pointing to the dead target: once it rejoins as a replica, it redirects clients back to the source, in a loop, until --cluster fix.',
@@ -232,6 +241,7 @@ export const reshardingCrashes: readonly Scenario[] = CRASHES.map((crash): Scena
     verdicts: { ...(crash.victim === 'mover' ? slotsChangeHands : clusterHolds), ...(crash.verdicts ?? movesHold) },
     lost: crash.lost,
     unavailableMs: crash.unavailableMs,
+    ...(crash.downtimeMs === undefined ? {} : { downtimeMs: crash.downtimeMs }),
     // Who moves a slot from or to a dead node is told so; who fixes it may find what only a human can decide.
     refused: { max: 2 },
   },

@@ -24,5 +24,10 @@ export const twoPrimariesInTurn: Scenario = {
   settlingMs: 20_000,
   // Measured over 20 seeds: nothing lost, 7.5 to 10.1 s for the worst range: its own election, and the other's from
   // FAIL on.
-  expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 5500, max: 12_000 } },
+  expects: {
+    verdicts: clusterHolds,
+    lost: { max: 10 },
+    unavailableMs: { min: 5500, max: 12_000 },
+    downtimeMs: { min: 11_000 },
+  },
 };

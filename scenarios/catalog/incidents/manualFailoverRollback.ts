@@ -32,6 +32,7 @@ export const manualFailoverRollback: Incident = {
       verdicts: { ...failoverForced, ...noLedger, 'counter-exact': 'violated', 'read-your-writes': 'violated' },
       failovers: { min: 1, max: 1 },
       unavailableMs: { max: 1000 },
+      downtimeMs: { min: 8000 },
     },
   },
 };

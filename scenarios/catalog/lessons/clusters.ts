@@ -30,7 +30,12 @@ export const lostMajority: Lesson = {
     plan: [kill(at(6000), 'n1'), kill(at(10_000), 'n2'), start(at(18_000), 'n1')],
     durationMs: 30_000,
     settlingMs: 5000,
-    expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 12_000, max: 20_000 } },
+    expects: {
+      verdicts: clusterHolds,
+      lost: { max: 10 },
+      unavailableMs: { min: 12_000, max: 20_000 },
+      downtimeMs: { min: 15_000 },
+    },
   },
   steps: [
     { key: 'first', when: onStep(0), about: ['n1', 'n5'] },

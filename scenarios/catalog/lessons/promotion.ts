@@ -86,6 +86,7 @@ export const manualFailover: Lesson = {
       // Thirty a second for the eleven seconds until it is demoted.
       lost: { min: 250, max: 420 },
       unavailableMs: { max: 1000 },
+      downtimeMs: { min: 8000 },
     },
   },
   steps: [

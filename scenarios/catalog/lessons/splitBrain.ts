@@ -108,6 +108,7 @@ export const minReplicas: Lesson = {
       lost: { min: 350, max: 800 },
       // While the first replicas come: the side of the primary notices nothing of the partition.
       unavailableMs: { max: 1000 },
+      downtimeMs: { min: 3000 },
     },
   },
   steps: [

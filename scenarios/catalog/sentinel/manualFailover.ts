@@ -30,6 +30,7 @@ export const manualFailoverUnderLoad: Scenario = {
     lost: { min: 270, max: 400 },
     // Somebody takes writes all the time: that is the trouble.
     unavailableMs: { max: 1000 },
+    downtimeMs: { min: 8000 },
   },
 };
 

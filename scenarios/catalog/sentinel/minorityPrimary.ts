@@ -53,6 +53,7 @@ export const minorityPrimary: Scenario = {
     lost: { min: 1300, max: 1600 },
     // The clients beside it get no error, although their writes are discarded.
     unavailableMs: { max: 0 },
+    downtimeMs: { min: 3000 },
   },
 };
 

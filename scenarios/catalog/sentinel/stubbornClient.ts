@@ -26,5 +26,6 @@ export const stubbornClient: Scenario = {
     lost: { min: 80, max: 140 },
     // Of the best-placed zone, where they ask: 4.3 to 4.6 s.
     unavailableMs: { min: 3000, max: 8000 },
+    downtimeMs: { min: 60_000 },
   },
 };

@@ -19,7 +19,7 @@ export const SENTINEL_EXAMPLE: ScenarioFile = {
     watch: { downAfterMs: 5000 },
   },
   plan: [{ when: { atMs: 20_000 }, do: 'power', target: 'the primary', forMs: 30_000 }],
-  expects: { failovers: { min: 1 }, unavailableMs: { max: 20_000 } },
+  expects: { failovers: { min: 1 }, downtimeMs: { max: 20_000 } },
 };
 
 export const EXAMPLES: readonly { readonly says: string; readonly scenario: ScenarioFile }[] = [

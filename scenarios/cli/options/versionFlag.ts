@@ -26,13 +26,14 @@ const upperOf = (bounds: Bounds): Bounds => (bounds.max === undefined ? {} : { m
 
 /** A built-in scenario expects the harm that its own version does. Another version does not fail by doing less. */
 export const allowingLessHarm = (scenario: ResolvedScenario): ResolvedScenario => {
-  const { lost, unavailableMs } = scenario.expects;
+  const { lost, unavailableMs, downtimeMs } = scenario.expects;
   return {
     ...scenario,
     expects: {
       ...scenario.expects,
       ...(lost === undefined ? {} : { lost: upperOf(lost) }),
       ...(unavailableMs === undefined ? {} : { unavailableMs: upperOf(unavailableMs) }),
+      ...(downtimeMs === undefined ? {} : { downtimeMs: upperOf(downtimeMs) }),
     },
   };
 };
