@@ -3,7 +3,7 @@
  * it may be.
  */
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join } from 'node:path/posix';
 import { describe, expect, test } from 'vitest';
 import { ROOT, filesIn, needsNode, sources } from './support/sources.ts';
 
@@ -115,6 +115,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'scenarios/cli': [
     'commander',
     'cli-progress',
+    'cross-spawn',
     'junit-report-builder',
     'picocolors',
     'string-width',

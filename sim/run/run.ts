@@ -24,7 +24,7 @@ import { TraceWriter } from '../trace/traceWriter.ts';
 import type { TraceSink } from '../trace/traceEvent.ts';
 import { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { FAULTLINE } from '../text/command.ts';
+import { FAULTLINE, quoteArgument } from '../text/command.ts';
 import { steadyState } from './steadyState.ts';
 
 /** Options for `runScenario`. */
@@ -134,7 +134,7 @@ export function* finishInSteps(world: World, options: RunOptions): Generator<num
     seed,
     outageEnd,
     restarted,
-    replay: options.replay ?? `${FAULTLINE} run ${scenario.name} --seed ${seed}`,
+    replay: options.replay ?? `${FAULTLINE} run ${quoteArgument(scenario.name)} --seed ${seed}`,
   });
 }
 

@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, inject, test } from 'vitest';
 
-const PROJECT = inject('fromGit');
+const PROJECT = inject('fromTarball');
 
 const type = (line: string): { readonly status: number | null; readonly out: string; readonly errors: string } => {
   const { status, stdout, stderr } = spawnSync(line, { cwd: PROJECT, encoding: 'utf8', shell: true });

@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';
 import { PYTEST, hasToolchain, runInCopy } from '../support/examples.ts';
+import { reportMissing } from '../support/requireTool.ts';
 
 const PROJECT = inject('fromTarball');
 const EXAMPLES = join(PROJECT, 'node_modules/faultline/scenarios/examples');
@@ -31,4 +32,4 @@ if (hasToolchain(PYTEST)) {
     expect(output).toContain('1 passed');
     expect(output).toContain('n1 is killed.');
   });
-} else test.skip('needs pytest: see .ci/install', () => {});
+} else reportMissing('pytest: see .ci/install');

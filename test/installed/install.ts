@@ -1,9 +1,10 @@
 /**
- * Vitest's global setup of `npm run test:installed`: installs this package into two empty folders, from the tarball
- * that would be published and from a git URL, as npm does it for everybody. The project's own tools (Vitest,
+ * Vitest's global setup of `npm run test:installed`: installs this package into an empty folder, from the tarball
+ * that would be published. The nightly run also installs it from a git URL. The project's own tools (Vitest,
  * TypeScript) are linked to ours. What runs in the tests besides is the installed package too:
  * `test/support/programs.ts` looks where it is.
  */
+import { pathToFileURL } from 'node:url';
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -11,10 +12,12 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { TestProject } from 'vitest/node';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
+import { IS_NIGHTLY } from '../support/tiers.ts';
+import { outsideNpm } from './outsideNpm.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** The folders that have it. */
+    /** The projects that have it. Only the nightly run has `fromGit` and `repository`. */
     readonly fromTarball: string;
     readonly fromGit: string;
     /** What npm pack made. */
@@ -31,13 +34,9 @@ const ROOT = packageRoot();
 const directory = realpathSync(mkdtempSync(join(tmpdir(), 'faultline-installed-')));
 
 const run = (cwd: string, program: string, ...words: readonly string[]): string => {
-  // What npm told this process about our own project is not for the npm of another one.
-  const environment = Object.entries(process.env).filter(
-    ([name]) => !/^npm_(?!config_(?:registry|cache|userconfig)$)/i.test(name),
-  );
   return execFileSync(program, words, {
     cwd,
-    env: { ...Object.fromEntries(environment), npm_config_loglevel: 'error' },
+    env: { ...outsideNpm(), npm_config_loglevel: 'error' },
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -63,7 +62,7 @@ const repository = (): string => {
     '--message',
     'As it is',
   );
-  return `git+file://${copy}`;
+  return `git+${pathToFileURL(copy).href}`;
 };
 
 const install = (name: string, source: string): string => {
@@ -86,12 +85,14 @@ export const setup = (project: TestProject): void => {
   run(ROOT, 'npm', 'pack', '--pack-destination', directory);
   const tarball = readdirSync(directory).find((file) => file.endsWith('.tgz'));
   if (tarball === undefined) throw new Error('npm pack made no package');
-  const fromTarball = install('from-tarball', join(directory, tarball));
+  const fromTarball = install('내 프로젝트 from tarball', join(directory, tarball));
   project.provide('tarball', join(directory, tarball));
   project.provide('fromTarball', fromTarball);
-  const url = repository();
-  project.provide('repository', url);
-  project.provide('fromGit', install('from-git', url));
+  if (IS_NIGHTLY) {
+    const url = repository();
+    project.provide('repository', url);
+    project.provide('fromGit', install('from-git', url));
+  }
   process.env['FAULTLINE_INSTALLED'] = join(fromTarball, 'node_modules/faultline');
 };
 

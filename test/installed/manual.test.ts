@@ -8,6 +8,7 @@ import { expect, inject, onTestFinished, test, vi } from 'vitest';
 import { blocksOf, guides, missingPiece } from '../support/manualPages.ts';
 import { ROOT } from '../support/sources.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { outsideNpm } from './outsideNpm.ts';
 
 const TUTORIAL = 'docs/guides/tutorial.md';
 /** What the pages assume that the reader's project has. */
@@ -20,7 +21,7 @@ const link = (folder: string, name: string, target: string): void => {
 
 /** `project` has the package from `source`, for the pages that do not install it. */
 const follow = async (page: string, source: string, project: string): Promise<void> => {
-  const folder = mkdtempSync(join(tmpdir(), 'faultline-reader-'));
+  const folder = mkdtempSync(join(tmpdir(), 'faultline 독자-'));
   const serving: ChildProcess[] = [];
   onTestFinished(async () => {
     const running = serving.filter(({ exitCode }) => exitCode === null);
@@ -28,11 +29,8 @@ const follow = async (page: string, source: string, project: string): Promise<vo
     await Promise.all(running.map((child) => once(child, 'close')));
     rmSync(folder, { recursive: true });
   });
-  const inherited = Object.entries(process.env).filter(
-    ([name]) => !/^npm_(?!config_(?:registry|cache|userconfig)$)/i.test(name),
-  );
   const env = {
-    ...Object.fromEntries(inherited),
+    ...outsideNpm(),
     FAULTLINE_SOURCE: source,
     FAULTLINE_URL: '',
     NO_COLOR: '1',
@@ -84,7 +82,6 @@ test.each(['README.md', TUTORIAL, ...fewerInCi(OTHERS, 3)])('%s works with the t
   follow(page, inject('tarball'), inject('fromTarball')),
 );
 
-// Every run installs from a git URL, and compares the result with the tarball: `package.test.ts`.
 test.each(['README.md', TUTORIAL, ...OTHERS])('%s works with a git URL', { tags: 'nightly' }, (page) =>
   follow(page, inject('repository'), inject('fromGit')),
 );

@@ -13,7 +13,6 @@ import { describe, expect, inject, test } from 'vitest';
 
 const INSTALLED = 'node_modules/faultline';
 const FROM_TARBALL = join(inject('fromTarball'), INSTALLED);
-const FROM_GIT = join(inject('fromGit'), INSTALLED);
 /** Unpacked. The library, the web UI and the HTML report each have a copy of the engine. */
 const BYTES_MAX = 18_500_000;
 
@@ -44,8 +43,8 @@ describe('the installed package', () => {
       expect(readFileSync(`dist/.built/${part}.warnings`, 'utf8'), part).toBe('');
   });
 
-  test('is the same from the tarball and from git', () => {
-    expect(contentsOf(FROM_GIT)).toEqual(contentsOf(FROM_TARBALL));
+  test('is the same from the tarball and from git', { tags: 'nightly' }, () => {
+    expect(contentsOf(join(inject('fromGit'), INSTALLED))).toEqual(contentsOf(FROM_TARBALL));
   });
 
   test('brings no other package, no records of its making, and stays small', () => {

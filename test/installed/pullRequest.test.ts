@@ -24,7 +24,7 @@ const type = (line: string) => {
 
 const read = (file: string): string => readFileSync(join(FOLDER, file), 'utf8');
 
-test('from init to a regression against the baseline', { timeout: 300_000 }, () => {
+test('from init to a regression against the baseline', () => {
   mkdirSync(FOLDER);
   writeFileSync(join(FOLDER, 'compose.yaml'), COMPOSE);
   expect(type('git init --quiet && npx faultline init').status).toBe(0);

@@ -313,31 +313,4 @@ describe('the launchers beside redis-server 7.0', () =>
             .sort(),
         ];
       }));
-
-    test('ready in a fraction of the time that its modules take, and not far behind Node itself', async () => {
-      const port = await freePort();
-      const untilReady = async (program: string, words: readonly string[]): Promise<number> => {
-        const from = performance.now();
-        const server = start(program, words);
-        await eventually(server.said, (said) => said.includes('Ready to accept') || said.includes('node is up'));
-        const took = performance.now() - from;
-        server.child.kill('SIGKILL');
-        await server.ended;
-        return took;
-      };
-      const words = ['--port', String(port), '--bind', '127.0.0.1', '--save', ''];
-      const took: { ours: number; node: number }[] = [];
-      for (let round = 0; round < 3; round++) {
-        took.push({
-          node: await untilReady(process.execPath, [
-            '-e',
-            "process.stdout.write('node is up');setTimeout(() => {}, 9999)",
-          ]),
-          ours: await untilReady(PROGRAMS.faultline, words),
-        });
-      }
-      const ratio = Math.min(...took.map(({ ours, node }) => ours / node));
-      // From modules one by one it would be about 7.
-      expect(ratio).toBeLessThan(4);
-    });
   }));

@@ -3,12 +3,14 @@ import { expect, it } from 'vitest';
 import { type Tool, missingTools, toInstall } from './tools.ts';
 
 /**
- * Registers tests that need this program. Without it a single test stands in their place, named with the command that
- * installs it: skipped on a workstation, failing in CI, where a skip would hide that nothing was compared.
+ * Registers one test in place of those that need `what`. It is skipped on a workstation, and fails in CI, where a skip
+ * would hide that nothing was compared.
  */
-export const requireTool = (tool: Tool, tests: () => void): void => {
-  if (!missingTools.includes(tool)) return tests();
-  const needs = `needs ${tool}: ${toInstall([tool])}`;
-  if (process.env['CI'] === undefined) it.skip(needs, () => {});
-  else it(needs, () => expect.fail(`${tool} is missing`));
+export const reportMissing = (what: string): void => {
+  if (process.env['CI'] === undefined) it.skip(`needs ${what}`, () => {});
+  else it(`needs ${what}`, () => expect.fail(`CI needs ${what}`));
 };
+
+/** Registers tests that need this program. */
+export const requireTool = (tool: Tool, tests: () => void): void =>
+  missingTools.includes(tool) ? reportMissing(`${tool}: ${toInstall([tool])}`) : tests();

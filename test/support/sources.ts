@@ -1,6 +1,6 @@
 /** Every source file of the product, tokenised, for the tests of layout and conventions. */
 import { readFileSync, readdirSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type SourceText, lineAt, readSource } from './sourceText.ts';
 
@@ -15,7 +15,7 @@ export interface Source extends SourceText {
 export const filesIn = (folder: string): readonly string[] =>
   readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
-    .map((entry) => relative(ROOT, join(entry.parentPath, entry.name)))
+    .map((entry) => relative(ROOT, join(entry.parentPath, entry.name)).replaceAll(sep, '/'))
     .sort();
 
 export const sources: readonly Source[] = ['engine', 'sim', 'scenarios', 'viz']

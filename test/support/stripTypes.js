@@ -3,29 +3,51 @@
  * Lets Node.js load the TypeScript sources itself, as `--import` of the test workers. Vitest's own module runner turns every
  * imported name into a getter call, which makes simulations much slower.
  */
-import { readFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { createHash, randomUUID } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import module from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
+import { transformSync } from 'rolldown/utils';
 
-// Node.js loads this file once more, as the hooks, on a thread of its own.
-if (isMainThread) register(import.meta.url);
+/** `npm ci` empties it, so it never holds the output of another version of the compiler. */
+const CACHE = new URL('../../node_modules/.cache/strip-types/', import.meta.url);
+const OPTIONS = { sourcemap: true, tsconfig: false, typescript: { onlyRemoveTypeImports: true } };
 
-/** @type {import('node:module').LoadHook} */
-export const load = async (url, context, next) => {
-  if (!url.endsWith('.ts')) return next(url, context);
-  const { transformSync } = await import('rolldown/utils');
-  const file = fileURLToPath(url);
-  const { code, map, errors } = transformSync(file, readFileSync(file, 'utf8'), {
-    sourcemap: true,
-    tsconfig: false,
-    typescript: { onlyRemoveTypeImports: true },
-  });
+/** @type {(file: string, text: string) => string} */
+const transform = (file, text) => {
+  const { code, map, errors } = transformSync(file, text, OPTIONS);
   if (errors.length > 0) throw errors[0];
   const inline = Buffer.from(JSON.stringify({ ...map, sourcesContent: [] })).toString('base64');
-  return {
-    format: 'module',
-    shortCircuit: true,
-    source: `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`,
-  };
+  return `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`;
 };
+
+/** @type {(file: string) => string} */
+const transformCached = (file) => {
+  const text = readFileSync(file, 'utf8');
+  const cached = new URL(
+    createHash('sha1')
+      .update(JSON.stringify([file, OPTIONS]))
+      .update(text)
+      .digest('hex'),
+    CACHE,
+  );
+  if (existsSync(cached)) return readFileSync(cached, 'utf8');
+  const source = transform(file, text);
+  // Another worker must never read half a file.
+  const unfinished = new URL(randomUUID(), CACHE);
+  mkdirSync(CACHE, { recursive: true });
+  writeFileSync(unfinished, source);
+  renameSync(unfinished, cached);
+  return source;
+};
+
+/** @type {import('node:module').LoadHook} */
+export const load = (url, context, next) =>
+  url.endsWith('.ts')
+    ? { format: 'module', shortCircuit: true, source: transformCached(fileURLToPath(url)) }
+    : next(url, context);
+
+// Node 26 deprecates `register`, which loads this file once more, as the hooks, on a thread of its own.
+if ('registerHooks' in module && typeof module.registerHooks === 'function') module.registerHooks({ load });
+else if (isMainThread) module.register(import.meta.url);

@@ -5,7 +5,7 @@
 import { UNKNOWN, shownFigures } from '../../sim/outcome/appFigures.ts';
 import { phrase } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
-import { FAULTLINE } from '../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../sim/text/command.ts';
 import { targetText } from '../texts/actionTexts.ts';
 import { figureText } from '../texts/figureTexts.ts';
 import { number, phrased, text } from '../texts/text.ts';
@@ -192,7 +192,7 @@ const footer = (report: RunReport, isNamed: boolean): readonly HTMLElement[] => 
     ? element(
         'p',
         `${text('report.again')} `,
-        element('code', `${FAULTLINE} run ${report.scenario} --seed ${report.seed}`),
+        element('code', `${FAULTLINE} run ${quoteArgument(report.scenario)} --seed ${report.seed}`),
       )
     : element('p', `${text('report.againSaved')} `, element('code', REPLAY)),
 ];

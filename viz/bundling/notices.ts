@@ -5,7 +5,7 @@
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Plugin } from 'vite';
+import { type Plugin, normalizePath } from 'vite';
 
 export const NOTICES_FILE = 'licenses.md';
 export const SBOM_FILE = 'sbom.cdx.json';
@@ -71,7 +71,7 @@ export const notices = (): Notices => {
     name: 'notices',
     generateBundle(_options, bundle) {
       for (const id of Object.values(bundle).flatMap((made) => (made.type === 'chunk' ? made.moduleIds : []))) {
-        const [folder] = PACKAGE.exec(id) ?? [];
+        const [folder] = PACKAGE.exec(normalizePath(id)) ?? [];
         if (folder !== undefined) modules.set(folder, id);
       }
       if (!isMain) return;

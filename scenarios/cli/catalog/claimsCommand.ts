@@ -9,7 +9,7 @@ import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import type { ClaimResult } from '../../catalog/claims/claim.ts';
 import { claims } from '../../catalog/claims/index.ts';
 import { claimsPage, firstDifference } from './claimsPage.ts';
@@ -70,7 +70,7 @@ export const claimsCommand = async (flags: ClaimsFlags): Promise<number> => {
         say`${flags.check}: line ${differs.line} differs from the current results`,
         `  ${say`file: ${differs.page}`}`,
         `  ${say`run:  ${differs.run}`}`,
-        say`reproduce: ${`${FAULTLINE} claims --page ${flags.check}`}`,
+        say`reproduce: ${`${FAULTLINE} claims --page ${quoteArgument(flags.check)}`}`,
         '',
       ].join('\n'),
     );

@@ -68,9 +68,9 @@ const sourceLines = (source: InstallSource | null, workflow: string): readonly s
           '  ./vendor/faultline.tgz',
         ]
       : [
-          say`Install it from a git URL or from a tarball that you commit, and commit package-lock.json:`,
-          '  npm install --save-dev --allow-git=root git+https://HOST/PATH/faultline.git',
-          '  npm install --save-dev ./vendor/faultline.tgz',
+          say`Install it from a tarball, and commit that file and package-lock.json:`,
+          '  npm pack --allow-git=all git+https://HOST/PATH/faultline.git',
+          '  npm install --save-dev ./faultline-*.tgz',
         ];
   if (source === null) return [say`The workflow will fail: no package.json here depends on Faultline.`, ...remedy];
   const { spec } = source;

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { constants } from 'node:os';
+import crossSpawn from 'cross-spawn';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
@@ -46,7 +47,8 @@ export const runChild = async (
   const kill = (): void => send('SIGKILL');
   // Before the command starts, or a signal could end this process and leave the command running.
   for (const signal of signals) process.on(signal, interrupt);
-  const child = spawn(program, args, {
+  // On Windows, Node's own spawn cannot start scripts such as npm.cmd.
+  const child = crossSpawn(program, args, {
     env: { ...Object.fromEntries(inherited), ...live.env },
     stdio: ['inherit', display.ownsStdout ? process.stderr : 'inherit', 'inherit'],
     detached: isGroup,

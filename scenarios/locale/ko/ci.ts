@@ -96,8 +96,8 @@ export const ciKorean: Readonly<Record<string, string>> = {
   'To check {0}:': '{0} 검사 명령:',
   'Set FAULTLINE_SOURCE in {0} to a git URL with a commit, or to a tarball that you commit:':
     '{0}의 FAULTLINE_SOURCE에 커밋을 명시한 git URL이나 저장소에 커밋한 tarball을 지정하세요:',
-  'Install it from a git URL or from a tarball that you commit, and commit package-lock.json:':
-    'git URL이나 저장소에 커밋한 tarball에서 설치한 뒤 package-lock.json을 커밋하세요:',
+  'Install it from a tarball, and commit that file and package-lock.json:':
+    'tarball로 설치한 뒤 그 파일과 package-lock.json을 커밋하세요:',
   'The workflow will fail: no package.json here depends on Faultline.':
     '워크플로가 실패합니다. Faultline에 의존하는 package.json이 없습니다.',
   'The workflow will fail: a runner cannot install Faultline from {0}.':

@@ -14,6 +14,7 @@ import type { AppSpec } from '../app/appSpec.ts';
 import type { Binaries } from '../binary/binaries.ts';
 import { realServers } from '../binary/realServers.ts';
 import { shownPath } from '../io/files.ts';
+import { quoteArgument } from '../../../sim/text/command.ts';
 
 /** Addresses of modules, by what is taken from them. */
 export interface OwnModules {
@@ -114,6 +115,6 @@ const reason = (failure: unknown, path: string): Sentence => {
   }
   if (!existsSync(path)) return said`file not found`;
   if (failure instanceof SyntaxError)
-    return said`${`${failure.name}: ${failure.message}`} (run 'node --check ${shownPath(path)}' for the location)`;
+    return said`${`${failure.name}: ${failure.message}`} (run 'node --check ${quoteArgument(shownPath(path))}' for the location)`;
   return failure instanceof Error ? `${failure.name}: ${failure.message}` : String(failure);
 };

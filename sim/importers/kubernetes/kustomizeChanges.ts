@@ -7,7 +7,7 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
-import { FAULTLINE } from '../../text/command.ts';
+import { FAULTLINE, quoteArgument } from '../../text/command.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { isLikeRedis, knownImage, mayProxyRedis } from '../images/images.ts';
 import { omitted } from '../omitted.ts';
@@ -109,7 +109,7 @@ export const checkPatches = (
 ): void => {
   const folder = top.split('/').slice(0, -1).join('/') || '.';
   const charts = itemsAt(tree, 'helmCharts');
-  const command = `kubectl kustomize ${charts.length === 0 ? '' : '--enable-helm '}${folder} | ${FAULTLINE} check -`;
+  const command = `kubectl kustomize ${charts.length === 0 ? '' : '--enable-helm '}${quoteArgument(folder)} | ${FAULTLINE} check -`;
   const refusal = (line: number, key: string, what: string): ScenarioError =>
     placedError({ line, key }, file, said`is not applied, but affects ${what}; check the result instead: ${command}`);
   for (const chart of charts) {

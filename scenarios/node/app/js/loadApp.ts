@@ -5,7 +5,7 @@
  */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
-import { basename, dirname, extname, resolve } from 'node:path';
+import { basename, dirname, extname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { type Said, type Sentence, said } from '../../../../engine/core/said.ts';
@@ -157,7 +157,7 @@ const bundled = async (
   /** Whether a run can load it by `require`. */
   const staysOutside = (id: string): boolean => {
     if (isBuiltin(id) || replaced.has(id)) return true;
-    if (id.startsWith('.') || id.startsWith('/') || id.startsWith('\0')) return false;
+    if (id.startsWith('.') || isAbsolute(id) || id.startsWith('\0')) return false;
     try {
       return isCommonJs(resolveCommonJs(dirname(file), id));
     } catch {

@@ -1,0 +1,44 @@
+/** After the README's installation, a clean installation works in another checkout of the user's project. */
+import { execSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { expect, inject, onTestFinished, test } from 'vitest';
+import { blocksOf } from '../support/manualPages.ts';
+import { reportMissing } from '../support/requireTool.ts';
+import { outsideNpm } from './outsideNpm.ts';
+
+const NEWEST = resolve('build/node/bin');
+const INSTALL = blocksOf('README.md').find(({ text }) => text.includes('FAULTLINE_SOURCE'))?.text ?? 'false';
+const NPM = { name: 'npm', bin: dirname(process.execPath), install: INSTALL, again: 'npm ci' };
+const NPM_12 = { ...NPM, name: 'npm 12 on the newest Node.js', bin: NEWEST };
+const PNPM = {
+  name: 'pnpm',
+  bin: NEWEST,
+  install: INSTALL.replace('npm install', 'pnpm add'),
+  again: 'pnpm install --frozen-lockfile --store-dir ../empty',
+};
+
+const expectInstalledTwice = ({ bin, install, again }: typeof NPM, source: string): void => {
+  const root = mkdtempSync(join(tmpdir(), 'faultline-managers-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const env = { ...outsideNpm(), PATH: `${bin}${delimiter}${process.env['PATH']}`, FAULTLINE_SOURCE: source };
+  const run = (cwd: string, lines: string) =>
+    execSync(`set -e\n${lines}`, { cwd, env, encoding: 'utf8', stdio: 'pipe' });
+  const [project, checkout] = [join(root, 'My Project'), join(root, '동료', 'Other Checkout')];
+  for (const folder of [project, dirname(checkout)]) mkdirSync(folder);
+  writeFileSync(join(project, 'package.json'), '{}');
+  run(project, install);
+  rmSync(join(project, 'node_modules'), { recursive: true });
+  renameSync(project, checkout);
+  run(checkout, `npm_config_cache=../empty ${again}`);
+  expect(run(checkout, 'npx --no -- faultline run replication/link-cut --json')).toContain('"ok": true');
+};
+
+if (existsSync(join(NEWEST, 'pnpm'))) {
+  test.each([NPM, NPM_12, PNPM])('$name installs a tarball', (manager) =>
+    expectInstalledTwice(manager, inject('tarball')),
+  );
+  test('npm 12 installs a clone', () => expectInstalledTwice(NPM_12, resolve('.')));
+  test('npm 12 installs a git URL', { tags: 'nightly' }, () => expectInstalledTwice(NPM_12, inject('repository')));
+} else reportMissing('the newest Node.js, npm and pnpm: .ci/install gets them');
