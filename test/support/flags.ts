@@ -1,7 +1,7 @@
 /** The flags of the programs beside the tests: a wrong one is one line and status 2. */
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 
-const refuse = (message: string): never => {
+export const refuse = (message: string): never => {
   process.stderr.write(`${message.replace(/\s*\n\s*/g, ' ')}\n`);
   process.exit(2);
 };
@@ -17,9 +17,12 @@ const usageOf = ({ options = {} }: ParseArgsConfig): string =>
   ].join('\n');
 
 /** As `parseArgs`; does not come back where the command line is wrong, or asks for help. */
-export const flagsOf = <Config extends ParseArgsConfig>(config: Config): ReturnType<typeof parseArgs<Config>> => {
+export const flagsOf = <Config extends ParseArgsConfig>(
+  config: Config,
+  help: string = usageOf(config),
+): ReturnType<typeof parseArgs<Config>> => {
   if (process.argv.includes('--help')) {
-    process.stdout.write(`${usageOf(config)}\n`);
+    process.stdout.write(`${help}\n`);
     process.exit(0);
   }
   try {

@@ -1,178 +1,138 @@
-/**
- * `npm run nightly [-- --budget 60 --state DIRECTORY --only-tests --no-tests --no-real]`. It first runs every test with all cases of its sweeps,
- * compares generated fault plans with real servers of every version (which needs root), and compares the default check with
- * `--seeds 30` (`test/tools/races`). Then it searches the
- * chaos scenarios for `--budget` minutes: as every version, with every client library, and with random settings. Every part keeps its state, and the
- * next start resumes it. The exit status is 1 if a test fails, if a plan differs, or if a search finds a violation that no earlier night found.
- */
-import { spawnSync, execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, relative, resolve as absolute } from 'node:path';
+/** `npm run nightly`: everything that is too slow or too random for CI. The exit status is 1 if a part fails. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { VERSION_NAMES } from '../../../engine/versions.ts';
-import type { ExploreReport } from '../../../scenarios/cli/explore/exploreReport.ts';
-import { findScenario, resolve } from '../../../scenarios/index.ts';
-import { type Scenario, runScenario } from '../../../sim/index.ts';
-import { FAULTLINE } from '../../../sim/text/command.ts';
-import { withDrawnSettings } from '../../support/drawnSettings.ts';
-import { flagsOf, positiveOf } from '../../support/flags.ts';
+import { shownPath } from '../../../scenarios/node/io/files.ts';
+import { flagsOf, positiveOf, refuse } from '../../support/flags.ts';
+import { SEED } from '../../support/seed.ts';
+import { serverOf } from '../../support/versionPrograms.ts';
+import { AREAS, type Area, isArea } from './areas.ts';
+import { beginNight } from './night.ts';
+import { runSearches } from './searches.ts';
 
 const SECONDS_PER_MINUTE = 60;
-const MS_PER_DAY = 86_400_000;
 const PLANS_PER_VERSION = 6;
-const VERDICTS: readonly (number | null)[] = [0, 1];
+const VITEST = 'node_modules/vitest/vitest.mjs';
+const CONFIGS = ['vitest.config.ts', 'test/installed/vitest.config.ts'];
 
-interface Night {
-  readonly name: string;
-  readonly words: readonly string[];
-}
+const HELP = `Usage: npm run nightly -- [AREA...] [options]
 
-const CHAOS = ['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'] as const;
+Runs all cases of the areas' tests, with a seed from the date or from FAULTLINE_INTEROP_SEED.
+Files that have passed with the same sources and seed are not run again.
 
-const NIGHTS: readonly Night[] = [
-  ...CHAOS.flatMap((scenario) =>
-    VERSION_NAMES.map((version): Night => ({ name: `${scenario} ${version}`, words: [scenario, '--as', version] })),
-  ),
-  ...CHAOS.slice(2).flatMap((scenario) =>
-    ['ioredis', 'node-redis'].map((client): Night => ({
-      name: `${scenario} ${client}`,
-      words: [scenario, '--app', `scenarios/clients/${client}.mjs`],
-    })),
-  ),
-];
+Areas (default: all): ${Object.keys(AREAS).join(', ')}
+  check     also compares the default check with --seeds 30
+  real      also compares generated plans with real servers of every version, which needs root
+  package   also runs the README's commands on the newest Node.js
+  search    also searches the chaos scenarios
 
-const { values } = flagsOf({
-  options: {
-    'no-tests': { type: 'boolean', default: false },
-    'only-tests': { type: 'boolean', default: false },
-    'no-real': { type: 'boolean', default: false },
-    budget: { type: 'string', default: '60' },
-    state: { type: 'string', default: 'faultline-nightly' },
+Options:
+  --list             Print the test files, and run nothing
+  --only-tests       Run only the test files
+  --no-tests         Run only the generated plans and the searches
+  --no-real          Skip the generated plans
+  --budget MINUTES   Search for this long (default: 60)
+  --state FOLDER     Keep results there (default: faultline-nightly)
+
+Example: npm run nightly -- web explain`;
+
+const { values, positionals } = flagsOf(
+  {
+    allowPositionals: true,
+    options: {
+      list: { type: 'boolean', default: false },
+      'no-tests': { type: 'boolean', default: false },
+      'only-tests': { type: 'boolean', default: false },
+      'no-real': { type: 'boolean', default: false },
+      budget: { type: 'string', default: '60' },
+      state: { type: 'string', default: 'faultline-nightly' },
+    },
   },
-});
-const seconds = (positiveOf('budget', values.budget) * SECONDS_PER_MINUTE) / (NIGHTS.length + CHAOS.length);
-const directory = absolute(values.state);
-mkdirSync(directory, { recursive: true });
-const knownFile = join(directory, 'known.json');
-const known = new Set<string>(
-  existsSync(knownFile) ? (JSON.parse(readFileSync(knownFile, 'utf8')) as readonly string[]) : [],
+  HELP,
+);
+const seconds = positiveOf('budget', values.budget) * SECONDS_PER_MINUTE;
+const areas = (positionals.length === 0 ? Object.keys(AREAS) : positionals).map((name) =>
+  isArea(name) ? name : refuse(`unknown area '${name}'; the areas are ${Object.keys(AREAS).join(', ')}`),
 );
 
-/** The results of tests and checks belong to one commit, so another one starts again. */
-const commit = spawnSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).stdout.trim();
-
-/** Runs the test files that have not passed yet. */
-const passes = (...flags: readonly string[]): boolean => {
-  const results = join(directory, `tests-${commit}.tsv`);
-  const lines = existsSync(results) ? readFileSync(results, 'utf8').split('\n') : [];
-  const listed = execFileSync('npx', ['vitest', 'list', '--filesOnly', '--json', ...flags], { encoding: 'utf8' });
-  const files = (JSON.parse(listed) as readonly { readonly file: string }[])
-    .map(({ file }) => relative('.', file))
-    .filter((file) => !lines.includes(`done\t${file}`));
-  const env = { ...process.env, FAULTLINE_TESTS: 'nightly', FAULTLINE_RESULTS: results };
-  return (
-    files.length === 0 ||
-    spawnSync('npx', ['vitest', 'run', ...flags, ...files], { stdio: 'inherit', env }).status === 0
-  );
+const testFiles = (config: string): readonly string[] => {
+  const argv = [VITEST, 'list', '--config', config, '--filesOnly', '--json'];
+  return (JSON.parse(execFileSync(process.execPath, argv, { encoding: 'utf8' })) as readonly { file: string }[])
+    .map(({ file }) => shownPath(file))
+    .filter((file) => areas.some((area) => AREAS[area].test(file)));
 };
-const testsPass =
-  values['no-tests'] || [passes(), passes('--config', 'test/installed/vitest.config.ts')].every(Boolean);
-if (values['only-tests']) process.exit(testsPass ? 0 : 1);
 
-/** Each night compares new plans. Its number is the count of days since 1970. */
+if (values.list) {
+  process.stdout.write(`${CONFIGS.flatMap(testFiles).sort().join('\n')}\n`);
+  process.exit(0);
+}
+
+/** Changes with any file of the working tree. */
+const hashOfSources = (): string => {
+  const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
+    encoding: 'utf8',
+  });
+  const hash = createHash('sha1');
+  for (const file of files.split('\0').sort())
+    if (existsSync(file) && !resolve(file).startsWith(join(directory, '/')))
+      hash.update(file).update(readFileSync(file));
+  return hash.digest('hex').slice(0, 8);
+};
+
+const directory = resolve(values.state);
+mkdirSync(directory, { recursive: true });
+const sources = hashOfSources();
+const night = beginNight(directory, [sources, ...positionals].join('-'), new Date());
+const seed = process.env['FAULTLINE_INTEROP_SEED'] === undefined ? night.seed : SEED;
+const results = join(directory, `tests-${sources}-${seed}.tsv`);
+
+const succeeds = (program: string, argv: readonly string[], env: NodeJS.ProcessEnv = {}): boolean =>
+  spawnSync(program, argv, { stdio: 'inherit', env: { ...process.env, ...env } }).status === 0;
+
+const runTests = (config: string): boolean => {
+  const lines = existsSync(results) ? readFileSync(results, 'utf8').split('\n') : [];
+  const all = testFiles(config);
+  const files = all.filter((file) => !lines.includes(`done\t${file}`));
+  if (files.length < all.length)
+    process.stdout.write(`${all.length - files.length} of ${all.length} files have passed already.\n`);
+  const env = { FAULTLINE_TESTS: 'nightly', FAULTLINE_RESULTS: results, FAULTLINE_INTEROP_SEED: String(seed) };
+  return files.length === 0 || succeeds(process.execPath, [VITEST, 'run', '--config', config, ...files], env);
+};
+
 const compareWithRealServers = (): boolean => {
   const servers = VERSION_NAMES.flatMap((name) => {
-    const path = name === 'redis-7.0' ? 'redis-server' : `build/servers/${name}/bin/${name.split('-')[0]}-server`;
-    if (name === 'redis-7.0' || existsSync(path)) return [`${name}=${path}`];
-    process.stdout.write(`${name} is not compared: ${path} is missing\n`);
+    if (name === 'redis-7.0' || existsSync(serverOf(name))) return [`${name}=${serverOf(name)}`];
+    process.stdout.write(`${name} is not compared: ${serverOf(name)} is missing\n`);
     return [];
   });
-  const firstPlan = Math.floor(Date.now() / MS_PER_DAY) * PLANS_PER_VERSION;
-  const flags = ['--generated', PLANS_PER_VERSION, '--first-plan', firstPlan, '--versions', servers.join(',')];
-  const state = ['--state', join(directory, 'differential.jsonl'), '--resume'];
-  const words = ['build/test/tools/fidelity/fidelityMain.js', ...flags.map(String), ...state];
-  return spawnSync(process.execPath, words, { stdio: 'inherit' }).status === 0;
-};
-const realServersAgree = values['no-real'] || compareWithRealServers();
-
-const compareChecks = (): boolean => {
-  const words = ['build/test/tools/races/run.js', '--state', join(directory, `races-${commit}.jsonl`)];
-  return spawnSync(process.execPath, words, { stdio: 'inherit' }).status === 0;
-};
-const checksAgree = values['no-tests'] || compareChecks();
-
-const fresh: string[] = [];
-const tell = (name: string, runs: number, found: readonly { readonly id: string; readonly again: string }[]): void => {
-  const unknown = found.filter(({ id }) => !known.has(id));
-  for (const { id } of unknown) known.add(id);
-  fresh.push(...unknown.map(({ id, again }) => `${id}\n    ${again}`));
-  process.stdout.write(
-    `${name.padEnd(34)} ${String(runs).padStart(7)} runs  ${unknown.length === 0 ? 'nothing new' : `${unknown.length} new`}\n`,
-  );
-  writeFileSync(knownFile, JSON.stringify([...known], null, 2));
+  const plans = ['--generated', `${PLANS_PER_VERSION}`, '--first-plan', `${seed * PLANS_PER_VERSION}`];
+  const flags = [
+    ...plans,
+    '--versions',
+    servers.join(','),
+    '--state',
+    join(directory, 'differential.jsonl'),
+    '--resume',
+  ];
+  return succeeds(process.execPath, ['build/test/tools/fidelity/fidelityMain.js', ...flags]);
 };
 
-for (const { name, words } of NIGHTS) {
-  const state = join(directory, `${name.replaceAll(/[/ ]/g, '-')}.json`);
-  const { status, stdout } = spawnSync(
-    process.execPath,
-    [
-      'bin/faultline',
-      'explore',
-      ...words,
-      '--budget',
-      `${Math.ceil(seconds)}s`,
-      '--resume',
-      state,
-      '--out',
-      join(directory, 'failures'),
-      '--json',
-      '--quiet',
-    ],
-    { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'], maxBuffer: 256 * 1024 * 1024 },
-  );
-  // An interrupted search, or one that could not begin, ends the night.
-  if (!VERDICTS.includes(status)) process.exit(status ?? 1);
-  const { runs, failed } = JSON.parse(stdout) as Pick<ExploreReport, 'runs' | 'failed'>;
-  tell(
-    name,
-    runs,
-    failed.map(({ check, cause, file }) => ({
-      id: `${name}: ${check}: ${cause}`,
-      again: file === undefined ? '' : `${FAULTLINE} replay ${file}`,
-    })),
-  );
-}
+const compareChecks = (): boolean =>
+  succeeds(process.execPath, ['build/test/tools/races/run.js', '--state', join(directory, `races-${sources}.jsonl`)]);
 
-/** The last seed of each scenario with drawn settings. */
-const settingsFile = join(directory, 'settings.json');
-const reached = existsSync(settingsFile)
-  ? (JSON.parse(readFileSync(settingsFile, 'utf8')) as Record<string, number>)
-  : {};
-for (const name of CHAOS) {
-  const scenario = resolve(findScenario(name) as Scenario, (file) =>
-    readFileSync(join('scenarios/seeds', file), 'utf8'),
-  );
-  const found: { id: string; again: string }[] = [];
-  const from = reached[name] ?? 0;
-  let seed = from;
-  for (const until = Date.now() + seconds * 1000; Date.now() < until;) {
-    const drawn = withDrawnSettings(scenario, ++seed);
-    const [failure] = runScenario(drawn, seed).failures;
-    if (failure === undefined) continue;
-    const file = join(directory, `${name.replace('/', '-')}-settings-${seed}.json`);
-    writeFileSync(file, JSON.stringify(drawn, null, 2));
-    // What a check says differs from run to run, by its names and numbers.
-    found.push({
-      id: `${name} settings: ${failure.replace(/[0-9]+/g, 'N')}`,
-      again: `${FAULTLINE} run ${file} --seed ${seed}`,
-    });
-  }
-  reached[name] = seed;
-  writeFileSync(settingsFile, JSON.stringify(reached));
-  tell(`${name} settings`, seed - from, found);
-}
-process.stdout.write(fresh.length === 0 ? 'no new violations\n' : `\n${fresh.join('\n')}\n`);
-if (!testsPass) process.stdout.write('tests failed: see above\n');
-if (!realServersAgree) process.stdout.write('the comparison with real servers failed: see above\n');
-if (!checksAgree) process.stdout.write('the default check differs from --seeds 30: see above\n');
-process.exitCode = testsPass && realServersAgree && checksAgree && fresh.length === 0 ? 0 : 1;
+const hasExtra = (area: Area): boolean => areas.includes(area) && !values['only-tests'];
+const hasTests = !values['no-tests'];
+const parts: readonly (readonly [name: string, isSelected: boolean, run: () => boolean])[] = [
+  [`the tests with FAULTLINE_INTEROP_SEED=${seed}`, hasTests, () => CONFIGS.map(runTests).every(Boolean)],
+  ['the newest Node.js', hasTests && hasExtra('package'), () => succeeds('bash', ['.ci/newcomer', 'build/node'])],
+  ['the comparison with real servers', !values['no-real'] && hasExtra('real'), compareWithRealServers],
+  ['the comparison with check --seeds 30', hasTests && hasExtra('check'), compareChecks],
+  ['the searches', hasExtra('search'), () => runSearches(directory, seconds)],
+];
+const outcomes = parts.filter(([, isSelected]) => isSelected).map(([name, , run]) => ({ name, hasPassed: run() }));
+night.finish();
+if (outcomes.length === 0) refuse('these options leave nothing to run');
+for (const { name, hasPassed } of outcomes) process.stdout.write(`${hasPassed ? 'passed' : 'FAILED'}: ${name}\n`);
+process.exitCode = outcomes.every(({ hasPassed }) => hasPassed) ? 0 : 1;

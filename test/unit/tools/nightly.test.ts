@@ -1,0 +1,39 @@
+/** The areas, seeds and violations of the nightly run. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { filesIn } from '../../support/sources.ts';
+import { AREAS } from '../../tools/nightly/areas.ts';
+import { beginNight } from '../../tools/nightly/night.ts';
+import { Violations } from '../../tools/nightly/violations.ts';
+
+const directory = mkdtempSync(join(tmpdir(), 'faultline-nightly-'));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+test('every test file belongs to an area, and every area has tests', () => {
+  const files = filesIn('test').filter((file) => file.endsWith('.test.ts'));
+  const areas = Object.values(AREAS);
+  expect(files.filter((file) => !areas.some((area) => area.test(file)))).toEqual([]);
+  expect(areas.filter((area) => !files.some((file) => area.test(file)))).toEqual([]);
+});
+
+test('an interrupted run keeps its seed, and the next run gets that of its date', () => {
+  const begin = (name: string, day: string) => beginNight(directory, name, new Date(day));
+  expect(begin('a', '2027-01-31').seed).toBe(20_270_131);
+  expect(begin('b', '2027-02-01').seed).toBe(20_270_201);
+  const resumed = begin('a', '2027-02-01');
+  expect(resumed.seed).toBe(20_270_131);
+  resumed.finish();
+  expect(begin('a', '2027-02-02').seed).toBe(20_270_202);
+});
+
+test('a violation fails later nights too, until it is fixed or listed', () => {
+  const [file, violation] = [join(directory, 'violations.json'), { id: 'lost', argv: ['replay', 'lost.json'] }];
+  new Violations(file).add([violation]);
+  const nextNight = new Violations(file);
+  nextNight.add([]);
+  expect(nextNight.open(() => true)).toEqual([violation]);
+  expect(nextNight.open(() => false)).toEqual([]);
+  expect(nextNight.open(() => true, { lost: 'a bug of Redis' })).toEqual([]);
+});
