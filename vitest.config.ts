@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { type TestProjectInlineConfiguration, defineConfig } from 'vitest/config';
 import { LongestFirst } from './test/support/longestFirst.ts';
 import { resultsReporter } from './test/support/resultsReporter.ts';
-import { NIGHTLY_TAG } from './test/support/tiers.ts';
+import { IS_NIGHTLY, NIGHTLY_TAG } from './test/support/tiers.ts';
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
 
@@ -32,7 +32,9 @@ const project = (name: string, groupOrder: number, options: Options): TestProjec
     setupFiles: ['./test/support/seed.ts', './test/support/compiler.ts'],
     tags: [NIGHTLY_TAG],
     testTimeout: 300_000,
-    hookTimeout: 60_000,
+    hookTimeout: 300_000,
+    // A timeout only detects a hang.
+    expect: { poll: { timeout: 60_000 } },
     // Modules hold no state, so files can share them. Loading them again takes longer than most tests.
     isolate: false,
     ...options,
@@ -48,8 +50,13 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     projects: [
       project('quick', 0, { ...NATIVE, include: ['test/{unit,property,golden,smoke}/**/*.test.ts', 'test/*.test.ts'] }),
-      // These mostly wait, so they get more workers than there are cores.
-      project('sockets', 1, { ...NATIVE, include: ['test/{realtime,interop}/*.test.ts'], maxWorkers: 3 }),
+      // These mostly wait, so CI gives them more workers than there are cores. The nightly run compares real times, so
+      // it runs one test at a time.
+      project('sockets', 1, {
+        ...NATIVE,
+        include: ['test/{realtime,interop}/*.test.ts'],
+        ...(IS_NIGHTLY ? { maxWorkers: 1, maxConcurrency: 1 } : { maxWorkers: 3 }),
+      }),
       project('simulated', 2, {
         ...NATIVE,
         include: ['test/{simulation,binary,gate,command}/**/*.test.ts', 'test/{compat,browser}/*.test.ts'],

@@ -483,7 +483,7 @@ const differences = (): void => {
     ['cluster/resharding-crash-target-empty', 'redis-7.4', false],
     ['incidents/redis-6194', 'redis-6.2', true],
     ['incidents/redis-6194', 'redis-7.4', false],
-  ] as const)('%s on %s loses many writes: %s', { timeout: 120_000 }, (name, version, loses) => {
+  ] as const)('%s on %s loses many writes: %s', (name, version, loses) => {
     const { topology, plan, workload, durationMs, settlingMs } = expandScenario(resolvedScenario(name), 1);
     const found = onBoth(topology, [version], plan, ({ ledger }) => ledger.lost > 100, {
       workload,

@@ -67,7 +67,7 @@ describeInChromium('for everybody', () => {
   const newPage = async (options: Parameters<Browser['newContext']>[0]): Promise<Page> => {
     const context = await browser.newContext({ reducedMotion: 'reduce', ...options });
     contexts.push(context);
-    context.setDefaultTimeout(10_000);
+    context.setDefaultTimeout(120_000);
     return context.newPage();
   };
 
@@ -76,42 +76,38 @@ describeInChromium('for everybody', () => {
       ['dark', 'ko'],
       ['light', 'en'],
     ] as const),
-  )(
-    '%s, %s: axe finds nothing grave, whatever is open',
-    async (colorScheme, lang) => {
-      const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme });
-      await page.goto(`${server.address}?lang=${lang}`);
-      await page.waitForSelector('#welcome .way');
-      expect(await violations(page)).toEqual([]);
-      for (const [way, found] of [
-        ['learn', '.lesson-list li'],
-        ['test', '.drop-here'],
-        ['explore', '#explore .card'],
-      ] as const) {
-        await page.click(`[data-way=${way}]`);
-        await page.waitForSelector(found);
-        if (lang === 'en') expect(await violations(page)).toEqual([]);
-        await page.keyboard.press('Escape');
-      }
+  )('%s, %s: axe finds nothing grave, whatever is open', async (colorScheme, lang) => {
+    const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme });
+    await page.goto(`${server.address}?lang=${lang}`);
+    await page.waitForSelector('#welcome .way');
+    expect(await violations(page)).toEqual([]);
+    for (const [way, found] of [
+      ['learn', '.lesson-list li'],
+      ['test', '.drop-here'],
+      ['explore', '#explore .card'],
+    ] as const) {
+      await page.click(`[data-way=${way}]`);
+      await page.waitForSelector(found);
+      if (lang === 'en') expect(await violations(page)).toEqual([]);
+      await page.keyboard.press('Escape');
+    }
 
-      await page.goto(`${server.address}?${RUN}&lang=${lang}`);
-      await shown(page);
-      await showEveryLane(page);
-      await openAll(page);
-      await page.locator('.names .lane', { hasText: /^n1$/ }).focus();
-      await page.keyboard.press('m');
-      await page.waitForSelector('.menu [role=menuitem]');
-      expect(await violations(page)).toEqual([]);
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('?');
-      await page.waitForSelector('dialog.keys[open]');
-      expect(await violations(page)).toEqual([]);
-      await page.keyboard.press('Escape');
-      await choose(page, 'report');
-      expect(await violations(page)).toEqual([]);
-    },
-    90_000,
-  );
+    await page.goto(`${server.address}?${RUN}&lang=${lang}`);
+    await shown(page);
+    await showEveryLane(page);
+    await openAll(page);
+    await page.locator('.names .lane', { hasText: /^n1$/ }).focus();
+    await page.keyboard.press('m');
+    await page.waitForSelector('.menu [role=menuitem]');
+    expect(await violations(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('?');
+    await page.waitForSelector('dialog.keys[open]');
+    expect(await violations(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await choose(page, 'report');
+    expect(await violations(page)).toEqual([]);
+  });
 
   test('axe finds nothing grave in a lesson, neither at its question nor at its end', { tags: 'nightly' }, async () => {
     const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme: 'dark' });
@@ -135,12 +131,11 @@ describeInChromium('for everybody', () => {
     await shown(page);
     expect(await scrollsAside(page)).toBe(false);
     await openPanel(page, 'lanes');
-    const windowOf = async (): Promise<readonly [number, number]> => {
-      // The address follows when the page rests.
-      await page.waitForTimeout(350);
-      const { searchParams } = new URL(page.url());
-      return [Number(searchParams.get('from')), Number(searchParams.get('to'))];
-    };
+    /** The address follows when the page rests. */
+    const windowWhen = (isReached: (from: number, to: number) => boolean): Promise<void> =>
+      page.waitForURL(({ searchParams }) =>
+        isReached(Number(searchParams.get('from')), Number(searchParams.get('to'))),
+      );
     const box = await page.locator('.stage').boundingBox();
     if (box === null) throw new Error('there is no picture');
     const fingers = await page.context().newCDPSession(page);
@@ -149,23 +144,19 @@ describeInChromium('for everybody', () => {
         type,
         touchPoints: at.map((x, id) => ({ x: box.x + x, y: box.y + 100, id })),
       });
-    const [from, to] = await windowOf();
     await touch('touchStart', 150);
     for (const x of [130, 110, 90]) await touch('touchMove', x);
     await touch('touchEnd');
-    const panned = await windowOf();
-    expect(panned[0]).toBeGreaterThan(from + 1_000_000);
-    expect(Math.abs(panned[1] - panned[0] - (to - from))).toBeLessThan(10_000);
+    await windowWhen((from, to) => from > 6_000_000 && Math.abs(to - from - 10_000_000) < 10_000);
     await touch('touchStart', 100, 140);
     for (const x of [150, 180, 210]) await touch('touchMove', 100, x);
     await touch('touchEnd');
-    const pinched = await windowOf();
-    expect(pinched[1] - pinched[0]).toBeLessThan((to - from) * 0.7);
+    await windowWhen((from, to) => to - from < 7_000_000);
 
     await openAll(page);
     expect(await scrollsAside(page)).toBe(false);
     await page.goto(`${server.address}?lesson=unpersisted-primary&lang=ko`);
     await page.waitForSelector('body[data-lesson=open]');
     expect(await scrollsAside(page)).toBe(false);
-  }, 60_000);
+  });
 });

@@ -158,7 +158,7 @@ describeInChromium('the report of a check', () => {
       server.close();
       rmSync(directory, { recursive: true });
     }
-  }, 240_000);
+  });
 
   test('a size that is typed in is checked, and its headroom is plotted', { tags: 'nightly' }, async () => {
     const server = await servePage();

@@ -15,7 +15,7 @@ describeInChromium('explanations', () => {
     browser = await launchChromium();
     const viewport = { width: 1440, height: 900 };
     page = await (await browser.newContext({ locale: 'en-GB', reducedMotion: 'reduce', viewport })).newPage();
-    page.setDefaultTimeout(60_000);
+    page.setDefaultTimeout(120_000);
   });
 
   afterAll(async () => {

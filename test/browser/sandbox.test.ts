@@ -56,7 +56,7 @@ describeInChromium('the sandbox', () => {
     const permissions = ['clipboard-read', 'clipboard-write'];
     const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, permissions, ...options });
     const page = await context.newPage();
-    page.setDefaultTimeout(45_000);
+    page.setDefaultTimeout(120_000);
     page.on('pageerror', ({ message }) => errors.push(message));
     await page.goto(new URL(address, server.address).href);
     await page.waitForSelector('#whiteboard [data-name]');

@@ -22,7 +22,7 @@ describeInChromium('a class room', () => {
     page = await (
       await browser.newContext({ locale: 'en-GB', reducedMotion: 'reduce', acceptDownloads: true })
     ).newPage();
-    page.setDefaultTimeout(50_000);
+    page.setDefaultTimeout(120_000);
   });
 
   afterAll(async () => {
@@ -94,5 +94,5 @@ describeInChromium('a class room', () => {
     expect(film.subarray(0, 6).toString('latin1')).toBe('GIF89a');
     expect([film.readUInt16LE(6), film.readUInt16LE(8)]).toEqual([960, 540]);
     expect(film.length).toBeLessThan(5_000_000);
-  }, 180_000);
+  });
 });

@@ -27,7 +27,7 @@ const csvOf = (...words: readonly string[]): Readonly<Record<string, string | un
   return Object.fromEntries(names.map((name, index) => [name, values[index]]));
 };
 
-describe('an application', { timeout: 60_000 }, () => {
+describe('an application', () => {
   test('has a CSV column for each metric that applies to it', () => {
     const own = JSON.parse(JSON.parse(run('--json')).apps[0].output.at(-1).text);
     const row = csvOf();

@@ -31,4 +31,4 @@ test('an order is shipped twice, until ioredis looks for failovers', () => {
   };
   expect(tried(failing)).toContain('property: an order was shipped twice');
   expect(tried(fixed)).toContain('1 passed');
-}, 120_000);
+});

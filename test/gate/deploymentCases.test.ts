@@ -1,11 +1,13 @@
 /** Small deployments on which a check once printed something false, each with what it must say. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { faultlineAt } from '../support/inProcess.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { Runs } from './sharedRuns.ts';
+import { openingOf } from '../../scenarios/check/summary/opening.ts';
 
 const checkIn = async (cwd: string, line: string) => {
   const {
@@ -101,13 +103,15 @@ test('a fix that would defeat the failover is rejected, in the opening, the find
 });
 
 test('a check that runs out of time claims no absence of loss, and has begun with the faults that lose data', async () => {
-  const { stdout } = await check('unfinished-run-says-no-loss', 'values.yaml --budget 3s --workers 1 --json');
-  const { opening, faults } = JSON.parse(stdout) as { opening: { text: string }[]; faults: { fault: string }[] };
-  const text = opening.map((line) => line.text).join(' ');
-  expect(text).toMatch(/are not known|No fault was run/);
+  const values = readFileSync(new URL('deployments/unfinished-run-says-no-loss/values.yaml', import.meta.url), 'utf8');
+  const result = await new Runs().check({ file: 'values.yaml', text: values }, {}, 4);
+  const text = openingOf(result)
+    .map((line) => line.text)
+    .join(' ');
+  expect(text).toMatch(/are not known/);
   expect(text).not.toMatch(/Worst loss: none|no data is lost/);
-  const losing = faults.filter(({ fault }) => /lag then crash|with clients|replace|restart/.test(fault));
-  expect(losing.length).toBeGreaterThanOrEqual(Math.min(4, faults.length));
+  const losing = expect.stringMatching(/lag then crash|with clients|replace|restart/);
+  expect(result.report.faults.map(({ fault }) => fault)).toEqual([losing, losing, losing, losing]);
 });
 
 const server = (more: string): string => `services:\n  db:\n    image: redis:7.2\n    restart: always\n${more}`;

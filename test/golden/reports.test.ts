@@ -27,7 +27,7 @@ const expectShown = (page: string, report: string): void => {
   else expect(SHOWN.exec(text)?.[0]).toBe(`${report}\n`);
 };
 
-test('the READMEs open with what npm start prints', { timeout: 120_000 }, () => {
+test('the READMEs open with what npm start prints', () => {
   const { scripts } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'));
   const [, name = ''] = / run (\S+) --why$/.exec(scripts.start) ?? [];
   const scenario = expandScenario(resolvedScenario(name), 1);

@@ -51,7 +51,7 @@ describe('COMMAND beside redis-server 7.0', () =>
       servers = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
       clients = await Promise.all(servers.map(({ port }) => RawClient.open(port)));
       for (const client of clients) await client.run('HELLO', '3');
-    }, 30_000);
+    });
 
     afterAll(async () => {
       for (const client of clients) client.close();

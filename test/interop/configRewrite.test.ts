@@ -160,15 +160,11 @@ describe('CONFIG REWRITE beside redis-server 7.0', () =>
       for (const directory of directories) rmSync(directory, { recursive: true });
     });
 
-    test.each(CASES)(
-      '%s',
-      async (_name, text, commands) => {
-        const [theirs, ours] = await Promise.all(KINDS.map((kind) => rewrite(kind, text, commands)));
-        expect(ours).toEqual(theirs);
-        expect(ours?.files).not.toEqual([]);
-      },
-      60_000,
-    );
+    test.each(CASES)('%s', async (_name, text, commands) => {
+      const [theirs, ours] = await Promise.all(KINDS.map((kind) => rewrite(kind, text, commands)));
+      expect(ours).toEqual(theirs);
+      expect(ours?.files).not.toEqual([]);
+    });
 
     test('what was rewritten is what the next start reads', async () => {
       const directory = makeDirectory();
@@ -194,7 +190,7 @@ describe('CONFIG REWRITE beside redis-server 7.0', () =>
           before.filter((_one, index) => shown[index] !== 'save'),
         );
       });
-    }, 60_000);
+    });
 
     test('without a file, and where it cannot be written', async () => {
       const replies = await Promise.all(
@@ -216,5 +212,5 @@ describe('CONFIG REWRITE beside redis-server 7.0', () =>
       expect(replies[1]).toEqual(replies[0]);
       expect(replies[0]?.[0]).toContain('The server is running without a config file');
       expect(replies[0]?.[1]).toContain('Rewriting config file: ');
-    }, 60_000);
+    });
   }));

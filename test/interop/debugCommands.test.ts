@@ -64,7 +64,7 @@ describe('DEBUG beside redis-server 7.0', () =>
     beforeAll(async () => {
       const started = await Promise.all(KINDS.map((kind) => startServerProcess(kind, DIRECTIVES)));
       servers = { redis: started[0] as ServerProcess, faultline: started[1] as ServerProcess };
-    }, 60_000);
+    });
 
     afterAll(async () => {
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
@@ -304,7 +304,8 @@ DEBUG DIGEST`),
 
     test.each<[string, string[]]>([
       ['SEGFAULT', []],
-      ['PANIC', ['--use-exit-on-panic', 'yes']],
+      // The memory test of Redis's crash report overwrites memory under its other threads, which can then crash first.
+      ['PANIC', ['--use-exit-on-panic', 'yes', '--crash-memcheck-enabled', 'no']],
     ])('%s ends the process as it ends redis-server', async (subcommand, directives) => {
       const ended = await Promise.all(
         KINDS.map(async (kind) => {

@@ -165,18 +165,14 @@ describe('eviction beside redis-server 7.0', () =>
       ['allkeys-random', ({ cold, hot }) => expect(Math.abs(hot - cold)).toBeLessThan(HOT / 4)],
       ['volatile-lru', ({ cold, hot, persistent }) => expect([persistent, hot > cold]).toEqual([KEYS / 2, true])],
       ['volatile-ttl', ({ cold, hot, persistent }) => expect([persistent, hot < cold]).toEqual([KEYS / 2, true])],
-    ])(
-      '%s takes the right ones',
-      async (policy, isRight) => {
-        const kept = await Promise.all(clients.map((client) => survivors(client, policy)));
-        for (const one of kept) {
-          expect(one.cold + one.hot).toBeLessThan(KEYS * 0.85);
-          expect(one.cold + one.hot).toBeGreaterThan(KEYS * 0.5);
-          isRight(one);
-        }
-      },
-      20_000,
-    );
+    ])('%s takes the right ones', async (policy, isRight) => {
+      const kept = await Promise.all(clients.map((client) => survivors(client, policy)));
+      for (const one of kept) {
+        expect(one.cold + one.hot).toBeLessThan(KEYS * 0.85);
+        expect(one.cold + one.hot).toBeGreaterThan(KEYS * 0.5);
+        isRight(one);
+      }
+    });
 
     /** Replies that nobody reads, of one client after the other, until keys go for them. */
     test('what clients were not sent yet counts, but small replies take nothing', async () => {
@@ -247,7 +243,7 @@ describe('eviction beside redis-server 7.0', () =>
         await client.run('CONFIG', 'SET', 'maxmemory-clients', '0');
         spared.end();
       }
-    }, 20_000);
+    });
 
     test('the stream gets a DEL for each key that went, subscribers an event, and INFO their number', async () => {
       for (const [place, client] of clients.entries()) {

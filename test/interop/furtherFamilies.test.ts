@@ -227,7 +227,7 @@ describe('further families beside redis-server 7.0', () =>
       stream = await RawStream.open(server.port);
       await client.run('CONFIG', 'SET', 'notify-keyspace-events', 'Eg$lshzxemtn');
       events = await RawEvents.open(server.port);
-    }, 30_000);
+    });
 
     afterAll(async () => {
       client?.close();
@@ -260,15 +260,11 @@ describe('further families beside redis-server 7.0', () =>
       );
     };
 
-    test.each(families)(
-      '%s',
-      async (_name, family, runs) => {
-        await fc.assert(fc.asyncProperty(fc.array(fc.oneof(...family), { minLength: 1, maxLength: 40 }), compareRun), {
-          numRuns: runs,
-        });
-      },
-      60_000,
-    );
+    test.each(families)('%s', async (_name, family, runs) => {
+      await fc.assert(fc.asyncProperty(fc.array(fc.oneof(...family), { minLength: 1, maxLength: 40 }), compareRun), {
+        numRuns: runs,
+      });
+    });
 
     test('PFSELFTEST finds nothing', () => {
       expect(encodeReply(new DirectCall().run('PFSELFTEST'), 2)).toBe('+OK\r\n');

@@ -142,8 +142,7 @@ const SCRIPT_MEMORY_MB_MAX = 4000;
 test('whatever is drawn, the server goes on', async () => {
   const server = await startFuzzedServer();
   try {
-    const count = await fuzzScripts({ port: server.port, seed: 1, durationMs: fewerInCi(30_000, 4000) });
-    expect(count).toBeGreaterThan(10);
+    await fuzzScripts({ port: server.port, seed: 1, scripts: fewerInCi(2000, 100) });
     server.check(SCRIPT_MEMORY_MB_MAX);
   } finally {
     await server.stop();

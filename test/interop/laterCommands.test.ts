@@ -585,7 +585,7 @@ requireVersions(() =>
     let servers: readonly ServerProcess[] = [];
     beforeAll(async () => {
       servers = await Promise.all([startServerProcess(`real ${version}`), startServerProcess(`our ${version}`)]);
-    }, 30_000);
+    });
     afterAll(async () => {
       await Promise.all(servers.map((server) => server.stop()));
     });
@@ -649,32 +649,28 @@ requireVersions(() =>
       [`our ${REDIS_8}`, `real ${REDIS_8}`],
       ['our valkey-9', 'real valkey-9'],
       ['real valkey-9', 'our valkey-9'],
-    ] as const)(
-      '%s hears of the disk of %s',
-      async (first, second) => {
-        const primary = await startServerProcess(first, ['--repl-diskless-sync-delay', '0', '--appendonly', 'yes']);
-        const replica = await startServerProcess(second, [
-          '--appendonly',
-          'yes',
-          '--replicaof',
-          '127.0.0.1',
-          String(primary.port),
-        ]);
-        try {
-          await eventually(
-            () => replica.cli('INFO', 'replication'),
-            (text) => text.includes('master_link_status:up'),
-          );
-          const client = await RawClient.open(primary.port);
-          await client.run('SET', 'k', 'v');
-          const answer: Reply = await client.run('WAITAOF', '1', '1', '0');
-          expect(answer).toEqual([1, 1]);
-          client.close();
-        } finally {
-          await Promise.all([primary.stop(), replica.stop()]);
-        }
-      },
-      40_000,
-    );
+    ] as const)('%s hears of the disk of %s', async (first, second) => {
+      const primary = await startServerProcess(first, ['--repl-diskless-sync-delay', '0', '--appendonly', 'yes']);
+      const replica = await startServerProcess(second, [
+        '--appendonly',
+        'yes',
+        '--replicaof',
+        '127.0.0.1',
+        String(primary.port),
+      ]);
+      try {
+        await eventually(
+          () => replica.cli('INFO', 'replication'),
+          (text) => text.includes('master_link_status:up'),
+        );
+        const client = await RawClient.open(primary.port);
+        await client.run('SET', 'k', 'v');
+        const answer: Reply = await client.run('WAITAOF', '1', '1', '0');
+        expect(answer).toEqual([1, 1]);
+        client.close();
+      } finally {
+        await Promise.all([primary.stop(), replica.stop()]);
+      }
+    });
   }),
 );

@@ -55,21 +55,17 @@ const errorsOf = async ({ port, directory }: ServerProcess, primary: ServerProce
 };
 
 requireVersions(() =>
-  test.each(['valkey-8', 'valkey-9'] as const)(
-    '%s says its name',
-    async (version) => {
-      const kinds = [
-        startServerProcess('redis', ['--repl-diskless-sync', 'no', '--enable-debug-command', 'yes']),
-        startServerProcess(`real ${version}`, OPTIONS),
-        startServerProcess(`our ${version}`, OPTIONS),
-      ];
-      await withServers(kinds, async (primary, ...servers) => {
-        primary?.cli('DEBUG', 'POPULATE', '500', 'key', '500');
-        const [theirs, ours] = await Promise.all(servers.map((server) => errorsOf(server, primary as ServerProcess)));
-        expect(ours).toEqual(theirs);
-        expect(ours?.filter((text) => text.includes(' Valkey is '))).toHaveLength(6);
-      });
-    },
-    40_000,
-  ),
+  test.each(['valkey-8', 'valkey-9'] as const)('%s says its name', async (version) => {
+    const kinds = [
+      startServerProcess('redis', ['--repl-diskless-sync', 'no', '--enable-debug-command', 'yes']),
+      startServerProcess(`real ${version}`, OPTIONS),
+      startServerProcess(`our ${version}`, OPTIONS),
+    ];
+    await withServers(kinds, async (primary, ...servers) => {
+      primary?.cli('DEBUG', 'POPULATE', '500', 'key', '500');
+      const [theirs, ours] = await Promise.all(servers.map((server) => errorsOf(server, primary as ServerProcess)));
+      expect(ours).toEqual(theirs);
+      expect(ours?.filter((text) => text.includes(' Valkey is '))).toHaveLength(6);
+    });
+  }),
 );

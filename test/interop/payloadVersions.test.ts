@@ -34,7 +34,7 @@ requireVersions(() =>
         clients.set(kind, await RawClient.open((servers.get(kind) as ServerProcess).port));
         for (const value of VALUES) await run(kind, ...value);
       }
-    }, 180_000);
+    });
     afterAll(async () => {
       for (const client of clients.values()) client.close();
       await Promise.all([...servers.values()].map((server) => server.stop()));

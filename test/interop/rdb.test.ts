@@ -29,7 +29,7 @@ describe('RDB beside redis-server 7.0', () =>
     beforeAll(async () => {
       server = await startServerProcess('redis', ['--enable-debug-command', 'local']);
       client = await RawClient.open(server.port);
-    }, 30_000);
+    });
 
     afterAll(async () => {
       client?.close();

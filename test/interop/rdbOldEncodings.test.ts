@@ -123,7 +123,7 @@ describe('values of older versions beside redis-server 7.0', () =>
     beforeAll(async () => {
       server = await startServerProcess('redis', ['--enable-debug-command', 'local']);
       client = await RawClient.open(server.port);
-    }, 30_000);
+    });
 
     afterAll(async () => {
       client?.close();

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { afterAll, describe, expect, it, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { readerBeside } from '../../scenarios/node/io/files.ts';
 import { type DeploymentFile, importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
 import { editFiles } from '../../sim/importers/fix/editFiles.ts';
@@ -14,6 +14,7 @@ import type { Fix } from '../../sim/importers/fix/fix.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { type Texts, whatRuns } from '../support/deploymentTexts.ts';
 import { refusalOf } from '../unit/sim/topology/refusalOf.ts';
+import { reportMissing } from '../support/requireTool.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'faultline-rendered-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -32,7 +33,7 @@ type Run = (folder: string, words: readonly string[]) => string;
 /** Registers the tests if `.ci/install` has installed the program, and one skipped test if not. */
 const requireProgram = (name: string, tests: (run: Run) => void): void => {
   const program = resolve('build/tools/bin', name);
-  if (!existsSync(program)) it.skip(`needs ${name}: .ci/install gets it`, () => {});
+  if (!existsSync(program)) reportMissing(`${name}: .ci/install gets it`);
   else
     tests((cwd, words) => execFileSync(program, words, { cwd, encoding: 'utf8', env: { HOME: root }, stdio: 'pipe' }));
 };

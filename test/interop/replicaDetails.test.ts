@@ -117,7 +117,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
   requireRedis(() => {
     beforeAll(async () => {
       pairs = await Promise.all(KINDS.map(startPair));
-    }, 60_000);
+    });
 
     afterAll(async () => {
       for (const client of clients) client.close();
@@ -308,7 +308,6 @@ describe('a primary and its replica beside redis-server 7.0', () =>
           return Promise.all([known.answer, fresh.answer]);
         });
       },
-      30_000,
     );
 
     test('while a replica swaps its data for newer ones, nothing expires there', async () => {
@@ -345,7 +344,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
         return [...during, after];
       });
       expect(said).toEqual(['v', 0, null]);
-    }, 30_000);
+    });
 
     test('what a replica asks is not answered, and the log says so', () =>
       same(async ({ primary, primaryPort, primaryServer }) => {

@@ -13,8 +13,6 @@ import { type SentinelRun, runSentinel } from '../support/sentinelRuns.ts';
 import { BOTH_KINDS, type Side, WireClient, withSides } from '../support/sentinelSides.ts';
 
 const TEST_MS = 90_000;
-/** One start of our server takes over a second on a slow machine. */
-const START_MS_MAX = 4000;
 const MONITOR = `sentinel monitor ${NAME} 127.0.0.1 1 1`;
 const ID = 'b'.repeat(40);
 

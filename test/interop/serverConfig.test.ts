@@ -82,118 +82,103 @@ describe('CONFIG SET beside redis-server 7.0', () =>
       expect(said[1]).toEqual(said[0]);
     };
 
-    test(
-      'port: a new one, one that is taken, the same again, none',
-      () =>
-        compare([
-          'CONFIG SET port taken',
-          'CONFIG GET port',
-          'CONFIG SET hz 33 port taken',
-          'CONFIG GET hz',
-          'CONFIG SET port other',
-          'CONFIG GET port',
-          'CONFIG SET port other',
-          'CONFIG SET PORT own hz 20',
-          'CONFIG GET hz',
-          'CONFIG SET port 70000',
-          'CONFIG SET port x',
-          'CONFIG SET port own port other',
-          'CONFIG SET port other nothing 1',
-          'CONFIG SET port other hz x',
-          'CONFIG GET port',
-          'CONFIG SET port 0',
-          'CONFIG GET port',
-          'CONFIG SET port own',
-          'CONFIG SET port',
-          'CONFIG SET port other databases 3',
-          'INFO nothing',
-        ]),
-      60_000,
-    );
+    test('port: a new one, one that is taken, the same again, none', () =>
+      compare([
+        'CONFIG SET port taken',
+        'CONFIG GET port',
+        'CONFIG SET hz 33 port taken',
+        'CONFIG GET hz',
+        'CONFIG SET port other',
+        'CONFIG GET port',
+        'CONFIG SET port other',
+        'CONFIG SET PORT own hz 20',
+        'CONFIG GET hz',
+        'CONFIG SET port 70000',
+        'CONFIG SET port x',
+        'CONFIG SET port own port other',
+        'CONFIG SET port other nothing 1',
+        'CONFIG SET port other hz x',
+        'CONFIG GET port',
+        'CONFIG SET port 0',
+        'CONFIG GET port',
+        'CONFIG SET port own',
+        'CONFIG SET port',
+        'CONFIG SET port other databases 3',
+        'INFO nothing',
+      ]));
 
-    test(
-      'names as they are typed, old and new ones together, and bounds',
-      () =>
-        compare([
-          'CONFIG SET MAXMEMORY x',
-          'CONFIG SET Databases 3',
-          'CONFIG SET slave-priority 1 replica-priority 2',
-          'CONFIG GET replica-priority',
-          'CONFIG SET hz 1 HZ 2',
-          'CONFIG SET repl-backlog-size 1',
-          'CONFIG GET repl-backlog-size',
-          'CONFIG SET cluster-node-timeout -1',
-          'CONFIG SET repl-backlog-ttl -1',
-          'CONFIG SET slowlog-max-len -1',
-          'CONFIG SET repl-backlog-ttl 4294967296',
-          'CONFIG GET repl-backlog-ttl',
-          'CONFIG SET timeout 4294967296',
-          'CONFIG SET maxclients 0',
-          // Both are in force with the next write.
-          'CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 10',
+    test('names as they are typed, old and new ones together, and bounds', () =>
+      compare([
+        'CONFIG SET MAXMEMORY x',
+        'CONFIG SET Databases 3',
+        'CONFIG SET slave-priority 1 replica-priority 2',
+        'CONFIG GET replica-priority',
+        'CONFIG SET hz 1 HZ 2',
+        'CONFIG SET repl-backlog-size 1',
+        'CONFIG GET repl-backlog-size',
+        'CONFIG SET cluster-node-timeout -1',
+        'CONFIG SET repl-backlog-ttl -1',
+        'CONFIG SET slowlog-max-len -1',
+        'CONFIG SET repl-backlog-ttl 4294967296',
+        'CONFIG GET repl-backlog-ttl',
+        'CONFIG SET timeout 4294967296',
+        'CONFIG SET maxclients 0',
+        // Both are in force with the next write.
+        'CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 10',
+        'SET a 1',
+        'CONFIG SET min-replicas-max-lag 0',
+        'SET a 1',
+      ]));
+
+    test('bind: addresses, optional ones, those that the machine does not have', () =>
+      compare([
+        'CONFIG SET bind 127.0.0.1',
+        'CONFIG SET bind 1.2.3.4',
+        'CONFIG GET bind',
+        'CONFIG SET bind "127.0.0.1_-1.2.3.4"',
+        'CONFIG GET bind',
+        'CONFIG SET bind -1.2.3.4',
+        'CONFIG GET bind',
+        'CONFIG SET bind ""',
+        'CONFIG GET bind',
+        'CONFIG SET bind *',
+        'CONFIG GET bind',
+        'CONFIG SET bind "_127.0.0.1"',
+        'CONFIG SET bind -',
+        'CONFIG SET bind "1_2_3_4_5_6_7_8_9_10_11_12_13_14_15_16_17"',
+        'CONFIG SET bind 127.0.0.1 port other',
+        'CONFIG SET bind 127.0.0.1 port taken',
+        'CONFIG SET port taken bind 127.0.0.1',
+        'CONFIG GET port',
+        'CONFIG SET hz 40 port own bind 127.0.0.1',
+        'CONFIG SET bind 127.0.0.1 bind ::1',
+        'CONFIG GET bind',
+      ]));
+
+    test.each([['no'], ['local'], ['yes']])('protected directives with enable-protected-configs %s', (setting) =>
+      compare(
+        [
+          'CONFIG SET dbfilename x.rdb',
+          'CONFIG GET dbfilename',
+          'CONFIG SET dbfilename a/b',
+          'CONFIG SET dbfilename x.rdb nothing 1',
+          'CONFIG SET nothing 1 dbfilename x.rdb',
+          'CONFIG SET hz x dbfilename x.rdb',
+          'CONFIG SET enable-protected-configs yes',
+          'CONFIG SET databases 1 dbfilename x.rdb',
+          'CONFIG SET dbfilename x.rdb databases 1',
+          'CONFIG SET dbfilename a dbfilename b',
+          'CONFIG GET dbfilename',
           'SET a 1',
-          'CONFIG SET min-replicas-max-lag 0',
-          'SET a 1',
-        ]),
-      60_000,
-    );
-
-    test(
-      'bind: addresses, optional ones, those that the machine does not have',
-      () =>
-        compare([
-          'CONFIG SET bind 127.0.0.1',
-          'CONFIG SET bind 1.2.3.4',
-          'CONFIG GET bind',
-          'CONFIG SET bind "127.0.0.1_-1.2.3.4"',
-          'CONFIG GET bind',
-          'CONFIG SET bind -1.2.3.4',
-          'CONFIG GET bind',
-          'CONFIG SET bind ""',
-          'CONFIG GET bind',
-          'CONFIG SET bind *',
-          'CONFIG GET bind',
-          'CONFIG SET bind "_127.0.0.1"',
-          'CONFIG SET bind -',
-          'CONFIG SET bind "1_2_3_4_5_6_7_8_9_10_11_12_13_14_15_16_17"',
-          'CONFIG SET bind 127.0.0.1 port other',
-          'CONFIG SET bind 127.0.0.1 port taken',
-          'CONFIG SET port taken bind 127.0.0.1',
-          'CONFIG GET port',
-          'CONFIG SET hz 40 port own bind 127.0.0.1',
-          'CONFIG SET bind 127.0.0.1 bind ::1',
-          'CONFIG GET bind',
-        ]),
-      60_000,
-    );
-
-    test.each([['no'], ['local'], ['yes']])(
-      'protected directives with enable-protected-configs %s',
-      (setting) =>
-        compare(
-          [
-            'CONFIG SET dbfilename x.rdb',
-            'CONFIG GET dbfilename',
-            'CONFIG SET dbfilename a/b',
-            'CONFIG SET dbfilename x.rdb nothing 1',
-            'CONFIG SET nothing 1 dbfilename x.rdb',
-            'CONFIG SET hz x dbfilename x.rdb',
-            'CONFIG SET enable-protected-configs yes',
-            'CONFIG SET databases 1 dbfilename x.rdb',
-            'CONFIG SET dbfilename x.rdb databases 1',
-            'CONFIG SET dbfilename a dbfilename b',
-            'CONFIG GET dbfilename',
-            'SET a 1',
-            'SAVE',
-            'CONFIG SET tcp-keepalive x',
-            'CONFIG SET tcp-keepalive 10',
-            'CONFIG GET tcp-keepalive',
-            'CONFIG GET dir',
-            ...(setting === 'no' ? ['CONFIG SET dir /tmp', 'CONFIG SET dir /tmp hz x'] : []),
-          ],
-          ['--enable-protected-configs', setting],
-        ),
-      60_000,
+          'SAVE',
+          'CONFIG SET tcp-keepalive x',
+          'CONFIG SET tcp-keepalive 10',
+          'CONFIG GET tcp-keepalive',
+          'CONFIG GET dir',
+          ...(setting === 'no' ? ['CONFIG SET dir /tmp', 'CONFIG SET dir /tmp hz x'] : []),
+        ],
+        ['--enable-protected-configs', setting],
+      ),
     );
 
     test('while data are loaded, some directives answer LOADING', async () => {
@@ -241,7 +226,7 @@ describe('CONFIG SET beside redis-server 7.0', () =>
       );
       expect(ours).toEqual(theirs);
       expect(ours?.at(-1)).toContain('-LOADING');
-    }, 60_000);
+    });
 
     test('several clients that change the port wait for one another; from MULTI it is refused', async () => {
       const server = await startServerProcess('faultline');
@@ -267,5 +252,5 @@ describe('CONFIG SET beside redis-server 7.0', () =>
         "-ERR CONFIG SET of port or bind isn't allowed for DENY BLOCKING client",
       );
       for (const client of clients) client.close();
-    }, 30_000);
+    });
   }));

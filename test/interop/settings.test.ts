@@ -85,7 +85,7 @@ const compare = (version: VersionName): void => {
     real = await open('real');
     ours = await open('our');
     defaults = await valuesOf(real, ['*', ...NAMES]);
-  }, 60_000);
+  });
   afterAll(async () => {
     await Promise.all(servers.map((server) => server.stop()));
     rmSync(folder, { recursive: true, force: true });
@@ -190,4 +190,4 @@ const compare = (version: VersionName): void => {
   });
 };
 
-requireVersions(() => describe.each(REAL_VERSIONS)('the settings of %s', { timeout: 120_000 }, compare));
+requireVersions(() => describe.each(REAL_VERSIONS)('the settings of %s', compare));

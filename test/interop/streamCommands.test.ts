@@ -104,7 +104,7 @@ describe('stream commands beside redis-server 7.0', () =>
       stream = await RawStream.open(server.port);
       await client.run('CONFIG', 'SET', 'notify-keyspace-events', 'Eg$lshzxemtn');
       events = await RawEvents.open(server.port);
-    }, 30_000);
+    });
 
     afterAll(async () => {
       client?.close();
@@ -193,5 +193,5 @@ describe('stream commands beside redis-server 7.0', () =>
         ),
         { numRuns: RUNS },
       );
-    }, 60_000);
+    });
   }));

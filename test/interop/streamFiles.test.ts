@@ -92,7 +92,7 @@ describe('streams in files beside redis-server 7.0', () =>
         'no',
       ]);
       client = await RawClient.open(server.port);
-    }, 30_000);
+    });
 
     afterAll(async () => {
       client?.close();
@@ -137,7 +137,7 @@ describe('streams in files beside redis-server 7.0', () =>
           texts.get(`k${index}`),
         );
       }
-    }, 60_000);
+    });
 
     test('what older versions stored is the same value here and there', async () => {
       const streams = randomStreams(OLD_STREAMS).filter(isNarrow);
@@ -152,5 +152,5 @@ describe('streams in files beside redis-server 7.0', () =>
           await client.run('DUMP', 'old'),
         );
       }
-    }, 60_000);
+    });
   }));

@@ -37,7 +37,7 @@ requireVersions(() =>
         const debug = versionOf(versionIn(kind)).behaviour.guardsDebug ? ['--enable-debug-command', 'yes'] : [];
         servers.set(kind, await startServerProcess(kind, ['--repl-diskless-sync-delay', '0', ...debug]));
       }
-    }, 180_000);
+    });
     afterAll(() => Promise.all([...servers.values()].map((server) => server.stop())));
 
     test.each(REAL_VERSIONS)('%s: number, defaults, and how its snapshots begin', (name) => {

@@ -124,7 +124,7 @@ test('any words of a shell in any order', () => {
     }),
     { seed: 7, numRuns: 3000 },
   );
-}, 60_000);
+});
 
 test('the same with servers that reply', () => {
   const peers = { address: '10.0.0.1', lookUp: () => ['10.0.0.2'], serverAt: () => ({ port: 6379, password: null }) };
@@ -139,4 +139,4 @@ test('the same with servers that reply', () => {
     }),
     { seed: 7, numRuns: 10_000 },
   );
-}, 60_000);
+});

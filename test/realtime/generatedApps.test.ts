@@ -6,21 +6,9 @@ import { promisify } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { up } from '../../scenarios/api/up.ts';
-import { type Step, runScenario } from '../../sim/index.ts';
-import {
-  FILE,
-  type Program,
-  alone,
-  declaredProblem,
-  isHealthy,
-  kindOf,
-  lineOf,
-  observedProblem,
-  patternOf,
-  programs,
-  resultOf,
-  truthOf,
-} from '../gate/apps/programs.ts';
+import type { Step } from '../../sim/index.ts';
+import { FILE, type Program, alone, patternOf, programs } from '../gate/apps/programs.ts';
+import { type GeneratedRun, LIVE, judgeGenerated, record } from '../gate/apps/recordings.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const AT_ONCE = 4;
@@ -39,56 +27,39 @@ const tryProgram = async (program: Program) => {
     stalls.enable();
     await sleep(program.faultAtMs);
     await redis.inject(program.place.fault as Step);
-    const lines = (await child).stdout.split('\n').flatMap((line) => lineOf(line));
+    const output = (await child).stdout;
     const stallMs = stalls.max / 1e6;
     await redis.close();
-    return { redis, stallMs, truth: truthOf(program, lines, Infinity) };
+    return { redis, stallMs, program, output };
   } finally {
     stalls.disable();
     await redis.close();
   }
 };
 
-/** `healthy`: for each healthy program, `figure` or the reason why it got none. */
-const judge = async (all: readonly Program[]) => {
-  let stopped = 0;
-  const wrong: string[] = [];
-  const healthy: string[] = [];
+const judge = async (name: string, all: readonly Program[]) => {
+  const runs: GeneratedRun[] = [];
   for (let first = 0; first < all.length; first += AT_ONCE) {
-    const some = all.slice(first, first + AT_ONCE);
     // Reports are made once all have ended, because making one holds up the others.
-    for (const [index, { redis, stallMs, truth }] of (await Promise.all(some.map(tryProgram))).entries()) {
-      const program = some[index] as Program;
+    for (const { redis, ...run } of await Promise.all(all.slice(first, first + AT_ONCE).map(tryProgram))) {
       const { report, saved } = await redis.stop();
-      const { scenario } = saved ?? expect.fail('no recording');
-      const outside = scenario.workload.outside?.map((client) => ({ ...client, progress: [] })) ?? [];
-      const observed = resultOf(runScenario({ ...scenario, workload: { ...scenario.workload, outside } }, report.seed));
-      const problems = [
-        declaredProblem(truth, resultOf(report), 200 + stallMs),
-        observedProblem(program, truth, observed),
-      ];
-      wrong.push(
-        ...problems.flatMap((problem) => (problem === null ? [] : [`${problem}: ${JSON.stringify(program)}`])),
-      );
-      stopped += Number(truth.isStopped);
-      // From outside, nothing shows that a subscriber has left, or that a client waits before it reconnects.
-      if (isHealthy(program, truth) && program.subscriber !== 'leaves' && program.reaction !== 'slowly')
-        healthy.push(observed.downtime.measured ? kindOf(observed) : observed.downtime.reason.text);
+      runs.push({ ...run, report, saved: saved ?? expect.fail('no recording') });
     }
   }
-  return { wrong, healthy, stopped };
+  record(name, runs);
+  return judgeGenerated(runs);
 };
 
-test('generated programs', { timeout: 3_600_000 }, async () => {
+test('generated programs', LIVE, async () => {
   // Nothing restarts a process here.
   const all = fc
-    .sample(programs, { numRuns: fewerInCi(40, AT_ONCE), unbiased: true })
+    .sample(programs, { numRuns: fewerInCi(40, 2 * AT_ONCE), unbiased: true })
     .map((program): Program => ({
       ...program,
       exitsAtMs: 30_000,
       reaction: program.reaction === 'crashes' ? 'ends' : program.reaction,
     }));
-  const { wrong, healthy } = await judge(all);
+  const { wrong, healthy } = await judge('generated', all);
   const withheld = healthy.filter((kind) => kind !== 'figure');
   process.stdout.write(
     `${healthy.length - withheld.length} of ${healthy.length} healthy programs got a figure\n${withheld.join('\n')}\n`,
@@ -97,18 +68,13 @@ test('generated programs', { timeout: 3_600_000 }, async () => {
   expect(withheld.length).toBeLessThanOrEqual(Math.ceil(healthy.length / 10));
 });
 
-test(
-  'a program that has stopped does not pass when its library delivers its last calls',
-  { timeout: 3_600_000 },
-  async () => {
-    const outlasting = programs.filter(
-      ({ place: { fault } }) =>
-        fault.do === 'kill' && fault.target === 'n1' && !('forMs' in fault && fault.forMs < 2000),
-    );
-    const all = fc.sample(outlasting, { numRuns: fewerInCi(16, AT_ONCE), unbiased: true }).map((one): Program => {
-      const work = { ...one.work, everyMs: Math.min(one.work.everyMs, 250), isPlain: false, keepsCalls: true };
-      return { ...one, ...alone, work, library: 'ioredis', reaction: 'ends', faultAtMs: 3000, exitsAtMs: 30_000 };
-    });
-    expect(await judge(all)).toMatchObject({ wrong: [], stopped: all.length });
-  },
-);
+test('a program that has stopped does not pass when its library delivers its last calls', LIVE, async () => {
+  const outlasting = programs.filter(
+    ({ place: { fault } }) => fault.do === 'kill' && fault.target === 'n1' && !('forMs' in fault && fault.forMs < 2000),
+  );
+  const all = fc.sample(outlasting, { numRuns: fewerInCi(16, AT_ONCE), unbiased: true }).map((one): Program => {
+    const work = { ...one.work, everyMs: Math.min(one.work.everyMs, 250), isPlain: false, keepsCalls: true };
+    return { ...one, ...alone, work, library: 'ioredis', reaction: 'ends', faultAtMs: 3000, exitsAtMs: 30_000 };
+  });
+  expect(await judge('stopped', all)).toMatchObject({ wrong: [], stopped: all.length });
+});

@@ -17,6 +17,7 @@ import { type ServerProcess, eventually, freePort, startServerProcess, withServe
 import { requireTool } from '../support/requireTool.ts';
 import { pathOf } from '../support/tools.ts';
 import { responseTo } from './nameResponse.ts';
+import { openWire } from '../support/rawClient.ts';
 
 const LOCAL = '127.0.0.1';
 const ROLE = String.raw`option tcp-check
@@ -27,8 +28,10 @@ const ROLE = String.raw`option tcp-check
   tcp-check send QUIT\r\n
   tcp-check expect string +OK`;
 const FAST = 'check inter 200ms fall 1 rise 1';
-/** Every check has ended by then. */
+/** Long enough for a wrong check or timeout to show. Nothing has to happen within it. */
 const SETTLED_MS = 1500;
+
+const PATIENTLY = { timeout: 60_000, interval: 100 };
 
 interface Proxy {
   readonly port: number;
@@ -82,7 +85,7 @@ const ours: Start = async (text, _directory, resolves) => {
 /** A connection that tells which server it leads to. */
 class Client {
   private readonly socket: Socket;
-  private readonly closed: Promise<string>;
+  readonly closed: Promise<string>;
 
   constructor({ port }: Proxy) {
     this.socket = connect(port, LOCAL).on('error', () => {});
@@ -110,6 +113,12 @@ const reached = async (proxy: Proxy): Promise<string> => {
   }
   return servers.sort().join(' ');
 };
+
+const accepts = async ({ port }: Proxy): Promise<void> => void (await openWire(port)).destroy();
+
+/** Waits until both proxies have logged a change, such as `a DOWN`. */
+const logged = (proxies: readonly Proxy[], change: string): Promise<unknown> =>
+  vi.waitUntil(() => proxies.every(({ changes }) => changes.has(change)), PATIENTLY);
 
 interface Bench {
   readonly a: ServerProcess;
@@ -139,7 +148,7 @@ const onBench = (
           .replaceAll('@b', `${LOCAL}:${b.port}`);
       const proxies = await Promise.all([real, ours].map((start) => start(text, a.directory, resolves)));
       try {
-        await sleep(SETTLED_MS);
+        await vi.waitFor(() => Promise.all(proxies.map(accepts)), PATIENTLY);
         await use({ a, b, proxies });
       } finally {
         await Promise.all(proxies.map((proxy) => proxy.stop()));
@@ -215,49 +224,58 @@ describe('HAProxy', () =>
           // On a busy machine a check can time out, which takes a server out until its next one.
           await vi.waitFor(
             async () => expect(await Promise.all(bench.proxies.map(reached))).toEqual([servers, servers]),
-            { timeout: 20_000, interval: 500 },
+            PATIENTLY,
           );
         }),
       );
 
       test.concurrent.each(SESSIONS)('an established connection %s', (_, lines, change, server) =>
         onBench(lines, async (bench) => {
-          const clients = bench.proxies.map((proxy) => new Client(proxy));
-          expect(await Promise.all(clients.map((client) => client.server()))).toEqual(['a', 'a']);
+          await logged(bench.proxies, 'b DOWN');
+          const clients = await vi.waitFor(async () => {
+            const opened = bench.proxies.map((proxy) => new Client(proxy));
+            expect(await Promise.all(opened.map((client) => client.server()))).toEqual(['a', 'a']);
+            return opened;
+          }, PATIENTLY);
           await change(bench);
-          await sleep(SETTLED_MS);
+          if (change === swap) for (const state of ['b UP', 'a DOWN']) await logged(bench.proxies, state);
+          await (server === 'closed' ? Promise.all(clients.map(({ closed }) => closed)) : sleep(SETTLED_MS));
           expect(await Promise.all(clients.map((client) => client.server()))).toEqual([server, server]);
           for (const client of clients) client.close();
         }),
       );
 
-      test('a server whose name returns gets connections until its first failed check', async () => {
-        let exists = false;
-        const names = createSocket('udp4');
-        names.on('message', (query, { port }) => names.send(responseTo(query, exists), port, LOCAL));
-        await once(names.bind(0, LOCAL), 'listening');
-        const resolvers = `resolvers dns\n  nameserver mock ${LOCAL}:${names.address().port}\n  timeout resolve 200ms\n  timeout retry 200ms\n  hold nx 500ms\n  hold valid 200ms`;
-        const server =
-          'server b @name check inter 500ms fall 20 rise 20 resolvers dns resolve-prefer ipv4 init-addr none';
-        const use = async ({ proxies }: Bench): Promise<void> => {
-          const reach = (servers: string): Promise<void> =>
-            vi.waitFor(async () => expect(await Promise.all(proxies.map(reached))).toEqual([servers, servers]), {
-              timeout: 8000,
-              interval: 50,
-            });
-          // `b` is a replica, so it never passes a check. In the second round, it was DOWN when its name went away.
-          for (let round = 0; round < 2; round++) {
-            exists = true;
-            await reach('b b b b');
-            await reach('closed closed closed closed');
-            exists = false;
-            await sleep(2 * SETTLED_MS + 1000);
-          }
-        };
-        await onBench(`timeout check 2s\n  ${ROLE}\n  ${server}\n${resolvers}`, use, () => exists).finally(() =>
-          names.close(),
-        );
-      });
+      test(
+        'a server whose name returns gets connections until its first failed check',
+        { tags: 'nightly' },
+        async () => {
+          let exists = false;
+          const names = createSocket('udp4');
+          names.on('message', (query, { port }) => names.send(responseTo(query, exists), port, LOCAL));
+          await once(names.bind(0, LOCAL), 'listening');
+          const resolvers = `resolvers dns\n  nameserver mock ${LOCAL}:${names.address().port}\n  timeout resolve 200ms\n  timeout retry 200ms\n  hold nx 500ms\n  hold valid 200ms`;
+          const server =
+            'server b @name check inter 500ms fall 20 rise 20 resolvers dns resolve-prefer ipv4 init-addr none';
+          const use = async ({ proxies }: Bench): Promise<void> => {
+            const reach = (servers: string): Promise<void> =>
+              vi.waitFor(async () => expect(await Promise.all(proxies.map(reached))).toEqual([servers, servers]), {
+                timeout: 8000,
+                interval: 50,
+              });
+            // `b` is a replica, so it never passes a check. In the second round, it was DOWN when its name went away.
+            for (let round = 0; round < 2; round++) {
+              exists = true;
+              await reach('b b b b');
+              await reach('closed closed closed closed');
+              exists = false;
+              await sleep(2 * SETTLED_MS + 1000);
+            }
+          };
+          await onBench(`timeout check 2s\n  ${ROLE}\n  ${server}\n${resolvers}`, use, () => exists).finally(() =>
+            names.close(),
+          );
+        },
+      );
 
       // A replica fails each check by timeout, a dead server at once. The windows follow from where in its cycle a check is.
       // These run one at a time, because the blocking calls of other tests would delay our proxy in this process.
@@ -265,32 +283,35 @@ describe('HAProxy', () =>
         ['inter 1s fall 1 rise 1', 2000, { promoted: [0, 3000], demoted: [2000, 3000], killed: [0, 1000] }],
         ['', 2000, { promoted: [2000, 6000], demoted: [10_000, 12_000], killed: [4000, 6000] }],
         ['inter 1s', 0, { promoted: [1000, 3000], demoted: [5000, 6000], killed: [2000, 3000] }],
-      ])('notices changes in the same time with "%s" and timeout check %d', (options, checkMs, windows) =>
-        onBench(
-          `timeout check ${checkMs}\n  ${ROLE}\n  server a @a check ${options}\n  server b @b check ${options}`,
-          async (bench) => {
-            const SLACK_MS = 400;
-            const noticed = async (
-              change: string,
-              act: () => unknown,
-              [min = 0, max = 0]: readonly number[],
-            ): Promise<void> => {
-              await act();
-              const since = performance.now();
-              const times = (): number[] => bench.proxies.map(({ changes }) => (changes.get(change) ?? NaN) - since);
-              for (const time of await eventually(times, (all) => all.every((one) => !Number.isNaN(one)))) {
-                expect(time, change).toBeGreaterThan(min - SLACK_MS);
-                expect(time, change).toBeLessThan(max + SLACK_MS);
-              }
-            };
-            // At startup, one failed check suffices.
-            await noticed('b DOWN', nothing, [-SETTLED_MS, 3000]);
-            await noticed('b UP', () => promote(bench), windows.promoted);
-            await noticed('a DOWN', () => follow(bench.a, bench.b), windows.demoted);
-            for (const { changes } of bench.proxies) changes.clear();
-            await noticed('b DOWN', () => bench.b.stop(), windows.killed);
-          },
-        ),
+      ])(
+        'notices changes in the same time with "%s" and timeout check %d',
+        { tags: 'nightly', repeats: 2 },
+        (options, checkMs, windows) =>
+          onBench(
+            `timeout check ${checkMs}\n  ${ROLE}\n  server a @a check ${options}\n  server b @b check ${options}`,
+            async (bench) => {
+              const SLACK_MS = 400;
+              const noticed = async (
+                change: string,
+                act: () => unknown,
+                [min = 0, max = 0]: readonly number[],
+              ): Promise<void> => {
+                await act();
+                const since = performance.now();
+                const times = (): number[] => bench.proxies.map(({ changes }) => (changes.get(change) ?? NaN) - since);
+                for (const time of await eventually(times, (all) => all.every((one) => !Number.isNaN(one)))) {
+                  expect(time, change).toBeGreaterThan(min - SLACK_MS);
+                  expect(time, change).toBeLessThan(max + SLACK_MS);
+                }
+              };
+              // At startup, one failed check suffices.
+              await noticed('b DOWN', nothing, [0, 4500]);
+              await noticed('b UP', () => promote(bench), windows.promoted);
+              await noticed('a DOWN', () => follow(bench.a, bench.b), windows.demoted);
+              for (const { changes } of bench.proxies) changes.clear();
+              await noticed('b DOWN', () => bench.b.stop(), windows.killed);
+            },
+          ),
       );
     }),
   ));

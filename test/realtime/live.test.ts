@@ -61,7 +61,7 @@ const knock = async (port: number, withinMs = 10_000): Promise<string> => {
   return Promise.race([result, sleep(withinMs, null, { ref: false }).then(() => seen)]).finally(() => socket.destroy());
 };
 
-describe('a live deployment', { timeout: 90_000 }, () => {
+describe('a live deployment', () => {
   test('refuses when killed, is silent without power or behind a partition, and hangs when paused', async () => {
     const live = await started('replication');
     const seen = [];
@@ -101,25 +101,29 @@ describe('a live deployment', { timeout: 90_000 }, () => {
     expect(saved && runScenario(saved.scenario, saved.seed).traceHash).toBe(report.traceHash);
   });
 
-  test('measures the downtime of a cluster client as it does itself, although its refused attempts are not seen', async () => {
-    const live = await started('cluster');
-    const client = new Cluster(places(live.env['REDIS_NODES']), { retryDelayOnFailover: 50, maxRedirections: 1 }).on(
-      'error',
-      () => {},
-    );
-    let outageMs = 0;
-    await Promise.all(['b', 'c'].map((key) => client.set(key, 1)));
-    await live.inject({ do: 'kill', target: 'primary of key b' });
-    const killedAt = performance.now();
-    while (outageMs === 0) {
-      await client.set('c', 1).catch(() => {});
-      if (await client.set('b', 1).catch(() => sleep(50))) outageMs = performance.now() - killedAt;
-    }
-    client.disconnect();
-    const own = (await live.stop()).report.outcome?.availability.groups.find(({ name }) => name === 'outside');
-    expect(outageMs).toBeGreaterThan(2000);
-    expect(own?.downtime).toMatchObject({ value: { totalMs: expect.closeTo(outageMs, -3) } });
-  });
+  test(
+    'measures the downtime of a cluster client as it does itself, although its refused attempts are not seen',
+    { tags: 'nightly', repeats: 2 },
+    async () => {
+      const live = await started('cluster');
+      const client = new Cluster(places(live.env['REDIS_NODES']), { retryDelayOnFailover: 50, maxRedirections: 1 }).on(
+        'error',
+        () => {},
+      );
+      let outageMs = 0;
+      await Promise.all(['b', 'c'].map((key) => client.set(key, 1)));
+      await live.inject({ do: 'kill', target: 'primary of key b' });
+      const killedAt = performance.now();
+      while (outageMs === 0) {
+        await client.set('c', 1).catch(() => {});
+        if (await client.set('b', 1).catch(() => sleep(50))) outageMs = performance.now() - killedAt;
+      }
+      client.disconnect();
+      const own = (await live.stop()).report.outcome?.availability.groups.find(({ name }) => name === 'outside');
+      expect(outageMs).toBeGreaterThan(2000);
+      expect(own?.downtime).toMatchObject({ value: { totalMs: expect.closeTo(outageMs, -3) } });
+    },
+  );
 
   test('has clocks that show the real time, and the same ports and no data after a reset', async () => {
     const live = await started('standalone', { require: 'lost<=0%' });
@@ -127,11 +131,13 @@ describe('a live deployment', { timeout: 90_000 }, () => {
     const first = await RawClient.open(port);
     await first.run('SET', 'a', '1');
     await live.inject({ do: 'kill', target: 'primary' });
+    const beforeMs = Date.now();
     await live.reset();
     const second = await RawClient.open(port);
     expect(await second.run('DBSIZE')).toBe(0);
     const [seconds] = String(await second.run('TIME')).split(',');
-    expect(Math.abs(Number(seconds) - Date.now() / 1000)).toBeLessThan(3);
+    expect(Number(seconds)).toBeGreaterThan(beforeMs / 1000 - 3);
+    expect(Number(seconds)).toBeLessThan(Date.now() / 1000 + 3);
     await second.run('SET', 'a', '2');
     const { ok, usedRuns, reportedRun, report, requirement } = await live.stop();
     expect([ok, usedRuns, reportedRun, report.ledger.lost]).toEqual([false, 2, 1, 1]);
@@ -188,7 +194,7 @@ describe('a live deployment', { timeout: 90_000 }, () => {
   });
 });
 
-describe('the control API', { timeout: 60_000 }, () => {
+describe('the control API', () => {
   const ask = (url: string, method = 'GET', body = '', headers = {}) =>
     new Promise<[number | undefined, Record<string, unknown>]>((resolve, reject) => {
       const sent = request(url, { method, headers, agent: false }, async (response) =>
@@ -254,7 +260,7 @@ describe('the control API', { timeout: 60_000 }, () => {
 });
 
 requireRedis(() =>
-  describe('redis-cli on a live deployment', { timeout: 90_000 }, () => {
+  describe('redis-cli on a live deployment', () => {
     const masked = (text: string): string => text.replaceAll(/127\.0\.0\.1:\d+/g, 'ADDRESS');
     const namesIn = (text: string): string[] => text.split('\n').map((line) => line.replace(/:.*/, ''));
 

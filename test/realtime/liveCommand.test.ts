@@ -25,7 +25,7 @@ const start = (words: readonly string[], env: Record<string, string> = {}) => {
   const seen = { out: '', errors: '' };
   child.stdout.on('data', (data) => (seen.out += data));
   child.stderr.on('data', (data) => (seen.errors += data));
-  const until = (text: string) => vi.waitFor(() => expect(seen.out).toContain(text), { timeout: 30_000 });
+  const until = (text: string) => vi.waitFor(() => expect(seen.out).toContain(text), { timeout: 120_000 });
   return { child, seen, until, ended: once(child, 'close').then(([status]) => ({ status, ...seen })) };
 };
 const run = (line: string, script?: string, env?: Record<string, string>) =>
@@ -36,7 +36,7 @@ const isAlive = (pid: number): boolean =>
 const SET = 'redis-cli -u "$REDIS_URL" SET a 1';
 
 requireRedis(() =>
-  describe('faultline up', { timeout: 90_000 }, () => {
+  describe('faultline up', () => {
     test('reports and saves the first run that fails a requirement', async () => {
       const post = (path: string, body = '{}') =>
         `"${process.execPath}" -e 'fetch(process.env.FAULTLINE_URL + "${path}", { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(${body}) })'`;
@@ -162,8 +162,9 @@ requireRedis(() =>
       waiting.child.kill('SIGTERM');
       const results = [left, await waiting.ended];
       expect(results.map(({ status }) => status)).toEqual([0, 143]);
-      await vi.waitFor(() =>
-        expect(results.filter(({ out }) => isAlive(Number(/pid (\d+)/.exec(out)?.[1])))).toEqual([]),
+      await vi.waitFor(
+        () => expect(results.filter(({ out }) => isAlive(Number(/pid (\d+)/.exec(out)?.[1])))).toEqual([]),
+        { timeout: 60_000 },
       );
     });
 

@@ -5,8 +5,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { up } from '../../scenarios/api/up.ts';
-import type { AppReport, Step } from '../../sim/index.ts';
+import type { Step } from '../../sim/index.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { COUNTED, type CountedRun, LIVE, expectOwnCounts, record } from '../gate/apps/recordings.ts';
 
 const FAULTS: readonly Step[] = [
   { do: 'reset', with: { from: 'outside', to: 'n1' } },
@@ -20,13 +21,11 @@ const LOADER = `require(process.env.LIBRARY); console.error('loaded'); require('
 
 const cases = fc.record({
   payload: fc.constantFrom('unique', 'large', 'awkward'),
-  fault: fc.constantFrom(...FAULTS),
   afterMs: fc.integer({ min: 1000, max: 2000 }),
 });
 type Case = typeof cases extends fc.Arbitrary<infer One> ? One : never;
-type Own = Readonly<Record<'acknowledged' | 'received' | 'receivedTwice' | 'missed' | 'longestGapMs', number>>;
 
-const run = async (library: string, pattern: string, { payload, fault, afterMs }: Case) => {
+const run = async (library: string, pattern: string, fault: Step, { payload, afterMs }: Case): Promise<CountedRun> => {
   const redis = await up('standalone');
   const env = { ...process.env, ...redis.env, LIBRARY: library, PATTERN: pattern, PAYLOAD: payload };
   const child = execFile(process.execPath, ['-e', LOADER], { env: { ...env, TIMES: '1000,9000,13000,1500' } });
@@ -37,10 +36,11 @@ const run = async (library: string, pattern: string, { payload, fault, afterMs }
     await sleep(1500 + afterMs);
     stalls.enable();
     await redis.inject(fault);
-    const own = JSON.parse(await line) as Own;
+    const own = JSON.parse(await line) as CountedRun['own'];
     child.kill();
     const stallMs = stalls.max / 1e6;
-    return { own, stallMs, app: (await redis.stop()).report.apps?.[0] ?? expect.fail('no report') };
+    const { report, saved } = await redis.stop();
+    return { own, fault, stallMs, report, saved: saved ?? expect.fail('no recording') };
   } finally {
     stalls.disable();
     child.kill();
@@ -48,41 +48,15 @@ const run = async (library: string, pattern: string, { payload, fault, afterMs }
   }
 };
 
-const jobs = ({ jobs: counted }: AppReport, { acknowledged, received, receivedTwice, missed }: Own): void =>
-  expect(counted).toMatchObject({ added: acknowledged, run: received, runTwice: receivedTwice, neverRun: missed });
+test('the acknowledged writes are those that the program counted', async () => {
+  const reset = FAULTS[0] as Step;
+  expectOwnCounts('command', await run('ioredis', 'command', reset, { payload: 'unique', afterMs: 1000 }));
+});
 
-test.concurrent.each<[string, string, (app: AppReport, own: Own, given: Case & { stallMs: number }) => void]>([
-  [
-    'ioredis',
-    'command',
-    (app, own, { fault, stallMs }) => {
-      expect(app.writes?.acknowledged).toBe(own.acknowledged);
-      // While this process stalls, the program waits in real time, and the simulated clock stands still.
-      if (fault.do !== 'reset') expect(Math.abs(app.outageMs - own.longestGapMs)).toBeLessThan(500 + stallMs);
-    },
-  ],
-  ['ioredis', 'list', jobs],
-  ['redis', 'list', jobs],
-  ['bull', '', jobs],
-  ['bullmq', '', jobs],
-  [
-    'ioredis',
-    'stream',
-    ({ streams }, own) =>
-      expect(streams).toMatchObject({ added: own.acknowledged, processed: own.received, neverProcessed: own.missed }),
-  ],
-  [
-    'redis',
-    'pubsub',
-    ({ messages }, own) => expect(messages).toMatchObject({ published: own.acknowledged, received: own.received }),
-  ],
-])('%s %s', (library, pattern, compare) =>
-  fc.assert(
-    fc.asyncProperty(cases, async (given) => {
-      const { app, own, stallMs } = await run(library, pattern, given);
-      expect(own.acknowledged).toBeGreaterThan(0);
-      compare(app, own, { ...given, stallMs });
-    }),
-    { numRuns: fewerInCi(8, 1), endOnFailure: true, includeErrorInReport: true },
-  ),
-);
+test.concurrent.each(COUNTED)('%s %s', LIVE, async (library, pattern) => {
+  const runs: CountedRun[] = [];
+  for (const [index, one] of fc.sample(cases, fewerInCi(3, 1) * FAULTS.length).entries())
+    runs.push(await run(library, pattern, FAULTS[index % FAULTS.length] as Step, one));
+  record(`${library} ${pattern}`, runs);
+  for (const one of runs) expectOwnCounts(pattern, one);
+});

@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { CORPUS, GENERATIONS } from '../compat/generations.ts';
 import { PYTEST, PYTHON_BIN, hasToolchain, runInCopy } from '../support/examples.ts';
 import { blocksOf } from '../support/manualPages.ts';
+import { reportMissing } from '../support/requireTool.ts';
 
 const parent = mkdtempSync(join(tmpdir(), 'faultline-pytest-'));
 afterAll(() => rmSync(parent, { recursive: true }));
@@ -24,7 +25,7 @@ const guideFolder = (): string => {
 };
 
 if (hasToolchain(PYTEST)) {
-  test('the guide works, and its failing test shows its report and saves its run', { timeout: 170_000 }, async () => {
+  test('the guide works, and its failing test shows its report and saves its run', async () => {
     const line = 'pytest -n 2; echo REPLAY; faultline replay faultline-failures/*';
     const { output } = await runInCopy(guideFolder(), ['/bin/sh', '-c', line], {}, parent);
     const [report, replay] = output.split('REPLAY');
@@ -36,7 +37,7 @@ if (hasToolchain(PYTEST)) {
     expect(output).not.toContain('npx');
   });
 
-  test('tests pass and fail as they say, and each failure has its own saved run', { timeout: 170_000 }, async () => {
+  test('tests pass and fail as they say, and each failure has its own saved run', async () => {
     const { output } = await run('pytest -n 2; echo SAVED; ls faultline-failures');
     const [report, saved = ''] = output.split('SAVED');
     expect(report).toContain('2 failed, 11 passed');
@@ -60,4 +61,4 @@ if (hasToolchain(PYTEST)) {
   test('a wrong target is an error of the test', async () => {
     expect((await run('pytest -q -k mistakes -o faultline=sentinal')).output).toMatch(/did you mean sentinel/);
   });
-} else test.skip('needs the plugin: see install_python in .ci/install', () => {});
+} else reportMissing('the plugin: see install_python in .ci/install');

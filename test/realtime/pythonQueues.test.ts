@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { PYTEST, PYTHON_BIN, hasToolchain } from '../support/examples.ts';
 import { COMMAND } from '../support/programs.ts';
+import { reportMissing } from '../support/requireTool.ts';
 
 const CASES = [
   ['celery', 'retry', { retried: 1 }],
@@ -16,7 +17,7 @@ const CASES = [
 ] as const;
 
 if (hasToolchain(PYTEST))
-  test.each(CASES)('%s: %s', { timeout: 120_000 }, async (library, event, expected) => {
+  test.each(CASES)('%s: %s', async (library, event, expected) => {
     const program = [join(PYTHON_BIN, 'python'), 'test/support/python/own_count.py', library, event];
     const { stdout, stderr } = await promisify(execFile)(
       process.execPath,
@@ -28,4 +29,4 @@ if (hasToolchain(PYTEST))
     const { result } = JSON.parse(stdout.trim().split('\n').at(-1) ?? '');
     expect(result.report.apps[0].jobs).toEqual({ ...own, neverRun: own.lost });
   });
-else test.skip('needs Celery and RQ: see .ci/install', () => {});
+else reportMissing('Celery and RQ: see .ci/install');

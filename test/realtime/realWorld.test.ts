@@ -44,6 +44,7 @@ import type { PlanEntry, Scenario } from '../../sim/scenario.ts';
 import type { ProcessSpec } from '../../sim/topology/topology.ts';
 import { COMMAND } from '../support/programs.ts';
 import { hasRedis } from '../support/redisServer.ts';
+import { reportMissing } from '../support/requireTool.ts';
 
 const TEST_MS = 120_000;
 
@@ -303,7 +304,7 @@ const showsLinks = (network: NetworkKind): void =>
 const namespaceTests = (): unknown =>
   describe.concurrent('the real world', () => {
     it(
-      'shows what the virtual one shows: verdicts, and outages and losses of the same size',
+      'has the verdicts and the kinds of events that the simulation has',
       async ({ expect: expectHere }) => {
         const { status, output, complaint } = await faultline([
           'compare',
@@ -329,11 +330,9 @@ const namespaceTests = (): unknown =>
           expectHere(notDone, name).toEqual([]);
           const shown = verdicts.filter(({ counts }) => counts['real']?.['holds'] === 1).map((row) => row.name);
           expectHere(shown, name).toEqual(expectHere.arrayContaining(['convergence', 'service-restored']));
-          for (const { name: figure, unit, spreads, differences } of figures) {
-            // A run of a busy machine: what must not differ is whether it came about, and its order of magnitude.
+          for (const { name: figure, spreads } of figures) {
+            // Only whether it happened is compared here. `npm run fidelity` compares the times.
             expectHere(spreads['real'] === null, `${name}: ${figure}`).toBe(spreads['virtual'] === null);
-            if (unit === 'ms' && spreads['real'] !== null)
-              expectHere(Math.abs(differences['real'] ?? NaN), `${name}: ${figure}`).toBeLessThan(5000);
           }
         }
       },
@@ -405,7 +404,7 @@ const proxyTests = (): unknown =>
     showsLinks('proxies');
 
     it(
-      'shows the same: a failover, in its time and order',
+      'has the verdicts and the events of a simulated failover',
       async ({ expect: expectHere }) => {
         const { output, complaint } = await faultlineWithoutRoot([
           'compare',
@@ -424,10 +423,8 @@ const proxyTests = (): unknown =>
           notDone: [],
           differs: [],
         });
-        for (const { name, unit, spreads, differences } of figures) {
+        for (const { name, spreads } of figures) {
           expectHere(spreads['real'] === null, name).toBe(spreads['virtual'] === null);
-          if (unit === 'ms' && spreads['real'] !== null)
-            expectHere(Math.abs(differences['real'] ?? NaN), name).toBeLessThan(5000);
         }
       },
       TEST_MS,
@@ -499,11 +496,7 @@ const proxyTests = (): unknown =>
 /** Where something is missing: a skip that names it, or a failure where it has to be there. */
 const withAll = (missing: string | null, tests: () => unknown): void => {
   if (missing === null) tests();
-  else if (process.env['CI'] !== undefined) {
-    it(`needs ${missing}`, () => {
-      throw new Error(`the real world needs ${missing}`);
-    });
-  } else it.skip(`needs ${missing}`, () => undefined);
+  else reportMissing(missing);
 };
 
 withAll(MISSING_FOR_NAMESPACES, namespaceTests);

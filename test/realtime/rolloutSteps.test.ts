@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { applyPatch, parsePatch } from 'diff';
-import { afterAll, beforeAll, describe, expect, it, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { VersionName } from '../../engine/versions.ts';
 import {
   type CheckDeploymentOptions,
@@ -31,7 +31,8 @@ import { type Site, followSteps } from '../support/rollout/followSteps.ts';
 import { Servers, forAll, until } from '../support/rollout/servers.ts';
 import { WRITTEN_KEY, Writer } from '../support/rollout/writer.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
-import { fewerInCi } from '../support/tiers.ts';
+import { reportMissing } from '../support/requireTool.ts';
+import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 
 /** Its primary is `main`, which sentinels monitor as `shop`. */
 interface Given {
@@ -421,7 +422,9 @@ const rehearse = (one: Case, { steps, evidence, changed }: Advice): Promise<void
     const after = await definedBy(one.given, changed, shell);
     expect(hashes(after)).not.toEqual(hashes(before));
     expect(hashes(servers.definitions)).toEqual(hashes(one.procedure === 'settings at run time' ? before : after));
-    expectDowntime(writer.gapsMs, evidence, one.procedure === 'in stages, with a failback' && one.nodes === FENCED);
+    // The gaps depend on the load of the machine.
+    if (IS_NIGHTLY)
+      expectDowntime(writer.gapsMs, evidence, one.procedure === 'in stages, with a failback' && one.nodes === FENCED);
     // Sentinels make data nodes rewrite their files, which decide the roles after the next restart.
     const files = servers.definitions.flatMap(({ name, file, isSentinel }) =>
       file === null || isSentinel ? [] : [{ name, deployed: file.text }],
@@ -448,7 +451,7 @@ describe('rollouts on real servers', () =>
       }
     }, 900_000);
 
-    if (!hasCompose) it.skip('needs docker-compose: .ci/install gets it', () => {});
+    if (!hasCompose) reportMissing('docker-compose: .ci/install gets it');
 
     for (const one of CASES) {
       test.concurrent(`${nameOf(one.given)}: ${one.procedure}`, () => {

@@ -74,15 +74,15 @@ test.each([
   ['check', join(packageRoot(), 'scenarios/seeds/standalone.compose.yaml')],
   ['explore', 'sentinel/primary-killed', '--out', 'found'],
   ['shrink', 'sentinel/primary-killed', '--seed', '1', '--out', 'found'],
-])('it is an error of the command, and nothing is saved: %s %s %s', { timeout: 30_000 }, (...words) => {
+])('it is an error of the command, and nothing is saved: %s %s %s', (...words) => {
   const cwd = dirname(write('loop.js', 'for (;;);'));
   const argv = [join(packageRoot(), 'bin/faultline'), ...words, '--app', 'loop.js', '--watchdog', '300ms'];
-  const { status, stderr } = spawnSync(process.execPath, argv, { cwd, encoding: 'utf8', timeout: 25_000 });
+  const { status, stderr } = spawnSync(process.execPath, argv, { cwd, encoding: 'utf8', timeout: 240_000 });
   expect(stderr).toMatch(/^faultline: loop: stopped at 0\.000 s of simulated time/m);
   expect([status, existsSync(join(cwd, 'found'))]).toEqual([2, false]);
 });
 
-test('the library rejects, whether the seeds run in its thread or in others', { timeout: 30_000 }, async () => {
+test('the library rejects, whether the seeds run in its thread or in others', async () => {
   const workloads = [app(write('spin.js', 'for (;;);'), { watchdogMs: 300 })];
   for (const workers of [1, 2])
     await expect(explore({ scenario: 'sentinel/primary-killed', seeds: 2, workers, workloads })).rejects.toThrow(
@@ -96,7 +96,7 @@ test('a callback that blocks forever is stopped', async () => {
   );
 });
 
-test('a process that is suspended for longer than the limit continues', { timeout: 60_000 }, async () => {
+test('a process that is suspended for longer than the limit continues', async () => {
   const cwd = dirname(write('waits.js', 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2500);'));
   write('alone.json', JSON.stringify({ ...scenario, durationMs: 1000 }));
   const words = ['run', 'alone.json', '--app', 'waits.js', '--watchdog', '1s'];

@@ -249,12 +249,12 @@ test('the wait of SHUTDOWN for a replica is a phase of the downtime', () => {
 });
 
 describe('the experiments', () => {
-  test('name a stale known-replica line', { timeout: 240_000 }, () => {
+  test('name a stale known-replica line', () => {
     const { causes } = searched(scenarioOf('stale-known-replica'));
     expect(causes.experiments[0]?.text).toMatch(/^Without `sentinel known-replica/);
   });
 
-  test('leave open what ends an outage that few seeds have', { timeout: 240_000 }, () => {
+  test('leave open what ends an outage that few seeds have', () => {
     const text = readFileSync('test/simulation/outages/elected-replica-stopped.json', 'utf8');
     const scenario = { ...(JSON.parse(text.replaceAll('"no"', '"yes"')) as object), timers: 'aligned' };
     const { report, causes } = searched(loaded(scenario));
@@ -264,7 +264,7 @@ describe('the experiments', () => {
     expect(report.verdicts.find(({ name }) => name === 'newest-claim-stays')?.verdict).toBe('holds');
   });
 
-  test.each(fewerInCi(Object.entries(OUTAGES), 3))('on %s name the cause', { timeout: 240_000 }, (name, { cause }) => {
+  test.each(fewerInCi(Object.entries(OUTAGES), 3))('on %s name the cause', (name, { cause }) => {
     const { causes } = searched(scenarioOf(name));
     expect(causes.experiments.slice(0, 3).map(({ text }) => text)).toContainEqual(expect.stringMatching(cause));
     expect(causes.runs).toBeLessThan(40);

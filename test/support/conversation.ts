@@ -5,9 +5,9 @@
  * Each step is processed before the next is sent: a question on a connection of its own, asked behind the step, is
  * answered only in a round of the server's loop that had the step too.
  */
-import { type Socket, connect } from 'node:net';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { encodeCommand } from '../../engine/protocol/encode.ts';
+import { type Wire, machine } from './machine/testMachine.ts';
 
 /** Who says it, and the command's words. The connection is opened at its first step. */
 export type Step = readonly [who: string, ...words: readonly string[]];
@@ -18,12 +18,12 @@ const CLOSED = '<closed>';
 
 class Speaker {
   text = '';
-  private readonly socket: Socket;
+  private readonly socket: Wire;
   private arrived: () => void = () => {};
 
-  private constructor(socket: Socket) {
+  private constructor(socket: Wire) {
     this.socket = socket;
-    socket.setEncoding('latin1').setNoDelay(true);
+    socket.setEncoding('latin1');
     socket.on('data', (chunk: string) => this.take(chunk));
     socket.on('close', () => this.take(CLOSED));
     // A connection that was killed may be reset: that it is closed is what counts.
@@ -33,7 +33,8 @@ class Speaker {
   static open(port: number): Promise<Speaker> {
     return new Promise((resolve, reject) => {
       // A connection is accepted a round before it is first read: the answer to a PING shows that both lie behind it.
-      const socket = connect(port, '127.0.0.1', () => socket.write('PING\r\n'));
+      const socket = machine().connect(port);
+      socket.write('PING\r\n');
       socket.once('error', reject);
       socket.once('data', () => resolve(new Speaker(socket)));
     });

@@ -1,33 +1,25 @@
 /**
  * Starts the longest test files first, so that no worker is idle while another one finishes. A clean checkout has no
- * record of earlier durations, and Vitest would go by the size of the files.
+ * cache of earlier durations, so they come from a recorded run of CI.
  */
+import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** The beginnings of their paths. */
-const LONGEST: readonly string[] = [
-  'test/realtime/',
-  'test/gate/',
-  'test/browser/',
-  'test/binary/binar',
-  'test/compat/',
-  'test/command/',
-  'test/installed/manual',
-  'test/installed/compat',
-];
+const RECORD = readFileSync(new URL('../measurements/durations.txt', import.meta.url), 'utf8');
+const SECONDS = new Map(
+  [...RECORD.matchAll(/^([\d.]+) s (.+)$/gm)].map(([, seconds, file]) => [file, Number(seconds)]),
+);
 
-const rankOf = ({ project, moduleId }: TestSpecification): number => {
-  const path = relative(project.config.root, moduleId).replaceAll('\\', '/');
-  const index = LONGEST.findIndex((start) => path.startsWith(start));
-  return index === -1 ? LONGEST.length : index;
-};
+/** A file that the record lacks may be long, so it starts early. */
+const secondsOf = ({ project, moduleId }: TestSpecification): number =>
+  SECONDS.get(relative(project.config.root, moduleId).replaceAll('\\', '/')) ?? Number.MAX_SAFE_INTEGER;
 
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
     return [...new Set(sorted.map(({ project }) => project))].flatMap((project) =>
-      sorted.filter((file) => file.project === project).sort((left, right) => rankOf(left) - rankOf(right)),
+      sorted.filter((file) => file.project === project).sort((left, right) => secondsOf(right) - secondsOf(left)),
     );
   }
 }

@@ -17,7 +17,8 @@ export interface FuzzReport {
 export interface FuzzOptions {
   readonly port: number;
   readonly seed: number;
-  readonly durationMs: number;
+  /** Called before each round, with the number of those that are done. */
+  readonly isOver: (rounds: number) => boolean;
   /** Names of the server's commands. */
   readonly commands: readonly string[];
 }
@@ -201,13 +202,12 @@ const pingMs = async (port: number): Promise<number> => {
 };
 
 /** Throws, with the seed, when the server does not answer any more. */
-export const fuzz = async ({ port, seed, durationMs, commands }: FuzzOptions): Promise<FuzzReport> => {
+export const fuzz = async ({ port, seed, isOver, commands }: FuzzOptions): Promise<FuzzReport> => {
   const used = commands.filter((name) => !LEFT_OUT.includes(name) && !LEFT_OUT.includes(name.split('|')[0] as string));
   const streams = new Streams(seed);
-  const until = Date.now() + durationMs;
   const report = { requests: 0, bytes: 0, connections: 0, slowestPingMs: 0 };
   try {
-    for (let round = 0; Date.now() < until; round++) {
+    for (let round = 0; !isOver(round); round++) {
       await Promise.all(
         Array.from({ length: CONNECTIONS }, async (_, ordinal) => {
           const stream = streams.named(`${round}/${ordinal}`);

@@ -10,7 +10,7 @@ import { wireText } from './wireText.ts';
 export interface ScriptFuzzOptions {
   readonly port: number;
   readonly seed: number;
-  readonly durationMs: number;
+  readonly scripts: number;
 }
 
 type Draw = (below: number) => number;
@@ -245,12 +245,10 @@ const ended = async (port: number, answer: Promise<string>): Promise<void> => {
   }
 };
 
-/** How many scripts were run. Throws, with the seed and the script, when one was not answered. */
-export const fuzzScripts = async ({ port, seed, durationMs }: ScriptFuzzOptions): Promise<number> => {
+/** Throws, with the seed and the script, when one was not answered. */
+export const fuzzScripts = async ({ port, seed, scripts }: ScriptFuzzOptions): Promise<void> => {
   const streams = new Streams(seed);
-  const until = Date.now() + durationMs;
-  let count = 0;
-  for (; Date.now() < until; count++) {
+  for (let count = 0; count < scripts; count++) {
     const stream = streams.named(`script ${count}`);
     const commands = conversation((below) => stream.below(below));
     try {
@@ -261,5 +259,4 @@ export const fuzzScripts = async ({ port, seed, durationMs }: ScriptFuzzOptions)
       });
     }
   }
-  return count;
 };

@@ -4,10 +4,10 @@
  */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { it } from 'vitest';
 import { type VersionName, versionOf, VERSION_NAMES } from '../../engine/versions.ts';
 import { SENTINEL, SERVER } from './programs.ts';
 import { requireRedis } from './requireRedis.ts';
+import { reportMissing } from './requireTool.ts';
 
 /** `redis` is redis-server 7.0; `faultline` is ours as it is unless told otherwise. */
 export type ServerKind = 'redis' | 'faultline';
@@ -58,5 +58,5 @@ export const requireVersions = (tests: () => void): void =>
   requireRedis(() => {
     const missing = REAL_VERSIONS.filter((name) => name !== 'redis-7.0' && !existsSync(serverOf(name)));
     if (missing.length === 0) tests();
-    else it.skip(`needs ${missing.join(' and ')}: .ci/install gets them`, () => {});
+    else reportMissing(`${missing.join(' and ')}: .ci/install gets them`);
   });

@@ -1,7 +1,7 @@
 /** What a server answers, byte for byte: for answers that no client of ours would read. */
-import { connect } from 'node:net';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { encodeCommand } from '../../engine/protocol/encode.ts';
+import { machine } from './machine/testMachine.ts';
 
 const MARKER = 'the answer ends here';
 const END = `$${MARKER.length}\r\n${MARKER}\r\n`;
@@ -9,7 +9,7 @@ const END = `$${MARKER.length}\r\n${MARKER}\r\n`;
 /** Runs commands over one connection of its own. Throws when the server closes it. */
 export const wireText = (port: number, ...commands: readonly (readonly string[])[]): Promise<string> =>
   new Promise((resolve, reject) => {
-    const socket = connect(port, '127.0.0.1');
+    const socket = machine().connect(port);
     const chunks: string[] = [];
     let last = '';
     socket.setEncoding('latin1');

@@ -56,7 +56,7 @@ const scratch = mkdtempSync(join(tmpdir(), 'faultline-reworded-'));
 beforeAll(async () => {
   today = await load();
   reworded = await loadReworded();
-}, 120_000);
+});
 
 afterAll(() => rmSync(scratch, { recursive: true }));
 

@@ -17,7 +17,7 @@ const CASES = fewerInCi([...DEFECTS, ...LATER_DEFECTS], { every: 5 }).flatMap((d
 
 test('there are at least 30 defects', () => expect(DEFECTS.length + LATER_DEFECTS.length).toBeGreaterThanOrEqual(30));
 
-test.each(CASES)('%s, seed %i', { timeout: 300_000 }, (_, seed, defect) => {
+test.each(CASES)('%s, seed %i', (_, seed, defect) => {
   const scenario = loaded(withDefect(defect, seed), seed);
   const { report, causes } = searched(scenario, seed);
   expect(readingProblems(scenario, { ...report, causes })).toEqual([]);

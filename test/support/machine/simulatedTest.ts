@@ -1,5 +1,5 @@
 /** `test` for servers on a simulated machine. Each test gets a new machine, with the seed of random tests. */
-import { type TestAPI, test } from 'vitest';
+import { type TestAPI, aroundEach, test } from 'vitest';
 import { SEED } from '../seed.ts';
 import { SimulatedMachine } from './simulatedMachine.ts';
 import { useMachine } from './testMachine.ts';
@@ -22,6 +22,9 @@ export const simulatedTest = Object.assign((name: string, body: () => unknown): 
   each: ((rows: readonly never[]) => (name: string, body: Body) =>
     test.each(rows)(name, simulated(body))) as unknown as TestAPI['each'],
 });
+
+/** The same for every test of a file or suite, with its `beforeEach` and `afterEach` hooks. None may be concurrent. */
+export const simulateEachTest = (): void => aroundEach((runTest) => simulated(runTest)());
 
 /** What `body` returns on new machines with `count` seeds, for an outcome that a race decides. */
 export const onMachines = async <Value>(count: number, body: () => Promise<Value>): Promise<readonly Value[]> => {

@@ -25,6 +25,10 @@ export class SimulatedWire extends Duplex implements Wire, ConnectionHandlers {
     this.owner = owner;
   }
 
+  get localPort(): number | undefined {
+    return this.connection?.localPort;
+  }
+
   opened(result: Connection | NetError): void {
     if (typeof result === 'string') return this.onClose(result);
     if (this.destroyed) return result.reset();

@@ -1,5 +1,5 @@
 /**
- * The machine on which a test starts servers and talks to them: this one, or a simulated one after `simulateServers()`.
+ * The machine on which a test starts servers and talks to them: this one, or a simulated one inside `simulatedTest`.
  * A test that takes its time, sockets and files from `machine()` runs on either.
  */
 import type { Duplex } from 'node:stream';
@@ -8,6 +8,7 @@ import { realMachine } from './realMachine.ts';
 
 /** A TCP connection. One that the test opens emits `connect`. */
 export interface Wire extends Duplex {
+  readonly localPort?: number | undefined;
   resetAndDestroy(): unknown;
 }
 

@@ -23,6 +23,7 @@ import { binariesBench } from './binaries.ts';
 import { binarySearchBench, hasPerf } from './binarySearch.ts';
 import { missingTools } from '../../support/tools.ts';
 import { checkBench } from './check.ts';
+import { serverStartBench } from './serverStart.ts';
 
 const EVENTS = 2_000_000;
 const REPETITIONS = 7;
@@ -66,7 +67,7 @@ const main = async (): Promise<void> => {
     linearizabilityBench(progress),
   ];
   progress('workers: a campaign on one thread and on two');
-  rows.push(await workersBench(progress));
+  rows.push(await workersBench(progress), await serverStartBench());
   progress('server: redis-benchmark against both servers, in turn');
   const server = await serverBench();
   if (server === null) progress('server: skipped, redis-server is missing (apt-get install redis-server redis-tools)');

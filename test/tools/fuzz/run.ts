@@ -13,14 +13,19 @@ const { values } = flagsOf({
     minutes: { type: 'string', default: '3' },
   },
 });
-const durationMs = positiveOf('minutes', values.minutes) * 60_000;
+const endsAtMs = Date.now() + positiveOf('minutes', values.minutes) * 60_000;
 const seed = countOf('seed', values.seed);
 process.stdout.write(
   `seed ${values.seed}, ${values.minutes} minutes; again: npm run fuzz -- --seed ${values.seed} --minutes ${values.minutes}\n`,
 );
 const server = await startFuzzedServer();
 try {
-  const report = await fuzz({ port: server.port, seed, durationMs, commands: server.commands });
+  const report = await fuzz({
+    port: server.port,
+    seed,
+    isOver: () => Date.now() >= endsAtMs,
+    commands: server.commands,
+  });
   const memoryMb = server.check();
   process.stdout.write(
     `${report.requests} requests (${Math.round(report.bytes / 1e6)} MB) over ${report.connections} connections: ` +

@@ -128,23 +128,19 @@ describe('an interactive run', () => {
       }),
       { seed: 42, numRuns: 10 },
     );
-  }, 120_000);
+  });
 
-  test.each(['sentinel/primary-killed', 'sentinel/helm-rolling-update'])(
-    'replays %s, ended early or late',
-    (name) => {
-      const scenario = openScenario(scenarioOf('test', name));
-      for (const seconds of [3, 33]) {
-        const run = new InteractiveRun(scenario, 1);
-        pass(run, seconds);
-        const recording = run.recording();
-        const report = run.finish();
-        expect(report.strikes.every(({ atMs }) => atMs === null || atMs <= seconds * 1000)).toBe(true);
-        expect(replayed(recording)).toEqual(report);
-      }
-    },
-    120_000,
-  );
+  test.each(['sentinel/primary-killed', 'sentinel/helm-rolling-update'])('replays %s, ended early or late', (name) => {
+    const scenario = openScenario(scenarioOf('test', name));
+    for (const seconds of [3, 33]) {
+      const run = new InteractiveRun(scenario, 1);
+      pass(run, seconds);
+      const recording = run.recording();
+      const report = run.finish();
+      expect(report.strikes.every(({ atMs }) => atMs === null || atMs <= seconds * 1000)).toBe(true);
+      expect(replayed(recording)).toEqual(report);
+    }
+  });
 
   test('stops a recorded client that receives other replies, but not a scripted one', () => {
     const [reactive, scripted] = [false, true].map((isScripted) => {

@@ -1,4 +1,5 @@
 /** Debuggers find an application's files as their author has them, and may stop in them. */
+import { pathToFileURL } from 'node:url';
 import inspector, { type Debugger } from 'node:inspector';
 import { expect, test } from 'vitest';
 import { loadApp } from '../../../../../scenarios/node/app/js/loadApp.ts';
@@ -38,7 +39,7 @@ test('the first start stops at the first line; its script has the address and th
   } finally {
     session.disconnect();
   }
-  expect(stops).toEqual([[`file://${file}`, '0', 'data:application/json']]);
+  expect(stops).toEqual([[pathToFileURL(file).href, '0', 'data:application/json']]);
 });
 
 test('without an application there is nothing to stop in', () => {

@@ -1,7 +1,10 @@
 /** When a search ends: by its budget, whatever its workers do. */
-import { describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Budget } from '../../../../../scenarios/node/io/budget.ts';
 import { WorkerPool } from '../../../../../scenarios/node/io/workerPool.ts';
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] }));
+afterEach(() => void vi.useRealTimers());
 
 describe('a budget', () => {
   const ago = (ms: number): number => performance.now() - ms;
@@ -47,18 +50,22 @@ describe('workers', () => {
 
   test('that do not end in time are given up, and others take their places', async () => {
     const pool = poolOf();
-    expect(await pool.runSome([1, 'stuck', 3], { endsAt: performance.now() + 2000 })).toEqual([2, undefined, 6]);
+    // The deadline passes when the last job that can end has ended.
+    const onResult = (result: number): unknown => result === 6 && vi.advanceTimersByTime(2000);
+    expect(await pool.runSome([1, 'stuck', 3], { endsAt: performance.now() + 2000, onResult })).toEqual([
+      2,
+      undefined,
+      6,
+    ]);
     expect(await pool.run([4, 5])).toEqual([8, 10]);
     await pool.close();
   });
 
   test('that are late are waited for until one has a result, where one is needed', async () => {
     const pool = poolOf();
-    expect(await pool.runSome(['stuck', 3, 4], { endsAt: performance.now(), needsOne: true })).toEqual([
-      undefined,
-      6,
-      undefined,
-    ]);
+    const results = pool.runSome(['stuck', 3, 4], { endsAt: performance.now(), needsOne: true });
+    vi.advanceTimersByTime(1);
+    expect(await results).toEqual([undefined, 6, undefined]);
     await pool.close();
   });
 });

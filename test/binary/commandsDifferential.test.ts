@@ -3,7 +3,7 @@
  * tolerance, for the clocks), an equal replication stream, and equal keyspace notifications.
  */
 import fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Bytes, compare, upper } from '../../engine/core/bytes.ts';
 import {
   DoubleReply,
@@ -18,6 +18,8 @@ import { DirectCall } from '../support/directCall.ts';
 import { RawClient, RawEvents, RawStream } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
+import { simulateEachTest } from '../support/machine/simulatedTest.ts';
+import { machine } from '../support/machine/testMachine.ts';
 
 const TOLERANCE_MS = 3000;
 
@@ -623,6 +625,8 @@ const withoutOrderOfMisses = (events: readonly string[]): readonly string[] => {
   return [...out, ...misses.toSorted()];
 };
 
+simulateEachTest();
+
 describe('commands beside redis-server 7.0', () =>
   requireRedis(() => {
     let server: ServerProcess;
@@ -631,7 +635,7 @@ describe('commands beside redis-server 7.0', () =>
     let events: RawEvents;
     let round = 0;
 
-    beforeAll(async () => {
+    beforeEach(async () => {
       server = await startServerProcess('redis', [
         '--repl-diskless-sync',
         'no',
@@ -648,9 +652,9 @@ describe('commands beside redis-server 7.0', () =>
       stream = await RawStream.open(server.port);
       await client.run('CONFIG', 'SET', 'notify-keyspace-events', 'Eg$lshzxemtn');
       events = await RawEvents.open(server.port);
-    }, 30_000);
+    });
 
-    afterAll(async () => {
+    afterEach(async () => {
       client?.close();
       stream?.close();
       events?.close();
@@ -673,7 +677,7 @@ describe('commands beside redis-server 7.0', () =>
       const replies = await Promise.all(sequence.map((argv) => client.run(...argv)));
       const popped = new Set<string>();
       for (const [index, argv] of sequence.entries()) {
-        direct.nowMs = Date.now();
+        direct.nowMs = machine().nowMs();
         const ours = direct.run(...argv);
         const theirs = replies[index] as Reply;
         expectReply(argv, ours, theirs, isListpack(direct, argv[1] ?? ''));
@@ -689,7 +693,7 @@ describe('commands beside redis-server 7.0', () =>
 
     test('random sequences agree in replies and in the stream', async () => {
       await fc.assert(fc.asyncProperty(sequences, compareRun), { numRuns: 450 });
-    }, 60_000);
+    });
 
     test('glob patterns select the same keys', async () => {
       const part = fc.constantFrom('*', '?', '[', ']', '^', '-', '\\', 'a', 'b', 'c', '[a-c]', '[^b]', '[c-a]', '**');
@@ -704,7 +708,7 @@ describe('commands beside redis-server 7.0', () =>
           ...patterns.map((one) => ['KEYS', one]),
         ]);
       await fc.assert(fc.asyncProperty(sequence, compareRun), { numRuns: 150 });
-    }, 60_000);
+    });
 
     test('long chains of INCRBYFLOAT agree to the last digit', async () => {
       const step = fc.oneof(
@@ -719,5 +723,5 @@ describe('commands beside redis-server 7.0', () =>
         { minLength: 1, maxLength: 30 },
       );
       await fc.assert(fc.asyncProperty(chain, compareRun), { numRuns: 150 });
-    }, 60_000);
+    });
   }));

@@ -2,7 +2,6 @@
  * One of two servers that are given the same commands: its clients, those of them that wait for keys, its replication
  * stream and its append-only file, each up to a marker that a further client sets.
  */
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { encodeCommand } from '../../engine/protocol/encode.ts';
@@ -13,6 +12,7 @@ import type { VersionedKind } from '../support/versionPrograms.ts';
 import type { Words } from '../support/randomCommands.ts';
 import { areExpiredGone } from '../support/serverState.ts';
 import { StreamTap } from '../support/streamTap.ts';
+import { machine } from '../support/machine/testMachine.ts';
 
 export const CLIENTS = 2;
 const WAITERS = 3;
@@ -168,12 +168,8 @@ export class ComparedServer {
   }
 
   private readFile(): string {
-    const file = openSync(join(this.server.directory, 'appendonlydir/appendonly.aof.1.incr.aof'), 'r');
-    try {
-      const buffer = Buffer.alloc(Math.max(0, fstatSync(file).size - this.fileAt));
-      return buffer.toString('latin1', 0, readSync(file, buffer, 0, buffer.length, this.fileAt));
-    } finally {
-      closeSync(file);
-    }
+    return machine()
+      .files.read(join(this.server.directory, 'appendonlydir/appendonly.aof.1.incr.aof'))
+      .slice(this.fileAt);
   }
 }

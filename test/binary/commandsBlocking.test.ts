@@ -3,7 +3,7 @@
  * with the same replies, and the stream says the same.
  */
 import fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Bytes, upper } from '../../engine/core/bytes.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import { NO_REPLY } from '../../engine/protocol/reply.ts';
@@ -11,6 +11,7 @@ import { DirectCall } from '../support/directCall.ts';
 import { RawClient, RawStream } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
+import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 
 type Words = readonly string[];
 
@@ -97,6 +98,8 @@ const giving: fc.Arbitrary<Words> = fc.oneof(
   words('LPOP', key),
 );
 
+simulateEachTest();
+
 describe('waiting clients beside redis-server 7.0', () =>
   requireRedis(() => {
     let server: ServerProcess;
@@ -104,13 +107,13 @@ describe('waiting clients beside redis-server 7.0', () =>
     let stream: RawStream;
     let round = 0;
 
-    beforeAll(async () => {
+    beforeEach(async () => {
       server = await startServerProcess('redis', ['--repl-diskless-sync', 'no', '--repl-ping-replica-period', '3600']);
       client = await RawClient.open(server.port);
       stream = await RawStream.open(server.port);
-    }, 30_000);
+    });
 
-    afterAll(async () => {
+    afterEach(async () => {
       client?.close();
       stream?.close();
       await server?.stop();
@@ -213,20 +216,16 @@ describe('waiting clients beside redis-server 7.0', () =>
         { numRuns },
       );
 
-    test('the same are served in the same way', () => check(giving, waiting, [], 120), 60_000);
+    test('the same are served in the same way', () => check(giving, waiting, [], 120));
 
-    test(
-      'readers of streams are served, or told that there is nothing to wait for, in the same way',
-      () =>
-        check(
-          givingToStream,
-          waitingForStream,
-          [
-            ['XGROUP', 'CREATE', 'x', 'g', '$', 'MKSTREAM'],
-            ['XGROUP', 'CREATE', 'y', 'g', '$', 'MKSTREAM'],
-          ],
-          100,
-        ),
-      60_000,
-    );
+    test('readers of streams are served, or told that there is nothing to wait for, in the same way', () =>
+      check(
+        givingToStream,
+        waitingForStream,
+        [
+          ['XGROUP', 'CREATE', 'x', 'g', '$', 'MKSTREAM'],
+          ['XGROUP', 'CREATE', 'y', 'g', '$', 'MKSTREAM'],
+        ],
+        100,
+      ));
   }));

@@ -2,11 +2,12 @@
  * Publishing and killing clients beside redis-server 7.0: the same conversations of several connections, and every byte
  * that each of them was sent.
  */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Step, converse } from '../support/conversation.ts';
 import { type ServerKind, type ServerProcess, eventually, startServerProcess } from '../support/redisServer.ts';
 import { RawStream } from '../support/rawClient.ts';
 import { requireRedis } from '../support/requireRedis.ts';
+import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 let servers: Readonly<Record<ServerKind, ServerProcess>>;
@@ -39,14 +40,16 @@ const both = (steps: readonly Step[]): [string, readonly Step[]][] => [
   ['RESP3', [...new Set(steps.map(([who]) => who))].map((who): Step => [who, 'HELLO', '3']).concat(steps)],
 ];
 
+simulateEachTest();
+
 describe('pub/sub beside redis-server 7.0', () =>
   requireRedis(() => {
-    beforeAll(async () => {
+    beforeEach(async () => {
       const started = await Promise.all(KINDS.map((kind) => startServerProcess(kind, ['--repl-diskless-sync', 'no'])));
       servers = { redis: started[0] as ServerProcess, faultline: started[1] as ServerProcess };
-    }, 60_000);
+    });
 
-    afterAll(async () => {
+    afterEach(async () => {
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
@@ -234,12 +237,12 @@ describe('pub/sub beside redis-server 7.0', () =>
 
 describe('CLIENT KILL beside redis-server 7.0', () =>
   requireRedis(() => {
-    beforeAll(async () => {
+    beforeEach(async () => {
       const started = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
       servers = { redis: started[0] as ServerProcess, faultline: started[1] as ServerProcess };
-    }, 60_000);
+    });
 
-    afterAll(async () => {
+    afterEach(async () => {
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
@@ -381,5 +384,5 @@ describe('CLIENT KILL beside redis-server 7.0', () =>
       } finally {
         await replica.stop();
       }
-    }, 60_000);
+    });
   }));

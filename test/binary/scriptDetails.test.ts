@@ -2,7 +2,7 @@
  * Details of scripts, functions and what the server says of its commands, beside redis-server 7.0: the same
  * conversations, the same bytes.
  */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { bytes, toHex } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
@@ -11,6 +11,8 @@ import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, type ServerProcess, freePort, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { wireText } from '../support/wireText.ts';
+import { simulateEachTest } from '../support/machine/simulatedTest.ts';
+import { machine } from '../support/machine/testMachine.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 
@@ -246,15 +248,17 @@ const STALE: readonly (readonly string[])[] = [
   ['FUNCTION', 'FLUSH'],
 ];
 
+simulateEachTest();
+
 describe('details beside redis-server 7.0', () =>
   requireRedis(() => {
     let servers: readonly ServerProcess[];
 
-    beforeAll(async () => {
+    beforeEach(async () => {
       servers = await Promise.all(KINDS.map((kind) => startServerProcess(kind, ['--enable-debug-command', 'yes'])));
     });
 
-    afterAll(() => Promise.all((servers ?? []).map((server) => server.stop())));
+    afterEach(() => Promise.all((servers ?? []).map((server) => server.stop())));
 
     test.each(CONVERSATIONS)('%s', async (_about, commands) => {
       for (const words of commands) {
@@ -299,9 +303,9 @@ describe('details beside redis-server 7.0', () =>
       const waited = await Promise.all(
         servers.map(async ({ port }) => {
           await wireText(port, ['CLIENT', 'PAUSE', '300', 'WRITE']);
-          const started = performance.now();
+          const started = machine().nowMs();
           await wireText(port, ...commands);
-          const isLate = performance.now() - started > 150;
+          const isLate = machine().nowMs() - started > 150;
           await wireText(port, ['CLIENT', 'UNPAUSE']);
           return isLate;
         }),

@@ -8,6 +8,7 @@ import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
 import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
 import { count, until, untilInStep } from '../support/serverState.ts';
+import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 
 const DIRECTIVES: readonly string[] = ['--repl-diskless-sync-delay', '0', '--enable-debug-command', 'local'];
 
@@ -64,17 +65,15 @@ const told = async (kind: VersionedKind): Promise<readonly string[]> => {
   return answers;
 };
 
+simulateEachTest();
+
 requireVersions(() =>
-  test.concurrent.each([
+  test.each([
     ['redis-7.0', false],
     ['valkey-8', true],
-  ] as const)(
-    'readers at a replica of %s',
-    async (version, waits) => {
-      const [theirs, ours] = [await told(`real ${version}`), await told(`our ${version}`)];
-      expect(ours).toEqual(theirs);
-      expect(ours[1]?.includes('3-1')).toBe(waits);
-    },
-    40_000,
-  ),
+  ] as const)('readers at a replica of %s', async (version, waits) => {
+    const [theirs, ours] = [await told(`real ${version}`), await told(`our ${version}`)];
+    expect(ours).toEqual(theirs);
+    expect(ours[1]?.includes('3-1')).toBe(waits);
+  }),
 );

@@ -4,7 +4,7 @@
  * clock are compared within a tolerance, nothing else is. Expiry is lazy in one test, active in the other.
  */
 import fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ErrorReply, type Reply } from '../../engine/protocol/reply.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import type { VersionName } from '../../engine/versions.ts';
@@ -27,6 +27,8 @@ import {
 } from '../support/randomCommands.ts';
 import { until } from '../support/serverState.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { sleep } from '../support/machine/testMachine.ts';
+import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 
 const RUNS = runsOf(fewerInCi(36, 12));
 const RUN_MS_MAX = 1000;
@@ -289,8 +291,6 @@ const comparable = (argv: Words, reply: Reply): string => {
   return reply instanceof ErrorReply ? `-${reply.text}` : popped(encodeReply(reply, 2));
 };
 
-const pass = (durationMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, durationMs));
-
 const SETTINGS: readonly (readonly string[])[] = [
   [],
   ['--lazyfree-lazy-expire', 'yes', '--lazyfree-lazy-user-del', 'yes', '--lazyfree-lazy-server-del', 'yes'],
@@ -310,11 +310,11 @@ const compareStreams = (version: VersionName): void => {
       let redis: ComparedServer;
       let ours: ComparedServer;
 
-      beforeAll(async () => {
+      beforeEach(async () => {
         redis = await ComparedServer.start(`real ${version}`, directives);
         ours = await ComparedServer.start(`our ${version}`, directives);
       });
-      afterAll(async () => {
+      afterEach(async () => {
         await redis?.stop();
         await ours?.stop();
       });
@@ -345,7 +345,7 @@ const compareStreams = (version: VersionName): void => {
             return;
           case 'outlive':
             for (const argv of one.commands) await settled(one.client, argv, isActive);
-            await pass(SHORT_LIFE_MS + 2);
+            await sleep(SHORT_LIFE_MS + 2);
             return;
           case 'wait': {
             const [left, right] = await both((server) => server.wait(one.database, one.argv));
@@ -429,6 +429,8 @@ const compareStreams = (version: VersionName): void => {
     },
   );
 };
+
+simulateEachTest();
 
 requireRedis(() => compareStreams('redis-7.0'));
 // Redis 6.2 is left out: it wraps commands in MULTI by other rules, which are not modelled. `redis6.test.ts` compares

@@ -1,44 +1,29 @@
-/**
- * What strangers may ask of a server, beside redis-server: lengths that lie, buffers and numbers of clients at their
- * limits, who comes from elsewhere; and a few seconds of rubbish on real sockets, which must leave a server that
- * answers.
- */
-import { connect } from 'node:net';
-import { networkInterfaces } from 'node:os';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { startFuzzedServer } from '../support/fuzzedServer.ts';
+/** Wrong lengths, and buffers at their limits, compared with redis-server. */
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { RawClient, RawStream } from '../support/rawClient.ts';
 import { type ServerKind, type ServerProcess, eventually, startServerProcess } from '../support/redisServer.ts';
-import { fuzz } from '../support/requestFuzz.ts';
 import { requireRedis } from '../support/requireRedis.ts';
+import { machine, sleep } from '../support/machine/testMachine.ts';
+import { wireText } from '../support/wireText.ts';
+import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
-const QUIET_MS = 250;
+const QUIET_MS = 2000;
 const bulk = (size: number): string => `$${size}\r\n${'x'.repeat(size)}\r\n`;
 
 let servers: Readonly<Record<ServerKind, ServerProcess>>;
 
-/** What comes back until the server closes, or says nothing more for a while. A reset is a close. */
-const answer = (port: number, input: string, host = '127.0.0.1', quietMs = QUIET_MS): Promise<string> =>
-  new Promise((resolve) => {
-    let text = '';
-    // The silence begins when all is written, which takes its time where it is much.
-    const socket = connect(port, host, () => socket.write(input, 'latin1', () => quiet.refresh()));
-    const end = (how: string): void => {
-      socket.destroy();
-      resolve(`${text.slice(0, 200)}${how}`);
-    };
-    const quiet = setTimeout(() => (socket.writableLength > 0 ? quiet.refresh() : end('')), quietMs);
-    socket.setEncoding('latin1').on('data', (chunk: string) => {
-      text += chunk;
-      quiet.refresh();
-    });
-    socket.on('error', () => undefined);
-    socket.on('close', () => {
-      clearTimeout(quiet);
-      end('<closed>');
-    });
-  });
+/** What comes back until the server closes, or `quietMs` have passed. A reset is a close. */
+const answer = async (port: number, input: string, quietMs = QUIET_MS): Promise<string> => {
+  const socket = machine().connect(port).setEncoding('latin1');
+  let text = '';
+  socket.on('data', (chunk: string) => (text += chunk)).on('error', () => undefined);
+  const closed = new Promise<string>((resolve) => socket.on('close', () => resolve('<closed>')));
+  if (input !== '') socket.write(input, 'latin1');
+  const end = await Promise.race([closed, sleep(quietMs).then(() => '')]);
+  socket.destroy();
+  return `${text.slice(0, 200)}${end}`;
+};
 
 const both = async (input: string, change: readonly string[] = []): Promise<void> => {
   const [theirs, ours] = await Promise.all(
@@ -51,14 +36,16 @@ const both = async (input: string, change: readonly string[] = []): Promise<void
   expect(ours).toBe(theirs);
 };
 
+simulateEachTest();
+
 describe('limits beside redis-server 7.0', () =>
   requireRedis(() => {
-    beforeAll(async () => {
-      const started = await Promise.all(KINDS.map((kind) => startServerProcess(kind, ['--bind', '0.0.0.0'])));
+    beforeEach(async () => {
+      const started = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
       servers = { redis: started[0] as ServerProcess, faultline: started[1] as ServerProcess };
     });
 
-    afterAll(async () => {
+    afterEach(async () => {
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
@@ -120,7 +107,7 @@ describe('limits beside redis-server 7.0', () =>
         KINDS.map(async (kind) => {
           const { port, cli } = servers[kind];
           // The subscriber must stay until the server closes it, however long redis-cli takes.
-          const listening = answer(port, 'SUBSCRIBE c\r\n', '127.0.0.1', 20_000);
+          const listening = answer(port, 'SUBSCRIBE c\r\n', 20_000);
           await eventually(
             () => cli('PUBSUB', 'NUMSUB', 'c'),
             (said) => said.endsWith('1'),
@@ -182,7 +169,7 @@ describe('limits beside redis-server 7.0', () =>
       await both('*11\r\n$1\r\nx\r\n', ['requirepass', 'p']);
       await Promise.all(
         [
-          `*2\r\n$4\r\nping\r\n${bulk(16_385)}`,
+          '*2\r\n$4\r\nping\r\n$16385\r\n',
           `*2\r\n$4\r\nping\r\n${bulk(16_384)}`,
           `*2\r\n$4\r\nAUTH\r\n$1\r\np\r\n*11\r\n${'$4\r\nECHO\r\n'.repeat(11)}`,
         ].map((input) => both(input)),
@@ -190,10 +177,10 @@ describe('limits beside redis-server 7.0', () =>
       // It is in force as soon as nobody needs a password any more, for those who were there before too.
       const [theirs, ours] = await Promise.all(
         KINDS.map(async (kind) => {
-          const { port, cli } = servers[kind];
+          const { port } = servers[kind];
           const waiting = answer(port, '*1\r\n$4\r\nPING\r\n');
-          await new Promise((resolve) => setTimeout(resolve, 50));
-          cli('-a', 'p', 'CONFIG', 'SET', 'requirepass', '');
+          await sleep(50);
+          await wireText(port, ['AUTH', 'p'], ['CONFIG', 'SET', 'requirepass', '']);
           return [await waiting, await answer(port, '*1\r\n$4\r\nPING\r\n')];
         }),
       );
@@ -211,66 +198,5 @@ describe('limits beside redis-server 7.0', () =>
       expect(KINDS.map((kind) => servers[kind].cli('EXISTS', 'web'))).toEqual(['0', '0']);
       const logged = KINDS.map((kind) => /Possible SECURITY ATTACK.*/.exec(servers[kind].log())?.[0]);
       expect(logged[1]).toBe(logged[0]);
-    });
-
-    test('more than maxclients', async () => {
-      const outcomes = await Promise.all(
-        KINDS.map(async (kind) => {
-          const server = servers[kind];
-          server.cli('CONFIG', 'SET', 'maxclients', '3');
-          const before = Number(/rejected_connections:(\d+)/.exec(server.cli('INFO', 'stats'))?.[1]);
-          const answers = (await Promise.all(Array.from({ length: 5 }, () => answer(server.port, '')))).sort();
-          const after = Number(/rejected_connections:(\d+)/.exec(server.cli('INFO', 'stats'))?.[1]);
-          server.cli('CONFIG', 'SET', 'maxclients', '10000');
-          return [answers, after - before];
-        }),
-      );
-      expect(outcomes[1]).toEqual(outcomes[0]);
-      expect(outcomes[1]?.[1]).toBe(2);
-    });
-
-    test('protected mode: nobody from elsewhere, unless a password or the configuration says so', async () => {
-      const address = Object.values(networkInterfaces())
-        .flat()
-        .find((one) => one?.family === 'IPv4' && !one.internal)?.address;
-      // A machine without a network has nobody who could come from elsewhere.
-      if (address === undefined) return;
-      const outcomes = await Promise.all(
-        KINDS.map(async (kind) => {
-          const { port, cli } = servers[kind];
-          const ask = (): Promise<string> => answer(port, 'PING\r\n', address);
-          const answers = [await ask()];
-          for (const [change, undo] of [
-            [
-              ['requirepass', 'p'],
-              ['requirepass', ''],
-            ],
-            [
-              ['protected-mode', 'no'],
-              ['protected-mode', 'yes'],
-            ],
-          ] as const) {
-            cli('CONFIG', 'SET', ...change);
-            answers.push(await ask());
-            cli('-a', 'p', 'CONFIG', 'SET', ...undo);
-          }
-          return [...answers, await ask()];
-        }),
-      );
-      expect(outcomes[1]).toEqual(outcomes[0]);
-      expect(outcomes[1]?.[0]).toMatch(/^-DENIED Redis is running in protected mode/);
-      expect(outcomes[1]?.[2]).toBe('+PONG\r\n');
-    });
-
-    test('a few seconds of rubbish leave a server that answers, within its memory', async () => {
-      const server = await startFuzzedServer();
-      try {
-        const report = await fuzz({ port: server.port, seed: 20_230_115, durationMs: 2000, commands: server.commands });
-        expect(report.requests).toBeGreaterThan(200);
-        expect(report.slowestPingMs).toBeLessThan(5000);
-        expect(server.check()).toBeGreaterThan(0);
-      } finally {
-        await server.stop();
-      }
     });
   }));

@@ -1,9 +1,10 @@
 /** Client-side caching beside redis-server's: conversations of several connections, what each is sent byte for byte. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Step, converse } from '../support/conversation.ts';
 import { type ServerKind, type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { wireText } from '../support/wireText.ts';
+import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 let servers: readonly ServerProcess[] = [];
@@ -212,13 +213,15 @@ const CONVERSATIONS: readonly (readonly [string, readonly Step[]])[] = [
   ],
 ];
 
+simulateEachTest();
+
 describe('client-side caching beside redis-server 7.0', () =>
   requireRedis(() => {
-    beforeAll(async () => {
+    beforeEach(async () => {
       servers = await Promise.all(KINDS.map((kind) => startServerProcess(kind, ['--enable-debug-command', 'yes'])));
     });
 
-    afterAll(async () => {
+    afterEach(async () => {
       await Promise.all(servers.map((server) => server.stop()));
     });
 
