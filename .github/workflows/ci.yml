@@ -12,6 +12,10 @@ jobs:
   ci:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        stages: [lint readme, sockets, simulated, installed]
     container:
       image: node:20-bookworm
       # The tests create network namespaces, and --binary switches off address space randomisation.
@@ -19,4 +23,31 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/debian
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.stages }}
+      - if: always()
+        uses: actions/upload-artifact@v7
+        with:
+          name: results of ${{ matrix.stages }}
+          path: build/ci-results.tsv
+  # The README's two commands. These jobs have not run yet, so they do not block a change.
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    continue-on-error: true
+    defaults:
+      run:
+        working-directory: My Projects/faultline
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          path: My Projects/faultline
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm ci
+      - run: npm start
+      - run: npm test

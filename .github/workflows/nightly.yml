@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/debian
       - run: bash .ci/install
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v5
         with:
           path: faultline-nightly
           key: nightly-${{ github.run_id }}-${{ github.run_attempt }}
@@ -27,12 +27,12 @@ jobs:
       - run: npm run nightly
         timeout-minutes: 330
       - if: always()
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v5
         with:
           path: faultline-nightly
           key: nightly-${{ github.run_id }}-${{ github.run_attempt }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: faultline-nightly
           path: faultline-nightly

@@ -13,6 +13,6 @@ runs:
       with:
         go-version-file: scenarios/examples/go/go.mod
         cache: false
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
