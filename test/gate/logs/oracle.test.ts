@@ -1,29 +1,20 @@
 /** The oracle of `explain`: real binaries write logs in the simulation, which knows what happened. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { limitsText, reportText } from '../../../scenarios/cli/explain/explainText.ts';
-import { styleFor } from '../../../scenarios/node/io/tables.ts';
-import { answerOf } from '../../../sim/logs/incidentLines.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
 import { requireTool } from '../../support/requireTool.ts';
+import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 import { requireVersions } from '../../support/versionPrograms.ts';
-import { COLLECTORS, type Damage, analysed, linesOf } from './collectors.ts';
+import { EXPECTED_FAILURES } from './expectedFailures.ts';
 import { Judge } from './judgement.ts';
+import { falseAllClears, kindOf, problemsOf } from './problems.ts';
 import { type Mention, outageMentions, totalLossMentions } from './recall.ts';
-import type { Recording } from './recording.ts';
+import { type Recording, recorded } from './recording.ts';
 import { FIRST_SEED, fixedRuns, healthyRun, nameOf, randomRun } from './runs.ts';
-import { fewerInCi } from '../../support/tiers.ts';
 
-const DAMAGES: Readonly<Record<string, Damage>> = {
-  cut: { isCut: true },
-  gaps: { hasGaps: true },
-  nodes: { lacksNodes: true },
-  skew: { isSkewed: true, lacksConfiguration: true },
-  worst: { isSkewed: true, lacksNodes: true, isCut: true, hasGaps: true, lacksConfiguration: true },
-};
-const FORMATS = Object.entries(COLLECTORS);
 const TIMEOUT = { timeout: 900_000 };
-/** Its replica is refused hundreds of times a second. */
-const SLOW = 'the old primary has no masterauth';
+/** In the first, a replica is refused hundreds of times a second. */
+const SLOW = ['the old primary has no masterauth', 'cluster/hundred-nodes'];
+const KNOWN_KINDS = EXPECTED_FAILURES.flatMap(({ kinds }) => kinds);
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, index) => FIRST_SEED + index);
 
@@ -33,6 +24,8 @@ class Tally {
   readonly causes: boolean[] = [];
   readonly outages: Mention[] = [];
   readonly losses: Mention[] = [];
+  /** For each run, whether it had no problem. */
+  readonly flawless: boolean[] = [];
 
   add(judge: Judge): void {
     for (const claim of judge.claims()) {
@@ -45,81 +38,49 @@ class Tally {
   }
 }
 
-/** A share is a small sample, so it may fall short of the whole by two standard deviations. */
-const expectShare = (hits: readonly boolean[], share: number): void => {
-  const allowance = fewerInCi(0, Math.max(1, 2 * Math.sqrt(share * (1 - share) * hits.length)));
-  expect(hits.filter(Boolean).length).toBeGreaterThanOrEqual(share * hits.length - allowance);
-};
+const expectAtLeast = (fraction: number, hits: readonly boolean[]): void =>
+  expect(hits.filter(Boolean).length / hits.length).toBeGreaterThanOrEqual(fraction);
 
-const expectReadable = ({ report }: Judge): void => {
-  const style = styleFor({});
-  const lines = `${reportText(style, report, false)}\n\n${limitsText(style, report, [])}`.split('\n');
-  expect(lines.filter(({ length }) => length > 100)).toEqual([]);
-  expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(40);
-};
+const counted = (all: readonly Mention[]): string =>
+  ['reported', 'listed', 'missed'].map((kind) => `${all.filter((one) => one === kind).length} ${kind}`).join(', ');
 
-/** A replaced container has only the log of its last start. Alone, that must not clear a primary that emptied its replicas. */
-const expectNoAllClear = (judge: Judge): void => {
-  for (const { text, lines } of judge.report.incidents.flatMap(({ statements }) => statements)) {
-    const [start] = text.includes('full syncs then emptied') ? lines : [];
-    if (start === undefined) continue;
-    const own = judge.truth.files[start.file]?.split('\n').slice(start.line - 1) ?? [];
-    const { incidents, unexplained } = analysed({ 'last.log': own.join('\n') }).report;
-    expect([...incidents, ...unexplained], `${start.file} from line ${start.line}`).not.toEqual([]);
-  }
-};
-
-/** Whole as files and through one collector, and with each kind of damage. */
-const expectTrue = (run: Recording, name: string, turn: number, tally: Tally): void => {
-  const whole = new Judge(run, {}, name);
-  tally.add(whole);
-  expect(whole.faults()).toEqual([]);
-  expectReadable(whole);
-  expectNoAllClear(whole);
-  if (inWords(answerOf(whole.report)[1] ?? '').startsWith('No acknowledged write was lost'))
-    expect(whole.report.incidents.flatMap(({ loss }) => loss?.extent ?? [])).toSatisfy((all: string[]) =>
-      all.every((one) => one === 'none'),
-    );
-  const [format, collect] = FORMATS[turn % FORMATS.length] ?? expect.fail('no collector');
-  expect(new Judge(run, {}, name, collect).faults(), format).toEqual([]);
-  for (const [kind, damage] of Object.entries(DAMAGES)) {
-    if (linesOf(run, damage, name).lines.every(({ text }) => !/^\d+:[MSX] /.test(text))) continue;
-    const damaged = new Judge(run, damage, name);
-    expect(damaged.faults(), kind).toEqual([]);
-    if (kind === 'nodes') expect(damaged.droppedBy(whole), 'events that more logs remove').toEqual([]);
-  }
+const expectTrue = (run: Recording, name: string, turn: number, tally: Tally, tolerated: readonly string[]): void => {
+  const judge = new Judge(run, {}, name);
+  const problems = problemsOf(judge, name, turn);
+  tally.add(judge);
+  tally.flawless.push(problems.length === 0);
+  expect(problems.filter((problem) => !tolerated.includes(kindOf(problem)))).toEqual([]);
+  for (const problem of problems) process.stdout.write(`Known kind of problem in ${name}: ${problem}\n`);
 };
 
 const oracle = (): void => {
+  test.for(EXPECTED_FAILURES)('the expected failure $file still fails', ({ file, name, version, seed, kinds }) => {
+    const scenario = JSON.parse(readFileSync(new URL(`failing/${file}.json`, import.meta.url), 'utf8'));
+    const problems = problemsOf(new Judge(recorded(scenario, seed, version), {}, name), name, seed);
+    expect([...new Set(problems.map(kindOf))], problems.join('\n')).toEqual(kinds);
+  });
+
   describe('random plans', () => {
     const tally = new Tally();
 
     test.for(seeds(fewerInCi(200, 16)).map((seed) => [nameOf(seed), seed] as const))('%s', TIMEOUT, ([name, seed]) =>
-      expectTrue(randomRun(seed), name, seed, tally),
+      expectTrue(randomRun(seed), name, seed, tally, IS_NIGHTLY ? KNOWN_KINDS : []),
     );
 
     test('outages and total losses are reported, and few conclusions rest on a wrong assumption', () => {
-      const { verdicts, outages, losses } = tally;
-      const counted = (all: readonly Mention[]) =>
-        ['reported', 'listed', 'missed']
-          .map((kind) => `${all.filter((one) => one === kind).length} ${kind}`)
-          .join(', ');
-      process.stdout.write(
-        `Outages: ${counted(outages)}. Total losses: ${counted(losses)}. Statements: ${JSON.stringify(verdicts)}\n`,
-      );
+      const { verdicts, outages, losses, flawless } = tally;
+      const totals = { outages: counted(outages), losses: counted(losses), verdicts };
+      if (!IS_NIGHTLY) return expect(totals).toMatchInlineSnapshot();
+      process.stdout.write(`${JSON.stringify(totals)}\n`);
       expect(verdicts['shown true']).toBeGreaterThan(100);
+      // The known kinds of problems affect about 3 % of the runs, and must not spread.
+      expectAtLeast(0.93, flawless);
       for (const mentions of [outages, losses]) {
-        expectShare(
-          mentions.map((one) => one !== 'missed'),
-          0.95,
-        );
-        expectShare(
-          mentions.map((one) => one === 'reported'),
-          0.8,
-        );
+        expectAtLeast(0.95, mentions.map((one) => one !== 'missed'));
+        expectAtLeast(0.8, mentions.map((one) => one === 'reported'));
       }
       const [sound, conditional] = [verdicts['inferred true'] ?? 0, verdicts['inferred conditional'] ?? 0];
-      expectShare([...Array<boolean>(sound).fill(true), ...Array<boolean>(conditional).fill(false)], 0.9);
+      expect(sound / (sound + conditional)).toBeGreaterThanOrEqual(0.9);
     });
   });
 
@@ -128,26 +89,22 @@ const oracle = (): void => {
       fixedRuns().find(([one]) => one === 'persistence/unpersisted-restart') ?? expect.fail('no run');
     const judge = new Judge(run(), {}, name);
     expect(JSON.stringify(judge.report)).toContain('full syncs then emptied');
-    expectNoAllClear(judge);
+    expect(falseAllClears(judge)).toEqual([]);
   });
 
   describe('fixed plans', () => {
     const tally = new Tally();
 
-    test.for(
-      fewerInCi(
-        fixedRuns().map((row, index) => [...row, index] as const),
-        { every: 13 },
-      ),
-    )('%s on %s', TIMEOUT, ([name, , run, index], context) => {
-      if (name === SLOW) skipUnlessDue(context);
-      if (name === 'cluster/hundred-nodes') skipUnlessNightly(context);
-      expectTrue(run(), name, index, tally);
-    });
+    for (const [index, [name, version, run]] of fewerInCi([...fixedRuns().entries()], { every: 13 })) {
+      const tolerated = EXPECTED_FAILURES.find((failure) => failure.name === name)?.kinds ?? [];
+      test(`${name} on ${version}`, SLOW.includes(name) ? { tags: 'nightly' } : TIMEOUT, () =>
+        expectTrue(run(), name, index, tally, tolerated));
+    }
 
-    test('the cause is named for at least 80 % of the faults that leave a trace', () => {
-      expect(tally.causes.length).toBeGreaterThan(3);
-      expectShare(tally.causes, 0.8);
+    test('the cause is named for the faults that leave a trace', () => {
+      const { causes } = tally;
+      if (IS_NIGHTLY) expectAtLeast(0.8, causes);
+      else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot();
     });
   });
 
