@@ -988,7 +988,7 @@ interface Expectations {
   readonly bugs?: Bounds;
   /** Unverified writes. */
   readonly unknown?: Bounds;
-  /** Unavailable ms. */
+  /** Ms without writes in the least affected zone; writes that are discarded later count as service, so a split brain can meet this bound: prefer downtimeMs. */
   readonly unavailableMs?: Bounds;
   /** Lost writes acknowledged by WAIT. */
   readonly waitedLost?: Bounds;
@@ -1004,7 +1004,7 @@ interface Expectations {
   readonly refused?: Bounds;
   /** Invariants violated. */
   readonly violated?: Bounds;
-  /** Downtime ms. */
+  /** The downtime that reports print, in ms; it includes the time in which writes are accepted and later discarded. */
   readonly downtimeMs?: Bounds;
   /** The allowed difference between the medians of the simulation and real Redis in the `compare` command. */
   readonly tolerance?: Tolerance;

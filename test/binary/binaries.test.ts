@@ -234,7 +234,7 @@ const safety = (): void => {
     expect(lines.join('\n')).toContain("Can't load module");
   });
 
-  test('a server that spins is ended, and fails the run', () => {
+  test('a server that spins is ended, and fails the run', { tags: 'nightly' }, () => {
     const spin = command(at(1000), 'n1', 'EVAL', "return string.find(string.rep('a', 300), 'a*a*a*a*a*a*a*b')", '0');
     expect(runScenario(pair([spin]), 1, { binary }).failures).toContainEqual(
       expect.stringMatching(/^no-crash: .*n1 hung at 1\.\d+ s/),

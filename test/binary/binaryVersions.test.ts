@@ -29,6 +29,7 @@ import { loaded } from '../gate/causes/search.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const PROMPT = ['repl-diskless-sync-delay', '0'];
 
@@ -78,30 +79,37 @@ const differences = (): void => {
     command(at(6000), 'n2', 'STRLEN', 'old'),
   ];
 
-  test.each([
-    ['redis-7.0', '0'],
-    ['redis-7.4', '0'],
-    ['redis-8.8', '4'],
-    ['valkey-8', '4'],
-    ['valkey-9', '4'],
-  ] as const)('%s cannot sync a received snapshot, and has %s bytes left', (version, length) => {
+  test.each(
+    fewerInCi(
+      [
+        ['redis-7.0', '0'],
+        ['redis-7.4', '0'],
+        ['redis-8.8', '4'],
+        ['valkey-8', '4'],
+        ['valkey-9', '4'],
+      ] as const,
+      2,
+    ),
+  )('%s cannot sync a received snapshot, and has %s bytes left', (version, length) => {
     const failing = { when: at(1500), do: 'ioError', target: 'n2', with: { on: 'sync', times: 1000 } };
     expect(onBoth(apart(), [version], resync(failing), lastReply)).toEqual(twice(length));
   });
 
-  test.each([
-    ['redis-7.0', 'disabled', '0'],
-    ['redis-7.0', 'swapdb', '4'],
-    ['valkey-8', 'disabled', '0'],
-    ['valkey-9', 'disabled', '4'],
-    ['valkey-9', 'flush-before-load', '4'],
-  ] as const)(
-    '%s with repl-diskless-load %s cannot read a snapshot, and has %s bytes left',
-    (version, load, length) => {
-      const topology = apart([['repl-diskless-load', load]]);
-      expect(onBoth(topology, ['redis-8.8', version], resync(), lastReply)).toEqual(twice(length));
-    },
-  );
+  test.each(
+    fewerInCi(
+      [
+        ['redis-7.0', 'disabled', '0'],
+        ['redis-7.0', 'swapdb', '4'],
+        ['valkey-8', 'disabled', '0'],
+        ['valkey-9', 'disabled', '4'],
+        ['valkey-9', 'flush-before-load', '4'],
+      ] as const,
+      2,
+    ),
+  )('%s with repl-diskless-load %s cannot read a snapshot, and has %s bytes left', (version, load, length) => {
+    const topology = apart([['repl-diskless-load', load]]);
+    expect(onBoth(topology, ['redis-8.8', version], resync(), lastReply)).toEqual(twice(length));
+  });
 
   test.each([
     ['sync', true],
@@ -243,7 +251,7 @@ const differences = (): void => {
   test.each([
     ['redis-6.2', '2'],
     ['redis-7.0', '1'],
-  ] as const)('%s holds the stream for two stalled replicas %s times', (version, copies) => {
+  ] as const)('%s holds the stream for two stalled replicas %s times', { tags: 'nightly' }, (version, copies) => {
     const topology = topologyOf('three', [
       { name: 'n1', directives: [PROMPT] },
       ...['n2', 'n3'].map((name) => ({ name, directives: [['replicaof', 'n1', '6379']] })),
@@ -478,12 +486,17 @@ const differences = (): void => {
     ]);
   });
 
-  test.each([
-    ['cluster/resharding-crash-target-empty', 'redis-8.8', true],
-    ['cluster/resharding-crash-target-empty', 'redis-7.4', false],
-    ['incidents/redis-6194', 'redis-6.2', true],
-    ['incidents/redis-6194', 'redis-7.4', false],
-  ] as const)('%s on %s loses many writes: %s', (name, version, loses) => {
+  test.each(
+    fewerInCi(
+      [
+        ['cluster/resharding-crash-target-empty', 'redis-8.8', true],
+        ['cluster/resharding-crash-target-empty', 'redis-7.4', false],
+        ['incidents/redis-6194', 'redis-6.2', true],
+        ['incidents/redis-6194', 'redis-7.4', false],
+      ] as const,
+      2,
+    ),
+  )('%s on %s loses many writes: %s', (name, version, loses) => {
     const { topology, plan, workload, durationMs, settlingMs } = expandScenario(resolvedScenario(name), 1);
     const found = onBoth(topology, [version], plan, ({ ledger }) => ledger.lost > 100, {
       workload,

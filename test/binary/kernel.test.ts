@@ -79,13 +79,17 @@ const tests = (): void => {
     expect(writesFor(10_000)).toBeGreaterThan(writesFor(100) + 2);
   });
 
-  test.each(['sentinel/primary-killed', 'cluster/primary-killed'])('in %s, most round trips are waits', (name) => {
-    const decode = vi.spyOn(Frames.prototype, 'decode');
-    runScenario(name, 1, { binary });
-    const last = decode.mock.results.map(({ value }) => (value as ReturnType<Frames['decode']>).calls.at(-1)?.number);
-    decode.mockRestore();
-    expect(last.filter((number) => number === CALL.epollWait).length / last.length).toBeGreaterThan(0.75);
-  });
+  test.each(['sentinel/primary-killed', 'cluster/primary-killed'])(
+    'in %s, most round trips are waits',
+    { tags: 'nightly' },
+    (name) => {
+      const decode = vi.spyOn(Frames.prototype, 'decode');
+      runScenario(name, 1, { binary });
+      const last = decode.mock.results.map(({ value }) => (value as ReturnType<Frames['decode']>).calls.at(-1)?.number);
+      decode.mockRestore();
+      expect(last.filter((number) => number === CALL.epollWait).length / last.length).toBeGreaterThan(0.75);
+    },
+  );
 };
 
 requireTool('gcc', () => requireRedis(tests));

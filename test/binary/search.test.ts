@@ -70,7 +70,7 @@ const early = (): void => {
     });
   });
 
-  test('a property sees the full run', async () => {
+  test('a property sees the full run', { tags: 'nightly' }, async () => {
     const property = written('full.mjs', 'export const property = () => true;');
     expect((await search('property', pauses, '--property', property)).virtualMs).toBeGreaterThan(45_000);
   });

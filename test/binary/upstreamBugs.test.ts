@@ -10,6 +10,7 @@ import { runUntilConverged } from '../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const OLD = 'build/servers/redis-7.0.0/bin/redis-server';
 
@@ -98,25 +99,35 @@ requireVersions(() => {
       { realServers: realServers(readBinaries([serverOf(version)], [])) },
     ).failures;
 
-  test.for([
-    ['replication', 'redis-8.8', 20_448, /^replica-data-matches: .*hash/],
-    ['replication', 'redis-8.8', 20_699, /replica-data-matches|convergence/],
-    ['cluster', 'valkey-9', 10_139, /^no-crash: .*c->conn/],
-    ['sentinel', 'valkey-9', 10_081, /^no-crash: .*PAUSE_ACTION_REPLICA/],
-    ['sentinel', 'valkey-9', 10_196, /^waitaof-is-durable/],
-  ] as const)('%s/random finds a bug of %s with seed %i', ([family, version, seed, failure]) =>
+  test.for(
+    fewerInCi(
+      [
+        ['replication', 'redis-8.8', 20_448, /^replica-data-matches: .*hash/],
+        ['replication', 'redis-8.8', 20_699, /replica-data-matches|convergence/],
+        ['cluster', 'valkey-9', 10_139, /^no-crash: .*c->conn/],
+        ['sentinel', 'valkey-9', 10_081, /^no-crash: .*PAUSE_ACTION_REPLICA/],
+        ['sentinel', 'valkey-9', 10_196, /^waitaof-is-durable/],
+      ] as const,
+      2,
+    ),
+  )('%s/random finds a bug of %s with seed %i', ([family, version, seed, failure]) =>
     expect(drawn(family, version, seed)).toContainEqual(expect.stringMatching(failure)),
   );
 
-  test.for([
-    ['cluster', 'redis-8.8', 20_155, 'a replica does not list the keys of a slot that is being imported'],
-    ['replication', 'redis-8.8', 20_375, 'rdb-del-sync-files removes the snapshot'],
-    ['replication', 'redis-8.8', 20_451, 'a former primary takes writes as a writable replica'],
-    ['sentinel', 'redis-8.8', 20_164, 'a server restarts from the snapshot that it has received'],
-    ['replication', 'valkey-9', 10_517, 'a replica is still paused when all else is steady'],
-    ['replication', 'valkey-9', 10_819, 'a lookup blocks the server, and delays its sync'],
-    ['sentinel', 'valkey-9', 10_162, 'a switch to a name that does not resolve is logged'],
-  ] as const)('%s/random on %s, seed %i, raises no alarm when %s', ([family, version, seed]) =>
+  test.for(
+    fewerInCi(
+      [
+        ['cluster', 'redis-8.8', 20_155, 'a replica does not list the keys of a slot that is being imported'],
+        ['replication', 'redis-8.8', 20_375, 'rdb-del-sync-files removes the snapshot'],
+        ['replication', 'redis-8.8', 20_451, 'a former primary takes writes as a writable replica'],
+        ['sentinel', 'redis-8.8', 20_164, 'a server restarts from the snapshot that it has received'],
+        ['replication', 'valkey-9', 10_517, 'a replica is still paused when all else is steady'],
+        ['replication', 'valkey-9', 10_819, 'a lookup blocks the server, and delays its sync'],
+        ['sentinel', 'valkey-9', 10_162, 'a switch to a name that does not resolve is logged'],
+      ] as const,
+      2,
+    ),
+  )('%s/random on %s, seed %i, raises no alarm when %s', ([family, version, seed]) =>
     expect(drawn(family, version, seed)).toEqual([]),
   );
 

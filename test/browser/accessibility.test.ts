@@ -125,7 +125,7 @@ describeInChromium('for everybody', () => {
     expect(await violations(page)).toEqual([]);
   });
 
-  test('on a phone nothing scrolls aside, and fingers pan and pinch', async () => {
+  test('on a phone nothing scrolls aside, and fingers pan and pinch', { tags: 'nightly' }, async () => {
     const page = await newPage({ viewport: { width: 375, height: 740 }, hasTouch: true, isMobile: true });
     await page.goto(`${server.address}?${RUN}&from=5000000&to=15000000&lang=en`);
     await shown(page);

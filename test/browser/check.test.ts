@@ -82,83 +82,87 @@ describeInChromium('the report of a check', () => {
     }
   });
 
-  test('files that are handed to the page are checked there, with what they mount, and come to the same table', async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
-    const server = await servePage();
-    const browser = await launchChromium();
-    try {
-      mkdirSync(join(directory, 'conf'));
-      const [compose, mounted] = [join(directory, 'compose.yaml'), join(directory, 'conf', 'redis.conf')];
-      writeFileSync(compose, COMPOSE);
-      writeFileSync(mounted, 'appendonly yes\n');
-      const page = await (await browser.newContext({ locale: 'en-GB' })).newPage();
-      await page.goto(server.address);
-      await page.click('.way[data-way=test]');
-      // Without the file that it mounts nothing can be said of it.
-      await page.setInputFiles('#deployment', compose);
-      await page.waitForFunction(
-        () => document.querySelector('#test [role=alert]')?.textContent?.includes('redis.conf') ?? false,
-      );
-      await page.setInputFiles('#deployment', [compose, mounted]);
-      await page.waitForSelector('#check .finding', { timeout: 120_000 });
-      expect(await page.textContent('.check-progress')).toContain('conf/redis.conf: assumed to be redis.conf');
-      const { faults, findings } = JSON.parse(faultline('check', compose, '--seeds', '3', '--json')) as {
-        readonly faults: readonly {
-          readonly cell: string;
-          readonly verdict: string;
-          readonly seed: number;
-          readonly outcome: { readonly downtime: { readonly value?: { readonly recovery: string } } };
-        }[];
-        readonly findings: readonly { readonly id: string; readonly severity: string; readonly says: string }[];
-      };
-      const titles = await page
-        .locator('#check button.cell')
-        .evaluateAll((cells) => cells.map((cell) => (cell as HTMLElement).title));
-      const VERDICTS: Readonly<Record<string, string>> = {
-        'serves on': 'available',
-        'needs a hand': 'manual recovery',
-      };
-      for (const { cell, verdict, seed, outcome } of faults) {
-        const shown =
-          verdict === 'needs a hand' && outcome.downtime.value?.recovery !== 'never'
-            ? 'down meanwhile'
-            : (VERDICTS[verdict] ?? verdict);
-        expect(
-          titles.find((title) => title.startsWith(`${cell}: ${shown};`)),
-          cell,
-        ).toMatch(new RegExp(`seed ${seed}$`));
-      }
-      expect(titles).toHaveLength(faults.length);
-      expect((await page.locator('.finding summary').allTextContents()).sort()).toEqual(
-        findings.map(({ id, severity, says }) => `${id} (${severity}) ${says}`).sort(),
-      );
-      // The lines of the terminal's table, in their order, and its first finding.
-      const printed = spawnSync(process.execPath, [COMMAND, 'check', compose, '--seeds', '3'], {
-        encoding: 'utf8',
-      }).stdout;
-      const listed = await page
-        .locator('.fault-line')
-        .evaluateAll((lines) =>
-          lines.map((line) =>
-            [...line.querySelectorAll('.fault-events, .harm > span')].map((part) => part.textContent),
-          ),
+  test(
+    'files that are handed to the page are checked there, with what they mount, and come to the same table',
+    { tags: 'nightly' },
+    async () => {
+      const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
+      const server = await servePage();
+      const browser = await launchChromium();
+      try {
+        mkdirSync(join(directory, 'conf'));
+        const [compose, mounted] = [join(directory, 'compose.yaml'), join(directory, 'conf', 'redis.conf')];
+        writeFileSync(compose, COMPOSE);
+        writeFileSync(mounted, 'appendonly yes\n');
+        const page = await (await browser.newContext({ locale: 'en-GB' })).newPage();
+        await page.goto(server.address);
+        await page.click('.way[data-way=test]');
+        // Without the file that it mounts nothing can be said of it.
+        await page.setInputFiles('#deployment', compose);
+        await page.waitForFunction(
+          () => document.querySelector('#test [role=alert]')?.textContent?.includes('redis.conf') ?? false,
         );
-      const table = [...printed.matchAll(/^ *- (.+?) {2,}(.+?) {2,}(.+)$/gm)].map(([, ...cells]) => cells);
-      expect(table.length).toBeGreaterThan(2);
-      expect(listed.map((cells) => cells.slice(1))).toEqual(table.map((cells) => cells.slice(1)));
-      expect(listed[0]?.[0]).toContain(table[0]?.[0]);
-      expect(await page.textContent('.finding[open] b')).toContain(/\[([\w-]+)\]/.exec(printed)?.[1]);
-      expect(await labelProblemsAtAllSizes(page)).toEqual([]);
-      await page.click('.fault-line');
-      await page.waitForSelector('.story li');
-      await page.click('#back');
-      expect(await page.isVisible('#check .fault-line')).toBe(true);
-    } finally {
-      await browser.close();
-      server.close();
-      rmSync(directory, { recursive: true });
-    }
-  });
+        await page.setInputFiles('#deployment', [compose, mounted]);
+        await page.waitForSelector('#check .finding', { timeout: 120_000 });
+        expect(await page.textContent('.check-progress')).toContain('conf/redis.conf: assumed to be redis.conf');
+        const { faults, findings } = JSON.parse(faultline('check', compose, '--seeds', '3', '--json')) as {
+          readonly faults: readonly {
+            readonly cell: string;
+            readonly verdict: string;
+            readonly seed: number;
+            readonly outcome: { readonly downtime: { readonly value?: { readonly recovery: string } } };
+          }[];
+          readonly findings: readonly { readonly id: string; readonly severity: string; readonly says: string }[];
+        };
+        const titles = await page
+          .locator('#check button.cell')
+          .evaluateAll((cells) => cells.map((cell) => (cell as HTMLElement).title));
+        const VERDICTS: Readonly<Record<string, string>> = {
+          'serves on': 'available',
+          'needs a hand': 'manual recovery',
+        };
+        for (const { cell, verdict, seed, outcome } of faults) {
+          const shown =
+            verdict === 'needs a hand' && outcome.downtime.value?.recovery !== 'never'
+              ? 'down meanwhile'
+              : (VERDICTS[verdict] ?? verdict);
+          expect(
+            titles.find((title) => title.startsWith(`${cell}: ${shown};`)),
+            cell,
+          ).toMatch(new RegExp(`seed ${seed}$`));
+        }
+        expect(titles).toHaveLength(faults.length);
+        expect((await page.locator('.finding summary').allTextContents()).sort()).toEqual(
+          findings.map(({ id, severity, says }) => `${id} (${severity}) ${says}`).sort(),
+        );
+        // The lines of the terminal's table, in their order, and its first finding.
+        const printed = spawnSync(process.execPath, [COMMAND, 'check', compose, '--seeds', '3'], {
+          encoding: 'utf8',
+        }).stdout;
+        const listed = await page
+          .locator('.fault-line')
+          .evaluateAll((lines) =>
+            lines.map((line) =>
+              [...line.querySelectorAll('.fault-events, .harm > span')].map((part) => part.textContent),
+            ),
+          );
+        const table = [...printed.matchAll(/^ *- (.+?) {2,}(.+?) {2,}(.+)$/gm)].map(([, ...cells]) => cells);
+        expect(table.length).toBeGreaterThan(2);
+        expect(listed.map((cells) => cells.slice(1))).toEqual(table.map((cells) => cells.slice(1)));
+        expect(listed[0]?.[0]).toContain(table[0]?.[0]);
+        expect(await page.textContent('.finding[open] b')).toContain(/\[([\w-]+)\]/.exec(printed)?.[1]);
+        expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+        await page.click('.fault-line');
+        await page.waitForSelector('.story li');
+        await page.click('#back');
+        expect(await page.isVisible('#check .fault-line')).toBe(true);
+      } finally {
+        await browser.close();
+        server.close();
+        rmSync(directory, { recursive: true });
+      }
+    },
+  );
 
   test('a size that is typed in is checked, and its headroom is plotted', { tags: 'nightly' }, async () => {
     const server = await servePage();

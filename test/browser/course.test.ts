@@ -55,21 +55,25 @@ describeInChromium('the ways in', () => {
     await page.setInputFiles('#deployment', { name, mimeType: 'text/plain', buffer: Buffer.from(content) });
   };
 
-  test('the first screen loses one write in under 20 seconds, and its choices come first', async () => {
-    await page.goto(server.address);
-    await page.waitForSelector('.board .server');
-    expect(await page.locator('#whiteboard [data-name]').count()).toBe(3);
-    expect(await page.locator('#welcome .way').count()).toBe(4);
-    for (let stop = 0; stop < 4; stop++) await page.keyboard.press('Tab');
-    expect(await page.getAttribute(':focus', 'data-way')).toBe('learn');
-    await press('PageDown', '.moment.after:disabled');
-    expect(await page.textContent('.caption .title')).toBe('x is gone.');
-    expect(await page.locator('[data-name=n1] .erased').allTextContents()).toContain('x = 5');
-    expect(await page.locator('[data-name=n2] .datum').allTextContents()).toEqual(['a = 1']);
-    expect(parseFloat((await page.textContent('#clock')) ?? '') - 15).toBeLessThan(20);
-    await page.click('[data-way=look]');
-    await page.waitForSelector('#source:has-text("sentinel/minority-primary")');
-  });
+  test(
+    'the first screen loses one write in under 20 seconds, and its choices come first',
+    { tags: 'nightly' },
+    async () => {
+      await page.goto(server.address);
+      await page.waitForSelector('.board .server');
+      expect(await page.locator('#whiteboard [data-name]').count()).toBe(3);
+      expect(await page.locator('#welcome .way').count()).toBe(4);
+      for (let stop = 0; stop < 4; stop++) await page.keyboard.press('Tab');
+      expect(await page.getAttribute(':focus', 'data-way')).toBe('learn');
+      await press('PageDown', '.moment.after:disabled');
+      expect(await page.textContent('.caption .title')).toBe('x is gone.');
+      expect(await page.locator('[data-name=n1] .erased').allTextContents()).toContain('x = 5');
+      expect(await page.locator('[data-name=n2] .datum').allTextContents()).toEqual(['a = 1']);
+      expect(parseFloat((await page.textContent('#clock')) ?? '') - 15).toBeLessThan(20);
+      await page.click('[data-way=look]');
+      await page.waitForSelector('#source:has-text("sentinel/minority-primary")');
+    },
+  );
 
   test('a pasted file is checked, opens with its answers, and can be edited and run again', async () => {
     await page.goto(server.address);
@@ -180,7 +184,7 @@ describeInChromium('the ways in', () => {
     },
   );
 
-  test('the quorum grid simulates its cells, and a cell opens as a run by keyboard', async () => {
+  test('the quorum grid simulates its cells, and a cell opens as a run by keyboard', { tags: 'nightly' }, async () => {
     await page.goto(server.address);
     await page.click('[data-way=quorum]');
     await page.selectOption('[name=quorum]', '1');

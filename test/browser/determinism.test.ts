@@ -29,7 +29,7 @@ const ALL = scenarios
 const CASES = [
   ...fewerInCi([2, 3, 4, 5, 6, 7, 8, 9, 10]).map((seed) => [MAIN_JOB, seed] as const),
   ...SOME.map((name) => [name, 2] as const),
-  ...fewerInCi(ALL, { every: 5 }).map((name) => [name, 1] as const),
+  ...fewerInCi(ALL, { every: 25 }).map((name) => [name, 1] as const),
   ...fewerInCi(ALL.filter((name) => name.endsWith('/chaos'))).map((name) => [name, 3] as const),
 ];
 

@@ -49,7 +49,7 @@ describeInChromium('explanations', () => {
     expect(await page.textContent('#clock')).toBe('15.0 s');
   });
 
-  test('advice comes with its gain and cost, and plays on two stages with one clock', async () => {
+  test('advice comes with its gain and cost, and plays on two stages with one clock', { tags: 'nightly' }, async () => {
     await openPanel(page, 'story');
     await page.waitForSelector('.remedy[data-advice=found]');
     const [, after] = /from 1,405 to (\d+)/.exec((await page.textContent('.remedy .gain')) ?? '') ?? [];
@@ -68,7 +68,7 @@ describeInChromium('explanations', () => {
     expect(await page.locator('.comparison pre').count()).toBe(0);
   });
 
-  test('an incident links its source, and advice that does not help is not offered', async () => {
+  test('an incident links its source, and advice that does not help is not offered', { tags: 'nightly' }, async () => {
     await open('incidents/redis-7753');
     await page.waitForSelector('.remedy[data-advice=none]');
     expect(await page.getAttribute('.sources a', 'href')).toContain('/7753');

@@ -92,7 +92,7 @@ describeInChromium('labels', () => {
       await page.waitForSelector(ready);
     };
 
-    test('the first screen, Explore and the quorum grid', async () => {
+    test('the first screen, Explore and the quorum grid', { tags: 'nightly' }, async () => {
       await open('', '.board .server');
       expect(await problemsUntil('.moment.after:disabled')).toEqual([]);
       await choose(page, 'explore');
@@ -112,7 +112,7 @@ describeInChromium('labels', () => {
       expect(await labelProblemsAtAllSizes(page)).toEqual([]);
     });
 
-    test('a projector shows the diagram or the timeline, and the quorum table', async () => {
+    test('a projector shows the diagram or the timeline, and the quorum table', { tags: 'nightly' }, async () => {
       await open('scenario=sentinel/minority-primary', 'body[data-shown=run]');
       await page.setViewportSize({ width: 1280, height: 720 });
       await page.evaluate(`document.body.toggleAttribute('data-projector', true)`);
@@ -127,7 +127,7 @@ describeInChromium('labels', () => {
       expect(await labelProblems(page)).toEqual([]);
     });
 
-    test.each(SCENARIOS)('%s, at every moment and with a further tab', async (name) => {
+    test.each(SCENARIOS)('%s, at every moment and with a further tab', { tags: 'nightly' }, async (name) => {
       await open(`scenario=${name}`, 'body[data-shown=run]');
       expect(await problemsUntil('.moment.after:disabled')).toEqual([]);
       await choose(page, 'own');

@@ -27,8 +27,6 @@ const holds = (shown: string, { min, max, is }: Omit<LessonClaim, 'figure'>, isM
   return value + slack >= (min ?? 0) && (max === undefined || value - slack <= max);
 };
 
-const TAKEN = [...new Set([...lessons.slice(0, 1), ...fewerInCi(lessons, 4)])];
-
 describeInChromium('lessons in the browser', () => {
   let server: PageServer;
   let browser: Browser;
@@ -83,26 +81,29 @@ describeInChromium('lessons in the browser', () => {
     await page.waitForSelector('.conclusion');
   };
 
-  test.each(TAKEN.map((lesson) => [lesson.name, lesson] as const))('%s runs to its end', async (name, lesson) => {
-    await open(`lesson=${name}&lang=en`);
-    expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash)).toBe(
-      runScenario(stagedScenario(lesson) as ResolvedScenario, lesson.seed).traceHash,
-    );
-    await take(lesson, lesson.prediction.answer);
-    const rows = await page
-      .locator('.narration tbody tr')
-      .evaluateAll((found) => found.map((row) => [...row.children].map((cell) => cell.textContent)));
-    expect(rows).toHaveLength(lesson.comparisons.length);
-    lesson.comparisons.forEach(({ figure, a, b }, index) => {
-      const [title, left = '', right = ''] = rows[index] ?? [];
-      expect(holds(left, a, figure === 'unavailable'), `${title}: A shows ${left}`).toBe(true);
-      expect(holds(right, b, figure === 'unavailable'), `${title}: B shows ${right}`).toBe(true);
-    });
-    expect(await page.locator('#picture .one-stage .board').count()).toBe(2);
-    await goOn();
-    await page.waitForSelector('[data-grade=open]');
-    expect(errors).toEqual([]);
-  });
+  test.each(fewerInCi(lessons.map((lesson) => [lesson.name, lesson] as const)))(
+    '%s runs to its end',
+    async (name, lesson) => {
+      await open(`lesson=${name}&lang=en`);
+      expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash)).toBe(
+        runScenario(stagedScenario(lesson) as ResolvedScenario, lesson.seed).traceHash,
+      );
+      await take(lesson, lesson.prediction.answer);
+      const rows = await page
+        .locator('.narration tbody tr')
+        .evaluateAll((found) => found.map((row) => [...row.children].map((cell) => cell.textContent)));
+      expect(rows).toHaveLength(lesson.comparisons.length);
+      lesson.comparisons.forEach(({ figure, a, b }, index) => {
+        const [title, left = '', right = ''] = rows[index] ?? [];
+        expect(holds(left, a, figure === 'unavailable'), `${title}: A shows ${left}`).toBe(true);
+        expect(holds(right, b, figure === 'unavailable'), `${title}: B shows ${right}`).toBe(true);
+      });
+      expect(await page.locator('#picture .one-stage .board').count()).toBe(2);
+      await goOn();
+      await page.waitForSelector('[data-grade=open]');
+      expect(errors).toEqual([]);
+    },
+  );
 
   test('the question shows its own moment, and A and B each their own end', async () => {
     await open('lesson=which-replica&lang=en');
@@ -135,7 +136,9 @@ describeInChromium('lessons in the browser', () => {
     const [lesson] = lessons as [Lesson];
     await open(`lesson=${lesson.name}&lang=ko`);
     expect(await page.getAttribute('html', 'lang')).toBe('ko');
-    expect(await page.textContent('.lesson-list .done')).toContain(`${lessons.length}개 중 ${TAKEN.length}개 완료`);
+    expect(await page.textContent('.lesson-list .done')).toContain(
+      `${lessons.length}개 중 ${fewerInCi(lessons).length}개 완료`,
+    );
     const wrong = lesson.prediction.options.find((option) => option !== lesson.prediction.answer) ?? '';
     await goTo('question');
     await page.check(`.prediction input[value="${wrong}"]`);

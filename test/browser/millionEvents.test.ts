@@ -8,7 +8,7 @@ import { showEveryLane } from '../support/pagePanels.ts';
 describeInChromium('a million events', () => {
   const { page, errors } = useHashPage();
 
-  test('a run that takes long says how far it is, and can be stopped', async () => {
+  test('a run that takes long says how far it is, and can be stopped', { tags: 'nightly' }, async () => {
     await handOverLongRun(page());
     await page().waitForFunction(() => /\d\d s/.test(document.querySelector('#status')?.textContent ?? ''));
     await page().getByRole('button', { name: 'Stop', exact: true }).click();

@@ -135,7 +135,7 @@ describeInChromium('the sandbox', () => {
     },
   );
 
-  test('a typed value is followed on the stage from SET to its erasure', async () => {
+  test('a typed value is followed on the stage from SET to its erasure', { tags: 'nightly' }, async () => {
     const page = await open('sandbox.html');
     const drawn = (state: string) =>
       page
@@ -241,7 +241,7 @@ describeInChromium('the sandbox', () => {
     await page.waitForSelector('[data-name=n2].dead');
   });
 
-  test('works by touch on a phone, in Korean and in the dark', async () => {
+  test('works by touch on a phone, in Korean and in the dark', { tags: 'nightly' }, async () => {
     const page = await open('sandbox.html?lang=ko', { ...PHONE, colorScheme: 'dark' });
     const touch = await page.context().newCDPSession(page);
     const [from, to] = await cutOf(page);
@@ -262,6 +262,7 @@ describeInChromium('the sandbox', () => {
 
   test.each(fewerInCi(['ko', 'en']))(
     'has no overlapping or clipped label in %s, with the largest deployments',
+    { tags: 'nightly' },
     async (language) => {
       const page = await open(`sandbox.html?lang=${language}`);
       await page.click('#play');
@@ -306,48 +307,52 @@ describeInChromium('the sandbox', () => {
     await sees(page, '.transcript', 'NOREPLICAS');
   });
 
-  test('shows a live deployment, injects faults into it, and says when its recording ends', async () => {
-    const words = [COMMAND, 'up', 'sentinel', '--view', '--json', '--max-recording', '100KB'];
-    const child = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] });
-    const exited = once(child, 'exit');
-    try {
-      const [line] = (await once(createInterface(child.stdout), 'line')) as [string];
-      const { url, view, clients } = (JSON.parse(line) as { ready: Ready }).ready;
-      const write = async (name: string, count: number): Promise<void> => {
-        const socket = connect(Number(clients[0]?.addresses[name]?.split(':')[1]), '127.0.0.1');
-        socket.write('INCR n\r\n'.repeat(count));
-        await once(socket, 'data');
-        socket.destroy();
-      };
-      const page = await open(view);
-      await write('n1', 3);
-      await sees(page, '[data-name=n3] .datum', 'n = 3');
-      await choose(page, 'n1', 'Kill');
-      await sees(page, '#events', 'failover complete');
-      const { servers } = (await (await fetch(`${url}/state`)).json()) as LiveState;
-      expect(servers.find(({ name }) => name === 'n1')?.state).toBe('down');
-      await page.waitForSelector(`[data-name=${servers.find(({ role }) => role === 'primary')?.name}].primary`);
-      expect([await labelProblemsAtAllSizes(page), await page.locator('#alert').count()]).toEqual([[], 0]);
-      await page.click('#tab-report');
-      await sees(page, '#outcome', /none of 3|all 3/i);
+  test(
+    'shows a live deployment, injects faults into it, and says when its recording ends',
+    { tags: 'nightly' },
+    async () => {
+      const words = [COMMAND, 'up', 'sentinel', '--view', '--json', '--max-recording', '100KB'];
+      const child = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] });
+      const exited = once(child, 'exit');
+      try {
+        const [line] = (await once(createInterface(child.stdout), 'line')) as [string];
+        const { url, view, clients } = (JSON.parse(line) as { ready: Ready }).ready;
+        const write = async (name: string, count: number): Promise<void> => {
+          const socket = connect(Number(clients[0]?.addresses[name]?.split(':')[1]), '127.0.0.1');
+          socket.write('INCR n\r\n'.repeat(count));
+          await once(socket, 'data');
+          socket.destroy();
+        };
+        const page = await open(view);
+        await write('n1', 3);
+        await sees(page, '[data-name=n3] .datum', 'n = 3');
+        await choose(page, 'n1', 'Kill');
+        await sees(page, '#events', 'failover complete');
+        const { servers } = (await (await fetch(`${url}/state`)).json()) as LiveState;
+        expect(servers.find(({ name }) => name === 'n1')?.state).toBe('down');
+        await page.waitForSelector(`[data-name=${servers.find(({ role }) => role === 'primary')?.name}].primary`);
+        expect([await labelProblemsAtAllSizes(page), await page.locator('#alert').count()]).toEqual([[], 0]);
+        await page.click('#tab-report');
+        await sees(page, '#outcome', /none of 3|all 3/i);
 
-      await fetch(`${url}/reset`, { method: 'POST' });
-      await page.waitForSelector('[data-name=n1].primary');
-      await write('n1', 500);
-      await sees(page, '#alert', 'The recording has reached its limit');
-      const refused = await Promise.all([
-        fetch(view.replace(/\/\w{32}\//, `/${'0'.repeat(32)}/`)),
-        fetch(view, { headers: { origin: 'http://localhost' } }),
-        fetch(`${url}/view/..%2f..%2fpackage.json`),
-      ]);
-      expect(refused.map(({ status }) => status)).toEqual([401, 403, 404]);
-      child.kill();
-      await sees(page, '#alert', 'The deployment has stopped');
-    } finally {
-      child.kill();
-      await exited;
-    }
-  });
+        await fetch(`${url}/reset`, { method: 'POST' });
+        await page.waitForSelector('[data-name=n1].primary');
+        await write('n1', 500);
+        await sees(page, '#alert', 'The recording has reached its limit');
+        const refused = await Promise.all([
+          fetch(view.replace(/\/\w{32}\//, `/${'0'.repeat(32)}/`)),
+          fetch(view, { headers: { origin: 'http://localhost' } }),
+          fetch(`${url}/view/..%2f..%2fpackage.json`),
+        ]);
+        expect(refused.map(({ status }) => status)).toEqual([401, 403, 404]);
+        child.kill();
+        await sees(page, '#alert', 'The deployment has stopped');
+      } finally {
+        child.kill();
+        await exited;
+      }
+    },
+  );
 
   test('says what is wrong with a link, and starts a new session', async () => {
     const page = await open('sandbox.html#play=AAAA');

@@ -30,45 +30,49 @@ describeInChromium('a class room', () => {
     server.close();
   });
 
-  test('a lesson is written beside the run, and its file opens it again, covered behind the question', async () => {
-    await page.goto(`${server.address}?${RUN}`);
-    await page.waitForSelector('.story li');
-    await openPanel(page, 'own');
-    await page.getByLabel('Title').fill('Who is next?');
-    await page.getByRole('button', { name: 'Add this moment' }).click();
-    await page.click('.moment.after');
-    await page.getByRole('button', { name: 'Add this moment' }).click();
-    await page.locator('.editor li textarea').nth(1).fill('Look at n1.');
-    await page.click('.editor summary');
-    await page.getByLabel('What will happen?').fill('What now?');
-    await page.getByLabel('Answers, one per line').fill('Nothing\nA failover');
-    await page.getByLabel('Correct answer').selectOption('1');
-    await page.getByLabel('Explanation').fill('So it is.');
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Save as file' }).click(),
-    ]);
-    expect(download.suggestedFilename()).toBe('Who-is-next-.lesson.json');
+  test(
+    'a lesson is written beside the run, and its file opens it again, covered behind the question',
+    { tags: 'nightly' },
+    async () => {
+      await page.goto(`${server.address}?${RUN}`);
+      await page.waitForSelector('.story li');
+      await openPanel(page, 'own');
+      await page.getByLabel('Title').fill('Who is next?');
+      await page.getByRole('button', { name: 'Add this moment' }).click();
+      await page.click('.moment.after');
+      await page.getByRole('button', { name: 'Add this moment' }).click();
+      await page.locator('.editor li textarea').nth(1).fill('Look at n1.');
+      await page.click('.editor summary');
+      await page.getByLabel('What will happen?').fill('What now?');
+      await page.getByLabel('Answers, one per line').fill('Nothing\nA failover');
+      await page.getByLabel('Correct answer').selectOption('1');
+      await page.getByLabel('Explanation').fill('So it is.');
+      const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('button', { name: 'Save as file' }).click(),
+      ]);
+      expect(download.suggestedFilename()).toBe('Who-is-next-.lesson.json');
 
-    await page.goto(server.address);
-    await page.setInputFiles('#panel-files input[type=file]', {
-      name: 'mine.json',
-      mimeType: 'application/json',
-      buffer: readFileSync(await download.path()),
-    });
-    await page.waitForSelector('body[data-lesson=open] .places');
-    expect(await page.textContent('#lesson h2')).toBe('Who is next?');
-    expect(await page.getAttribute('body', 'data-covered')).toBe('');
-    // The question stands behind the first moment: the second one may not be seen yet.
-    expect(await page.locator('.places button:disabled').count()).toBe(1);
-    await page.click('.moves .primary');
-    await page.getByLabel('A failover').check();
-    await page.getByRole('button', { name: 'Answer' }).click();
-    expect(await page.textContent('.verdict')).toMatch(/^Correct/);
-    expect(await page.getAttribute('body', 'data-covered')).toBeNull();
-    await page.click('.moves .primary');
-    expect(await page.textContent('.narration')).toContain('Look at n1.');
-  });
+      await page.goto(server.address);
+      await page.setInputFiles('#panel-files input[type=file]', {
+        name: 'mine.json',
+        mimeType: 'application/json',
+        buffer: readFileSync(await download.path()),
+      });
+      await page.waitForSelector('body[data-lesson=open] .places');
+      expect(await page.textContent('#lesson h2')).toBe('Who is next?');
+      expect(await page.getAttribute('body', 'data-covered')).toBe('');
+      // The question stands behind the first moment: the second one may not be seen yet.
+      expect(await page.locator('.places button:disabled').count()).toBe(1);
+      await page.click('.moves .primary');
+      await page.getByLabel('A failover').check();
+      await page.getByRole('button', { name: 'Answer' }).click();
+      expect(await page.textContent('.verdict')).toMatch(/^Correct/);
+      expect(await page.getAttribute('body', 'data-covered')).toBeNull();
+      await page.click('.moves .primary');
+      expect(await page.textContent('.narration')).toContain('Look at n1.');
+    },
+  );
 
   test('on a projector there is the picture alone, and a remote goes from moment to moment', async () => {
     await page.goto(`${server.address}?${RUN}`);
@@ -84,7 +88,7 @@ describeInChromium('a class room', () => {
     expect(await page.isVisible('#dock')).toBe(true);
   });
 
-  test('the story is saved as a film that slide programs take', async () => {
+  test('the story is saved as a film that slide programs take', { tags: 'nightly' }, async () => {
     await openPanel(page, 'files');
     const [download] = await Promise.all([
       page.waitForEvent('download', { timeout: 170_000 }),

@@ -148,38 +148,42 @@ describeInChromium('the timeline in the browser', () => {
     expect(await hashShown()).toBe(forkHash);
   });
 
-  test('a node looked at after scrubbing is in the state that a run up to there is in', async () => {
-    const at = 6_250_000;
-    await open(`${server.address}?scenario=${NAME}&seed=5&now=${at}&from=0&to=9000000`);
-    const look = async (): Promise<string[]> => {
-      await page.evaluate(() => document.querySelector('#node')?.replaceChildren());
-      await page.locator('.names').getByRole('button', { name: 'redis-replica-2', exact: true }).click();
-      await page.waitForSelector('#node pre');
-      return page.locator('#node pre').allTextContents();
-    };
-    const first = await look();
-    const titles = await page.locator('#node h3').allTextContents();
-    // The first began at the start of the run; the next ones begin with worlds that were parked on the way.
-    expect(await look()).toEqual(first);
-    expect(await look()).toEqual(first);
-    // Away and back: the picture's time is all that counts.
-    await page.keyboard.press('End');
-    await page.keyboard.press('Home');
-    await page.locator('#timeline .stage').click({ position: { x: 5, y: 5 } });
-    await page.goto('about:blank');
-    await open(`${server.address}?scenario=${NAME}&seed=5&now=${at}&from=0&to=9000000`);
-    expect(await look()).toEqual(first);
-    const runStore = new RunStore();
-    const run = finished(runStore.open(resolvedScenario(NAME), 5));
-    expect(first).toEqual(
-      runStore.ask(
-        run.id,
-        at,
-        'redis-replica-2',
-        titles.map((title) => title.split(' ')),
-      ),
-    );
-  });
+  test(
+    'a node looked at after scrubbing is in the state that a run up to there is in',
+    { tags: 'nightly' },
+    async () => {
+      const at = 6_250_000;
+      await open(`${server.address}?scenario=${NAME}&seed=5&now=${at}&from=0&to=9000000`);
+      const look = async (): Promise<string[]> => {
+        await page.evaluate(() => document.querySelector('#node')?.replaceChildren());
+        await page.locator('.names').getByRole('button', { name: 'redis-replica-2', exact: true }).click();
+        await page.waitForSelector('#node pre');
+        return page.locator('#node pre').allTextContents();
+      };
+      const first = await look();
+      const titles = await page.locator('#node h3').allTextContents();
+      // The first began at the start of the run; the next ones begin with worlds that were parked on the way.
+      expect(await look()).toEqual(first);
+      expect(await look()).toEqual(first);
+      // Away and back: the picture's time is all that counts.
+      await page.keyboard.press('End');
+      await page.keyboard.press('Home');
+      await page.locator('#timeline .stage').click({ position: { x: 5, y: 5 } });
+      await page.goto('about:blank');
+      await open(`${server.address}?scenario=${NAME}&seed=5&now=${at}&from=0&to=9000000`);
+      expect(await look()).toEqual(first);
+      const runStore = new RunStore();
+      const run = finished(runStore.open(resolvedScenario(NAME), 5));
+      expect(first).toEqual(
+        runStore.ask(
+          run.id,
+          at,
+          'redis-replica-2',
+          titles.map((title) => title.split(' ')),
+        ),
+      );
+    },
+  );
 
   test('events go from one to the next by keys, and the list and the search go with them', async () => {
     await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
@@ -211,73 +215,81 @@ describeInChromium('the timeline in the browser', () => {
     );
   });
 
-  test('a key that is pressed in the list while it is about to follow the time keeps its effect', async () => {
-    await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
-    await page.locator('h1').click();
-    // The list follows 120 ms after the time has changed. Stretch that, so that the keys come first.
-    await page.evaluate(() => {
-      const original = window.setTimeout.bind(window);
-      Object.assign(window, {
-        setTimeout: (callback: () => void, ms: number) => original(callback, ms === 120 ? 2000 : ms),
+  test(
+    'a key that is pressed in the list while it is about to follow the time keeps its effect',
+    { tags: 'nightly' },
+    async () => {
+      await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
+      await page.locator('h1').click();
+      // The list follows 120 ms after the time has changed. Stretch that, so that the keys come first.
+      await page.evaluate(() => {
+        const original = window.setTimeout.bind(window);
+        Object.assign(window, {
+          setTimeout: (callback: () => void, ms: number) => original(callback, ms === 120 ? 2000 : ms),
+        });
       });
-    });
-    const chosen = (): Promise<string | null> => page.getAttribute('.event[aria-selected=true]', 'data-row');
-    await page.keyboard.press(',');
-    await page.waitForSelector('#inspector h2', { state: 'attached' });
-    await page.keyboard.press('e');
-    const first = await chosen();
-    for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowDown');
-    const moved = await chosen();
-    expect(moved).not.toBe(first);
-    await page.waitForTimeout(2500);
-    expect(await chosen()).toBe(moved);
-  });
+      const chosen = (): Promise<string | null> => page.getAttribute('.event[aria-selected=true]', 'data-row');
+      await page.keyboard.press(',');
+      await page.waitForSelector('#inspector h2', { state: 'attached' });
+      await page.keyboard.press('e');
+      const first = await chosen();
+      for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowDown');
+      const moved = await chosen();
+      expect(moved).not.toBe(first);
+      await page.waitForTimeout(2500);
+      expect(await chosen()).toBe(moved);
+    },
+  );
 
-  test('a message, a lane and a time can be acted upon, by key and by the right button; each forks, and the difference is shown', async () => {
-    const runStore = new RunStore();
-    const recording = runStore.recording(finished(runStore.open(resolvedScenario(NAME), 5)).id);
-    const row =
-      recording.firstAt(FORK_MICROS) +
-      [...recording.rows.message.subarray(recording.firstAt(FORK_MICROS))].findIndex((message) => message >= 0);
-    const at = recording.rows.at[row] as number;
-    const title = async (): Promise<string> => (await page.textContent('.menu .title')) ?? '';
-    const compared = async (part: string): Promise<void> => {
-      await page.waitForFunction(
-        (wanted) => document.querySelector('.comparison')?.textContent?.includes(wanted) ?? false,
-        part,
-      );
-    };
-    const seconds = (micros: number): string => `until ${(micros / 1e6).toFixed(6)} s`;
-    await open(`${server.address}?scenario=${NAME}&seed=5&from=${at - 3000}&to=${at + 3000}&row=${row}`);
-    await page.waitForSelector('#inspector .why');
-    const root = await hashShown();
-    await page.locator('h1').click();
-    await page.keyboard.press('m');
-    expect(await title()).toContain('→');
-    await page.getByRole('menuitem', { name: 'More…' }).click();
-    await page.getByRole('menuitem', { name: 'Add latency…' }).click();
-    await page.getByRole('button', { name: 'Fork', exact: true }).click();
-    const delayed = await another(root);
-    await compared(seconds(at + 1));
+  test(
+    'a message, a lane and a time can be acted upon, by key and by the right button; each forks, and the difference is shown',
+    { tags: 'nightly' },
+    async () => {
+      const runStore = new RunStore();
+      const recording = runStore.recording(finished(runStore.open(resolvedScenario(NAME), 5)).id);
+      const row =
+        recording.firstAt(FORK_MICROS) +
+        [...recording.rows.message.subarray(recording.firstAt(FORK_MICROS))].findIndex((message) => message >= 0);
+      const at = recording.rows.at[row] as number;
+      const title = async (): Promise<string> => (await page.textContent('.menu .title')) ?? '';
+      const compared = async (part: string): Promise<void> => {
+        await page.waitForFunction(
+          (wanted) => document.querySelector('.comparison')?.textContent?.includes(wanted) ?? false,
+          part,
+        );
+      };
+      const seconds = (micros: number): string => `until ${(micros / 1e6).toFixed(6)} s`;
+      await open(`${server.address}?scenario=${NAME}&seed=5&from=${at - 3000}&to=${at + 3000}&row=${row}`);
+      await page.waitForSelector('#inspector .why');
+      const root = await hashShown();
+      await page.locator('h1').click();
+      await page.keyboard.press('m');
+      expect(await title()).toContain('→');
+      await page.getByRole('menuitem', { name: 'More…' }).click();
+      await page.getByRole('menuitem', { name: 'Add latency…' }).click();
+      await page.getByRole('button', { name: 'Fork', exact: true }).click();
+      const delayed = await another(root);
+      await compared(seconds(at + 1));
 
-    await page.locator('.names .lane', { hasText: 'redis-main' }).click({ button: 'right' });
-    expect(await title()).toContain('redis-main at');
-    // A script: Lua is loaded for it.
-    await page.getByRole('menuitem', { name: 'Run a command…' }).click();
-    await page.keyboard.type('EVAL "return redis.call(\'SET\', KEYS[1], 1)" 1 from-a-script');
-    await page.keyboard.press('Enter');
-    const commanded = await another(delayed);
-    await page.waitForSelector('#node-console .fate');
-    expect(await page.textContent('#node-console pre')).toBe('OK');
-    await page.click('#tab-forks');
-    expect(await page.locator('.fork').count()).toBe(3);
+      await page.locator('.names .lane', { hasText: 'redis-main' }).click({ button: 'right' });
+      expect(await title()).toContain('redis-main at');
+      // A script: Lua is loaded for it.
+      await page.getByRole('menuitem', { name: 'Run a command…' }).click();
+      await page.keyboard.type('EVAL "return redis.call(\'SET\', KEYS[1], 1)" 1 from-a-script');
+      await page.keyboard.press('Enter');
+      const commanded = await another(delayed);
+      await page.waitForSelector('#node-console .fate');
+      expect(await page.textContent('#node-console pre')).toBe('OK');
+      await page.click('#tab-forks');
+      expect(await page.locator('.fork').count()).toBe(3);
 
-    await page.locator('#timeline .stage').click({ button: 'right', position: { x: 200, y: 4 } });
-    expect(await title()).toMatch(/^At \d/);
-    await page.getByRole('menuitem', { name: 'Heal the network' }).click();
-    await another(commanded);
-    expect(await page.locator('.forks > li > ul > li > ul > li > ul > li').count()).toBe(1);
-  });
+      await page.locator('#timeline .stage').click({ button: 'right', position: { x: 200, y: 4 } });
+      expect(await title()).toMatch(/^At \d/);
+      await page.getByRole('menuitem', { name: 'Heal the network' }).click();
+      await another(commanded);
+      expect(await page.locator('.forks > li > ul > li > ul > li > ul > li').count()).toBe(1);
+    },
+  );
 
   test('what is hidden stays hidden in the link', { tags: 'nightly' }, async () => {
     await openPanel(page, 'filters');

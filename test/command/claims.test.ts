@@ -12,10 +12,11 @@ describe('faultline claims', () => {
   });
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  test('the page of the manual has the verdicts of today', async () =>
+  test('the page of the manual has the verdicts of today', { tags: 'nightly' }, async () =>
     expect(await faultline('claims', '--check', 'docs/reference/claims.md', '--workers', '1', '--quiet')).toMatchObject(
       { status: 0 },
-    ));
+    ),
+  );
 
   test('--json is one document, of the claims that are asked for, in the order of their numbers', async () => {
     const { status, out } = await faultline('claims', '--only', '31,7', '--json');

@@ -103,14 +103,11 @@ test('a terminal does not obey the text of a log', async () => {
 });
 
 test.each(
-  fewerInCi<[string, string[], RegExp]>(
-    [
-      ['paused', ['suspected', 'agreed', 'promoted', 'demoted'], /min-replicas-to-write 1/],
-      ['buffer', ['overflowed', 'overflowedAgain'], /client-output-buffer-limit/],
-      ['forgotten', ['suspected', 'agreed', 'notElected', 'emptied'], /appendonly yes/],
-    ],
-    2,
-  ),
+  fewerInCi([
+    ['paused', ['suspected', 'agreed', 'promoted', 'demoted'], /min-replicas-to-write 1/],
+    ['buffer', ['overflowed', 'overflowedAgain'], /client-output-buffer-limit/],
+    ['forgotten', ['suspected', 'agreed', 'notElected', 'emptied'], /appendonly yes/],
+  ]),
 )('the scenario of %s reproduces its logs, and the experiments find a cure', async (name, logged, cure) => {
   const path = join(directory, `${name}.json`);
   const { scenario } = await faultlineJson(

@@ -180,7 +180,7 @@ describe('explore', () => {
     expect(source).toContain(`npx --no -- faultline replay ${file}`);
   });
 
-  test('goes on from its state as if it had not stopped, and from no other', async () => {
+  test('goes on from its state as if it had not stopped, and from no other', { tags: 'nightly' }, async () => {
     const words = ['explore', 'small.json', '--workers', '2', '--json', '--out', 'none'];
     const whole = await faultline(...words, '--seeds', '72', '--resume', 'whole.state');
     expect(whole.status).toBe(0);

@@ -1,6 +1,8 @@
 /**
  * The worker of docs/guides/applications.md in a user's project: its test fails as the page says, and passes with the setting that it
  * names.
+ *
+ * @module-tag nightly
  */
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

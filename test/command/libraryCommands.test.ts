@@ -28,7 +28,7 @@ export const property = async ({ ledger }) => {
 });
 afterAll(() => rmSync(project.directory, { recursive: true }));
 
-test('an async assertion fails a run and a campaign, and is shrunk and replayed', { tags: 'nightly' }, () => {
+test('an async assertion fails a run and a campaign, and is shrunk and replayed', () => {
   for (const seeds of ['', '--seeds 2 --workers 2']) {
     const { status, out } = faultline(`run short.json --property kept.mjs ${seeds}`);
     expect(status).toBe(1);
@@ -45,7 +45,7 @@ test('an async assertion fails a run and a campaign, and is shrunk and replayed'
   );
 });
 
-test('the command of a failed matcher reproduces the run', () => {
+test('the command of a failed matcher reproduces the run', { tags: 'nightly' }, () => {
   write(
     'matchers.mjs',
     `import { app, checkDeployment, explore, runScenario } from 'faultline';

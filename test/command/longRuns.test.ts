@@ -20,7 +20,7 @@ test('check answers with the table, and a requirement sets the status', async ()
   expect((await faultline(...words, 'survives=1machine,outage<=60s', '--json', '--workers', '1')).out).toBe(met.out);
 });
 
-test('a campaign does not depend on the number of workers', async () => {
+test('a campaign does not depend on the number of workers', { tags: 'nightly' }, async () => {
   const one = await json('run', SCENARIO, '--seeds', '6', '--workers', '1', '--json');
   const three = await json('run', SCENARIO, '--seeds', '6', '--workers', '3', '--json');
   expect({ ...one, wallMs: 0 }).toEqual({ ...three, wallMs: 0 });

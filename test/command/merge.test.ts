@@ -153,7 +153,7 @@ describe('merge', () => {
     expect(merged).toMatchObject({ runs: 140, events: parts.reduce((sum, { events }) => sum + events, 0), ok: true });
   });
 
-  test('shards of run --seeds come to one campaign, too', async () => {
+  test('shards of run --seeds come to one campaign, too', { tags: 'nightly' }, async () => {
     const words = ['run', 'small.json', '--seeds', '11', '--property', 'own.mjs'];
     const untimed = ({ out, ...rest }: Said): Said => ({
       ...rest,

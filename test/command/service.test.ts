@@ -43,7 +43,7 @@ test('run: its environment and replicas are those of the file, and nothing else'
   expect(replay).toMatch(/--app worker=test\/support\/apps\/worker\.cjs$/);
 });
 
-test('check: the table says what a failure does to it', () => {
+test('check: the table says what a failure does to it', { tags: 'nightly' }, () => {
   const words = ['check', compose, '--app', `worker=${WORKER}`, '--instances', '1'];
   const {
     faults: [row],

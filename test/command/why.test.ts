@@ -30,14 +30,18 @@ const expectRepeatable = async ({ experiments }: Causes): Promise<void> => {
   }
 };
 
-test('the commands repeat the experiments, which depend neither on --workers nor on the caller', async () => {
-  const causes = await causesOf('run', STUCK, '--workers', '1');
-  await expectRepeatable(causes);
-  expect(causes.experiments[0]?.changes[0]?.places).toEqual([`${STUCK}:6`]);
-  expect(await causesOf('run', STUCK, '--workers', '3')).toEqual(causes);
-  const found = await findCauses(STUCK, 1, { saveTo: null, workers: 1 });
-  expect(found.experiments.map(({ result }) => result)).toEqual(causes.experiments.map(({ result }) => result));
-});
+test(
+  'the commands repeat the experiments, which depend neither on --workers nor on the caller',
+  { tags: 'nightly' },
+  async () => {
+    const causes = await causesOf('run', STUCK, '--workers', '1');
+    await expectRepeatable(causes);
+    expect(causes.experiments[0]?.changes[0]?.places).toEqual([`${STUCK}:6`]);
+    expect(await causesOf('run', STUCK, '--workers', '3')).toEqual(causes);
+    const found = await findCauses(STUCK, 1, { saveTo: null, workers: 1 });
+    expect(found.experiments.map(({ result }) => result)).toEqual(causes.experiments.map(({ result }) => result));
+  },
+);
 
 test('a saved run has the same causes', { tags: 'nightly' }, async () => {
   const saved = join(directory, 'run.json');

@@ -107,7 +107,7 @@ const limited = ({ file, text }: DeploymentFile, limit: string): DeploymentFile 
 });
 
 describe('all parts of a report agree', () => {
-  test.each(fewerInCi(['replication', 'sentinel', 'standalone', 'cluster'] as const, 2))(
+  test.each(fewerInCi(['replication', 'sentinel', 'standalone', 'cluster'] as const))(
     'generated %s deployments',
     (kind) =>
       fc.assert(
@@ -121,6 +121,7 @@ describe('all parts of a report agree', () => {
 
   test.each(fewerInCi(['replication', 'standalone', 'sentinel'] as const))(
     'generated %s deployments with a size',
+    { tags: 'nightly' },
     (kind) =>
       fc.assert(
         fc.asyncProperty(
@@ -136,12 +137,11 @@ describe('all parts of a report agree', () => {
         ),
         sampled(`consistency ${kind} with a size`, 4, 1),
       ),
-    LONG_MS,
   );
 
   test.each(fewerInCi([4, 0, 2, 6, 8, 10]))(
     'generated Kubernetes deployment %i',
+    { tags: 'nightly' },
     async (number) => void (await expectConsistent(deploymentNumber(number).file, { seeds: 2, ...NARROWED })),
-    LONG_MS,
   );
 });

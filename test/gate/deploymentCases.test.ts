@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { faultlineAt } from '../support/inProcess.ts';
-import { fewerInCi } from '../support/tiers.ts';
 import { Runs } from './sharedRuns.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const checkIn = async (cwd: string, line: string) => {
   const {
@@ -181,16 +181,12 @@ test.each(
     'replication.compose.yaml',
     'standalone.compose.yaml',
   ]),
-)(
-  'the report of %s has at most 40 lines of 100 columns',
-  async (file) => {
-    const lines = (await checkIn('.', `scenarios/seeds/${file}`)).stdout.trimEnd().split('\n');
-    expect(lines.length).toBeLessThanOrEqual(40);
-    expect(lines.filter((line) => line.length > 100)).toEqual([]);
-    expect(lines.join('\n')).toMatch(new RegExp(`^If .*--> scenarios/seeds/${file}:\\d+`, 's'));
-  },
-  600_000,
-);
+)('the report of %s has at most 40 lines of 100 columns', { tags: 'nightly' }, async (file) => {
+  const lines = (await checkIn('.', `scenarios/seeds/${file}`)).stdout.trimEnd().split('\n');
+  expect(lines.length).toBeLessThanOrEqual(40);
+  expect(lines.filter((line) => line.length > 100)).toEqual([]);
+  expect(lines.join('\n')).toMatch(new RegExp(`^If .*--> scenarios/seeds/${file}:\\d+`, 's'));
+});
 
 test('two primaries that remain meet no bound on loss', async () => {
   const line = `store.yaml --only store-0/replace ${QUICK} --accept storage --require rpo<=1s`;

@@ -127,7 +127,7 @@ describe('rollouts', () => {
     expect(fixOf('restarts-empty').diff?.match(/appendonly/g)).toHaveLength(1);
   });
 
-  test('a primary without masterauth gets its own password, which no output shows', async () => {
+  test('a primary without masterauth gets its own password, which no output shows', { tags: 'nightly' }, async () => {
     const text = caseText('no-masterauth.compose.yaml').replaceAll('example', 's3cret-Value');
     const { findings, fixOf, fixed } = await check('compose.yaml', text, { only: 'main/kill', fix: true });
     expect(fixOf('primary-cannot-rejoin').rollout).toMatchObject({ safety: 'direct', hazard: null });

@@ -248,16 +248,20 @@ describe('findings and rollouts', () => {
 });
 
 describe('--fix with --require', () => {
-  test('adds the lowest min-replicas-max-lag, and says that even it allows more than 2 s', async () => {
-    const settings = { ...SENTINEL, persistence: 'always', needsReplica: true } as const;
-    const options = { only: 'main/partition-with', require: 'rpo<=2s', fix: true, seeds: 1 };
-    const { fixed, requirementSearch } = await check(composeFile(settings), options);
-    expect(requirementSearch).toMatchObject({
-      added: [{ text: expect.stringMatching(/^min-replicas-max-lag 1\. /) }],
-      remaining: [{ text: expect.stringContaining('WAIT') }],
-    });
-    expect(fixed?.required).toMatchObject({ ok: false, reasons: [{ text: expect.stringContaining('up to 3 s') }] });
-  });
+  test(
+    'adds the lowest min-replicas-max-lag, and says that even it allows more than 2 s',
+    { tags: 'nightly' },
+    async () => {
+      const settings = { ...SENTINEL, persistence: 'always', needsReplica: true } as const;
+      const options = { only: 'main/partition-with', require: 'rpo<=2s', fix: true, seeds: 1 };
+      const { fixed, requirementSearch } = await check(composeFile(settings), options);
+      expect(requirementSearch).toMatchObject({
+        added: [{ text: expect.stringMatching(/^min-replicas-max-lag 1\. /) }],
+        remaining: [{ text: expect.stringContaining('WAIT') }],
+      });
+      expect(fixed?.required).toMatchObject({ ok: false, reasons: [{ text: expect.stringContaining('up to 3 s') }] });
+    },
+  );
 
   test('adds min-replicas-max-lag, with its cost', async () => {
     const options = { only: '0/partition-with', require: 'rpo<=3s', fix: true };
@@ -276,7 +280,7 @@ describe('--fix with --require', () => {
     expect(again.required?.ok).toBe(true);
   });
 
-  test('shortens the failover, with the longest timeout that will do', async () => {
+  test('shortens the failover, with the longest timeout that will do', { tags: 'nightly' }, async () => {
     const file = composeFile({ ...SENTINEL, kind: 'cluster', downAfterMs: 15_000 });
     const { fixed, requirementSearch } = await check(file, { only: 'node1/power', require: 'rto<=12s', fix: true });
     expect(requirementSearch?.added.map(({ text }) => text.split('.')[0])).toEqual(['cluster-node-timeout 4000']);

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { expect, inject, onTestFinished, test, vi } from 'vitest';
 import { blocksOf, guides, missingPiece } from '../support/manualPages.ts';
 import { ROOT } from '../support/sources.ts';
-import { fewerInCi } from '../support/tiers.ts';
 import { outsideNpm } from './outsideNpm.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const TUTORIAL = 'docs/guides/tutorial.md';
 /** What the pages assume that the reader's project has. */
@@ -78,7 +78,7 @@ const follow = async (page: string, source: string, project: string): Promise<vo
 
 const OTHERS = guides().filter((page) => page !== TUTORIAL);
 
-test.each(['README.md', TUTORIAL, ...fewerInCi(OTHERS, 3)])('%s works with the tarball', { timeout: 600_000 }, (page) =>
+test.each(fewerInCi(['README.md', TUTORIAL, ...OTHERS]))('%s works with the tarball', { timeout: 600_000 }, (page) =>
   follow(page, inject('tarball'), inject('fromTarball')),
 );
 

@@ -19,7 +19,6 @@ import {
 import { requireRedis } from '../support/requireRedis.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-const TEST_MS = 60_000;
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 const other = (kind: ServerKind): ServerKind => (kind === 'redis' ? 'faultline' : 'redis');
 
@@ -142,150 +141,129 @@ describe('the append-only file', () =>
   requireRedis(() => {
     for (const kind of KINDS) {
       for (const preamble of ['yes', 'no']) {
-        it(
-          `of ${kind} with aof-use-rdb-preamble ${preamble} is sound, and ${other(kind)} loads it`,
-          () =>
-            withDirectory(async (directory) => {
-              let expected = '';
-              await withServers([start(kind, directory, '--aof-use-rdb-preamble', preamble)], async (server) => {
-                if (server === undefined) return;
-                await run(server, commandsOf(7, 150));
-                await rewritten(server);
-                await run(server, commandsOf(8, 150));
-                expected = contents(server);
-                await server.stop('SIGTERM');
-              });
-              expect(check(directory)).toBe('sound');
-              await withServers([start(other(kind), directory)], async (server) => {
-                if (server !== undefined) expect(contents(server)).toBe(expected);
-              });
-            }),
-          TEST_MS,
-        );
+        it(`of ${kind} with aof-use-rdb-preamble ${preamble} is sound, and ${other(kind)} loads it`, () =>
+          withDirectory(async (directory) => {
+            let expected = '';
+            await withServers([start(kind, directory, '--aof-use-rdb-preamble', preamble)], async (server) => {
+              if (server === undefined) return;
+              await run(server, commandsOf(7, 150));
+              await rewritten(server);
+              await run(server, commandsOf(8, 150));
+              expected = contents(server);
+              await server.stop('SIGTERM');
+            });
+            expect(check(directory)).toBe('sound');
+            await withServers([start(other(kind), directory)], async (server) => {
+              if (server !== undefined) expect(contents(server)).toBe(expected);
+            });
+          }));
       }
     }
 
-    it.each(fewerInCi([1, 2, 3, 4]))(
-      'has the same bytes after the same commands, seed %i',
-      async (seed) =>
-        withDirectory(async (root) => {
-          const texts: string[] = [];
-          for (const kind of KINDS) {
-            const directory = join(root, kind);
-            mkdirSync(directory);
-            await withServers(
-              [start(kind, directory, '--aof-timestamp-enabled', seed % 2 === 0 ? 'yes' : 'no')],
-              async (server) => {
-                if (server === undefined) return;
-                await run(server, commandsOf(seed, 400));
-                await server.stop('SIGTERM');
-              },
-            );
-            texts.push(increment(directory, 1));
-          }
-          expect(texts[0]?.length).toBeGreaterThan(1000);
-          expect(texts[1]).toBe(texts[0]);
-        }),
-      TEST_MS,
-    );
-
-    it(
-      'has the same bytes on a replica of the same primary',
-      async () =>
-        withDirectory(async (root) => {
-          await withServers([startServerProcess('redis', ['--repl-diskless-sync-delay', '0'])], async (primary) => {
-            if (primary === undefined) return;
-            const follow = ['--replicaof', '127.0.0.1', String(primary.port), '--repl-diskless-sync-delay', '0'];
-            for (const kind of KINDS) mkdirSync(join(root, kind));
-            await withServers(
-              KINDS.map((kind) => start(kind, join(root, kind), ...follow)),
-              async (...replicas) => {
-                for (const replica of replicas) {
-                  await eventually(
-                    () => replica.cli('INFO'),
-                    (text) =>
-                      /master_link_status:up/.test(text) &&
-                      /aof_rewrite_in_progress:0/.test(text) &&
-                      /aof_last_rewrite_time_sec:[0-9]/.test(text),
-                  );
-                }
-                await run(primary, commandsOf(5, 300));
-                const offset = /master_repl_offset:([0-9]+)/.exec(primary.cli('INFO', 'replication'))?.[1] ?? '';
-                for (const replica of replicas) {
-                  await eventually(
-                    () => replica.cli('INFO', 'replication'),
-                    (text) => text.includes(`slave_repl_offset:${offset}`),
-                  );
-                  await replica.stop('SIGTERM');
-                }
-                const expected = increment(join(root, 'redis'), 2);
-                expect(expected.length).toBeGreaterThan(1000);
-                expect(increment(join(root, 'faultline'), 2)).toBe(expected);
-              },
-            );
-          });
-        }),
-      TEST_MS,
-    );
-
-    it(
-      'passes from a real server to ours and back',
-      () =>
-        withDirectory(async (directory) => {
-          let expected = '';
-          for (const [turn, kind] of (['redis', 'faultline', 'redis', 'faultline'] as const).entries()) {
-            await withServers([start(kind, directory)], async (server) => {
+    it.each(fewerInCi([1, 2, 3, 4]))('has the same bytes after the same commands, seed %i', async (seed) =>
+      withDirectory(async (root) => {
+        const texts: string[] = [];
+        for (const kind of KINDS) {
+          const directory = join(root, kind);
+          mkdirSync(directory);
+          await withServers(
+            [start(kind, directory, '--aof-timestamp-enabled', seed % 2 === 0 ? 'yes' : 'no')],
+            async (server) => {
               if (server === undefined) return;
-              if (turn > 0) expect(contents(server)).toBe(expected);
-              await run(server, commandsOf(turn + 20, 120));
-              if (turn === 1) await rewritten(server);
-              expected = contents(server);
-              await server.stop(turn % 2 === 0 ? 'SIGKILL' : 'SIGTERM');
-            });
-          }
-        }),
-      TEST_MS,
+              await run(server, commandsOf(seed, 400));
+              await server.stop('SIGTERM');
+            },
+          );
+          texts.push(increment(directory, 1));
+        }
+        expect(texts[0]?.length).toBeGreaterThan(1000);
+        expect(texts[1]).toBe(texts[0]);
+      }),
     );
 
-    it(
-      'is upgraded from an old single file in the same way',
-      () =>
-        withDirectory(async (root) => {
-          const listings: string[] = [];
-          for (const kind of KINDS) {
-            const directory = join(root, kind);
-            mkdirSync(directory);
-            writeFileSync(join(directory, 'appendonly.aof'), OLD_FILE, 'latin1');
-            await withServers([start(kind, directory)], async (server) => {
-              if (server !== undefined)
-                listings.push(
-                  `${contents(server)} ${readdirSync(aofFiles(directory)).sort().join(' ')} ` +
-                    readFileSync(manifestOf(directory), 'latin1') +
-                    String(existsSync(join(directory, 'appendonly.aof'))),
+    it('has the same bytes on a replica of the same primary', async () =>
+      withDirectory(async (root) => {
+        await withServers([startServerProcess('redis', ['--repl-diskless-sync-delay', '0'])], async (primary) => {
+          if (primary === undefined) return;
+          const follow = ['--replicaof', '127.0.0.1', String(primary.port), '--repl-diskless-sync-delay', '0'];
+          for (const kind of KINDS) mkdirSync(join(root, kind));
+          await withServers(
+            KINDS.map((kind) => start(kind, join(root, kind), ...follow)),
+            async (...replicas) => {
+              for (const replica of replicas) {
+                await eventually(
+                  () => replica.cli('INFO'),
+                  (text) =>
+                    /master_link_status:up/.test(text) &&
+                    /aof_rewrite_in_progress:0/.test(text) &&
+                    /aof_last_rewrite_time_sec:[0-9]/.test(text),
                 );
-            });
-          }
-          expect(listings[1]).toBe(listings[0]);
-        }),
-      TEST_MS,
+              }
+              await run(primary, commandsOf(5, 300));
+              const offset = /master_repl_offset:([0-9]+)/.exec(primary.cli('INFO', 'replication'))?.[1] ?? '';
+              for (const replica of replicas) {
+                await eventually(
+                  () => replica.cli('INFO', 'replication'),
+                  (text) => text.includes(`slave_repl_offset:${offset}`),
+                );
+                await replica.stop('SIGTERM');
+              }
+              const expected = increment(join(root, 'redis'), 2);
+              expect(expected.length).toBeGreaterThan(1000);
+              expect(increment(join(root, 'faultline'), 2)).toBe(expected);
+            },
+          );
+        });
+      }));
+
+    it('passes from a real server to ours and back', { tags: 'nightly' }, () =>
+      withDirectory(async (directory) => {
+        let expected = '';
+        for (const [turn, kind] of (['redis', 'faultline', 'redis', 'faultline'] as const).entries()) {
+          await withServers([start(kind, directory)], async (server) => {
+            if (server === undefined) return;
+            if (turn > 0) expect(contents(server)).toBe(expected);
+            await run(server, commandsOf(turn + 20, 120));
+            if (turn === 1) await rewritten(server);
+            expected = contents(server);
+            await server.stop(turn % 2 === 0 ? 'SIGKILL' : 'SIGTERM');
+          });
+        }
+      }),
     );
 
-    it.each(damages())(
-      'damaged, is loaded or refused alike: %s',
-      (_name, damage) =>
-        withDirectory(async (root) => {
-          const outcomes: string[] = [];
-          for (const kind of KINDS) {
-            const directory = join(root, kind);
-            mkdirSync(aofFiles(directory), { recursive: true });
-            writeFileSync(manifestOf(directory), 'file a.base seq 1 type b\nfile b.incr seq 1 type i\n');
-            writeFileSync(join(aofFiles(directory), 'a.base'), BASE, 'latin1');
-            writeFileSync(join(aofFiles(directory), 'b.incr'), damage(INCREMENT), 'latin1');
-            outcomes.push(await outcomeOf(kind, directory));
-          }
-          expect(outcomes[1]).toBe(outcomes[0]);
-        }),
-      TEST_MS,
+    it('is upgraded from an old single file in the same way', () =>
+      withDirectory(async (root) => {
+        const listings: string[] = [];
+        for (const kind of KINDS) {
+          const directory = join(root, kind);
+          mkdirSync(directory);
+          writeFileSync(join(directory, 'appendonly.aof'), OLD_FILE, 'latin1');
+          await withServers([start(kind, directory)], async (server) => {
+            if (server !== undefined)
+              listings.push(
+                `${contents(server)} ${readdirSync(aofFiles(directory)).sort().join(' ')} ` +
+                  readFileSync(manifestOf(directory), 'latin1') +
+                  String(existsSync(join(directory, 'appendonly.aof'))),
+              );
+          });
+        }
+        expect(listings[1]).toBe(listings[0]);
+      }));
+
+    it.each(fewerInCi(damages(), { every: 4 }))('damaged, is loaded or refused alike: %s', (_name, damage) =>
+      withDirectory(async (root) => {
+        const outcomes: string[] = [];
+        for (const kind of KINDS) {
+          const directory = join(root, kind);
+          mkdirSync(aofFiles(directory), { recursive: true });
+          writeFileSync(manifestOf(directory), 'file a.base seq 1 type b\nfile b.incr seq 1 type i\n');
+          writeFileSync(join(aofFiles(directory), 'a.base'), BASE, 'latin1');
+          writeFileSync(join(aofFiles(directory), 'b.incr'), damage(INCREMENT), 'latin1');
+          outcomes.push(await outcomeOf(kind, directory));
+        }
+        expect(outcomes[1]).toBe(outcomes[0]);
+      }),
     );
   }));
 

@@ -10,6 +10,7 @@ import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { count, fields, until } from '../support/serverState.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 type Step = (server: ServerProcess) => Promise<string> | string;
 
@@ -101,7 +102,7 @@ const files = async (server: ServerProcess): Promise<string> => {
 
 describe('append-only files beside those of redis-server', () =>
   requireRedis(() => {
-    it.each(COURSES)('%s', (course) =>
+    it.each(fewerInCi(COURSES, 2))('%s', (course) =>
       withServers(
         (['redis', 'faultline'] as const).map((kind) => startServerProcess(kind, ['--enable-debug-command', 'local'])),
         async (theirs, ours) => {

@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type ServerKind, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const TEST_MS = 60_000;
 const STARTS = 3;
 
 const command = (...words: readonly string[]): string =>
@@ -73,36 +73,28 @@ describe('an append-only file that ends early with others behind it', () =>
   requireRedis(() => {
     const queued = MIDDLE.indexOf(command('INCR', 'third'));
     const cuts = [1, 30, MIDDLE.indexOf(command('MULTI')), queued, queued + 5, MIDDLE.length - 1];
-    it.each(cuts)(
-      'cut at %i, three starts are alike',
-      async (cut) => {
-        const files = {
-          'a.base': BASE,
-          'appendonly.aof.manifest': MANIFEST,
-          'b.incr': MIDDLE.slice(0, cut),
-          'c.incr': LAST,
-        };
-        const [real, ours] = [await starts('redis', files, 'yes'), await starts('faultline', files, 'yes')];
-        expect(ours).toEqual(real);
-        expect(real.join('\n').includes('the truncated file is not the last file')).toBe(
-          cut !== MIDDLE.indexOf(command('MULTI')),
-        );
-      },
-      TEST_MS,
-    );
+    it.each(fewerInCi(cuts, 2))('cut at %i, three starts are alike', async (cut) => {
+      const files = {
+        'a.base': BASE,
+        'appendonly.aof.manifest': MANIFEST,
+        'b.incr': MIDDLE.slice(0, cut),
+        'c.incr': LAST,
+      };
+      const [real, ours] = [await starts('redis', files, 'yes'), await starts('faultline', files, 'yes')];
+      expect(ours).toEqual(real);
+      expect(real.join('\n').includes('the truncated file is not the last file')).toBe(
+        cut !== MIDDLE.indexOf(command('MULTI')),
+      );
+    });
 
-    it(
-      'a base that ends early, and one that may not be cut',
-      async () => {
-        const files = {
-          'a.base': BASE.slice(0, -3),
-          'appendonly.aof.manifest': MANIFEST,
-          'b.incr': MIDDLE,
-          'c.incr': LAST,
-        };
-        for (const truncates of ['yes', 'no'])
-          expect(await starts('faultline', files, truncates)).toEqual(await starts('redis', files, truncates));
-      },
-      TEST_MS,
-    );
+    it('a base that ends early, and one that may not be cut', { tags: 'nightly' }, async () => {
+      const files = {
+        'a.base': BASE.slice(0, -3),
+        'appendonly.aof.manifest': MANIFEST,
+        'b.incr': MIDDLE,
+        'c.incr': LAST,
+      };
+      for (const truncates of ['yes', 'no'])
+        expect(await starts('faultline', files, truncates)).toEqual(await starts('redis', files, truncates));
+    });
   }));

@@ -70,7 +70,7 @@ const VERSIONS = [
 ] as const;
 
 requireVersions(() =>
-  test.each(fewerInCi(supplied(VERSIONS), 2))('%s', async (version) => {
+  test.each(fewerInCi(supplied(VERSIONS)))('%s', async (version) => {
     const [real, ours] = await Promise.all([
       startServerProcess(`real ${version}`),
       startServerProcess(`our ${version}`),

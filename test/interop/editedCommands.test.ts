@@ -9,6 +9,7 @@ import { loadTexts } from '../support/deploymentTexts.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
 import { refusalOf } from '../unit/sim/topology/refusalOf.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const COMPOSE = `services:
   main: { image: redis, command: [redis-server, --appendfsync, 'no'] }
@@ -39,7 +40,7 @@ const refusal = (text: string): string => refusalOf(() => loadTexts({ output: te
 
 describe('real servers', () =>
   requireVersions(() => {
-    test.each(REAL_VERSIONS)('%s', (version) =>
+    test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))('%s', (version) =>
       withServers([startServerProcess(`real ${version}`, commandOf('main').slice(1))], async (main) => {
         expect(main.cli('CONFIG', 'GET', 'appendfsync')).toContain('always');
         expect(main.cli('CONFIG', 'GET', 'client-output-buffer-limit')).toContain(' 1000 500 60');

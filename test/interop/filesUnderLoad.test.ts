@@ -1,6 +1,8 @@
 /**
  * Snapshots and append-only files made in the middle of random writes: redis-check-rdb and redis-check-aof accept what
  * ours writes, and each kind of server loads what the other one left, to an equal digest.
+ *
+ * @module-tag nightly
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

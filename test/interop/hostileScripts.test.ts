@@ -25,7 +25,7 @@ describe('hostile scripts beside redis-server 7.0', () =>
 
     afterAll(() => Promise.all((servers ?? []).map((server) => server.stop())));
 
-    test.each(Object.entries(HOSTILE_SCRIPTS))('%s', async (_about, scripts) => {
+    test.each(fewerInCi(Object.entries(HOSTILE_SCRIPTS), { every: 3 }))('%s', async (_about, scripts) => {
       for (const script of scripts) {
         for (const version of ['2', '3']) {
           const [theirs, ours] = await Promise.all(
@@ -122,12 +122,12 @@ describe('a server that is asked for too much', () => {
 
   afterAll(() => server?.stop());
 
-  test.each(fewerInCi(EXHAUSTING, 11))('refuses %s', async (_about, script, answer) => {
+  test.each(fewerInCi(EXHAUSTING, 3))('refuses %s', async (_about, script, answer) => {
     expect(await wireText(server.port, ['EVAL', script, '0'])).toMatch(answer);
     expect(server.log()).not.toContain('unforeseen');
   });
 
-  test.each(ENDLESS)('can be rid of %s', async (script) => {
+  test.each(fewerInCi(ENDLESS))('can be rid of %s', async (script) => {
     const answer = wireText(server.port, ['EVAL', script, '0']);
     const other = await RawClient.open(server.port);
     while ((await other.run('SCRIPT', 'KILL')) !== OK);

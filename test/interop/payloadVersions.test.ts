@@ -5,6 +5,7 @@ import type { VersionName } from '../../engine/versions.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import { REAL_VERSIONS, type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const KINDS: readonly VersionedKind[] = REAL_VERSIONS.flatMap((version): readonly VersionedKind[] => [
   `real ${version}`,
@@ -51,7 +52,7 @@ requireVersions(() =>
       return answers;
     };
 
-    test.each(REAL_VERSIONS)('RESTORE of %s', async (version: VersionName) => {
+    test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))('RESTORE of %s', async (version: VersionName) => {
       const restoredBy = (reader: VersionedKind): Promise<readonly string[]> =>
         takes(KINDS, async (writer, key) =>
           run(reader, 'RESTORE', `${key}:restored`, '0', String(await run(writer, 'DUMP', key)), 'REPLACE'),
@@ -61,7 +62,7 @@ requireVersions(() =>
       expect(theirs.some((answer) => answer.endsWith('taken'))).toBe(true);
     });
 
-    test.each(REAL_VERSIONS)('MIGRATE to %s', async (version: VersionName) => {
+    test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))('MIGRATE to %s', async (version: VersionName) => {
       // Nobody can move a key to itself.
       const others = KINDS.filter((kind) => !kind.endsWith(version));
       const movedTo = (reader: VersionedKind): Promise<readonly string[]> =>

@@ -8,7 +8,6 @@ import { RawClient } from '../support/rawClient.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
 
-const TEST_MS = 60_000;
 const CORNERS: readonly string[] = [
   '-0',
   '0.1',
@@ -53,33 +52,29 @@ const written = fc
 
 requireVersions(() =>
   describe.each(REAL_VERSIONS)('scores of %s', (version) => {
-    test(
-      'have the same digits',
-      async () => {
-        await withServers(
-          [startServerProcess(`real ${version}`), startServerProcess(`our ${version}`)],
-          async (...servers) => {
-            const clients = await Promise.all(servers.map(({ port }) => RawClient.open(port)));
-            const scores = [...CORNERS, ...fc.sample(written, 2000)];
-            const answers = await Promise.all(
-              clients.map(async (client) => {
-                const said = scores.map(async (score) => [
-                  await client.run('ZADD', 'z', score, 'm'),
-                  await client.run('ZSCORE', 'z', 'm'),
-                  await client.run('ZSCAN', 'z', '0'),
-                ]);
-                return Promise.all(said);
-              }),
-            );
-            for (const client of clients) client.close();
-            const [theirs = [], ours = []] = answers.map((said) =>
-              said.map((replies, index) => JSON.stringify([scores[index], replies])),
-            );
-            expect(ours).toEqual(theirs);
-          },
-        );
-      },
-      TEST_MS,
-    );
+    test('have the same digits', async () => {
+      await withServers(
+        [startServerProcess(`real ${version}`), startServerProcess(`our ${version}`)],
+        async (...servers) => {
+          const clients = await Promise.all(servers.map(({ port }) => RawClient.open(port)));
+          const scores = [...CORNERS, ...fc.sample(written, 2000)];
+          const answers = await Promise.all(
+            clients.map(async (client) => {
+              const said = scores.map(async (score) => [
+                await client.run('ZADD', 'z', score, 'm'),
+                await client.run('ZSCORE', 'z', 'm'),
+                await client.run('ZSCAN', 'z', '0'),
+              ]);
+              return Promise.all(said);
+            }),
+          );
+          for (const client of clients) client.close();
+          const [theirs = [], ours = []] = answers.map((said) =>
+            said.map((replies, index) => JSON.stringify([scores[index], replies])),
+          );
+          expect(ours).toEqual(theirs);
+        },
+      );
+    });
   }),
 );

@@ -12,7 +12,6 @@ import { NAME } from '../support/sentinelDeployment.ts';
 import { type SentinelRun, runSentinel } from '../support/sentinelRuns.ts';
 import { BOTH_KINDS, type Side, WireClient, withSides } from '../support/sentinelSides.ts';
 
-const TEST_MS = 90_000;
 const MONITOR = `sentinel monitor ${NAME} 127.0.0.1 1 1`;
 const ID = 'b'.repeat(40);
 
@@ -221,15 +220,11 @@ describe("a sentinel's configuration file beside redis-sentinel 7.0", () =>
       expect(outcomes[1]).toEqual(outcomes[0]);
     });
 
-    test(
-      'both write the same file after the same changes, comments and quotes kept',
-      () =>
-        withSides({ replicas: 1, lines: LINES }, async (sides) => {
-          const files = await Promise.all(sides.map((side) => written(side)));
-          for (const [step, change] of ['the start', ...CHANGES].entries()) {
-            expect(files[1]?.[step], `after ${change}`).toEqual(files[0]?.[step]);
-          }
-        }),
-      TEST_MS,
-    );
+    test('both write the same file after the same changes, comments and quotes kept', () =>
+      withSides({ replicas: 1, lines: LINES }, async (sides) => {
+        const files = await Promise.all(sides.map((side) => written(side)));
+        for (const [step, change] of ['the start', ...CHANGES].entries()) {
+          expect(files[1]?.[step], `after ${change}`).toEqual(files[0]?.[step]);
+        }
+      }));
   }));

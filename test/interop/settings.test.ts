@@ -190,4 +190,4 @@ const compare = (version: VersionName): void => {
   });
 };
 
-requireVersions(() => describe.each(REAL_VERSIONS)('the settings of %s', compare));
+requireVersions(() => describe.each(fewerInCi(REAL_VERSIONS, { every: 4 }))('the settings of %s', compare));

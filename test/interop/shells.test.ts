@@ -44,12 +44,13 @@ const compare = (shell: ShellName): void => {
 
   test('snippets', () => expectSame('snippets', SNIPPETS, shell === 'bash' ? 0.7 : 0.55));
 
-  test('generated scripts', () =>
+  test('generated scripts', { tags: 'nightly' }, () =>
     expectSame(
       'generated',
       fc.sample(generatedScripts(shell === 'bash'), fewerInCi(3000, 200)),
       shell === 'ash' ? 0.75 : 0.85,
-    ));
+    ),
+  );
 
   if (shell !== 'bash')
     test("generated scripts with Bash's extensions", () =>

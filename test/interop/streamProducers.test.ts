@@ -8,8 +8,6 @@ import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, eventually, startServerProcess, withServers } from '../support/redisServer.ts';
 import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
 
-const TEST_MS = 60_000;
-
 const fill = (server: ServerProcess, key: string): void => {
   for (const id of ['1-1', '2-1', '3-1']) server.cli('XADD', key, id, 'f', 'v');
   server.cli('XGROUP', 'CREATE', key, 'g', '0');
@@ -44,35 +42,28 @@ requireVersions(() =>
       ['our redis-8.8', 'real redis-8.8'],
     ];
 
-    test.each(pairs)(
-      '%s tells %s of them',
-      async (first, second) => {
-        const common = ['--repl-diskless-sync-delay', '0'];
-        await withServers(
-          [startServerProcess(first, common), startServerProcess(second, common)],
-          async (...servers) => {
-            const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
-            fill(primary, 'before');
-            primary.cli('XADD', 'auto', 'IDMPAUTO', 'one', '*', 'f', 'v');
-            replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-            await eventually(
-              () => replica.cli('INFO', 'replication'),
-              (text) => text.includes('master_link_status:up'),
-            );
-            primary.cli('XADD', 'auto', 'IDMPAUTO', 'one', '*', 'f', 'v');
-            fill(primary, 'after');
-            await eventually(
-              () => replica.cli('XLEN', 'after'),
-              (text) => text === '4',
-            );
-            expect(replica.cli('XLEN', 'auto')).toBe('1');
-            replica.cli('REPLICAOF', 'NO', 'ONE');
-            for (const key of ['before', 'after']) expectWhole(replica, key);
-          },
+    test.each(pairs)('%s tells %s of them', async (first, second) => {
+      const common = ['--repl-diskless-sync-delay', '0'];
+      await withServers([startServerProcess(first, common), startServerProcess(second, common)], async (...servers) => {
+        const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
+        fill(primary, 'before');
+        primary.cli('XADD', 'auto', 'IDMPAUTO', 'one', '*', 'f', 'v');
+        replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+        await eventually(
+          () => replica.cli('INFO', 'replication'),
+          (text) => text.includes('master_link_status:up'),
         );
-      },
-      TEST_MS,
-    );
+        primary.cli('XADD', 'auto', 'IDMPAUTO', 'one', '*', 'f', 'v');
+        fill(primary, 'after');
+        await eventually(
+          () => replica.cli('XLEN', 'after'),
+          (text) => text === '4',
+        );
+        expect(replica.cli('XLEN', 'auto')).toBe('1');
+        replica.cli('REPLICAOF', 'NO', 'ONE');
+        for (const key of ['before', 'after']) expectWhole(replica, key);
+      });
+    });
 
     test.each(
       pairs.flatMap(
@@ -82,13 +73,9 @@ requireVersions(() =>
             [writer, reader, 'yes'],
           ] as const,
       ),
-    )(
-      '%s leaves them to %s in its files (appendonly %s)',
-      async (writer, reader, appendonly) => {
-        await handOverFiles(writer, reader, appendonly, fill, expectWhole);
-      },
-      TEST_MS,
-    );
+    )('%s leaves them to %s in its files (appendonly %s)', async (writer, reader, appendonly) => {
+      await handOverFiles(writer, reader, appendonly, fill, expectWhole);
+    });
 
     test.each(['real redis-8.8', 'our redis-8.8'] as const)(
       '%s: a client that waits with CLAIM gets what others have left for long enough, and what is given back',
@@ -124,7 +111,6 @@ requireVersions(() =>
           for (const client of [other, waiting]) client.close();
         });
       },
-      TEST_MS,
     );
   }),
 );

@@ -11,8 +11,8 @@ import { describe, expect, it } from 'vitest';
 import { type ClusterProcess, changeKind, startNode, untilServing } from '../support/clusterNodes.ts';
 import { type ServerKind, eventually, freePort, runOurServer } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
-const TEST_MS = 120_000;
 /** Nobody takes over while a node changes. */
 const SLOW: readonly string[] = ['--cluster-node-timeout', '20000'];
 const KINDS: readonly ServerKind[] = ['faultline', 'redis', 'faultline', 'redis', 'faultline', 'redis'];
@@ -93,6 +93,7 @@ requireRedis(() =>
   describe('a node changes over', () => {
     it(
       'to the other kind and back, a primary and a replica of each kind: the same name, slots, epochs and data',
+      { tags: 'nightly' },
       async () => {
         const directories = KINDS.map(() => mkdtempSync(join(tmpdir(), 'faultline-node-')));
         const nodes: ClusterProcess[] = [];
@@ -143,7 +144,6 @@ requireRedis(() =>
           for (const directory of directories) rmSync(directory, { recursive: true, force: true });
         }
       },
-      TEST_MS,
     );
   }),
 );
@@ -155,14 +155,19 @@ describe('a nodes.conf that cannot be used', () => {
     `${A} 127.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-99\n` +
     `${B} 127.0.0.1:7001@17001 master - 0 1700000000000 2 connected 100-16383\nvars currentEpoch 2 lastVoteEpoch 0\n`;
 
-  it.each([
-    ['a slot that there is not', GOOD.replace('100-16383', '100-16384'), 2, 'there is no slot 16384'],
-    ['a name that is none', GOOD.replace(B, 'B'.repeat(40)), 2, 'is no node name'],
-    ['an unknown flag', GOOD.replace('myself,master', 'myself,lord'), 1, "unknown flag 'lord'"],
-    ['too few words', GOOD.replace(/ 1 connected 0-99/, ''), 1, 'too few words'],
-    ['an epoch that is no number', GOOD.replace('currentEpoch 2', 'currentEpoch two'), 3, "'two' is no number"],
-    ['nobody that it is about', GOOD.replace('myself,', ''), null, 'nobody is called myself'],
-  ])('%s: status 1, with line and reason, and the file stays', async (_what, text, line, reason) => {
+  it.each(
+    fewerInCi(
+      [
+        ['a slot that there is not', GOOD.replace('100-16383', '100-16384'), 2, 'there is no slot 16384'],
+        ['a name that is none', GOOD.replace(B, 'B'.repeat(40)), 2, 'is no node name'],
+        ['an unknown flag', GOOD.replace('myself,master', 'myself,lord'), 1, "unknown flag 'lord'"],
+        ['too few words', GOOD.replace(/ 1 connected 0-99/, ''), 1, 'too few words'],
+        ['an epoch that is no number', GOOD.replace('currentEpoch 2', 'currentEpoch two'), 3, "'two' is no number"],
+        ['nobody that it is about', GOOD.replace('myself,', ''), null, 'nobody is called myself'],
+      ],
+      2,
+    ),
+  )('%s: status 1, with line and reason, and the file stays', async (_what, text, line, reason) => {
     const directory = mkdtempSync(join(tmpdir(), 'faultline-conf-'));
     try {
       const file = join(directory, 'nodes.conf');

@@ -2,6 +2,8 @@
  * redis-cli's cluster manager on our nodes, and on real ones and ours together: create, check, info, reshard, add-node,
  * rebalance and del-node, while a client counts. No key is lost, and every INCR that was answered is there at the end,
  * once.
+ *
+ * @module-tag nightly
  */
 import { execFile } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
@@ -14,7 +16,6 @@ import { type ServerKind, eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-const TEST_MS = 240_000;
 const COUNTERS = 200;
 const LISTS = 100;
 const ATTEMPTS_MAX = 1000;
@@ -218,19 +219,15 @@ const CLUSTERS: readonly {
 describe("redis-cli's cluster manager", () =>
   requireRedis(() => {
     for (const { name, kinds, extra } of fewerInCi(CLUSTERS)) {
-      it(
-        `creates, reshards and rebalances a cluster of ${name}`,
-        async () => {
-          await withNodes(kinds, async (nodes) => {
-            const added = await startNode(extra);
-            try {
-              await takeThrough(nodes, added);
-            } finally {
-              await added.stop();
-            }
-          });
-        },
-        TEST_MS,
-      );
+      it(`creates, reshards and rebalances a cluster of ${name}`, async () => {
+        await withNodes(kinds, async (nodes) => {
+          const added = await startNode(extra);
+          try {
+            await takeThrough(nodes, added);
+          } finally {
+            await added.stop();
+          }
+        });
+      });
     }
   }));

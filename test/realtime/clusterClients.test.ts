@@ -2,6 +2,8 @@
  * Two client libraries on a cluster of our nodes, both writing all the time, while a primary is killed: what was
  * acknowledged after its replica took over can be read, by the library that wrote it and by the other one. What got no
  * answer may be gone.
+ *
+ * @module-tag nightly
  */
 import { execFileSync } from 'node:child_process';
 import { Cluster } from 'ioredis';
@@ -127,52 +129,48 @@ const untilEnough = async (loads: readonly Load[], sinceMs: number): Promise<voi
 };
 
 requireRedis(() =>
-  it(
-    'ioredis and node-redis go on writing through a failover of our nodes',
-    async () => {
-      await withNodes(
-        Array.from({ length: 6 }, () => 'faultline' as const),
-        async (nodes) => {
-          const places = nodes.map(({ port }) => `127.0.0.1:${port}`);
-          execFileSync('redis-cli', ['--cluster', 'create', ...places, '--cluster-replicas', '1', '--cluster-yes'], {
-            stdio: 'pipe',
-          });
-          await untilServing(nodes, nodes.length);
-          const [first, ...others] = nodes as readonly [ClusterProcess, ...ClusterProcess[]];
-          for (const node of others.slice(2)) {
-            await eventually(
-              () => node.cli('INFO', 'replication'),
-              (text) => text.includes('master_link_status:up'),
-            );
+  it('ioredis and node-redis go on writing through a failover of our nodes', async () => {
+    await withNodes(
+      Array.from({ length: 6 }, () => 'faultline' as const),
+      async (nodes) => {
+        const places = nodes.map(({ port }) => `127.0.0.1:${port}`);
+        execFileSync('redis-cli', ['--cluster', 'create', ...places, '--cluster-replicas', '1', '--cluster-yes'], {
+          stdio: 'pipe',
+        });
+        await untilServing(nodes, nodes.length);
+        const [first, ...others] = nodes as readonly [ClusterProcess, ...ClusterProcess[]];
+        for (const node of others.slice(2)) {
+          await eventually(
+            () => node.cli('INFO', 'replication'),
+            (text) => text.includes('master_link_status:up'),
+          );
+        }
+        const libraries = [ioredis(nodes), await nodeRedis(nodes)];
+        const loads = libraries.map((library) => new Load(library));
+        try {
+          await untilEnough(loads, 0);
+          await first.stop('SIGKILL');
+          // Six nodes were given the epochs 1 to 6: the election has the next.
+          const isTaken = (text: string): boolean =>
+            text.includes('cluster_state:ok') &&
+            text.includes('cluster_slots_ok:16384\r') &&
+            /cluster_current_epoch:([7-9]|\d\d)\r/.test(text);
+          for (const node of others) await eventually(() => node.cli('CLUSTER', 'INFO'), isTaken, TEST_MS / 3);
+          const takenMs = Date.now();
+          await untilEnough(loads, takenMs);
+          await Promise.all(loads.map((load) => load.end()));
+          const written = loads
+            .flatMap((load) => load.acknowledged.filter(({ invokedMs }) => invokedMs >= takenMs))
+            .map(({ key }) => key);
+          for (const library of libraries) {
+            expect(await Promise.all(written.map((key) => library.get(key))), library.name).toEqual(written);
           }
-          const libraries = [ioredis(nodes), await nodeRedis(nodes)];
-          const loads = libraries.map((library) => new Load(library));
-          try {
-            await untilEnough(loads, 0);
-            await first.stop('SIGKILL');
-            // Six nodes were given the epochs 1 to 6: the election has the next.
-            const isTaken = (text: string): boolean =>
-              text.includes('cluster_state:ok') &&
-              text.includes('cluster_slots_ok:16384\r') &&
-              /cluster_current_epoch:([7-9]|\d\d)\r/.test(text);
-            for (const node of others) await eventually(() => node.cli('CLUSTER', 'INFO'), isTaken, TEST_MS / 3);
-            const takenMs = Date.now();
-            await untilEnough(loads, takenMs);
-            await Promise.all(loads.map((load) => load.end()));
-            const written = loads
-              .flatMap((load) => load.acknowledged.filter(({ invokedMs }) => invokedMs >= takenMs))
-              .map(({ key }) => key);
-            for (const library of libraries) {
-              expect(await Promise.all(written.map((key) => library.get(key))), library.name).toEqual(written);
-            }
-          } finally {
-            await Promise.all(loads.map((load) => load.end()));
-            await Promise.all(libraries.map((library) => library.close()));
-          }
-        },
-        TIMEOUT,
-      );
-    },
-    TEST_MS,
-  ),
+        } finally {
+          await Promise.all(loads.map((load) => load.end()));
+          await Promise.all(libraries.map((library) => library.close()));
+        }
+      },
+      TIMEOUT,
+    );
+  }),
 );

@@ -1,6 +1,8 @@
 /**
  * FUNCTION beside redis-server 7.0 as far as there are no functions, and what it is there for: `redis-cli --cluster
  * add-node` copies the functions of the entry node to the new one, of either kind to the other.
+ *
+ * @module-tag nightly
  */
 import { execFile } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
@@ -9,7 +11,6 @@ import { type ServerKind, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { WireClient } from '../support/sentinelSides.ts';
 
-const TEST_MS = 60_000;
 const EMPTY_SET = '\n\0]\x9b\\@\x0f\x7f\xa2\xda';
 
 const REQUESTS: readonly (readonly string[])[] = [
@@ -74,36 +75,28 @@ const addNode = (added: number, entry: number): Promise<string> =>
 
 describe('FUNCTION without functions', () =>
   requireRedis(() => {
-    it(
-      'answers as redis-server does, byte by byte',
-      async () => {
-        expect(await answers('faultline')).toEqual(await answers('redis'));
-      },
-      TEST_MS,
-    );
+    it('answers as redis-server does, byte by byte', async () => {
+      expect(await answers('faultline')).toEqual(await answers('redis'));
+    });
 
     it.each([
       ['redis', 'faultline'],
       ['faultline', 'redis'],
-    ] as const)(
-      'an entry node of %s gives its functions to a new one of %s',
-      async (kind, other) => {
-        await withNodes([kind], async ([entry]) => {
-          if (entry === undefined) throw new Error('no node');
-          entry.cli('CLUSTER', 'ADDSLOTSRANGE', '0', '16383');
-          await untilServing([entry], 1);
-          const added = await startNode(other);
-          try {
-            const said = await addNode(added.port, entry.port);
-            expect(said).toContain('Send FUNCTION RESTORE');
-            expect(said).toContain('[OK] New node added correctly.');
-            expect(said).not.toMatch(/\[ERR\]|ERR /);
-            await untilServing([entry, added], 2);
-          } finally {
-            await added.stop();
-          }
-        });
-      },
-      TEST_MS,
-    );
+    ] as const)('an entry node of %s gives its functions to a new one of %s', async (kind, other) => {
+      await withNodes([kind], async ([entry]) => {
+        if (entry === undefined) throw new Error('no node');
+        entry.cli('CLUSTER', 'ADDSLOTSRANGE', '0', '16383');
+        await untilServing([entry], 1);
+        const added = await startNode(other);
+        try {
+          const said = await addNode(added.port, entry.port);
+          expect(said).toContain('Send FUNCTION RESTORE');
+          expect(said).toContain('[OK] New node added correctly.');
+          expect(said).not.toMatch(/\[ERR\]|ERR /);
+          await untilServing([entry, added], 2);
+        } finally {
+          await added.stop();
+        }
+      });
+    });
   }));

@@ -1,4 +1,8 @@
-/** Each example of `scenarios/examples` passes alone, under `faultline up sentinel`, and unchanged on real Redis. */
+/**
+ * Each example of `scenarios/examples` passes alone, under `faultline up sentinel`, and unchanged on real Redis.
+ *
+ * @module-tag nightly
+ */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';

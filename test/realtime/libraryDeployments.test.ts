@@ -113,21 +113,18 @@ const useNodeRedis = async (nodes: readonly ClusterProcess[], key: string): Prom
 
 describe('libraries in deployments of ours', () =>
   requireRedis(() => {
-    it(
-      'a cluster: pipelines, transactions, scripts, slots that have moved, sharded channels',
-      async () => {
-        await withNodes(['faultline', 'faultline', 'faultline'], async (nodes) => {
-          await makeCluster(nodes);
-          const key = keyOfFirst();
-          await useIoredis(nodes, key);
-          await useNodeRedis(nodes, key);
-        });
-      },
-      TEST_MS,
-    );
+    it('a cluster: pipelines, transactions, scripts, slots that have moved, sharded channels', async () => {
+      await withNodes(['faultline', 'faultline', 'faultline'], async (nodes) => {
+        await makeCluster(nodes);
+        const key = keyOfFirst();
+        await useIoredis(nodes, key);
+        await useNodeRedis(nodes, key);
+      });
+    });
 
     it(
       'ioredis behind sentinels: the primary, a replica for reading, and the promoted one after SENTINEL FAILOVER',
+      { tags: 'nightly' },
       async () => {
         await Deployment.with(
           { servers: ['faultline', 'faultline'], sentinels: ['faultline'], quorum: 1 },
@@ -171,6 +168,5 @@ describe('libraries in deployments of ours', () =>
           },
         );
       },
-      TEST_MS,
     );
   }));

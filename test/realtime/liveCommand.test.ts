@@ -69,40 +69,44 @@ requireRedis(() =>
       expect(await up.ended).toMatchObject({ status: 0, out: expect.stringContaining('"result"') });
     });
 
-    test('shows roles and events, is found by inject, and on Ctrl-C reports and saves', async () => {
-      const up = start(['up', 'sentinel', '--save', 'run.json', '--html', 'run.html', '--verbose']);
-      await up.until('replica of n1');
-      const port = /redis-cli -p (\d+)/.exec(up.seen.out)?.[1];
-      await once(spawn('redis-cli', ['-p', `${port}`, 'SET', 'a', '1']), 'exit');
-      expect(await run('inject kill primary --wait failover')).toMatchObject({
-        status: 0,
-        out: expect.stringMatching(/kill n1: killed\n.*failover complete: n[23] is the primary\n$/),
-      });
-      expect(await run('inject kill replica 7')).toMatchObject({
-        status: 1,
-        errors: expect.stringContaining('nothing matches'),
-      });
-      expect(await run('inject clog n2 delay=5')).toMatchObject({
-        status: 2,
-        errors: expect.stringContaining('delayMs'),
-      });
-      expect((await run('inject command s1 SENTINEL GET-MASTER-ADDR-BY-NAME mymain')).status).toBe(0);
-      await up.until('failover complete');
-      up.child.kill('SIGINT');
-      const { status, out } = await up.ended;
-      expect([status, await isFree(Number(port))]).toEqual([0, true]);
-      expect(out).toContain('Data loss: none of 1 acknowledged write');
-      const hash = /trace hash (\w+)/.exec(out)?.[1];
-      expect(JSON.parse((await run('replay run.json --json')).out)).toMatchObject({
-        traceHash: hash,
-        replayed: { hashAsSaved: true },
-      });
-      expect(readFileSync(join(directory, 'run.html'), 'utf8')).toContain(hash);
-      expect(await run('inject kill primary')).toMatchObject({
-        status: 2,
-        errors: expect.stringContaining('no deployment is running'),
-      });
-    });
+    test(
+      'shows roles and events, is found by inject, and on Ctrl-C reports and saves',
+      { tags: 'nightly' },
+      async () => {
+        const up = start(['up', 'sentinel', '--save', 'run.json', '--html', 'run.html', '--verbose']);
+        await up.until('replica of n1');
+        const port = /redis-cli -p (\d+)/.exec(up.seen.out)?.[1];
+        await once(spawn('redis-cli', ['-p', `${port}`, 'SET', 'a', '1']), 'exit');
+        expect(await run('inject kill primary --wait failover')).toMatchObject({
+          status: 0,
+          out: expect.stringMatching(/kill n1: killed\n.*failover complete: n[23] is the primary\n$/),
+        });
+        expect(await run('inject kill replica 7')).toMatchObject({
+          status: 1,
+          errors: expect.stringContaining('nothing matches'),
+        });
+        expect(await run('inject clog n2 delay=5')).toMatchObject({
+          status: 2,
+          errors: expect.stringContaining('delayMs'),
+        });
+        expect((await run('inject command s1 SENTINEL GET-MASTER-ADDR-BY-NAME mymain')).status).toBe(0);
+        await up.until('failover complete');
+        up.child.kill('SIGINT');
+        const { status, out } = await up.ended;
+        expect([status, await isFree(Number(port))]).toEqual([0, true]);
+        expect(out).toContain('Data loss: none of 1 acknowledged write');
+        const hash = /trace hash (\w+)/.exec(out)?.[1];
+        expect(JSON.parse((await run('replay run.json --json')).out)).toMatchObject({
+          traceHash: hash,
+          replayed: { hashAsSaved: true },
+        });
+        expect(readFileSync(join(directory, 'run.html'), 'utf8')).toContain(hash);
+        expect(await run('inject kill primary')).toMatchObject({
+          status: 2,
+          errors: expect.stringContaining('no deployment is running'),
+        });
+      },
+    );
 
     test.each([
       ['up standalone', SET, 0, '1 write acknowledged'],
@@ -127,21 +131,25 @@ requireRedis(() =>
       expect(await run(line, script)).toMatchObject({ status, out: expect.stringContaining(text) });
     });
 
-    test("plays a scenario's plan once the command has connected, and keeps standard output for JSON", async () => {
-      const plan = [{ when: { atMs: 1500 }, do: 'pause', target: 'the primary', forMs: 100 }];
-      writeFileSync(
-        join(directory, 'pause.json'),
-        JSON.stringify({ name: 'p', topology: { file: 'standalone.compose.yaml' }, plan }),
-      );
-      const { out, status } = await run('up pause.json --json', `sleep 3; ${SET}; sleep 2.5; ${SET}; echo --lang`);
-      const lines = out
-        .trim()
-        .split('\n')
-        .map((line) => JSON.parse(line));
-      expect([status, lines.map((line) => Object.keys(line)[0])]).toEqual([0, ['ready', 'event', 'result']]);
-      const { verdicts, apps } = lines[2].result.report;
-      expect([verdicts.length > 0, apps[0].writes]).toEqual([true, { acknowledged: 2, lost: 0 }]);
-    });
+    test(
+      "plays a scenario's plan once the command has connected, and keeps standard output for JSON",
+      { tags: 'nightly' },
+      async () => {
+        const plan = [{ when: { atMs: 1500 }, do: 'pause', target: 'the primary', forMs: 100 }];
+        writeFileSync(
+          join(directory, 'pause.json'),
+          JSON.stringify({ name: 'p', topology: { file: 'standalone.compose.yaml' }, plan }),
+        );
+        const { out, status } = await run('up pause.json --json', `sleep 3; ${SET}; sleep 2.5; ${SET}; echo --lang`);
+        const lines = out
+          .trim()
+          .split('\n')
+          .map((line) => JSON.parse(line));
+        expect([status, lines.map((line) => Object.keys(line)[0])]).toEqual([0, ['ready', 'event', 'result']]);
+        const { verdicts, apps } = lines[2].result.report;
+        expect([verdicts.length > 0, apps[0].writes]).toEqual([true, { acknowledged: 2, lost: 0 }]);
+      },
+    );
 
     test('accepts the real password, prints and saves none, and hides the Redis of the shell', async () => {
       writeFileSync(join(directory, 'secret.conf'), 'requirepass correct-horse-battery\n');

@@ -22,7 +22,6 @@ import {
 import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
-const TEST_MS = 120_000;
 const QUICK: readonly string[] = ['--cluster-node-timeout', '2000', '--cluster-require-full-coverage', 'no'];
 const OPTIONS = { pauseMs: 0, perMigrate: 10, replaces: false, password: undefined };
 const MOVED = 10;
@@ -184,47 +183,31 @@ const ownBusPort = async (operator: Operator, nodes: readonly ClusterProcess[]):
 
 describe('two operators', () =>
   requireRedis(() => {
-    it(
-      'cover the slots of a dead shard, if they may',
-      async () => {
-        const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], [], []], deadShard)));
-        expect(found[0]).toEqual([[false, SLOTS - DEAD], true, SLOTS]);
-        expect(found[1]).toEqual(found[0]);
-      },
-      TEST_MS,
-    );
+    it('cover the slots of a dead shard, if they may', { tags: 'nightly' }, async () => {
+      const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], [], []], deadShard)));
+      expect(found[0]).toEqual([[false, SLOTS - DEAD], true, SLOTS]);
+      expect(found[1]).toEqual(found[0]);
+    });
 
-    it(
-      'refuse to move slots and to add nodes while slots have no owner',
-      async () => {
-        const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], []], holes)));
-        expect(found[0]).toEqual([false, { count: SLOTS / 2, open: 0 }, false, '1']);
-        expect(found[1]).toEqual(found[0]);
-      },
-      TEST_MS,
-    );
+    it('refuse to move slots and to add nodes while slots have no owner', async () => {
+      const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], []], holes)));
+      expect(found[0]).toEqual([false, { count: SLOTS / 2, open: 0 }, false, '1']);
+      expect(found[1]).toEqual(found[0]);
+    });
 
-    it(
-      'give an open slot without owner and keys to the first primary',
-      async () => {
-        const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], []], orphan)));
-        expect(found[0]).toEqual([true, { count: SLOTS / 2, open: 0 }, { count: SLOTS / 2, open: 0 }]);
-        expect(found[1]).toEqual(found[0]);
-      },
-      TEST_MS,
-    );
+    it('give an open slot without owner and keys to the first primary', async () => {
+      const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], []], orphan)));
+      expect(found[0]).toEqual([true, { count: SLOTS / 2, open: 0 }, { count: SLOTS / 2, open: 0 }]);
+      expect(found[1]).toEqual(found[0]);
+    });
 
-    it(
-      'add nodes to one whose bus has a port of its own',
-      async () => {
-        const found = await Promise.all(
-          [theirs, ours].map(async (operator) =>
-            meet(operator, [['--cluster-port', String(await freeNodePort())], []], ownBusPort),
-          ),
-        );
-        expect(found[0]).toEqual([true, '2']);
-        expect(found[1]).toEqual(found[0]);
-      },
-      TEST_MS,
-    );
+    it('add nodes to one whose bus has a port of its own', async () => {
+      const found = await Promise.all(
+        [theirs, ours].map(async (operator) =>
+          meet(operator, [['--cluster-port', String(await freeNodePort())], []], ownBusPort),
+        ),
+      );
+      expect(found[0]).toEqual([true, '2']);
+      expect(found[1]).toEqual(found[0]);
+    });
   }));

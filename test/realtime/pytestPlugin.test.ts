@@ -25,7 +25,7 @@ const guideFolder = (): string => {
 };
 
 if (hasToolchain(PYTEST)) {
-  test('the guide works, and its failing test shows its report and saves its run', async () => {
+  test('the guide works, and its failing test shows its report and saves its run', { tags: 'nightly' }, async () => {
     const line = 'pytest -n 2; echo REPLAY; faultline replay faultline-failures/*';
     const { output } = await runInCopy(guideFolder(), ['/bin/sh', '-c', line], {}, parent);
     const [report, replay] = output.split('REPLAY');

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { PYTEST, PYTHON_BIN, hasToolchain } from '../support/examples.ts';
 import { COMMAND } from '../support/programs.ts';
 import { reportMissing } from '../support/requireTool.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const CASES = [
   ['celery', 'retry', { retried: 1 }],
@@ -17,7 +18,7 @@ const CASES = [
 ] as const;
 
 if (hasToolchain(PYTEST))
-  test.each(CASES)('%s: %s', async (library, event, expected) => {
+  test.each(fewerInCi(CASES, { every: 3 }))('%s: %s', async (library, event, expected) => {
     const program = [join(PYTHON_BIN, 'python'), 'test/support/python/own_count.py', library, event];
     const { stdout, stderr } = await promisify(execFile)(
       process.execPath,

@@ -65,16 +65,20 @@ const networks =
 
 requireRedis(() =>
   describe.concurrent('an application on real Redis', () => {
-    it.each(networks)('is killed, starts again, stands still, and goes on: %s', async (network) => {
-      const { applications: [app] = [], notDone } = await run(network);
-      expect(notDone).toEqual([]);
-      expect(app).toMatchObject({ name: 'counting', starts: 2, linesLeftOut: 0 });
-      const lines = app?.output ?? [];
-      expect(lines.map(({ text }) => text)).toEqual(lines.map((_, index) => `${index + 1} from red`));
-      const pauses = lines.map(({ atMs }, index) => atMs - (lines[index - 1]?.atMs ?? atMs));
-      expect(Math.max(...pauses)).toBeGreaterThan(1900);
-      expect(lines.at(-1)?.atMs).toBeGreaterThan(8000);
-    });
+    it.each(networks)(
+      'is killed, starts again, stands still, and goes on: %s',
+      { tags: 'nightly' },
+      async (network) => {
+        const { applications: [app] = [], notDone } = await run(network);
+        expect(notDone).toEqual([]);
+        expect(app).toMatchObject({ name: 'counting', starts: 2, linesLeftOut: 0 });
+        const lines = app?.output ?? [];
+        expect(lines.map(({ text }) => text)).toEqual(lines.map((_, index) => `${index + 1} from red`));
+        const pauses = lines.map(({ atMs }, index) => atMs - (lines[index - 1]?.atMs ?? atMs));
+        expect(Math.max(...pauses)).toBeGreaterThan(1900);
+        expect(lines.at(-1)?.atMs).toBeGreaterThan(8000);
+      },
+    );
 
     it('has no use for stand-ins', () => {
       expect(faultline('run', file, '--world', 'real', '--app', APP, '--mocks', APP)).toMatchObject({

@@ -46,8 +46,6 @@ import { COMMAND } from '../support/programs.ts';
 import { hasRedis } from '../support/redisServer.ts';
 import { reportMissing } from '../support/requireTool.ts';
 
-const TEST_MS = 120_000;
-
 const isRoot: boolean = process.getuid?.() === 0;
 /** Root of a container may not be allowed namespaces either. */
 const canBeRoot: boolean =
@@ -266,45 +264,40 @@ beforeAll(() => {
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const showsLinks = (network: NetworkKind): void =>
-  it(
-    'resets, narrows and renames',
-    async ({ expect: expectHere }) => {
-      const trace = join(directory, 'kept', `${network}.jsonl`);
-      const { status, output, complaint } = await (network === 'proxies' ? faultlineWithoutRoot : faultline)([
-        'run',
-        fileOf('links'),
-        '--world',
-        'real',
-        '--network',
-        network,
-        '--json',
-        '--trace',
-        trace,
-      ]);
-      expectHere({ status, complaint }).toEqual({
-        status: 0,
-        complaint: `--trace: real processes do not emit events, so ${trace} is not written; server logs are written to ${trace}.logs\n`,
-      });
-      const report = JSON.parse(output) as RealReport;
-      expectHere([report.logs, existsSync(trace)]).toEqual([`${trace}.logs`, false]);
-      expectHere(readFileSync(join(`${trace}.logs`, 'redis-main.log'), 'utf8')).toContain(
-        'Ready to accept connections',
-      );
-      expectHere(report.network).toBe(network);
-      expectHere(report.limits.length > 0).toBe(network === 'proxies');
-      expectHere(report.notDone).toEqual([]);
-      expectHere(report.strikes.filter(({ resolved }) => resolved === null)).toEqual([]);
-      // The link that was reset resumes; the machine that is elsewhere follows with what it has, or anew.
-      expectHere(report.syncs.full + report.syncs.partialOk).toBeGreaterThanOrEqual(2);
-      expectHere(report.verdicts.find(({ name }) => name === 'convergence')?.detail).toBe('3 nodes agree');
-    },
-    TEST_MS,
-  );
+  it('resets, narrows and renames', { tags: 'nightly' }, async ({ expect: expectHere }) => {
+    const trace = join(directory, 'kept', `${network}.jsonl`);
+    const { status, output, complaint } = await (network === 'proxies' ? faultlineWithoutRoot : faultline)([
+      'run',
+      fileOf('links'),
+      '--world',
+      'real',
+      '--network',
+      network,
+      '--json',
+      '--trace',
+      trace,
+    ]);
+    expectHere({ status, complaint }).toEqual({
+      status: 0,
+      complaint: `--trace: real processes do not emit events, so ${trace} is not written; server logs are written to ${trace}.logs\n`,
+    });
+    const report = JSON.parse(output) as RealReport;
+    expectHere([report.logs, existsSync(trace)]).toEqual([`${trace}.logs`, false]);
+    expectHere(readFileSync(join(`${trace}.logs`, 'redis-main.log'), 'utf8')).toContain('Ready to accept connections');
+    expectHere(report.network).toBe(network);
+    expectHere(report.limits.length > 0).toBe(network === 'proxies');
+    expectHere(report.notDone).toEqual([]);
+    expectHere(report.strikes.filter(({ resolved }) => resolved === null)).toEqual([]);
+    // The link that was reset resumes; the machine that is elsewhere follows with what it has, or anew.
+    expectHere(report.syncs.full + report.syncs.partialOk).toBeGreaterThanOrEqual(2);
+    expectHere(report.verdicts.find(({ name }) => name === 'convergence')?.detail).toBe('3 nodes agree');
+  });
 
 const namespaceTests = (): unknown =>
   describe.concurrent('the real world', () => {
     it(
       'has the verdicts and the kinds of events that the simulation has',
+      { tags: 'nightly' },
       async ({ expect: expectHere }) => {
         const { status, output, complaint } = await faultline([
           'compare',
@@ -336,67 +329,49 @@ const namespaceTests = (): unknown =>
           }
         }
       },
-      TEST_MS,
     );
 
     showsLinks('namespaces');
 
-    it(
-      'asks a server to end, as the virtual one does',
-      async ({ expect: expectHere }) => {
-        const asked = save(single('asked', 7641, [['appendonly', 'yes']], [terminate(at(1500), 'n1', { forMs: 500 })]));
-        for (const world of ['real', 'virtual']) {
-          const { strikes, ledger } = JSON.parse(
-            (await faultline(['run', asked, '--world', world, '--json'])).output,
-          ) as RealReport;
-          expectHere(strikes.map(({ outcome }) => outcome)).toEqual([
-            expectHere.stringMatching(/^exited with status 0, \d+ ms after SIGTERM$/),
-          ]);
-          expectHere([ledger.lost, ledger.acknowledged > 20]).toEqual([0, true]);
-        }
-      },
-      TEST_MS,
-    );
-
-    it(
-      'is cleared away when it is interrupted',
-      async ({ expect: expectHere }) => {
-        const { status, output, complaint } = await faultline(
-          ['run', fileOf('sentinel'), '--world', 'real', '--json'],
-          5000,
-        );
-        expectHere({ status, output }).toEqual({ status: 2, output: '' });
-        expectHere(complaint).toMatch(/^faultline: interrupted by SIGINT; cleanup complete\n$/);
-      },
-      TEST_MS,
-    );
-
-    it(
-      'says in one line that a server cannot be started, or that what is said is not one',
-      async ({ expect: expectHere }) => {
-        const none = await faultline([
-          'run',
-          fileOf('sentinel'),
-          '--world',
-          'real',
-          '--server',
-          '/nowhere/redis-server',
+    it('asks a server to end, as the virtual one does', { tags: 'nightly' }, async ({ expect: expectHere }) => {
+      const asked = save(single('asked', 7641, [['appendonly', 'yes']], [terminate(at(1500), 'n1', { forMs: 500 })]));
+      for (const world of ['real', 'virtual']) {
+        const { strikes, ledger } = JSON.parse(
+          (await faultline(['run', asked, '--world', world, '--json'])).output,
+        ) as RealReport;
+        expectHere(strikes.map(({ outcome }) => outcome)).toEqual([
+          expectHere.stringMatching(/^exited with status 0, \d+ ms after SIGTERM$/),
         ]);
-        expectHere(none).toMatchObject({
-          status: 2,
-          output: '',
-          complaint: expectHere.stringMatching(
-            /^faultline: --server: '\/nowhere\/redis-server' could not be run as a Redis server\n$/,
-          ),
-        });
-        const wrong = await faultline(['run', fileOf('sentinel'), '--world', 'imaginary']);
-        expectHere(wrong).toMatchObject({
-          status: 2,
-          complaint: "faultline: --world: must be virtual or real, not 'imaginary'\n",
-        });
-      },
-      TEST_MS,
-    );
+        expectHere([ledger.lost, ledger.acknowledged > 20]).toEqual([0, true]);
+      }
+    });
+
+    it('is cleared away when it is interrupted', async ({ expect: expectHere }) => {
+      const { status, output, complaint } = await faultline(
+        ['run', fileOf('sentinel'), '--world', 'real', '--json'],
+        5000,
+      );
+      expectHere({ status, output }).toEqual({ status: 2, output: '' });
+      expectHere(complaint).toMatch(/^faultline: interrupted by SIGINT; cleanup complete\n$/);
+    });
+
+    it('says in one line that a server cannot be started, or that what is said is not one', async ({
+      expect: expectHere,
+    }) => {
+      const none = await faultline(['run', fileOf('sentinel'), '--world', 'real', '--server', '/nowhere/redis-server']);
+      expectHere(none).toMatchObject({
+        status: 2,
+        output: '',
+        complaint: expectHere.stringMatching(
+          /^faultline: --server: '\/nowhere\/redis-server' could not be run as a Redis server\n$/,
+        ),
+      });
+      const wrong = await faultline(['run', fileOf('sentinel'), '--world', 'imaginary']);
+      expectHere(wrong).toMatchObject({
+        status: 2,
+        complaint: "faultline: --world: must be virtual or real, not 'imaginary'\n",
+      });
+    });
   });
 
 const proxyTests = (): unknown =>
@@ -405,6 +380,7 @@ const proxyTests = (): unknown =>
 
     it(
       'has the verdicts and the events of a simulated failover',
+      { tags: 'nightly' },
       async ({ expect: expectHere }) => {
         const { output, complaint } = await faultlineWithoutRoot([
           'compare',
@@ -427,70 +403,63 @@ const proxyTests = (): unknown =>
           expectHere(spreads['real'] === null, name).toBe(spreads['virtual'] === null);
         }
       },
-      TEST_MS,
     );
 
-    it(
-      'is cleared away when it is interrupted, and has no namespaces',
-      async ({ expect: expectHere }) => {
-        const { status, output, complaint } = await faultlineWithoutRoot(
-          ['run', fileOf('sentinel'), '--world', 'real', '--json'],
-          2000,
-        );
-        expectHere({ status, output, complaint }).toEqual({
-          status: 2,
-          output: '',
-          complaint: 'faultline: interrupted by SIGINT; cleanup complete\n',
-        });
-        const refused = await faultlineWithoutRoot([
-          'run',
-          fileOf('sentinel'),
-          '--world',
-          'real',
-          '--network',
-          'namespaces',
-        ]);
-        expectHere(refused).toMatchObject({
-          status: 2,
-          output: '',
-          complaint: expectHere.stringMatching(/^faultline: --network namespaces: requires root.*--network proxies\n$/),
-        });
-      },
-      TEST_MS,
-    );
+    it('is cleared away when it is interrupted, and has no namespaces', async ({ expect: expectHere }) => {
+      const { status, output, complaint } = await faultlineWithoutRoot(
+        ['run', fileOf('sentinel'), '--world', 'real', '--json'],
+        2000,
+      );
+      expectHere({ status, output, complaint }).toEqual({
+        status: 2,
+        output: '',
+        complaint: 'faultline: interrupted by SIGINT; cleanup complete\n',
+      });
+      const refused = await faultlineWithoutRoot([
+        'run',
+        fileOf('sentinel'),
+        '--world',
+        'real',
+        '--network',
+        'namespaces',
+      ]);
+      expectHere(refused).toMatchObject({
+        status: 2,
+        output: '',
+        complaint: expectHere.stringMatching(/^faultline: --network namespaces: requires root.*--network proxies\n$/),
+      });
+    });
 
-    it(
-      'says in one line that a server ended as soon as it was started, or that its port is taken',
-      async ({ expect: expectHere }) => {
-        const other = createServer();
-        const port = await new Promise<number>((resolve) => {
-          other.listen(0, '0.0.0.0', () => resolve((other.address() as AddressInfo).port));
-        });
-        const taken = await faultlineWithoutRoot(['run', save(single('taken', port, [])), '--world', 'real']);
-        other.close();
-        expectHere(taken).toMatchObject({
-          status: 2,
-          output: '',
-          complaint: expectHere.stringMatching(
-            new RegExp(
-              `^faultline: n1(?:: cannot listen on 127[.0-9]+:${port} .*| exited immediately after starting .*)\\n$`,
-            ),
+    it('says in one line that a server ended as soon as it was started, or that its port is taken', async ({
+      expect: expectHere,
+    }) => {
+      const other = createServer();
+      const port = await new Promise<number>((resolve) => {
+        other.listen(0, '0.0.0.0', () => resolve((other.address() as AddressInfo).port));
+      });
+      const taken = await faultlineWithoutRoot(['run', save(single('taken', port, [])), '--world', 'real']);
+      other.close();
+      expectHere(taken).toMatchObject({
+        status: 2,
+        output: '',
+        complaint: expectHere.stringMatching(
+          new RegExp(
+            `^faultline: n1(?:: cannot listen on 127[.0-9]+:${port} .*| exited immediately after starting .*)\\n$`,
           ),
-        });
-        const wrong = await faultlineWithoutRoot([
-          'run',
-          save(single('wrong', port, [['unixsocket', '/no/such/folder/redis.sock']])),
-          '--world',
-          'real',
-        ]);
-        expectHere(wrong).toMatchObject({
-          status: 2,
-          output: '',
-          complaint: expectHere.stringMatching(/^faultline: n1 exited immediately after starting \(status 1\): .*\n$/),
-        });
-      },
-      TEST_MS,
-    );
+        ),
+      });
+      const wrong = await faultlineWithoutRoot([
+        'run',
+        save(single('wrong', port, [['unixsocket', '/no/such/folder/redis.sock']])),
+        '--world',
+        'real',
+      ]);
+      expectHere(wrong).toMatchObject({
+        status: 2,
+        output: '',
+        complaint: expectHere.stringMatching(/^faultline: n1 exited immediately after starting \(status 1\): .*\n$/),
+      });
+    });
   });
 
 /** Where something is missing: a skip that names it, or a failure where it has to be there. */

@@ -17,7 +17,6 @@ import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { Deployment, NAME } from '../support/sentinelDeployment.ts';
 
-const TEST_MS = 120_000;
 const PERIOD_MS = 50;
 
 /** Clients in this process, each with a host of its own, and what they noted. */
@@ -101,6 +100,7 @@ requireRedis(() =>
   describe('simulated clients of a real Redis with sentinels', () => {
     it(
       'follow a failover, unless they asked only once; readers read from the replica that is left',
+      { tags: 'nightly' },
       async () => {
         const kinds = ['redis', 'redis', 'redis'] as const;
         const plan = { servers: kinds, sentinels: kinds, quorum: 2 };
@@ -144,38 +144,33 @@ requireRedis(() =>
           }
         });
       },
-      TEST_MS,
     );
 
-    it(
-      'say both passwords; with one of them wrong nothing is written',
-      async () => {
-        await Deployment.with(
-          { servers: ['redis'], sentinels: ['redis'], quorum: 1 },
-          async ({ servers, sentinels: [sentinel] }) => {
-            sentinel?.cli('SENTINEL', 'SET', NAME, 'auth-pass', 'of nodes');
-            servers[0]?.cli('CONFIG', 'SET', 'requirepass', 'of nodes');
-            sentinel?.cli('ACL', 'SETUSER', 'default', 'resetpass', '>of sentinels');
-            const clients = new Clients();
-            const service = (password: string): Locator => ({
-              sentinel: { name: NAME, sentinels: [`127.0.0.1:${sentinel?.port ?? 0}`], listens: true, password },
-            });
-            clients.write('both', { ...service('of sentinels'), password: 'of nodes' });
-            clients.write('one', { ...service('of sentinels'), password: 'of sentinels' });
-            clients.write('other', { ...service('of nodes'), password: 'of nodes' });
-            try {
-              await eventually(
-                () => clients.outcomes('both').slice(-LAST),
-                (last) => last.length === LAST && !last.includes('failed'),
-              );
-              expect(new Set([...clients.outcomes('one'), ...clients.outcomes('other')])).toEqual(new Set(['failed']));
-            } finally {
-              await clients.end();
-            }
-          },
-        );
-      },
-      TEST_MS,
-    );
+    it('say both passwords; with one of them wrong nothing is written', async () => {
+      await Deployment.with(
+        { servers: ['redis'], sentinels: ['redis'], quorum: 1 },
+        async ({ servers, sentinels: [sentinel] }) => {
+          sentinel?.cli('SENTINEL', 'SET', NAME, 'auth-pass', 'of nodes');
+          servers[0]?.cli('CONFIG', 'SET', 'requirepass', 'of nodes');
+          sentinel?.cli('ACL', 'SETUSER', 'default', 'resetpass', '>of sentinels');
+          const clients = new Clients();
+          const service = (password: string): Locator => ({
+            sentinel: { name: NAME, sentinels: [`127.0.0.1:${sentinel?.port ?? 0}`], listens: true, password },
+          });
+          clients.write('both', { ...service('of sentinels'), password: 'of nodes' });
+          clients.write('one', { ...service('of sentinels'), password: 'of sentinels' });
+          clients.write('other', { ...service('of nodes'), password: 'of nodes' });
+          try {
+            await eventually(
+              () => clients.outcomes('both').slice(-LAST),
+              (last) => last.length === LAST && !last.includes('failed'),
+            );
+            expect(new Set([...clients.outcomes('one'), ...clients.outcomes('other')])).toEqual(new Set(['failed']));
+          } finally {
+            await clients.end();
+          }
+        },
+      );
+    });
   }),
 );

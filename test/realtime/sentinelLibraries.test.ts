@@ -12,38 +12,34 @@ const AGAIN_MS = 50;
 const pause = (durationMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, durationMs));
 
 requireRedis(() =>
-  it(
-    'node-redis and ioredis follow a failover',
-    async () => {
-      const kinds = ['faultline', 'faultline', 'faultline'] as const;
-      await Deployment.with({ servers: kinds, sentinels: kinds, quorum: 2 }, async (deployment) => {
-        const sentinels = deployment.sentinels.map(({ port }) => ({ host: '127.0.0.1', port }));
-        const other = new Redis({ sentinels, name: NAME }).on('error', () => {});
-        const client = createSentinel({ name: NAME, sentinelRootNodes: sentinels });
-        client.on('error', () => {});
-        await client.connect();
-        try {
-          for (let key = 0; key < KEYS; key++) expect(await client.set(`before:${key}`, 'value')).toBe('OK');
-          expect(await other.set('before', 'value')).toBe('OK');
-          const [first] = deployment.servers;
-          const old = first?.port ?? 0;
-          await first?.stop('SIGKILL');
-          const promoted = await deployment.switched(old);
-          const until = Date.now() + TEST_MS / 3;
-          while ((await client.set('found', 'yes').catch(() => null)) !== 'OK') {
-            if (Date.now() > until) throw new Error('no write reached the promoted node');
-            await pause(AGAIN_MS);
-          }
-          for (let key = 0; key < KEYS; key++) expect(await client.set(`after:${key}`, 'value')).toBe('OK');
-          expect(await other.set('after:ioredis', 'value')).toBe('OK');
-          // Asked of the node itself: that is where they went.
-          expect(deployment.server(promoted).cli('KEYS', 'after:*').split('\n')).toHaveLength(KEYS + 1);
-        } finally {
-          client.destroy();
-          other.disconnect();
+  it('node-redis and ioredis follow a failover', async () => {
+    const kinds = ['faultline', 'faultline', 'faultline'] as const;
+    await Deployment.with({ servers: kinds, sentinels: kinds, quorum: 2 }, async (deployment) => {
+      const sentinels = deployment.sentinels.map(({ port }) => ({ host: '127.0.0.1', port }));
+      const other = new Redis({ sentinels, name: NAME }).on('error', () => {});
+      const client = createSentinel({ name: NAME, sentinelRootNodes: sentinels });
+      client.on('error', () => {});
+      await client.connect();
+      try {
+        for (let key = 0; key < KEYS; key++) expect(await client.set(`before:${key}`, 'value')).toBe('OK');
+        expect(await other.set('before', 'value')).toBe('OK');
+        const [first] = deployment.servers;
+        const old = first?.port ?? 0;
+        await first?.stop('SIGKILL');
+        const promoted = await deployment.switched(old);
+        const until = Date.now() + TEST_MS / 3;
+        while ((await client.set('found', 'yes').catch(() => null)) !== 'OK') {
+          if (Date.now() > until) throw new Error('no write reached the promoted node');
+          await pause(AGAIN_MS);
         }
-      });
-    },
-    TEST_MS,
-  ),
+        for (let key = 0; key < KEYS; key++) expect(await client.set(`after:${key}`, 'value')).toBe('OK');
+        expect(await other.set('after:ioredis', 'value')).toBe('OK');
+        // Asked of the node itself: that is where they went.
+        expect(deployment.server(promoted).cli('KEYS', 'after:*').split('\n')).toHaveLength(KEYS + 1);
+      } finally {
+        client.destroy();
+        other.disconnect();
+      }
+    });
+  }),
 );

@@ -13,8 +13,7 @@ import {
   withServers,
 } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-
-const TEST_MS = 60_000;
+import { fewerInCi } from '../support/tiers.ts';
 
 /** Diskless without the delay, so that a test does not wait five seconds for each synchronisation. */
 const PRIMARY: readonly string[] = ['--repl-diskless-sync-delay', '0'];
@@ -119,63 +118,53 @@ const pairs: readonly (readonly [ServerKind, ServerKind])[] = [
 
 describe('replication', () =>
   requireRedis(() => {
-    for (const [primaryKind, replicaKind] of pairs) {
-      it(
-        `${replicaKind} follows ${primaryKind} under writes, and resumes after its link was cut`,
-        async () => {
-          await withServers([startServerProcess(primaryKind, PRIMARY)], async (primary) => {
-            if (primary === undefined) return;
-            fill(primary);
-            await withServers([startServerProcess(replicaKind, replicaOf(primary))], async (replica) => {
-              if (replica === undefined) return;
-              const writer = writing(primary);
-              await waitForLink(replica);
-              expect(field(primary, 'stats', 'sync_full')).toBe('1');
-              for (let cut = 1; cut <= 3; cut++) {
-                await eventually(
-                  () => Number(primary.cli('CLIENT', 'KILL', 'TYPE', 'replica')),
-                  (count) => count > 0,
-                );
-                await eventually(
-                  () => Number(field(primary, 'stats', 'sync_partial_ok')),
-                  (count) => count >= cut,
-                );
-                await waitForLink(replica);
-              }
-              await writer.stop();
-              await expectEqual(primary, replica);
-              expect(field(primary, 'stats', 'sync_full')).toBe('1');
-              expect(field(replica, 'replication', 'master_replid')).toBe(
-                field(primary, 'replication', 'master_replid'),
+    for (const [primaryKind, replicaKind] of fewerInCi(pairs, 2)) {
+      it(`${replicaKind} follows ${primaryKind} under writes, and resumes after its link was cut`, async () => {
+        await withServers([startServerProcess(primaryKind, PRIMARY)], async (primary) => {
+          if (primary === undefined) return;
+          fill(primary);
+          await withServers([startServerProcess(replicaKind, replicaOf(primary))], async (replica) => {
+            if (replica === undefined) return;
+            const writer = writing(primary);
+            await waitForLink(replica);
+            expect(field(primary, 'stats', 'sync_full')).toBe('1');
+            for (let cut = 1; cut <= 3; cut++) {
+              await eventually(
+                () => Number(primary.cli('CLIENT', 'KILL', 'TYPE', 'replica')),
+                (count) => count > 0,
               );
-            });
-          });
-        },
-        TEST_MS,
-      );
-    }
-
-    it(
-      'passes through a chain of ours between two real ones',
-      async () => {
-        await withServers([startServerProcess('redis', PRIMARY)], async (top) => {
-          if (top === undefined) return;
-          fill(top);
-          await withServers([startServerProcess('faultline', replicaOf(top))], async (middle) => {
-            if (middle === undefined) return;
-            await waitForLink(middle);
-            await withServers([startServerProcess('redis', replicaOf(middle))], async (bottom) => {
-              if (bottom === undefined) return;
-              const writer = writing(top);
-              await waitForLink(bottom);
-              await writer.stop();
-              await expectEqual(top, middle, bottom);
-            });
+              await eventually(
+                () => Number(field(primary, 'stats', 'sync_partial_ok')),
+                (count) => count >= cut,
+              );
+              await waitForLink(replica);
+            }
+            await writer.stop();
+            await expectEqual(primary, replica);
+            expect(field(primary, 'stats', 'sync_full')).toBe('1');
+            expect(field(replica, 'replication', 'master_replid')).toBe(field(primary, 'replication', 'master_replid'));
           });
         });
-      },
-      TEST_MS,
-    );
+      });
+    }
+
+    it('passes through a chain of ours between two real ones', { tags: 'nightly' }, async () => {
+      await withServers([startServerProcess('redis', PRIMARY)], async (top) => {
+        if (top === undefined) return;
+        fill(top);
+        await withServers([startServerProcess('faultline', replicaOf(top))], async (middle) => {
+          if (middle === undefined) return;
+          await waitForLink(middle);
+          await withServers([startServerProcess('redis', replicaOf(middle))], async (bottom) => {
+            if (bottom === undefined) return;
+            const writer = writing(top);
+            await waitForLink(bottom);
+            await writer.stop();
+            await expectEqual(top, middle, bottom);
+          });
+        });
+      });
+    });
 
     it.runIf(process.platform === 'linux').each(['redis', 'faultline'] as const)(
       '%s calls its primary from bind-source-addr',
@@ -193,30 +182,25 @@ describe('replication', () =>
           );
         });
       },
-      TEST_MS,
     );
 
-    it(
-      'goes on by a partial resynchronisation when a replica of ours is promoted',
-      async () => {
-        await withServers([startServerProcess('redis', PRIMARY)], async (old) => {
-          if (old === undefined) return;
-          fill(old);
-          await withServers(
-            [startServerProcess('faultline', replicaOf(old)), startServerProcess('redis', replicaOf(old))],
-            async (promoted, sibling) => {
-              if (promoted === undefined || sibling === undefined) return;
-              await expectEqual(old, promoted, sibling);
-              promoted.cli('REPLICAOF', 'NO', 'ONE');
-              sibling.cli('REPLICAOF', '127.0.0.1', String(promoted.port));
-              promoted.cli('SET', 'after', 'promotion');
-              await expectEqual(promoted, sibling);
-              expect(field(promoted, 'stats', 'sync_partial_ok')).toBe('1');
-              expect(field(promoted, 'stats', 'sync_full')).toBe('0');
-            },
-          );
-        });
-      },
-      TEST_MS,
-    );
+    it('goes on by a partial resynchronisation when a replica of ours is promoted', async () => {
+      await withServers([startServerProcess('redis', PRIMARY)], async (old) => {
+        if (old === undefined) return;
+        fill(old);
+        await withServers(
+          [startServerProcess('faultline', replicaOf(old)), startServerProcess('redis', replicaOf(old))],
+          async (promoted, sibling) => {
+            if (promoted === undefined || sibling === undefined) return;
+            await expectEqual(old, promoted, sibling);
+            promoted.cli('REPLICAOF', 'NO', 'ONE');
+            sibling.cli('REPLICAOF', '127.0.0.1', String(promoted.port));
+            promoted.cli('SET', 'after', 'promotion');
+            await expectEqual(promoted, sibling);
+            expect(field(promoted, 'stats', 'sync_partial_ok')).toBe('1');
+            expect(field(promoted, 'stats', 'sync_full')).toBe('0');
+          },
+        );
+      });
+    });
   }));

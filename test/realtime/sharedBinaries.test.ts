@@ -1,4 +1,8 @@
-/** `explore --queue --binary`, with worker processes and a real redis-server between them. */
+/**
+ * `explore --queue --binary`, with worker processes and a real redis-server between them.
+ *
+ * @module-tag nightly
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { appendFileSync, copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

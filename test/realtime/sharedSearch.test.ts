@@ -277,7 +277,7 @@ describe('a search on several machines', () =>
       );
     });
 
-    test('what cannot be used is one line, and shows no password', async () => {
+    test('what cannot be used is one line, and shows no password', { tags: 'nightly' }, async () => {
       redis.cli('CONFIG', 'SET', 'requirepass', 'secret');
       try {
         const { port } = redis;

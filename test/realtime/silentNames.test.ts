@@ -2,6 +2,8 @@
  * Servers and sentinels whose name server is silent: they stand still while they look a name up, and a
  * sentinel does not fail over while the name of its primary is denied slowly. Each is started with a
  * `resolv.conf` of its own, in a mount namespace, which takes root on Linux.
+ *
+ * @module-tag nightly
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { type RemoteInfo, type Socket, createSocket } from 'node:dgram';

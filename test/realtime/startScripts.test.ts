@@ -18,6 +18,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { ASKS_SENTINEL, scriptedPods } from '../support/scriptedPods.ts';
 import { startSentinelProcess } from '../support/sentinelProcess.ts';
 import { REAL_VERSIONS, programOf, requireVersions } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 interface Printed {
   readonly output: string | undefined;
@@ -112,7 +113,7 @@ const CLI_VERSIONS = REAL_VERSIONS.filter((version) => dirname(cliOf(version)) =
 
 describe('redis-cli', () =>
   requireVersions(() => {
-    test.each(CLI_VERSIONS)('of %s prints the same and has the same status', (version) =>
+    test.each(fewerInCi(CLI_VERSIONS, 2))('of %s prints the same and has the same status', (version) =>
       withServers([startServerProcess('redis'), startServerProcess('redis')], async (open, locked) => {
         const sentinel = await startSentinelProcess('redis', [`sentinel monitor main 127.0.0.1 ${open.port} 1`]);
         const [at, withPassword, watching, closed] = [open.port, locked.port, sentinel.port, await freePort()].map(

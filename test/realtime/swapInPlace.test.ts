@@ -18,7 +18,6 @@ import { digest, fields, until, untilInStep, untilLinked } from '../support/serv
 
 /** How often every process is changed over. */
 const ROUNDS = runsOf(2);
-const TEST_MS = 60_000 + ROUNDS * 60_000;
 const WRITERS = 3;
 /** Between two changes so many more writes are acknowledged. */
 const WRITES_BETWEEN = 150;
@@ -190,40 +189,34 @@ const expectNothingLost = async ({ primary, replicas, writers }: Deployment): Pr
 
 describe('a running deployment is changed over in place', () =>
   requireRedis(() => {
-    it(
-      'with snapshots: histories go on, every synchronisation is partial, nothing is lost',
-      () =>
-        withDeployment([], async (deployment) => {
-          const { primary, replicas, writers } = deployment;
-          await untilWriting(deployment);
-          for (let round = 0; round < ROUNDS; round++) {
-            for (const replica of replicas) {
-              const before = await syncs(primary);
-              const [id] = await fields(primary, 'master_replid');
-              await replica.changeOver();
-              await untilWriting(deployment);
-              expect(await syncs(primary), `${replica.name} is ${replica.kind}`).toEqual({
-                full: before.full,
-                partial: before.partial + 1,
-              });
-              expect(await fields(replica, 'master_replid')).toEqual([id]);
-            }
+    it('with snapshots: histories go on, every synchronisation is partial, nothing is lost', { tags: 'nightly' }, () =>
+      withDeployment([], async (deployment) => {
+        const { primary, replicas, writers } = deployment;
+        await untilWriting(deployment);
+        for (let round = 0; round < ROUNDS; round++) {
+          for (const replica of replicas) {
+            const before = await syncs(primary);
             const [id] = await fields(primary, 'master_replid');
-            await primary.changeOver();
+            await replica.changeOver();
             await untilWriting(deployment);
-            expect(await syncs(primary), `the primary is ${primary.kind}`).toEqual({
-              full: 0,
-              partial: replicas.length,
+            expect(await syncs(primary), `${replica.name} is ${replica.kind}`).toEqual({
+              full: before.full,
+              partial: before.partial + 1,
             });
-            const [fresh, second] = await fields(primary, 'master_replid', 'master_replid2');
-            expect(second).toBe(id);
-            for (const replica of replicas)
-              expect(await fields(replica, 'master_replid', 'master_replid2')).toEqual([fresh, id]);
+            expect(await fields(replica, 'master_replid')).toEqual([id]);
           }
-          expect(total(writers)).toBeGreaterThan(ROUNDS * WRITES_BETWEEN);
-          await expectNothingLost(deployment);
-        }),
-      TEST_MS,
+          const [id] = await fields(primary, 'master_replid');
+          await primary.changeOver();
+          await untilWriting(deployment);
+          expect(await syncs(primary), `the primary is ${primary.kind}`).toEqual({ full: 0, partial: replicas.length });
+          const [fresh, second] = await fields(primary, 'master_replid', 'master_replid2');
+          expect(second).toBe(id);
+          for (const replica of replicas)
+            expect(await fields(replica, 'master_replid', 'master_replid2')).toEqual([fresh, id]);
+        }
+        expect(total(writers)).toBeGreaterThan(ROUNDS * WRITES_BETWEEN);
+        await expectNothingLost(deployment);
+      }),
     );
 
     it(

@@ -1,4 +1,8 @@
-/** Debian's Valkey 8.1 starts through a script, which the simulation cannot run. `test/binary` has the other versions. */
+/**
+ * Debian's Valkey 8.1 starts through a script, which the simulation cannot run. `test/binary` has the other versions.
+ *
+ * @module-tag nightly
+ */
 import { test } from 'vitest';
 import { keepOpenSlot, pairs } from '../support/valkeySlots.ts';
 import { requireVersions } from '../support/versionPrograms.ts';

@@ -14,17 +14,23 @@ import { liveBytes } from '../../scenarios/node/app/watchdog/memory.ts';
 import { ApplicationError } from '../../sim/app/applicationError.ts';
 import { linesOf, programs, scenario } from '../support/appRun.ts';
 import { faultline } from '../support/programs.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const { run, write } = programs();
 const LIMIT = { watchdogMs: 500 };
 
-test.each([
-  'for (;;) try { for (;;); } catch {}',
-  'const end = Date.now() + 5; while (Date.now() < end);',
-  '(async () => { for (;;) await 1; })();',
-  'const again = () => process.nextTick(again); again();',
-  'new (require("async_hooks").AsyncLocalStorage)().run(1, async () => { for (;;) await 1; });',
-])('a program that never yields is stopped: %s', async (loop) => {
+test.each(
+  fewerInCi(
+    [
+      'for (;;) try { for (;;); } catch {}',
+      'const end = Date.now() + 5; while (Date.now() < end);',
+      '(async () => { for (;;) await 1; })();',
+      'const again = () => process.nextTick(again); again();',
+      'new (require("async_hooks").AsyncLocalStorage)().run(1, async () => { for (;;) await 1; });',
+    ],
+    { every: 2 },
+  ),
+)('a program that never yields is stopped: %s', async (loop) => {
   const stopped = run(`setTimeout(() => { ${loop} }, 1500);`, LIMIT);
   await expect(stopped).rejects.toThrow(ApplicationError);
   await expect(stopped).rejects.toThrow(/^app: stopped at 1\.500 s of simulated time: it ran for 0\.5 s of CPU time/);
@@ -68,13 +74,15 @@ test('it changes no trace, and is off under a debugger', async () => {
   }
 });
 
-test.each([
-  ['run', 'sentinel/primary-killed'],
-  ['run', 'sentinel/primary-killed', '--seeds', '2'],
-  ['check', join(packageRoot(), 'scenarios/seeds/standalone.compose.yaml')],
-  ['explore', 'sentinel/primary-killed', '--out', 'found'],
-  ['shrink', 'sentinel/primary-killed', '--seed', '1', '--out', 'found'],
-])('it is an error of the command, and nothing is saved: %s %s %s', (...words) => {
+test.each(
+  fewerInCi([
+    ['run', 'sentinel/primary-killed'],
+    ['run', 'sentinel/primary-killed', '--seeds', '2'],
+    ['check', join(packageRoot(), 'scenarios/seeds/standalone.compose.yaml')],
+    ['explore', 'sentinel/primary-killed', '--out', 'found'],
+    ['shrink', 'sentinel/primary-killed', '--seed', '1', '--out', 'found'],
+  ]),
+)('it is an error of the command, and nothing is saved: %s %s %s', (...words) => {
   const cwd = dirname(write('loop.js', 'for (;;);'));
   const argv = [join(packageRoot(), 'bin/faultline'), ...words, '--app', 'loop.js', '--watchdog', '300ms'];
   const { status, stderr } = spawnSync(process.execPath, argv, { cwd, encoding: 'utf8', timeout: 240_000 });
@@ -82,7 +90,7 @@ test.each([
   expect([status, existsSync(join(cwd, 'found'))]).toEqual([2, false]);
 });
 
-test('the library rejects, whether the seeds run in its thread or in others', async () => {
+test('the library rejects, whether the seeds run in its thread or in others', { tags: 'nightly' }, async () => {
   const workloads = [app(write('spin.js', 'for (;;);'), { watchdogMs: 300 })];
   for (const workers of [1, 2])
     await expect(explore({ scenario: 'sentinel/primary-killed', seeds: 2, workers, workloads })).rejects.toThrow(
@@ -96,7 +104,7 @@ test('a callback that blocks forever is stopped', async () => {
   );
 });
 
-test('a process that is suspended for longer than the limit continues', async () => {
+test('a process that is suspended for longer than the limit continues', { tags: 'nightly' }, async () => {
   const cwd = dirname(write('waits.js', 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2500);'));
   write('alone.json', JSON.stringify({ ...scenario, durationMs: 1000 }));
   const words = ['run', 'alone.json', '--app', 'waits.js', '--watchdog', '1s'];

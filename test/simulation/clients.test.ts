@@ -83,7 +83,7 @@ const SHARE = [
   'bullmq defaults cluster-failover',
 ];
 
-test.each(fewerInCi(SHARE, 3))('again: %s', async (name) => {
+test.each(fewerInCi(SHARE))('again: %s', async (name) => {
   const cell = named(name);
   const [job] = await jobsOf([cell]);
   if (job === undefined) expect.fail('one job for one row');

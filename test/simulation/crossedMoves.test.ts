@@ -26,6 +26,7 @@ const run = (seed: number, ...then: readonly PlanEntry[]): RunReport =>
 
 test.each(fewerInCi([1, 2, 3, 4, 5, 6]))(
   'seed %i: slots without an owner, for a known reason; fix gives them one',
+  { tags: 'nightly' },
   (seed) => {
     const left = run(seed);
     expect(safetyProblems(left), left.replay).toEqual([]);

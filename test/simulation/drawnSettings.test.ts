@@ -15,7 +15,7 @@ test.each(
     [6, 1].flatMap((seed) => CHAOS.map((name) => [name, seed] as const)),
     4,
   ),
-)('%s, seed %i', (name, seed) => {
+)('%s, seed %i', { tags: 'nightly' }, (name, seed) => {
   const report = runScenario(withDrawnSettings(resolvedScenario(name), seed), seed);
   expect({ failures: report.failures, problems: safetyProblems(report) }).toEqual({ failures: [], problems: [] });
 });

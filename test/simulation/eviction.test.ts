@@ -42,6 +42,7 @@ const LRU = [
 describe('evicted keys', () => {
   test.each(fewerInCi(['cluster/chaos', 'sentinel/chaos', 'replication/chaos', 'persistence/chaos'], 2))(
     '%s: are lost with a reason, whatever strikes',
+    { tags: 'nightly' },
     (name) => {
       let evicted = 0;
       // With some seeds the faults keep the data below the limit.

@@ -9,6 +9,7 @@ import { type PlanEntry, expandScenario, runScenario } from '../../sim/index.ts'
 import { APP_FIGURES } from '../../sim/outcome/appFigures.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 import { resolvedScenario } from './resolved.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const withPlan = (plan: readonly PlanEntry[]) => ({ ...resolvedScenario('managed/closes'), plan, durationMs: 50_000 });
 
@@ -68,12 +69,14 @@ describe('an application', () => {
     return { line, row, beyondMs: apps[0]?.beyondDelayMs ?? NaN, gapMs: Number(apps[0]?.output.at(-1)?.text) };
   };
 
-  test.each([
-    ['closes', 'retryStrategy: () => 8000'],
-    ['silent', 'socketTimeout: 7000'],
-    ['readonly', 'reconnectOnError: () => true'],
-    ['empty', 'retryStrategy: () => 2000'],
-  ])('adds to managed/%s what it measures itself, with %s', async (name, settings) => {
+  test.each(
+    fewerInCi([
+      ['closes', 'retryStrategy: () => 8000'],
+      ['silent', 'socketTimeout: 7000'],
+      ['readonly', 'reconnectOnError: () => true'],
+      ['empty', 'retryStrategy: () => 2000'],
+    ]),
+  )('adds to managed/%s what it measures itself, with %s', async (name, settings) => {
     const { beyondMs, gapMs } = await run(name, settings);
     expect(Math.abs(gapMs - 5000 - beyondMs)).toBeLessThan(200);
   });

@@ -254,7 +254,7 @@ describe('the experiments', () => {
     expect(causes.experiments[0]?.text).toMatch(/^Without `sentinel known-replica/);
   });
 
-  test('leave open what ends an outage that few seeds have', () => {
+  test('leave open what ends an outage that few seeds have', { tags: 'nightly' }, () => {
     const text = readFileSync('test/simulation/outages/elected-replica-stopped.json', 'utf8');
     const scenario = { ...(JSON.parse(text.replaceAll('"no"', '"yes"')) as object), timers: 'aligned' };
     const { report, causes } = searched(loaded(scenario));
@@ -264,7 +264,7 @@ describe('the experiments', () => {
     expect(report.verdicts.find(({ name }) => name === 'newest-claim-stays')?.verdict).toBe('holds');
   });
 
-  test.each(fewerInCi(Object.entries(OUTAGES), 3))('on %s name the cause', (name, { cause }) => {
+  test.each(fewerInCi(Object.entries(OUTAGES)))('on %s name the cause', (name, { cause }) => {
     const { causes } = searched(scenarioOf(name));
     expect(causes.experiments.slice(0, 3).map(({ text }) => text)).toContainEqual(expect.stringMatching(cause));
     expect(causes.runs).toBeLessThan(40);
@@ -499,7 +499,7 @@ test('two nodes that replicate from each other are the cause of the downtime', (
   expect(explanation?.accounts?.downtime?.cause?.text).toMatch(/a and b replicate from each other/);
 });
 
-test('thousands of rejected syncs do not hide the failover after them', () => {
+test('thousands of rejected syncs do not hide the failover after them', { tags: 'nightly' }, () => {
   const { explanation } = runScenario(scenarioOf('long-sync-rejection'), 1);
   expect(explanation?.steps.filter(({ code }) => code.startsWith('promoted'))).toHaveLength(2);
 });

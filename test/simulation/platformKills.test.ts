@@ -31,7 +31,7 @@ const alone = (process: object, plan: readonly object[], fields: object = {}): R
   });
 
 describe('a memory limit', () => {
-  test('with a snapshot for a replica', () => {
+  test('with a snapshot for a replica', { tags: 'nightly' }, () => {
     const report = runCase('killed-for-memory');
     expectNamed(
       report,

@@ -8,6 +8,7 @@ import { findHeadroom } from '../../scenarios/check/headroom.ts';
 import { Runs } from '../../scenarios/check/runs.ts';
 import { checkDeployment } from '../../scenarios/index.ts';
 import type { WrittenSize } from '../../sim/topology/sizeFields.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const MB = 1024 * 1024;
 const SPEEDS = { save: '100MB/s', load: '100MB/s', flush: '1GB/s' };
@@ -68,34 +69,39 @@ redis:
 
 const LIMITED = '\n    mem_limit: 2300m';
 
-test.each<[string, string, Partial<WrittenSize>, RegExp]>([
-  ['resync-loop', compose(''), {}, /--client-output-buffer-limit replica 6\d\dmb 0 0/],
-  ['backlog-too-small', compose(ROOMY), {}, /--repl-backlog-size 600mb/],
-  [
-    'repl-timeout-too-short',
-    compose(`${ROOMY} --repl-timeout 3`),
-    { speeds: { ...SPEEDS, fork: '300MB/s' } },
-    /--repl-timeout 60/,
-  ],
-  ['fork-exceeds-memory', compose('', LIMITED), {}, /mem_limit: 4G/],
-  ['fork-exceeds-memory', HA, {}, /memory: 4Gi/],
-  ['sync-exceeds-memory', compose(ROOMY, LIMITED), {}, /mem_limit: 5G/],
-  ['grace-too-short', compose(''), {}, /stop_grace_period: 31s/],
-  ['probe-kills-loading', pods('livenessProbe'), {}, /failureThreshold: 12/],
-  ['probe-kills-loading', pods('startupProbe'), {}, /failureThreshold: 12/],
-  [
-    'probe-kills-syncing',
-    values('commonConfiguration: client-output-buffer-limit replica 4gb 0 0'),
-    { speeds: { ...SPEEDS, flush: '30MB/s' } },
-    /failureThreshold: \d\d/,
-  ],
-  [
-    'update-outruns-sync',
-    values(''),
-    { data: '4GB' },
-    /minReadySeconds: \d+[^]*output-buffer-limit|output-buffer-limit[^]*minReadySeconds/,
-  ],
-])('%s (%#)', (id, text, size, fixed) => {
+test.each<[string, string, Partial<WrittenSize>, RegExp]>(
+  fewerInCi(
+    [
+      ['resync-loop', compose(''), {}, /--client-output-buffer-limit replica 6\d\dmb 0 0/],
+      ['backlog-too-small', compose(ROOMY), {}, /--repl-backlog-size 600mb/],
+      [
+        'repl-timeout-too-short',
+        compose(`${ROOMY} --repl-timeout 3`),
+        { speeds: { ...SPEEDS, fork: '300MB/s' } },
+        /--repl-timeout 60/,
+      ],
+      ['fork-exceeds-memory', compose('', LIMITED), {}, /mem_limit: 4G/],
+      ['fork-exceeds-memory', HA, {}, /memory: 4Gi/],
+      ['sync-exceeds-memory', compose(ROOMY, LIMITED), {}, /mem_limit: 5G/],
+      ['grace-too-short', compose(''), {}, /stop_grace_period: 31s/],
+      ['probe-kills-loading', pods('livenessProbe'), {}, /failureThreshold: 12/],
+      ['probe-kills-loading', pods('startupProbe'), {}, /failureThreshold: 12/],
+      [
+        'probe-kills-syncing',
+        values('commonConfiguration: client-output-buffer-limit replica 4gb 0 0'),
+        { speeds: { ...SPEEDS, flush: '30MB/s' } },
+        /failureThreshold: \d\d/,
+      ],
+      [
+        'update-outruns-sync',
+        values(''),
+        { data: '4GB' },
+        /minReadySeconds: \d+[^]*output-buffer-limit|output-buffer-limit[^]*minReadySeconds/,
+      ],
+    ],
+    { every: 3 },
+  ),
+)('%s (%#)', (id, text, size, fixed) => {
   const load = (given: Parameters<typeof loadDeployment>[0]) => loadDeployment(given, { size: { ...SIZE, ...size } });
   const deployment = { files: [{ file: 'deployment.yaml', text }], place: null };
   const suspect = suspectsOf(load(deployment)).find((one) => one.id === id);

@@ -91,7 +91,7 @@ test('--require judges each seed, and explore takes the pattern', async () => {
   expect(explored.text).toContain('never recovered in 2 runs');
 });
 
-test('check takes the pattern from faultline.yaml', async () => {
+test('check takes the pattern from faultline.yaml', { tags: 'nightly' }, async () => {
   const [compose, config] = [join(scratch, 'compose.yaml'), join(scratch, 'faultline.yaml')];
   const service = { image: 'redis:7.0', restart: 'always', command: 'redis-server --appendonly yes' };
   writeFileSync(compose, JSON.stringify({ services: { redis: service } }));
@@ -131,7 +131,7 @@ test('work that stops while nothing is wrong is not measured', async () => {
   expect(text).toContain('SET product:? of warm-cache stopped at 2.0 s while nothing was wrong');
 });
 
-test("the pattern that is suggested for a dead worker is not its producer's", async () => {
+test("the pattern that is suggested for a dead worker is not its producer's", { tags: 'nightly' }, async () => {
   const [, suggested = ''] = /add --progress '([^']+)'/.exec((await run('failover', 'dead-worker')).text) ?? [];
   expect((await run('failover', 'dead-worker', '--progress', suggested)).text).toContain('never recovered');
   const { text } = await run('failover', 'dead-worker', '--progress', 'EVAL bull:mail:wait');

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { alone, isHealthy, kindOf, patternOf, programs } from './programs.ts';
 import { run, tryProgram } from './simulated.ts';
+import { HAS_FIXED_CASES } from '../../support/seed.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 
 test('generated programs', { timeout: 3_600_000 }, async () => {
@@ -18,6 +19,7 @@ test('generated programs', { timeout: 3_600_000 }, async () => {
   const figures = healthy.filter((kind) => kind === 'figure').length;
   process.stdout.write(`${broken} broken programs; ${figures} of ${healthy.length} healthy ones got a figure\n`);
   expect(wrong).toEqual([]);
+  if (HAS_FIXED_CASES) expect([broken, figures, healthy.length]).toEqual([24, 16, 16]);
   expect(Math.min(broken, healthy.length)).toBeGreaterThan(5);
   expect(figures / healthy.length).toBeGreaterThanOrEqual(0.9);
 });

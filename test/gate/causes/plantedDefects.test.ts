@@ -10,8 +10,8 @@ import { LATER_DEFECTS } from './laterDefects.ts';
 import { loaded, searched } from './search.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 
-/** Outside the nightly run, every fifth defect with one seed. */
-const CASES = fewerInCi([...DEFECTS, ...LATER_DEFECTS], { every: 5 }).flatMap((defect) =>
+/** Outside the nightly run, every tenth defect with one seed. */
+const CASES = fewerInCi([...DEFECTS, ...LATER_DEFECTS], { every: 10 }).flatMap((defect) =>
   fewerInCi([1, 2, 3]).map((seed) => [defect.name, seed, defect] as const),
 );
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { requireTool } from '../../support/requireTool.ts';
-import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
+import { HAS_FIXED_CASES } from '../../support/seed.ts';
 import { requireVersions } from '../../support/versionPrograms.ts';
 import { EXPECTED_FAILURES } from './expectedFailures.ts';
 import { Judge } from './judgement.ts';
@@ -10,6 +10,7 @@ import { falseAllClears, kindOf, problemsOf } from './problems.ts';
 import { type Mention, outageMentions, totalLossMentions } from './recall.ts';
 import { type Recording, recorded } from './recording.ts';
 import { FIRST_SEED, fixedRuns, healthyRun, nameOf, randomRun } from './runs.ts';
+import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 
 const TIMEOUT = { timeout: 900_000 };
 /** In the first, a replica is refused hundreds of times a second. */
@@ -64,20 +65,39 @@ const oracle = (): void => {
     const tally = new Tally();
 
     test.for(seeds(fewerInCi(200, 16)).map((seed) => [nameOf(seed), seed] as const))('%s', TIMEOUT, ([name, seed]) =>
-      expectTrue(randomRun(seed), name, seed, tally, IS_NIGHTLY ? KNOWN_KINDS : []),
+      expectTrue(randomRun(seed), name, seed, tally, HAS_FIXED_CASES ? [] : KNOWN_KINDS),
     );
 
     test('outages and total losses are reported, and few conclusions rest on a wrong assumption', () => {
       const { verdicts, outages, losses, flawless } = tally;
       const totals = { outages: counted(outages), losses: counted(losses), verdicts };
-      if (!IS_NIGHTLY) return expect(totals).toMatchInlineSnapshot();
+      if (HAS_FIXED_CASES)
+        return expect(totals).toMatchInlineSnapshot(`
+        {
+          "losses": "1 reported, 0 listed, 0 missed",
+          "outages": "4 reported, 1 listed, 1 missed",
+          "verdicts": {
+            "advice true": 7,
+            "inferred conditional": 2,
+            "inferred true": 36,
+            "shown true": 230,
+            "unknown true": 20,
+          },
+        }
+      `);
       process.stdout.write(`${JSON.stringify(totals)}\n`);
       expect(verdicts['shown true']).toBeGreaterThan(100);
       // The known kinds of problems affect about 3 % of the runs, and must not spread.
       expectAtLeast(0.93, flawless);
       for (const mentions of [outages, losses]) {
-        expectAtLeast(0.95, mentions.map((one) => one !== 'missed'));
-        expectAtLeast(0.8, mentions.map((one) => one === 'reported'));
+        expectAtLeast(
+          0.95,
+          mentions.map((one) => one !== 'missed'),
+        );
+        expectAtLeast(
+          0.8,
+          mentions.map((one) => one === 'reported'),
+        );
       }
       const [sound, conditional] = [verdicts['inferred true'] ?? 0, verdicts['inferred conditional'] ?? 0];
       expect(sound / (sound + conditional)).toBeGreaterThanOrEqual(0.9);
@@ -98,13 +118,14 @@ const oracle = (): void => {
     for (const [index, [name, version, run]] of fewerInCi([...fixedRuns().entries()], { every: 13 })) {
       const tolerated = EXPECTED_FAILURES.find((failure) => failure.name === name)?.kinds ?? [];
       test(`${name} on ${version}`, SLOW.includes(name) ? { tags: 'nightly' } : TIMEOUT, () =>
-        expectTrue(run(), name, index, tally, tolerated));
+        expectTrue(run(), name, index, tally, tolerated),
+      );
     }
 
     test('the cause is named for the faults that leave a trace', () => {
       const { causes } = tally;
       if (IS_NIGHTLY) expectAtLeast(0.8, causes);
-      else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot();
+      else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot(`"6 of 8"`);
     });
   });
 

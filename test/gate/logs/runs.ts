@@ -11,7 +11,6 @@ import { withDefect } from '../causes/healthy.ts';
 import { LATER_DEFECTS } from '../causes/laterDefects.ts';
 import { loaded } from '../causes/search.ts';
 import { type Recording, recorded } from './recording.ts';
-import { IS_NIGHTLY } from '../../support/tiers.ts';
 
 const VERSIONS: readonly VersionName[] = [
   'redis-7.0',
@@ -24,8 +23,8 @@ const VERSIONS: readonly VersionName[] = [
 ];
 const FAMILIES = ['sentinel', 'cluster', 'replication', 'persistence'];
 
-/** CI expects exact results, so its runs never change. Each seed of the nightly run has a thousand of its own. */
-export const FIRST_SEED: number = IS_NIGHTLY ? (SEED % 1_000_000) * 1000 : 230_119_000;
+/** Each seed of the tests has a thousand of its own. */
+export const FIRST_SEED: number = (SEED % 1_000_000) * 1000;
 
 const drawn = (seed: number) => {
   const [name, version] = [

@@ -5,13 +5,16 @@ import { scenarios } from '../../../scenarios/index.ts';
 import { type ExpandedScenario, type RunReport, expandScenario, runScenario } from '../../../sim/index.ts';
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
 import { resolvedScenario } from '../../simulation/resolved.ts';
-import { SEED } from '../../support/seed.ts';
+import { HAS_FIXED_CASES, SEED } from '../../support/seed.ts';
 import { loaded } from '../causes/search.ts';
 import { isHarmed, isSameHarm, namedIn, toldBy } from './oracle.ts';
 import { generatedScenarios, withHarmlessStep } from './plans.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 
 const TIMEOUT = { timeout: 3_600_000 };
+
+/** The fraction of the runs in which a fault may go unnamed. */
+const MISSED_MAX = HAS_FIXED_CASES ? 0 : 0.05;
 
 const generated = generatedScenarios(fewerInCi(300, 50), SEED);
 const reports = new Map<ExpandedScenario, RunReport>();
@@ -25,7 +28,7 @@ const reportOf = (scenario: ExpandedScenario): RunReport => {
 const shown = ({ name, plan }: ExpandedScenario): string => `${name} ${JSON.stringify(plan)}`;
 
 describe('a harmless step changes neither the causes nor the consequences', () => {
-  const catalogue = fewerInCi(scenarios, { every: 10 })
+  const catalogue = fewerInCi(scenarios, { every: 20 })
     .filter(({ name }) => name !== 'cluster/hundred-nodes')
     .map(({ name }) => expandScenario(resolvedScenario(name), SEED));
 
@@ -52,7 +55,7 @@ test('the only fault of a harmed run is named in at least 95 % of the runs', TIM
   const single = generated.filter((scenario) => scenario.plan.length === 1 && isHarmed(reportOf(scenario)));
   const missed = single.filter((scenario) => !namedIn(reportOf(scenario)).includes(0));
   expect(single.length).toBeGreaterThan(generated.length / 5);
-  expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(single.length * 0.05);
+  expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(single.length * MISSED_MAX);
 });
 
 test('of several faults, one without which there is no harm is named in at least 95 % of the runs', TIMEOUT, () => {
@@ -67,7 +70,7 @@ test('of several faults, one without which there is no harm is named in at least
   expect(
     missed.length,
     missed.map(({ scenario, index }) => `${index} of ${shown(scenario)}`).join('\n'),
-  ).toBeLessThanOrEqual(Math.ceil(needed.length * 0.05));
+  ).toBeLessThanOrEqual(Math.ceil(needed.length * MISSED_MAX));
 });
 
 test.each(['loss', 'downtime'] as const)('the %s has a fault of its own in at least 19 of 20 runs', TIMEOUT, (harm) => {
@@ -75,7 +78,7 @@ test.each(['loss', 'downtime'] as const)('the %s has a fault of its own in at le
   const harmed = generated.filter((scenario) => harmsIn(observe(reportOf(scenario))).some(({ kind }) => kind === harm));
   const missed = harmed.filter((scenario) => reportOf(scenario).explanation?.account?.faults[harm].length === 0);
   expect(harmed.length).toBeGreaterThan(generated.length / 10);
-  expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(Math.ceil(harmed.length * 0.05));
+  expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(Math.ceil(harmed.length * MISSED_MAX));
 });
 
 describe('the account', () => {

@@ -10,7 +10,7 @@ import { fewerInCi } from '../../support/tiers.ts';
 /** One run of this scenario takes longer than all reruns of most others. */
 const NAMES = scenarios.map(({ name }) => name).filter((name) => name !== 'cluster/hundred-nodes');
 
-test.each(fewerInCi(NAMES, { every: 30 }))('%s', { timeout: 900_000 }, (name) => {
+test.each(fewerInCi(NAMES, { every: 90 }))('%s', { timeout: 900_000 }, (name) => {
   const scenario = expandScenario(resolvedScenario(name), 1);
   const { report, causes } = searched(scenario);
   expect(readingProblems(scenario, { ...report, causes })).toEqual([]);

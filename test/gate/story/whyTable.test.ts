@@ -18,7 +18,7 @@ test('a loss that the ledger does not track is unknown, with and without a harm'
   expect(tableOf({ ...locks, plan: [] })).toBe('No experiments were run: no loss, downtime or violation was found.');
 });
 
-test('a cluster that waits for a shard is offered to serve the other shards', () => {
+test('a cluster that waits for a shard is offered to serve the other shards', { tags: 'nightly' }, () => {
   const file = JSON.parse(readFileSync('test/gate/story/cases/never-saved.json', 'utf8')) as object;
   expect(tableOf(loaded(file))).toMatch(/^ +cluster-require-full-coverage no +277 +29\.3 s +Clients find only part/m);
 });

@@ -9,7 +9,7 @@ import { played } from '../../../unit/viz/model/played.ts';
 
 const adviceFor = (name: string): Advice => finished(advise(played(name).scenario, played(name).report));
 
-test('an isolated primary needs more replicas than it had on its side', () => {
+test('an isolated primary needs more replicas than it had on its side', { tags: 'nightly' }, () => {
   const runStore = new RunStore();
   const run = finished(runStore.open(resolvedScenario('sentinel/minority-primary'), 1));
   let advice = runStore.advice(run.id);
@@ -34,11 +34,15 @@ test('a setting that saves no write is run and dropped, for one that does', () =
   expect(remedy?.after.downtimeMs).toBeLessThan(9000);
 });
 
-test.each(['sentinel/certificate-expires', 'incidents/redis-7753'])('nothing is offered for %s', (name) => {
-  const { remedy, tried } = adviceFor(name);
-  expect(tried).not.toEqual([]);
-  expect(remedy).toBeNull();
-});
+test.each(['sentinel/certificate-expires', 'incidents/redis-7753'])(
+  'nothing is offered for %s',
+  { tags: 'nightly' },
+  (name) => {
+    const { remedy, tried } = adviceFor(name);
+    expect(tried).not.toEqual([]);
+    expect(remedy).toBeNull();
+  },
+);
 
 test('a setting that only shifts the clients is not offered for a lock with two holders', () => {
   expect(adviceFor('sentinel/lock-held-twice').remedy).toBeNull();

@@ -63,15 +63,19 @@ test('a day of failed connections is a few entries, and none is dropped', () => 
 test.each([
   [{}, 2 * ENTRIES_MAX - 1],
   [{ until: parseGivenTime('2026-12-23T00:10') ?? expect.fail('a time') }, 599],
-])('of too many events, those near the window %j are kept, and the report says so', (window, second) => {
-  const collector = new LogCollector(window);
-  for (let count = 0; count < 2 * ENTRIES_MAX; count++)
-    collector.write(line(START_MS + count * 1000, `+new-epoch ${count}`, 'X'));
-  const entries = collector.finish();
-  expect(entries.length).toBeLessThan(ENTRIES_MAX);
-  expect(entries.some(({ ms }) => ms === START_MS + second * 1000)).toBe(true);
-  expect(analyseLogs(collector).report.notes[0]?.text).toMatch(/too many events/);
-});
+])(
+  'of too many events, those near the window %j are kept, and the report says so',
+  { tags: 'nightly' },
+  (window, second) => {
+    const collector = new LogCollector(window);
+    for (let count = 0; count < 2 * ENTRIES_MAX; count++)
+      collector.write(line(START_MS + count * 1000, `+new-epoch ${count}`, 'X'));
+    const entries = collector.finish();
+    expect(entries.length).toBeLessThan(ENTRIES_MAX);
+    expect(entries.some(({ ms }) => ms === START_MS + second * 1000)).toBe(true);
+    expect(analyseLogs(collector).report.notes[0]?.text).toMatch(/too many events/);
+  },
+);
 
 test('an overlong line is skipped, and named', () => {
   const { report } = analysed({

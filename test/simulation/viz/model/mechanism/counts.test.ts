@@ -54,7 +54,7 @@ test.each(WITH_LOSS)('%s shows the loss of its verdict on the node that discards
   expectAgreement(run);
 });
 
-test.each(fewerInCi(CATALOGUE, { every: 12 }))('%s has the counts of its account on the stage', (name) => {
+test.each(fewerInCi(CATALOGUE, { every: 48 }))('%s has the counts of its account on the stage', (name) => {
   expectAgreement(open(name));
 });
 

@@ -7,6 +7,7 @@ import { Board, type BoardServer } from '../../../../../viz/model/story/boardSta
 import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../resolved.ts';
 import { finished } from '../../../../support/finished.ts';
+import { fewerInCi } from '../../../../support/tiers.ts';
 
 const runStore = new RunStore();
 
@@ -40,11 +41,13 @@ const membersAt = ({ id }: RunView, seconds: number, node: string): ReadonlySet<
 };
 
 describe('the strip of writes', () => {
-  test.each([
-    ['sentinel/minority-primary', [14.003, 21.003]],
-    ['lessons/which-replica', [13.003, 24.003, 35.003]],
-    ['lessons/unpersisted-primary', [9.003, 25.003]],
-  ])('%s: counts the members that each node has, and those that the newest primary lacks', (name, times) => {
+  test.each(
+    fewerInCi([
+      ['sentinel/minority-primary', [14.003, 21.003]],
+      ['lessons/which-replica', [13.003, 24.003, 35.003]],
+      ['lessons/unpersisted-primary', [9.003, 25.003]],
+    ]),
+  )('%s: counts the members that each node has, and those that the newest primary lacks', (name, times) => {
     const run = open(name, setsOnly);
     let compared = 0;
     for (const seconds of times) {
@@ -91,12 +94,14 @@ describe('the strip of writes', () => {
 });
 
 describe('sentinels', () => {
-  test.each([
-    ['lessons/quorum-and-majority', [11, 16, 30]],
-    ['lessons/two-sentinels', [12, 14, 26, 36]],
-    ['sentinel/minority-primary', [16, 18.5, 30]],
-    ['incidents/redis-7753', [15, 30, 45, 60]],
-  ])('%s: suspicion and the votes needed agree with SENTINEL MASTERS', (name, times) => {
+  test.each(
+    fewerInCi([
+      ['lessons/quorum-and-majority', [11, 16, 30]],
+      ['lessons/two-sentinels', [12, 14, 26, 36]],
+      ['sentinel/minority-primary', [16, 18.5, 30]],
+      ['incidents/redis-7753', [15, 30, 45, 60]],
+    ]),
+  )('%s: suspicion and the votes needed agree with SENTINEL MASTERS', (name, times) => {
     const run = open(name);
     let compared = 0;
     for (const seconds of times) {
@@ -155,15 +160,19 @@ describe('conditions', () => {
     expect(['n2', 'n4'].map((name) => serverAt(run, 5, name)?.priority)).toEqual([undefined, 0]);
   });
 
-  test('a rolling update takes each pod through its phases, and sampling them leaves the trace hash unchanged', () => {
-    const run = open('sentinel/helm-rolling-update');
-    const pods = run.board.conditions.filter(({ pod }) => pod.length > 0);
-    expect(pods.length).toBeGreaterThanOrEqual(3);
-    for (const { pod } of pods)
-      expect(pod.slice(-3).map(({ value }) => value)).toEqual(['pending', 'notReady', 'ready']);
-    expect(pods.flatMap(({ pod }) => pod.map(({ value }) => value))).toContain('terminating');
-    expect(run.report.traceHash).toBe(runScenario(resolvedScenario('sentinel/helm-rolling-update'), 1).traceHash);
-  });
+  test(
+    'a rolling update takes each pod through its phases, and sampling them leaves the trace hash unchanged',
+    { tags: 'nightly' },
+    () => {
+      const run = open('sentinel/helm-rolling-update');
+      const pods = run.board.conditions.filter(({ pod }) => pod.length > 0);
+      expect(pods.length).toBeGreaterThanOrEqual(3);
+      for (const { pod } of pods)
+        expect(pod.slice(-3).map(({ value }) => value)).toEqual(['pending', 'notReady', 'ready']);
+      expect(pods.flatMap(({ pod }) => pod.map(({ value }) => value))).toContain('terminating');
+      expect(run.report.traceHash).toBe(runScenario(resolvedScenario('sentinel/helm-rolling-update'), 1).traceHash);
+    },
+  );
 });
 
 test('a value that is overwritten after a restart is not shown as erased by it', () => {

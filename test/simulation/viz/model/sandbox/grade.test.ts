@@ -5,6 +5,7 @@ import { Sandbox } from '../../../../../viz/model/sandbox/sandbox.ts';
 import { type Script, newScript, readScript } from '../../../../../viz/model/sandbox/script.ts';
 import { STARTS, type Setup } from '../../../../../viz/model/sandbox/setup.ts';
 import { HEAL, type Line, isolate, kill, played, restart } from '../../../../unit/viz/model/sandbox/playing.ts';
+import { fewerInCi } from '../../../../support/tiers.ts';
 
 const named = (name: Challenge['name']): Challenge => CHALLENGES.find((one) => one.name === name) as Challenge;
 const unmet = (name: Challenge['name'], script: Script): readonly string[] =>
@@ -75,7 +76,7 @@ const BUILDS: readonly (readonly [Challenge['name'], Partial<Setup>, readonly st
 ];
 
 describe('a challenge', () => {
-  test.each(PLAYS)('%s: %s', (name, _what, lines, missed) => {
+  test.each(fewerInCi(PLAYS, { every: 5 }))('%s: %s', (name, _what, lines, missed) => {
     expect(unmet(name, played(named(name).setup, ...lines).script)).toEqual(missed);
   });
 

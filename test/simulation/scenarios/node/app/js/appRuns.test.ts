@@ -10,9 +10,6 @@ import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkloa
 import { readerIn } from '../../../../../../scenarios/node/io/files.ts';
 import { type RunReport, type Scenario, runScenario } from '../../../../../../sim/index.ts';
 
-/** A job takes a dozen commands and several scripts. */
-const SLOW_MS = 180_000;
-
 const scenario = resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null));
 const path = (file: string): string => fileURLToPath(new URL(`../../../../../support/apps/${file}`, import.meta.url));
 
@@ -61,17 +58,13 @@ describe('an application in the virtual world', () => {
     expect(errors).toEqual({ 'Command timed out': expect.any(Number) });
   });
 
-  test(
-    'BullMQ with its scripts, in TypeScript',
-    async () => {
-      const report = await run('mails.ts');
-      const { asked, sent } = toldBy(report) as { readonly asked: number; readonly sent: number };
-      expect(asked).toBeGreaterThan(200);
-      expect(asked - sent).toBeLessThan(5);
-      expect(report.ledger.bugs).toBe(0);
-    },
-    SLOW_MS,
-  );
+  test('BullMQ with its scripts, in TypeScript', { tags: 'nightly' }, async () => {
+    const report = await run('mails.ts');
+    const { asked, sent } = toldBy(report) as { readonly asked: number; readonly sent: number };
+    expect(asked).toBeGreaterThan(200);
+    expect(asked - sent).toBeLessThan(5);
+    expect(report.ledger.bugs).toBe(0);
+  });
 
   test('node-redis, from an ES module', async () => {
     expect(toldBy(await run('client.mjs'))['done']).toBeGreaterThan(300);

@@ -9,6 +9,7 @@ import { at } from '../../../../../../scenarios/authoring/plan.ts';
 import { type PlanEntry, type Scenario, runScenario, validateScenario } from '../../../../../../sim/index.ts';
 import { Tapes } from '../../../../../../sim/app/tapeRecorder.ts';
 import type { ResolvedScenario } from '../../../../../../sim/scenario.ts';
+import { fewerInCi } from '../../../../../support/tiers.ts';
 
 const SLOW_MS = 120_000;
 
@@ -34,7 +35,7 @@ const recorded = async (file: string, scenario: ResolvedScenario) => {
 };
 
 describe('the tape of an application', () => {
-  test.each(['counter.cjs', 'client.mjs', 'mails.ts'])(
+  test.each(fewerInCi(['counter.cjs', 'client.mjs', 'mails.ts']))(
     '%s: the same events and the same report without it',
     async (file) => {
       const { report, again } = await recorded(file, usual);
