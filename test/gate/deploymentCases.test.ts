@@ -104,14 +104,21 @@ test('a fix that would defeat the failover is rejected, in the opening, the find
 
 test('a check that runs out of time claims no absence of loss, and has begun with the faults that lose data', async () => {
   const values = readFileSync(new URL('deployments/unfinished-run-says-no-loss/values.yaml', import.meta.url), 'utf8');
-  const result = await new Runs().check({ file: 'values.yaml', text: values }, {}, 4);
+  const result = await new Runs().check({ file: 'values.yaml', text: values }, {}, 6);
   const text = openingOf(result)
     .map((line) => line.text)
     .join(' ');
   expect(text).toMatch(/are not known/);
   expect(text).not.toMatch(/Worst loss: none|no data is lost/);
-  const losing = expect.stringMatching(/lag then crash|with clients|replace|restart/);
-  expect(result.report.faults.map(({ fault }) => fault)).toEqual([losing, losing, losing, losing]);
+  expect(result.report.faults.map(({ cell }) => cell)).toMatchInlineSnapshot(`
+    [
+      "redis-node/rolling-update",
+      "redis-node-0/restart",
+      "redis-node-0/replace",
+      "redis-node-0/lag-then-crash",
+      "redis-node-0/partition-with-clients",
+    ]
+  `);
 });
 
 const server = (more: string): string => `services:\n  db:\n    image: redis:7.2\n    restart: always\n${more}`;

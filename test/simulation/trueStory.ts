@@ -59,6 +59,7 @@ export const expectTrueStory = (scenario: ResolvedScenario, report: RunReport): 
       `${scenario.teaches} ${clause}`,
     ).toContainEqual(expect.stringMatching(code));
   // The catalogue sets no upper bound, which a user's slow application would exceed under `--app`.
+  // This one holds for the seeds 1 to 3.
   const downtimeMsMin = scenario.expects.downtimeMs?.min;
   if (downtimeMsMin !== undefined) expect(downtimeMsOf(report)).toBeLessThan(2 * downtimeMsMin);
   // Harm that a plan caused is traced back to that plan.

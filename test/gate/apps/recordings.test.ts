@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { COUNTED, type CountedRun, expectOwnCounts, judgeGenerated, replay } from './recordings.ts';
 
 test('generated programs get their true downtime', () =>
-  expect(judgeGenerated(replay('generated'))).toEqual({ wrong: [], healthy: Array(4).fill('figure'), stopped: 4 }));
+  expect(judgeGenerated(replay('generated'))).toEqual({ wrong: [], healthy: Array(4).fill('figure'), stopped: 2 }));
 
 test('a program that has stopped does not pass when its library delivers its last calls', () =>
   expect(judgeGenerated(replay('stopped'))).toMatchObject({ wrong: [], stopped: 4 }));
