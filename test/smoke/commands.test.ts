@@ -91,9 +91,8 @@ const OTHERS: Readonly<Record<string, () => Promise<void>>> = {
   },
   // Our own server stands in for Redis. Whether the two runs agree depends on the load of the machine.
   compare: async () => {
-    const { out, errors } = await faultline(
-      `compare scenarios/short.json --server ${SERVER} --network proxies --runs 1 --seeds 1 --workers 1`,
-    );
+    const argv = 'compare scenarios/short.json --network proxies --runs 1 --seeds 1 --workers 1'.split(' ');
+    const { out, errors } = await faultlineAt({ cwd }, ...argv, '--server', SERVER);
     expect(out, errors).toContain('compat/short');
   },
 };
