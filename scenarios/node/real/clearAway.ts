@@ -119,6 +119,6 @@ const isAlive = (pid: number): boolean => {
 const mountsBelow = (directory: string): readonly string[] =>
   readFileSync('/proc/mounts', 'utf8')
     .split('\n')
-    .map((line) => line.split(' ')[1] ?? '')
+    .map((line) => line.split(' ')[1]?.replaceAll('\\040', ' ') ?? '')
     .filter((place) => place.startsWith(`${directory}/`))
     .reverse();

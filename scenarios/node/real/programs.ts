@@ -1,5 +1,6 @@
 /** Which programs a real run starts: Debian's redis-server, another one, or our own server. */
 import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 
@@ -14,8 +15,9 @@ export interface Programs {
 
 const SERVER_DEFAULT = 'redis-server';
 
-/** Words of a command line: blanks part them, and nothing is quoted. */
-const wordsOf = (text: string): readonly string[] => text.split(/\s+/).filter((word) => word !== '');
+/** The path of a program, which may contain spaces, or a command line without quotes. */
+const wordsOf = (text: string): readonly string[] =>
+  existsSync(text) ? [text] : text.split(/\s+/).filter((word) => word !== '');
 
 /** Throws `ConfigError` when a program is not there or does not say its version. */
 export const findPrograms = (server: string | null, sentinel: string | null): Programs => {
