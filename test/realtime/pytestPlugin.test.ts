@@ -24,6 +24,9 @@ const guideFolder = (): string => {
   return folder;
 };
 
+/** The Python tests that compare a downtime with the real clock. */
+const TIMED = 'skipped_time or gap_between_successes';
+
 if (hasToolchain(PYTEST)) {
   test('the guide works, and its failing test shows its report and saves its run', { tags: 'nightly' }, async () => {
     const line = 'pytest -n 2; echo REPLAY; faultline replay faultline-failures/*';
@@ -38,11 +41,15 @@ if (hasToolchain(PYTEST)) {
   });
 
   test('tests pass and fail as they say, and each failure has its own saved run', async () => {
-    const { output } = await run('pytest -n 2; echo SAVED; ls faultline-failures');
+    const { output } = await run(`pytest -n 2 -k 'not (${TIMED})'; echo SAVED; ls faultline-failures`);
     const [report, saved = ''] = output.split('SAVED');
-    expect(report).toContain('2 failed, 11 passed');
+    expect(report).toContain('2 failed, 9 passed');
     expect(saved.match(/test_fails_with_an_assertion/g)).toHaveLength(2);
   });
+
+  test('the downtime agrees with the real clock', { tags: 'nightly', repeats: 2 }, async () =>
+    expect(await run(`pytest -k '${TIMED}'`)).toMatchObject({ status: 0, output: expect.stringContaining('2 passed') }),
+  );
 
   test.each(GENERATIONS.filter((name) => existsSync(join(CORPUS, name, 'python'))))(
     'the tests of %s pass',
