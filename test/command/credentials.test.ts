@@ -10,6 +10,7 @@ const URLS = [
   'rediss://me:hunter2@127.0.0.1:1/0',
   'redis://:hunter2/hunter2@hunter2@127.0.0.1:1',
   "valkey://me:hunter2 'hunter2%40@127.0.0.1:1",
+  'redis://127.0.0.1:1/0?password=hunter2',
   'https://hunter2@127.0.0.1:1/compose.yaml',
 ];
 
