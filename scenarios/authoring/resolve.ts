@@ -46,7 +46,7 @@ const importTopology = (file: string, readText: ReadText, choice: DeploymentChoi
 export const deploymentFileOf = (value: unknown): string | null => {
   const topology = hasField(value, 'topology') ? (value as { readonly topology: unknown }).topology : null;
   const file = hasField(topology, 'file') ? (topology as { readonly file: unknown }).file : null;
-  return typeof file === 'string' && PATTERNS.name.test(file) ? file : null;
+  return typeof file === 'string' && PATTERNS.fileName.test(file) ? file : null;
 };
 
 /**

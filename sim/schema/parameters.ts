@@ -25,6 +25,7 @@ export type ParameterType =
   | 'text'
   | 'bytes'
   | 'name'
+  | 'fileName'
   | 'place'
   | 'address'
   | 'flag'
@@ -103,6 +104,7 @@ export const words: (says: string) => Parameter = plain('words');
 export const command: (says: string) => Parameter = plain('command');
 export const slots: (says: string) => Parameter = plain('slots');
 export const name: (says: string) => Parameter = plain('name');
+export const fileName: (says: string) => Parameter = plain('fileName');
 export const place: (says: string) => Parameter = plain('place');
 export const address: (says: string) => Parameter = plain('address');
 export const oneByteText: (says: string) => Parameter = plain('bytes');
@@ -116,10 +118,11 @@ const PORT = '0*(?:[1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|
 const OCTET = '(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])';
 
 /** The form of each type that is text. */
-export const PATTERNS: Readonly<Record<'text' | 'bytes' | 'name' | 'place' | 'address', RegExp>> = {
+export const PATTERNS: Readonly<Record<'text' | 'bytes' | 'name' | 'fileName' | 'place' | 'address', RegExp>> = {
   text: /^[^\u0000-\u001f\u007f]*$/,
   bytes: /^[\u0020-\u007e\u0080-\u00ff]+$/,
   name: /^[A-Za-z0-9._-]{1,63}$/,
+  fileName: /^[^\u0000-\u001f\u007f/\\]+$/,
   place: new RegExp(`^[^\\s:]{1,253}:${PORT}$`),
   address: new RegExp(`^${OCTET}(?:\\.${OCTET}){3}$`),
 };
@@ -145,6 +148,7 @@ const FITS: Readonly<Record<ParameterType, (value: unknown, parameter: Parameter
     (isLookedUp === true || oneOf?.includes(value) !== false),
   bytes: (value) => isText(value, 'bytes'),
   name: (value) => isText(value, 'name'),
+  fileName: (value) => isText(value, 'fileName'),
   place: (value) => isText(value, 'place'),
   address: (value) => isText(value, 'address'),
   flag: (value) => typeof value === 'boolean',
@@ -159,6 +163,7 @@ const NAMES: Readonly<Record<Exclude<ParameterType, 'number'>, Said>> = {
   text: said`text`,
   bytes: said`a string of single-byte characters`,
   name: said`a name made of letters, digits, dots, dashes and underscores`,
+  fileName: said`a file name without a directory`,
   place: said`host:port`,
   address: said`an IPv4 address`,
   flag: said`true or false`,

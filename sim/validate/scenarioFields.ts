@@ -1,5 +1,5 @@
 /** The description of a whole scenario. */
-import { flag, name, text, whole } from '../schema/parameters.ts';
+import { fileName, flag, text, whole } from '../schema/parameters.ts';
 import type { Expectations, Plan, Scenario } from '../scenario.ts';
 import { DNS } from '../topology/dns.ts';
 import { SIZE } from '../topology/sizeFields.ts';
@@ -14,7 +14,7 @@ const FILE: ObjectField = object<Exclude<Scenario['topology'], Topology>>(
   'File',
   'a deployment file next to the scenario',
   {
-    file: needed(name('a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf')),
+    file: needed(fileName('a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf')),
     dns: DNS,
     size: SIZE,
   },

@@ -21,6 +21,7 @@ export const scenariosKorean: Readonly<Record<string, string>> = {
   field: '필드',
   'a string of single-byte characters': '1바이트 문자로 된 텍스트',
   'a name made of letters, digits, dots, dashes and underscores': '영문자, 숫자, 점, 하이픈, 밑줄로 된 이름',
+  'a file name without a directory': '디렉터리 없는 파일 이름',
   'host:port': 'host:port',
   'an IPv4 address': 'IPv4 주소',
   'an integer from {0} to {1} ({2})': '{0}~{1}{2}의 정수',

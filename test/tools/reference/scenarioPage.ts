@@ -140,6 +140,8 @@ const typeText = (field: Field): string => {
       return [...new Set(field.forms.map(typeText))].join(', or ');
     case 'made':
       return 'see its section';
+    case 'fileName':
+      return 'a file name';
     case 'name':
       return 'a name';
     // Faults and events have parts of their own.

@@ -8,6 +8,8 @@ import { newCommand } from '../../../../../scenarios/cli/catalog/newCommand.ts';
 import { readScenario } from '../../../../../scenarios/index.ts';
 import { runScenario } from '../../../../../sim/index.ts';
 
+const FILES = { 'compose.yaml': 'sentinel', "shop's 설정 (1).yaml": 'replication' };
+
 let directory = '';
 let printed = '';
 beforeAll(() => {
@@ -17,8 +19,8 @@ beforeAll(() => {
   });
   directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
   mkdirSync(join(directory, 'deploy'));
-  for (const file of ['sentinel.compose.yaml', 'replication.compose.yaml'])
-    copyFileSync(`scenarios/seeds/${file}`, join(directory, 'deploy', file));
+  for (const [file, kind] of Object.entries(FILES))
+    copyFileSync(`scenarios/seeds/${kind}.compose.yaml`, join(directory, 'deploy', file));
 });
 afterAll(() => {
   vi.restoreAllMocks();
@@ -44,7 +46,7 @@ test('without a deployment', () => {
   expect(readFileSync(path, 'utf8')).toBe(text);
 });
 
-test.each(['sentinel.compose.yaml', 'replication.compose.yaml'])('beside %s', (file) => {
+test.each(Object.keys(FILES))('beside %s', (file) => {
   newCommand(`of-${file}`, join(directory, 'deploy', file));
   runs(join(directory, 'deploy', `of-${file}.json`));
   expect(() => newCommand(join(directory, 'elsewhere.json'), join(directory, 'deploy', file))).toThrow(
