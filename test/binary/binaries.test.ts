@@ -104,14 +104,19 @@ const reports = (): void => {
     expect(hashes[2]).not.toBe(hashes[0]);
   });
 
-  test.each([
-    'sentinel/primary-isolated',
-    'sentinel/manual-failover-under-load',
-    'cluster/minority-partition',
-    'cluster/interrupted-slot-move',
-    'persistence/power-loss-snapshots',
-    'persistence/unpersisted-restart',
-  ])('%s loses what the engine loses, for the same causes', (name) => {
+  test.each(
+    fewerInCi(
+      [
+        'sentinel/primary-isolated',
+        'sentinel/manual-failover-under-load',
+        'cluster/minority-partition',
+        'cluster/interrupted-slot-move',
+        'persistence/power-loss-snapshots',
+        'persistence/unpersisted-restart',
+      ],
+      { every: 2 },
+    ),
+  )('%s loses what the engine loses, for the same causes', (name) => {
     const [real, engine] = [runScenario(name, 1, { binary }), runScenario(name, 1)];
     expect(real.failures).toEqual([]);
     expect(real.ledger.lost / engine.ledger.lost).toBeCloseTo(1, 0);

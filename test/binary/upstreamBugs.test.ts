@@ -11,6 +11,7 @@ import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { reportMissing } from '../support/requireTool.ts';
 
 const OLD = 'build/servers/redis-7.0.0/bin/redis-server';
 
@@ -131,13 +132,13 @@ requireVersions(() => {
     expect(drawn(family, version, seed)).toEqual([]),
   );
 
+  if (!existsSync(OLD)) return reportMissing(`${OLD}: run .ci/install`);
   test.for([
     ['expired-key-in-migration', 1, /^no-crash: .*n1 crashed at 7.* s: .*also_propagate/],
     ['takeover-after-restart', 1, /^one-owner-per-slot-and-epoch/],
     ['old-aof-not-synced', 2, /^ledger-no-bugs/],
     ['primary-name-unresolved', 1, /fix-slave-config/],
-  ] as const)('%s fails on Redis 7.0.0 only', ([name, seed, failure], context) => {
-    context.skip(!existsSync(OLD), `needs ${OLD}; run .ci/install`);
+  ] as const)('%s fails on Redis 7.0.0 only', ([name, seed, failure]) => {
     expect(run(name, seed, OLD).failures).toContainEqual(expect.stringMatching(failure));
     expect(run(name, seed, serverOf('redis-7.0')).failures).toEqual([]);
   });

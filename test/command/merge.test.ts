@@ -1,4 +1,8 @@
-/** `faultline merge`, as it is called: what comes of the reports of shards is what one machine prints, to the byte. */
+/**
+ * `faultline merge`, as it is called: what comes of the reports of shards is what one machine prints, to the byte.
+ *
+ * @module-tag nightly
+ */
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -124,7 +124,7 @@ describe('a failure that a property found', () => {
   });
 });
 
-test('the examples of docs/reference/own-code.md run as they stand there', () => {
+test('the examples of docs/reference/own-code.md run as they stand there', { tags: 'nightly' }, () => {
   const page = readFileSync(new URL('../../docs/reference/own-code.md', import.meta.url), 'utf8');
   const examples = [...page.matchAll(/```js\n\/\/ (\S+)\n([\s\S]*?)```/g)].map(([, name = '', text = '']) => ({
     name,
@@ -175,7 +175,7 @@ describe("in somebody's own test", () => {
     );
   });
 
-  test('an error in own code keeps the part of its stack that is its own', () => {
+  test('an error in own code keeps the part of its stack that is its own', { tags: 'nightly' }, () => {
     write(
       'work.mjs',
       [

@@ -90,7 +90,7 @@ const holds = async (settings: Settings): Promise<void> => {
   }
 };
 
-test.each(['standalone', ...fewerInCi(['sentinel', 'replication', 'cluster'] as const)] as const)(
+test.each(['standalone', ...fewerInCi(['replication', 'sentinel', 'cluster'] as const)] as const)(
   'each planted defect gets a recommendation, and the first makes nothing worse without saying so: %s',
   (kind) =>
     fc.assert(fc.asyncProperty(anySettings(kind), holds), {

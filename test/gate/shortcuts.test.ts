@@ -30,7 +30,9 @@ const expectAgreement = async (file: DeploymentFile, only = ''): Promise<void> =
 
 describe('the default has the verdicts and findings of --seeds 12', () => {
   const samples = ['replication', 'sentinel', 'cluster'].map((name) => `${name}.compose.yaml`);
-  test('the whole table of a single server', () => expectAgreement(sample('standalone.compose.yaml')));
+  test('the whole table of a single server', { tags: 'nightly' }, () =>
+    expectAgreement(sample('standalone.compose.yaml')),
+  );
   test.each([...samples, 'kubernetes.values.yaml', 'five-pods.values.yaml'])(
     'the whole table of %s',
     { tags: 'nightly' },

@@ -263,7 +263,7 @@ describe('--fix with --require', () => {
     },
   );
 
-  test('adds min-replicas-max-lag, with its cost', async () => {
+  test('adds min-replicas-max-lag, with its cost', { tags: 'nightly' }, async () => {
     const options = { only: '0/partition-with', require: 'rpo<=3s', fix: true };
     const { fixed, requirementSearch } = await check(caseFile('gate.values.yaml'), options);
     expect(requirementSearch).toMatchObject({

@@ -126,7 +126,7 @@ describeInChromium('a run handed to the browser', () => {
   });
 
   requireTool('redis-server', () =>
-    test('the page of a run of real servers shows its recording, with its report', async () => {
+    test('the page of a run of real servers shows its recording, with its report', { tags: 'nightly' }, async () => {
       const words = [
         'run',
         'sentinel/primary-isolated',

@@ -139,7 +139,7 @@ describe('a server that is asked for too much', () => {
 /** Two full heaps of a script, and what is not collected yet. */
 const SCRIPT_MEMORY_MB_MAX = 4000;
 
-test('whatever is drawn, the server goes on', async () => {
+test('whatever is drawn, the server goes on', { tags: 'nightly' }, async () => {
   const server = await startFuzzedServer();
   try {
     await fuzzScripts({ port: server.port, seed: 1, scripts: fewerInCi(2000, 100) });

@@ -10,12 +10,13 @@ import { EXAMPLES, hasToolchain, runInCopy } from '../support/examples.ts';
 import { COMMAND } from '../support/programs.ts';
 import { withRealShape } from '../support/realShapes.ts';
 import { requireRedis } from '../support/requireRedis.ts';
+import { reportMissing } from '../support/requireTool.ts';
 
 describe.each(EXAMPLES)('the example $folder', (example) => {
   const { folder, command } = example;
   const source = join(packageRoot(), 'scenarios/examples', folder);
   if (!hasToolchain(example)) {
-    it.skip(`needs ${command[0]}: see .ci/install`, () => {});
+    reportMissing(`${command[0]}: see .ci/install`);
     return;
   }
 

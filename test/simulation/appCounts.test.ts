@@ -12,7 +12,7 @@ import { resolvedScenario } from './resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const FILE = fileURLToPath(new URL('../support/apps/ownCount.cjs', import.meta.url));
-const RUNS = fewerInCi(20, 3);
+const RUNS = fewerInCi(20, 2);
 
 /** Replies are slow, so that some are in flight when a fault is injected. */
 const SLOW: PlanEntry = { when: at(900), do: 'clog', with: { from: 'redis', to: 'ownCount', delayMs: 120 } };

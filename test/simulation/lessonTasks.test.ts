@@ -10,6 +10,7 @@ import { type ForkChange, RunStore } from '../../viz/model/runStore.ts';
 import { finished } from '../support/finished.ts';
 import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 /** `ACTION NODE…` from a node's menu, or `NODE> COMMAND`. `leader` is the sentinel that has been elected. */
 const SOLUTIONS: Readonly<Record<string, readonly string[]>> = {
@@ -50,14 +51,17 @@ const attempt = (lesson: Lesson, lines: readonly string[]) => {
   return { given, task, grade: gradeTask(task, run, changes) };
 };
 
-describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', (name, lesson) => {
-  test('misses its goal until the student acts', () => {
-    const { given, task, grade } = attempt(lesson, SOLUTIONS[name] ?? []);
-    expect(given.report.failures).toEqual([]);
-    expect(task.goal.every((claim) => claimHolds(given, claim))).toBe(false);
-    expect(grade).toBe('solved');
-  });
-});
+describe.each(fewerInCi(lessons, { every: 3 }).map((lesson) => [lesson.name, lesson] as const))(
+  '%s',
+  (name, lesson) => {
+    test('misses its goal until the student acts', () => {
+      const { given, task, grade } = attempt(lesson, SOLUTIONS[name] ?? []);
+      expect(given.report.failures).toEqual([]);
+      expect(task.goal.every((claim) => claimHolds(given, claim))).toBe(false);
+      expect(grade).toBe('solved');
+    });
+  },
+);
 
 test.each([
   ['one-write', ['n1> FLUSHALL'], 'missed'],

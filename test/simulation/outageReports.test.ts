@@ -249,7 +249,7 @@ test('the wait of SHUTDOWN for a replica is a phase of the downtime', () => {
 });
 
 describe('the experiments', () => {
-  test('name a stale known-replica line', () => {
+  test('name a stale known-replica line', { tags: 'nightly' }, () => {
     const { causes } = searched(scenarioOf('stale-known-replica'));
     expect(causes.experiments[0]?.text).toMatch(/^Without `sentinel known-replica/);
   });

@@ -16,7 +16,7 @@ const SEEDS = Array.from({ length: 120 }, (_, index) => index + 1);
 const named = (name: string): ResolvedScenario => findScenario(name) as ResolvedScenario;
 
 describe.each(NAMES)('%s', (name) => {
-  test.each(fewerInCi(SEEDS, 2))('raises no alarm with seed %i', (seed) =>
+  test.each(fewerInCi(SEEDS))('raises no alarm with seed %i', (seed) =>
     expect(runScenario(named(name), seed).failures).toEqual([]),
   );
 

@@ -11,7 +11,7 @@ import { loaded, searched } from './search.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 
 /** Outside the nightly run, every tenth defect with one seed. */
-const CASES = fewerInCi([...DEFECTS, ...LATER_DEFECTS], { every: 10 }).flatMap((defect) =>
+const CASES = fewerInCi([...DEFECTS, ...LATER_DEFECTS], { every: 12 }).flatMap((defect) =>
   fewerInCi([1, 2, 3]).map((seed) => [defect.name, seed, defect] as const),
 );
 

@@ -64,7 +64,7 @@ const oracle = (): void => {
   describe('random plans', () => {
     const tally = new Tally();
 
-    test.for(seeds(fewerInCi(200, 16)).map((seed) => [nameOf(seed), seed] as const))('%s', TIMEOUT, ([name, seed]) =>
+    test.for(seeds(fewerInCi(200, 9)).map((seed) => [nameOf(seed), seed] as const))('%s', TIMEOUT, ([name, seed]) =>
       expectTrue(randomRun(seed), name, seed, tally, HAS_FIXED_CASES ? [] : KNOWN_KINDS),
     );
 
@@ -73,18 +73,18 @@ const oracle = (): void => {
       const totals = { outages: counted(outages), losses: counted(losses), verdicts };
       if (HAS_FIXED_CASES)
         return expect(totals).toMatchInlineSnapshot(`
-        {
-          "losses": "1 reported, 0 listed, 0 missed",
-          "outages": "4 reported, 1 listed, 1 missed",
-          "verdicts": {
-            "advice true": 7,
-            "inferred conditional": 2,
-            "inferred true": 36,
-            "shown true": 230,
-            "unknown true": 20,
-          },
-        }
-      `);
+          {
+            "losses": "1 reported, 0 listed, 0 missed",
+            "outages": "2 reported, 0 listed, 1 missed",
+            "verdicts": {
+              "advice true": 5,
+              "inferred conditional": 1,
+              "inferred true": 22,
+              "shown true": 135,
+              "unknown true": 9,
+            },
+          }
+        `);
       process.stdout.write(`${JSON.stringify(totals)}\n`);
       expect(verdicts['shown true']).toBeGreaterThan(100);
       // The known kinds of problems affect about 3 % of the runs, and must not spread.
@@ -115,7 +115,7 @@ const oracle = (): void => {
   describe('fixed plans', () => {
     const tally = new Tally();
 
-    for (const [index, [name, version, run]] of fewerInCi([...fixedRuns().entries()], { every: 13 })) {
+    for (const [index, [name, version, run]] of fewerInCi([...fixedRuns().entries()], { every: 19 })) {
       const tolerated = EXPECTED_FAILURES.find((failure) => failure.name === name)?.kinds ?? [];
       test(`${name} on ${version}`, SLOW.includes(name) ? { tags: 'nightly' } : TIMEOUT, () =>
         expectTrue(run(), name, index, tally, tolerated),
@@ -125,12 +125,12 @@ const oracle = (): void => {
     test('the cause is named for the faults that leave a trace', () => {
       const { causes } = tally;
       if (IS_NIGHTLY) expectAtLeast(0.8, causes);
-      else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot(`"6 of 8"`);
+      else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot(`"8 of 8"`);
     });
   });
 
   test('runs without a fault give no incident, and nothing that is not explained', { timeout: 3_600_000 }, () => {
-    const wanted = fewerInCi(50, 4);
+    const wanted = fewerInCi(50, 2);
     const clean: string[] = [];
     // Some workloads crash an old server by themselves, and a new cluster may move a replica.
     const isEventful = ({ events, logs }: Recording) =>
