@@ -23,13 +23,15 @@ const NATIVE = process.argv.includes('--coverage')
       server: { deps: { external: [new RegExp(`^${ROOT.replace(/\W/g, '\\$&')}(?:engine|sim|scenarios)/.*\\.ts$`)] } },
     };
 
+const SETUP = ['./test/support/seed.ts', './test/support/compiler.ts'];
+
 type Options = NonNullable<TestProjectInlineConfiguration['test']>;
 
 const project = (name: string, groupOrder: number, options: Options): TestProjectInlineConfiguration => ({
   test: {
     name,
     sequence: { groupOrder },
-    setupFiles: ['./test/support/seed.ts', './test/support/compiler.ts'],
+    setupFiles: SETUP,
     tags: [NIGHTLY_TAG],
     testTimeout: 300_000,
     hookTimeout: 300_000,
@@ -60,6 +62,12 @@ export default defineConfig({
       project('simulated', 2, {
         ...NATIVE,
         include: ['test/{simulation,binary,gate,command}/**/*.test.ts', 'test/{compat,browser}/*.test.ts'],
+      }),
+      // `simulate` replaces functions of Node.js for good, so its tests share no worker with others.
+      project('scripts', 2, {
+        ...NATIVE,
+        include: ['test/scripts/*.test.ts'],
+        setupFiles: [...SETUP, './test/scripts/setup.ts'],
       }),
       // It loads a second, altered copy of the sources, which only Vitest's own module runner can do.
       project('reworded', 2, { include: ['test/compat/reworded/*.test.ts'], isolate: true }),

@@ -15,6 +15,7 @@ const ROOT: string = fileURLToPath(new URL('..', import.meta.url));
 const ENTRIES: Readonly<Record<string, string>> = {
   index: 'scenarios/api/library',
   browser: 'scenarios/index',
+  test: 'scenarios/api/test',
   matchers: 'scenarios/api/matchers',
   arbitraries: 'scenarios/api/arbitraries',
   sim: 'sim/index',

@@ -2,18 +2,29 @@
  * Part of `npm run build`: the declarations of what package.json exports, for each entry in one file, and what they
  * share in others.
  */
-import { readFileSync } from 'node:fs';
-import type { RolldownOptions } from 'rolldown';
+import { readFileSync, writeFileSync } from 'node:fs';
+import type { Plugin, RolldownOptions } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 
 const LIBRARY = 'scenarios/api/library.ts';
 /** The opening comment of the main entry, which names the exports that most tests need. */
 const [INTRODUCTION = ''] = /^\/\*\*.*?\*\//s.exec(readFileSync(LIBRARY, 'utf8')) ?? [];
 
+/** The declarations of `bin/arbitraries.mjs`. Like CommonJS, it also has all its exports as its default. */
+const arbitrariesForModules: Plugin = {
+  name: 'arbitraries-for-modules',
+  writeBundle: () =>
+    writeFileSync(
+      'dist/types/arbitraries.d.mts',
+      `${readFileSync('dist/types/arbitraries.d.cts', 'utf8')}\nexport * as default from './arbitraries.mjs';\n`,
+    ),
+};
+
 const config: RolldownOptions = {
   input: {
     index: LIBRARY,
     browser: 'scenarios/index.ts',
+    test: 'scenarios/api/test.ts',
     matchers: 'scenarios/api/matchers.ts',
     arbitraries: 'scenarios/api/arbitraries.ts',
     sim: 'sim/index.ts',
@@ -22,7 +33,7 @@ const config: RolldownOptions = {
   platform: 'node',
   checks: { pluginTimings: false },
   external: ['fast-check'],
-  plugins: [dts({ oxc: true, emitDtsOnly: true, tsconfig: false })],
+  plugins: [dts({ oxc: true, emitDtsOnly: true, tsconfig: false }), arbitrariesForModules],
   output: {
     dir: 'dist/types',
     cleanDir: true,

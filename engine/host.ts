@@ -38,7 +38,7 @@ export interface Connection {
    * closed too. Available only in the simulation, for applications.
    */
   shutdown?(): void;
-  /** Sends TCP keepalive probes after this idle time. Available only in the simulation, for real servers. */
+  /** Sends TCP keepalive probes after this idle time. Available only in the simulation. */
   keepAlive?(idleMs: Ms): void;
   /** Aborts the connection with a RST. No further callbacks are invoked. */
   reset(): void;

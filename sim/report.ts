@@ -180,6 +180,8 @@ export interface StrikeReport {
   readonly doneMs?: number;
   /** Set if the step got an error or no reply, and so had no effect. */
   readonly refused?: true;
+  /** The reply to a `command`: a text of one character per byte, a number, null, `{ error }`, or a list of these. */
+  readonly reply?: unknown;
 }
 
 /** The state of a data node at the end of the run. */

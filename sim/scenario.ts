@@ -83,6 +83,8 @@ export interface PlanGenerator {
   readonly commands?: readonly string[];
   /** The fault kinds to choose from. Default: all that the topology supports. */
   readonly kinds?: readonly string[];
+  /** The application instances that faults aim at besides the servers. Default: all that the run loads. */
+  readonly apps?: readonly string[];
   /** Maximum number of steps. Default: `CHAOS_BOUNDS.entriesMaxDefault`. */
   readonly entriesMax?: number;
 }

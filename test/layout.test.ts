@@ -70,6 +70,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/node/runner',
   'scenarios/node/real',
   'scenarios/node/live',
+  'scenarios/node/script',
   'scenarios/api',
   'scenarios/cli/output',
   'scenarios/cli/options',

@@ -28,6 +28,7 @@ export type ClusterChange =
   | 'restartsManualElection'
   | 'resyncsAcrossShards'
   | 'retriesLostElection'
+  | 'unsubscribesMovedReplica'
   | 'savesNodesAtExit'
   | 'scalesElectionDelay'
   | 'setsManualTimeout'
@@ -163,6 +164,13 @@ export const CLUSTER_CHANGES: Readonly<Record<ClusterChange, Change>> = {
     source: 'clusterProcessPacket',
     noticed:
       'When a primary reports that it follows a node of its own shard, that node counts as the new primary. Previously the slots had no owner until it claimed them.',
+  },
+  unsubscribesMovedReplica: {
+    since: '7.4',
+    valkey: 8,
+    source: 'removeAllNotOwnedShardChannelSubscriptions',
+    noticed:
+      'A replica that moves to another shard sends `sunsubscribe` to the subscribers of its former shard channels.',
   },
   inheritsSlots: {
     since: '7.4',

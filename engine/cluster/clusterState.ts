@@ -355,6 +355,8 @@ export class ClusterState {
       myself.role = 'replica';
       myself.mayGetReplicas = false;
     }
+    if (behaviour.unsubscribesMovedReplica && myself.primary !== null && myself.primary !== primary)
+      for (const slot of slotsOf(myself.primary.slots.bitmap)) this.services.slotLost(slot);
     this.setPrimaryOf(myself, primary);
     if (primary.shard !== EMPTY) myself.shard = primary.shard;
     this.services.follow(primary.ip, primary.port, staysInShard || !behaviour.resyncsAcrossShards);

@@ -25,16 +25,20 @@ export interface WrongLine {
   readonly reason: string;
 }
 
+/** The property is not enumerable, so that test runners do not print it below the message. */
+const setSaid = (error: Error, value: Sentence): Error =>
+  Object.defineProperty(error, 'said', { value, writable: true, configurable: true });
+
 /** Thrown for an invalid configuration file, option or flag. The message gives the location. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
   /** The message in localisable form. */
-  readonly said: Sentence;
+  declare readonly said: Sentence;
   /** The invalid line, or `null` if the error is not about a single line. */
   readonly line: WrongLine | null;
   constructor(message: Sentence, line: WrongLine | null = null) {
     super(String(message));
-    this.said = message;
+    setSaid(this, message);
     this.line = line;
   }
 }
@@ -43,10 +47,10 @@ export class ConfigError extends Error {
 export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
   /** The message in localisable form. */
-  readonly said: Sentence;
+  declare readonly said: Sentence;
   constructor(message: Sentence, options?: { readonly cause?: unknown }) {
     super(String(message), options);
-    this.said = message;
+    setSaid(this, message);
   }
 }
 

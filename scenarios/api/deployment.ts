@@ -15,6 +15,7 @@ import {
 } from '../authoring/topologies.ts';
 import { readTextFile, readerBeside } from '../node/io/files.ts';
 import { type FilePath, PATH, pathOf } from './paths.ts';
+import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
 
 /**
  * Loads deployment files (Docker Compose, Helm values, Kubernetes manifests, or redis.conf and its related files) as a
@@ -37,12 +38,13 @@ const count = (min: number = 0): Field => between(min, TOPOLOGY_MACHINES_MAX);
 
 const DIRECTIVES = listOf(listOf(FREE_TEXT));
 
-const COMMON: Described<Pick<ClusterPlan, 'name' | 'directives' | 'directivesOf' | 'zones' | 'restart'>> = {
+const COMMON: Described<Pick<ClusterPlan, 'name' | 'directives' | 'directivesOf' | 'zones' | 'restart' | 'version'>> = {
   name: FREE_TEXT,
   directives: DIRECTIVES,
   directivesOf: entries(Infinity, DIRECTIVES),
   zones: listOf(FREE_TEXT),
   restart: named(said`restart policy`, RESTART_POLICIES),
+  version: VERSION_FIELD,
 };
 
 const SENTINEL_PLAN: Described<SentinelPlan> = {
@@ -50,7 +52,7 @@ const SENTINEL_PLAN: Described<SentinelPlan> = {
   replicas: needed(count()),
   sentinels: needed(count(1)),
   quorum: needed(count(1)),
-  placement: needed(text('', ['apart', 'beside'])),
+  placement: text('', ['apart', 'beside']),
   downAfterMs: integer(1),
   failoverTimeoutMs: integer(1),
   parallelSyncs: integer(0),

@@ -29,7 +29,7 @@ import { checkScenario } from '../../sim/validate/checkScenario.ts';
 import { chaosOn } from '../authoring/chaosOn.ts';
 import { FUNCTION, checkArgument, checkOptions, fitting, integer } from '../authoring/checkOptions.ts';
 import { withSecretNames } from '../node/app/js/appSecrets.ts';
-import { withBinaryVersions } from '../node/binary/binaryVersions.ts';
+import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { judged } from '../node/runner/judged.ts';
 import { NOTHING_OWN, loadOwn } from '../node/runner/ownModules.ts';
 import { withOrigin } from '../node/runner/reproducible.ts';
@@ -121,7 +121,7 @@ export const explore = async (options: ExploreOptions): Promise<Exploration> => 
   if (workloads.length === 0) checkScenario(chosen);
   const property = await propertyOf(options);
   const code = await loadCode(options);
-  const scenario = withBinaryVersions(chosen, code.modules.binaries);
+  const scenario = withFittedPlan(chosen, code.modules);
   if (code.modules.binaries !== undefined) {
     checkBinaryNames(code.modules.binaries, scenario);
     checkScenario(scenario, code.parts);

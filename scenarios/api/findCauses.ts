@@ -6,7 +6,7 @@ import { type Described, orNull } from '../../sim/schema/field.ts';
 import { type Causes, searchCauses } from '../../sim/why/causes.ts';
 import { harmsIn, observe } from '../../sim/why/observation.ts';
 import { FUNCTION, checkArgument, checkOptions, integer } from '../authoring/checkOptions.ts';
-import { withBinaryVersions } from '../node/binary/binaryVersions.ts';
+import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { runTrials } from '../node/runner/trials.ts';
 import { CUSTOM_CODE, type CustomCode, isFunction, loadCode } from './customCode.ts';
 import { SAVED_IN, commandFor } from './librarySave.ts';
@@ -53,7 +53,7 @@ export const findCauses = async (
   const { checks = [], workloads = [], bugs = [] } = given;
   const chosen = redactSecrets(scenarioOf('findCauses', source, workloads.length === 0));
   const code = await loadCode(given);
-  const scenario = drawnScenario(withBinaryVersions(chosen, code.modules.binaries), seed);
+  const scenario = drawnScenario(withFittedPlan(chosen, code.modules), seed);
   const run: typeof runScenario = (one, at) => runScenario(one, at, { ...code.parts, bugs });
   const report = run(scenario, seed);
   const setup = { scenario, builtIn: builtInName(source), code, saveTo: saveTo === null ? null : pathOf(saveTo) };

@@ -1,5 +1,6 @@
 /**
- * What `import 'faultline'` gives on Node.js. `docs/reference/library.md` is the manual. Most tests need only these functions:
+ * What `import 'faultline'` gives on Node.js. `docs/reference/library.md` is the manual. Most tests need only `simulate` from
+ * `faultline/test`, or these functions:
  *
  * - `explore` runs a scenario with many seeds, and `expectHolds` throws if one of them failed.
  * - `runScenario` runs it once, and `findCauses` finds what its loss or downtime depends on.

@@ -2,14 +2,12 @@
  * A run of the library as a file, and the command that replays it. Functions cannot be saved: the file only records that
  * they took part.
  */
-import { join } from 'node:path';
 import { errorClass, failureClasses } from '../../sim/explore/failureClass.ts';
 import { type ExpandedScenario, type ResolvedScenario, expandScenario, redactSecrets } from '../../sim/index.ts';
-import { type OwnNames, saveRun, savedRunText } from '../index.ts';
+import { type OwnNames, saveRun } from '../index.ts';
 import { pathFrom } from '../node/io/files.ts';
-import { writeTextFile } from '../node/io/outputs.ts';
 import { replayLine } from '../node/io/replayLine.ts';
-import { makeDirectory, replayFile } from '../node/runner/failureFiles.ts';
+import { replayFile, saveUnderFreeName } from '../node/runner/failureFiles.ts';
 import { type SeedResult, runSeed } from '../node/runner/seedResult.ts';
 import { tapedWith } from '../node/runner/taped.ts';
 import { type Loaded, addressesOf, isFunction } from './customCode.ts';
@@ -42,13 +40,11 @@ export const saveSeed = (
     ...(apps.length === 0 ? {} : { apps: apps.map((app) => pathFrom(directory, app.file)) }),
     ...(binaries === undefined ? {} : { binaries: savedBinaries(binaries) }),
   };
-  const file = join(directory, `${scenario.name.replace(/[^\w.-]+/g, '-')}-seed-${seed}.json`);
-  makeDirectory(directory);
   const hash = 'report' in result ? result.report.traceHash : '';
   const recorded = apps.length === 0 ? scenario : tapedWith(scenario, seed, parts, planted);
-  writeTextFile(
-    file,
-    savedRunText(saveRun(recorded, seed, hash, { planted, own, ...(failure === undefined ? {} : { failure }) })),
+  const file = saveUnderFreeName(
+    directory,
+    saveRun(recorded, seed, hash, { planted, own, ...(failure === undefined ? {} : { failure }) }),
   );
   return replayFile(file, { ...modules, property: addressesOf([property])[0] ?? null });
 };

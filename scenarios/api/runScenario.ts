@@ -32,7 +32,7 @@ import {
   named,
 } from '../authoring/checkOptions.ts';
 import { withSecretNames } from '../node/app/js/appSecrets.ts';
-import { withBinaryVersions } from '../node/binary/binaryVersions.ts';
+import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { replayLine } from '../node/io/replayLine.ts';
 import { withOrigin } from '../node/runner/reproducible.ts';
 import { ownFlags } from '../node/runner/savedOwn.ts';
@@ -86,7 +86,7 @@ export function runScenario(
   const given = scenarioOf('runScenario', source, (options.workloads ?? []).length === 0);
   const builtIn = builtInName(source);
   const run = (code: Loaded): RunReport => {
-    const scenario = withBinaryVersions(given, code.modules.binaries);
+    const scenario = withFittedPlan(given, code.modules);
     if (code.modules.binaries !== undefined) checkBinaryNames(code.modules.binaries, scenario);
     const apps = withSecretNames(code.modules.apps ?? [], [scenario.topology]);
     const target = isPath(source) ? pathOf(source) : scenario.name;
@@ -115,10 +115,7 @@ export const verifyScenario = (
   checkOptions('verifyScenario', own, { ...BINARY_OPTIONS, checks: listOf(FUNCTION), workloads: listOf(FUNCTION) });
   const code = inlineCode(own);
   return verifyResolved(
-    withBinaryVersions(
-      scenarioOf('verifyScenario', scenario, (own.workloads ?? []).length === 0),
-      code?.modules.binaries,
-    ),
+    withFittedPlan(scenarioOf('verifyScenario', scenario, (own.workloads ?? []).length === 0), code?.modules ?? {}),
     seed,
     bugs,
     code?.parts,

@@ -3,7 +3,6 @@ import { dirname } from 'node:path';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { ResolvedScenario, Scenario } from '../../sim/index.ts';
-import { isThenable } from '../../sim/run/property.ts';
 import { type Field, hasField } from '../../sim/schema/field.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 import { checkArgument, fitting, isObject } from '../authoring/checkOptions.ts';
@@ -11,6 +10,7 @@ import { findScenario, readScenario, resolve, scenarios } from '../index.ts';
 import { readTextFile, readerIn } from '../node/io/files.ts';
 import { parseJson } from '../node/io/parseJson.ts';
 import { isPath, pathOf } from './paths.ts';
+import { isThenable } from '../../sim/client/synchronous.ts';
 
 /**
  * The name of a built-in scenario (`npx faultline list`), the path of a JSON scenario relative to the current working

@@ -1,21 +1,36 @@
 /** A deployment on real ports, for tests that use their own connections. */
+import { existsSync } from 'node:fs';
 import { said } from '../../engine/core/said.ts';
-import { OMISSION_NAMES, type ResolvedScenario, type Topology, idleScenario, redactSecrets } from '../../sim/index.ts';
+import {
+  OMISSION_NAMES,
+  type ResolvedScenario,
+  type Scenario,
+  type Topology,
+  idleScenario,
+  redactSecrets,
+} from '../../sim/index.ts';
 import { type Described, hasField, needed } from '../../sim/schema/field.ts';
 import { FREE_TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
 import { FLAG, checkOptions, integer, isObject, named } from '../authoring/checkOptions.ts';
-import { type Shape, isShape, shapeTopology } from '../authoring/shapes.ts';
+import { SHAPES, type Shape, isShape, shapeTopology } from '../authoring/shapes.ts';
 import { largestService } from '../check/importedScenario.ts';
 import { isDeploymentFile } from '../node/io/files.ts';
 import { LiveDeployment } from '../node/live/liveDeployment.ts';
 import type { UpOptions } from '../node/live/upOptions.ts';
+import type { ScenarioFile } from '../../sim/validate/scenarioFile.ts';
 import { PATTERNS } from './app.ts';
 import { deployment } from './deployment.ts';
 import { isPath, pathOf } from './paths.ts';
 import { type ScenarioSource, scenarioOf } from './scenarioOf.ts';
+import { ScenarioError } from '../../engine/core/errors.ts';
+import { unknownName } from '../../sim/text/nearest.ts';
 
 /** `standalone`, `replication`, `sentinel`, `cluster` or `managed`; a topology or the path of a deployment file; or a scenario. */
-export type UpTarget = Shape | Topology | ScenarioSource;
+export type UpTarget =
+  | Shape
+  | Topology
+  | Extract<ScenarioFile['topology'], { readonly processes: unknown }>
+  | ScenarioSource;
 
 const PORT_MAX = 65_535;
 
@@ -31,11 +46,25 @@ const OPTIONS: Described<UpOptions> = {
   holdsPlan: FLAG,
 };
 
-const scenarioAt = (target: UpTarget): ResolvedScenario => {
-  if (typeof target === 'string' && isShape(target)) return idleScenario(shapeTopology(target));
-  if (isPath(target) && isDeploymentFile(pathOf(target))) return scenarioAt(deployment(target));
-  if (isObject(target) && hasField(target, 'processes')) return idleScenario(largestService(target as Topology));
-  return scenarioOf('up', target as ScenarioSource, false);
+/** `change` is applied before the availability probes are set up. Throws `ScenarioError` that names `caller` or the file. */
+export const scenarioAt = (
+  caller: string,
+  target: UpTarget,
+  change: (topology: Topology) => Topology = (topology) => topology,
+): ResolvedScenario => {
+  if (typeof target === 'string' && isShape(target)) return idleScenario(change(shapeTopology(target)));
+  if (typeof target === 'string' && /^\w+$/.test(target) && !existsSync(target))
+    throw new ScenarioError(said`${caller}: ${unknownName(said`deployment`, target, SHAPES)}`);
+  if (isPath(target) && isDeploymentFile(pathOf(target))) return scenarioAt(caller, deployment(target), change);
+  if (isObject(target) && hasField(target, 'processes')) {
+    const isComplete = hasField(target, 'machines') && hasField(target, 'warnings');
+    const topology = isComplete
+      ? target
+      : scenarioOf(caller, { name: 'deployment', topology: target } as unknown as Scenario).topology;
+    return idleScenario(change(largestService(topology as Topology)));
+  }
+  const scenario = scenarioOf(caller, target as ScenarioSource, false);
+  return { ...scenario, topology: change(scenario.topology) };
 };
 
 /**
@@ -45,11 +74,11 @@ const scenarioAt = (target: UpTarget): ResolvedScenario => {
  *
  *     const redis = await up('sentinel');
  *     // connect with redis.env.REDIS_SENTINELS and redis.env.REDIS_SENTINEL_NAME
- *     await redis.inject({ do: 'kill', target: 'primary' });
+ *     await redis.kill('primary');
  *     await redis.wait('failover');
  *     const { report } = await redis.stop();
  */
 export const up = async (target: UpTarget, options: UpOptions = {}): Promise<LiveDeployment> => {
   checkOptions('up', options, OPTIONS);
-  return LiveDeployment.start(redactSecrets(scenarioAt(target)), options);
+  return LiveDeployment.start(redactSecrets(scenarioAt('up', target)), options);
 };

@@ -11,8 +11,8 @@ import { type Parameter, flag } from '../../sim/schema/parameters.ts';
 import { Problems, readingFile } from '../../sim/schema/problems.ts';
 import { readAs, readFields, shownValue } from '../../sim/schema/readField.ts';
 import { FREE_TEXT, record } from '../../sim/schema/stored.ts';
-import { isThenable } from '../../sim/run/property.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
+import { isThenable } from '../../sim/client/synchronous.ts';
 
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -96,7 +96,10 @@ export const lossy = (when: PlanTime, from: string, to: string, percent: number,
 export const clog = (when: PlanTime, from: string, to: string, delayMs: number, forMs?: number): PlanEntry =>
   entry(when, 'clog', { forMs, with: { from, to, delayMs } });
 
-/** Ends all partitions, added latency and packet loss. */
+/** Ends all faults and starts the servers that are down, like the method `heal` of `simulate` and `up`. */
+export const repair = (when: PlanTime): PlanEntry => entry(when, 'repair', {});
+
+/** Ends all partitions, added latency and packet loss. Other faults need `repair`. */
 export const heal = (when: PlanTime): PlanEntry => entry(when, 'heal', {});
 
 /** Powers on the target's machine and starts its processes. */

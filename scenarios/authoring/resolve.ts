@@ -4,13 +4,13 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import type { ResolvedScenario, Scenario } from '../../sim/scenario.ts';
+import type { Expectations, PlanEntry, ResolvedScenario, Scenario, WorkloadSpec } from '../../sim/scenario.ts';
 import {
   type DeploymentChoice,
   importDeployment,
   noOtherFiles,
 } from '../../sim/importers/deployment/importDeployment.ts';
-import type { ScenarioFile } from '../../sim/validate/scenarioFile.ts';
+import type { ScenarioFile, Strike } from '../../sim/validate/scenarioFile.ts';
 import { hasField } from '../../sim/schema/field.ts';
 import { PATTERNS } from '../../sim/schema/parameters.ts';
 import { withDns } from '../../sim/topology/dns.ts';
@@ -68,9 +68,22 @@ export const readScenario = (
   return validateWritten(value, origin, deployed, isAlone);
 };
 
+/** What `kill` and the other builders return. A literal step has a literal `Name`, and so is checked as a `Strike`. */
+type BuiltStep<Name> = Omit<PlanEntry, 'do'> & { readonly do: Name } & (string extends Name ? unknown : never);
+
+/** A scenario file whose parts may also come from the builders, such as `sentinelTopology` and `kill`. */
+type ScenarioDefinition<Name> = Omit<ScenarioFile, 'topology' | 'plan' | 'workload' | 'expects'> & {
+  readonly topology: ScenarioFile['topology'] | Topology;
+  readonly plan?: readonly (Strike | BuiltStep<Name>)[] | Exclude<ScenarioFile['plan'], readonly unknown[] | undefined>;
+  readonly workload?: NonNullable<ScenarioFile['workload']> | WorkloadSpec;
+  readonly expects?: NonNullable<ScenarioFile['expects']> | Expectations;
+};
+
 /**
  * Defines a scenario in code. Like `readScenario`, but type-checked at compile time. `readText` reads the deployment
  * file, if the scenario references one.
  */
-export const defineScenario = (scenario: ScenarioFile, readText: ReadText = noOtherFiles): ResolvedScenario =>
-  readScenario(scenario, scenario.name, readText);
+export const defineScenario = <Name extends string = never>(
+  scenario: ScenarioDefinition<Name>,
+  readText: ReadText = noOtherFiles,
+): ResolvedScenario => readScenario(scenario, scenario.name, readText);

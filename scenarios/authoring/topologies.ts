@@ -78,10 +78,10 @@ export interface SentinelPlan {
   /**
    * Where the sentinels run. The data nodes are named `n1`, `n2`, ….
    *
-   * - `apart`: sentinels `s1`, `s2`, … each run on a separate machine.
+   * - `apart` (default): sentinels `s1`, `s2`, … each run on a separate machine.
    * - `beside`: sentinels `n1-sentinel`, `n2-sentinel`, … are co-located with the data nodes.
    */
-  readonly placement: 'apart' | 'beside';
+  readonly placement?: 'apart' | 'beside';
   /** `down-after-milliseconds`. Default: 30 s, as in Redis. */
   readonly downAfterMs?: number;
   /** `failover-timeout`. Default: 180 s, as in Redis. */
@@ -99,6 +99,8 @@ export interface SentinelPlan {
   readonly zones?: readonly string[];
   /** The restart policy. Default: `no`. */
   readonly restart?: RestartPolicy;
+  /** The version of all servers. Default: `redis-7.0`. */
+  readonly version?: VersionName;
 }
 
 /** Creates a Sentinel topology. Throws `ScenarioError` if the layout is invalid. */
@@ -116,7 +118,7 @@ export const sentinelTopology = (plan: SentinelPlan): Topology => {
     plan.placement === 'beside'
       ? machines.slice(0, plan.sentinels)
       : sentinelNames.map((sentinel, index) => machineOf(plan, sentinel, index, nodeNames.length + index));
-  if (plan.placement === 'apart') machines.push(...hosts);
+  if (plan.placement !== 'beside') machines.push(...hosts);
   const common = { aliases: [], restart: plan.restart ?? 'no', persistentData: true, configFile: 'kept' } as const;
   const processes = [
     ...nodeNames.map((node, index): ProcessSpec => ({
@@ -139,7 +141,7 @@ export const sentinelTopology = (plan: SentinelPlan): Topology => {
     })),
   ];
   checkDirectivesOf(plan, name, processes);
-  return { name, machines, processes, warnings: [], phrases: phrasesOf([title]) };
+  return withVersions({ name, machines, processes, warnings: [], phrases: phrasesOf([title]) }, plan.version ?? {});
 };
 
 const primariesOf = ({ primaries }: SentinelPlan): number => primaries ?? 1;
@@ -152,7 +154,7 @@ const nameOf = (plan: SentinelPlan): Said => {
   const [primaries, { replicas, sentinels, quorum }] = [primariesOf(plan), plan];
   const watching = sentinels === 1 ? said`1 sentinel` : said`${sentinels} sentinels`;
   return said`${primaries === 1 ? said`1 primary` : said`${primaries} primaries`}, ${replicas === 1 ? said`1 replica` : said`${replicas} replicas`}, ${
-    plan.placement === 'apart' ? said`${watching} apart` : said`${watching} beside`
+    plan.placement !== 'beside' ? said`${watching} apart` : said`${watching} beside`
   }, quorum ${quorum}`;
 };
 
@@ -169,7 +171,7 @@ const checkPlan = (plan: SentinelPlan, name: string, nodes: number): void => {
       said`${name}: cannot co-locate ${plan.sentinels} sentinels with ${nodes} data {2|node|nodes}, one per node`,
     );
   }
-  if (nodes + (plan.placement === 'apart' ? plan.sentinels : 0) > TOPOLOGY_MACHINES_MAX) {
+  if (nodes + (plan.placement !== 'beside' ? plan.sentinels : 0) > TOPOLOGY_MACHINES_MAX) {
     throw new ScenarioError(said`${name}: more than ${TOPOLOGY_MACHINES_MAX} machines`);
   }
 };
@@ -251,6 +253,8 @@ export interface ClusterPlan {
   readonly directivesOf?: Readonly<Record<string, Directives>>;
   /** The restart policy. Default: `no`. */
   readonly restart?: RestartPolicy;
+  /** The version of all servers. Default: `redis-7.0`. */
+  readonly version?: VersionName;
 }
 
 /**
@@ -279,6 +283,7 @@ export const clusterTopology = (plan: ClusterPlan): Topology => {
     restart: plan.restart ?? 'no',
     persistentData: true,
     directives: clusterDirectives(plan, node),
+    ...(plan.version !== undefined && { version: plan.version }),
     origin: `${name}: ${node}`,
   }));
   checkDirectivesOf(plan, name, processes);

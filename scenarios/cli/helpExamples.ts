@@ -126,7 +126,10 @@ export const SHORT_EXAMPLES = (): Readonly<Record<string, string>> => ({
     ['faultline list', ''],
     ['faultline list --faults', ''],
   ]),
-  new: examples([['faultline new my-failover my-compose.yaml', '']]),
+  new: examples([
+    ['faultline new failover.test.ts', ''],
+    ['faultline new my-failover my-compose.yaml', ''],
+  ]),
   schema: examples([['faultline schema > scenario.schema.json', '']]),
   quorum: examples([['faultline quorum --only sentinel --sentinels 5', say`Is quorum 2 enough for 5 sentinels?`]]),
   compare: examples([['sudo faultline compare sentinel/primary-killed --runs 3', '']]),

@@ -199,8 +199,8 @@ const addAuthoring = (program: Command, finish: (status: number) => void): void 
     .action(async (flags: ListFlags) => finish((await import('./catalog/listCommand.ts')).listCommand(flags)));
   program
     .command('new')
-    .description(say`Create a runnable scenario to edit`)
-    .argument('<name>', say`Name of the scenario and its file`)
+    .description(say`Create a runnable test or scenario to edit`)
+    .argument('<name>', say`NAME.test.ts for a test, or the name of a JSON scenario`)
     .argument('[deployment]', say`Deployment file to use in the scenario`)
     .action(async (name: string, deployment: string | undefined) =>
       finish((await import('./catalog/newCommand.ts')).newCommand(name, deployment)),

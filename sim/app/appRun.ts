@@ -155,6 +155,11 @@ export class AppRun {
     return this.traffic.commands;
   }
 
+  /** Their names, in lower case. */
+  get commandNames(): ReadonlySet<string> {
+    return this.traffic.commandNames;
+  }
+
   /** It has sent a command of its own, subscribed, or reported work. */
   get hasAsked(): boolean {
     return (

@@ -85,6 +85,7 @@ export interface AppPlace {
 export class AppTraffic implements Requests {
   isTracking = true;
   commands = 0;
+  readonly commandNames: Set<string> = new Set();
   readonly scripts: Scripts;
   readonly health: AppHealth;
   /** The server of each write that a retry can confirm. */
@@ -222,6 +223,7 @@ export class AppTraffic implements Requests {
     };
     if (text === '') return sent;
     this.commands++;
+    this.commandNames.add(name);
     uses.sent(sent);
     this.health.works.sent(sent);
     if (sent.isBlocking)

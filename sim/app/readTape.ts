@@ -27,6 +27,7 @@ const CALLS: Readonly<Record<TapedCall[0], readonly Kind[]>> = {
   resolve: ['bytes'],
   connect: ['bytes', 'number', 'number'],
   write: ['number', 'bytes'],
+  keepAlive: ['number', 'number'],
   cancel: ['number'],
   close: ['number'],
   shutdown: ['number'],

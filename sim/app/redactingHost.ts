@@ -80,6 +80,7 @@ export const redactingConnection = (connection: Connection, secrets: ClientSecre
         .at(-1) ?? true,
     close: () => connection.close(),
     shutdown: () => connection.shutdown?.(),
+    keepAlive: (idleMs) => connection.keepAlive?.(idleMs),
     reset: () => connection.reset(),
     pause: () => connection.pause(),
     resume: () => connection.resume(),

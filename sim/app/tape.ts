@@ -16,6 +16,7 @@ export type TapedCall =
   | readonly ['clear', timer: number]
   | readonly ['resolve', name: Bytes]
   | readonly ['connect', address: Bytes, port: number, keepAliveMs: number]
+  | readonly ['keepAlive', connection: number, idleMs: number]
   | readonly ['write', connection: number, chunk: Bytes]
   | readonly ['cancel' | 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number]
   | readonly ['say', line: string]

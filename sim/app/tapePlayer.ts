@@ -68,6 +68,10 @@ export class TapePlayer {
         this.connections[call[1]]?.write(call[2]);
         break;
       }
+      case 'keepAlive': {
+        this.connections[call[1]]?.keepAlive?.(ms(call[2]));
+        break;
+      }
       case 'cancel': {
         this.attempts[call[1]]?.cancel();
         break;

@@ -228,6 +228,10 @@ const recordedConnection = (connection: Connection, number: number, start: Recor
     reset: recorded('reset'),
     pause: recorded('pause'),
     resume: recorded('resume'),
+    keepAlive: (idleMs) => {
+      start.add(['keepAlive', number, idleMs]);
+      connection.keepAlive?.(idleMs);
+    },
     write: (chunk) => {
       start.add(['write', number, chunk]);
       return connection.write(chunk);

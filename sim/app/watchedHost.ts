@@ -72,6 +72,7 @@ export const watchedHost = (
 
 const watchedConnection = (connection: Connection, log: AppConnectionTraffic): Connection => ({
   ...endsOf(connection),
+  keepAlive: (idleMs) => connection.keepAlive?.(idleMs),
   pause: () => connection.pause(),
   resume: () => connection.resume(),
   write: (chunk) => {

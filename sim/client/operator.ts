@@ -56,17 +56,17 @@ export class Operator {
   run(
     { address, port, password }: OperatedServer,
     argv: readonly Bytes[],
-    done: (answer: Wording, isRefused: boolean) => void,
+    done: (answer: Wording, isRefused: boolean, reply?: Reply) => void,
     connectMs: number = TIMEOUT_MS,
   ): () => void {
     const { host } = this;
     if (host === null) return () => {};
     let answered = false;
     let isSent = false;
-    const end = (text: Wording, isRefused: boolean): void => {
+    const end = (text: Wording, isRefused: boolean, reply?: Reply): void => {
       if (answered) return;
       answered = true;
-      done(text, isRefused);
+      done(text, isRefused, reply);
       client.close('done');
     };
     const client = new RedisClient(
@@ -77,7 +77,7 @@ export class Operator {
           const line = argv.join(' ');
           isSent = true;
           client.send(argv, (reply) => {
-            if (reply !== undefined) end(describeReply(reply), reply instanceof ErrorReply);
+            if (reply !== undefined) end(describeReply(reply), reply instanceof ErrorReply, reply);
             else if (ENDING.test(line)) end(phrase('strike.closed'), false);
             else if (!SILENT.test(line)) end(phrase('strike.noAnswer'), true);
           });

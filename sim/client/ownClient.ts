@@ -23,6 +23,7 @@ import { locatedClient } from './locate.ts';
 import type { ServerClient } from './serverClient.ts';
 import { type Recorder, endOfReply } from './work/work.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { notPromised } from './synchronous.ts';
 
 export interface OwnClientOptions {
   /**
@@ -155,7 +156,7 @@ class RequestClient implements OwnClient {
     wrote(operation.key, kind);
     this.send([kind === 'setAdd' ? 'SADD' : 'SET', key, token], (answer) => {
       recorder.history.complete(operation, answer.outcome, micros(recorder.now()), host.cause());
-      answered(answer);
+      return answered(answer);
     });
   }
 
@@ -203,7 +204,7 @@ class RequestClient implements OwnClient {
     if (request.isOver) return;
     request.isOver = true;
     this.host.clearTimer(request.timer);
-    request.answered(answer);
+    notPromised('client', request.answered(answer));
   }
 }
 
@@ -229,5 +230,5 @@ const plain = (reply: Reply): OwnReply => {
 export const every = (host: Host, recorder: Recorder, periodMs: number, tick: () => void): void => {
   if (recorder.now() >= recorder.stopAtMicros) return;
   host.setTimer(ms(periodMs), () => every(host, recorder, periodMs, tick));
-  tick();
+  notPromised('every', tick());
 };

@@ -7,6 +7,7 @@
  */
 import type { Bytes, Connection, ConnectionHandlers, Host, NetError, Reply, Timer } from '../../engine/index.ts';
 import { ErrorReply, ProtocolError, ReplyDecoder, bytes, encodeCommand, ms } from '../../engine/index.ts';
+import { notPromised } from './synchronous.ts';
 
 /** Receives the reply to a request, or `undefined` if the connection was lost first. A nil reply is `null`. */
 export type Answer = (reply: Reply | undefined) => void;
@@ -38,9 +39,11 @@ export const parseServerName = (text: string): ServerName => {
   return { host: bytes(text.slice(0, colon)), port: Number(text.slice(colon + 1)) };
 };
 
+type ClientHost = Pick<Host, 'setTimer' | 'clearTimer' | 'resolve' | 'connect'>;
+
 /** A small Redis client for custom workloads: one connection, with replies in the order of the requests. */
 export class RedisClient implements ConnectionHandlers {
-  private readonly host: Host;
+  private readonly host: ClientHost;
   private readonly connectTimeoutMs: number;
   private readonly events: RedisClientEvents;
   private readonly listens: boolean;
@@ -62,7 +65,12 @@ export class RedisClient implements ConnectionHandlers {
    * `connectTimeoutMs` limits the time from `open` until all greetings are accepted. 0 waits for as long as the kernel
    * retries.
    */
-  constructor(host: Host, connectTimeoutMs: number, events: RedisClientEvents, greetings: readonly Greeting[] = []) {
+  constructor(
+    host: ClientHost,
+    connectTimeoutMs: number,
+    events: RedisClientEvents,
+    greetings: readonly Greeting[] = [],
+  ) {
     this.host = host;
     this.connectTimeoutMs = connectTimeoutMs;
     this.events = events;
@@ -122,7 +130,7 @@ export class RedisClient implements ConnectionHandlers {
     try {
       for (let reply = this.decoder.next(); reply !== undefined; reply = this.decoder.next()) {
         if (this.listens && isMessage(reply)) {
-          this.events.message?.(reply[1], reply[2]);
+          notPromised('RedisClient', this.events.message?.(reply[1], reply[2]));
           if (this.connection === null) return;
           continue;
         }
@@ -134,7 +142,7 @@ export class RedisClient implements ConnectionHandlers {
           this.waitingHead = 0;
           this.waitingEnd = 0;
         }
-        answer(reply);
+        notPromised('RedisClient.send', answer(reply));
         if (this.connection === null) return;
       }
     } catch (failure) {
@@ -177,7 +185,7 @@ export class RedisClient implements ConnectionHandlers {
 
   private greeted(): void {
     this.clearAttempt();
-    this.events.opened?.();
+    notPromised('RedisClient', this.events.opened?.());
   }
 
   private failed(reason: string): void {

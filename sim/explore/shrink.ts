@@ -12,7 +12,6 @@ import { passApplicationError } from '../app/applicationError.ts';
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
-import { isThenable } from '../run/property.ts';
 import { SAFETY_ONLY } from '../run/judge.ts';
 import type { RunReport, StrikeReport } from '../report.ts';
 import type { ExpandedScenario, Expectations, PlanEntry, ResolvedScenario } from '../scenario.ts';
@@ -28,6 +27,7 @@ import {
 import { fewerCommands, fewerSettings } from './shrinkSettings.ts';
 import { fewerClients, fewerNodes, plainerClients, shorterRun, shorterSettling } from './shrinkWorld.ts';
 import { REPLICA_DATA_CHECK } from '../verify/inspection/replicaData.ts';
+import { isThenable } from '../client/synchronous.ts';
 
 /** Runs a scenario with everything needed to reproduce the failure, such as injected bugs and custom invariants. */
 export type Run = (scenario: ExpandedScenario, seed: number) => RunReport;

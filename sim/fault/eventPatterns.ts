@@ -4,7 +4,7 @@
  *
  * Always holds: the table is complete, or it would not compile.
  */
-import type { Note } from '../../engine/index.ts';
+import { type Note, SENTINEL_EVENT } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import type { Problems } from '../schema/problems.ts';
 import { unknownName } from '../text/nearest.ts';
@@ -125,12 +125,26 @@ export const EVENTS: { readonly [Kind in Note['kind']]: EventRow<FieldsOf<Kind>>
 
 const PREFIX = 'note.';
 
+/** The one event that is no single kind of note: the end of a sentinel's failover, or the election of a cluster replica. */
+const FAILOVER_EVENT = 'failover';
+
+/** In a cluster, an election is named after the ID of the failed primary. */
+const NODE_ID = /^[0-9a-f]{40}$/;
+
+const isFailover = (note: Note): boolean =>
+  (note.kind === 'sentinel' && note.event === SENTINEL_EVENT.failoverEnd) ||
+  (note.kind === 'leader' && NODE_ID.test(note.name));
+
 /** As a plan names them. */
-export const EVENT_NAMES: readonly string[] = Object.keys(EVENTS).map((name) => `${PREFIX}${name}`);
+export const EVENT_NAMES: readonly string[] = [
+  FAILOVER_EVENT,
+  ...Object.keys(EVENTS).map((name) => `${PREFIX}${name}`),
+];
 
 /** Whether a pattern means what the process `node` has noted. */
 export const isMeant = (pattern: EventPattern, node: string, note: Note): boolean => {
-  if (pattern.kind !== `${PREFIX}${note.kind}` || (pattern.node !== undefined && pattern.node !== node)) return false;
+  const isOfKind = pattern.kind === FAILOVER_EVENT ? isFailover(note) : pattern.kind === `${PREFIX}${note.kind}`;
+  if (!isOfKind || (pattern.node !== undefined && pattern.node !== node)) return false;
   const told = note as unknown as Readonly<Record<string, unknown>>;
   for (const [name, value] of Object.entries(pattern.fields ?? {})) if (String(told[name]) !== value) return false;
   return true;
@@ -139,11 +153,11 @@ export const isMeant = (pattern: EventPattern, node: string, note: Note): boolea
 /** What is wrong with a pattern that nothing can ever match. `place`: where it is in the plan. */
 export const checkPattern = ({ kind, fields = {} }: EventPattern, place: string, problems: Problems): void => {
   const found = Object.entries(EVENTS).find(([name]) => `${PREFIX}${name}` === kind);
-  if (found === undefined) {
+  if (found === undefined && kind !== FAILOVER_EVENT) {
     problems.add(`${place}.kind`, unknownName(said`event`, kind, EVENT_NAMES));
     return;
   }
-  const known = Object.keys(found[1].fields);
+  const known = Object.keys(found?.[1].fields ?? {});
   const strange = Object.keys(fields).find((name) => !known.includes(name));
   if (strange !== undefined) problems.add(`${place}.fields`, unknownName(said`field of ${kind}`, strange, known));
 };

@@ -68,6 +68,12 @@ const shifted = (scenario: ExpandedScenario, seed: number): ExpandedScenario => 
 export const drawsDeployment = ({ plan }: Pick<ResolvedScenario, 'plan'>): boolean =>
   'generate' in plan && plan.generate === 'random';
 
+/** Makes a generated plan aim at these application instances too, unless it names its own. */
+export const aimedAt = (scenario: ResolvedScenario, apps: readonly string[]): ResolvedScenario =>
+  'generate' in scenario.plan && scenario.plan.apps === undefined && apps.length > 0
+    ? { ...scenario, plan: { ...scenario.plan, apps } }
+    : scenario;
+
 /** The scenario with the deployment and the clients that it has for this seed. */
 export const drawnScenario = (scenario: ResolvedScenario, seed: number): ResolvedScenario =>
   drawsDeployment(scenario) ? expandScenario(scenario, seed) : scenario;

@@ -4,6 +4,7 @@
  *
  * Always holds: a step on several targets is one step, and ends for all of them at once.
  */
+import type { Reply } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
@@ -38,7 +39,7 @@ export interface Strike {
  * Reports the outcome of an action that takes time. `isRefused` means that the reply was an error or never arrived, so
  * the action had no effect.
  */
-export type Report = (outcome: Wording, isRefused?: boolean) => void;
+export type Report = (outcome: Wording, isRefused?: boolean, reply?: Reply) => void;
 
 /**
  * The definition of a fault or action, used by plans, the web UI menu, the list of kinds and the reference. Only some

@@ -54,9 +54,9 @@ const startAll = (machine: SimProcess['machine']): number => {
  */
 const confirmingExit = (process: SimProcess, report: Report): Report => {
   const before = process.lastEnd;
-  return (outcome, isRefused) => {
+  return (outcome, isRefused, reply) => {
     const end = process.lastEnd;
-    if (typeof outcome === 'string' || outcome.code !== 'strike.closed') report(outcome, isRefused);
+    if (typeof outcome === 'string' || outcome.code !== 'strike.closed') report(outcome, isRefused, reply);
     else if (end !== before && end?.kind === 'exit') report(phrase('strike.exited', { status: end.status }));
     else report(phrase('strike.noAnswer'), true);
   };

@@ -19,6 +19,7 @@ import { HEAL, type KindRow, REPAIR } from './kinds.ts';
 import { resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { plainReply } from '../client/plainReply.ts';
 
 /** One entry and its outcome. */
 class PlanStep {
@@ -34,6 +35,7 @@ class PlanStep {
   hit: Pick<Strike, 'targets' | 'sides'> | null = null;
   outcome: Wording = phrase('strike.neverCame');
   isRefused = false;
+  reply: StrikeReport['reply'];
   undo: (() => void) | null = null;
   hindrance: Hindrance | null = null;
   /** Null until its time is known. */
@@ -74,6 +76,11 @@ export class PlanRunner {
     const step = new PlanStep(entry, this.steps.length, row as KindRow);
     this.steps.push(step);
     this.scheduleIfTimed(step);
+  }
+
+  /** The processes that a name or role means now. Throws `PlanError` for an unknown one. */
+  resolve(target: string): readonly SimProcess[] {
+    return resolveProcesses(this.parts, target);
   }
 
   /** Marks the last step, which has matched nothing, as one that may miss. */
@@ -150,6 +157,7 @@ export class PlanRunner {
       ...phraseOf(step.outcome),
       ...(step.doneMicros === null ? {} : { doneMs: step.doneMicros / MICROS_PER_MS }),
       ...(step.endedMicros === null ? {} : { endedMs: step.endedMicros / MICROS_PER_MS }),
+      ...(step.reply === undefined ? {} : { reply: step.reply }),
       ...(step.isRefused ? { refused: true } : {}),
     }));
   }
@@ -157,7 +165,9 @@ export class PlanRunner {
   private strike(step: PlanStep): void {
     const { kernel } = this.parts;
     step.atMicros = kernel.now;
-    const made = step.row.strike(this.parts, step.entry, (outcome, isRefused = false) => {
+    const made = step.row.strike(this.parts, step.entry, (outcome, isRefused = false, reply) => {
+      if (reply !== undefined && step.row.name === 'command')
+        step.reply = plainReply(reply, String, (error) => ({ error }));
       step.outcome = outcome;
       step.isRefused = isRefused;
       if (!step.row.isFault) step.endedMicros = kernel.now;

@@ -16,6 +16,8 @@ export interface Member {
 export interface DataNode extends Member {
   readonly role: Role | null;
   readonly offset: number;
+  /** When it was last promoted, or 0. Unknown on real processes. */
+  readonly promotedAt?: number;
   /** The address, as `address:port`. */
   readonly place: string;
   /** The place of its primary; null if it has none, or none is known. */
@@ -61,6 +63,19 @@ const NTH = /^(replica|sentinel|proxy) ([1-9][0-9]{0,2})$/;
 
 type Names = readonly string[];
 
+export const CURRENT_PRIMARY = 'the current primary';
+
+const SHORT_ROLES: ReadonlyMap<string, string> = new Map([
+  ['primary', CURRENT_PRIMARY],
+  ...['primaries', 'sentinels', 'proxies', 'clients'].map((role) => [role, `the ${role}`] as const),
+  ...['replica', 'sentinel', 'proxy'].map((role) => [role, `a ${role}`] as const),
+  ['leader', 'the sentinel leader'],
+]);
+
+/** Spells out a role that lacks its article, such as `replica`. Other targets are returned unchanged. */
+export const fullRole = (target: string): string =>
+  SHORT_ROLES.get(target) ?? (target.startsWith('primary of ') ? `the ${target}` : target);
+
 /**
  * The processes that `target` means now: empty if none has the role, null if it is neither a name nor a role. A machine
  * means its first process.
@@ -77,7 +92,8 @@ export const processNames = (roster: Roster, target: string): Names | null => {
     nodeRole(roster, target) ??
     sentinelRole(roster, target) ??
     proxyRole(roster, target) ??
-    clusterRole(roster, target)
+    clusterRole(roster, target) ??
+    (fullRole(target) === target ? null : processNames(roster, fullRole(target)))
   );
 };
 
@@ -124,13 +140,25 @@ const machineGroup = (roster: Roster, target: string): Names | null => {
     : [...clients.keys()].filter((name) => clients.get(name) === zone);
 };
 
-const nodeRole = ({ nodes, beliefs }: Roster, target: string): Names | null => {
+const currentPrimary = ({ nodes, sentinels, beliefs, slots }: Roster): DataNode | undefined => {
+  const primaries = nodes.filter(({ isAlive, role }) => isAlive && role === 'primary');
+  const owner = slots?.owner(0) ?? null;
+  if (owner !== null) return primaries.find(({ name }) => name === owner);
+  const rank = ({ promotedAt, place }: DataNode): number =>
+    promotedAt ?? sentinels.filter(({ name }) => beliefs.get(name) === place).length;
+  return primaries.find((node) => primaries.every((other) => rank(other) <= rank(node)));
+};
+
+const nodeRole = (roster: Roster, target: string): Names | null => {
+  const { nodes, beliefs } = roster;
   const replicas = nodes.filter(({ isAlive, role }) => isAlive && role === 'replica');
   const firstAt = (offset: number): Names => living([replicas.find((replica) => replica.offset === offset)]);
   const offsets = replicas.map(({ offset }) => offset);
   switch (target) {
     case 'the primary':
       return living(nodes.filter(({ role }) => role === 'primary')).slice(0, 1);
+    case CURRENT_PRIMARY:
+      return living([currentPrimary(roster)]);
     case 'a replica':
       return living(replicas).slice(0, 1);
     case 'the most advanced replica':

@@ -20,6 +20,7 @@ import {
   PRIMARIES,
   type Roster,
   ZONE,
+  fullRole,
   machineNames,
   processNames,
 } from './roles.ts';
@@ -44,6 +45,7 @@ const rosterOf = (parts: WorldParts): Roster => {
       ...memberOf(view),
       role: view.role,
       offset: view.offset,
+      promotedAt: view.promotedAt,
       place: `${view.process.machine.address}:${view.port}`,
       primary: view.primary,
     })),
@@ -135,7 +137,7 @@ const resolved = <Found>(
   namesOf: typeof processNames,
   all: ReadonlyMap<string, Found>,
 ): readonly Found[] => {
-  if (!isNamed(parts, target)) checkClusterRole(parts, target);
+  if (!isNamed(parts, target)) checkClusterRole(parts, fullRole(target));
   const names = namesOf(rosterOf(parts), target);
   if (names === null && !isTool(target)) throw unknownTarget(parts, target);
   return (names ?? []).flatMap((name) => all.get(name) ?? []);

@@ -17,6 +17,10 @@ const row =
 export const ROLES: readonly TargetRow[] = (
   [
     ['the primary', 'the running data node with that role; if there are several, the first by name'],
+    [
+      'the current primary',
+      'of the running primaries, the one that was promoted last; in a cluster, the owner of slot 0',
+    ],
     ['a replica', 'the first running replica by name'],
     ['replica N', 'the Nth running replica by name'],
     ['the most advanced replica', 'the running replica with the highest replication offset'],

@@ -16,26 +16,27 @@ import { said } from '../../engine/core/said.ts';
 import { BYTES_PER_MIB, MICROS_PER_MS } from '../../engine/core/units.ts';
 import { ARRIVALS_MAX, type WorkResult } from '../app/outside/arrivals.ts';
 import type { OutsideClient } from '../app/outside/outsideClient.ts';
-import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import { isAddress } from '../net/netStack.ts';
 import { SAMPLE_MS } from '../outcome/nodeLog.ts';
 import type { RunReport, StrikeReport } from '../report.ts';
-import { finishInSteps } from '../run/run.ts';
+import { type RunOptions, finishInSteps, plantedBugs } from '../run/run.ts';
 import { World } from '../run/world.ts';
-import type { ExpandedScenario, PlanEntry, ResolvedScenario } from '../scenario.ts';
+import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
 import { unknownName } from '../text/nearest.ts';
 import type { TraceSink } from '../trace/traceEvent.ts';
 import { DURATION_MS_MAX, PLAN_ENTRIES_MAX } from '../validate/planFields.ts';
 import { LiveEvents } from './liveEvents.ts';
-import { type LiveState, isHealthy, liveState } from './liveState.ts';
+import { type LiveState, SETTLED_MICROS, isHealthy, liveState } from './liveState.ts';
 import { connectOutside } from './outsideConnection.ts';
 import { type Step, entryOf } from './steps.ts';
 
-export interface InteractiveOptions {
+export interface InteractiveOptions extends Pick<RunOptions, 'realServers' | 'bugs'> {
   /** Receives the trace records. */
   readonly sink?: TraceSink;
   /** The memory for the recording and the write ledger. Beyond it, the run continues without them. Default: 256 MiB. */
   readonly recordingBytesMax?: number;
+  /** A shorter recovery phase for a run that ends healthy, without faults and built-in clients. */
+  readonly healthySettlingMs?: number;
 }
 
 /** What happens to an attempt to connect: it is accepted, refused, or gets no reply. */
@@ -58,6 +59,7 @@ export class InteractiveRun {
   readonly world: World;
   readonly events: LiveEvents;
   private readonly recordingBytesMax: number;
+  private readonly healthySettlingMs: number | undefined;
   private arrivalBytes = 0;
   private isFinished = false;
 
@@ -67,7 +69,11 @@ export class InteractiveRun {
    */
   constructor(scenario: ResolvedScenario, seed: number, options: InteractiveOptions = {}) {
     assert(scenario.workload.outside !== undefined, 'an interactive run needs an open scenario');
-    this.world = new World({ ...scenario, durationMs: DURATION_MS_MAX }, seed, NO_ENGINE_BUGS, options.sink ?? null);
+    const { sink = null, bugs = [], realServers } = options;
+    this.world = new World({ ...scenario, durationMs: DURATION_MS_MAX }, seed, plantedBugs(bugs), sink, {
+      realServers,
+    });
+    this.healthySettlingMs = options.healthySettlingMs;
     this.recordingBytesMax = options.recordingBytesMax ?? RECORDING_BYTES_MAX;
     this.events = new LiveEvents(this.world);
     this.world.start();
@@ -202,18 +208,22 @@ export class InteractiveRun {
     return finishInSteps(world, {});
   }
 
-  private get nextSampleMicros(): number {
+  /** When the state of the servers is next sampled. */
+  get nextSampleMicros(): number {
     return (Math.floor(this.nowMicros / SAMPLE_MICROS) + 1) * SAMPLE_MICROS;
   }
 
   /** The plan and duration if the run ended at the next sample after all arrivals. */
-  private get ending(): { readonly plan: readonly PlanEntry[]; readonly durationMs: number } {
+  private get ending(): Pick<ExpandedScenario, 'plan' | 'durationMs' | 'settlingMs'> {
     const {
       plan,
+      scenario: { workload, settlingMs },
       applications: { outside },
     } = this.world;
     const lastMicros = Math.max(this.nowMicros + 1, ...outside.map(({ nextMicros }) => nextMicros));
+    const isCalm = plan.isOver() && this.nowMicros - plan.changedAt >= SETTLED_MICROS && workload.clients.length === 0;
     return {
+      settlingMs: isCalm && isHealthy(this.world) ? (this.healthySettlingMs ?? settlingMs) : settlingMs,
       plan: plan.reports().map(({ entry }) => entry),
       durationMs: Math.ceil(lastMicros / SAMPLE_MICROS) * SAMPLE_MS,
     };

@@ -34,6 +34,9 @@ export interface LiveState {
   readonly untrackedFromMs: number | null;
 }
 
+/** A fault takes this long to show in the state. */
+export const SETTLED_MICROS = 300_000;
+
 /** Pods that a rollout or a scale-down has not started, or has removed, are no part of the deployment. */
 const isDeployed = (world: World, { machine }: SimProcess): boolean => machine.isUp || !world.isSpare(machine);
 

@@ -28,7 +28,7 @@ export const connectOutside = (
     isWaiting = false;
     handlers.onWritable();
   };
-  const act = (what: 'close' | 'reset' | 'pause' | 'resume') => (): void => {
+  const act = (what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume') => (): void => {
     if (!client.listeners.has(number)) return;
     if (what === 'close' || what === 'reset') client.listeners.delete(number);
     client.arrive([client.nextMicros, what, number]);
@@ -42,11 +42,21 @@ export const connectOutside = (
     isWaiting ||= !isWritable();
     return !isWaiting;
   };
+  const keepAlive = (idleMs: number): void => {
+    client.arrive([client.nextMicros, 'keepAlive', number, idleMs]);
+    arrived(0);
+  };
   const onData = (chunk: Bytes): void => handlers.onData(chunk);
   client.listeners.set(number, {
     onOpened: (inner) => {
       const acts = { close: act('close'), reset: act('reset'), pause: act('pause'), resume: act('resume') };
-      opened(redactingConnection({ ...endsOf(inner), ...acts, write }, secrets, inData));
+      opened(
+        redactingConnection(
+          { ...endsOf(inner), ...acts, shutdown: act('shutdown'), keepAlive, write },
+          secrets,
+          inData,
+        ),
+      );
     },
     onData: inData ? restoring(onData, secrets) : onData,
     onWritten: (length, isFree) => {

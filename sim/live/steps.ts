@@ -4,10 +4,11 @@ import { said } from '../../engine/core/said.ts';
 import { findKind } from '../fault/kinds.ts';
 import { THE_OTHERS } from '../fault/linkKinds.ts';
 import type { World } from '../run/world.ts';
-import type { PlanEntry, PlanValue } from '../scenario.ts';
+import type { PlanEntry } from '../scenario.ts';
 import { readAs } from '../schema/readField.ts';
 import { allProcesses } from '../topology/proxies.ts';
 import { ENTRY } from '../validate/planFields.ts';
+import { fullRole } from '../fault/roles.ts';
 
 /**
  * A fault or an action of the scenario language (`npx faultline list --faults`). A role may lack its article, as in
@@ -15,13 +16,27 @@ import { ENTRY } from '../validate/planFields.ts';
  */
 export type Step = Pick<PlanEntry, 'do' | 'target' | 'forMs' | 'with'>;
 
+/** Unlike in a plan, `primary` is the first by name here, as it was in the releases before `the current primary`. */
 const ROLES: ReadonlyMap<string, string> = new Map([
-  ...['primary', 'primaries', 'sentinels', 'proxies', 'clients', 'others'].map(
-    (role) => [role, `the ${role}`] as const,
-  ),
-  ...['replica', 'sentinel', 'proxy'].map((role) => [role, `a ${role}`] as const),
-  ['leader', 'the sentinel leader'],
+  ['primary', 'the primary'],
+  ['others', THE_OTHERS],
 ]);
+
+/** Returns the step with each target replaced, also those among its parameters. Invalid values stay as they are. */
+export const mapTargets = (step: Step, replace: (target: string) => string): Step => {
+  const takes = findKind(step.do)?.takes ?? {};
+  const replaced = (value: unknown): unknown =>
+    Array.isArray(value) ? value.map(replaced) : typeof value === 'string' ? replace(value) : value;
+  const parameters = Object.entries(typeof step.with === 'object' ? (step.with ?? {}) : {}).map(([name, value]) => [
+    name,
+    ['target', 'groups'].includes(takes[name]?.type ?? '') ? replaced(value) : value,
+  ]);
+  return {
+    ...step,
+    ...(typeof step.target === 'string' && { target: replace(step.target) }),
+    ...(parameters.length > 0 && { with: Object.fromEntries(parameters) }),
+  };
+};
 
 /** Throws `ScenarioError` if the step has a wrong form. */
 export const entryOf = (world: World, step: Step, atMicros: number): PlanEntry => {
@@ -32,28 +47,14 @@ export const entryOf = (world: World, step: Step, atMicros: number): PlanEntry =
   const names = new Set(
     [...allProcesses(world.scenario.topology), ...world.applications.outside].map(({ name }) => name),
   );
-  const spelled = <Value>(word: Value): Value | string => {
-    if (typeof word !== 'string' || names.has(word)) return word;
-    return ROLES.get(word) ?? (word.startsWith('primary of ') ? `the ${word}` : word);
+  const spelled = mapTargets(step, (target) => (names.has(target) ? target : (ROLES.get(target) ?? fullRole(target))));
+  const { argv, groups } = spelled.with ?? {};
+  const completed = {
+    ...(Array.isArray(argv) && { argv: redacted(world, argv) }),
+    ...(Array.isArray(groups) && groups.length === 1 && { groups: [...groups, [THE_OTHERS]] }),
   };
-  const takes = findKind(step.do)?.takes ?? {};
-  const parameter = (name: string, value: PlanValue): unknown => {
-    const type = Object.hasOwn(takes, name) ? takes[name]?.type : undefined;
-    if (type === 'target') return spelled(value);
-    if (!Array.isArray(value)) return value;
-    if (type === 'command') return redacted(world, value);
-    const groups = value.map((group: unknown) => (Array.isArray(group) ? group.map(spelled) : group));
-    return type === 'groups' && groups.length === 1 ? [...groups, [THE_OTHERS]] : groups;
-  };
-  const given = typeof step.with === 'object' && step.with !== null ? Object.entries(step.with) : [];
-  const entry = {
-    ...step,
-    when: { atMicros: 0 },
-    ...(step.target === undefined ? {} : { target: spelled(step.target) }),
-    ...(given.length === 0
-      ? {}
-      : { with: Object.fromEntries(given.map(([name, value]) => [name, parameter(name, value)])) }),
-  };
+  const parameters = Object.keys(completed).length === 0 ? {} : { with: { ...spelled.with, ...completed } };
+  const entry = { ...spelled, when: { atMicros: 0 }, ...parameters };
   return { ...readAs<PlanEntry>(ENTRY, entry, 'inject'), when: { atMicros } };
 };
 

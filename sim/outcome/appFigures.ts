@@ -22,6 +22,7 @@ export const HARM_NAMES = [
   'disconnected-subscribers',
   'duplicates',
   'failed-calls',
+  'crashes',
 ] as const;
 
 /** A count that should be zero, by its name in requirements. */
@@ -156,6 +157,8 @@ const HARMS: Readonly<Record<HarmName, (app: AppReport) => AppValue | undefined>
   'disconnected-subscribers': ({ messages }) => messages?.disconnected,
   duplicates: executedTwice,
   'failed-calls': failedCalls,
+  crashes: ({ crashes = [], isOutside, writes }) =>
+    isOutside === true || writes === undefined ? null : sum(crashes.map(({ count }) => count)),
 };
 
 const harmsBy = (valueOf: (name: HarmName) => AppValue): Harms =>

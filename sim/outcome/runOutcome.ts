@@ -27,6 +27,12 @@ const untracked = (
     ? null
     : notMeasured(phrase('unmeasured.untrackedWrites', { at: instant(untrackedFromMs), acknowledged, lost }));
 
+const hiddenWrites = ({ world: { applications, binaries } }: Ended): RunOutcome['data'] | null => {
+  const names = applications.apps.flatMap(({ commandNames }) => [...commandNames]);
+  const command = names.find((name) => binaries?.hidesWrites?.(name) === true)?.toUpperCase();
+  return command === undefined ? null : notMeasured(phrase('unmeasured.hiddenWrites', { command }));
+};
+
 /** In a cluster, clients need not have a key on every primary. */
 const slotOwners = ({ world }: Ended): readonly NodeView[] =>
   world.observers.clusterWatch
@@ -54,6 +60,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   const facts = {
     data:
       untracked(world.applications.untrackedFromMs, ledger) ??
+      hiddenWrites(ended) ??
       dataLossOf({
         ledger,
         writes: acknowledgedWrites(ended, ledger),

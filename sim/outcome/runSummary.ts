@@ -68,6 +68,7 @@ export const summarise = (facts: Facts, events: Events, servers: Servers): reado
     ...beyondDelayLines(facts.availability),
     ...appLines(events),
     ...crashLines(events),
+    ...crashAdvice(events),
     ...otherWorkLines(events),
     ...progressLines(facts.availability, events),
     line(
@@ -203,6 +204,12 @@ const crashLines = ({ apps = [] }: Events): readonly Line[] =>
       return line('applications', 'warning', phrase(count > 1 ? 'summary.appCrashes' : 'summary.appCrash', values));
     }),
   );
+
+/** A failed assertion fails the run by itself. */
+const crashAdvice = ({ apps = [] }: Events): readonly Line[] =>
+  apps.some(({ crashes = [] }) => crashes.some(({ error }) => error?.includes('AssertionError') !== true))
+    ? [line('applications', 'warning', phrase('summary.crashPasses'))]
+    : [];
 
 const otherWorkLines = ({ apps = [] }: Events): readonly Line[] =>
   apps.flatMap(({ name: app, otherWork }) =>

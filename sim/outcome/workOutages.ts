@@ -104,7 +104,10 @@ const usualGaps = (times: readonly number[], around: Circumstances): readonly nu
   const gaps = times.slice(1).map((toMs, index) => [times[index] as number, toMs] as const);
   const before = gaps.filter(([, toMs]) => toMs <= around.firstStepMs);
   const usual = before.length >= GAPS_MIN ? before : gaps.filter((gap) => disturbedAt(around, ...gap) === undefined);
-  return usual.map((gap) => elapsedMs(around, ...gap));
+  if (usual.length > 0) return usual.map((gap) => elapsedMs(around, ...gap));
+  // Work that was disturbed from its start shows its pace only by gaps that are too short to be outages.
+  const short = gaps.map((gap) => elapsedMs(around, ...gap)).filter((ms) => ms <= LATE_MS);
+  return short.length >= GAPS_MIN ? short : [];
 };
 
 export const gapsOf = ({ times, troubleAt, takenOverAt, isShard }: Series, around: Circumstances): Gaps => {

@@ -18,6 +18,7 @@ import { serviceWay } from '../topology/serviceWay.ts';
 import type { AppWorkload, OwnKey, OwnWorkload, WorkloadFactory } from './own.ts';
 import type { RunOptions } from './run.ts';
 import type { World } from './world.ts';
+import { synchronousHost, withSynchronousMethods } from '../client/synchronous.ts';
 
 /** In microseconds. The real connection of an outside client has its own latency already. */
 const OUTSIDE_LATENCY = new QuantileTable([2, 2, 2]);
@@ -98,17 +99,20 @@ export class Applications {
     const { scenario, kernel } = world;
     const { always, sometimes } = world.statements;
     const wrote = (key: Bytes, kind: WriteKind): void => void this.ownKeys.set(key, { key, isSet: kind === 'setAdd' });
-    const made: OwnWorkload | AppWorkload = make({
-      scenario,
-      recorder,
-      always,
-      sometimes,
-      every: (host, periodMs, tick) => every(host, recorder, periodMs, tick),
-      connect: (host, { to = serviceWay(scenario.topology), timeoutMs } = {}) => {
-        if (to instanceof ScenarioError) throw to;
-        return ownClient(host, { name: made.name, recorder, wrote }, to, timeoutMs);
-      },
-    });
+    const made: OwnWorkload | AppWorkload = withSynchronousMethods(
+      'workload',
+      make({
+        scenario,
+        recorder,
+        always,
+        sometimes,
+        every: (host, periodMs, tick) => every(host, recorder, periodMs, tick),
+        connect: (host, { to = serviceWay(scenario.topology), timeoutMs } = {}) => {
+          if (to instanceof ScenarioError) throw to;
+          return ownClient(host, { name: made.name, recorder, wrote }, to, timeoutMs);
+        },
+      }),
+    );
     if ('start' in made) {
       kernel.guard = made.guard?.(kernel.guard) ?? kernel.guard;
       this.addApp(made);
@@ -116,7 +120,7 @@ export class Applications {
     }
     const { program: own } = made;
     const program = (host: Host): void =>
-      own(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets));
+      own(synchronousHost(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets)));
     world.addRestarted({ name: made.name, zone: made.zone, program }, made.restart);
     if (made.report !== undefined) this.told.push(made.report);
     for (const one of made.keys ?? []) this.ownKeys.set(one.key, one);

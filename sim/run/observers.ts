@@ -44,6 +44,8 @@ import type { OwnParts } from './own.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
+import { withSynchronousMethods } from '../client/synchronous.ts';
+import { EVENTS } from '../fault/eventPatterns.ts';
 
 /**
  * A check with its `note` function, since looking that up on objects of many classes takes longer than most calls of
@@ -184,12 +186,12 @@ export class Observers {
       ...this.clusterWatch.checks,
       ...configuredChecks(configured, probes),
       ...consistencyChecks(history, Object.keys(scenario.expects.verdicts)),
-      ...(own.checks ?? []).map((make) => make({ ...configured, always, sometimes })),
+      ...(own.checks ?? []).map((make) => withSynchronousMethods('check', make({ ...configured, always, sometimes }))),
     ];
     for (const check of this.checks) {
       const { note: hear } = check;
       if (hear === undefined) continue;
-      for (const kind of check.hears ?? [])
+      for (const kind of check.hears ?? (Object.keys(EVENTS) as Note['kind'][]))
         this.hearers.set(kind, [...(this.hearers.get(kind) ?? []), { check, hear }]);
     }
     this.streamHearers = this.hearers.get('stream') ?? [];

@@ -12,6 +12,7 @@ import type { RunReport, VerdictReport } from '../report.ts';
 import { shownValue } from '../schema/readField.ts';
 import { inWords, phrase } from '../text/phrase.ts';
 import { withoutAnsi } from '../text/withoutAnsi.ts';
+import { isThenable } from '../client/synchronous.ts';
 
 /** What a property returns: `true` or nothing if the run passes; `false` or a description of what is wrong if it fails. */
 export type PropertyResult = string | boolean | null | undefined | void;
@@ -37,9 +38,6 @@ export const PROPERTY_CHECK = 'property';
 
 /** An assertion may print a whole report. */
 const MESSAGE_LENGTH_MAX = 2000;
-
-export const isThenable = <Value>(value: Value | PromiseLike<Value>): value is PromiseLike<Value> =>
-  typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
 
 /**
  * Returns the report with the property's failures added. If the property returns a promise, so does this function.

@@ -205,7 +205,8 @@ const sinkOf = (
       });
 };
 
-const plantedBugs = (names: readonly string[]): Bugs => {
+/** Throws `ScenarioError` for an unknown name. */
+export const plantedBugs = (names: readonly string[]): Bugs => {
   const bugs: Record<keyof Bugs, boolean> = { ...NO_ENGINE_BUGS };
   for (const name of names) {
     if (!Object.hasOwn(bugs, name)) throw new ScenarioError(unknownName(said`bug`, name, Object.keys(bugs)));

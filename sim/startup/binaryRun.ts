@@ -27,6 +27,8 @@ export interface BinaryRun {
   readonly versions: ReadonlySet<string>;
   /** Whether the engine has run any server. */
   readonly isMixed: boolean;
+  /** Whether a real server may write for this command without that being seen. */
+  readonly hidesWrites?: (command: string) => boolean;
   /** Returns false if the engine is to run this process. */
   start(start: ServerStart): boolean;
   /** Ends those that still run. */

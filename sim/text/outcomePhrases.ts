@@ -59,12 +59,15 @@ export const OUTCOME = {
   'harm.failed-calls': '{count,} failed {count|call|calls}',
   'harm.unknown': 'not measured: {names}',
   'harm.neverSettled': '{count} {count|call|calls} never completed',
+  'harm.crashes': '{count,} {count|crash|crashes}',
   'harm.none': 'no failed calls or duplicates',
   'summary.beyondDelay': 'Downtime beyond the failover delay: {downtime}',
   'summary.managed':
     "Managed service: the failover delay of {delay} is assumed, so these figures say nothing about a provider's RTO or RPO",
   'summary.loopbackOnly': 'Not tested: DNS caching and TCP keepalive, because the endpoint is a port of 127.0.0.1',
   'summary.appCrash': '{app} crashed at {at}: {error}',
+  'summary.crashPasses':
+    "A crash fails the run only with --require 'crashes<=0'. For a test that any error fails, use simulate() from faultline/test",
   'summary.appCrashes': '{app} crashed {count} times, first at {at}: {error}',
   'summary.otherWork':
     'The downtime of {app} covers only its declared work. Other work may not have recovered: {reason}',
@@ -301,6 +304,7 @@ export const OUTCOME = {
   'unmeasured.untracked': 'commands after {at} were not tracked, because the recording had reached its limit',
   'unmeasured.untrackedWrites':
     'writes after {at} were not tracked, because the recording had reached its limit; of the {acknowledged,} before, {lost,} were lost',
+  'unmeasured.hiddenWrites': 'a real server does not show what {command} writes',
   'unmeasured.older': 'the report is from an earlier version',
 
   'app.served': 'each application completed commands',

@@ -51,6 +51,7 @@ export interface WrittenTopology extends Omit<Topology, 'machines' | 'processes'
   readonly cluster?: Optional<ClusterSetup, 'create'>;
   /** How sentinels watch that have no directives. */
   readonly watch?: {
+    readonly name?: string;
     readonly quorum?: number;
     readonly downAfterMs?: number;
     readonly failoverTimeoutMs?: number;
@@ -235,6 +236,7 @@ const watching = (
   watched.flatMap((primary, index) => {
     const lines = sentinelDirectives({
       ...primary,
+      ...(watch.name !== undefined && { primaryName: index === 0 ? watch.name : `${watch.name}${index + 1}` }),
       port,
       quorum: watch.quorum ?? Math.floor(sentinels / 2) + 1,
       downAfterMs: watch.downAfterMs ?? DOWN_AFTER_MS_DEFAULT,

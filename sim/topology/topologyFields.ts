@@ -278,8 +278,11 @@ const CLUSTER: ObjectField = object<ClusterSetup>(
 
 const WATCH: ObjectField = object<NonNullable<WrittenTopology['watch']>>(
   'Watch',
-  'how sentinels without directives monitor the primaries, each under its process name',
+  'how sentinels without directives monitor the primaries',
   {
+    name: name(
+      'the monitored name, numbered from the second primary on (default: the process name; `up` and `sentinelTopology` use `mymain`)',
+    ),
     quorum: whole('sentinels', 'how many sentinels must agree before one starts an election (default: a majority)', {
       min: 1,
       max: TOPOLOGY_PROCESSES_MAX,

@@ -27,17 +27,23 @@ export interface WrittenLines {
   readonly next?: { readonly directives: Lines };
 }
 
+/** The reason for each line that this version does not accept, by its index. */
+export const refusedDirectives = (
+  kind: ProcessKind | undefined,
+  lines: Lines,
+  version: VersionName,
+): ReadonlyMap<number, string> => (kind === 'sentinel' ? sentinelRefusals : serverRefusals)(lines, version);
+
 export const checkDirectives = (processes: readonly WrittenLines[], problems: Problems): void => {
   for (const [ordinal, { kind, version = VERSION_DEFAULT, directives = [], next }] of processes.entries()) {
-    const refusalsOf = kind === 'sentinel' ? sentinelRefusals : serverRefusals;
     for (const [field, written] of [
       ['directives', directives],
       ['next.directives', next?.directives ?? []],
     ] as const) {
       if (written.length === 0) continue;
       const lines = written.map((words) => words.map(String));
-      for (const [index, reason] of refusalsOf(lines, version)) {
-        if (!VERSION_NAMES.every((other) => refusalsOf(lines, other).has(index))) continue;
+      for (const [index, reason] of refusedDirectives(kind, lines, version)) {
+        if (!VERSION_NAMES.every((other) => refusedDirectives(kind, lines, other).has(index))) continue;
         const line = mapDirective(lines[index] ?? [], () => REDACTED).join(' ');
         problems.add(`topology.processes[${ordinal}].${field}[${index}]`, `'${line}': ${reason}`);
       }

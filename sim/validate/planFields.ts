@@ -155,6 +155,11 @@ const GENERATOR: ObjectField = object<PlanGenerator>(
       ...text('a fault or an action', CHAOS_KINDS),
       isLookedUp: true,
     }),
+    apps: list(
+      'the application instances that faults aim at besides the servers (default: all that the run loads)',
+      PLAN_ENTRIES_MAX,
+      name('an instance'),
+    ),
     entriesMax: whole('entries', 'the maximum number of steps in a plan (default: 14, and 20 for `random`)', {
       max: CHAOS_BOUNDS.entriesMax,
     }),

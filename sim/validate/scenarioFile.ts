@@ -6,6 +6,7 @@
 /** The target of a step: a role, a process name or a machine name. */
 export type Target =
   | 'the primary'
+  | 'the current primary'
   | 'a replica'
   | 'the most advanced replica'
   | 'the least advanced replica'
@@ -66,7 +67,7 @@ interface Topology {
   readonly machines?: readonly Machine[];
   /** Proxies, through which clients connect by default. */
   readonly proxies?: readonly Proxy[];
-  /** How sentinels without directives monitor the primaries, each under its process name. */
+  /** How sentinels without directives monitor the primaries. */
   readonly watch?: Watch;
   /** Creates a cluster from the data nodes, like `redis-cli --cluster create`; clients start once it is up. */
   readonly cluster?: Cluster;
@@ -568,8 +569,10 @@ interface Proxy {
   readonly origin?: string;
 }
 
-/** How sentinels without directives monitor the primaries, each under its process name. */
+/** How sentinels without directives monitor the primaries. */
 interface Watch {
+  /** The monitored name, numbered from the second primary on (default: the process name; `up` and `sentinelTopology` use `mymain`). */
+  readonly name?: string;
   /** How many sentinels must agree before one starts an election (default: a majority). */
   readonly quorum?: number;
   /** The time without a reply before a sentinel marks a server SDOWN (default: 30000). */
@@ -941,7 +944,7 @@ interface AfterEvent {
 /** An event in a process, matched by kind and fields. */
 interface Event {
   /** What occurred. */
-  readonly kind: 'note.history' | 'note.stream' | 'note.write' | 'note.moved' | 'note.step' | 'note.redirect' | 'note.saved' | 'note.leftOut' | 'note.evicted' | 'note.logged' | 'note.role' | 'note.sync' | 'note.replica' | 'note.belief' | 'note.sentinel' | 'note.vote' | 'note.leader' | 'note.odown' | 'note.epoch' | 'note.cluster' | 'note.slots' | 'note.selected' | 'note.mark';
+  readonly kind: 'failover' | 'note.history' | 'note.stream' | 'note.write' | 'note.moved' | 'note.step' | 'note.redirect' | 'note.saved' | 'note.leftOut' | 'note.evicted' | 'note.logged' | 'note.role' | 'note.sync' | 'note.replica' | 'note.belief' | 'note.sentinel' | 'note.vote' | 'note.leader' | 'note.odown' | 'note.epoch' | 'note.cluster' | 'note.slots' | 'note.selected' | 'note.mark';
   /** The process in which it occurs (default: any). */
   readonly node?: string;
   /** Field values that the event must have, as strings. */
@@ -964,6 +967,8 @@ interface Chaos {
   readonly commands?: readonly string[];
   /** The kinds to choose from (default: all that apply to this deployment). */
   readonly kinds?: readonly ('power' | 'kill' | 'pause' | 'slow' | 'recreate' | 'newAddress' | 'partition' | 'clog' | 'lossy' | 'bandwidth' | 'reset' | 'clockJump' | 'drift' | 'silentNames' | 'slowNames' | 'wrongName' | 'slowDisk' | 'stuckDisk' | 'fullDisk' | 'ioError' | 'undoneRename' | 'lyingFsync' | 'tornWrites' | 'bitRot' | 'save' | 'rewrite' | 'setting' | 'sentinelFailover' | 'clusterFailover' | 'failover' | 'promote' | 'follow' | 'stop' | 'repair' | 'partitionWhileSyncing' | 'powerInFailover' | 'pauseLeader' | 'clockJumpOnVoter' | 'killAtSave' | 'twoAtOnce' | 'faultInHealing')[];
+  /** The application instances that faults aim at besides the servers (default: all that the run loads). */
+  readonly apps?: readonly string[];
   /** The maximum number of steps in a plan (default: 14, and 20 for `random`). */
   readonly entriesMax?: number;
 }

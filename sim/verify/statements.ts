@@ -9,6 +9,7 @@ import type { CauseId } from '../../engine/index.ts';
 import { phrase } from '../text/phrase.ts';
 import { type CheckResult, Violations, resultOf } from './check.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { notPromised } from '../client/synchronous.ts';
 
 export interface Statements {
   /** Asserts that `condition` is true on every call. Otherwise the run fails, with `detail` as the reason. */
@@ -45,6 +46,7 @@ interface Clock {
 export class StatementBook implements Statements {
   private readonly stated: Map<string, Stated> = new Map();
   private readonly clock: Clock;
+  private isJudged = false;
 
   constructor(clock: Clock) {
     this.clock = clock;
@@ -54,7 +56,7 @@ export class StatementBook implements Statements {
   readonly always = (name: string, condition: boolean, detail?: string): void => {
     const one = this.of(name, false);
     one.made++;
-    if (condition) return;
+    if (notPromised('always', condition)) return;
     const atMs = Math.floor(this.clock.now / MICROS_PER_MS);
     one.broken.add(
       detail === undefined ? phrase('stated.broken', { atMs }) : phrase('stated.brokenBy', { detail, atMs }),
@@ -66,11 +68,12 @@ export class StatementBook implements Statements {
   readonly sometimes = (name: string, condition: boolean): void => {
     const one = this.of(name, true);
     one.made++;
-    if (condition) one.held++;
+    if (notPromised('sometimes', condition)) one.held++;
   };
 
   /** In the order in which they were first made. Throws `ScenarioError` where one has the name of a check. */
   results(checks: readonly string[]): readonly StatedResult[] {
+    this.isJudged = true;
     const taken = checks.find((name) => this.stated.has(name));
     if (taken !== undefined) throw new ScenarioError(said`an assertion and an invariant are both named '${taken}'`);
     return [...this.stated].map(([name, { isSometimes, broken, isBroken, made, held }]): StatedResult => {
@@ -90,6 +93,10 @@ export class StatementBook implements Statements {
   }
 
   private of(name: string, isSometimes: boolean): Stated {
+    if (this.isJudged)
+      throw new ScenarioError(
+        said`'${name}' was asserted after the verdict of its run; for code that awaits, use simulate() from 'faultline/test'`,
+      );
     const known = this.stated.get(name);
     if (known?.isSometimes === !isSometimes)
       throw new ScenarioError(said`'${name}' is asserted with both 'always' and 'sometimes'`);

@@ -24,7 +24,7 @@ test('an order is shipped twice, until ioredis looks for failovers', () => {
   for (const name of ['ioredis', 'vite'])
     symlinkSync(join(ROOT, 'node_modules', name), join(project.directory, 'node_modules', name), 'dir');
   const failing = example('worker.test.ts');
-  const fixed = failing.replace('import.meta.url)', "import.meta.url), { env: { DETECT: 'yes' } }");
+  const fixed = failing.replace("app('worker.ts'", "app('worker.ts', { env: { DETECT: 'yes' } }");
   writeFileSync(join(project.directory, 'worker.ts'), example('worker.ts'));
   const tried = (text: string): string => {
     writeFileSync(join(project.directory, 'worker.test.ts'), text);

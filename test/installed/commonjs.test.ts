@@ -3,9 +3,11 @@
  * `exports`, its classes under Jest; and what Are The Types Wrong says of it. Packages come from the registry, as that folder's lock file has them.
  */
 import { execFile } from 'node:child_process';
-import { cpSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { NEWEST_NODE, expectCases } from './scriptRunners.ts';
+import { fewerInCi } from '../support/tiers.ts';
 
 const SOURCES = join(import.meta.dirname, 'commonjs');
 const INSTALL_MS = 600_000;
@@ -31,6 +33,20 @@ describe('a service in CommonJS', () => {
 
   test('runs under Jest', async () => {
     expect(await npm('test')).toContain('6 passed, 6 total');
+  });
+
+  test('simulate works under Jest, also in a second file of one process', () => {
+    for (const name of ['ioredis', 'iovalkey', 'redis', 'bullmq'])
+      symlinkSync(resolve('node_modules', name), join(project, 'node_modules', name));
+    cpSync(join(import.meta.dirname, 'scripts/onJest.cjs'), join(project, 'scripts/onJestAgain.cjs'));
+    const argv = [
+      'node_modules/jest/bin/jest.js',
+      '--runInBand',
+      '--config',
+      '{"testRegex":"scripts/onJest","transform":{}}',
+    ];
+    for (const node of fewerInCi([process.execPath, NEWEST_NODE]))
+      expectCases(project, argv, /2 failed, 6 passed/, node);
   });
 
   test('the types are right for every way to import them', async () => {

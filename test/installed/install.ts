@@ -27,8 +27,8 @@ declare module 'vitest' {
   }
 }
 
-/** What a project has besides: its test runner and compiler, and what the optional peer is for. */
-const OWN_PACKAGES = ['vitest', 'typescript', 'fast-check', '@types/node'];
+/** What a project has besides: its test runner and compiler, client libraries, and what the optional peer is for. */
+const OWN_PACKAGES = ['vitest', 'typescript', 'fast-check', '@types/node', 'ioredis', 'iovalkey', 'redis', 'bullmq'];
 
 const ROOT = packageRoot();
 const directory = realpathSync(mkdtempSync(join(tmpdir(), 'faultline-installed-')));

@@ -12,7 +12,7 @@ import { fewerInCi } from '../support/tiers.ts';
 
 const TUTORIAL = 'docs/guides/tutorial.md';
 /** What the pages assume that the reader's project has. */
-const OWN_PACKAGES = ['ioredis', 'vite'];
+const OWN_PACKAGES = ['ioredis', 'vite', 'vitest', '.bin/vitest'];
 
 const link = (folder: string, name: string, target: string): void => {
   mkdirSync(join(folder, 'node_modules', '.bin'), { recursive: true });

@@ -53,7 +53,9 @@ describe('the installed package', () => {
     };
     expect(dependencies).toEqual({});
     const files = filesOf(FROM_TARBALL);
-    expect(files.filter((file) => /\.map$|\.tsbuildinfo$|\.cache$|\.test\.|(?:^|\/)\./.test(file))).toEqual([]);
+    expect(
+      files.filter((file) => /\.map$|\.tsbuildinfo$|\.cache$|^(?!scenarios\/examples).*\.test\.|(?:^|\/)\./.test(file)),
+    ).toEqual([]);
     expect(files.reduce((sum, file) => sum + statSync(join(FROM_TARBALL, file)).size, 0)).toBeLessThan(BYTES_MAX);
   });
 

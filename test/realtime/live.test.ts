@@ -324,3 +324,13 @@ requireRedis(() =>
     });
   }),
 );
+
+test('it has the fault methods of simulate, and a misspelt step does not compile', async () => {
+  const live = await started('standalone');
+  expect(await live.clog('primary', { delayMs: 5, forMs: 100 })).toMatchObject({
+    resolved: 'n1',
+    entry: { do: 'clog', target: 'the current primary', forMs: 100, with: { delayMs: 5 } },
+  });
+  // @ts-expect-error: a misspelt fault
+  await expect(live.inject({ do: 'kil', target: 'n1' })).rejects.toThrow('kill');
+});

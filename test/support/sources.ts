@@ -20,7 +20,7 @@ export const filesIn = (folder: string): readonly string[] =>
 
 export const sources: readonly Source[] = ['engine', 'sim', 'scenarios', 'viz']
   .flatMap(filesIn)
-  .filter((path) => path.endsWith('.ts'))
+  .filter((path) => path.endsWith('.ts') && !path.startsWith('scenarios/examples/'))
   .map((path) => {
     const text = readFileSync(join(ROOT, path), 'utf8');
     return { path, text, ...readSource(text) };

@@ -1,5 +1,5 @@
 /**
- * `faultline new`: writes a scenario that runs at once, for somebody to change. JSON has no comments: editors explain
+ * `faultline new`: writes a scenario or a test that runs at once, for somebody to change. JSON has no comments: editors explain
  * each field by the schema that the file names.
  */
 import { existsSync, writeFileSync } from 'node:fs';
@@ -7,16 +7,20 @@ import { basename, dirname, join } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { readScenario, scenarioFor } from '../../index.ts';
-import { codeOf, pathFrom, readTextFile, readerBeside, readerIn, reasonOf } from '../../node/io/files.ts';
+import { codeOf, pathFrom, readerIn, reasonOf, shownPath } from '../../node/io/files.ts';
 import { say } from '../../node/io/language.ts';
 import { SENTINEL_EXAMPLE } from './scenarioExamples.ts';
 import { scenarioText } from './scenarioText.ts';
+import { deployment as topologyIn } from '../../api/deployment.ts';
+import { shapeTopology } from '../../authoring/shapes.ts';
+import { largestService } from '../../check/importedScenario.ts';
+import { isTestFile, starterTest } from './starterTest.ts';
 
 /** Throws `ConfigError` or `ScenarioError`; then there is no file, or the one that was there. */
 export const newCommand = (name: string, deployment?: string): number => {
+  if (isTestFile(name)) return newTest(name, deployment);
   const path = pathOf(name, deployment);
   const scenario = {
     $schema: schemaFrom(dirname(path)),
@@ -24,15 +28,7 @@ export const newCommand = (name: string, deployment?: string): number => {
     ...(deployment === undefined ? withoutDeployment() : onDeployment(deployment)),
   };
   readScenario(scenario, path, readerIn(dirname(path)));
-  try {
-    writeFileSync(path, `${scenarioText(scenario)}\n`, { flag: 'wx' });
-  } catch (error) {
-    throw new ScenarioError(
-      codeOf(error) === 'EEXIST'
-        ? said`${path}: already exists; choose another name for the scenario`
-        : said`${path}: ${reasonOf(error)}`,
-    );
-  }
+  create(path, scenarioText(scenario));
   process.stdout.write(
     [
       say`Created ${path}. To run it:`,
@@ -46,6 +42,28 @@ export const newCommand = (name: string, deployment?: string): number => {
     ].join('\n'),
   );
   return 0;
+};
+
+const newTest = (path: string, file?: string): number => {
+  const { text, commands } =
+    file === undefined
+      ? starterTest(path, 'sentinel', shapeTopology('sentinel'))
+      : starterTest(path, shownPath(file), largestService(topologyIn(file)));
+  create(path, text);
+  process.stdout.write([say`Created ${path}. To run it:`, ...commands.map((line) => `  ${line}`), ''].join('\n'));
+  return 0;
+};
+
+const create = (path: string, text: string): void => {
+  try {
+    writeFileSync(path, `${text}\n`, { flag: 'wx' });
+  } catch (error) {
+    throw new ScenarioError(
+      codeOf(error) === 'EEXIST'
+        ? said`${path}: already exists; choose another name for the scenario`
+        : said`${path}: ${reasonOf(error)}`,
+    );
+  }
 };
 
 /** Where the scenario's directory finds the schema. Editors take only what begins with a dot for a path. */
@@ -86,8 +104,7 @@ const withoutDeployment = (): object => {
 
 /** The main job for that deployment, with the way of its clients left to it. */
 const onDeployment = (path: string): object => {
-  const topology = importDeployment([{ file: basename(path), text: readTextFile(path) }], readerBeside(dirname(path)));
-  const { teaches, workload, plan, durationMs, settlingMs, expects } = scenarioFor(topology);
+  const { teaches, workload, plan, durationMs, settlingMs, expects } = scenarioFor(topologyIn(path));
   const clients = workload.clients.map(({ name, kind, keys, zone }) => ({
     name,
     kind,

@@ -20,6 +20,10 @@ export const binariesOf = (
   if (binary.length + binaryModule.length === 0) return {};
   for (const [name, flag] of Object.entries(EXCLUDED))
     if ((flags[name as keyof typeof EXCLUDED] ?? 'virtual') !== 'virtual')
-      throw new ConfigError(said`--binary: cannot be used with ${flag}`);
+      throw new ConfigError(
+        name === 'app'
+          ? said`--binary: cannot be used with --app, because a real server does not show what scripts write; assert what you need with simulate() from faultline/test, which has the option binary`
+          : said`--binary: cannot be used with ${flag}`,
+      );
   return { binaries: testedBinaries(binary, binaryModule) };
 };

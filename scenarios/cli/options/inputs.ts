@@ -2,7 +2,7 @@
  * What `run` and `replay` are given: the name of a scenario, or a file: a deployment file (which gets the plan of the
  * main job), a scenario as JSON, or a saved run.
  */
-import { withBinaryVersions } from '../../node/binary/binaryVersions.ts';
+import { withFittedPlan } from '../../node/runner/fittedPlan.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve as resolvePath } from 'node:path';
@@ -89,13 +89,18 @@ export const loadInputs = async (
   targets: readonly string[],
   given: OwnModules = NOTHING_OWN,
   flags: DeploymentFlags = {},
+  world: 'virtual' | 'real' = 'virtual',
 ): Promise<readonly Input[]> => {
   const inputs = [
     ...targets.map((target) => loadInput(target, given, flags)),
     ...(flags.file === undefined ? [] : [loadTogether(flags.file, given, flags)]),
   ]
     .map((input) => unexcused(delayed(sized(input, flags), flags), flags))
-    .map((input) => ({ ...input, scenario: withBinaryVersions(input.scenario, input.own?.binaries) }));
+    .map((input) => {
+      // A saved run keeps its plan, and faults cannot aim at applications on real processes.
+      const own = input.seed === null && world === 'virtual' ? { ...input.own } : { ...input.own, apps: [] };
+      return { ...input, scenario: withFittedPlan(input.scenario, own) };
+    });
   for (const input of inputs) await checkInput(input);
   return inputs;
 };
@@ -186,6 +191,10 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
 };
 
 const loadText = (path: string, text: string, read: ReadText, given: OwnModules, flags: DeploymentFlags): Input => {
+  if (/\.[cm]?[jt]s$/i.test(path))
+    throw new ScenarioError(
+      said`${path}: is code, but a scenario file is JSON; run a script with node or your test runner (docs/guides/scenarios.md), or an application with --app`,
+    );
   if (!/\.json$/i.test(path)) {
     const input = deployed(
       importDeployment([{ file: basename(path), text }], read, servicesIn(given.apps ?? []), choiceOf(flags)),

@@ -51,7 +51,7 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
   if (flags.standIns !== undefined)
     throw new ConfigError(said`--mocks: supported only in the simulation; a real process uses the real modules`);
   const apps = await appsOf(flags, () => deploymentIn(targets));
-  const inputs = await loadInputs(targets, { ...NOTHING_OWN, apps }, sizeFlagsIn(flags));
+  const inputs = await loadInputs(targets, { ...NOTHING_OWN, apps }, sizeFlagsIn(flags), 'real');
   const seed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
   const programs = findPrograms(flags.server ?? null, flags.sentinelServer ?? null);
   const network = networkKindOf(flags.network);

@@ -77,8 +77,8 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'List built-in scenarios, faults, targets and invariants': '내장 시나리오, 장애, 대상, 불변 조건 목록',
   'List the faults and actions that a plan can use, with their parameters':
     '계획에 쓸 수 있는 장애와 동작, 그 매개변수',
-  'Create a runnable scenario to edit': '바로 실행되는 시나리오를 만들어, 고쳐 쓰게 합니다',
-  'Name of the scenario and its file': '시나리오와 파일의 이름',
+  'Create a runnable test or scenario to edit': '바로 실행되는 테스트나 시나리오를 만들어, 고쳐 쓰게 합니다',
+  'NAME.test.ts for a test, or the name of a JSON scenario': '테스트는 NAME.test.ts, JSON 시나리오는 그 이름',
   'Deployment file to use in the scenario': '시나리오에 쓸 배포 파일',
   'List the roles that a plan can target': '계획의 대상으로 쓸 수 있는 역할',
   'List the invariants that a scenario can set expectations for': '시나리오가 결과를 예상할 수 있는 검사',

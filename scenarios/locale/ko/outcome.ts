@@ -20,6 +20,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'harm.missed-messages': '놓친 메시지 {count,}개',
   'harm.disconnected-subscribers': '복구되지 않은 구독 {count,}개',
   'harm.duplicates': '두 번 실행된 명령 {count,}개',
+  'harm.crashes': '비정상 종료 {count,}번',
   'harm.failed-calls': '실패한 호출 {count,}개',
   'harm.unknown': '측정하지 못함: {names}',
   'harm.none': '실패한 호출과 중복 없음',
@@ -222,6 +223,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'unmeasured.untracked': '기록이 한도에 도달하여 {at} 이후의 명령은 추적하지 않음',
   'unmeasured.untrackedWrites':
     '기록이 한도에 도달하여 {at} 이후의 쓰기는 추적하지 않음. 그 전의 {acknowledged,}건 중 {lost,}건 유실',
+  'unmeasured.hiddenWrites': '실제 서버는 {command} 명령이 쓰는 내용을 보여 주지 않음',
   'unmeasured.older': '이전 버전의 보고서임',
 
   'app.served': '모든 애플리케이션이 명령을 완료함',
@@ -287,6 +289,8 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'account.stalled': '{app}의 {work} 작업이 진행되지 않았습니다',
   'harm.neverSettled': '끝나지 않은 호출 {count}개',
   'summary.appCrash': '{app:이} {at}에 비정상 종료됨: {error}',
+  'summary.crashPasses':
+    "비정상 종료는 --require 'crashes<=0'을 지정해야 실패로 판정됩니다. 모든 오류가 실패가 되는 테스트는 faultline/test의 simulate()로 작성하세요",
   'summary.appCrashes': '{app:이} {count}번 비정상 종료됨(처음은 {at}): {error}',
   'summary.otherWork': '{app}의 중단 시간은 지정한 작업만 다룹니다. 다른 작업은 복구되지 않았을 수 있습니다: {reason}',
   'unmeasured.stillFailing': '{at}에 시작된 중단이 끝나지 않음',

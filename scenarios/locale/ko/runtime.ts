@@ -56,6 +56,8 @@ export const binariesKorean: Readonly<Record<string, string>> = {
   'a path or a list of paths': '경로 또는 경로 목록',
   '{0}: real servers cannot run in the web UI; repeat the run with --binary and --html FILE':
     '{0}: 웹 UI에서는 실제 서버를 실행할 수 없습니다. --binary와 --html FILE로 다시 실행하세요',
+  '--binary: cannot be used with --app, because a real server does not show what scripts write; assert what you need with simulate() from faultline/test, which has the option binary':
+    '--binary: 실제 서버는 스크립트가 쓰는 내용을 보여 주지 않으므로 --app 옵션과 함께 쓸 수 없습니다. binary 옵션이 있는 faultline/test의 simulate()로 필요한 것을 단언하세요',
   '--binary: cannot be used with {0}': '--binary: {0} 옵션과 함께 쓸 수 없습니다',
   '--server-logs: requires --show, because it applies to a single run':
     '--server-logs: 실행 하나에만 적용되므로 --show가 필요합니다',
@@ -85,7 +87,6 @@ export const binariesKorean: Readonly<Record<string, string>> = {
   'a declared size': '선언된 크기',
   'a managed service': '관리형 서비스',
   TLS: 'TLS',
-  applications: '애플리케이션',
   'atomic slot migration': '원자적 슬롯 마이그레이션',
   'a step that waits for {0}, which a real server does not show':
     '실제 서버에서는 볼 수 없는 {0} 이벤트를 기다리는 단계',

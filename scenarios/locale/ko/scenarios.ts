@@ -51,6 +51,8 @@ export const scenariosKorean: Readonly<Record<string, string>> = {
   selects: '뜻하는 대상',
   'every world': '모든 배포',
   'a cluster': '클러스터',
+  'of the running primaries, the one that was promoted last; in a cluster, the owner of slot 0':
+    '실행 중인 프라이머리 중 마지막으로 승격된 것. 클러스터에서는 슬롯 0의 소유자',
   'the running data node with that role; if there are several, the first by name':
     '그 역할을 하는 살아 있는 데이터 노드. 여럿이면 이름순으로 첫 번째',
   'the first running replica by name': '살아 있는 복제본 중 이름순으로 첫 번째',

@@ -24,6 +24,9 @@ export type Route =
     }
   | { readonly problem: Said };
 
+/** An application, or a machine of a script, whose test runner has its own mocks. */
+type Connector = Pick<AppSpec, 'name' | 'env' | 'service'> & { readonly isScript?: true };
+
 const REDIS_PORT = 6379;
 /** The variables that locate a single server, and those that replace them with sentinels or in a cluster. */
 const OF_SERVER: readonly string[] = ['REDIS_URL', 'REDIS_HOST', 'REDIS_PORT'];
@@ -36,7 +39,7 @@ const DOCKER_HOST = 'host';
 export class Destinations {
   /** Whether the process has received data, and so may have been told addresses. */
   hasReceived = false;
-  private readonly spec: AppSpec;
+  private readonly spec: Connector;
   private readonly topology: Topology;
   /** The servers, and each proxy once for each of its ports, the one for writes first. */
   private readonly listeners: readonly ProcessSpec[];
@@ -45,7 +48,7 @@ export class Destinations {
   private readonly read: Set<string> = new Set();
   private hasConnected = false;
 
-  constructor(spec: AppSpec, topology: Topology) {
+  constructor(spec: Connector, topology: Topology) {
     this.spec = spec;
     this.topology = topology;
     this.listeners = [
@@ -149,6 +152,8 @@ export class Destinations {
   }
 
   private nothingAt(name: string, port: number): Said {
+    if (this.spec.isScript === true)
+      return said`net.connect: nothing is simulated at ${this.redacted(`${name}:${port}`)}; mock that client, or, if it is meant for Redis, ${this.way()}`;
     return said`${this.spec.name}: connects to ${this.redacted(`${name}:${port}`)}, where nothing is simulated; provide a mock for that client (--mocks FILE, or the standIns option of app()), or, if it is meant for Redis, ${this.way()}`;
   }
 

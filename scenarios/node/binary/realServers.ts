@@ -17,6 +17,7 @@ import type { BinaryFactory } from '../../../sim/run/own.ts';
 import { unsupportedIn } from './unsupported.ts';
 import { Sentinel } from './notes/sentinel.ts';
 import type { Contents } from './notes/storage.ts';
+import { hidesWrites } from './notes/writes.ts';
 
 /** Valkey may load its own Lua engine as a module. */
 export const OWN_MODULES: readonly string[] = ['libvalkeylua.so'];
@@ -57,6 +58,7 @@ interface Output {
 class RealServers implements BinaryRun {
   readonly versions: Set<string> = new Set();
   isMixed = false;
+  readonly hidesWrites = hidesWrites;
   private readonly binaries: Binaries;
   private readonly channels: Set<Channel> = new Set();
   private readonly contents: Contents = new WeakMap();

@@ -30,10 +30,9 @@ const inStep = ({ when, mayMiss, with: options }: PlanEntry): Said | null => {
 };
 
 /** Null if they can run all of it. */
-export const unsupportedIn = ({ topology, workload, plan }: ExpandedScenario): Said | null => {
+export const unsupportedIn = ({ topology, plan }: ExpandedScenario): Said | null => {
   if (topology.size !== undefined) return said`a declared size`;
   if (topology.managed !== undefined) return said`a managed service`;
   if (topology.processes.some((spec) => Number(directiveOf(spec, 'tls-port')?.[0] ?? 0) !== 0)) return said`TLS`;
-  if ((workload.apps ?? workload.outside) !== undefined) return said`applications`;
   return plan.map(inStep).find((what) => what !== null) ?? null;
 };

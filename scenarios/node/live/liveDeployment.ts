@@ -15,7 +15,6 @@ import {
   type LiveState,
   type ResolvedScenario,
   type RunReport,
-  type Step,
   type StrikeReport,
   openScenario,
 } from '../../../sim/index.ts';
@@ -38,6 +37,7 @@ import { LiveError, type WaitOptions, type WaitedFor, Waits } from './waits.ts';
 import { warmRun } from './warmRun.ts';
 import { PROGRESS_FIELDS, SKIPPED, WAIT_OPTIONS } from './routes.ts';
 import { checkArgument, checkOptions } from '../../authoring/checkOptions.ts';
+import { Faults, type NamedStep, withCurrentPrimary } from './faults.ts';
 
 /** How an outside client reaches the deployment. */
 export interface ClientAccess {
@@ -72,8 +72,8 @@ interface Current {
   isHeld: boolean;
 }
 
-/** A running deployment, as `up` returns it. */
-export class LiveDeployment {
+/** A running deployment, as `up` returns it. It also has the methods of `Faults`. */
+export class LiveDeployment extends Faults {
   /** Called for each event. It must not call the deployment. */
   onEvent: ((event: LiveEvent) => void) | null = null;
   /** Resolves when the deployment no longer serves: to null after `stop` or `close`, or else to the error that ended it. */
@@ -93,6 +93,7 @@ export class LiveDeployment {
   private resets = 0;
 
   private constructor(scenario: ResolvedScenario, options: UpOptions) {
+    super((step) => this.inject(withCurrentPrimary(this.run, step)));
     this.options = options;
     this.scenario = openScenario(scenario, { ...options, progress: [options.progress ?? []].flat() });
     this.results = new LiveResults(options, this.scenario.workload.outside?.[0]?.progress ?? []);
@@ -179,7 +180,7 @@ export class LiveDeployment {
    * Injects a fault or an action now, and resolves when the ports show it. Rejects with `ScenarioError` if the step is
    * invalid or its target matches nothing.
    */
-  async inject(step: Step): Promise<StrikeReport> {
+  async inject<Name extends string>(step: NamedStep<Name>): Promise<StrikeReport> {
     const { run, waits } = this.serving();
     this.act(() => undefined);
     waits.mark();
@@ -189,11 +190,6 @@ export class LiveDeployment {
     run.advance(run.nowMicros + REPLY_MICROS);
     await this.gateway.follow();
     return run.world.plan.reports()[index] as StrikeReport;
-  }
-
-  /** Ends all faults and starts the servers that are down. With a target, only those of its processes and machines. */
-  heal(target?: string): Promise<StrikeReport> {
-    return this.inject({ do: 'repair', ...(target === undefined ? {} : { target }) });
   }
 
   /** Resolves to the event, or to null for `healthy`. Rejects with `ScenarioError` after the timeout. */

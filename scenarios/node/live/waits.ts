@@ -4,7 +4,7 @@ import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { InteractiveRun, LiveEvent, LiveEventType } from '../../../sim/index.ts';
 import { LIVE_EVENTS } from '../../../sim/live/liveEvents.ts';
-import { isHealthy } from '../../../sim/live/liveState.ts';
+import { SETTLED_MICROS, isHealthy } from '../../../sim/live/liveState.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 
 /** An event, or `healthy`: the state in which all servers run and are in sync. */
@@ -12,7 +12,7 @@ export type WaitedFor = LiveEventType | 'healthy';
 
 export const AWAITED: readonly string[] = [...Object.keys(LIVE_EVENTS), 'healthy'];
 
-/** Options for the `wait` method of `LiveDeployment`. */
+/** Options for the `wait` method of `Simulation` and `LiveDeployment`. */
 export interface WaitOptions {
   /** Only events about this server count. */
   readonly node?: string;
@@ -21,7 +21,7 @@ export interface WaitOptions {
    * returned, so it does not matter whether the event comes before or after the call.
    */
   readonly after?: number;
-  /** The timeout, in real time. Default: 60 s. */
+  /** The timeout: in real time for `up`, and in simulated time for `simulate`. Default: 60 s. */
   readonly timeoutMs?: number;
 }
 
@@ -29,8 +29,6 @@ export interface WaitOptions {
 export class LiveError extends ScenarioError {}
 
 const TIMEOUT_MS = 60_000;
-/** A fault takes this long to show in the state. */
-const SETTLED_MICROS = 300_000;
 const TOLD_EVENTS = 3;
 
 interface Waiter {

@@ -6,6 +6,15 @@ import { WARM_UP_MS } from '../../../sim/live/interactiveRun.ts';
 /** Clients get this long before the first step of a scenario's plan. */
 const LEAD_MS = 5000;
 
+/** When the warm-up must end so that clients see all of the scenario's plan. Infinite if no step has a fixed time. */
+export const warmUpLimitMs = (scenario: ResolvedScenario, seed: number): number => {
+  const times = expandScenario(scenario, seed).plan.map(({ when }) =>
+    'atMs' in when ? when.atMs : 'atMicros' in when ? when.atMicros / MICROS_PER_MS : Infinity,
+  );
+  const firstMs = Math.min(...times);
+  return Math.max(firstMs / 2, firstMs - LEAD_MS);
+};
+
 export interface Warm {
   readonly run: InteractiveRun;
   /** The simulated time at which the servers' clocks show the real time of now. */
@@ -17,11 +26,7 @@ export interface Warm {
  * `ScenarioError` if it cannot be set up.
  */
 export const warmRun = (scenario: ResolvedScenario, seed: number, options: InteractiveOptions): Warm => {
-  const times = expandScenario(scenario, seed).plan.map(({ when }) =>
-    'atMs' in when ? when.atMs : 'atMicros' in when ? when.atMicros / MICROS_PER_MS : Infinity,
-  );
-  const firstMs = Math.min(...times);
-  const limitMs = Math.max(firstMs / 2, firstMs - LEAD_MS);
+  const limitMs = warmUpLimitMs(scenario, seed);
   const attempt = (readyMs: number): Warm => {
     // The simulation adds a random part of a second.
     const startUnixSeconds = Math.floor((Date.now() - readyMs) / MS_PER_SECOND) - 1;

@@ -192,6 +192,8 @@ const isHeard = (pattern: EventPattern): boolean => pattern.kind === STEP || eve
 /** The event of a log that stands for a note of the simulator's; null: none does. */
 const eventFor = ({ kind, fields }: EventPattern): string | null => {
   switch (kind) {
+    case 'failover':
+      return SENTINEL_EVENT.failoverEnd;
     case 'note.leader':
       return SENTINEL_EVENT.electedLeader;
     case 'note.vote':

@@ -2,7 +2,8 @@
  * What a failure is written as: a saved run, which `faultline replay` and `faultline run` take, and beside it a
  * regression test. The names follow from scenario, seed and check, so the same search writes the same files.
  */
-import { mkdirSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, linkSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -10,7 +11,7 @@ import type { FailureClass } from '../../../sim/explore/failureClass.ts';
 import { PROPERTY_CHECK } from '../../../sim/run/property.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { saveRun, savedRunText } from '../../index.ts';
+import { type SavedRun, saveRun, savedRunText } from '../../index.ts';
 import { regressionTestText } from '../../authoring/regressionTest.ts';
 import { codeOf, pathFrom } from '../io/files.ts';
 import { NOTHING_OWN, type OwnModules } from './ownModules.ts';
@@ -118,4 +119,27 @@ export const makeDirectory = (directory: string): void => {
   } catch (error) {
     throw new ScenarioError(said`${directory}: not a writable directory (${codeOf(error)})`);
   }
+};
+
+/**
+ * Saves a run of a test in `directory`, which it creates, and returns the file. If another run has the usual name, the
+ * name gets a hash of the contents, so that tests never overwrite each other's failures.
+ */
+export const saveUnderFreeName = (directory: string, saved: SavedRun): string => {
+  const text = savedRunText(saved);
+  const stem = join(directory, `${saved.scenario.name.replace(/[^\w.-]+/g, '-')}-seed-${saved.seed}`);
+  const [usual, unique] = [
+    `${stem}.json`,
+    `${stem}-${createHash('sha256').update(text).digest('hex').slice(0, 8)}.json`,
+  ];
+  makeDirectory(directory);
+  writeTextFile(unique, text);
+  try {
+    // Unlike a rename, a link fails if a parallel test has taken the name.
+    linkSync(unique, usual);
+  } catch {
+    if (!existsSync(usual) || readFileSync(usual, 'utf8').trimEnd() !== text) return unique;
+  }
+  rmSync(unique, { force: true });
+  return usual;
 };

@@ -3,9 +3,10 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { RunReport } from '../../../sim/report.ts';
-import { type AnyProperty, isThenable, thrownText, withProperty } from '../../../sim/run/property.ts';
+import { type AnyProperty, thrownText, withProperty } from '../../../sim/run/property.ts';
 import { ownFrames } from '../app/js/ownErrors.ts';
 import { withOrigin } from './reproducible.ts';
+import { isThenable } from '../../../sim/client/synchronous.ts';
 
 /** Without a limit, a promise that never settles would hang a worker, or let the process exit without a verdict. */
 const SETTLING_MS_MAX = 60_000;

@@ -15,7 +15,8 @@ import { PROGRESS } from '../progress.ts';
 export type Arrival =
   | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number]
   | readonly [atMicros: number, what: 'write', connection: number, chunk: Bytes]
-  | readonly [atMicros: number, what: 'close' | 'reset' | 'pause' | 'resume', connection: number];
+  | readonly [atMicros: number, what: 'keepAlive', connection: number, idleMs: number]
+  | readonly [atMicros: number, what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number];
 
 /** Simulated time that passed at full speed, while the client's own clock hardly moved. */
 export type Skip = readonly [fromMicros: number, toMicros: number];
@@ -58,8 +59,9 @@ const isArrival = (value: unknown): value is Arrival => {
   const [at, what, connection, ...rest]: readonly unknown[] = Array.isArray(value) ? value : [];
   if (!isCount(at) || !isCount(connection, ARRIVALS_MAX)) return false;
   if (what === 'connect') return rest.length === 2 && isText(rest[0]) && isCount(rest[1], PORT_MAX);
+  if (what === 'keepAlive') return rest.length === 1 && isCount(rest[0]);
   if (what === 'write') return rest.length === 1 && isText(rest[0]);
-  return rest.length === 0 && ['close', 'reset', 'pause', 'resume'].includes(String(what));
+  return rest.length === 0 && ['close', 'shutdown', 'reset', 'pause', 'resume'].includes(String(what));
 };
 
 /** Stops at the first wrong one: there may be millions. */

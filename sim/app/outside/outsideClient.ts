@@ -195,11 +195,12 @@ export class OutsideClient {
     const number = arrival[2];
     const connection = this.links.get(number)?.connection;
     if (arrival[1] === 'connect') this.connect(number, arrival[3], arrival[4]);
+    else if (arrival[1] === 'keepAlive') connection?.keepAlive?.(ms(arrival[3]));
     else if (arrival[1] === 'write') {
       const hasRoom = connection?.write(arrival[3]) ?? true;
       this.listeners.get(number)?.onWritten(arrival[3].length, hasRoom);
-    } else if (arrival[1] === 'pause' || arrival[1] === 'resume') connection?.[arrival[1]]();
-    else this.drop(number, arrival[1]);
+    } else if (arrival[1] === 'close' || arrival[1] === 'reset') this.drop(number, arrival[1]);
+    else connection?.[arrival[1]]?.();
   }
 
   private connect(number: number, host: Bytes, port: number): void {

@@ -11,6 +11,7 @@ import {
   type Ground,
   type Parts,
   type Shape,
+  anyApp,
   anyEnd,
   anybody,
   entry,
@@ -51,6 +52,8 @@ const anyMachines = (draws: RandomStream, ground: Ground): string => {
 
 /** The machines to cut off from all others, sometimes with clients on their side. */
 const apart = (draws: RandomStream, ground: Ground): readonly string[] => {
+  const app = anyApp(draws, ground.apps);
+  if (app !== undefined) return [app];
   const who = anyMachines(draws, ground);
   const zone = /^zone (.+)$/.exec(who)?.[1];
   if (zone !== undefined) return [who, `the clients of zone ${zone}`];
@@ -78,8 +81,10 @@ const nodeDisk = (draws: RandomStream, ground: Ground): string => draws.pick(gro
 
 const DRAWINGS: Readonly<Record<FaultName, Drawing | null>> = {
   power: lasting(always, (draws, ground) => ({ target: anyMachines(draws, ground), forMs: lengthFrom(draws, 500) })),
-  kill: momentary(always, (draws, ground) => ({ target: anybody(draws, ground) })),
-  pause: lasting(always, (draws, ground) => ({ target: anybody(draws, ground) })),
+  kill: momentary(always, (draws, ground) => ({
+    target: anyApp(draws, ground.killableApps) ?? anybody(draws, ground),
+  })),
+  pause: lasting(always, (draws, ground) => ({ target: anyApp(draws, ground.apps) ?? anybody(draws, ground) })),
   slow: lasting(always, (draws, ground) => ({
     target: anybody(draws, ground),
     with: { times: draws.pick([5, 20, 100]) },
@@ -111,11 +116,17 @@ const DRAWINGS: Readonly<Record<FaultName, Drawing | null>> = {
   reset: momentary(always, (draws, ground) => ({ target: anyEnd(draws, ground) })),
   clockJump: momentary(always, (draws, ground) => {
     const byMs = draws.pick([100, 500, 2000, 10_000, 60_000, CHAOS_BOUNDS.clockJumpMsMax]);
-    return { target: anybody(draws, ground), with: { byMs: draws.below(2) === 0 ? byMs : -byMs } };
+    return {
+      target: anyApp(draws, ground.apps) ?? anybody(draws, ground),
+      with: { byMs: draws.below(2) === 0 ? byMs : -byMs },
+    };
   }),
   drift: lasting(always, (draws, ground) => {
     const ppm = draws.pick([100, 1000, 10_000, CHAOS_BOUNDS.driftPpmMax]);
-    return { target: anybody(draws, ground), with: { ppm: draws.below(2) === 0 ? ppm : -ppm } };
+    return {
+      target: anyApp(draws, ground.apps) ?? anybody(draws, ground),
+      with: { ppm: draws.below(2) === 0 ? ppm : -ppm },
+    };
   }),
   silentNames: lasting(always, () => ({})),
   slowNames: lasting(always, (draws) => ({ with: { delayMs: draws.pick([100, 1000, 4000]) } })),

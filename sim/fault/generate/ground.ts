@@ -26,6 +26,9 @@ export interface Ground {
   /** With the availability probes, which are also in `probes`. */
   readonly clients: readonly string[];
   readonly probes: readonly string[];
+  /** The machines of the user's code, which are also in `clients`, and those of them that may be killed. */
+  readonly apps: readonly string[];
+  readonly killableApps: readonly string[];
   readonly replicas: number;
   /** The names under which sentinels monitor primaries. */
   readonly primaryNames: readonly string[];
@@ -70,7 +73,8 @@ export const shapeOf = (topology: Topology): Shape => {
 
 /** `damage` chooses the machine whose disk may be damaged. */
 export const groundOf = (scenario: ResolvedScenario, damage: RandomStream): Ground => {
-  const { topology, workload, durationMs } = scenario;
+  const { topology, workload, durationMs, plan } = scenario;
+  const apps = ('generate' in plan ? plan.apps : undefined) ?? [];
   const shape = shapeOf(topology);
   const nodes = topology.processes.filter(isDataNode);
   const diskMachines = plainDisksOf(topology);
@@ -85,7 +89,9 @@ export const groundOf = (scenario: ResolvedScenario, damage: RandomStream): Grou
     machines: topology.machines.map(({ name }) => name),
     diskMachines,
     primaryNames: sentinelServices(topology).map(({ name }) => name),
-    clients: [...workload.clients, ...workload.probes].map(({ name }) => name),
+    clients: [...[...workload.clients, ...workload.probes].map(({ name }) => name), ...apps],
+    apps,
+    killableApps: [],
     probes: workload.probes.map(({ name }) => name),
     firstMs: Math.min(firstMsMin, whole(durationMs / 4)),
     lastMs: Math.max(whole(durationMs / 4), durationMs - Math.max(quietMsMin, whole(durationMs / 10))),
@@ -126,7 +132,11 @@ export const anyNode = (draws: RandomStream, { deployment, nodes, replicas }: Gr
 export const anybody = (draws: RandomStream, ground: Ground): string =>
   ground.sentinels.length === 0 || draws.below(3) > 0 ? anyNode(draws, ground) : anySentinel(draws, ground);
 
-/** The same, or a client. A probe stands for the clients, so a fault of its links alone would be a false outage. */
+/** One of `apps` in a third of the draws. Without any, it draws nothing, so other plans do not depend on it. */
+export const anyApp = (draws: RandomStream, apps: readonly string[]): string | undefined =>
+  apps.length > 0 && draws.below(3) === 0 ? draws.pick(apps) : undefined;
+
+/** A server or a client. A probe stands for the clients, so a fault of its links alone would be a false outage. */
 export const anyEnd = (draws: RandomStream, ground: Ground): string => {
   if (ground.clients.length === 0 || draws.below(4) > 0) return anybody(draws, ground);
   const client = draws.pick([...ground.clients, 'the clients']);

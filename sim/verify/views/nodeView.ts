@@ -46,6 +46,8 @@ export class NodeView {
   primary: Bytes | null = null;
   /** When the node took its current role, in simulated microseconds. */
   roleAt = 0;
+  /** When it was last promoted, in simulated microseconds; 0 if it never was. A restart keeps this. */
+  promotedAt = 0;
   sync: SyncState = 'none';
   /**
    * When the node lost the link to its primary, in simulated microseconds. `null` if the link is up or has not been up
@@ -155,6 +157,7 @@ export class NodeView {
         this.snapshot = { id: note.id, offset: note.offset, isBeforeFlush: null };
         break;
       case 'role':
+        if (this.role === 'replica' && note.role === 'primary') this.promotedAt = this.process.kernel.now;
         this.role = note.role;
         this.primary = note.primary;
         this.roleAt = this.process.kernel.now;

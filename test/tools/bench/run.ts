@@ -24,6 +24,7 @@ import { binarySearchBench, hasPerf } from './binarySearch.ts';
 import { missingTools } from '../../support/tools.ts';
 import { checkBench } from './check.ts';
 import { serverStartBench } from './serverStart.ts';
+import { scriptsBench } from './scripts.ts';
 
 const EVENTS = 2_000_000;
 const REPETITIONS = 7;
@@ -62,6 +63,7 @@ const main = async (): Promise<void> => {
     // No target of its own: it shows what numbering, causes and the hash cost.
     againstBareHeap('kernel with causes and hash', 0, kernelRate),
     ...scenarios,
+    ...scriptsBench(progress),
     ...sizeBench(progress),
     busMessageBench(progress),
     linearizabilityBench(progress),

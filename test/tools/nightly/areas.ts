@@ -3,6 +3,7 @@ export const AREAS = {
   engine:
     /^test\/(?:interop|property|binary|unit\/engine|realtime\/(?:cluster|sentinel|server|swap|operators|valkey|library))/,
   scenarios: /^test\/(?:simulation|golden|smoke|unit\/sim|gate\/(?:story|causes)|command\/why)/,
+  scripts: /^test\/(?:scripts|installed\/(?:scripts|commonjs))/,
   check:
     /^test\/gate\/[^/]+$|check|importers|Findings|rollout|shell|startScripts|publishedFiles|renderedFiles|haproxy/i,
   explain: /\blogs\b|explain/,

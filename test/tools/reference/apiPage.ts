@@ -93,8 +93,18 @@ const memberRow = ({ name, isOptional, isMethod, written, comment }: Field): rea
   comment,
 ];
 
+/** The faults are listed once, and not with each type that has them. Users never construct them. */
+const isListedIn =
+  ({ name: owner }: Declaration) =>
+  ({ name, written }: Field): boolean =>
+    !['Faults', 'Simulation', 'LiveDeployment'].includes(owner) ||
+    (name !== 'constructor' && (owner === 'Faults' || !/^(?:Dns)?Fault</.test(written)));
+
 const members = (declaration: Declaration): string =>
-  table(['member', 'description'], [...new Map(fieldsOf(definitionOf(declaration)).map(memberRow))]);
+  table(
+    ['member', 'description'],
+    [...new Map(fieldsOf(definitionOf(declaration)).filter(isListedIn(declaration)).map(memberRow))],
+  );
 
 const valueSection = ({ name, declaration }: Export): readonly string[] => {
   const all = [declaration, ...declaration.overloads];
@@ -113,7 +123,7 @@ const typeSection = (declaration: Declaration): readonly string[] => [
 ];
 
 const hasMethods = (declaration: Declaration): boolean =>
-  fieldsOf(definitionOf(declaration)).some(({ isMethod }) => isMethod) &&
+  fieldsOf(definitionOf(declaration)).some(({ isMethod, written }) => isMethod || written.startsWith('Fault<')) &&
   definitionOf(declaration).kind === 'object' &&
   declaration.node.type !== 'TSTypeAliasDeclaration';
 

@@ -32,7 +32,7 @@ export const scenarioPage = (): string =>
     'Faults are caused by the environment. Each is cleared after `forMs`, or when the plan ends.',
     ...KINDS.filter(({ isFault }) => isFault).map(kindText),
     '## Targets',
-    'A target is a process name, a machine name or a role. A role is resolved when the step runs. In a partition, one group can be `["the others"]`.',
+    'A target is a process name, a machine name or a role. A role is resolved when the step runs. `replica`, `sentinel` and the like need no article. `primary` is short for `the current primary`, except in the `inject` of `up`, where it is `the primary`. In a partition, one group can be `["the others"]`.',
     rowsOf(
       ['target', 'selects', 'in'],
       TARGETS.map(({ name, says, of }) => [code(name), says, of]),
@@ -41,7 +41,7 @@ export const scenarioPage = (): string =>
     'Actions are performed by an operator and are not undone.',
     ...KINDS.filter(({ isFault }) => !isFault).map(kindText),
     '## Events',
-    '`when.after` can wait for these events. Fields are compared as text.',
+    '`when.after` can wait for `{ "kind": "failover" }`: a sentinel has completed a failover, or a cluster replica has won an election. It can also wait for these events, whose fields are compared as text.',
     rowsOf(
       ['event', 'what occurred', 'fields'],
       Object.entries(EVENTS).map(([name, { says, fields }]) => [
@@ -56,7 +56,7 @@ export const scenarioPage = (): string =>
     'Fields in bold are required. `npx faultline schema` prints the JSON Schema.',
     ...objectsIn(SCENARIO).map(objectText),
     '## Generated chaos plans',
-    `With \`{ "generate": "chaos" }\` as the plan, each seed generates a different plan from these kinds: ${CHAOS_KINDS.map(code).join(' ')}. Only kinds that apply to the deployment are used.`,
+    `With \`{ "generate": "chaos" }\` as the plan, each seed generates a different plan from these kinds: ${CHAOS_KINDS.map(code).join(' ')}. Only kinds that apply to the deployment are used. Pauses, partitions and faults of links and clocks also hit the instances of applications, unless the plan has \`"apps": []\`.`,
     '## Invariants',
     'Use these names in `expects.verdicts`. An invariant that a scenario lists must have the given verdict. Safety invariants that it does not list must not be violated.',
     rowsOf(

@@ -19,9 +19,10 @@ import util from 'node:util';
 import { cryptoOf, zlibOf } from './appCrypto.ts';
 import { filesOf } from './disk/appFiles.ts';
 import type { AppDisk } from './disk/appDisk.ts';
-import { dnsOf, netOf, recordsOf } from './appNet.ts';
+import { dnsOf, netOf, recordsOf, withOneResult } from './appNet.ts';
 import type { SocketWorld } from './appSocket.ts';
-import type { Call } from './answer.ts';
+import type { AppHost } from '../../../../sim/app/appHost.ts';
+import type { Realm } from './realm.ts';
 import { standInFor } from './notHere.ts';
 
 /** What `inside/promises.cjs` exports. */
@@ -51,6 +52,10 @@ const ABSENT: Readonly<Record<string, string>> = {
 };
 
 export interface BuiltinParts extends SocketWorld {
+  readonly host: AppHost;
+  readonly realm: Realm;
+  /** A module of ours that runs inside the application's context. */
+  readonly inside: (name: string) => unknown;
   readonly timerFunctions: Readonly<Record<string, unknown>>;
   readonly process: unknown;
   readonly performance: unknown;
@@ -114,12 +119,7 @@ const knownOf = (parts: BuiltinParts, promising: Promising): Readonly<Record<str
   const { realm, timerFunctions, performance, name: hostname, requireFor } = parts;
   const dns = dnsOf(parts);
   const records = recordsOf(parts);
-  const lookup = promising.promisify((...given: readonly unknown[]) => {
-    const done = given.at(-1) as Call;
-    dns.lookup(...given.slice(0, -1), (error: unknown, address: unknown, family: unknown) =>
-      done(error, family === undefined ? address : { address, family }),
-    );
-  });
+  const lookup = promising.promisify(withOneResult(dns.lookup));
   return {
     assert,
     async_hooks: asyncHooks,

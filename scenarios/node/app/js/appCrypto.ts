@@ -3,16 +3,21 @@
  */
 import crypto from 'node:crypto';
 import zlib from 'node:zlib';
-import type { AppHost } from '../../../../sim/app/appHost.ts';
 import { type Call, answer } from './answer.ts';
-import type { Realm } from './realm.ts';
+import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
 
 interface Parts {
-  readonly host: AppHost;
-  readonly realm: Realm;
+  readonly host: RuntimeHost;
+  readonly realm: RuntimeRealm;
 }
 
-const randomBytes = (host: AppHost, count: number): Buffer => Buffer.from(host.entropy(count), 'latin1');
+const randomBytes = (host: RuntimeHost, count: number): Buffer => Buffer.from(host.entropy(count), 'latin1');
+
+/** 53 random bits, as `Math.random` gives them. */
+export const randomFraction = (host: RuntimeHost): number => {
+  const bytes = randomBytes(host, 7);
+  return ((bytes[0] ?? 0) & 0x1f) / 2 ** 5 + bytes.readUIntBE(1, 6) / 2 ** 53;
+};
 
 /** What needs chance comes from the world's; hashes and ciphers are Node's. */
 export const cryptoOf = ({ host, realm }: Parts): Readonly<Record<string, unknown>> => {
@@ -52,7 +57,7 @@ export const cryptoOf = ({ host, realm }: Parts): Readonly<Record<string, unknow
 };
 
 /** Compression in one go; its streams are Node's, which stand still during a run. */
-export const zlibOf = (realm: Realm): Readonly<Record<string, unknown>> => {
+export const zlibOf = (realm: RuntimeRealm): Readonly<Record<string, unknown>> => {
   const calls = Object.entries(zlib).filter(([name, call]) => name.endsWith('Sync') && typeof call === 'function') as [
     string,
     (...given: unknown[]) => unknown,

@@ -68,10 +68,18 @@ export const recordsOf = ({ realm, abort }: SocketWorld): Readonly<Record<string
         abort(
           said`dns.${call}: the simulation has no DNS records of other services; provide a mock for that client (--mocks FILE, or the standIns option of app())`,
         );
-        return realm.run('new Promise(() => {})');
+        return new (realm.global['Promise'] as PromiseConstructor)(() => {});
       },
     ]),
   );
+
+/** Adapts `dns.lookup` for `promisify`, which takes a single result. */
+export const withOneResult =
+  (lookup: Call): Call =>
+  (...given) =>
+    lookup(...given.slice(0, -1), (error: unknown, address: unknown, family: unknown) =>
+      (given.at(-1) as Call)(error, family === undefined ? address : { address, family }),
+    );
 
 export const dnsOf = ({ host, realm }: SocketWorld): { readonly lookup: Call } => ({
   lookup: (name, ...rest) => {

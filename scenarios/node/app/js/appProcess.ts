@@ -4,11 +4,12 @@
  */
 import { EventEmitter } from 'node:events';
 import { constants } from 'node:os';
+import type stream from 'node:stream';
 import { utf8 } from '../../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import type { AppHost } from '../../../../sim/app/appHost.ts';
 import { type InsideHttp, builtinsOf } from './appBuiltins.ts';
-import { cryptoOf } from './appCrypto.ts';
+import { cryptoOf, randomFraction } from './appCrypto.ts';
 import { AppModules, insidePath } from './appModules.ts';
 import type { Said } from '../../../../engine/core/said.ts';
 import { ApplicationError } from '../../../../sim/app/applicationError.ts';
@@ -20,7 +21,7 @@ import { LoadProblems } from './modules/loadProblems.ts';
 import type { AppSpec } from '../appSpec.ts';
 import { CLASSES, fetchClasses } from './appClasses.ts';
 import { type ConsoleParts, consoleOf } from './appConsole.ts';
-import { AppTimers } from './appTimers.ts';
+import { AppTimers, hrtimeOf } from './appTimers.ts';
 import { shownPath } from '../../io/files.ts';
 import { isOurs, ownFrames } from './ownErrors.ts';
 import { notHere, standInFor } from './notHere.ts';
@@ -164,7 +165,7 @@ export class AppProcess {
     });
     (inside('globals') as InsideGlobals)(
       () => host.wallMs(),
-      () => this.random(),
+      () => randomFraction(host),
       (...place) => this.shownPlace(...place),
     );
     modules.loaded = (inside('calls') as InsideCalls)(
@@ -180,6 +181,7 @@ export class AppProcess {
       process: this.process,
       name,
       inside,
+      streams: () => inside('streams') as typeof stream,
       say,
       refuse,
       disk,
@@ -256,7 +258,7 @@ export class AppProcess {
       cwd: () => process.cwd(),
       uptime,
       emitWarning: (warning: unknown) => void this.say(`Warning: ${String(warning)}`),
-      hrtime: Object.assign((since?: readonly [number, number]) => this.hrtime(since), {
+      hrtime: Object.assign((since?: readonly [number, number]) => hrtimeOf(host.monotonicMicros(), since), {
         bigint: () => BigInt(host.monotonicMicros()) * BigInt(NANOS_PER_MICRO),
       }),
       nextTick: (call: (...values: readonly unknown[]) => void, ...values: readonly unknown[]) =>
@@ -269,17 +271,6 @@ export class AppProcess {
         return true;
       },
     });
-  }
-
-  private hrtime(since: readonly [number, number] = [0, 0]): readonly [number, number] {
-    const micros = this.host.monotonicMicros() - since[0] * MICROS_PER_SECOND - since[1] / NANOS_PER_MICRO;
-    return [Math.floor(micros / MICROS_PER_SECOND), Math.round((micros % MICROS_PER_SECOND) * NANOS_PER_MICRO)];
-  }
-
-  /** 53 random bits, as `Math.random` gives them. */
-  private random(): number {
-    const bytes = Buffer.from(this.host.entropy(7), 'latin1');
-    return ((bytes[0] ?? 0) & 0x1f) / 2 ** 5 + bytes.readUIntBE(1, 6) / 2 ** 53;
   }
 
   private console(): object {

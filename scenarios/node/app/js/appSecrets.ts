@@ -44,7 +44,7 @@ export const isSecretOf = ({ env, secretNames = [] }: AppSpec, name: string): bo
   secretNames.includes(name) || holdsSecret(name, env[name] ?? '', []);
 
 /** The secrets in its variables, besides the passwords of the deployment. */
-export const secretsOf = ({ env, service }: AppSpec): readonly string[] =>
+export const secretsOf = ({ env, service }: Pick<AppSpec, 'env' | 'service'>): readonly string[] =>
   Object.entries(env).flatMap(([name, value]) => [
     ...secretsInVariable(name, value),
     ...(service?.fromSecrets?.includes(name) === true ? [value] : []),

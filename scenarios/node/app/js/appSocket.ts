@@ -5,14 +5,15 @@
  */
 import { EventEmitter } from 'node:events';
 import type stream from 'node:stream';
+import { StringDecoder } from 'node:string_decoder';
 import type { Bytes, Connection, NetError } from '../../../../engine/index.ts';
 import { ms, utf8 } from '../../../../engine/index.ts';
-import type { AppHost } from '../../../../sim/app/appHost.ts';
 import type { Said } from '../../../../engine/core/said.ts';
 import type { Destinations, Route } from '../destinations.ts';
 import type { AppTimer, AppTimers } from './appTimers.ts';
 import { Handle } from './handle.ts';
-import type { Realm } from './realm.ts';
+import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
+import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 
 const CODES: Readonly<Record<NetError, string>> = {
   refused: 'ECONNREFUSED',
@@ -25,15 +26,15 @@ const CODES: Readonly<Record<NetError, string>> = {
 
 /** What sockets have in common: the process that they belong to. */
 export interface SocketWorld {
-  readonly host: AppHost;
-  readonly realm: Realm;
+  readonly host: RuntimeHost;
+  readonly realm: RuntimeRealm;
   readonly timers: AppTimers;
   /** `null` before a run, when there is no deployment. */
   readonly destinations: Destinations | null;
   /** Ends the run with this line and the current stack. */
   readonly abort: (problem: Said) => void;
-  /** A module of ours that runs inside the application's context. */
-  readonly inside: (name: string) => unknown;
+  /** `node:stream`, as the process has it. */
+  readonly streams: () => typeof stream;
   /**
    * Throws the line that says what the virtual world lacks, and tells it at once, since the application may catch it
    * and go on.
@@ -41,17 +42,22 @@ export interface SocketWorld {
   readonly refuse: (call: string, what: string, wayOut: string) => never;
 }
 
-type Streams = typeof stream;
-
-interface Place {
+interface ConnectOptions {
   readonly host?: string;
   readonly port?: number | string;
   readonly path?: string;
+  readonly timeout?: number;
   readonly keepAlive?: boolean;
   readonly keepAliveInitialDelay?: number;
 }
 
 type Listener = (...values: readonly unknown[]) => void;
+
+/** The options that the arguments of `net.connect` stand for. */
+export const connectOptionsOf = ([first, second]: readonly unknown[]): ConnectOptions =>
+  typeof first === 'object' && first !== null
+    ? first
+    : { port: Number(first), ...(typeof second === 'string' ? { host: second } : {}) };
 
 export class AppSocket extends EventEmitter {
   connecting = false;
@@ -71,6 +77,8 @@ export class AppSocket extends EventEmitter {
   private waiting: Bytes[] = [];
   private isFull = false;
   private hasEnded = false;
+  private decoder: StringDecoder | null = null;
+  private keepAliveMs = 0;
   private idleMs = 0;
   private idle: AppTimer | null = null;
   private readonly handle: Handle;
@@ -98,11 +106,7 @@ export class AppSocket extends EventEmitter {
   }
 
   connect(...given: readonly unknown[]): this {
-    const [first, second] = given;
-    const place: Place =
-      typeof first === 'object' && first !== null
-        ? first
-        : { port: Number(first), ...(typeof second === 'string' ? { host: second } : {}) };
+    const place = connectOptionsOf(given);
     const connected = given.find((value) => typeof value === 'function') as Listener | undefined;
     if (connected !== undefined) this.once('connect', connected);
     if (place.path !== undefined) this.world.refuse('net.connect', 'Unix sockets', 'specify a host and port');
@@ -114,13 +118,14 @@ export class AppSocket extends EventEmitter {
       return this;
     }
     const { name, port } = route;
-    const keepAliveMs = place.keepAlive === true ? (place.keepAliveInitialDelay ?? 0) : 0;
+    if (place.timeout !== undefined) this.setTimeout(place.timeout);
+    this.keepAliveMs = place.keepAlive === true ? (place.keepAliveInitialDelay ?? 0) : 0;
     this.connecting = true;
     this.handle.setActive(true);
     host.resolve(utf8(name), ([address = route.address as Bytes | undefined]) => {
       if (this.destroyed) return;
       if (address !== undefined) {
-        this.open(address, port, keepAliveMs);
+        this.open(address, port);
         return;
       }
       const problem = destinations?.unresolved(name, port) ?? null;
@@ -192,11 +197,21 @@ export class AppSocket extends EventEmitter {
     return this;
   }
 
+  setEncoding(encoding?: BufferEncoding): this {
+    this.decoder = new StringDecoder(encoding);
+    return this;
+  }
+
   setNoDelay(): this {
     return this;
   }
 
-  setKeepAlive(): this {
+  /** Without a delay, Linux would wait for two hours, which is not simulated. */
+  setKeepAlive(isEnabled: boolean = false, delayMs: number = 0): this {
+    if (this.connection === null) return this.once('connect', () => this.setKeepAlive(isEnabled, delayMs));
+    const idleMs = isEnabled ? Math.floor(delayMs / MS_PER_SECOND) * MS_PER_SECOND || this.keepAliveMs : 0;
+    if (idleMs !== this.keepAliveMs) this.connection.keepAlive?.(ms(idleMs));
+    this.keepAliveMs = idleMs;
     return this;
   }
 
@@ -229,23 +244,19 @@ export class AppSocket extends EventEmitter {
   }
 
   pipe(target: NodeJS.WritableStream, options?: { readonly end?: boolean }): NodeJS.WritableStream {
-    return this.streams.prototype.pipe.call(this, target, options);
+    return this.world.streams().prototype.pipe.call(this, target, options);
   }
 
   [Symbol.asyncIterator](): AsyncIterator<unknown> {
-    return new this.streams.Readable().wrap(this as unknown as NodeJS.ReadableStream)[Symbol.asyncIterator]();
+    return new (this.world.streams().Readable)().wrap(this as unknown as NodeJS.ReadableStream)[Symbol.asyncIterator]();
   }
 
-  private get streams(): Streams {
-    return this.world.inside('streams') as Streams;
-  }
-
-  private open(address: Bytes, port: number, keepAliveMs: number): void {
+  private open(address: Bytes, port: number): void {
     const { host, realm } = this.world;
     this.attempt = host.connect(
       address,
       port,
-      ms(keepAliveMs),
+      ms(this.keepAliveMs),
       {
         onData: (chunk) => realm.enter(() => this.received(chunk)),
         onWritable: () => realm.enter(() => this.drained()),
@@ -287,7 +298,8 @@ export class AppSocket extends EventEmitter {
     this.bytesRead += chunk.length;
     if (this.world.destinations !== null) this.world.destinations.hasReceived = true;
     this.touch();
-    this.emit('data', Buffer.from(chunk, 'latin1'));
+    const data = Buffer.from(chunk, 'latin1');
+    this.emit('data', this.decoder?.write(data) ?? data);
   }
 
   private drained(): void {

@@ -1,12 +1,18 @@
 /** Timers of an application, on the process's clock: what `setTimeout` and its relatives are there. */
 import type { Timer } from '../../../../engine/index.ts';
 import { ms } from '../../../../engine/index.ts';
-import type { AppHost } from '../../../../sim/app/appHost.ts';
 import { Handle } from './handle.ts';
-import type { Realm } from './realm.ts';
+import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
+import { MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
 
 /** Node's own limits: what is out of them becomes 1. */
 const DELAY_MS_MAX = 2_147_483_647;
+
+/** The result of `process.hrtime(since)` at this time of the monotonic clock. */
+export const hrtimeOf = (nowMicros: number, since: readonly [number, number] = [0, 0]): readonly [number, number] => {
+  const micros = nowMicros - since[0] * MICROS_PER_SECOND - since[1] / NANOS_PER_MICRO;
+  return [Math.floor(micros / MICROS_PER_SECOND), Math.round((micros % MICROS_PER_SECOND) * NANOS_PER_MICRO)];
+};
 
 export class AppTimer {
   private readonly timers: AppTimers;
@@ -74,12 +80,12 @@ export class AppTimer {
 }
 
 export class AppTimers {
-  readonly host: AppHost;
-  readonly realm: Realm;
+  readonly host: RuntimeHost;
+  readonly realm: RuntimeRealm;
   private readonly byId: Map<number, AppTimer> = new Map();
   private readonly ids: WeakMap<AppTimer, number> = new WeakMap();
 
-  constructor(host: AppHost, realm: Realm) {
+  constructor(host: RuntimeHost, realm: RuntimeRealm) {
     this.host = host;
     this.realm = realm;
   }

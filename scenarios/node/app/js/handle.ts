@@ -2,14 +2,14 @@
  * What Node calls a handle: a timer or a connection that keeps its process running while it is active, unless it was
  * told not to (`unref`).
  */
-import type { Realm } from './realm.ts';
+import type { RuntimeRealm } from './runtime.ts';
 
 export class Handle {
   isRef = true;
-  private readonly realm: Realm;
+  private readonly realm: RuntimeRealm;
   private isActive = false;
 
-  constructor(realm: Realm) {
+  constructor(realm: RuntimeRealm) {
     this.realm = realm;
   }
 

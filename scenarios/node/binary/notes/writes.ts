@@ -25,6 +25,20 @@ const WRITES: ReadonlySet<string> = new Set([
   'flushdb',
 ]);
 
+/** The commands whose writes are seen, or that make none. */
+const TRANSPARENT: ReadonlySet<string> = new Set([
+  ...WRITES,
+  ...dataCommands.flat().map(({ name }) => name),
+  ...'multi exec discard watch unwatch wait waitaof asking reset eval_ro evalsha_ro fcall_ro'.split(' '),
+  ...'publish spublish pubsub subscribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe'.split(' '),
+  ...'acl config dbsize debug echo time memory slowlog save bgsave bgrewriteaof lastsave replicaof failover shutdown'.split(
+    ' ',
+  ),
+]);
+
+/** Whether a command may write unseen, as a script or the command of a module does. */
+export const hidesWrites = (name: string): boolean => !TRANSPARENT.has(name);
+
 export const REFUSALS: Readonly<Record<string, MarkName>> = {
   ASK: 'clusterAskAnswered',
   MOVED: 'clusterMovedAnswered',

@@ -1,12 +1,12 @@
 /** `fs` of an application: the functions of `FileCalls` in their synchronous, callback, promise and stream forms. */
 import fs from 'node:fs';
 import type { Call } from '../answer.ts';
-import type { SocketWorld } from '../appSocket.ts';
+import type { BuiltinParts } from '../appBuiltins.ts';
 import { standInFor } from '../notHere.ts';
 import type { AppDisk } from './appDisk.ts';
 import { FILE_CALLS, FileCalls, IGNORED_CALLS } from './fileCalls.ts';
 
-export interface FileParts extends Pick<SocketWorld, 'host' | 'realm' | 'refuse' | 'inside'> {
+export interface FileParts extends Pick<BuiltinParts, 'host' | 'realm' | 'refuse' | 'inside'> {
   readonly disk: AppDisk;
   readonly say: (text: string) => void;
 }
@@ -97,7 +97,7 @@ const promisesOf = ({ realm }: FileParts, callbacks: Functions, WriteStream: Con
 };
 
 /** Packages look what there is, so only a call is an error. */
-const refusing = (module: string, known: Functions, refuse: SocketWorld['refuse']): Functions =>
+const refusing = (module: string, known: Functions, refuse: BuiltinParts['refuse']): Functions =>
   new Proxy(known, {
     get: (_, name) =>
       typeof name === 'symbol' || ['__esModule', 'default', 'then'].includes(name) || Object.hasOwn(known, name)

@@ -1,0 +1,158 @@
+/**
+ * `faultline/test`: a test with ordinary Redis clients, in simulated time. docs/guides/scenarios.md is its guide.
+ * Importing it replaces the timers, sockets and randomness of Node.js by versions that differ only inside a body.
+ */
+import { ScenarioError } from '../../engine/core/errors.ts';
+import type { VersionName } from '../../engine/versions.ts';
+import { openScenario, redactSecrets } from '../../sim/index.ts';
+import type { Described } from '../../sim/schema/field.ts';
+import { FREE_TEXT, entries, listOf } from '../../sim/schema/stored.ts';
+import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
+import { FUNCTION, checkArgument, checkOptions, fitting, integer, isObject } from '../authoring/checkOptions.ts';
+import { type Settings, withSettings } from '../authoring/settings.ts';
+import { withVersions } from '../authoring/topologies.ts';
+import { checkBinaryNames } from '../node/binary/binaries.ts';
+import { currentProcess } from '../node/script/context.ts';
+import { type FailureSetup, explainFailure } from '../node/script/failure.ts';
+import { interceptNode } from '../node/script/intercept/interceptNode.ts';
+import { runScript } from '../node/script/runScript.ts';
+import type { Simulation } from '../node/script/simulation.ts';
+import { BODY_MACHINE } from '../node/script/tasks.ts';
+import { BINARY_OPTIONS, type BinaryOptions, CUSTOM_CODE, type Loaded, inlineCode } from './customCode.ts';
+import { SAVED_IN } from './librarySave.ts';
+import { type FilePath, isPath, pathOf } from './paths.ts';
+import { type UpTarget, scenarioAt } from './up.ts';
+import { PATTERNS } from './app.ts';
+
+export type { Settings } from '../authoring/settings.ts';
+export type { DnsFault, Fault, FaultOptions, FaultTarget, Faults } from '../node/live/faults.ts';
+export type {
+  ChaosKind,
+  ChaosOptions,
+  NodeAddress,
+  NodeReply,
+  SentinelAccess,
+  SimulatedNode,
+  Simulation,
+  TypedStep,
+} from '../node/script/simulation.ts';
+
+/** Options for `simulate`. */
+export interface SimulateOptions extends BinaryOptions {
+  /** `standalone`, `replication`, `sentinel`, `cluster`, `managed`, a deployment file, a topology or a scenario. Default: `sentinel`. */
+  readonly deployment?: UpTarget;
+  /** The version that the servers behave as. Default: that of the deployment, or `redis-7.0`. */
+  readonly version?: VersionName;
+  /** Changes to the configuration of the servers. */
+  readonly settings?: Settings;
+  /** The number of seeds, from 1, or a list of them. `FAULTLINE_SEED` and `FAULTLINE_SEEDS` override it. Default: 1. */
+  readonly seeds?: number | readonly number[];
+  /** Up to 15 machines for `sim.spawn`, each as `NAME` or `NAME@ZONE`. The body runs on a machine named `test`. */
+  readonly machines?: readonly string[];
+  /** The simulated time in which the body must finish, besides that of `sim.chaos`. Default: 5 minutes. */
+  readonly limitMs?: number;
+  /** The work whose successes decide the downtime in `sim.report()`: a command and a key pattern, such as `SET order:*`, or a list of them. */
+  readonly progress?: string | readonly string[];
+  /** The directory for the recording of a failure, or null for none. Default: `faultline-failures`. */
+  readonly saveTo?: FilePath | null;
+  /** Names of bugs to inject into the engine, to see whether the test detects them. */
+  readonly bugs?: readonly string[];
+}
+
+const LIMIT_MS = 300_000;
+
+const isSeed = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
+
+const OPTIONS: Described<SimulateOptions> = {
+  ...BINARY_OPTIONS,
+  deployment: fitting('a name, a path, a topology or a scenario', (value) => isPath(value) || isObject(value)),
+  version: VERSION_FIELD,
+  settings: entries(
+    Infinity,
+    fitting('a string, a number or a boolean', (value) => ['string', 'number', 'boolean'].includes(typeof value)),
+  ),
+  seeds: fitting('a positive integer or a list of seeds', (value) =>
+    Array.isArray(value) ? value.length > 0 && value.every(isSeed) : isSeed(value) && value !== 0,
+  ),
+  machines: listOf(FREE_TEXT),
+  limitMs: integer(1),
+  progress: PATTERNS,
+  saveTo: fitting('a path or null', (value) => value === null || isPath(value)),
+  bugs: CUSTOM_CODE.bugs,
+};
+
+const integerVariable = (name: string, min: number): number | undefined => {
+  const text = process.env[name]?.trim() ?? '';
+  if (text === '') return undefined;
+  checkArgument('simulate', name, /^\d+$/.test(text) ? Number(text) : text, integer(min));
+  return Number(text);
+};
+
+/** `FAULTLINE_SEED` alone is one seed; with `FAULTLINE_SEEDS`, it is the first of them. */
+function* seedsOf(option: number | readonly number[], first?: number, count?: number): Generator<number> {
+  const wanted = count ?? (first === undefined ? option : 1);
+  if (typeof wanted !== 'number') yield* wanted;
+  else for (let index = 0; index < wanted; index++) yield (first ?? 1) + index;
+}
+
+const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureSetup => {
+  const {
+    deployment = 'sentinel',
+    settings = {},
+    machines = [],
+    limitMs = LIMIT_MS,
+    saveTo = SAVED_IN,
+    bugs = [],
+  } = options;
+  const { modules, parts } = inlineCode(options) as Loaded;
+  const version = options.version ?? modules.binaries?.servers.find(({ name }) => name === '')?.version;
+  const given = scenarioAt('simulate', deployment, (topology) =>
+    withSettings(version === undefined ? topology : withVersions(topology, version), settings),
+  );
+  const scenario = openScenario(redactSecrets(given), {
+    clients: [BODY_MACHINE, ...machines],
+    progress: [options.progress ?? []].flat(),
+  });
+  if (modules.binaries !== undefined) {
+    if (bugs.length > 0)
+      throw new ScenarioError('simulate: bugs can be injected only into the engine, not into a binary');
+    checkBinaryNames(modules.binaries, scenario);
+  }
+  const servers = { realServers: parts.realServers, bugs };
+  return { scenario, body, limitMs, servers, modules, saveTo: saveTo === null ? null : pathOf(saveTo) };
+};
+
+/**
+ * Runs `body` against a fresh simulated deployment, once for each seed. Rejects at the first seed that fails, with the
+ * test's own error, the account of the run and the command that opens its recording.
+ *
+ *     test('a key survives', () => simulate({ deployment: 'sentinel', seeds: 50 }, async (sim) => {
+ *       const redis = new Redis(sim.sentinel);
+ *       await redis.set('k', 'v');
+ *       await redis.wait(2, 1000);
+ *       await sim.kill('primary');
+ *       await sim.wait('failover');
+ *       expect(await redis.get('k')).toBe('v');
+ *     }), 120_000);
+ */
+export const simulate = async (options: SimulateOptions, body: (sim: Simulation) => unknown): Promise<void> => {
+  checkOptions('simulate', options, OPTIONS);
+  checkArgument('simulate', 'body', body, FUNCTION);
+  if (currentProcess() !== undefined) throw new ScenarioError('simulate: cannot be called inside the body of another');
+  const [first, count] = [integerVariable('FAULTLINE_SEED', 0), integerVariable('FAULTLINE_SEEDS', 1)];
+  const setup = setupOf(options, body);
+  const sometimes = new Map<string, boolean>();
+  for (const seed of seedsOf(options.seeds ?? 1, first, count)) {
+    const result = await runScript(setup, seed);
+    if (result.failure !== null) throw await explainFailure(setup, result);
+    for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
+  }
+  const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
+  // One repeated seed need not reach what the others do.
+  if (never.length > 0 && (first === undefined || count !== undefined))
+    throw new Error(
+      `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
+    );
+};
+
+interceptNode();

@@ -1,0 +1,57 @@
+/** Applies settings by name to all data nodes or all sentinels of a deployment. */
+import { ScenarioError } from '../../engine/core/errors.ts';
+import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
+import { refusedDirectives } from '../../sim/validate/checkDirectives.ts';
+import { editLines, withDirective } from '../../sim/why/change.ts';
+
+/**
+ * Directives of redis.conf, such as `{ appendonly: 'yes' }`. `quorum`, `down-after-milliseconds`, `failover-timeout`,
+ * `parallel-syncs` and `auth-pass` go to the sentinels.
+ */
+export type Settings = Readonly<Record<string, string | number | boolean>>;
+
+const OF_SENTINELS: readonly string[] = [
+  'quorum',
+  'down-after-milliseconds',
+  'failover-timeout',
+  'parallel-syncs',
+  'auth-pass',
+];
+/** Other values are lists of words. */
+const PASSWORDS: readonly string[] = ['requirepass', 'masterauth'];
+
+const isMonitor = (words: readonly string[]): boolean => /^sentinel monitor /i.test(words.join(' '));
+
+const withSetting = (process: ProcessSpec, name: string, value: string): ProcessSpec => {
+  if (name === 'quorum')
+    return editLines(process, (lines) =>
+      lines.map((words) => (isMonitor(words) ? [...words.slice(0, -1), value] : words)),
+    );
+  if (process.kind === 'sentinel')
+    return process.directives
+      .filter(isMonitor)
+      .reduce((spec, [, , primary = '']) => withDirective(spec, ['sentinel', name, primary], [value]), process);
+  const line = [name, ...(PASSWORDS.includes(name) ? [value] : value.trim().split(/\s+/))];
+  // The last line of a directive counts, except that those of `save` add up.
+  return editLines(process, (lines) => [...lines.filter(([first]) => name !== 'save' || first !== name), line]);
+};
+
+/** Throws `ScenarioError` that names a setting which the servers do not accept. */
+export const withSettings = (topology: Topology, settings: Settings): Topology => {
+  let { processes } = topology;
+  for (const [name, value] of Object.entries(settings)) {
+    const kind = OF_SENTINELS.includes(name) ? 'sentinel' : 'redis';
+    const text = typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value);
+    if (!processes.some((process) => process.kind === kind))
+      throw new ScenarioError(`settings.${name}: the deployment has no sentinels`);
+    processes = processes.map((process) => {
+      if (process.kind !== kind) return process;
+      const changed = withSetting(process, name, text);
+      for (const [index, reason] of refusedDirectives(kind, changed.directives, process.version ?? VERSION_DEFAULT))
+        if (!process.directives.includes(changed.directives[index] ?? []))
+          throw new ScenarioError(`settings.${name}: ${process.version ?? VERSION_DEFAULT} rejects it: ${reason}`);
+      return changed;
+    });
+  }
+  return { ...topology, processes };
+};

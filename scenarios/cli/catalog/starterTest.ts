@@ -1,0 +1,67 @@
+/** The test that `faultline new NAME.test.ts` writes: one that passes, for the project's test runner. */
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { quoteArgument } from '../../../sim/text/command.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { serviceEnv } from '../../node/app/serviceEnv.ts';
+
+export interface Starter {
+  readonly text: string;
+  /** The commands that install what is missing, and run it. */
+  readonly commands: readonly string[];
+}
+
+export const isTestFile = (path: string): boolean => /\.[cm]?[jt]s$/i.test(path);
+
+const isInstalled = (name: string, directory: string): boolean =>
+  existsSync(join(directory, 'node_modules', name)) ||
+  (dirname(directory) !== directory && isInstalled(name, dirname(directory)));
+
+/** A Sentinel deployment or a cluster fails over. Any other has to get by with the same primary. */
+const bodyFor = (topology: Topology): readonly string[] => {
+  const env = serviceEnv(topology);
+  const isCluster = 'REDIS_NODES' in env;
+  const login = 'REDIS_PASSWORD' in env ? ", { redisOptions: { password: sim.node('primary').password } }" : '';
+  const client = isCluster
+    ? `Redis.Cluster(sim.nodes${login})`
+    : `Redis(sim.${'REDIS_URL' in env ? 'url' : 'sentinel'})`;
+  return [
+    `const redis = new ${client}.on('error', () => {});`,
+    "await redis.set('k', 'v');",
+    'await sim.sleep(100); // Replication is asynchronous.',
+    `await sim.partition('${isCluster ? 'primary of key k' : 'primary'}');`,
+    'REDIS_SENTINELS' in env || (topology.cluster?.replicas ?? 0) > 0
+      ? "await sim.wait('failover', { timeoutMs: 120_000 });"
+      : 'await sim.sleep(10_000);',
+    'await sim.heal();',
+    "await sim.wait('healthy');",
+    "expect(await redis.get('k')).toBe('v');",
+  ];
+};
+
+/** `deployment` is the value of that option, and `topology` what it means. */
+export const starterTest = (path: string, deployment: string, topology: Topology): Starter => {
+  const has = (name: string): boolean => isInstalled(name, resolve(dirname(path)));
+  const isJest = has('jest') && !has('vitest');
+  const load = (names: string, from: string): string =>
+    isJest && /\.c?js$/i.test(path)
+      ? `const { ${names} } = require('${from}');`
+      : `import { ${names} } from '${from}';`;
+  const missing = ['ioredis', isJest ? 'jest' : 'vitest'].filter((name) => !has(name));
+  return {
+    text: [
+      load('simulate', 'faultline/test'),
+      load('Redis', 'ioredis'),
+      load('expect, test', isJest ? '@jest/globals' : 'vitest'),
+      '',
+      "test('a key survives a partition of the primary', () =>",
+      `  simulate({ deployment: '${deployment.replace(/['\\]/g, '\\$&')}', seeds: 5 }, async (sim) => {`,
+      ...bodyFor(topology).map((line) => `    ${line}`),
+      '  }), 120_000);',
+    ].join('\n'),
+    commands: [
+      ...(missing.length === 0 ? [] : [`npm install --save-dev ${missing.join(' ')}`]),
+      `npx ${isJest ? 'jest' : 'vitest run'} ${quoteArgument(path)}`,
+    ],
+  };
+};

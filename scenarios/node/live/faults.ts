@@ -1,0 +1,136 @@
+/** The faults of the scenario language as methods, for `simulate` and `up`. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import type { KindName } from '../../../sim/fault/kindName.ts';
+import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
+import type { InteractiveRun, Step, StrikeReport } from '../../../sim/index.ts';
+import { mapTargets } from '../../../sim/live/steps.ts';
+import type { Strike, Target } from '../../../sim/validate/scenarioFile.ts';
+import { isObject } from '../../authoring/checkOptions.ts';
+
+/** The name of a server or machine, or a role. `primary` is the current one, unless a server has that name. */
+export type FaultTarget = 'primary' | 'replica' | 'sentinel' | Target;
+
+/** A step whose name is checked by the compiler, if it is a literal. */
+export type NamedStep<Name extends string> = Step & {
+  readonly do: string extends Name ? Name : Name extends KindName ? Name : KindName;
+};
+
+type OptionsOf<Entry> = Pick<Entry, 'forMs' & keyof Entry> &
+  ('with' extends keyof Entry ? Omit<NonNullable<Entry['with']>, 'from' | 'groups'> : unknown);
+
+/** The parameters of a fault, and `forMs` if it has a duration. Without `forMs`, it lasts until `heal`. */
+export type FaultOptions<Name extends KindName> = OptionsOf<Extract<Strike, { readonly do: Name }>>;
+
+type OptionalIfEmpty<Options> = Partial<Options> extends Options ? [options?: Options] : [options: Options];
+
+/** Injects a fault, and resolves when it has begun. Rejects if its target matches nothing. */
+export type Fault<Name extends KindName> = (
+  target: FaultTarget,
+  ...options: OptionalIfEmpty<FaultOptions<Name>>
+) => Promise<StrikeReport>;
+
+/** Injects a fault of DNS, which has no target. */
+export type DnsFault<Name extends KindName> = (
+  ...options: OptionalIfEmpty<FaultOptions<Name>>
+) => Promise<StrikeReport>;
+
+/** Returns the step with `primary` spelled out as the current one. */
+export const withCurrentPrimary = ({ world }: InteractiveRun, step: Step): Step =>
+  isObject(step) && world.process('primary') === undefined
+    ? mapTargets(step, (target) => (target === 'primary' ? CURRENT_PRIMARY : target))
+    : step;
+
+const stepOf = (name: KindName, target: string | undefined, options: unknown = {}): Step => {
+  if (!isObject(options)) throw new ScenarioError(`${name}: the options must be an object, such as { forMs: 5000 }`);
+  const { forMs, ...rest } = options;
+  const parameters = Object.entries(rest).filter(([, value]) => value !== undefined);
+  return {
+    do: name,
+    ...(target !== undefined && { target }),
+    ...(forMs !== undefined && { forMs }),
+    ...(parameters.length > 0 && { with: Object.fromEntries(parameters) }),
+  } as Step;
+};
+
+/** The faults of `simulate` and `up`. docs/reference/scenarios.md has their details. */
+export class Faults {
+  /** Kills a process, like `kill -9`. */
+  readonly kill: Fault<'kill'> = this.fault('kill');
+  /** Stops a process gracefully, like `docker stop`. */
+  readonly terminate: Fault<'terminate'> = this.fault('terminate');
+  /** Freezes a process, like SIGSTOP or a long garbage collection. */
+  readonly pause: Fault<'pause'> = this.fault('pause');
+  /** Makes a server `times` times slower. */
+  readonly slow: Fault<'slow'> = this.fault('slow');
+  /** Cuts the power of a machine. */
+  readonly power: Fault<'power'> = this.fault('power');
+  /** Replaces a container, which keeps only the data on its volume. */
+  readonly recreate: Fault<'recreate'> = this.fault('recreate');
+  /** Reboots a machine with another `address`. */
+  readonly newAddress: Fault<'newAddress'> = this.fault('newAddress');
+  /** Steps the wall clock of a machine by `byMs`. */
+  readonly clockJump: Fault<'clockJump'> = this.fault('clockJump');
+  /** Makes the clocks of a machine run fast or slow by `ppm`. */
+  readonly drift: Fault<'drift'> = this.fault('drift');
+  /** Adds `delayMs` of latency to the links of a machine, or only to those with the machine `to`. */
+  readonly clog: Fault<'clog'> = this.fault('clog');
+  /** Adds a random latency of up to `upToMs`. */
+  readonly jitter: Fault<'jitter'> = this.fault('jitter');
+  /** Drops `percent` percent of the packets. */
+  readonly lossy: Fault<'lossy'> = this.fault('lossy');
+  /** Limits the links to `bytesPerSecond`. */
+  readonly bandwidth: Fault<'bandwidth'> = this.fault('bandwidth');
+  /** Resets the TCP connections of a machine. This is the step `reset`. */
+  readonly resetConnections: Fault<'reset'> = this.fault('reset');
+  /** Makes DNS stop replying. */
+  readonly silentNames: DnsFault<'silentNames'> = this.fault('silentNames').bind(null, undefined);
+  /** Delays DNS by `delayMs`. */
+  readonly slowNames: DnsFault<'slowNames'> = this.fault('slowNames').bind(null, undefined);
+  /** Makes DNS resolve `name` to the machine `to`, or to nothing. */
+  readonly wrongName: DnsFault<'wrongName'> = this.fault('wrongName').bind(null, undefined);
+  /** Adds `byMs` to each fsync. */
+  readonly slowDisk: Fault<'slowDisk'> = this.fault('slowDisk');
+  /** Makes fsync hang. */
+  readonly stuckDisk: Fault<'stuckDisk'> = this.fault('stuckDisk');
+  /** Fills a disk. */
+  readonly fullDisk: Fault<'fullDisk'> = this.fault('fullDisk');
+  /** Makes the reads, writes or syncs of a disk fail. */
+  readonly ioError: Fault<'ioError'> = this.fault('ioError');
+  /** Makes a disk ignore fsync. */
+  readonly lyingFsync: Fault<'lyingFsync'> = this.fault('lyingFsync');
+  /** Makes a power loss leave partly written data. */
+  readonly tornWrites: Fault<'tornWrites'> = this.fault('tornWrites');
+  /** Makes a power loss undo the renames that were not synced. */
+  readonly undoneRename: Fault<'undoneRename'> = this.fault('undoneRename');
+  /** Corrupts a `file`. */
+  readonly bitRot: Fault<'bitRot'> = this.fault('bitRot');
+
+  /** Cuts one or several machines off from all others, or only from those of `from`. */
+  readonly partition = async (
+    side: FaultTarget | readonly FaultTarget[],
+    options: FaultOptions<'partition'> & { readonly from?: FaultTarget | readonly FaultTarget[] } = {},
+  ): Promise<StrikeReport> => {
+    if (!isObject(options as unknown))
+      throw new ScenarioError(
+        "partition: expected one side and options, as in partition(['primary', 'a'], { from: 'n2' })",
+      );
+    const { from = 'the others', ...rest } = options;
+    return this.injectStep(stepOf('partition', undefined, { ...rest, groups: [[side].flat(), [from].flat()] }));
+  };
+
+  /**
+   * Ends all faults and starts the servers that are down. With a target, only those of its processes and machines. This
+   * is the step `repair`; the step `heal` ends only faults of the network.
+   */
+  readonly heal = (target?: FaultTarget): Promise<StrikeReport> => this.injectStep(stepOf('repair', target));
+
+  private readonly injectStep: (step: Step) => Promise<StrikeReport>;
+
+  constructor(inject: (step: Step) => Promise<StrikeReport>) {
+    this.injectStep = inject;
+  }
+
+  private fault(name: KindName): (target: string | undefined, options?: unknown) => Promise<StrikeReport> {
+    return async (target, options) => this.injectStep(stepOf(name, target, options));
+  }
+}

@@ -1,0 +1,42 @@
+/** How the clients of a script find the deployment. Passwords are placeholders that the servers accept. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { parseServerName } from '../../../sim/client/redisClient.ts';
+import { allProcesses } from '../../../sim/topology/proxies.ts';
+import { sentinelServices } from '../../../sim/topology/sentinelService.ts';
+import { type Topology, passwordOf } from '../../../sim/topology/topology.ts';
+import { serviceEnv } from '../app/serviceEnv.ts';
+import type { NodeAddress, SentinelAccess } from './simulation.ts';
+
+const wrongAccess = (topology: Topology, problem: string): Error => {
+  const env = serviceEnv(topology);
+  const right = 'REDIS_URL' in env ? 'sim.url' : 'REDIS_NODES' in env ? 'sim.nodes' : 'sim.sentinel';
+  return new ScenarioError(`${problem}; use ${right}, or sim.node('primary').url for one server`);
+};
+
+export const urlOf = (topology: Topology): string => {
+  const url = serviceEnv(topology)['REDIS_URL'];
+  if (url === undefined)
+    throw wrongAccess(topology, `sim.url: the deployment '${topology.name}' has no single address`);
+  return url;
+};
+
+export const sentinelOf = (topology: Topology): SentinelAccess => {
+  const [service] = sentinelServices(topology);
+  if (service === undefined)
+    throw wrongAccess(topology, `sim.sentinel: the deployment '${topology.name}' has no sentinels`);
+  const password = serviceEnv(topology)['REDIS_PASSWORD'];
+  return {
+    name: service.name,
+    sentinels: service.sentinels.map(parseServerName),
+    ...(password !== undefined && { password }),
+    ...(service.password !== undefined && { sentinelPassword: service.password }),
+  };
+};
+
+export const addressOf = (topology: Topology, name: string): NodeAddress => {
+  const spec = allProcesses(topology).find((process) => process.name === name);
+  if (spec === undefined) throw new ScenarioError(`sim.node: '${name}' is not a server`);
+  const password = passwordOf(spec);
+  const url = `redis://${password === null ? '' : `:${encodeURIComponent(password)}@`}${name}:${spec.port}`;
+  return { name, host: name, port: spec.port, url, ...(password !== null && { password }) };
+};

@@ -1,0 +1,29 @@
+/** Reads the stack without formatting it, and without touching the `Error` of the test runner. */
+import { runInNewContext } from 'node:vm';
+
+type Capture = (below: (...args: never) => unknown, count: number) => readonly NodeJS.CallSite[];
+
+/** Returns at most `count` frames, beginning with the caller of the function `below`. */
+export const callSites: Capture = runInNewContext(`
+  Error.prepareStackTrace = (_, sites) => sites;
+  (below, count) => {
+    const holder = {};
+    Error.stackTraceLimit = count;
+    Error.captureStackTrace(holder, below);
+    return holder.stack;
+  }
+`) as Capture;
+
+const LOADER =
+  /^node:internal\/(?:modules\/|process\/esm_loader)|[\\/](?:vite-node|jest-runtime)[\\/]|[\\/]vite(?:st)?[\\/].*module-(?:runner|evaluator)/;
+
+/** Whether the frame belongs to the module loader of Node.js, Vitest or Jest. */
+export const isInLoader = (site: NodeJS.CallSite): boolean => LOADER.test(site.getFileName() ?? '');
+
+/** Gives the error these lines as its stack. */
+export const withFrames = <Failure extends Error>(error: Failure, frames: readonly string[]): Failure =>
+  Object.assign(error, { stack: [`${error.name}: ${error.message}`, ...frames].join('\n') });
+
+/** The lines of the error's stack that are frames. */
+export const framesOf = ({ stack = '' }: Error): readonly string[] =>
+  stack.split('\n').filter((line) => /^\s+at /.test(line));

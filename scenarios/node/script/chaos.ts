@@ -1,0 +1,112 @@
+/**
+ * The random faults of `sim.chaos`, from the generator of chaos plans.
+ *
+ * Always holds: a fault and its delay depend only on the seed, its number and the arguments. So leaving some out, as
+ * shrinking does, changes no other.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { CHAOS_ROWS } from '../../../sim/fault/generate/chaosKinds.ts';
+import { FAULT_ROWS } from '../../../sim/fault/generate/faultRows.ts';
+import { type ChaosRow, type Ground, groundOf, lengthFrom } from '../../../sim/fault/generate/ground.ts';
+import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
+import type { PlanEntry, StrikeReport } from '../../../sim/index.ts';
+import { mapTargets } from '../../../sim/live/steps.ts';
+import { count as between, listOf } from '../../../sim/schema/stored.ts';
+import { FLAG, checkArgument, checkOptions, named } from '../../authoring/checkOptions.ts';
+import type { EventLoop } from './eventLoop.ts';
+import type { ChaosKind, ChaosOptions } from './simulation.ts';
+
+const KINDS_DEFAULT: readonly ChaosKind[] = ['kill', 'power', 'pause', 'partition', 'clog', 'reset'];
+/** The other rows count events from the start of a run, or change the deployment for good. */
+const ROWS = CHAOS_ROWS.filter(
+  (row) => FAULT_ROWS.includes(row) || ['sentinelFailover', 'clusterFailover'].includes(row.name),
+);
+/** A run records 1,000 steps, and a fault can take several. */
+const COUNT_MAX = 200;
+const FIRST_MS = 100;
+const MEAN_GAP_MS = 3000;
+const DOWN_MS_MIN = 500;
+
+export class Chaos {
+  /** The steps that have been injected, by the number of their fault. */
+  readonly injected: Map<number, StrikeReport[]> = new Map();
+  private readonly loop: EventLoop;
+  private readonly kept: readonly number[] | null;
+  private drawn = 0;
+  private hasBegun = false;
+
+  /** `kept`: the numbers of the faults to inject, or null for all. */
+  constructor(loop: EventLoop, kept: readonly number[] | null) {
+    this.loop = loop;
+    this.kept = kept;
+  }
+
+  /** A body that ends before its first fault has not tested what its author meant. */
+  checkBegun(): void {
+    if (this.drawn > 0 && !this.hasBegun)
+      throw new ScenarioError('sim.chaos: the body ended before the first fault; await the result of sim.chaos()');
+  }
+
+  /** Schedules the faults, and returns the ms after which all have ended. */
+  schedule(count: number, options: ChaosOptions): number {
+    const { world } = this.loop.run;
+    const { streams } = world.kernel;
+    const base = groundOf(world.scenario, streams.named('chaos/damage'));
+    const fitting = ROWS.filter((row) => row.fits(base));
+    const kind = named(
+      said`fault or action`,
+      fitting.map(({ name }) => name),
+    );
+    checkArgument('sim.chaos', 'count', count, between(1, COUNT_MAX));
+    checkOptions('sim.chaos', options, { kinds: listOf(kind, Infinity, 1), killTasks: FLAG });
+    const { kinds = KINDS_DEFAULT, killTasks = false } = options;
+    const clients = world.applications.outside.map(({ name }) => name);
+    // The first machine is that of the body.
+    const apps = clients.slice(1);
+    const ground: Ground = {
+      ...base,
+      clients,
+      apps,
+      killableApps: killTasks ? apps : [],
+      firstMs: FIRST_MS,
+      lastMs: count * MEAN_GAP_MS,
+    };
+    const rows = fitting.filter(({ name }) => kinds.some((wanted) => wanted === name));
+    return Math.max(...Array.from({ length: count }, () => this.scheduleFault(this.drawn++, rows, ground)));
+  }
+
+  private scheduleFault(number: number, rows: readonly ChaosRow[], ground: Ground): number {
+    const random = this.loop.run.world.kernel.streams.named(`chaos/${number}`);
+    const entries = random.pick(rows).draw(random, ground);
+    // Round times would always meet a task's timers in the same phase.
+    const shiftMicros = random.below(FIRST_MS * MICROS_PER_MS);
+    const ends = entries.map((entry) => {
+      const atMs = 'atMs' in entry.when ? entry.when.atMs : 0;
+      const forMs = entry.forMs ?? (entry.do === 'kill' ? lengthFrom(random, DOWN_MS_MIN) : 0);
+      this.loop.schedule(atMs * MICROS_PER_MS + shiftMicros, () => this.inject(number, entry, forMs));
+      return atMs + FIRST_MS + forMs;
+    });
+    return Math.max(...ends);
+  }
+
+  private inject(number: number, { when: _when, mayMiss: _mayMiss, ...step }: PlanEntry, forMs: number): void {
+    const { run } = this.loop;
+    this.hasBegun = true;
+    if (this.kept?.includes(number) === false) return;
+    const report = run.inject(mapTargets(step, (target) => (target === 'the primary' ? CURRENT_PRIMARY : target)));
+    if (report.resolved === null) return;
+    this.injected.set(number, [...(this.injected.get(number) ?? []), report]);
+    if (['kill', 'power', 'newAddress'].includes(step.do))
+      this.loop.schedule(forMs * MICROS_PER_MS + 1, () => this.restart(number, report.targets ?? []));
+  }
+
+  /** Without a restart policy, a few faults would leave no server. */
+  private restart(number: number, targets: readonly string[]): void {
+    const { run } = this.loop;
+    for (const { name, machine, state } of run.world.servers)
+      if (state === 'dead' && machine.isUp && (targets.includes(name) || targets.includes(machine.name)))
+        this.injected.get(number)?.push(run.inject({ do: 'start', target: name }));
+  }
+}

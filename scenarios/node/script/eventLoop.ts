@@ -1,0 +1,192 @@
+/**
+ * The event loop of a script. Each turn of the real event loop either runs one of the script's callbacks, or advances
+ * the simulation until one is due. Node.js runs the resulting ticks and microtasks between two turns.
+ *
+ * Always holds: simulated time stands still while the script can do anything, and while it waits for a module or a file.
+ * The script's timers are not events of the run, so a recording replays without them.
+ */
+import timers from 'node:timers';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { MICROS_PER_MS, MS_PER_SECOND, micros } from '../../../engine/core/units.ts';
+import type { InteractiveRun } from '../../../sim/index.ts';
+import { EventQueue } from '../../../sim/time/eventQueue.ts';
+import { KIND } from '../../../sim/time/kinds.ts';
+import { Later } from '../../../sim/time/simEvent.ts';
+
+/** Real time in which no module or file arrives, after which the script is taken to hang. */
+const STALL_MS_MAX = 30_000;
+/** The promises and clock readings of one turn, beyond which the script is taken to be in an endless loop. */
+const STEPS_PER_TURN_MAX = 1_000_000;
+
+interface Waiter {
+  readonly isMet: () => boolean;
+  readonly call: () => void;
+}
+
+export class EventLoop {
+  readonly run: InteractiveRun;
+  /** The first failure. It is wrapped, because a script can throw `undefined`. */
+  failure: { readonly error: unknown } | null = null;
+  /** `ending`: the body has returned or something has failed, and the current turn is the last. */
+  state: 'running' | 'ending' | 'ended' = 'running';
+  /** They are called after each turn, and fail the script by throwing. */
+  readonly watchers: (() => void)[] = [];
+  /** The unsettled promises of `import()`, and the unfinished requests to the file system. */
+  readonly imports: Set<object> = new Set();
+  readonly fileRequests: Set<object> = new Set();
+  /** False between turns, when only a module that is being loaded, or the callback of a file, can run. */
+  isInTurn = false;
+  /** The number of `require` calls on the stack. */
+  requireDepth = 0;
+  /** Whether the script's output is dropped, because an earlier run of its seed has printed it. */
+  readonly isSilent: boolean;
+  private readonly queue = new EventQueue();
+  private readonly waiters: Waiter[] = [];
+  private readonly limitMs: number;
+  private limitMicros: number;
+  private sequence = 0;
+  private steps = 0;
+  private stalledMs = 0;
+
+  constructor(run: InteractiveRun, limitMs: number, isSilent: boolean) {
+    this.run = run;
+    this.limitMs = limitMs;
+    this.limitMicros = run.nowMicros + limitMs * MICROS_PER_MS;
+    this.isSilent = isSilent;
+  }
+
+  /** Calls `call` in a turn of its own. Returns a function that cancels it. */
+  schedule(delayMicros: number, call: () => void): () => void {
+    const event = new Later(KIND.timer, 0, 0, 0, call);
+    event.time = micros(this.run.nowMicros + delayMicros);
+    event.sequence = ++this.sequence;
+    this.queue.push(event);
+    return () => void this.queue.cancel(event);
+  }
+
+  /** Calls `call` once, as soon as the condition holds. It is tested after every event, so it must be cheap. */
+  when(isMet: () => boolean, call: () => void): void {
+    this.waiters.push({ isMet, call });
+  }
+
+  extendLimit(ms: number): void {
+    this.limitMicros += ms * MICROS_PER_MS;
+  }
+
+  end(): void {
+    if (this.state === 'running') this.state = 'ending';
+  }
+
+  /** Fails the script, whether or not it catches the error. Returns the error, for `throw`. */
+  fail<Failure>(error: Failure): Failure {
+    if (this.state !== 'ended') this.failure ??= { error };
+    this.end();
+    return error;
+  }
+
+  /** Calls code of the script, which fails if that throws. */
+  guard(call: () => void): void {
+    try {
+      call();
+    } catch (error) {
+      if (this.state === 'ended') throw error;
+      this.fail(error);
+    }
+  }
+
+  /** Counts a step that takes no simulated time. Returns the script's failure if the turn has had too many. */
+  countStep(): Error | null {
+    if (++this.steps <= STEPS_PER_TURN_MAX) return null;
+    return this.fail(
+      new ScenarioError(
+        'the body did not finish: a loop never lets simulated time pass; add await sim.sleep(10) to it',
+      ),
+    );
+  }
+
+  /** Runs until the script has ended. Rejects only if the simulation itself throws. */
+  complete(): Promise<void> {
+    // The script may replace these with fake timers.
+    const { setImmediate, setTimeout } = timers;
+    const turns = this.turns();
+    return new Promise((resolve, reject) => {
+      // The second callback runs right after the first and its microtasks, before any real input.
+      const proceed = (): void => {
+        setImmediate(next);
+        setImmediate(() => void (this.isInTurn = false));
+      };
+      const next = (): void => {
+        try {
+          this.isInTurn = !this.isWaitingForFiles();
+          if (!this.isInTurn) setTimeout(proceed, 1);
+          else if (turns.next().done === true) resolve();
+          else proceed();
+        } catch (error) {
+          reject(error);
+        }
+      };
+      proceed();
+    });
+  }
+
+  /** Yields wherever microtasks must run. A watcher can resolve promises too. */
+  private *turns(): Generator<void, void> {
+    try {
+      while (this.state === 'running') {
+        yield this.turn();
+        yield this.watch();
+      }
+      this.watch();
+      yield;
+    } finally {
+      this.state = 'ended';
+    }
+  }
+
+  private watch(): void {
+    for (const watcher of this.watchers) this.guard(watcher);
+  }
+
+  private isWaitingForFiles(): boolean {
+    const isWaiting = this.failure === null && this.imports.size + this.fileRequests.size > 0;
+    this.stalledMs = isWaiting && this.steps === 0 ? this.stalledMs + 1 : 0;
+    this.steps = 0;
+    if (this.stalledMs > STALL_MS_MAX)
+      this.fail(
+        new ScenarioError(
+          'import() or a read of a file did not finish. Simulated time stands still meanwhile, so a top-level await cannot wait for Redis or a timer; move it into a function',
+        ),
+      );
+    return isWaiting;
+  }
+
+  private turn(): void {
+    const { run, waiters } = this;
+    if (run.nowMicros > this.limitMicros) {
+      const seconds = this.limitMs / MS_PER_SECOND;
+      this.fail(
+        new ScenarioError(
+          `the body did not finish within ${seconds} s of simulated time. It may await a reply or an event that never comes, or a promise from outside the body; if it only needs longer, raise limitMs`,
+        ),
+      );
+      return;
+    }
+    const index = waiters.findIndex(({ isMet }) => isMet());
+    if (index >= 0) return waiters.splice(index, 1)[0]?.call();
+    const event = this.queue.pop(run.nowMicros);
+    if (event === null) this.advance();
+    else event.fire();
+  }
+
+  /** Advances until a callback is due, or the watchers have something new to see. */
+  private advance(): void {
+    const { run, queue, waiters } = this;
+    const { nextSampleMicros, world, events } = run;
+    const { lastId } = events;
+    do {
+      const stop = Math.min(queue.peek()?.time ?? Infinity, nextSampleMicros);
+      if (run.nowMicros >= stop) return;
+      run.advance(Math.min(stop, Math.max(run.nowMicros + 1, world.kernel.nextAt() ?? stop)));
+    } while (events.lastId === lastId && !waiters.some(({ isMet }) => isMet()));
+  }
+}

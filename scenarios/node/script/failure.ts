@@ -1,0 +1,173 @@
+/** Turns a failed seed into the error of the test: runs it again, shrinks its random faults, saves it and explains it. */
+import { inspect } from 'node:util';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { failureClasses } from '../../../sim/explore/failureClass.ts';
+import { minimise } from '../../../sim/explore/minimise.ts';
+import type { StrikeReport } from '../../../sim/index.ts';
+import { thrownText, withProperty } from '../../../sim/run/property.ts';
+import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
+import { inWords } from '../../../sim/text/phrase.ts';
+import { instant } from '../../../sim/text/wording.ts';
+import { saveRun } from '../../index.ts';
+import { ownFrames } from '../app/js/ownErrors.ts';
+import { quotedAccount } from '../io/accountText.ts';
+import { shownPath } from '../io/files.ts';
+import { replayFile, saveUnderFreeName } from '../runner/failureFiles.ts';
+import type { OwnModules } from '../runner/ownModules.ts';
+import { namesFrom } from '../runner/savedOwn.ts';
+import { framesOf } from './callSites.ts';
+import { firstDifference } from './difference.ts';
+import { hasFakeTimers } from './intercept/time.ts';
+import { type ScriptResult, type ScriptSetup, runScript } from './runScript.ts';
+import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
+import { failuresOf } from '../../../sim/run/failures.ts';
+
+export interface FailureSetup extends ScriptSetup {
+  /** The directory for the recording, or null. */
+  readonly saveTo: string | null;
+  /** The binaries, which a replay needs too. */
+  readonly modules: OwnModules;
+}
+
+/** An account names the flags of the command. */
+const FLAG_NOTES = [
+  ['--progress', '--progress is the option progress of simulate().'],
+  ['--verbose', `--verbose is a flag of '${FAULTLINE} replay', for the recording.`],
+] as const;
+
+const timeText = (ms: number): string => inWords(instant(ms));
+
+/** Equal for runs that fail in the same way: at one place of the test, or else with one message apart from numbers. */
+const signatureOf = ({ failure, report }: ScriptResult): string | null => {
+  if (failure === null) return null;
+  if (failure.isInvariant === true) return failureClasses(report)[0]?.check ?? '';
+  const { error } = failure;
+  const [frame] = ownFrames(error);
+  return frame === undefined ? thrownText(error).replace(/\d+/g, '') : `${(error as Error).name} ${frame}`;
+};
+
+const endingOf = ({ failure, endedMicros, redact }: ScriptResult): string =>
+  `at ${timeText(endedMicros / MICROS_PER_MS)}, the test ${failure === null ? 'passes' : `fails: ${redact(thrownText(failure.error))}`}`;
+
+const seedLine = ({ failure, report, endedMicros }: ScriptResult): string => {
+  const start = `The test failed with seed ${report.seed}`;
+  if (failure?.isInvariant !== true) return `${start}, at ${timeText(endedMicros / MICROS_PER_MS)} of simulated time.`;
+  return failuresOf(report).every(({ kind }) => kind === 'entry')
+    ? `${start}: a step of the scenario's plan had no effect. The body must outlast that plan.`
+    : `${start}: its body finished, but the run violates a built-in invariant.`;
+};
+
+const determinismLines = (first: ScriptResult, second: ScriptResult): readonly string[] => {
+  const isSame = signatureOf(first) === signatureOf(second) && first.report.traceHash === second.report.traceHash;
+  const difference =
+    (first.recording && second.recording && firstDifference(first.recording, second.recording)) ??
+    (isSame ? null : [endingOf(first), endingOf(second)]);
+  if (difference === null) return [];
+  return [
+    'The test is not deterministic: two runs of this seed differ, first here.',
+    `  first run:   ${difference[0]}`,
+    `  second run:  ${difference[1]}`,
+    "Look for state that outlives the body, and import 'faultline/test' before libraries that keep Math.random or Date.",
+  ];
+};
+
+/** Returns a run that fails in the same way, and no longer does without any one of its random faults. */
+const shrink = async (setup: ScriptSetup, failed: ScriptResult): Promise<ScriptResult> => {
+  let smallest = failed;
+  const search = minimise<number, readonly number[], boolean>([...failed.randomFaults.keys()], function* (faults) {
+    return yield faults;
+  });
+  for (let step = search.next(); step.done !== true;) {
+    const result = await runScript(setup, failed.report.seed, { faults: step.value });
+    const isSame = signatureOf(result) === signatureOf(failed);
+    if (isSame) smallest = result;
+    step = search.next(isSame);
+  }
+  return smallest;
+};
+
+const faultLine = ({ atMs, entry, resolved, sides = [] }: StrikeReport): string => {
+  const { groups, ...parameters } = entry.with ?? {};
+  const options = Object.entries({ ...parameters, ...(entry.forMs !== undefined && { forMs: entry.forMs }) });
+  const target = Array.isArray(groups)
+    ? sides.map((side, index) => (String(groups[index]) === THE_OTHERS ? THE_OTHERS : side.join(' '))).join(' | ')
+    : resolved;
+  const words = [`${entry.do} ${target ?? ''}`, ...options.map(([name, value]) => `${name}: ${String(value)}`)];
+  return `  ${timeText(atMs ?? 0)}  ${words.join(', ')}`;
+};
+
+const shrinkLines = (
+  { randomFaults: all }: ScriptResult,
+  { randomFaults: needed }: ScriptResult,
+): readonly string[] => {
+  if (all.size === 0) return [];
+  if (needed.size === 0) return ['It also fails without any random fault, as shown here.'];
+  return [
+    `It needs ${needed.size} of the ${all.size} random ${all.size === 1 ? 'fault' : 'faults'} before the failure:`,
+    ...[...needed.values()]
+      .flat()
+      .sort((left, right) => (left.atMs ?? 0) - (right.atMs ?? 0))
+      .map(faultLine),
+  ];
+};
+
+const saveLines = ({ saveTo, modules, servers }: FailureSetup, result: ScriptResult): readonly string[] => {
+  const { recording, report, failure, redact } = result;
+  if (saveTo === null || recording === null) return [];
+  // A replay cannot evaluate the test's assertions, and says so, as it does for a property that is a function.
+  const isOwn = failure?.isInvariant !== true;
+  const message = thrownText(redact(messageOf(failure?.error)).split('\n\n')[0]);
+  const [kind] = failureClasses(isOwn ? withProperty(() => message, report) : report);
+  const saved = saveRun(recording, report.seed, report.traceHash, {
+    own: { ...namesFrom(saveTo, modules), ...(isOwn && { property: null }) },
+    planted: servers.bugs ?? [],
+    ...(kind !== undefined && { failure: kind }),
+  });
+  try {
+    const file = shownPath(saveUnderFreeName(saveTo, saved));
+    const isReal = modules.binaries !== undefined;
+    return [
+      `Open the recording:  ${isReal ? `${replayFile(file, modules)} --html run.html` : `${FAULTLINE} view ${quoteArgument(file)}`}`,
+    ];
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return [`The recording was not saved: ${error.message}`];
+  }
+};
+
+const messageOf = (thrown: unknown): string => String((thrown as Partial<Error> | null)?.message ?? inspect(thrown));
+
+/** Test runners print the message or the stack, so both get the text. */
+const withText = (thrown: unknown, text: string): Error => {
+  const isError = typeof (thrown as Partial<Error> | null)?.stack === 'string' && Object.isExtensible(thrown);
+  const error = isError ? (thrown as Error) : new Error(messageOf(thrown), { cause: thrown });
+  const message = `${messageOf(error).trimEnd()}\n\n${text}\n`;
+  const stack = [`${error.name}: ${message}`, ...framesOf(error)].join('\n');
+  for (const [name, value] of Object.entries({ message, stack }))
+    Reflect.defineProperty(error, name, { value, writable: true, configurable: true });
+  // Jest drops the message of a failed `node:assert` unless it is the author's own.
+  if ('generatedMessage' in error) error.generatedMessage = false;
+  return error;
+};
+
+/** Returns the test's own error, with the seed, the account of the run and the way to its recording. */
+export const explainFailure = async (setup: FailureSetup, failed: ScriptResult): Promise<Error> => {
+  const { seed } = failed.report;
+  // A body that has switched fake timers on cannot run again.
+  const again = hasFakeTimers() ? null : await runScript(setup, seed, { faults: null });
+  const isRepeatable = again !== null && signatureOf(again) === signatureOf(failed);
+  const result = isRepeatable ? await shrink(setup, failed) : failed;
+  const { error } = result.failure ?? {};
+  const { explanation, strikes, apps = [] } = result.report;
+  const account = quotedAccount(explanation?.account);
+  const paragraphs = [
+    [seedLine(result), ...(isRepeatable ? shrinkLines(failed, result) : [])],
+    again === null ? [] : determinismLines(failed, again),
+    // A matcher quotes the account itself, and without a fault or a command there is nothing to tell.
+    messageOf(error).includes(account) || strikes.length + apps.length === 0 ? [] : [account],
+    FLAG_NOTES.flatMap(([flag, note]) => (account.includes(flag) ? [note] : [])),
+    [`Repeat this seed:    run the test with FAULTLINE_SEED=${seed}`, ...saveLines(setup, result)],
+  ];
+  return withText(error, paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n'));
+};

@@ -1,0 +1,48 @@
+/**
+ * `import()` in a script. It cannot be replaced, and may wait for a thread or another process, which no hook shows. But its
+ * promise can be recognised by the function that creates it.
+ *
+ * Always holds: the importing code continues in a turn of its own, in the order of the calls, whether or not the module
+ * was cached.
+ */
+import { callSites, isInLoader } from '../callSites.ts';
+import type { ScriptProcess } from '../scriptProcess.ts';
+
+/** The creator of a promise may be below the dispatcher of hooks. */
+const CREATOR_FRAMES = 2;
+const FRAMES_MAX = 50;
+
+/** The functions of Node.js, Vite's module runner, vite-node and Vitest, each with its file. */
+const IMPORTER =
+  /^(?:importModuleDynamicallyCallback node:|dynamicRequest .*module-runner|request .*vite-node|import(?:Actual|Mock) .*vitest)/;
+
+const isImporter = (site: NodeJS.CallSite): boolean => IMPORTER.test(`${site.getFunctionName()} ${site.getFileName()}`);
+
+/** Makes `await promise` and `promise.then` follow another promise. */
+export const divert = (promise: Promise<unknown>, other: Promise<unknown>): void =>
+  // oxlint-disable-next-line unicorn/no-thenable
+  void Object.assign(promise, { constructor: undefined, then: other.then.bind(other) });
+
+/** Call it from `hook` for each new promise without a parent. */
+export const watchImport = (
+  process: ScriptProcess,
+  promise: Promise<unknown>,
+  hook: (...args: never) => void,
+): void => {
+  const sites = callSites(hook, CREATOR_FRAMES);
+  const depth = sites[0]?.getFileName()?.endsWith('promise_hooks') === true ? 1 : 0;
+  if (!sites.slice(depth, depth + 1).some(isImporter)) return;
+  const { imports, isInTurn } = process.loop;
+  // A module that is being loaded cannot wait for a turn, because turns wait for that module.
+  const isNested =
+    imports.size > 0 &&
+    (!isInTurn ||
+      callSites(hook, FRAMES_MAX)
+        .slice(depth + 1)
+        .some(isInLoader));
+  if (isNested) return;
+  imports.add(promise);
+  const loaded = promise.finally(() => imports.delete(promise));
+  loaded.catch(() => {});
+  divert(promise, new Promise((resolve) => process.post(() => resolve(loaded))));
+};

@@ -1,0 +1,79 @@
+/**
+ * Notices the real asynchronous work that a script starts without calling a replaced function. Simulated time waits for
+ * modules and files. Any other work would race with it, so it fails the script.
+ */
+import { createHook, executionAsyncResource } from 'node:async_hooks';
+import { promiseHooks } from 'node:v8';
+import { notHere } from '../../app/js/notHere.ts';
+import { callSites, withFrames } from '../callSites.ts';
+import { currentProcess } from '../context.ts';
+import { divert, watchImport } from './imports.ts';
+
+const FRAMES_MAX = 30;
+const NEVER = new Promise(() => {});
+
+const FILE_REQUEST = /^(?:FSREQ|FILEHANDLECLOSEREQ)/;
+const TIMER = /^(?:Timeout|Immediate)$/;
+const HANDLE = /^(?:WORKER|FSEVENTWRAP|STATWATCHER)$/;
+/** Synchronous calls create these too, so they count only when they call back. */
+const JOB = /^(?:ZLIB|[A-Z\d]+REQUEST)$/;
+
+/** What to do when a resource calls back. */
+const completions = new WeakMap<object, () => unknown>();
+
+/** Names the function of Node.js that was called, and has the stack of its caller. */
+const refusal = (type: string, sites: readonly NodeJS.CallSite[]): Error => {
+  const caller = sites.findIndex((site) => !(site.getFileName() ?? 'node:').startsWith('node:'));
+  const call = type === 'ZLIB' ? 'zlib' : (sites[caller - 1]?.getFunctionName() ?? type);
+  const error = TIMER.test(type)
+    ? notHere(
+        call,
+        'a real timer, which the caller has kept from before the simulation',
+        "import 'faultline/test' before that library, and use sim.until() in place of vi.waitFor() and expect.poll()",
+      )
+    : notHere(call, 'real asynchronous work', 'use its synchronous form, mock it, or call it before simulate()');
+  return withFrames(
+    error,
+    sites.slice(caller).map((site) => `    at ${String(site)}`),
+  );
+};
+
+const onResource = (_id: number, type: string, _trigger: number, resource: object): void => {
+  const loop = type === 'PROMISE' ? undefined : currentProcess()?.loop;
+  if (loop === undefined || loop.imports.size + loop.requireDepth > 0) return;
+  if (FILE_REQUEST.test(type)) {
+    loop.fileRequests.add(resource);
+    completions.set(resource, () => loop.fileRequests.delete(resource));
+  } else if (JOB.test(type)) {
+    const sites = callSites(onResource, FRAMES_MAX);
+    completions.set(resource, () => loop.fail(refusal(type, sites)));
+  } else if (TIMER.test(type) || HANDLE.test(type)) loop.fail(refusal(type, callSites(onResource, FRAMES_MAX)));
+};
+
+const onPromise = (promise: Promise<unknown>, parent: Promise<unknown> | undefined): void => {
+  const process = currentProcess();
+  if (process === undefined || process.loop.state === 'ended') return;
+  // Nothing can be thrown into an endless chain of microtasks, but it can be made to wait for ever.
+  if (process.loop.countStep() !== null) divert(promise, NEVER);
+  else if (parent === undefined) watchImport(process, promise, onPromise);
+};
+
+const resourceHook = createHook({ init: onResource, before: () => void completions.get(executionAsyncResource())?.() });
+let stopPromiseHook: (() => void) | null = null;
+let scripts = 0;
+
+/** The hooks slow down all promises of the process, so they are enabled only while a script runs. */
+export const watchRealWork = async (runScript: () => Promise<void>): Promise<void> => {
+  if (scripts++ === 0) {
+    resourceHook.enable();
+    stopPromiseHook = promiseHooks.onInit(onPromise) as () => void;
+  }
+  try {
+    await runScript();
+  } finally {
+    if (--scripts === 0) {
+      resourceHook.disable();
+      stopPromiseHook?.();
+    }
+  }
+};

@@ -1,0 +1,49 @@
+/**
+ * A connection of a script, which a client may still hold after the run. Its commands then get an error reply: silence
+ * would hang the test, and a closed connection would make the client reconnect.
+ */
+import { ProtocolError } from '../../../engine/core/errors.ts';
+import {
+  type Bytes,
+  type Connection,
+  type ConnectionHandlers,
+  ReplyDecoder,
+  ScenarioError,
+  bytes,
+} from '../../../engine/index.ts';
+import { currentProcess } from './context.ts';
+import type { ScriptProcess } from './scriptProcess.ts';
+
+const PROBLEM = 'this client belongs to another run of simulate(); create it inside the body that uses it';
+
+export const outlivingConnection = (
+  { loop, realm }: ScriptProcess,
+  connection: Connection,
+  handlers: ConnectionHandlers,
+): Connection => {
+  const commands = new ReplyDecoder();
+  const reply = (line: string): void => realm.tick(() => handlers.onData(bytes(`${line}\r\n`)));
+  const close = (): void => realm.tick(() => handlers.onClose(null));
+  const reject = (chunk: Bytes): void => {
+    commands.push(chunk);
+    try {
+      // A hook that cleans up may still send QUIT.
+      for (let argv = commands.next(); argv !== undefined; argv = commands.next())
+        reply(/^quit$/i.test(String(argv)) ? '+OK' : `-ERR ${PROBLEM}`);
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      close();
+    }
+  };
+  return {
+    ...connection,
+    shutdown: () => (loop.state === 'ended' ? close() : connection.shutdown?.()),
+    write: (chunk) => {
+      const user = currentProcess()?.loop ?? loop;
+      if (user !== loop) user.fail(new ScenarioError(PROBLEM));
+      if (loop.state !== 'ended') return connection.write(chunk);
+      reject(chunk);
+      return true;
+    },
+  };
+};

@@ -1,0 +1,121 @@
+/** Runs a script with one seed, and judges the run. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import {
+  type ExpandedScenario,
+  InteractiveRun,
+  type ResolvedScenario,
+  type RunOptions,
+  type RunReport,
+  runScenario,
+} from '../../../sim/index.ts';
+import { secretsOf } from '../app/js/appSecrets.ts';
+import { quotedAccount } from '../io/accountText.ts';
+import { warmUpLimitMs } from '../live/warmRun.ts';
+import { withOrigin } from '../runner/reproducible.ts';
+import { Chaos } from './chaos.ts';
+import { EventLoop } from './eventLoop.ts';
+import { interceptNode } from './intercept/interceptNode.ts';
+import { watchRealWork } from './intercept/realWork.ts';
+import { addDeployment } from './intercept/simulatedAddresses.ts';
+import { rejectFakeTimers } from './intercept/time.ts';
+import { Script } from './script.ts';
+import type { Simulation } from './simulation.ts';
+import { BODY_MACHINE, Tasks } from './tasks.ts';
+
+/** A healthy deployment only has to replicate the last writes, and sync them to disk. */
+const HEALTHY_SETTLING_MS = 3000;
+
+export interface ScriptSetup {
+  /** An open scenario, whose first outside client is the machine of the body. */
+  readonly scenario: ResolvedScenario;
+  readonly body: (sim: Simulation) => unknown;
+  readonly limitMs: number;
+  readonly servers: Pick<RunOptions, 'realServers' | 'bugs'>;
+}
+
+/** A further run of a seed, which prints nothing. */
+export interface Rerun {
+  /** The numbers of the random faults to inject, or null for all. */
+  readonly faults: readonly number[] | null;
+}
+
+export interface ScriptResult {
+  /** Null if the seed has passed. `isInvariant`: the script has finished, but a built-in invariant is violated. */
+  readonly failure: { readonly error: unknown; readonly isInvariant?: true } | null;
+  readonly endedMicros: number;
+  readonly report: RunReport;
+  /** Null if the run has outgrown the limit of recordings. */
+  readonly recording: ExpandedScenario | null;
+  readonly randomFaults: Chaos['injected'];
+  readonly sometimes: ReadonlyMap<string, boolean>;
+  /** Removes the secrets of the run from a text. */
+  readonly redact: (text: string) => string;
+}
+
+/** Rejects with `ScenarioError` if the deployment cannot be set up. A failure of the script is part of the result. */
+export const runScript = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
+  rejectFakeTimers();
+  interceptNode();
+  const run = new InteractiveRun(setup.scenario, seed, { ...setup.servers, healthySettlingMs: HEALTHY_SETTLING_MS });
+  try {
+    warmUp(run, warmUpLimitMs(setup.scenario, seed));
+    addDeployment(run.world);
+    return await runBody(run, setup, rerun);
+  } finally {
+    addDeployment(run.world);
+    run.world.binaries?.close();
+  }
+};
+
+const warmUp = (run: InteractiveRun, limitMs: number): void => {
+  const { probes, applications, scenario } = run.world;
+  const isServing = run.warmUp(limitMs) || limitMs < Infinity || probes.some(({ write }) => write.successes > 0);
+  // The clients of a cluster start when it has been created.
+  if (isServing && applications.outside.every(({ running }) => running.state !== 'dead')) return;
+  const account = quotedAccount(run.finish().explanation?.account);
+  throw new ScenarioError(`simulate: '${scenario.name}' accepts no writes before the body starts\n\n${account}`);
+};
+
+const checkTracked = ({ world }: InteractiveRun): void => {
+  if (world.applications.untrackedFromMs !== null)
+    throw new ScenarioError(
+      'the run has outgrown what can be checked (about 300,000 small commands, 1,000 faults or 24 hours); add await sim.sleep(10) to busy loops, or use more seeds and shorter runs',
+    );
+};
+
+const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): Promise<ScriptResult> => {
+  const { redactor } = run.world.applications.secrets;
+  for (const secret of secretsOf({ env: process.env as Record<string, string> })) redactor.add(secret);
+  const loop = new EventLoop(run, setup.limitMs, rerun !== undefined);
+  const [tasks, chaos] = [new Tasks(loop), new Chaos(loop, rerun?.faults ?? null)];
+  const sometimes = new Map<string, boolean>();
+  const replay = (): RunReport => {
+    checkTracked(run);
+    const report = runScenario(run.recording() as ExpandedScenario, run.world.kernel.seed, setup.servers);
+    // If a matcher fails, the failure of the test says how to reproduce it.
+    return withOrigin({ ...report, replay: `FAULTLINE_SEED=${report.seed}` }, { reproduce: () => [] });
+  };
+  const sim = new Script({ loop, tasks, chaos, sometimes, replay });
+  const ended = (result: object | null): void => {
+    if (result === null)
+      loop.fail(
+        new ScenarioError(`the body was killed with its machine '${BODY_MACHINE}'; kill a task of sim.spawn() instead`),
+      );
+    loop.guard(() => chaos.checkBegun());
+    loop.end();
+  };
+  loop.watchers.push(rejectFakeTimers, () => checkTracked(run));
+  loop.schedule(0, () => tasks.start(BODY_MACHINE, () => setup.body(sim), ended));
+  await watchRealWork(() => loop.complete());
+  const [endedMicros, recording] = [run.nowMicros, run.recording()];
+  const report = run.finish();
+  return {
+    failure: loop.failure ?? (report.ok ? null : { error: new Error(report.failures.join('\n')), isInvariant: true }),
+    endedMicros,
+    report,
+    recording,
+    randomFaults: chaos.injected,
+    sometimes,
+    redact: (text) => redactor.text(text),
+  };
+};

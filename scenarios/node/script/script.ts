@@ -1,0 +1,188 @@
+/** The implementation of `Simulation`. Its methods are bound, so that a body can destructure them. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { CLUSTER_KINDS } from '../../../sim/fault/clusterKinds.ts';
+import type { InteractiveRun, RunReport, Step, StrikeReport } from '../../../sim/index.ts';
+import { SETTLED_MICROS, isHealthy } from '../../../sim/live/liveState.ts';
+import { FREE_TEXT } from '../../../sim/schema/stored.ts';
+import { FUNCTION, checkArgument, checkOptions, fitting, integer } from '../../authoring/checkOptions.ts';
+import { Faults, withCurrentPrimary } from '../live/faults.ts';
+import { WAIT_OPTIONS } from '../live/routes.ts';
+import { Waits } from '../live/waits.ts';
+import { addressOf, sentinelOf, urlOf } from './access.ts';
+import { framesOf, withFrames } from './callSites.ts';
+import type { Chaos } from './chaos.ts';
+import { currentProcess, inside, outside } from './context.ts';
+import type { EventLoop } from './eventLoop.ts';
+import { NodeCalls } from './nodeCalls.ts';
+import type { ScriptProcess } from './scriptProcess.ts';
+import type { NodeAddress, SentinelAccess, Simulation } from './simulation.ts';
+import type { Tasks } from './tasks.ts';
+
+const POLL_MS = 50;
+const TIMEOUT_MS = 60_000;
+/** The actions that report when they are complete. */
+const AWAITED_ACTIONS = new Set(['command', 'promote', 'follow', ...CLUSTER_KINDS.map(({ name }) => name)]);
+
+const BOOLEAN = fitting('true or false', (value) => typeof value === 'boolean');
+const DURATION = fitting('a number of milliseconds', (value) => Number.isFinite(value) && (value as number) >= 0);
+
+export interface ScriptParts {
+  readonly loop: EventLoop;
+  readonly tasks: Tasks;
+  readonly chaos: Chaos;
+  /** Receives whether each `sometimes` has been true. */
+  readonly sometimes: Map<string, boolean>;
+  /** Replays the run so far. */
+  readonly replay: () => RunReport;
+}
+
+export class Script extends Faults implements Simulation {
+  readonly seed: number;
+  readonly #parts: ScriptParts;
+  readonly #run: InteractiveRun;
+  readonly #waits: Waits;
+  readonly #calls = new NodeCalls();
+
+  constructor(parts: ScriptParts) {
+    super((step) => this.inject(step));
+    this.#parts = parts;
+    this.#run = parts.loop.run;
+    this.#waits = new Waits(this.#run);
+    this.seed = this.#run.world.kernel.seed;
+    parts.loop.watchers.push(() => this.#waits.look());
+  }
+
+  get url(): string {
+    return urlOf(this.#run.world.scenario.topology);
+  }
+
+  get sentinel(): SentinelAccess {
+    return sentinelOf(this.#run.world.scenario.topology);
+  }
+
+  get nodes(): NodeAddress[] {
+    const { topology } = this.#run.world.scenario;
+    return this.state().servers.flatMap(({ name, kind }) => (kind === 'redis' ? [addressOf(topology, name)] : []));
+  }
+
+  readonly state: Simulation['state'] = () => this.#run.state();
+
+  readonly node: Simulation['node'] = (target) => {
+    checkArgument('sim.node', 'target', target, FREE_TEXT);
+    const { plan, scenario } = this.#run.world;
+    const [server] = plan.resolve(target);
+    if (server === undefined) throw new ScenarioError(`sim.node: nothing matches '${target}' now`);
+    const address = addressOf(scenario.topology, server.name);
+    return {
+      ...address,
+      call: <Reply>(...words: readonly unknown[]) =>
+        this.#await((caller) => this.#calls.call(caller, server, address, words) as Promise<Reply>),
+    };
+  };
+
+  readonly inject = (step: Step): Promise<StrikeReport> =>
+    this.#await(async () => {
+      const run = this.#run;
+      this.#waits.mark();
+      const { resolved, entry } = outside(() => run.inject(withCurrentPrimary(run, step)));
+      if (resolved === null)
+        throw new ScenarioError(`${entry.do}: nothing matches ${JSON.stringify(entry.target ?? entry.with)} now`);
+      const index = run.world.plan.length - 1;
+      const report = (): StrikeReport => run.world.plan.reports()[index] as StrikeReport;
+      if (AWAITED_ACTIONS.has(entry.do)) while (report().endedMs === undefined) await this.sleep(1);
+      if (report().refused === true) throw new ScenarioError(`${entry.do} ${resolved}: ${report().outcome}`);
+      return report();
+    });
+
+  readonly chaos: Simulation['chaos'] = (count, options = {}) =>
+    this.#await(async () => {
+      const { loop, chaos } = this.#parts;
+      const lengthMs = chaos.schedule(count, options) + SETTLED_MICROS / MICROS_PER_MS;
+      loop.extendLimit(lengthMs + TIMEOUT_MS);
+      await this.sleep(lengthMs);
+      for (let ms = 0; ms < TIMEOUT_MS && !isHealthy(this.#run.world); ms += POLL_MS) await this.sleep(POLL_MS);
+    });
+
+  readonly spawn: Simulation['spawn'] = (machine, task) =>
+    this.#await(() => {
+      checkArgument('sim.spawn', 'task', task, FUNCTION);
+      return new Promise((resolve) => this.#parts.tasks.start(machine, task, (result) => resolve(result?.value)));
+    });
+
+  readonly sleep: Simulation['sleep'] = (ms) =>
+    new Promise((resolve) => {
+      checkArgument('sim.sleep', 'ms', ms, DURATION);
+      this.#caller().timers.set(ms, resolve);
+    });
+
+  readonly wait: Simulation['wait'] = (event, options = {}) =>
+    this.#await(() => {
+      checkOptions('sim.wait', options, WAIT_OPTIONS);
+      return this.#waits.wait(event, options);
+    });
+
+  readonly until: Simulation['until'] = async <Value>(
+    condition: () => Value,
+    options: { readonly timeoutMs?: number } = {},
+  ): Promise<NonNullable<Awaited<Value>>> => {
+    checkArgument('sim.until', 'condition', condition, FUNCTION);
+    checkOptions('sim.until', options, { timeoutMs: integer(1) });
+    const { timeoutMs = TIMEOUT_MS } = options;
+    const error = new ScenarioError(`sim.until: the condition did not become true in ${timeoutMs / MS_PER_SECOND} s`);
+    const timeout = this.sleep(timeoutMs).then(() => Promise.reject(error));
+    // It also fires after the condition has held or thrown.
+    timeout.catch(() => {});
+    for (;;) {
+      const value = await Promise.race([condition(), timeout]);
+      if (value) return value;
+      await Promise.race([this.sleep(POLL_MS), timeout]);
+    }
+  };
+
+  readonly always: Simulation['always'] = (name, condition, detail) => {
+    const caller = this.#caller();
+    if (condition === true) return;
+    const violation = new Error(`'${name}' is violated${detail === undefined ? '' : `: ${detail}`}`);
+    const check = (): void => {
+      const holds: unknown = typeof condition === 'function' ? inside(caller, condition) : condition;
+      if (holds === true) return;
+      caller.loop.guard(() => checkArgument('sim.always', 'condition', holds, BOOLEAN));
+      throw caller.loop.fail(violation);
+    };
+    check();
+    caller.loop.watchers.push(check);
+  };
+
+  readonly sometimes: Simulation['sometimes'] = (name, condition) => {
+    const { sometimes } = this.#parts;
+    this.#caller().loop.guard(() => checkArgument('sim.sometimes', 'condition', condition, BOOLEAN));
+    sometimes.set(name, condition || sometimes.get(name) === true);
+  };
+
+  readonly report: Simulation['report'] = () => {
+    this.#caller();
+    return outside(this.#parts.replay);
+  };
+
+  #caller(): ScriptProcess {
+    const caller = currentProcess();
+    if (caller?.loop === this.#parts.loop && caller.loop.state !== 'ended') return caller;
+    throw new ScenarioError('sim can be used only inside the body of simulate() that received it');
+  }
+
+  /**
+   * Settles like `work`, but not while the caller is paused, and never if it has been killed. An error gets the stack of
+   * the caller, since its own often begins at a timer.
+   */
+  #await<Result>(work: (caller: ScriptProcess) => Promise<Result>): Promise<Result> {
+    const origin = new Error();
+    return new Promise((resolve, reject) => {
+      const caller = this.#caller();
+      work(caller).then(
+        (result) => caller.enter(() => resolve(result)),
+        (error: Error) => caller.enter(() => reject(withFrames(error, framesOf(origin)))),
+      );
+    });
+  }
+}

@@ -1,0 +1,162 @@
+/**
+ * One start of the process on a script's machine: its clocks, timers, randomness and connections, which its tasks share.
+ * The run sees it as an outside client.
+ *
+ * Always holds: its callbacks wait while it is paused, and are never called once it has been killed.
+ */
+import { AsyncResource } from 'node:async_hooks';
+import stream from 'node:stream';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { type Bytes, ScenarioError, type Timer, ms } from '../../../engine/index.ts';
+import type { SimProcess } from '../../../sim/machine/simProcess.ts';
+import { Resolver } from '../../../sim/net/names.ts';
+import { Destinations } from '../app/destinations.ts';
+import { cryptoOf } from '../app/js/appCrypto.ts';
+import type { SocketWorld } from '../app/js/appSocket.ts';
+import { AppTimers } from '../app/js/appTimers.ts';
+import { notHere } from '../app/js/notHere.ts';
+import type { RuntimeHost, RuntimeRealm } from '../app/js/runtime.ts';
+import { callSites, isInLoader } from './callSites.ts';
+import { inside } from './context.ts';
+import type { EventLoop } from './eventLoop.ts';
+import { outlivingConnection } from './outlivingConnection.ts';
+import { addSimulatedAddress } from './intercept/simulatedAddresses.ts';
+
+/** Enough to reach from a library's call of `Math.random` to the loader that evaluates it. */
+const FRAMES_MAX = 50;
+
+interface ScriptTimer extends Timer {
+  cancel(): void;
+}
+
+export class ScriptProcess implements SocketWorld {
+  readonly loop: EventLoop;
+  readonly simulated: SimProcess;
+  readonly host: RuntimeHost;
+  readonly realm: RuntimeRealm;
+  readonly timers: AppTimers;
+  readonly destinations: Destinations;
+  isKilled = false;
+  /** The callbacks that fell due during a pause. */
+  private readonly held: (() => void)[] = [];
+  private cryptoModule: Readonly<Record<string, unknown>> | null = null;
+
+  /** `simulated` must not be down. */
+  constructor(loop: EventLoop, simulated: SimProcess) {
+    this.loop = loop;
+    this.simulated = simulated;
+    this.host = this.createHost();
+    this.realm = {
+      global: globalThis,
+      waiting: 0,
+      isUsers: false,
+      enter: (call) => call(),
+      tick: (call) => inside(this, () => process.nextTick(call)),
+      inContext: (call) => {
+        const resource = new AsyncResource('SimulatedTimer');
+        return () => resource.runInAsyncScope(() => inside(this, call));
+      },
+    };
+    this.timers = new AppTimers(this.host, this.realm);
+    this.destinations = new Destinations(
+      { name: simulated.name, env: {}, isScript: true },
+      loop.run.world.scenario.topology,
+    );
+    simulated.whenEnded(() => void (this.isKilled = true));
+  }
+
+  readonly streams = (): typeof stream => stream;
+
+  readonly abort: SocketWorld['abort'] = (problem) => void this.loop.fail(new ScenarioError(problem));
+
+  readonly refuse: SocketWorld['refuse'] = (call, what, wayOut) => {
+    throw this.loop.fail(notHere(call, what, wayOut));
+  };
+
+  /** `node:crypto`, with seeded randomness. */
+  get crypto(): Readonly<Record<string, unknown>> {
+    return (this.cryptoModule ??= cryptoOf(this));
+  }
+
+  /** Reads a clock of its machine. Throws in a loop that waits for the clock, which would never end. */
+  readClock(clock: 'wallMicros' | 'monotonicMicros'): number {
+    const failure = this.loop.countStep();
+    if (failure !== null) throw failure;
+    return this.simulated.machine.clock[clock](this.loop.run.nowMicros);
+  }
+
+  /** Calls `call` as code of this process, in a turn of its own. Returns a function that cancels it. */
+  post(call: () => void, delayMicros: number = 0): () => void {
+    let isCancelled = false;
+    const cancel = this.loop.schedule(delayMicros, () => this.enter(() => void (isCancelled || call())));
+    return () => {
+      isCancelled = true;
+      cancel();
+    };
+  }
+
+  /** Calls `call` as code of this process: now, or after the callbacks that a pause has delayed. */
+  enter(call: () => void): void {
+    if (this.isKilled) return;
+    if (this.simulated.state === 'running' && this.held.length === 0) inside(this, () => this.loop.guard(call));
+    else if (this.held.push(call) === 1) this.awaitResumption();
+  }
+
+  private awaitResumption(): void {
+    this.loop.when(
+      () => this.simulated.state !== 'paused',
+      () => {
+        const call = this.held.shift();
+        if (this.isKilled || call === undefined) return;
+        if (this.held.length > 0) this.awaitResumption();
+        inside(this, () => this.loop.guard(call));
+      },
+    );
+  }
+
+  private createHost(): RuntimeHost {
+    const { run } = this.loop;
+    const { name, machine } = this.simulated;
+    // A replay makes no lookups, so they must not fill the cache of the machine's own resolver.
+    const resolver = new Resolver(run.world.kernel, run.world.network.names);
+    return {
+      setTimer: (delayMs, call): ScriptTimer => ({
+        timer: true,
+        cancel: this.post(call, machine.clock.virtualDelay(delayMs * MICROS_PER_MS)),
+      }),
+      clearTimer: (timer) => (timer as ScriptTimer).cancel(),
+      entropy: (count) => this.entropy(count),
+      resolve: (host, done) => {
+        const { addresses, delayMicros } = resolver.lookup(host);
+        this.post(() => done(addresses), delayMicros);
+      },
+      connect: (host, port, keepAliveMs, handlers, opened) => {
+        let isOpen = false;
+        addSimulatedAddress(host, port);
+        return run.connect(
+          name,
+          { host, port },
+          {
+            onData: (chunk) => void this.post(() => handlers.onData(chunk)),
+            onWritable: () => void this.post(() => handlers.onWritable()),
+            onClose: (problem) =>
+              void this.post(() => (isOpen ? handlers.onClose(problem) : opened(problem ?? 'reset'))),
+          },
+          (connection) => {
+            isOpen = true;
+            if (keepAliveMs > 0) connection.keepAlive?.(ms(Math.ceil(keepAliveMs)));
+            this.post(() => opened(outlivingConnection(this, connection, handlers)));
+          },
+        );
+      },
+    };
+  }
+
+  /** Only the first run evaluates a module, so what that draws must not shift the values of the script. */
+  private entropy(count: number): Bytes {
+    const { run, imports, isInTurn, requireDepth } = this.loop;
+    const isLoading =
+      requireDepth > 0 || (imports.size > 0 && (!isInTurn || callSites(this.entropy, FRAMES_MAX).some(isInLoader)));
+    return run.world.kernel.streams.named(isLoading ? 'script modules' : `script/${this.simulated.name}`).bytes(count);
+  }
+}

@@ -1,0 +1,85 @@
+/** What the body of `simulate` is given. */
+import type { FaultName } from '../../../sim/fault/kindName.ts';
+import type { LiveEvent, LiveState, RunReport, StrikeReport } from '../../../sim/index.ts';
+import type { Strike } from '../../../sim/validate/scenarioFile.ts';
+import type { FaultTarget, Faults } from '../live/faults.ts';
+import type { WaitOptions, WaitedFor } from '../live/waits.ts';
+
+/** Where a server listens. `url` includes the password. */
+export interface NodeAddress {
+  readonly name: string;
+  readonly host: string;
+  readonly port: number;
+  readonly url: string;
+  readonly password?: string;
+}
+
+/** A reply. Strings are decoded as UTF-8, and an error appears only inside a list, as in the reply to `EXEC`. */
+export type NodeReply = string | number | null | Error | NodeReply[];
+
+/** One server or sentinel. */
+export interface SimulatedNode extends NodeAddress {
+  /**
+   * Sends a command from the caller's machine, without retries or redirections. Consecutive calls share a connection.
+   * Rejects on an error reply, if the server cannot be reached, or after 60 s without a reply.
+   */
+  call<Reply = NodeReply>(command: string, ...args: readonly (string | number | Uint8Array)[]): Promise<Reply>;
+}
+
+/** The sentinels, as the options of ioredis and iovalkey. */
+export interface SentinelAccess {
+  readonly name: string;
+  readonly sentinels: { host: string; port: number }[];
+  readonly password?: string;
+  readonly sentinelPassword?: string;
+}
+
+/** A kind of fault that `chaos` can generate. */
+export type ChaosKind = Exclude<FaultName, 'jitter' | 'terminate'> | 'sentinelFailover' | 'clusterFailover';
+
+/** Options for the `chaos` method of `Simulation`. */
+export interface ChaosOptions {
+  /** Default: `kill`, `power`, `pause`, `partition`, `clog` and `reset`. */
+  readonly kinds?: readonly ChaosKind[];
+  /** Lets `kill` also hit the machines of tasks. Default: false. */
+  readonly killTasks?: boolean;
+}
+
+type Untimed<Entry> = Entry extends unknown ? Omit<Entry, 'when' | 'mayMiss'> : never;
+
+/** A step of the scenario language without its time, such as `{ do: 'promote', target: 'n2' }`. */
+export type TypedStep = Untimed<Strike>;
+
+/** A simulated deployment, with the methods of `Faults`. All times are simulated. */
+export interface Simulation extends Faults {
+  /** The seed of this run. */
+  readonly seed: number;
+  /** The URL of a single server, of a primary without sentinels, or of the endpoint in front of the servers. */
+  readonly url: string;
+  /** For `new Redis(sim.sentinel)`. */
+  readonly sentinel: SentinelAccess;
+  /** The data nodes, for `new Redis.Cluster(sim.nodes)`. */
+  readonly nodes: NodeAddress[];
+  /** The server that has this name or role now. */
+  node(target: FaultTarget): SimulatedNode;
+  /** The servers with their roles, and the active faults. */
+  state(): LiveState;
+  /** Injects any step. Commands and changes to a cluster resolve when they are complete, and reject if they fail. */
+  inject(step: TypedStep): Promise<StrikeReport>;
+  /** Injects `count` random faults, about one in 3 s. Resolves when they have ended and the deployment is healthy, or a minute after they have ended. */
+  chaos(count: number, options?: ChaosOptions): Promise<void>;
+  /** Runs a task on one of the `machines`. Resolves to its result, or to undefined if it is killed. Its error fails the test. */
+  spawn<Result>(machine: string, task: () => Result): Promise<Awaited<Result> | undefined>;
+  /** Lets time pass. */
+  sleep(ms: number): Promise<void>;
+  /** Waits for `healthy`, or for an event since the last fault, such as `failover`. Rejects after the timeout. */
+  wait(event: WaitedFor, options?: WaitOptions): Promise<LiveEvent | null>;
+  /** Calls `condition` every 50 ms, and resolves to its first truthy result. Rejects if it throws, or after 60 s. */
+  until<Value>(condition: () => Value, options?: { readonly timeoutMs?: number }): Promise<NonNullable<Awaited<Value>>>;
+  /** Fails the test if the condition is false. A function is evaluated again and again, until the body ends. */
+  always(name: string, condition: boolean | (() => boolean), detail?: string): void;
+  /** Fails the test unless the condition is true at least once, in any seed. */
+  sometimes(name: string, condition: boolean): void;
+  /** The report that the run would have if it ended now, for `toLoseNoWrites` and the other matchers. */
+  report(): RunReport;
+}

@@ -1,0 +1,56 @@
+/** The body and the tasks of a script, on their machines. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import type { SimProcess } from '../../../sim/machine/simProcess.ts';
+import { outside } from './context.ts';
+import type { EventLoop } from './eventLoop.ts';
+import { ScriptProcess } from './scriptProcess.ts';
+
+/** The machine on which the body runs. */
+export const BODY_MACHINE = 'test';
+
+export class Tasks {
+  private readonly loop: EventLoop;
+  private readonly processes: Map<SimProcess, ScriptProcess> = new Map();
+
+  constructor(loop: EventLoop) {
+    this.loop = loop;
+  }
+
+  /**
+   * Starts a task, once its machine has power. Calls `ended` with its result, or with null if it is killed. If it throws,
+   * the script fails instead.
+   */
+  start<Result>(machine: string, task: () => Result, ended: (result: { value: Awaited<Result> } | null) => void): void {
+    const { loop } = this;
+    const simulated = loop.run.world.applications.outside.find(({ name }) => name === machine)?.running;
+    if (simulated === undefined)
+      throw new ScenarioError(
+        `sim.spawn: unknown machine '${machine}'; add it to the options: machines: ['${machine}']`,
+      );
+    if (!simulated.machine.isUp)
+      return loop.when(
+        () => simulated.machine.isUp,
+        () => this.start(machine, task, ended),
+      );
+    if (simulated.state === 'dead') outside(() => loop.run.inject({ do: 'start', target: machine }));
+    let isOver = false;
+    const end: typeof ended = (result) => {
+      if (!isOver) ended(result);
+      isOver = true;
+    };
+    simulated.whenEnded(() => end(null));
+    this.processOf(simulated).enter(() => {
+      Promise.resolve(task()).then(
+        (value) => end({ value }),
+        (error: unknown) => void loop.fail(error),
+      );
+    });
+  }
+
+  private processOf(simulated: SimProcess): ScriptProcess {
+    const known = this.processes.get(simulated);
+    const process = known?.isKilled === false ? known : new ScriptProcess(this.loop, simulated);
+    this.processes.set(simulated, process);
+    return process;
+  }
+}

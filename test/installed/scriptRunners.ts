@@ -1,0 +1,27 @@
+/** Runs the cases of the folder `scripts` in a project that has the package. */
+import { spawnSync } from 'node:child_process';
+import { cpSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect } from 'vitest';
+
+export const NEWEST_NODE = resolve('build/node/bin/node');
+
+export const runNode = (cwd: string, argv: readonly string[], node = process.execPath) => {
+  const { status, stdout, stderr, error } = spawnSync(node, argv, {
+    cwd,
+    encoding: 'utf8',
+    env: { ...process.env, NO_COLOR: '1' },
+  });
+  if (error !== undefined) throw error;
+  return { status, output: stdout + stderr };
+};
+
+/** Only the last case fails, with its seed and its place. Returns what the first one has seen. */
+export const expectCases = (project: string, argv: readonly string[], summary: RegExp, node?: string): string => {
+  cpSync(join(import.meta.dirname, 'scripts'), join(project, 'scripts'), { recursive: true });
+  const { status, output } = runNode(project, argv, node);
+  expect(output).toMatch(summary);
+  expect(output).toMatch(/strictly.*failed with seed 1,.*FAULTLINE_SEED=1.*cases\.cjs:\d+/s);
+  expect(status).toBe(1);
+  return /seen: .*/.exec(output)?.[0] ?? expect.fail(output);
+};

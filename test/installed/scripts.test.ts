@@ -1,0 +1,82 @@
+/** `faultline/test` as installed: in each runner, its examples, and the types of the manual. Jest is in `commonjs.test.ts`. */
+import { cpSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, inject, test } from 'vitest';
+import { blocksOf, guides } from '../support/manualPages.ts';
+import { fewerInCi } from '../support/tiers.ts';
+import { NEWEST_NODE, expectCases, runNode } from './scriptRunners.ts';
+
+const PROJECT = inject('fromTarball');
+const PACKAGE = join(PROJECT, 'node_modules/faultline');
+const EXAMPLES = join(PACKAGE, 'scenarios/examples/scripts');
+const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
+
+test('Vitest, node --test and a plain script see the same run, on Node.js 20 and the newest', () => {
+  const runners = [
+    [[...VITEST, 'onVitest'], /1 failed \| 3 passed/],
+    [['--test', 'scripts/onNode.mjs'], /pass 3\n. fail 1/],
+    [['scripts/onNode.mjs', 'plain'], /AssertionError/],
+  ] as const;
+  const nodes = [NEWEST_NODE, process.execPath];
+  const seen = runners.flatMap(([argv, summary], index) =>
+    fewerInCi(index === 0 ? nodes : nodes.toReversed()).map((node) => expectCases(PROJECT, argv, summary, node)),
+  );
+  expect([...new Set(seen)]).toHaveLength(1);
+});
+
+test('each example has a bug that fails, and a remedy that passes the same seeds', () => {
+  cpSync(EXAMPLES, join(PROJECT, 'remedies'), { recursive: true });
+  expect(runNode(PROJECT, [...VITEST, '--no-isolate', 'remedies/']).output).toContain('10 passed (10)');
+});
+
+test('the tests that new writes pass', () => {
+  mkdirSync(join(PROJECT, 'starters'));
+  const files = readdirSync(join(PACKAGE, 'scenarios/seeds')).filter((name) => name.endsWith('.yaml'));
+  const all = fewerInCi([[], ...files.map((name) => [`node_modules/faultline/scenarios/seeds/${name}`])]);
+  for (const [index, file] of all.entries()) {
+    const name = `starters/${index}.test.ts`;
+    expect(runNode(PROJECT, [join(PACKAGE, 'bin/faultline'), 'new', name, ...file]).output).toContain(
+      `npx vitest run ${name}`,
+    );
+  }
+  const { status, output } = runNode(PROJECT, [...VITEST, '--no-isolate', 'starters/']);
+  expect(status, output).toBe(0);
+});
+
+const MISTAKES = `import fc from 'fast-check';
+import { defineScenario, runScenario } from 'faultline';
+import { scenarios } from 'faultline/arbitraries';
+import { simulate } from 'faultline/test';
+import { test } from 'node:test';
+
+export const property = fc.property(scenarios(), (scenario) => runScenario(scenario).ok);
+// @ts-expect-error
+defineScenario({ name: 'x', topology: { processes: [] }, plan: [{ when: { atMs: 1 }, do: 'kil', target: 'n1' }] });
+// @ts-expect-error
+defineScenario({ name: 'x', topology: { processes: [] }, plan: [{ when: { atMs: 1 }, do: 'slow', target: 'n1' }] });
+test('mistakes', () => simulate({ deployment: { processes: [{ name: 'n1' }] } }, async (sim) => {
+  // @ts-expect-error
+  await sim.kil('primary');
+  // @ts-expect-error
+  await sim.chaos(1, { kinds: ['kil'] });
+  // @ts-expect-error
+  await sim.wait('failovr');
+}));`;
+
+test.each(['mts', 'cts'])("the manual's examples type-check strictly as .%s, and mistakes do not", (extension) => {
+  const pages = ['README.md', ...guides(), 'docs/reference/library.md', 'docs/reference/app-runtime.md'];
+  const texts = [
+    ...pages.flatMap(blocksOf).flatMap(({ language, text }) => (language === 'ts' ? [text] : [])),
+    ...readdirSync(EXAMPLES).map((name) => readFileSync(join(EXAMPLES, name), 'utf8')),
+    MISTAKES,
+  ];
+  expect(texts.length).toBeGreaterThan(15);
+  const files = texts.map((text, index) => {
+    writeFileSync(join(PROJECT, `manual-${index}.${extension}`), text);
+    return `manual-${index}.${extension}`;
+  });
+  const flags = '--noEmit --ignoreConfig --strict --skipLibCheck --module nodenext --target es2023 --types node'.split(
+    ' ',
+  );
+  expect(runNode(PROJECT, ['node_modules/typescript/bin/tsc', ...flags, ...files])).toEqual({ status: 0, output: '' });
+});

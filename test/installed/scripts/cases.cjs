@@ -1,0 +1,57 @@
+/** The same cases for every test runner. The client libraries are loaded before Faultline, which is the harder order. */
+const assert = require('node:assert');
+const { Queue, Worker } = require('bullmq');
+const { Redis } = require('ioredis');
+const { Cluster } = require('iovalkey');
+const { createClient } = require('redis');
+const { simulate } = require('faultline/test');
+
+const run = (body, options) => simulate({ deployment: 'standalone', saveTo: null, ...options }, body);
+const boom = () => assert.fail('boom');
+
+/** `load` is an `import()` in the runner's own way, and `fakeTimers` returns the function that ends them. */
+module.exports = ({ load, fakeTimers }) => ({
+  'each library works, with the same recording twice': async () => {
+    const seen = new Set();
+    const body = async (sim) => {
+      const start = performance.now();
+      await load();
+      assert.equal(performance.now(), start);
+      await new Cluster(sim.nodes).set('b', `${new Date().toISOString()} ${Math.random()} ${crypto.randomUUID()}`);
+      const connection = new Redis.Cluster(sim.nodes);
+      await new Queue('{q}', { connection }).add('job', {}, { delay: 500 });
+      const token = await new Promise((resolve) =>
+        new Worker('{q}', async (_, lock) => resolve(lock), { connection }).on('error', boom),
+      );
+      const client = await createClient({ url: sim.node('n1').url }).connect();
+      seen.add(`${sim.report().traceHash} ${token} ${await client.get('b')}`);
+      process.stdout.write(`seen: ${[...seen].join()}\n`);
+    };
+    await run(body, { deployment: 'cluster', seeds: [1, 1] });
+    assert.equal(seen.size, 1);
+  },
+  'uncaught errors fail only their script': async () => {
+    const ways = [
+      () => Promise.resolve().then(boom),
+      () => process.nextTick(boom),
+      () => queueMicrotask(boom),
+      () => setTimeout(boom),
+    ];
+    for (const way of ways)
+      await assert.rejects(
+        run((sim) => (way(), sim.sleep(10))),
+        /boom.*seed 1/s,
+      );
+  },
+  'fetch and fake timers are errors': async () => {
+    await assert.rejects(
+      run(() => fetch('http://127.0.0.1:1/')),
+      /fetch: /,
+    );
+    const restore = fakeTimers();
+    await assert.rejects(run(boom), /fake timers/).finally(restore);
+    await run(() => assert.equal(new Date().getUTCFullYear(), 2023));
+    assert.ok(new Date().getUTCFullYear() > 2023);
+  },
+  'this one fails': () => run(async (sim) => assert.strictEqual(await new Redis(sim.url).get('k'), 'v')),
+});

@@ -1,0 +1,2 @@
+/** A module that a body loads. */
+exports.answer = 42;

@@ -1,0 +1,10 @@
+/** The cases under `node --test`, or with the argument `plain` as a plain script. */
+import { mock, test } from 'node:test';
+import cases from './cases.cjs';
+
+const fakeTimers = () => {
+  mock.timers.enable();
+  return () => mock.timers.reset();
+};
+for (const [name, body] of Object.entries(cases({ load: () => import('./loaded.cjs'), fakeTimers })))
+  await (process.argv[2] === 'plain' ? body() : test(name, body));

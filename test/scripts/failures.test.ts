@@ -1,0 +1,175 @@
+/** What fails a script, and what its error says. */
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Redis } from 'ioredis';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { faultlineAt } from '../support/inProcess.ts';
+import { ignore } from './clients.ts';
+import { type Body, failureOf, run } from './helpers.ts';
+
+let saveTo = '';
+beforeEach(() => void (saveTo = mkdtempSync(join(tmpdir(), 'faultline-scripts-'))));
+afterEach(() => {
+  rmSync(saveTo, { recursive: true });
+  vi.unstubAllEnvs();
+});
+
+test("the error is the test's own, then the seed, the account and the recording, which replays", async () => {
+  const error = await failureOf(
+    async (sim) => {
+      const redis = new Redis(sim.sentinel);
+      await redis.set('k', 'v');
+      await sim.partition('primary');
+      await sim.wait('failover');
+      await sim.heal();
+      await sim.wait('healthy');
+      expect(await redis.get('k')).toBe('v');
+    },
+    { deployment: 'sentinel', seeds: 50, saveTo },
+  );
+  expect(error).toMatchObject({ name: 'AssertionError', actual: null, expected: 'v' });
+  expect(error.stack).toMatch(
+    /^AssertionError: expected null to be 'v'.*with seed 1,.*lost 1 acknowledged write.*FAULTLINE_SEED=1.*faultline view .*sentinel-seed-1.json.*failures.test.ts/s,
+  );
+  expect(error.message).not.toContain('not deterministic');
+  const { out, status } = await faultlineAt({ cwd: saveTo }, 'replay', 'sentinel-seed-1.json', '--json');
+  expect(JSON.parse(out)).toMatchObject({ ledger: { lost: 1 }, replayed: { hashAsSaved: true, failsAsSaved: null } });
+  expect(status).toBe(1);
+});
+
+test.each<[string, RegExp, Body]>([
+  ['a promise that never settles', /did not finish within 5 s/, () => new Promise(ignore)],
+  ['a rejection with undefined', /^undefined/, () => Promise.reject(undefined)],
+  ['a rejection with an object', /code: 7/, () => Promise.reject({ code: 7 })],
+  ['a frozen error', /^cold.*seed 1/s, () => Promise.reject(Object.freeze(new Error('cold')))],
+  ['a caught error of a task', /^task/, (sim) => sim.spawn('a', () => Promise.reject(new Error('task'))).catch(ignore)],
+  [
+    'a caught always',
+    /'sum' is violated: 3/,
+    (sim) =>
+      sim
+        .sleep(1)
+        .then(() => sim.always('sum', false, '3'))
+        .catch(ignore),
+  ],
+  ['a promise as a condition', /is an await missing/, (sim) => sim.always('x', Promise.resolve(false) as never)],
+  ['a sometimes that is never true', /never true in any seed: 'x'/, (sim) => sim.sometimes('x', false)],
+  ['chaos without await', /ended before the first fault/, (sim) => void sim.chaos(3)],
+  ['a kill of the body', /body was killed/, (sim) => sim.kill('test')],
+  ['process.exit', /^process.exit/, () => process.exit(0)],
+  [
+    'a condition that is false for a moment',
+    /'runs' is violated/,
+    async (sim) => {
+      sim.always('runs', () => sim.state().servers[0]?.state === 'running');
+      await sim.pause('n1', { forMs: 1 });
+      await sim.sleep(1000);
+    },
+  ],
+  [
+    'a loop that waits for the clock',
+    /never lets simulated time pass/,
+    () => {
+      for (const start = Date.now(); Date.now() === start;);
+    },
+  ],
+])('%s fails the test', async (_, message, body) =>
+  expect((await failureOf(body, { limitMs: 5000 })).message).toMatch(message),
+);
+
+test('an endless chain of promises fails the test', { tags: 'nightly' }, async () => {
+  const { message } = await failureOf(async () => {
+    for (;;) await Promise.reject(new Error('offline')).catch(ignore);
+  });
+  expect(message).toContain('never lets simulated time pass');
+});
+
+test('a sometimes needs only one seed, and none if FAULTLINE_SEED repeats one', async () => {
+  const body: Body = (sim) => sim.sometimes('second', sim.seed === 2);
+  await expect(run(body, { seeds: 3 })).resolves.toBe(undefined);
+  vi.stubEnv('FAULTLINE_SEED', '1');
+  await expect(run(body, { seeds: 3 })).resolves.toBe(undefined);
+});
+
+test('a violated built-in invariant fails a body that asserts nothing', async () => {
+  const body: Body = async (sim) => {
+    for (let count = 0; count < 100; count++) await sim.node('n1').call('INCR', 'n');
+  };
+  await run(body, { deployment: 'replication' });
+  const { message } = await failureOf(body, { deployment: 'replication', bugs: ['offsetNotAdvanced'] });
+  expect(message).toMatch(/: violated.*violates a built-in invariant/s);
+});
+
+test("a body that ends before its scenario's plan fails", async () =>
+  expect((await failureOf(ignore, { deployment: 'sentinel/primary-killed' })).message).toContain(
+    'must outlast that plan',
+  ));
+
+test('state outside the body is reported, with the first command that differs', async () => {
+  let id = 0;
+  const { message } = await failureOf(async (sim) => {
+    await sim.node('n1').call('SET', 'k', ++id);
+    throw new Error('wrong');
+  });
+  expect(message).toMatch(
+    /not deterministic.*first run: +at 15[\d.]* s, 'test' sends "SET k 1".*second run: .*"SET k 2"/s,
+  );
+});
+
+test('a failure that does not repeat still fails the test', async () => {
+  let runs = 0;
+  expect((await failureOf(() => expect(++runs).toBe(2))).message).toMatch(/not deterministic.*the test passes/s);
+});
+
+test('a failure that needs a pause of each of two tasks shrinks to those two faults', async () => {
+  const { message } = await failureOf(
+    async (sim) => {
+      const late = new Set();
+      for (const name of ['a', 'b'])
+        void sim.spawn(name, async () => {
+          for (;;) {
+            const before = Date.now();
+            await sim.sleep(500);
+            if (Date.now() - before > 501) late.add(name);
+            expect(late.size).toBeLessThan(2);
+          }
+        });
+      await sim.chaos(20, { kinds: ['pause', 'reset'] });
+    },
+    { seeds: 10 },
+  );
+  expect(message).toMatch(/It needs 2 of the \d+ random faults.*\n.* pause [ab].*\n.* pause [ab]/);
+});
+
+test('the faults of a failure include the restarts by chaos', async () => {
+  const { message } = await failureOf(async (sim) => {
+    await sim.node('n1').call('SET', 'k', 'v');
+    await sim.chaos(3, { kinds: ['power'] });
+    expect(await sim.node('n1').call('GET', 'k')).toBe('v');
+  });
+  expect(message).toMatch(/It needs 1 of the 3 .*\n.* power n1, forMs: \d+\n.* start n1\n/);
+});
+
+test('neither a password nor a secret variable is in the recording', async () => {
+  const [password, token] = ['hunter2-Xk29-long', 'tok-91ac03be77d2'];
+  vi.stubEnv('SHOP_TOKEN', token);
+  const { message } = await failureOf(
+    async (sim) => {
+      const redis = new Redis({ host: 'n1', password });
+      await redis.set('k', `${password} ${token}`);
+      throw new Error(`${await new Redis(sim.url).get('k')}`);
+    },
+    { settings: { requirepass: password }, saveTo },
+  );
+  const [own, ...added] = message.split('\n');
+  expect(own).toBe(`${password} ${token}`);
+  const saved = readFileSync(join(saveTo, 'standalone-seed-1.json'), 'utf8');
+  expect(saved).toContain('redacted-1');
+  expect(saved + added.join()).not.toMatch(/hunter|tok-/);
+});
+
+test('two tests keep their own recordings, and a repetition adds none', async () => {
+  for (const key of ['x', 'y', 'x', 'y']) await failureOf((sim) => sim.node('n1').call('NO', key), { saveTo });
+  expect(readdirSync(saveTo)).toHaveLength(2);
+});

@@ -1,0 +1,14 @@
+/** Short ways to run a body on a single server, with the machines `a` and `b`. */
+import { expect } from 'vitest';
+import { type SimulateOptions, type Simulation, simulate } from '../../scenarios/api/test.ts';
+
+export type Body = (sim: Simulation) => unknown;
+
+export const run = (body: Body, options: SimulateOptions = {}): Promise<void> =>
+  simulate({ deployment: 'standalone', machines: ['a', 'b'], saveTo: null, ...options }, body);
+
+export const failureOf = (body: Body, options?: SimulateOptions): Promise<Error> =>
+  run(body, options).then(
+    () => expect.fail('the test passed'),
+    (error: Error) => error,
+  );

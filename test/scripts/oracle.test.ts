@@ -1,0 +1,55 @@
+/** The oracle of `simulate`: generated scripts are deterministic, their recordings replay, and no planted failure passes. */
+import { execFile } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { expect, test } from 'vitest';
+import { readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
+import { runScenario } from '../../sim/index.ts';
+import { SEED } from '../support/seed.ts';
+import { fewerInCi } from '../support/tiers.ts';
+import { FAILURES, generateScripts, runGenerated } from './generatedScripts.ts';
+
+const COUNT = fewerInCi(200, 10);
+const scripts = generateScripts(SEED, COUNT).map((script, index) => ({ ...script, index }));
+const digests: string[] = [];
+
+test.for(scripts)(
+  'script $index, with $library on $shape, replays, and fails if a failure is planted',
+  async (script) => {
+    const { result, points, digest } = await runGenerated(script);
+    digests[script.index] = digest;
+    expect(result.failure).toBe(null);
+    expect(points).toBeGreaterThan(5);
+    const text = savedRunText(saveRun(result.recording ?? expect.fail(), script.seed, ''));
+    expect(runScenario(readSavedRun(JSON.parse(text), 'saved').scenario, script.seed)).toEqual(result.report);
+
+    const ways = Object.values(FAILURES);
+    const error = new Error('planted');
+    const planted = await runGenerated(script, (point) => {
+      if (point === script.seed % points) ways[script.index % ways.length]?.(error);
+    });
+    expect(planted.result.failure?.error).toBe(error);
+  },
+);
+
+test('another process gets the same traces, in reverse order and concurrently', { timeout: 3_600_000 }, async () => {
+  const loader = new URL('../support/stripTypes.js', import.meta.url).href;
+  const worker = fileURLToPath(new URL('worker.ts', import.meta.url));
+  const { stdout } = await promisify(execFile)(process.execPath, ['--import', loader, worker, `${SEED}`, `${COUNT}`]);
+  expect(JSON.parse(stdout)).toEqual(digests);
+  expect(new Set(digests).size).toBe(COUNT);
+});
+
+test.for(fewerInCi(scripts.slice(0, 10)))(
+  'script $index fails at each of its points, on a single server',
+  async (given) => {
+    const script = { ...given, shape: 'standalone', chaos: 0 } as const;
+    const { points } = await runGenerated(script);
+    for (let planted = 0; planted < points; planted++)
+      for (const [way, fail] of fewerInCi(Object.entries(FAILURES), 2)) {
+        const error = new Error(`${way} at point ${planted}`);
+        const { result } = await runGenerated(script, (point) => void (point === planted && fail(error)));
+        expect(result.failure?.error).toBe(error);
+      }
+  },
+);
