@@ -19,6 +19,10 @@ const link = (folder: string, name: string, target: string): void => {
   if (!existsSync(join(folder, 'node_modules', name))) symlinkSync(target, join(folder, 'node_modules', name));
 };
 
+const linkOwnPackages = (folder: string): void => {
+  for (const name of OWN_PACKAGES) link(folder, name, join(ROOT, 'node_modules', name));
+};
+
 /** `project` has the package from `source`, for the pages that do not install it. */
 const follow = async (page: string, source: string, project: string): Promise<void> => {
   const folder = mkdtempSync(join(tmpdir(), 'faultline 독자-'));
@@ -42,6 +46,7 @@ const follow = async (page: string, source: string, project: string): Promise<vo
   if (!blocks.some(({ text }) => text.includes('npm install'))) {
     // The other guides begin where the tutorial has its first deployment.
     const installed = join(project, 'node_modules', 'faultline');
+    linkOwnPackages(folder);
     link(folder, 'faultline', installed);
     link(folder, '.bin/faultline', join(installed, 'bin', 'faultline'));
     writeFileSync(
@@ -54,8 +59,7 @@ const follow = async (page: string, source: string, project: string): Promise<vo
   for (const { mark, language, text } of blocks) {
     if (mark.startsWith('example: ')) {
       writeFileSync(join(folder, mark.slice('example: '.length)), text);
-      for (const name of text.includes('import ') ? OWN_PACKAGES : [])
-        link(folder, name, join(ROOT, 'node_modules', name));
+      if (text.includes('import ')) linkOwnPackages(folder);
     } else if (language === 'text') expect(missingPiece(text, printed), printed).toBeNull();
     if (language !== 'sh') continue;
     printed = '';

@@ -97,7 +97,7 @@ export class ScriptProcess implements SocketWorld {
 
   /** Calls `call` as code of this process: now, or after the callbacks that a pause has delayed. */
   enter(call: () => void): void {
-    if (this.isKilled) return;
+    if (this.isKilled || this.loop.state === 'ended') return;
     if (this.simulated.state === 'running' && this.held.length === 0) inside(this, () => this.loop.guard(call));
     else if (this.held.push(call) === 1) this.awaitResumption();
   }
