@@ -48,6 +48,8 @@ test('modules, files and compression take no simulated time, and shift no random
       const start = performance.now();
       await import(`./modules/random.mjs?${'guest'}`);
       await import('pino');
+      await vi.importActual('./clients.ts');
+      await expect(import(`./modules/${'absent'}.mjs`)).rejects.toThrow('absent');
       const handle = await open(FILE);
       const texts = [
         await readFile(FILE),

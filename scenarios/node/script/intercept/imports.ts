@@ -39,7 +39,7 @@ export const watchImport = (
     (!isInTurn ||
       callSites(hook, FRAMES_MAX)
         .slice(depth + 1)
-        .some(isInLoader));
+        .some((site) => isInLoader(site) || isImporter(site)));
   if (isNested) return;
   imports.add(promise);
   const loaded = promise.finally(() => imports.delete(promise));

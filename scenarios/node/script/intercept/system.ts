@@ -2,7 +2,6 @@
 import childProcess from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
-import Module from 'node:module';
 import zlib from 'node:zlib';
 import { answer } from '../../app/js/answer.ts';
 import { randomFraction, zlibOf } from '../../app/js/appCrypto.ts';
@@ -109,7 +108,8 @@ export const interceptSystem = (): void => {
   refuseSideEffects();
   interceptOutput();
   interceptUncaughtErrors();
-  intercept(Module.prototype, 'require', ({ loop }, { args, real }) => {
+  // A test runner may give its tests an imitation of this module.
+  intercept(realProcess.getBuiltinModule('node:module').prototype, 'require', ({ loop }, { args, real }) => {
     loop.requireDepth++;
     try {
       return real(...args);
