@@ -331,6 +331,7 @@ test('it has the fault methods of simulate, and a misspelt step does not compile
     resolved: 'n1',
     entry: { do: 'clog', target: 'the current primary', forMs: 100, with: { delayMs: 5 } },
   });
+  expect((await live.heal('primary')).entry.target).toBe('the primary');
   // @ts-expect-error: a misspelt fault
   await expect(live.inject({ do: 'kil', target: 'n1' })).rejects.toThrow('kill');
 });

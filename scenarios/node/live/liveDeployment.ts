@@ -93,7 +93,8 @@ export class LiveDeployment extends Faults {
   private resets = 0;
 
   private constructor(scenario: ResolvedScenario, options: UpOptions) {
-    super((step) => this.inject(withCurrentPrimary(this.run, step)));
+    // `heal` was released with the targets of `inject`.
+    super((step) => this.inject(step.do === 'repair' ? step : withCurrentPrimary(this.run, step)));
     this.options = options;
     this.scenario = openScenario(scenario, { ...options, progress: [options.progress ?? []].flat() });
     this.results = new LiveResults(options, this.scenario.workload.outside?.[0]?.progress ?? []);

@@ -32,7 +32,7 @@ export const scenarioPage = (): string =>
     'Faults are caused by the environment. Each is cleared after `forMs`, or when the plan ends.',
     ...KINDS.filter(({ isFault }) => isFault).map(kindText),
     '## Targets',
-    'A target is a process name, a machine name or a role. A role is resolved when the step runs. `replica`, `sentinel` and the like need no article. `primary` is short for `the current primary`, except in the `inject` of `up`, where it is `the primary`. In a partition, one group can be `["the others"]`.',
+    'A target is a process name, a machine name or a role. A role is resolved when the step runs. `replica`, `sentinel` and the like need no article. `primary` is short for `the current primary`, except in the `inject` and `heal` of `up`, where it is `the primary`. In a partition, one group can be `["the others"]`.',
     rowsOf(
       ['target', 'selects', 'in'],
       TARGETS.map(({ name, says, of }) => [code(name), says, of]),
