@@ -86,41 +86,37 @@ describeInChromium('the timeline in the browser', () => {
   let forkHash = '';
   let forkFile = '';
 
-  test(
-    'a fork by the menu comes to the hash that the command line comes to with the same plan',
-    { tags: 'nightly' },
-    async () => {
-      const root = await open(`${server.address}?scenario=${NAME}&seed=5&now=${FORK_MICROS}&from=0&to=9000000`);
-      expect(root).toBe(hashOnNode(NAME, 5));
-      await page.locator('.names').getByRole('button', { name: 'redis-replica-1', exact: true }).focus();
-      await page.keyboard.press('m');
-      await page.keyboard.press('End');
-      await page.keyboard.press('Enter');
-      await page.getByRole('menuitem', { name: 'Pause the process…' }).focus();
-      await page.keyboard.press('Enter');
-      await page.keyboard.press('Control+A');
-      await page.keyboard.type('900');
-      await page.keyboard.press('Enter');
-      forkHash = await another(root);
-      await page.waitForSelector('.comparison .pair');
-      expect(await page.textContent('.comparison')).toContain('until 4.000001 s');
-      expect(await page.locator('.fork').count()).toBe(2);
+  test('a fork by the menu comes to the hash that the command line comes to with the same plan', async () => {
+    const root = await open(`${server.address}?scenario=${NAME}&seed=5&now=${FORK_MICROS}&from=0&to=9000000`);
+    expect(root).toBe(hashOnNode(NAME, 5));
+    await page.locator('.names').getByRole('button', { name: 'redis-replica-1', exact: true }).focus();
+    await page.keyboard.press('m');
+    await page.keyboard.press('End');
+    await page.keyboard.press('Enter');
+    await page.getByRole('menuitem', { name: 'Pause the process…' }).focus();
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Control+A');
+    await page.keyboard.type('900');
+    await page.keyboard.press('Enter');
+    forkHash = await another(root);
+    await page.waitForSelector('.comparison .pair');
+    expect(await page.textContent('.comparison')).toContain('until 4.000001 s');
+    expect(await page.locator('.fork').count()).toBe(2);
 
-      forkFile = await save('Save as: run for the replay command (JSON)');
-      const saved = JSON.parse(readFileSync(forkFile, 'utf8')) as SavedRun;
-      expect(saved.scenario.plan).toContainEqual({
-        when: { atMicros: FORK_MICROS + 1 },
-        do: 'pause',
-        target: 'redis-replica-1',
-        forMs: 900,
-      });
-      const { stdout } = spawnSync(process.execPath, [COMMAND, 'run', forkFile, '--json'], {
-        encoding: 'utf8',
-        maxBuffer: Infinity,
-      });
-      expect((JSON.parse(stdout) as RunReport).traceHash).toBe(forkHash);
-    },
-  );
+    forkFile = await save('Save as: run for the replay command (JSON)');
+    const saved = JSON.parse(readFileSync(forkFile, 'utf8')) as SavedRun;
+    expect(saved.scenario.plan).toContainEqual({
+      when: { atMicros: FORK_MICROS + 1 },
+      do: 'pause',
+      target: 'redis-replica-1',
+      forMs: 900,
+    });
+    const { stdout } = spawnSync(process.execPath, [COMMAND, 'run', forkFile, '--json'], {
+      encoding: 'utf8',
+      maxBuffer: Infinity,
+    });
+    expect((JSON.parse(stdout) as RunReport).traceHash).toBe(forkHash);
+  });
 
   test('the old future is kept, and a click goes back to it', async () => {
     await openPanel(page, 'forks');
