@@ -18,8 +18,13 @@ test('the package has the examples, without build output', () => {
     'failover_test.go',
     'go.mod',
     'go.sum',
+    'job-done-twice.test.ts',
+    'lock-without-fencing.test.ts',
+    'lost-message.test.ts',
+    'lost-write.test.ts',
     'pom.xml',
     'requirements.txt',
+    'stale-read.test.ts',
     'test_failover.py',
   ]);
 });
