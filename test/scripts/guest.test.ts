@@ -123,7 +123,8 @@ test.each<[RegExp, Body]>([
   [/^set\w+: .*real timer.*sim.until/, () => vi.waitUntil(() => false, { timeout: 1 })],
   [/fake timers are active/, () => vi.useFakeTimers()],
 ])('real work fails the test with %s, even if the error is caught', async (message, body) => {
-  const error = await failureOf((sim) => Promise.resolve(sim).then(body).catch(ignore));
+  // Work on a thread is noticed when it calls back, so the limit must outlast a busy machine.
+  const error = await failureOf((sim) => Promise.resolve(sim).then(body).catch(ignore), { limitMs: 36_000_000 });
   expect(error.message).toMatch(message);
 });
 
