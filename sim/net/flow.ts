@@ -154,13 +154,19 @@ export class Flow {
     this.firstOnWire = segment.next;
     if (segment.next === null) this.lastOnWire = null;
     segment.next = null;
-    const { stack, boot } = this.receiver;
-    if (this.link.cuts > 0) return this.stallAtArrival(segment, 'cut');
-    if (!stack.isUp || !stack.has(this.receiver.localAddress)) return this.stallAtArrival(segment, 'down');
-    if (stack.boot !== boot) return this.answerReset();
+    const obstacle = this.obstacle();
+    if (obstacle !== null) return obstacle === 'rebooted' ? this.answerReset() : this.stallAtArrival(segment, obstacle);
     if (this.back.cuts > 0) this.missAnswer(segment.chunk.length + this.roomFor(segment.chunk));
     else this.answered();
     this.receiver.receive(segment.chunk, segment.flags);
+  }
+
+  /** Why a segment that arrives now is not delivered, or `null`. */
+  obstacle(): 'cut' | 'down' | 'rebooted' | null {
+    const { stack, boot, localAddress } = this.receiver;
+    if (this.link.cuts > 0) return 'cut';
+    if (!stack.isUp || !stack.has(localAddress)) return 'down';
+    return stack.boot === boot ? null : 'rebooted';
   }
 
   /** Handles expiry of the retransmission timer. */

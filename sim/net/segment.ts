@@ -43,6 +43,7 @@ export class Segment extends SimEvent {
       bytes: this.b,
       message: messageName(this.chunk),
       ...((this.flags & FIN) !== 0 ? { fin: true } : {}),
+      ...(this.flow.obstacle() === null ? {} : { dropped: true }),
     };
   }
 

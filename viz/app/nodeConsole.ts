@@ -5,7 +5,7 @@
 import { mapCommand } from '../../sim/importers/secrets/passwordPlaces.ts';
 import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';
 import { NONE } from '../model/recording.ts';
-import { commandText } from '../model/console/commandText.ts';
+import { commandText } from '../../sim/trace/commandText.ts';
 import { Prompt } from '../panels/prompt.ts';
 import { number, phrased, text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';

@@ -4,7 +4,6 @@
  */
 import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import type { Flight } from '../model/story/flights.ts';
-import { BUS_TEXTS, SNAPSHOT_TEXT } from '../model/story/messageText.ts';
 import { firstNot } from '../model/sorted.ts';
 import { text } from '../texts/text.ts';
 import { flightText } from '../ui/signs.ts';
@@ -15,6 +14,8 @@ import type { SideTally } from './boardTallies.ts';
 import { callIt } from './card.ts';
 import { type Labels, boxAround } from './labels.ts';
 import { type Routes, covers, onRoute } from './routes.ts';
+import { SNAPSHOT_TEXT } from '../../sim/trace/messageDecoder.ts';
+import { BUS_TEXTS } from '../../sim/trace/busText.ts';
 
 export interface Dot extends Place {
   readonly key: string;

@@ -3,7 +3,7 @@
  * faults. They keep this order. If they do not all have room, the least important are left out.
  */
 import type { KeyPreview } from '../../engine/keyspace/preview.ts';
-import { decoded } from '../model/console/commandText.ts';
+import { decoded } from '../../sim/trace/commandText.ts';
 import type { Card, Datum } from '../model/mechanism/cards.ts';
 import { text } from '../texts/text.ts';
 import { say, set, svg } from '../ui/svg.ts';

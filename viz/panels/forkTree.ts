@@ -7,7 +7,7 @@ import { verdictOf } from '../model/story/verdict.ts';
 import type { ForkChange } from '../model/runStore.ts';
 import type { Branch } from '../app/session.ts';
 import { targetText } from '../texts/actionTexts.ts';
-import { commandText } from '../model/console/commandText.ts';
+import { commandText } from '../../sim/trace/commandText.ts';
 import { phrased, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 

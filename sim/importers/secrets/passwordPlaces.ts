@@ -14,6 +14,9 @@ export type MapPassword = (password: string, user?: string) => string;
 
 const PARAMETER = /^(?:requirepass|(?:master|primary)auth|tls-(?:client-)?key-file-pass|auth-pass|sentinel-pass)$/i;
 
+/** Whether the value of this configuration parameter is a password. */
+export const isPasswordParameter = (name: string): boolean => PARAMETER.test(name);
+
 /** A password as ACL rules give it by its SHA-256. */
 export const isPasswordHash = (text: string): boolean => /^#[0-9a-f]{64}$/.test(text);
 

@@ -1,9 +1,9 @@
 /** The elections of a cluster's replicas, from the requests and votes on its bus. */
 import type { Flight } from '../story/flights.ts';
-import { BUS_TEXTS } from '../story/messageText.ts';
 import type { OwnedSlots } from '../story/ownedSlots.ts';
 import type { Change } from './gauges.ts';
 import type { Suspicion, Suspicions } from './suspicions.ts';
+import { BUS_TEXTS } from '../../../sim/trace/busText.ts';
 
 /** An election stays on the stage for this long. Requests within it are one election. */
 const SHOWN_MICROS = 3_000_000;

@@ -8,7 +8,8 @@ import { SENTINEL_COMMAND } from '../../../engine/protocol/sentinelNames.ts';
 import { COMMAND_REPLICAOF, COMMAND_SLAVEOF } from '../../../engine/protocol/wireNames.ts';
 import type { Lane, LaneKind } from '../lanes.ts';
 import type { Recording } from '../recording.ts';
-import { SNAPSHOT_TEXT, busText, isSnapshot, replyLine, requestText } from './messageText.ts';
+import { electionText, isSnapshot, replyLine, requestText } from './messageText.ts';
+import { SNAPSHOT_TEXT } from '../../../sim/trace/messageDecoder.ts';
 
 export const FLIGHT_KINDS = ['ask', 'reply', 'copy', 'vote', 'order'] as const;
 export type FlightKind = (typeof FLIGHT_KINDS)[number];
@@ -54,7 +55,7 @@ const OF_CHECKS: readonly string[] = ['', 'bytes', 'PING'];
 /** Null: such a message is not drawn. */
 export const flightKindOf = (word: string, payload: string, from: LaneKind, to: LaneKind): FlightKind | null => {
   if (word === VOTE) return 'vote';
-  if (word === 'bus') return busText(payload) === '' ? null : 'vote';
+  if (word === 'bus') return electionText(payload) === '' ? null : 'vote';
   if (word === '') return null;
   if (to === 'client') return from === 'data' || from === 'proxy' ? 'reply' : null;
   if (from === 'client') return to === 'data' || to === 'proxy' ? 'ask' : null;
@@ -66,7 +67,7 @@ export const flightKindOf = (word: string, payload: string, from: LaneKind, to: 
 };
 
 const textOf = (kind: FlightKind, { word, payload }: Message): string => {
-  if (word === 'bus') return busText(payload);
+  if (word === 'bus') return electionText(payload);
   if (kind === 'reply') return payload === '' ? '' : replyLine(payload);
   return kind === 'copy' && isSnapshot(payload) ? SNAPSHOT_TEXT : requestText(payload) || word;
 };

@@ -1,0 +1,155 @@
+/**
+ * Says in one line what each segment of a run contains: commands, replies, the replication stream, Sentinel's hellos
+ * and votes, or messages of the cluster bus. The lines are in the words of the protocol, so they are not translated.
+ *
+ * Always holds: a value is shown only once its whole frame has arrived, and is redacted before it is shortened. So no
+ * part of a password appears, wherever the network splits the stream.
+ */
+import { readU32 } from '../../engine/cluster/busWire.ts';
+import { ballastBytes } from '../../engine/core/ballast.ts';
+import type { Bytes } from '../../engine/core/bytes.ts';
+import { SENTINEL_COMMAND } from '../../engine/protocol/sentinelNames.ts';
+import { isPasswordParameter, mapCommand } from '../importers/secrets/passwordPlaces.ts';
+import { Redactor } from '../importers/secrets/redactor.ts';
+import { busText } from './busText.ts';
+import { commandText, decoded } from './commandText.ts';
+import { type Frame, FrameReader, NIL } from './frameReader.ts';
+import type { TraceDetail } from './traceEvent.ts';
+
+export const SNAPSHOT_TEXT = 'RDB';
+
+const FRAMES_MAX = 8;
+const WORDS_MAX = 12;
+const WORD_LENGTH_MAX = 60;
+const LINE_LENGTH_MAX = 160;
+const SECRETS_MAX = 64;
+const BUS_SIGNATURE = 'RCmb';
+/** The signature and the length. */
+const BUS_PREFIX_BYTES = 8;
+const HELLO_CHANNEL = '__sentinel__:hello';
+const INFO_FIELDS = /^(?:role|\w+_link_status|\w+_repl_offset|\w+_priority):\w+/gm;
+
+interface Direction {
+  readonly frames: FrameReader;
+  /** The start of a bus message that has not arrived completely. */
+  bus: string;
+}
+
+interface Connection {
+  /** The end that has sent the first bytes. */
+  readonly client: unknown;
+  readonly isBus: boolean;
+  readonly requests: Direction;
+  readonly replies: Direction;
+  /** Decides how an array from the server reads. */
+  purpose: 'commands' | 'replication' | 'votes';
+}
+
+const newDirection = (): Direction => ({ frames: new FrameReader(), bus: '' });
+
+const shortened = (text: string, lengthMax: number): string =>
+  text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
+
+export class MessageDecoder {
+  private readonly connections: Map<unknown, Connection> = new Map();
+  private readonly redactor: Redactor;
+  private readonly learned: Set<string> = new Set();
+
+  /** `secrets` are redacted in values too, like the passwords that clients send. */
+  constructor(secrets: Iterable<string>) {
+    this.redactor = new Redactor(secrets);
+  }
+
+  /** Takes the detail and the payload of each segment of a trace, in order. */
+  decode({ connection: id, from, dropped, fin }: TraceDetail, payload: string): string {
+    if (payload === '') return fin === true ? 'FIN' : '';
+    const connection = this.connections.get(id) ?? {
+      client: from,
+      isBus: payload.startsWith(BUS_SIGNATURE),
+      requests: newDirection(),
+      replies: newDirection(),
+      purpose: 'commands',
+    };
+    this.connections.set(id, connection);
+    const isRequest = connection.client === from;
+    const own = isRequest ? connection.requests : connection.replies;
+    // The bytes of a dropped segment are sent again.
+    const direction = dropped === true ? { frames: own.frames.copy(), bus: own.bus } : own;
+    const texts = connection.isBus
+      ? this.readBus(direction, payload)
+      : direction.frames.read(payload).map((frame) => this.frameText(frame, connection, isRequest));
+    if (texts.length > FRAMES_MAX) texts.splice(FRAMES_MAX, Infinity, `… +${texts.length - FRAMES_MAX}`);
+    const { unfinished } = direction.frames;
+    if (unfinished?.type === 'snapshot') texts.push(`${SNAPSHOT_TEXT} …`);
+    else if (unfinished !== null || direction.bus !== '')
+      texts.push(`${this.wordsText(unfinished?.words.slice(0, 1) ?? [])} …`.trim());
+    return texts.length === 0 ? '(newline)' : texts.join('; ');
+  }
+
+  private readBus(direction: Direction, payload: string): string[] {
+    const texts: string[] = [];
+    let rest = direction.bus + payload;
+    while (rest.length >= BUS_PREFIX_BYTES) {
+      const length = Math.max(BUS_PREFIX_BYTES, readU32(rest as Bytes, BUS_SIGNATURE.length));
+      if (rest.length < length) break;
+      texts.push(busText(rest.slice(0, length), (words) => this.wordsText(words)));
+      rest = rest.slice(length);
+    }
+    direction.bus = rest;
+    return texts;
+  }
+
+  private frameText({ type, words }: Frame, connection: Connection, isRequest: boolean): string {
+    const [first = '', second, third = ''] = words;
+    if (type === 'snapshot') return SNAPSHOT_TEXT;
+    if (type === ':') return `(integer) ${first}`;
+    if (type === '+' || type === '-')
+      return (type === '-' ? '-' : '') + decoded(shortened(this.redacted(first), LINE_LENGTH_MAX));
+    if (second === HELLO_CHANNEL && third.includes(',')) return helloText(third);
+    if (isRequest) return this.requestText(words, connection);
+    const fields = /^(?:txt:)?# /.test(first) ? first.match(INFO_FIELDS) : null;
+    if (fields !== null) return `${fields.join(' ')} …`;
+    if (!'*~>%'.includes(type) || connection.purpose === 'replication' || (first === NIL && second === undefined))
+      return this.wordsText(words);
+    if (connection.purpose !== 'votes' || words.length !== 3) return `[${this.wordsText(words)}]`;
+    return `${second === '*' ? '' : `vote=${second} epoch=${third} `}down=${first === '1' ? 'yes' : 'no'}`;
+  }
+
+  private requestText(words: readonly string[], connection: Connection): string {
+    const [name = '', subcommand, host, port, epoch, candidate] = words;
+    if (/^p?sync$/i.test(name)) connection.purpose = 'replication';
+    if (subcommand !== SENTINEL_COMMAND.isPrimaryDown || candidate === undefined) return this.wordsText(words);
+    connection.purpose = 'votes';
+    const question = `${subcommand} ${host}:${port}`;
+    return candidate === '*' ? question : `vote-request candidate=${candidate} epoch=${epoch} (${question})`;
+  }
+
+  private wordsText(words: readonly string[]): string {
+    const shown = mapCommand(words, (password) => this.learn(password))
+      .slice(0, WORDS_MAX)
+      .map((word, index) => {
+        if (word !== '' && isPasswordParameter(words[index - 1] ?? '')) return 'redacted';
+        const size = word.length === 1 ? ballastBytes(word as Bytes) : 0;
+        return size > 0 ? `<${size}B>` : shortened(this.redacted(word), WORD_LENGTH_MAX);
+      });
+    return commandText(words.length > WORDS_MAX ? [...shown, '…'] : shown);
+  }
+
+  private learn(password: string): string {
+    if (this.learned.size < SECRETS_MAX) {
+      this.learned.add(password);
+      this.redactor.add(password);
+    }
+    return 'redacted';
+  }
+
+  /** The search for URLs would take most of the time of decoding. */
+  private redacted(text: string): string {
+    return text.includes('@') ? this.redactor.text(text) : this.redactor.known(text, 'redacted');
+  }
+}
+
+const helloText = (message: string): string => {
+  const [host, port, , epoch, name, primaryHost, primaryPort, configEpoch] = message.split(',');
+  return `hello from=${host}:${port} epoch=${epoch} ${name}=${primaryHost}:${primaryPort} config-epoch=${configEpoch}`;
+};
