@@ -302,6 +302,8 @@ export interface Host {
   note(note: Note): void;
   /** Receives the reasons why the program could not do something, for explanations. */
   obstacle?(obstacle: Obstacle): void;
+  /** Receives each vote that a cluster node counts, with the epoch of its message. Unlike a note, it is not in the trace. */
+  voteCounted?(voter: Bytes, epoch: number): void;
   /** Returns the simulated event being handled, for use in `because`. Returns `NO_CAUSE` on real hosts. */
   cause(): CauseId;
 }

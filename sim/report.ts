@@ -55,6 +55,10 @@ export interface LostWrite {
   readonly acknowledgedMs: number;
   /** The server that executed it. Absent if that is not known. */
   readonly node?: string;
+  /** The ID of the trace event that delivered the reply. */
+  readonly acknowledgedEvent?: number;
+  /** When `node` executed it, the ID of that trace event, and the other servers that had the write at some time. */
+  readonly execution?: { readonly atMs: number; readonly event: number; readonly copies: readonly string[] };
   /** The replication position at which the write was executed, as `id:offset`. `null` if no node executed it. */
   readonly position: string | null;
   /** Number of replicas that WAIT reported to have the write. `null` if no WAIT was sent or it got no reply. */
@@ -110,6 +114,29 @@ export interface EvidenceCall {
   readonly result: string | null;
 }
 
+/** An event or a value that an invariant compared. */
+export interface EvidenceEvent {
+  readonly atMs: number;
+  /** The server or client at which it was seen. */
+  readonly node: string;
+  /** The ID of the trace event that the node was handling, such as the arrival of a message. 0 if there is none. */
+  readonly event: number;
+  /** A whole sentence. */
+  readonly text: string;
+  /** `text` in localisable form. */
+  readonly phrase?: Phrase;
+}
+
+/** When and where an invariant was violated, and what shows it. */
+export interface ViolationReport {
+  /** The end of the run, for an invariant of the final state. */
+  readonly atMs: number;
+  /** The servers and clients that `events` mention. */
+  readonly nodes: readonly string[];
+  /** Sorted by time. */
+  readonly events: readonly EvidenceEvent[];
+}
+
 /** A lock that two clients held at the same time, from `atMs` on. */
 export interface LockConflict {
   readonly key: string;
@@ -137,6 +164,8 @@ export interface VerdictReport {
   readonly comparisons?: number;
   /** The event of the first violation. */
   readonly event?: number;
+  /** The evidence of the first violation. Absent for real processes, and if a custom invariant gives none. */
+  readonly violation?: ViolationReport;
   /** For a violated consistency invariant: calls that cannot all be correct, sorted by invocation time. */
   readonly evidence?: readonly EvidenceCall[];
   /** For a violated `lock-exclusion`: the first conflict. */

@@ -100,6 +100,7 @@ const takePlain = (state: ClusterState, link: BusLink, sender: ClusterNode, mess
   else if (type === 'auth-ack') {
     if (!sender.isVoter || currentEpoch < state.election.epoch) return;
     state.election.votes++;
+    state.services.host.voteCounted?.(sender.name, currentEpoch);
     state.mustHandleFailover = true;
   } else if (type === 'mfstart' && sender.primary === state.myself) acceptManualFailover(state, sender, link);
 };

@@ -228,6 +228,11 @@ export class SimHost implements Host {
     if (notes !== null) notes.note(process, note, event);
   }
 
+  voteCounted(voter: Bytes, epoch: number): void {
+    const { process } = this.running;
+    process.notes?.voteCounted?.(process, voter, epoch);
+  }
+
   obstacle(obstacle: Obstacle): void {
     const { process } = this.running;
     process.notes?.obstacle?.(process, obstacle);

@@ -61,6 +61,8 @@ export interface NoteSink {
   note(process: SimProcess, note: Note, event: CauseId): void;
   /** Handles the reason why a program could not do something. */
   obstacle?(process: SimProcess, obstacle: Obstacle): void;
+  /** Handles a vote that a cluster node has counted. */
+  voteCounted?(process: SimProcess, voter: string, epoch: number): void;
 }
 
 export interface SimProcessOptions {

@@ -270,7 +270,8 @@ export class Observers {
     if (note.kind === 'belief') this.beliefs.set(name, note.primary ?? '');
     else if (note.kind === 'mark') this.mark(note.name);
     else if (note.kind === 'step') this.events.toolNote(this.origin(name, this.kernel.lastId), note);
-    else if (note.kind === 'redirect') this.clusterWatch.redirects.clientNote(note, name, this.kernel.cause());
+    else if (note.kind === 'redirect')
+      this.clusterWatch.redirects.clientNote(note, name, this.kernel.cause(), this.kernel.now);
   }
 
   proxyNote(process: SimProcess, note: Note, event: CauseId): void {

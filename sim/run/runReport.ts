@@ -13,7 +13,7 @@ import { unnoticedKills } from '../verify/evidence/unnoticedKills.ts';
 import type { NamedResult } from '../verify/excuses/excuses.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
-import { type Call, describeCall, describeResult } from '../client/call.ts';
+import { type Call, describeCall } from '../client/call.ts';
 import type { History } from '../client/history.ts';
 import { withExplanation } from '../story/explanation.ts';
 import type { Measured } from '../outcome/figures.ts';
@@ -45,12 +45,14 @@ import type {
 import type { Expectations, ExpandedScenario, LogExpectation } from '../scenario.ts';
 import { timersOf } from '../machine/timers.ts';
 import { KIND } from '../time/kinds.ts';
-import { verdictsOf } from './verdicts.ts';
+import { type Verdicts, verdictsOf } from './verdicts.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { appService } from '../outcome/appService.ts';
 import { endedOf } from '../outcome/evidence.ts';
 import { appReports } from './appReports.ts';
+import { violationOf } from './violations.ts';
+import { resultText } from '../verify/evidence/observations.ts';
 
 interface RunFacts {
   readonly seed: number;
@@ -72,7 +74,7 @@ export const reportOf = (
   const strikes = world.plan.reports();
   const { results, ledger } = verdictsOf(world, state, answers, strikes);
   const failovers = failoversOf(world);
-  const verdicts = results.map((result) => verdictReport(result, scenario.expects.verdicts));
+  const verdicts = verdictReports(world, { results, ledger }, restarted.length > 0 ? kernel.now : outageEnd);
   const addresses = Object.fromEntries(
     [...world.places].flatMap(([place, name]) => (name === null ? [] : [[place, name]])),
   );
@@ -205,6 +207,12 @@ const failuresOf = (world: World, measured: Measured, results: readonly NamedRes
   ];
 };
 
+const verdictReports = (world: World, { results, ledger }: Verdicts, endAt: number): readonly VerdictReport[] =>
+  results.map((result) => {
+    const violation = violationOf(world, result, ledger, endAt);
+    return { ...verdictReport(result, world.scenario.expects.verdicts), ...(violation && { violation }) };
+  });
+
 const verdictReport = (
   { name, verdict, detail, phrase, excuse, comparisons, event, evidence, lock, isSometimes }: NamedResult,
   expected: Expectations['verdicts'],
@@ -234,11 +242,8 @@ const evidenceOf = (call: Call): EvidenceCall => ({
   call: describeCall(call),
   invokedMs: call.invokedAt / MICROS_PER_MS,
   completedMs: call.outcome === 'ok' && call.completedAt !== null ? call.completedAt / MICROS_PER_MS : null,
-  result: call.outcome === 'ok' && SAYING.has(call.what) ? describeResult(call.result) : null,
+  result: resultText(call),
 });
-
-/** Calls with an answer that says more than OK. */
-const SAYING: ReadonlySet<string> = new Set(['read', 'cas', 'pop', 'redeliver', 'increment', 'acquire']);
 
 const failoversOf = ({ observers: { watch, clusterWatch, chronicle } }: World): NonNullable<RunReport['failovers']> =>
   [

@@ -372,6 +372,7 @@ export class World {
     process.notes = {
       ...this.causes(),
       obstacle: (from, obstacle) => this.observers.obstacle(from, obstacle),
+      voteCounted: (from, voter, epoch) => this.observers.clusterWatch.majority.count(from, voter, epoch),
       ...(spec.kind === 'sentinel' ? this.watchSentinel(process, spec.port) : this.watchDataNode(process, spec.port)),
     };
   }

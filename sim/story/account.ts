@@ -130,6 +130,9 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
   ]);
   const causes = new Set([...harms.steps, ...endsOf(course, named, course.endMs)]);
   const violations = ownViolations(course.report).map(({ name }) => name);
+  const firstViolation = steps.find(
+    (step) => isOneOf(step, ['violated']) && step.tone === 'loss' && step.weight > WEIGHT.repeated,
+  );
   // The headline says what was lost before the faults, and the loss is all that a group without failures suffered.
   const redundant = [
     course.last(['doomed'], justBefore(disturbedMs(course))),
@@ -145,6 +148,7 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
     if (planIndexes.some((index) => course.report.strikes[index]?.refused === true)) return BONUS.cause;
     if (weight <= WEIGHT.repeated || isOneOf(step, ['begins', 'ends'])) return null;
     if (isOneOf(step, ['violated']) && !violations.includes(String(step.values['check']))) return null;
+    if (step === firstViolation) return weight + BONUS.harm;
     if (redundant.includes(step)) return -1;
     const isLasting = isOneOf(step, ['served']) || tone === 'loss';
     if (weight < WEIGHT.major && !isPlanned && !isLasting) return weight - WEIGHT.major;

@@ -7,9 +7,10 @@ import { phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { type Course, isOneOf } from './course.ts';
 import { addUnsynced } from './obstacleSteps.ts';
-import { operationText } from './operationText.ts';
+import { operationText } from '../client/operationText.ts';
 import { type Draft, type StepFact, draft, justBefore } from './step.ts';
 import { type Symptom, behindEnd, stepsBehind, faultsBehind } from './symptoms.ts';
+import { failedVerdicts } from '../verify/evidence/failedVerdicts.ts';
 
 const WEIGHT = { largest: 98, lock: 98, violated: 94, doomed: 86, further: 63, atEnd: 56, repeated: 20 } as const;
 /** Only the largest losses of a run become steps. */
@@ -286,10 +287,12 @@ export const addViolationSteps = (course: Course): readonly Draft[] => {
   );
   const shown = anomaliesOf(violated).map((verdict, rank) => course.add(anomaly(course, verdict, rank === 0)));
   const others = violated.filter(({ evidence = [] }) => evidence.length === 0);
+  const failed = failedVerdicts(course.report);
   for (const verdict of others) {
     const isUnexpected = verdict.event !== undefined && verdict.expected !== 'violated';
     const weight = isUnexpected ? WEIGHT.violated : verdict === others.at(-1) ? WEIGHT.atEnd : WEIGHT.repeated;
-    course.add(violation(verdict, course.endMs, weight, []));
+    const step = violation(verdict, Math.min(course.endMs, verdict.violation?.atMs ?? Infinity), weight, []);
+    course.add(failed.includes(verdict) ? { ...step, tone: 'loss' } : step);
   }
   return shown;
 };

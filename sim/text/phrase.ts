@@ -7,6 +7,7 @@ import { type Phrase, type PhraseTable, type Wording, render } from '../../engin
 import { Said, type Sentence } from '../../engine/core/said.ts';
 import { CAUSE_WORDS, causeTable } from './causeWords.ts';
 import { COMPARED, FINDINGS } from './checkPhrases.ts';
+import { EVIDENCE } from './evidencePhrases.ts';
 import { GATE } from './gatePhrases.ts';
 import { EXCUSES, FAILURES } from './judgementPhrases.ts';
 import { LOSS_CAUSES, LOSS_RULES, LOSS_STEPS } from './lossPhrases.ts';
@@ -22,6 +23,7 @@ type Phrases = typeof LOSS_CAUSES &
   typeof STEP_OUTCOMES &
   typeof COMPARED &
   typeof FINDINGS &
+  typeof EVIDENCE &
   typeof EXCUSES &
   typeof FAILURES &
   typeof MOMENTS &
@@ -40,6 +42,7 @@ export const ENGLISH: Phrases = {
   ...STEP_OUTCOMES,
   ...COMPARED,
   ...FINDINGS,
+  ...EVIDENCE,
   ...EXCUSES,
   ...FAILURES,
   ...MOMENTS,

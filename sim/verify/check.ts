@@ -31,6 +31,18 @@ export interface FinalState {
   readonly steadyUntil?: Micros;
 }
 
+/** An event or a value that an invariant compared. */
+export interface Observation {
+  /** The simulated time, in microseconds. */
+  readonly at: number;
+  /** The server or client at which it was seen. */
+  readonly node: string;
+  /** The trace event that the node was handling, if any. */
+  readonly event?: number;
+  /** A whole sentence. */
+  readonly what: Wording;
+}
+
 export interface CheckResult {
   readonly verdict: Verdict;
   readonly detail: string;
@@ -42,6 +54,8 @@ export interface CheckResult {
   readonly event?: CauseId;
   /** The events of all violations. */
   readonly events?: ReadonlySet<CauseId>;
+  /** What shows the first violation. The time of the latest is the time of the violation. */
+  readonly observations?: readonly Observation[];
   /** The client calls that prove the violation, sorted by invocation time. */
   readonly evidence?: readonly Call[];
   /** The first lock that two clients held at the same time. */
@@ -109,10 +123,12 @@ export const violated = (first: Wording, count: number, comparisons: number): Ch
 export class Violations {
   private first: { readonly detail: Wording; readonly event: CauseId } | null = null;
   private readonly events: Set<CauseId> = new Set();
+  private observations: readonly Observation[] = [];
   private count = 0;
 
-  add(detail: Wording, event: CauseId): void {
-    this.count++;
+  /** Reports and the timeline show the `observations` of the first violation as its evidence. */
+  add(detail: Wording, event: CauseId, observations: readonly Observation[] = []): void {
+    if (this.count++ === 0) this.observations = observations;
     this.events.add(event);
     this.first ??= { detail, event };
   }
@@ -121,6 +137,11 @@ export class Violations {
   result(comparisons: number, what: Wording): CheckResult {
     return this.first === null
       ? comparedAll(comparisons, what)
-      : { ...violated(this.first.detail, this.count, comparisons), event: this.first.event, events: this.events };
+      : {
+          ...violated(this.first.detail, this.count, comparisons),
+          event: this.first.event,
+          events: this.events,
+          observations: this.observations,
+        };
   }
 }

@@ -2,7 +2,7 @@
  * Calls that cannot all be right: what clients asked and were told, as bars on one clock, so that it is seen which came
  * behind which. A click goes to the time at which one was asked.
  */
-import { operationText } from '../../sim/story/operationText.ts';
+import { operationText } from '../../sim/client/operationText.ts';
 import type { EvidenceCall, RunReport } from '../../sim/report.ts';
 import { element } from '../ui/dom.ts';
 import { number, phrased, text } from '../texts/text.ts';

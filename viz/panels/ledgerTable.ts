@@ -2,7 +2,7 @@
  * The write ledger: the sums, and the lost writes by their causes, each with the moments at which it was doomed and
  * lost.
  */
-import { operationText } from '../../sim/story/operationText.ts';
+import { operationText } from '../../sim/client/operationText.ts';
 import type { Loss } from '../model/operations.ts';
 import type { RunView } from '../model/runStore.ts';
 import { NONE } from '../model/recording.ts';

@@ -287,6 +287,10 @@ export class HeldHost implements Host {
     this.inner.note(note);
   }
 
+  voteCounted(voter: Bytes, epoch: number): void {
+    this.inner.voteCounted?.(voter, epoch);
+  }
+
   obstacle(obstacle: Obstacle): void {
     this.inner.obstacle?.(obstacle);
   }

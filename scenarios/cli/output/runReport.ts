@@ -17,8 +17,9 @@ import { causeDetails, causesTable } from './causesText.ts';
 import { withNodeNames } from './nodeNames.ts';
 import { operatorText } from './operatorText.ts';
 import { limitsText, nextText } from './runEnding.ts';
-import { evidenceText, runTables } from './runTables.ts';
+import { runTables } from './runTables.ts';
 import { timelineText } from './runTimeline.ts';
+import { evidenceText } from '../../node/io/evidenceText.ts';
 
 const LINES_MAX = { plain: 30, why: 40 } as const;
 /** What the account leaves for the table of `--why`. */
@@ -95,7 +96,7 @@ export const closingText = (
   ];
   const details = verbose
     ? [summaryText(style, scenario, report), operatorText(style, report), ...runTables(style, scenario, report)]
-    : [appsText(style, report), report.ok ? '' : evidenceText(style, report)];
+    : [appsText(style, report), evidenceText(style, report, false)];
   const rest = paragraphs([...details, ending.filter((part) => part !== '').join('\n')]);
   if (causes === undefined) return rest;
   const linesMax = verbose ? Infinity : LINES_MAX.why - linesBefore - lineCount(rest) - 2;

@@ -17,6 +17,7 @@ import type { Style } from '../../node/io/tables.ts';
 import { failoversText, sentinelsText, watchText } from './sentinelReport.ts';
 import { grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import { allProcesses, serversBehind } from '../../../sim/topology/proxies.ts';
+import { evidenceText } from '../../node/io/evidenceText.ts';
 
 /** Sections that have nothing to show are empty. */
 export const runTables = (style: Style, scenario: ResolvedScenario, report: RunReport): readonly string[] => [
@@ -34,7 +35,7 @@ export const runTables = (style: Style, scenario: ResolvedScenario, report: RunR
   sentinelsText(style, report),
   verdicts(style, report),
   bounds(style, report),
-  evidenceText(style, report),
+  evidenceText(style, report, true),
 ];
 
 const title = (style: Style, text: string): string => style.colours.bold(text);
@@ -360,28 +361,3 @@ const bounds = (style: Style, { bounds: bounded = [], apps = [] }: RunReport): s
       ].join('\n');
 
 const markOf = (style: Style, isMet: boolean): string => (isMet ? style.colours.green('✓') : style.colours.red('✗'));
-
-/** The calls that show why a consistency check was violated. */
-export const evidenceText = (style: Style, report: RunReport): string =>
-  report.verdicts
-    .flatMap(({ name, evidence: calls = [] }) =>
-      calls.length === 0
-        ? []
-        : [
-            [
-              title(style, say`Conflicting operations: ${name}`),
-              table(
-                style,
-                ['client', 'sent at', 'reply at', 'call', 'result'],
-                calls.map((call) => [
-                  call.process === 0 ? call.client : `${call.client}/${call.process}`,
-                  seconds(call.invokedMs),
-                  call.completedMs === null ? say`never` : seconds(call.completedMs),
-                  call.call,
-                  call.result ?? '',
-                ]),
-              ),
-            ].join('\n'),
-          ],
-    )
-    .join('\n\n');

@@ -1,4 +1,5 @@
 /** The outcome of a run, in Korean. */
+import type { EVIDENCE } from '../../../sim/text/evidencePhrases.ts';
 import type { OUTCOME } from '../../../sim/text/outcomePhrases.ts';
 
 export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
@@ -299,4 +300,66 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'summary.observed':
     '{apps}의 중단 시간은 실패하거나 대기한 시도만 센 것이며, 모든 작업이 재개되었다는 증거는 아닙니다. 작업 자체를 측정하려면 --progress {pattern}처럼 지정하세요',
   'summary.undeclared': '{apps}의 중단 시간을 측정하려면 --progress {pattern}처럼 계속되어야 하는 작업을 지정하세요',
+};
+
+export const evidenceKorean: Readonly<Record<keyof typeof EVIDENCE, string>> = {
+  'seen.votes': '{node:이} 에포크 {epoch}에서 {candidate}에 투표합니다.',
+  'seen.counts': '{node:이} 에포크 {epoch}에 보낸 {voter}의 표를 셉니다.',
+  'seen.stands': '{node:이} 에포크 {epoch}에서 투표를 요청합니다.',
+  'seen.wins': '{node:이} {known}표 중 {votes}표로 에포크 {epoch}의 당선을 선언합니다. 필요한 표는 {needed}표입니다.',
+  'seen.agreed': '{node:이} 페일오버를 시작합니다. 프라이머리 다운에 동의한 센티널은 {count}개입니다.',
+  'seen.notAgreed': '{node:이} 프라이머리를 ODOWN으로 표시하지 않은 채 페일오버를 시작합니다.',
+  'seen.epochs': '{node}의 현재 에포크는 {current}, 설정 에포크는 {config}입니다.',
+  'seen.restarts': '{node:이} 다시 시작합니다.',
+  'seen.selects': '{node:이} 승격할 복제본으로 {replica:을} 고릅니다.',
+  'seen.selectsPriority':
+    '{node:이} 승격할 복제본으로 {replica:을} 고릅니다. 알고 있는 replica-priority는 {priority}입니다.',
+  'seen.unlinked': '{node:은} 이때부터 프라이머리와 연결되어 있지 않습니다.',
+  'seen.standsStale': '{node:이} {ageMs,} ms 뒤에 투표를 요청합니다. 한도는 {limitMs,} ms입니다.',
+  'seen.claims': '{node:이} 설정 에포크 {epoch}에서 슬롯 {slot}의 소유를 주장합니다.',
+  'seen.assigns': '{node:이} {owner:을} 슬롯 {slot}의 소유자로 기록합니다. 설정 에포크는 {epoch}입니다.',
+  'seen.minority': '{node:은} 이때부터 프라이머리 과반수에 연결할 수 없습니다.',
+  'seen.redirected': '{node:이} 슬롯 {slot} 때문에 연속 {count,}번 리디렉션됩니다.',
+  'seen.executes': '{node:이} {place}에서 명령을 실행합니다: {command}.',
+  'seen.executesAlone': '{node:이} 명령을 실행합니다: {command}. 다른 서버에는 끝내 복제되지 않습니다.',
+  'seen.executesCopied': '{node:이} 명령을 실행합니다: {command}. {copies}에 복제됩니다.',
+  'seen.copied': '{node:이} 복사본을 받습니다.',
+  'seen.acknowledged': '{node:이} {server}에서 OK를 받습니다: {command}.',
+  'seen.neverExecuted': '{node:이} OK를 받지만 어느 프라이머리도 실행하지 않았습니다: {command}.',
+  'seen.fate': '{node}: {what}.',
+  'seen.waited': '{node:이} 그 쓰기의 WAIT에 대한 응답을 받습니다: {count}.',
+  'seen.waitedAof': 'WAITAOF가 그 쓰기에 대해 {node:을} 셌습니다.',
+  'seen.had': '{node:은} 그 쓰기를 받았습니다.',
+  'seen.lacks': '{node:은} 그 쓰기를 받지 않았습니다.',
+  'seen.attached': '{node}에 연결된 복제본은 {count}개이고, min-replicas-to-write는 {needed}입니다.',
+  'seen.synced': '{node:은} AOF를 {place}까지 fsync했습니다.',
+  'seen.powerLost': '{node:이} 그 쓰기를 fsync하지 않은 채 전원을 잃습니다.',
+  'seen.loads': '{node:이} {place}까지의 데이터로 시작합니다.',
+  'seen.startsEmpty': '{node:이} 데이터 없이 시작합니다.',
+  'seen.reached': '{node:은} {place}까지 도달했습니다.',
+  'seen.digest': '{node}의 위치는 {place}, 데이터 다이제스트는 {digest}입니다.',
+  'seen.digestAfter':
+    '{node:이} 명령을 적용합니다: {command}. 위치는 {place}이지만 데이터 다이제스트는 {digest}입니다.',
+  'seen.equal': '{node}의 데이터는 오프셋 {offset}에서 프라이머리와 같습니다.',
+  'seen.produced': '{node}의 스트림에서 오프셋 {from}~{to}의 내용: {command}.',
+  'seen.producedUpTo': '{node}의 스트림은 {place}에서 끝납니다.',
+  'seen.applies': '{node:이} 명령을 적용하고 오프셋 {from}~{to} 구간으로 셉니다: {command}.',
+  'seen.fragment': '명령의 일부',
+  'seen.forks': '{node:이} 이력 {id:을} 시작합니다. {place}까지의 데이터를 공유합니다.',
+  'seen.begins': '{node:이} 이전 데이터를 공유하지 않는 이력 {id:을} 시작합니다.',
+  'seen.continues': '{node:은} {place}까지의 데이터를 가진 채 전체 동기화 없이 이력 {id:을} 이어 받습니다.',
+  'seen.place': '이력 {id}의 오프셋 {offset}',
+  'seen.call': '{node:이} {seconds}초에 보낸 호출({call})의 응답을 받습니다: {result}.',
+  'seen.unanswered': '{node:이} 호출({call})을 보내지만 결과를 알지 못합니다.',
+  'seen.outdated': '{key}의 새 값이 OK로 응답됩니다.',
+  'seen.syncs': '{node:이} 기한이 지난 뒤 동기화를 시작합니다.',
+  'seen.faultsEnd': '장애가 끝납니다.',
+  'seen.served': '프로브 {node}의 쓰기가 다시 성공합니다.',
+  'seen.exits': '{node:이} 실패합니다: {reason}',
+  'seen.endsDown': '끝날 때 {node:은} 다운 상태입니다.',
+  'seen.endsLoading': '끝날 때 {node:은} 시작을 마치지 못했습니다.',
+  'seen.endsPrimary': '끝날 때 {node:은} 프라이머리이고, 위치는 {place}입니다.',
+  'seen.endsReplica': '끝날 때 {node:은} {primary}에 연결된 복제본이고, 위치는 {place}입니다.',
+  'seen.endsUnlinked': '끝날 때 {node:은} {primary}의 복제본이지만 연결되어 있지 않습니다.',
+  'seen.endsWatching': '끝날 때 {node:은} {primary:을} {name}의 프라이머리로 봅니다({state}). 에포크는 {epoch}입니다.',
 };

@@ -5,12 +5,13 @@
  */
 import type { GATE } from '../../../sim/text/gatePhrases.ts';
 import type { PhraseCode } from '../../../sim/text/phrase.ts';
-import { outcomeKorean } from './outcome.ts';
+import { evidenceKorean, outcomeKorean } from './outcome.ts';
 import { sizePhrasesKorean } from './sizes.ts';
 import { stallsKorean, stepsKorean } from './steps.ts';
 
 /** Without those of `check`, which the web UI loads only for a check. */
 export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GATE>, string>> = {
+  ...evidenceKorean,
   ...outcomeKorean,
   ...sizePhrasesKorean,
   ...stallsKorean,

@@ -4,6 +4,7 @@ import type { LockConflict } from '../../report.ts';
 import type { Wording } from '../../text/phrase.ts';
 import { type CheckResult, comparedAll, violated } from '../check.ts';
 import { byInvocation } from './model.ts';
+import { observeCall } from '../evidence/observations.ts';
 
 /** Calls that a report shows at most: nobody reads more. */
 const EVIDENCE_MAX = 16;
@@ -36,6 +37,7 @@ export class Findings {
     return {
       ...violated(detail, this.count, comparisons),
       evidence: evidence.slice(-EVIDENCE_MAX),
+      observations: evidence.slice(-EVIDENCE_MAX).map(observeCall),
       ...(lock === undefined ? {} : { lock }),
       ...(event === undefined ? {} : { event }),
     };

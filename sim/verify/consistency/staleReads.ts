@@ -15,10 +15,10 @@ import type { StalenessReport } from '../../report.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import { FINAL_READER } from './keyHistories.ts';
 import { byInvocation, endOf, grouped } from './model.ts';
-import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { MICROS_PER_MS, microsAsSeconds } from '../../../engine/core/units.ts';
 
 /** The GET of a reader, or a read by a workload with shared registers. */
-type JudgeableRead = Pick<Read, 'client' | 'key' | 'invokedAt' | 'value' | 'completedBy'>;
+type JudgeableRead = Pick<Read, 'client' | 'key' | 'invokedAt' | 'completedAt' | 'value' | 'completedBy'>;
 
 /** A read, and for how long its value was out of date when it was sent; 0: it was fresh. */
 export interface JudgedRead {
@@ -156,13 +156,25 @@ export class FreshReads implements Check {
     if (worst.staleMicros === 0)
       return resultOf('holds', phrase('reads.newest', { count: judged.length }), judged.length);
     const { read } = worst;
+    const value = read.value === null ? phrase('found.nothing') : shownToken(read.value);
     const stale = phrase('reads.stale', {
       client: read.client,
       key: read.key,
       atMs: read.invokedAt / MICROS_PER_MS,
       staleMs: worst.staleMicros / MICROS_PER_MS,
-      value: read.value === null ? phrase('found.nothing') : shownToken(read.value),
+      value,
     });
-    return { ...resultOf('violated', stale), event: read.completedBy };
+    const { client: node, key, invokedAt, completedAt, completedBy: event } = read;
+    const reply = phrase('seen.call', {
+      node,
+      call: `GET ${key}`,
+      result: value,
+      seconds: microsAsSeconds(invokedAt, 3),
+    });
+    const observations = [
+      { at: invokedAt - worst.staleMicros, node, what: phrase('seen.outdated', { key }) },
+      { at: completedAt ?? invokedAt, node, event, what: reply },
+    ];
+    return { ...resultOf('violated', stale), event, observations };
   }
 }

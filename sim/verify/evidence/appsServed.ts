@@ -34,11 +34,22 @@ export const appsServed = (apps: readonly AppRun[], nowMs: number): CheckResult 
 /** Null if no assertion has failed: nothing shows whether the applications have any. */
 export const failedAssertions = (apps: readonly AppRun[]): CheckResult | null => {
   const failed = apps.flatMap(({ name, crashes: { assertion } }) =>
-    assertion === null
-      ? []
-      : [phrase('app.assertion', { app: name, at: instant(assertion.atMs), error: assertion.text })],
+    assertion === null ? [] : [{ node: name, ...assertion }],
   );
-  return failed.length === 0 ? null : resultOf('violated', allOf(failed));
+  if (failed.length === 0) return null;
+  return {
+    ...resultOf(
+      'violated',
+      allOf(
+        failed.map(({ node, atMs, text }) => phrase('app.assertion', { app: node, at: instant(atMs), error: text })),
+      ),
+    ),
+    observations: failed.map(({ node, atMs, text }) => ({
+      at: Math.round(atMs * MICROS_PER_MS),
+      node,
+      what: phrase('seen.exits', { node, reason: text }),
+    })),
+  };
 };
 
 const problemOf = (app: AppRun, nowMs: number): Phrase | null => {

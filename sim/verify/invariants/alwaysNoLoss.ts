@@ -2,13 +2,14 @@
  * Invariant: with `appendfsync always` an acknowledged write is on the disk, so the next start has it, however the
  * process ended. Not judged while `no-appendfsync-on-rewrite` suspends syncs, nor on a disk that lies or damages data.
  */
-import type { Bytes, CauseId, LoggedNote, Note } from '../../../engine/index.ts';
+import type { Bytes, CauseId, HistoryNote, LoggedNote, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { observe, observeStart, observeWrite, placeOf } from '../evidence/observations.ts';
 
 interface Owing {
   policy: LoggedNote['policy'];
@@ -70,7 +71,7 @@ export class AlwaysNoLoss implements Check {
       }
       if (promise === undefined) this.promises.set(view, next);
     } else if (note.kind === 'history' && promise !== undefined) {
-      if (note.reason === 'load' || note.reason === 'start') this.started(view, promise, note.id, note.offset, cause);
+      if (note.reason === 'load' || note.reason === 'start') this.started(view, promise, note, cause);
       // A synchronisation replaces what the node had by the data of its primary.
       if (note.reason === 'full-sync' || note.reason === 'emptied') promise.owed = null;
     }
@@ -91,6 +92,16 @@ export class AlwaysNoLoss implements Check {
       this.violations.add(
         phrase('disk.notSynced', { node: write.executedBy.name, place: `${write.id.slice(0, 8)}:${write.offset}` }),
         operation.completedBy,
+        [
+          ...observeWrite(write),
+          observe(
+            write.executedBy,
+            phrase('seen.synced', {
+              node: write.executedBy.name,
+              place: placeOf(promise.syncedId, promise.syncedOffset),
+            }),
+          ),
+        ],
       );
       return;
     }
@@ -98,15 +109,16 @@ export class AlwaysNoLoss implements Check {
     if (owed === null || this.tree.contains(write.id, write.offset, owed.id, owed.offset)) promise.owed = write;
   }
 
-  private started(view: NodeView, promise: Owing, id: Bytes, offset: number, cause: CauseId): void {
+  private started(view: NodeView, promise: Owing, note: HistoryNote, cause: CauseId): void {
     const { owed } = promise;
     this.promises.delete(view);
     if (owed === null || !keptItsAof(view)) return;
     this.compared++;
-    if (!this.tree.contains(id, offset, owed.id, owed.offset)) {
+    if (!this.tree.contains(note.id, note.offset, owed.id, owed.offset)) {
       this.violations.add(
         phrase('disk.cameBackWithout', { node: view.name, place: `${owed.id.slice(0, 8)}:${owed.offset}` }),
         cause,
+        [...observeWrite(owed), observeStart(view, note, cause)],
       );
     }
   }

@@ -5,19 +5,29 @@
  * A takeover by hand needs no votes; its `leader` note is marked as forced. Winning the same election
  * again is a known defect: see `electionWins.ts`.
  */
-import type { CauseId, Note } from '../../../engine/index.ts';
+import type { CauseId, LeaderNote, Note } from '../../../engine/index.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import { type Defects } from '../excuses/defects.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { observe, observeVote, observeWin } from '../evidence/observations.ts';
 
 export class ElectedByMajority implements Check {
   readonly name = 'elected-by-majority';
   readonly isSafety = true;
-  readonly hears: readonly Note['kind'][] = ['vote', 'leader'];
-  /** Who voted, by `epoch candidate`. */
-  private readonly voters: Map<string, Set<string>> = new Map();
+  readonly hears: readonly Note['kind'][] = ['vote', 'leader', 'cluster'];
+  /** The votes that were granted, by `epoch candidate` and then by voter. */
+  private readonly granted: Map<string, Map<string, Observation>> = new Map();
+  /** The votes that each candidate has counted, oldest first. */
+  private readonly counted: Map<
+    string,
+    { readonly voter: string; readonly epoch: number; readonly arrival: Observation }[]
+  > = new Map();
+  /** The last request for votes, and the last win, of each node. */
+  private readonly requests: Map<NodeView, Observation> = new Map();
+  private readonly lastWins: Map<NodeView, Observation> = new Map();
   private readonly wins: ElectionWins = new ElectionWins();
   private readonly violations: Violations = new Violations();
   private readonly defects: Defects;
@@ -30,17 +40,24 @@ export class ElectedByMajority implements Check {
   note(view: NodeView, note: Note, cause: CauseId): void {
     if (note.kind === 'vote') {
       const ballot = `${note.epoch} ${note.candidate}`;
-      const voters = this.voters.get(ballot) ?? new Set<string>();
-      voters.add(note.voter);
-      this.voters.set(ballot, voters);
-    } else if (note.kind === 'leader' && !note.isForced) {
+      const voters = this.granted.get(ballot) ?? new Map<string, Observation>();
+      this.granted.set(ballot, voters.set(note.voter, observeVote(view, note, cause)));
+    } else if (note.kind === 'cluster' && note.event === 'election')
+      this.requests.set(view, observe(view, phrase('seen.stands', { node: view.name, epoch: note.epoch })));
+    else if (note.kind === 'leader' && !note.isForced) {
+      const [before, win] = [this.lastWins.get(view), observeWin(view, note, cause)];
+      this.lastWins.set(view, win);
       if (this.wins.add(note)) {
         if (!this.defects.excuses('votesReused', view.process))
-          this.violations.add(phrase('election.wonAgain', { node: view.name, epoch: note.epoch }), cause);
+          this.violations.add(
+            phrase('election.wonAgain', { node: view.name, epoch: note.epoch }),
+            cause,
+            before === undefined ? [win] : [before, win],
+          );
         return;
       }
       this.compared++;
-      const given = this.voters.get(`${note.epoch} ${note.leader}`)?.size ?? 0;
+      const given = this.granted.get(`${note.epoch} ${note.leader}`)?.size ?? 0;
       const needed = Math.floor(note.known / 2) + 1;
       if (note.votes >= needed && given >= needed) return;
       this.violations.add(
@@ -53,8 +70,28 @@ export class ElectedByMajority implements Check {
           known: note.known,
         }),
         cause,
+        [...this.observeVotes(view, note), win],
       );
     }
+  }
+
+  /** The candidate has added a vote to its count. This is only evidence: the verdict does not depend on it. */
+  count(process: SimProcess, voter: string, epoch: number): void {
+    const { name, kernel } = process;
+    const arrival = observe({ name, process }, phrase('seen.counts', { node: name, voter, epoch }), kernel.cause());
+    const counted = this.counted.get(name) ?? [];
+    counted.push({ voter, epoch, arrival });
+    this.counted.set(name, counted);
+  }
+
+  private observeVotes(view: NodeView, { leader, epoch, votes }: LeaderNote): readonly Observation[] {
+    const counted = votes === 0 ? [] : (this.counted.get(view.name) ?? []).slice(-votes);
+    const all = new Set([
+      this.requests.get(view),
+      ...(this.granted.get(`${epoch} ${leader}`)?.values() ?? []),
+      ...counted.flatMap((vote) => [this.granted.get(`${vote.epoch} ${leader}`)?.get(vote.voter), vote.arrival]),
+    ]);
+    return [...all].filter((one) => one !== undefined);
   }
 
   finish(): CheckResult {

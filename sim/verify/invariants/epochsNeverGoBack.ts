@@ -8,8 +8,9 @@
  */
 import { type Bytes, type CauseId, type EpochNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
+import { observe } from '../evidence/observations.ts';
 
 /** Sentinels save their configuration before they tell of these. */
 const SAVED: readonly string[] = [
@@ -35,6 +36,8 @@ export class EpochsNeverGoBack implements Check {
   readonly name = 'epochs-never-go-back';
   readonly isSafety = true;
   private readonly epochs: Map<SentinelView, Epochs> = new Map();
+  /** The last epochs that each sentinel has reported, by `sentinel name`. */
+  private readonly reported: Map<string, Observation> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
@@ -53,17 +56,20 @@ export class EpochsNeverGoBack implements Check {
 
   private entered(view: SentinelView, known: Epochs, note: EpochNote, cause: CauseId): void {
     const config = known.config.get(note.name) ?? 0;
+    const observations = this.observeChange(view, note, cause);
     this.compared++;
     if (note.current < known.current) {
       this.violations.add(
         phrase('election.epochBack', { node: view.name, before: known.current, after: note.current }),
         cause,
+        observations,
       );
     }
     if (note.config < config) {
       this.violations.add(
         phrase('election.configBack', { node: view.name, before: config, after: note.config, name: note.name }),
         cause,
+        observations,
       );
     }
     if (note.current > known.current) {
@@ -72,6 +78,19 @@ export class EpochsNeverGoBack implements Check {
       known.current = note.current;
     }
     known.config.set(note.name, Math.max(config, note.config));
+  }
+
+  private observeChange(
+    view: SentinelView,
+    { name, current, config }: EpochNote,
+    cause: CauseId,
+  ): readonly Observation[] {
+    const [node, at] = [view.name, view.process.startedAt];
+    const before = this.reported.get(`${node} ${name}`);
+    const after = observe(view, phrase('seen.epochs', { node, current, config }), cause);
+    this.reported.set(`${node} ${name}`, after);
+    if (before === undefined) return [after];
+    return at > before.at ? [before, { at, node, what: phrase('seen.restarts', { node }) }, after] : [before, after];
   }
 
   /**

@@ -3,19 +3,31 @@
  * on under a new ID keeps its data. Nodes are not compared that had no memory for a part of the stream, nor what others
  * have under an ID of theirs, nor a node that has just loaded the snapshot of a FLUSHALL or of a node that CLUSTER RESET has emptied.
  */
-import type { Bytes, CauseId, HistoryNote, Note, StreamNote } from '../../../engine/index.ts';
+import {
+  type Bytes,
+  type CauseId,
+  type HistoryNote,
+  type Note,
+  type StreamNote,
+  lanesHex,
+} from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { observe, placeOf, shortId, streamText } from '../evidence/observations.ts';
 
 /** Digests to keep for each replication ID at least; older ones are forgotten. */
 const KEPT_PLACES_MIN = 262_144;
+
+const digestText = (lo: number, hi: number): string => shortId(lanesHex({ lo, hi }));
 
 /** The digests of one replication ID, by offset. */
 class Digests {
   private offsets: number[] = [];
   private lo: number[] = [];
   private hi: number[] = [];
+  /** When the leader had each digest. */
+  private times: number[] = [];
   /** The node that writes under this ID. */
   readonly leader: NodeView;
 
@@ -29,12 +41,14 @@ class Digests {
     if (last >= 0 && this.offsets[last] === offset) {
       this.lo[last] = lo;
       this.hi[last] = hi;
+      this.times[last] = this.leader.process.kernel.now;
       return;
     }
     if (last >= 0 && (this.offsets[last] as number) > offset) return;
     this.offsets.push(offset);
     this.lo.push(lo);
     this.hi.push(hi);
+    this.times.push(this.leader.process.kernel.now);
     if (this.offsets.length >= KEPT_PLACES_MIN * 2) this.forgetOld();
   }
 
@@ -42,10 +56,28 @@ class Digests {
     this.offsets = this.offsets.slice(-KEPT_PLACES_MIN);
     this.lo = this.lo.slice(-KEPT_PLACES_MIN);
     this.hi = this.hi.slice(-KEPT_PLACES_MIN);
+    this.times = this.times.slice(-KEPT_PLACES_MIN);
+  }
+
+  /** The leader's digest at `offset`, which must be known. */
+  observe(id: Bytes, offset: number): Observation {
+    const [index, node] = [this.indexOf(offset), this.leader.name];
+    const digest = digestText(this.lo[index] as number, this.hi[index] as number);
+    return {
+      at: this.times[index] as number,
+      node,
+      what: phrase('seen.digest', { node, place: placeOf(id, offset), digest }),
+    };
   }
 
   /** Whether the digest at `offset` is a different one; null: none is known there. */
   differs(offset: number, lo: number, hi: number): boolean | null {
+    const index = this.indexOf(offset);
+    return this.offsets[index] === offset ? this.lo[index] !== lo || this.hi[index] !== hi : null;
+  }
+
+  /** The index of the first offset that is not smaller, or else of the last. */
+  private indexOf(offset: number): number {
     let low = 0;
     let high = this.offsets.length - 1;
     // Replicas are mostly close behind their primary, so the last two are tried first.
@@ -55,8 +87,7 @@ class Digests {
       if ((this.offsets[middle] as number) < offset) low = middle + 1;
       else high = middle;
     }
-    if (this.offsets[low] !== offset) return null;
-    return this.lo[low] !== lo || this.hi[low] !== hi;
+    return low;
   }
 }
 
@@ -86,6 +117,8 @@ export class EqualOffsetEqualData implements Check {
   private readonly histories: Map<Bytes, Digests> = new Map();
   private readonly violations: Violations = new Violations();
   private readonly loadedAt: Map<NodeView, number> = new Map();
+  /** When and at which offset each node last had the data of its primary. */
+  private readonly lastEqual: Map<NodeView, { at: number; offset: number }> = new Map();
   private compared = 0;
 
   note(view: NodeView, note: Note, cause: CauseId): void {
@@ -130,12 +163,32 @@ export class EqualOffsetEqualData implements Check {
     const differs = digests?.differs(offset, note.digestLo, note.digestHi) ?? null;
     if (differs === null) return;
     this.compared++;
-    if (differs) {
-      this.violations.add(
-        phrase('replication.otherData', { node: view.name, place: `${id.slice(0, 8)}:${offset}` }),
-        cause,
-      );
+    if (!differs) {
+      this.lastEqual.set(view, { at: view.process.kernel.now, offset });
+      return;
     }
+    const [node, equal] = [view.name, this.lastEqual.get(view)];
+    this.violations.add(phrase('replication.otherData', { node, place: `${shortId(id)}:${offset}` }), cause, [
+      ...(equal === undefined
+        ? []
+        : [{ at: equal.at, node, what: phrase('seen.equal', { node, offset: equal.offset }) }]),
+      ...this.observeDifference(view, note, { id, offset }, cause),
+    ]);
+  }
+
+  /** The two digests of a position at which `differs` is true. */
+  observeDifference(
+    view: NodeView,
+    note: HistoryNote | StreamNote,
+    { id, offset }: { readonly id: Bytes; readonly offset: number },
+    cause: CauseId,
+  ): readonly Observation[] {
+    const values = { node: view.name, place: placeOf(id, offset), digest: digestText(note.digestLo, note.digestHi) };
+    const own =
+      note.kind === 'stream'
+        ? phrase('seen.digestAfter', { ...values, command: streamText(note.chunk) })
+        : phrase('seen.digest', values);
+    return [(this.histories.get(id) as Digests).observe(id, offset), observe(view, own, cause)];
   }
 
   /** Whether the data at this place were different; null: they are not known. */

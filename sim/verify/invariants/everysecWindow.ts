@@ -16,6 +16,7 @@ import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { observe, observeWrite } from '../evidence/observations.ts';
 
 const EVERYSEC_WINDOW_MICROS = 2_000_000;
 const SYNCS_IN_WINDOW = 4;
@@ -88,6 +89,7 @@ export class EverysecWindow implements Check {
         windowMs: Math.floor(window / 1000),
       }),
       oldest.write.executedIn,
+      [...observeWrite(oldest.write), observe(view, phrase('seen.powerLost', { node: view.name }))],
     );
   }
 

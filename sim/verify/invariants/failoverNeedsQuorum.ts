@@ -5,8 +5,9 @@
  */
 import { type Bytes, type CauseId, type LeaderNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
+import { observe, observeVote, observeWin } from '../evidence/observations.ts';
 
 /** What one sentinel knows of one primary. */
 interface Finding {
@@ -16,14 +17,15 @@ interface Finding {
   agreeing: number | null;
   /** The same at the start of the last failover. */
   atStart: number | null;
+  start?: Observation;
 }
 
 export class FailoverNeedsQuorum implements Check {
   readonly name = 'failover-needs-quorum-and-majority';
   readonly isSafety = true;
   private readonly findings: Map<SentinelView, Map<Bytes, Finding>> = new Map();
-  /** Who voted, by name, epoch and candidate. */
-  private readonly voters: Map<string, Set<SentinelView>> = new Map();
+  /** The votes, by name, epoch and candidate. */
+  private readonly voters: Map<string, readonly Observation[]> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
@@ -32,7 +34,7 @@ export class FailoverNeedsQuorum implements Check {
     else if (note.kind === 'sentinel' && note.name !== null) this.event(view, note.name, note);
     else if (note.kind === 'vote') {
       const key = ballot(note.name, note.epoch, note.candidate);
-      this.voters.set(key, (this.voters.get(key) ?? new Set<SentinelView>()).add(view));
+      this.voters.set(key, [...(this.voters.get(key) ?? []), observeVote(view, note, cause)]);
     } else if (note.kind === 'leader' && !note.isForced) this.elected(view, note, cause);
   }
 
@@ -52,26 +54,29 @@ export class FailoverNeedsQuorum implements Check {
     else if (event === SENTINEL_EVENT.tryFailover) {
       const hasSwitched = finding.left !== undefined && (instance === null || finding.left !== instance);
       finding.atStart = hasSwitched ? null : finding.agreeing;
+      const [node, count] = [view.name, finding.atStart];
+      finding.start = observe(
+        view,
+        count === null ? phrase('seen.notAgreed', { node }) : phrase('seen.agreed', { node, count }),
+      );
     }
   }
 
-  private elected(
-    view: SentinelView,
-    { name, epoch, countedEpoch = epoch, leader, votes, known, quorum, isCoordinated }: LeaderNote,
-    cause: CauseId,
-  ): void {
+  private elected(view: SentinelView, note: LeaderNote, cause: CauseId): void {
+    const { name, epoch, countedEpoch = epoch, leader, votes, known, quorum, isCoordinated } = note;
     this.compared++;
     const needed = Math.max(Math.floor(known / 2) + 1, quorum);
-    const voters = [epoch, countedEpoch].flatMap((one) => [...(this.voters.get(ballot(name, one, leader)) ?? [])]);
-    const given = new Set(voters).size;
-    const { atStart } = this.finding(view, name);
+    const voters = [epoch, countedEpoch].flatMap((one) => this.voters.get(ballot(name, one, leader)) ?? []);
+    const given = new Set(voters.map(({ node }) => node)).size;
+    const { atStart, start } = this.finding(view, name);
+    const seen = [...(start === undefined ? [] : [start]), ...new Set(voters), observeWin(view, note, cause)];
     const leads = phrase('election.leads', { node: view.name, name, epoch });
-    if (votes < needed) this.violations.add(phrase('election.fewVotes', { leads, votes, needed }), cause);
-    else if (given < needed) this.violations.add(phrase('election.fewGiven', { leads, given, needed }), cause);
+    if (votes < needed) this.violations.add(phrase('election.fewVotes', { leads, votes, needed }), cause, seen);
+    else if (given < needed) this.violations.add(phrase('election.fewGiven', { leads, given, needed }), cause, seen);
     else if (isCoordinated) return;
-    else if (atStart === null) this.violations.add(phrase('election.notDown', { leads }), cause);
+    else if (atStart === null) this.violations.add(phrase('election.notDown', { leads }), cause, seen);
     else if (atStart < quorum)
-      this.violations.add(phrase('election.noQuorum', { leads, agreed: atStart, quorum }), cause);
+      this.violations.add(phrase('election.noQuorum', { leads, agreed: atStart, quorum }), cause, seen);
   }
 
   private finding(view: SentinelView, name: Bytes): Finding {

@@ -14,9 +14,10 @@ import {
   sizeOf,
 } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { observe, placeOf, shortId, streamText } from '../evidence/observations.ts';
 
 /** Bytes of a stream to keep; older bytes are not compared. */
 const KEPT_BYTES_MAX = 16 * 1024 * 1024;
@@ -28,6 +29,8 @@ export class HistoryPrefix implements Check {
   private readonly tree: HistoryTree;
   private readonly hasBallast: boolean;
   private readonly streams: Map<Bytes, ChunkList> = new Map();
+  /** Who began each history, and when. */
+  private readonly origins: Map<Bytes, Observation> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
@@ -41,10 +44,42 @@ export class HistoryPrefix implements Check {
       if (note.role === 'primary') this.produced(note);
       else this.applied(view, note, cause);
     } else if (note.kind === 'history' && note.reason === 'partial-sync') this.continued(view, note, cause);
+    else if (note.kind === 'history' && !this.origins.has(note.id)) this.began(view, note);
   }
 
   finish(): CheckResult {
     return this.violations.result(this.compared, phrase('compared.pieces'));
+  }
+
+  private began(view: NodeView, { id, parent, parentOffset }: HistoryNote): void {
+    const values = { node: view.name, id: shortId(id) };
+    const what =
+      parent === null
+        ? phrase('seen.begins', values)
+        : phrase('seen.forks', { ...values, place: placeOf(parent, parentOffset) });
+    this.origins.set(id, observe(view, what));
+  }
+
+  /** What the primary has produced from the offset `from` on, and what the replica has applied there. */
+  private observeStreams(
+    view: NodeView,
+    { id, offset: to, chunk }: StreamNote,
+    from: number,
+    cause: CauseId,
+  ): readonly Observation[] {
+    const applied = observe(
+      view,
+      phrase('seen.applies', { node: view.name, command: streamText(chunk), from, to }),
+      cause,
+    );
+    const [node, expected] = [this.origins.get(id)?.node, this.read(id, from, to)];
+    if (node === undefined) return [applied];
+    const end = this.streams.get(id)?.end ?? this.tree.branch(id)?.start ?? 0;
+    const what =
+      expected === null
+        ? phrase('seen.producedUpTo', { node, place: placeOf(id, end) })
+        : phrase('seen.produced', { node, command: streamText(expected), from, to });
+    return [{ at: applied.at, node, what }, applied];
   }
 
   private produced(note: StreamNote): void {
@@ -68,11 +103,13 @@ export class HistoryPrefix implements Check {
       this.violations.add(
         phrase('replication.neverProduced', { node: view.name, place: `${note.id.slice(0, 8)}:${note.offset}` }),
         cause,
+        this.observeStreams(view, note, from, cause),
       );
     } else if (expected !== note.chunk) {
       this.violations.add(
         phrase('replication.otherBytes', { node: view.name, place: `${note.id.slice(0, 8)}:${from}..${note.offset}` }),
         cause,
+        this.observeStreams(view, note, from, cause),
       );
     }
   }
@@ -82,6 +119,7 @@ export class HistoryPrefix implements Check {
     if (formerId === null) return;
     this.compared++;
     if (!this.tree.contains(note.id, note.offset, formerId, formerOffset)) {
+      const values = { node: view.name, place: placeOf(formerId, formerOffset), id: shortId(note.id) };
       this.violations.add(
         phrase('replication.otherHistory', {
           node: view.name,
@@ -89,6 +127,9 @@ export class HistoryPrefix implements Check {
           id: note.id.slice(0, 8),
         }),
         cause,
+        [this.origins.get(note.id), observe(view, phrase('seen.continues', values), cause)].filter(
+          (one) => one !== undefined,
+        ),
       );
     }
   }

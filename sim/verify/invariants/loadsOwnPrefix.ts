@@ -12,6 +12,7 @@ import type { EqualOffsetEqualData } from './equalOffsetEqualData.ts';
 import type { Defects } from '../excuses/defects.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { observe, observeStart, placeOf } from '../evidence/observations.ts';
 
 interface Place {
   readonly id: Bytes;
@@ -85,7 +86,12 @@ export class LoadsOwnPrefix implements Check {
     }
     this.compared++;
     if (!history.places.some((place) => this.tree.contains(place.id, place.offset, parent, parentOffset))) {
-      this.violations.add(phrase('disk.neverThere', where), cause);
+      const reached = history.places
+        .slice(-1)
+        .map(({ id, offset }) =>
+          observe(view, phrase('seen.reached', { node: view.name, place: placeOf(id, offset) })),
+        );
+      this.violations.add(phrase('disk.neverThere', where), cause, [...reached, observeStart(view, note, cause)]);
       return;
     }
     if (
@@ -98,7 +104,10 @@ export class LoadsOwnPrefix implements Check {
       // The EXEC of a later transaction also applies the half of one that an earlier start has left in the AOF.
       const isInTransaction = view.process.transactionOpenSince !== null;
       if (isInTransaction && this.defects.excuses('openTransaction', view.process)) return;
-      this.violations.add(phrase('disk.otherData', where), cause);
+      this.violations.add(phrase('disk.otherData', where), cause, [
+        observeStart(view, note, cause),
+        ...this.data.observeDifference(view, note, { id: parent, offset: parentOffset }, cause),
+      ]);
     }
   }
 

@@ -11,6 +11,7 @@ import type { CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { observe, observeExecution } from '../evidence/observations.ts';
 
 const NEVER_WAIT: readonly string[] = ['set', 'sadd', 'incr', 'rpush', 'lpush', 'hset', 'zadd'];
 
@@ -51,6 +52,10 @@ export class MinReplicasStopWrites implements Check {
           needed,
         }),
         cause,
+        [
+          observe(view, phrase('seen.attached', { node: view.name, count: attached, needed })),
+          observeExecution(view, note, cause),
+        ],
       );
     }
   }

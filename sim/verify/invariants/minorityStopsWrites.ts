@@ -16,6 +16,7 @@ import { type Check, type CheckResult, Violations } from '../check.ts';
 import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { observeExecution } from '../evidence/observations.ts';
 
 const TICKS_MS = 200;
 /** For packets that were on their way when the links were cut, and for the time that turns take. */
@@ -83,7 +84,10 @@ export class MinorityStopsWrites implements Check {
     const afterMs = (this.parts.now() - Math.max(since, ...starts)) / MICROS_PER_MS;
     if (afterMs > this.worst.afterMs) Object.assign(this.worst, { afterMs, limitMs });
     if (afterMs > limitMs)
-      this.violations.add(phrase('slots.minorityWrote', { node: view.name, afterMs: Math.floor(afterMs) }), cause);
+      this.violations.add(phrase('slots.minorityWrote', { node: view.name, afterMs: Math.floor(afterMs) }), cause, [
+        { at: since, node: view.name, what: phrase('seen.minority', { node: view.name }) },
+        observeExecution(view, note, cause),
+      ]);
   }
 
   ended(): void {

@@ -12,11 +12,13 @@ import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { observe } from '../evidence/observations.ts';
 
 interface Claim {
   readonly view: ClusterView;
   readonly epoch: number;
   readonly event: CauseId;
+  readonly at: number;
   /** The nodes that have accepted it. */
   readonly accepted: Set<NodeView>;
 }
@@ -47,7 +49,13 @@ export class NewestClaimStays implements Check {
         if (claim?.view.id === note.owner) claim.accepted.add(node);
       return;
     }
-    const claim: Claim = { view, epoch: note.configEpoch, event: cause, accepted: new Set() };
+    const claim: Claim = {
+      view,
+      epoch: note.configEpoch,
+      event: cause,
+      at: node.process.kernel.now,
+      accepted: new Set(),
+    };
     for (const slot of note.slots) if (note.configEpoch > (this.claims[slot]?.epoch ?? 0)) this.claims[slot] = claim;
   }
 
@@ -87,6 +95,17 @@ export class NewestClaimStays implements Check {
             claimed: claim.epoch,
           }),
           claim.event,
+          [
+            {
+              at: claim.at,
+              node: claim.view.name,
+              what: phrase('seen.claims', { node: claim.view.name, slot, epoch: claim.epoch }),
+            },
+            observe(
+              view.node,
+              phrase('seen.assigns', { node: view.name, owner: owner.name, slot, epoch: owner.configEpoch }),
+            ),
+          ],
         );
         break;
       }

@@ -4,27 +4,30 @@
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { observeWin } from '../evidence/observations.ts';
 
 export class OneElectedPerEpoch implements Check {
   readonly name = 'one-elected-per-epoch';
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['leader'];
-  private readonly elected: Map<number, NodeView> = new Map();
+  private readonly elected: Map<number, Observation> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
   note(view: NodeView, note: Note, cause: CauseId): void {
     if (note.kind !== 'leader' || note.isForced) return;
     const before = this.elected.get(note.epoch);
-    if (before === view) return;
+    if (before?.node === view.name) return;
+    const win = observeWin(view, note, cause);
     this.compared++;
-    if (before === undefined) this.elected.set(note.epoch, view);
+    if (before === undefined) this.elected.set(note.epoch, win);
     else
       this.violations.add(
-        phrase('election.twoOwners', { first: before.name, second: view.name, epoch: note.epoch }),
+        phrase('election.twoOwners', { first: before.node, second: view.name, epoch: note.epoch }),
         cause,
+        [before, win],
       );
   }
 

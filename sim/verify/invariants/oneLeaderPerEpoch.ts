@@ -6,14 +6,15 @@
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
+import { observeWin } from '../evidence/observations.ts';
 
 export class OneLeaderPerEpoch implements Check {
   readonly name = 'one-leader-per-epoch';
   readonly isSafety = true;
   private readonly sentinels: readonly SentinelView[];
-  private readonly leaders: Map<Bytes, Map<number, SentinelView>> = new Map();
+  private readonly leaders: Map<Bytes, Map<number, Observation>> = new Map();
   /** How many configuration files all sentinels together have had. */
   private files = 0;
   private readonly violations: Violations = new Violations();
@@ -29,15 +30,17 @@ export class OneLeaderPerEpoch implements Check {
     const files = this.sentinels.reduce((sum, sentinel) => sum + sentinel.files, 0);
     if (files !== this.files) this.leaders.clear();
     this.files = files;
-    const epochs = this.leaders.get(note.name) ?? new Map<number, SentinelView>();
+    const epochs = this.leaders.get(note.name) ?? new Map<number, Observation>();
     this.leaders.set(note.name, epochs);
     const before = epochs.get(note.epoch);
+    const win = observeWin(view, note, cause);
     this.compared++;
-    if (before === undefined) epochs.set(note.epoch, view);
-    else if (before !== view) {
+    if (before === undefined) epochs.set(note.epoch, win);
+    else if (before.node !== view.name) {
       this.violations.add(
-        phrase('election.twoLeaders', { first: before.name, second: view.name, epoch: note.epoch, name: note.name }),
+        phrase('election.twoLeaders', { first: before.node, second: view.name, epoch: note.epoch, name: note.name }),
         cause,
+        [before, win],
       );
     }
   }

@@ -8,17 +8,24 @@
  */
 import { type Bytes, type CauseId, type Note, SLOTS, type SlotsNote } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { ClusterView } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { shortId } from '../evidence/observations.ts';
+
+interface Claim {
+  readonly id: Bytes;
+  readonly node: string;
+  readonly at: number;
+}
 
 export class OneOwnerPerSlotEpoch implements Check {
   readonly name = 'one-owner-per-slot-and-epoch';
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['slots', 'epoch', 'leader'];
   private readonly views: readonly ClusterView[];
-  /** By epoch, then by slot. */
-  private readonly owners: Map<number, (Bytes | undefined)[]> = new Map();
+  /** The first claim, by epoch and then by slot. */
+  private readonly owners: Map<number, (Claim | undefined)[]> = new Map();
   /** By node ID: the epoch in which all slots of the node were claimed, and by nobody else before. */
   private readonly settled: Map<Bytes, number> = new Map();
   /** Who claimed each slot last. */
@@ -37,6 +44,7 @@ export class OneOwnerPerSlotEpoch implements Check {
     readonly claims: readonly string[];
     readonly detail: Phrase;
     readonly cause: CauseId;
+    readonly observations: readonly Observation[];
   }[] = [];
   private compared = 0;
 
@@ -76,27 +84,27 @@ export class OneOwnerPerSlotEpoch implements Check {
   }
 
   /** False: another node has claimed one of them in this epoch. */
-  private claimed({ name, id }: ClusterView, slots: readonly number[], epoch: number, cause: CauseId): boolean {
+  private claimed({ name, id, node }: ClusterView, slots: readonly number[], epoch: number, cause: CauseId): boolean {
     if (id === null || epoch === 0) return false;
-    const owners = this.owners.get(epoch) ?? new Array<Bytes | undefined>(SLOTS).fill(undefined);
+    const owners = this.owners.get(epoch) ?? new Array<Claim | undefined>(SLOTS).fill(undefined);
     this.owners.set(epoch, owners);
+    const claim: Claim = { id, node: name, at: node.process.kernel.now };
     let other: number | null = null;
     for (const slot of slots) {
       const known = owners[slot];
-      if (known === undefined) owners[slot] = id;
-      else if (known !== id && !this.moved.has(slot)) other ??= slot;
+      if (known === undefined) owners[slot] = claim;
+      else if (known.id !== id && !this.moved.has(slot)) other ??= slot;
     }
     if (other !== null) {
+      const [slot, first] = [other, owners[other] as Claim];
       this.disputes.push({
-        claims: [id, owners[other]].map((claimant) => `${claimant} ${epoch}`),
-        detail: phrase('slots.twoOwners', {
-          node: name,
-          owner: short(id),
-          slot: other,
-          epoch,
-          other: short(owners[other] as Bytes),
-        }),
+        claims: [id, first.id].map((claimant) => `${claimant} ${epoch}`),
+        detail: phrase('slots.twoOwners', { node: name, owner: shortId(id), slot, epoch, other: shortId(first.id) }),
         cause,
+        observations: [first, claim].map((one) => ({
+          ...one,
+          what: phrase('seen.claims', { node: one.node, slot, epoch }),
+        })),
       });
     }
     this.compared++;
@@ -113,7 +121,8 @@ export class OneOwnerPerSlotEpoch implements Check {
 
   finish(): CheckResult {
     const violations = new Violations();
-    for (const { claims, detail, cause } of this.disputes) if (!this.mayCollide(claims)) violations.add(detail, cause);
+    for (const { claims, detail, cause, observations } of this.disputes)
+      if (!this.mayCollide(claims)) violations.add(detail, cause, observations);
     return violations.result(this.compared, phrase('compared.mapChanges'));
   }
 }
@@ -123,5 +132,3 @@ const slotsOf = ({ id, owners }: ClusterView): readonly number[] => {
   for (let slot = 0; slot < owners.length; slot++) if (owners[slot] === id) slots.push(slot);
   return slots;
 };
-
-const short = (id: Bytes): string => id.slice(0, 8);

@@ -5,13 +5,19 @@
  */
 import { type Bytes, type CauseId, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
+import { observeVote, shortId } from '../evidence/observations.ts';
+
+interface Vote {
+  readonly candidate: Bytes;
+  readonly seen: Observation;
+}
 
 export class OneVotePerEpoch implements Check {
   readonly name = 'one-vote-per-epoch';
   readonly isSafety = true;
-  private readonly votes: Map<SentinelView, Map<Bytes, Map<number, Bytes>>> = new Map();
+  private readonly votes: Map<SentinelView, Map<Bytes, Map<number, Vote>>> = new Map();
   /** Which configuration file of the sentinel they are in. */
   private readonly files: Map<SentinelView, number> = new Map();
   private readonly violations: Violations = new Violations();
@@ -24,23 +30,25 @@ export class OneVotePerEpoch implements Check {
     if (note.kind !== 'vote') return;
     if (this.files.get(view) !== view.files) this.votes.delete(view);
     this.files.set(view, view.files);
-    const names = this.votes.get(view) ?? new Map<Bytes, Map<number, Bytes>>();
+    const names = this.votes.get(view) ?? new Map<Bytes, Map<number, Vote>>();
     this.votes.set(view, names);
-    const epochs = names.get(note.name) ?? new Map<number, Bytes>();
+    const epochs = names.get(note.name) ?? new Map<number, Vote>();
     names.set(note.name, epochs);
     const before = epochs.get(note.epoch);
+    const seen = observeVote(view, note, cause);
     this.compared++;
-    if (before === undefined) epochs.set(note.epoch, note.candidate);
-    else if (before !== note.candidate) {
+    if (before === undefined) epochs.set(note.epoch, { candidate: note.candidate, seen });
+    else if (before.candidate !== note.candidate) {
       this.violations.add(
         phrase('election.votedForTwoOf', {
           node: view.name,
           epoch: note.epoch,
           name: note.name,
-          first: short(before),
-          second: short(note.candidate),
+          first: shortId(before.candidate),
+          second: shortId(note.candidate),
         }),
         cause,
+        [before.seen, seen],
       );
     }
   }
@@ -49,5 +57,3 @@ export class OneVotePerEpoch implements Check {
     return this.violations.result(this.compared, phrase('compared.votes'));
   }
 }
-
-const short = (id: Bytes): string => id.slice(0, 8);

@@ -11,6 +11,7 @@ import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { observe } from '../evidence/observations.ts';
 
 const ROUNDING_MS = 1000;
 
@@ -68,6 +69,10 @@ export class OnlyFreshElected implements Check {
     if (since === undefined) return;
     const ageMs = Math.floor((this.parts.now() - since) / MICROS_PER_MS);
     if (ageMs <= limitMs + ROUNDING_MS) return;
-    this.violations.add(phrase('election.oldData', { node: view.name, ageMs, limitMs }), cause);
+    const node = view.name;
+    this.violations.add(phrase('election.oldData', { node, ageMs, limitMs }), cause, [
+      { at: since, node, what: phrase('seen.unlinked', { node }) },
+      observe(view, phrase('seen.standsStale', { node, ageMs, limitMs })),
+    ]);
   }
 }

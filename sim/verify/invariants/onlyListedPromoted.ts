@@ -8,6 +8,7 @@ import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { FindNode, NamedNodes } from '../views/namedNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
+import { observe } from '../evidence/observations.ts';
 
 export class OnlyListedPromoted implements Check {
   readonly name = 'only-listed-replicas-promoted';
@@ -32,10 +33,15 @@ export class OnlyListedPromoted implements Check {
     if (note.kind !== 'selected') return;
     this.compared++;
     const node = this.find(note.replica) ?? this.known.get(note.replica) ?? null;
+    const seen = [observe(view, phrase('seen.selects', { node: view.name, replica: note.replica }))];
     if (node === null)
-      this.violations.add(phrase('election.noDataNode', { node: view.name, replica: note.replica }), cause);
+      this.violations.add(phrase('election.noDataNode', { node: view.name, replica: note.replica }), cause, seen);
     else if (!this.nodes.has(note.name, node)) {
-      this.violations.add(phrase('election.stranger', { node: view.name, replica: node.name, name: note.name }), cause);
+      this.violations.add(
+        phrase('election.stranger', { node: view.name, replica: node.name, name: note.name }),
+        cause,
+        seen,
+      );
     }
   }
 

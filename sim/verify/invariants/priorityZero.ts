@@ -3,6 +3,7 @@ import type { CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
+import { observe } from '../evidence/observations.ts';
 
 export class PriorityZero implements Check {
   readonly name = 'priority-zero-never-promoted';
@@ -13,8 +14,11 @@ export class PriorityZero implements Check {
   sentinelNote(view: SentinelView, note: Note, cause: CauseId): void {
     if (note.kind !== 'selected') return;
     this.compared++;
-    if (note.priority === 0)
-      this.violations.add(phrase('election.priorityZero', { node: view.name, replica: note.replica }), cause);
+    const [node, { replica, priority }] = [view.name, note];
+    if (priority === 0)
+      this.violations.add(phrase('election.priorityZero', { node, replica }), cause, [
+        observe(view, phrase('seen.selectsPriority', { node, replica, priority })),
+      ]);
   }
 
   finish(): CheckResult {

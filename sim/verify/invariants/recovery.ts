@@ -62,7 +62,14 @@ export const recoversInTime = (boundMs: number, probes: readonly ProbeRecord[]):
   finish: ({ settledFrom }) => {
     const last = Math.max(settledFrom, ...probes.map(({ write }) => write.spans.at(-1)?.[1] ?? 0));
     const values = { after: secondsOf(last - settledFrom), bound: boundMs / MS_PER_SECOND };
-    if (last - settledFrom > boundMs * MICROS_PER_MS) return resultOf('violated', phrase('recovery.slow', values));
+    if (last - settledFrom > boundMs * MICROS_PER_MS) {
+      const node = probes.find(({ write }) => write.spans.at(-1)?.[1] === last)?.spec.name ?? '';
+      const observations = [
+        { at: settledFrom, node, what: phrase('seen.faultsEnd') },
+        { at: last, node, what: phrase('seen.served', { node }) },
+      ];
+      return { ...resultOf('violated', phrase('recovery.slow', values)), observations };
+    }
     const served = probes.filter(({ write }) => !write.isOpen).length;
     return served === 0 || served < probes.length
       ? resultOf('not exercised', phrase('recovery.never'), 0)
@@ -99,8 +106,13 @@ export class SyncsEnd implements Check {
     if (now <= deadline) return tooShort(boundMs);
     const bound = boundMs / MS_PER_SECOND;
     for (const [{ name: node }, times] of this.syncs) {
-      const count = times.filter((at) => at > deadline).length;
-      if (count > 1) return resultOf('violated', phrase('recovery.syncsRepeat', { node, count, bound }));
+      const late = times.filter((at) => at > deadline);
+      if (late.length < 2) continue;
+      const observations = late.slice(0, 2).map((at) => ({ at, node, what: phrase('seen.syncs', { node }) }));
+      return {
+        ...resultOf('violated', phrase('recovery.syncsRepeat', { node, count: late.length, bound })),
+        observations,
+      };
     }
     return resultOf('holds', phrase('recovery.syncsEnded', { bound }), this.syncs.size);
   }

@@ -20,11 +20,13 @@ export class RedirectsBounded implements Check {
   private longest = 0;
 
   /** Called when a client reports the redirections of one request. */
-  clientNote({ hops, slot }: RedirectNote, client: string, cause: CauseId): void {
+  clientNote({ hops, slot }: RedirectNote, client: string, cause: CauseId, at: number): void {
     this.redirected++;
     this.longest = Math.max(this.longest, hops);
     if (hops > REDIRECTS_IN_A_ROW_MAX)
-      this.violations.add(phrase('slots.redirectedOften', { client, count: hops, slot }), cause);
+      this.violations.add(phrase('slots.redirectedOften', { client, count: hops, slot }), cause, [
+        { at, node: client, event: cause, what: phrase('seen.redirected', { node: client, count: hops, slot }) },
+      ]);
   }
 
   finish(): CheckResult {

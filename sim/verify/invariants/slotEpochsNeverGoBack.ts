@@ -11,16 +11,22 @@ import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { shortId } from '../evidence/observations.ts';
 
-/** For a slot without an owner: smaller than any epoch. */
-const UNOWNED = -1;
+/** When a node gave slots an owner. */
+interface Assignment {
+  readonly owner: Bytes;
+  readonly epoch: number;
+  readonly at: number;
+  readonly event: CauseId;
+}
 
 export class SlotEpochsNeverGoBack implements Check {
   readonly name = 'slot-epochs-never-go-back';
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['slots', 'leader'];
-  /** Of each living node: the epoch of each slot's owner. */
-  private readonly epochs: Map<NodeView, Float64Array> = new Map();
+  /** Of each living node: the owner of each slot. */
+  private readonly maps: Map<NodeView, (Assignment | null)[]> = new Map();
   private readonly wins: ElectionWins = new ElectionWins();
   /** The nodes that have just won again and are about to take the slots, with their IDs. */
   private readonly repeating: Map<NodeView, Bytes> = new Map();
@@ -37,36 +43,39 @@ export class SlotEpochsNeverGoBack implements Check {
     if (note.kind !== 'slots') return;
     const isRepeated = this.repeating.get(view) === note.owner;
     if (isRepeated) this.repeating.delete(view);
-    let epochs = this.epochs.get(view);
-    if (epochs === undefined) this.epochs.set(view, (epochs = new Float64Array(SLOTS).fill(UNOWNED)));
-    const epoch = note.owner === null ? UNOWNED : note.configEpoch;
-    let gone: number | null = null;
+    const map = this.maps.get(view) ?? new Array<Assignment | null>(SLOTS).fill(null);
+    this.maps.set(view, map);
+    const { owner, configEpoch: epoch } = note;
+    const next = owner === null ? null : { owner, epoch, at: view.process.kernel.now, event: cause };
+    let mayViolate = !note.byCommand && !isRepeated;
     for (const slot of note.slots) {
-      const known = epochs[slot] as number;
-      if (known !== UNOWNED && epoch !== UNOWNED) {
-        this.compared++;
-        if (epoch < known && !note.byCommand && !isRepeated && !this.forced.has(slot)) gone ??= slot;
-      }
-      if (gone === slot) {
-        this.violations.add(
-          phrase('slots.epochBack', {
-            node: view.name,
-            owner: note.owner?.slice(0, 8) ?? phrase('found.nobody'),
-            slot,
-            epoch,
-            before: known,
-          }),
-          cause,
-        );
-      }
+      const known = map[slot] ?? null;
       // A replica of Valkey gets SETSLOT before the new owner claims the slot, and until then any claim wins.
-      epochs[slot] = note.byCommand && view.role === 'replica' ? UNOWNED : epoch;
+      map[slot] = note.byCommand && view.role === 'replica' ? null : next;
+      if (known === null || next === null) continue;
+      this.compared++;
+      if (!mayViolate || epoch >= known.epoch || this.forced.has(slot)) continue;
+      mayViolate = false;
+      this.wentBack(view.name, slot, known, next);
     }
+  }
+
+  private wentBack(node: string, slot: number, before: Assignment, after: Assignment): void {
+    this.violations.add(
+      phrase('slots.epochBack', { node, owner: shortId(after.owner), slot, epoch: after.epoch, before: before.epoch }),
+      after.event,
+      [before, after].map(({ at, event, owner, epoch }) => ({
+        at,
+        node,
+        event,
+        what: phrase('seen.assigns', { node, owner, slot, epoch }),
+      })),
+    );
   }
 
   /** A restarted node reads nodes.conf, which may be older than what it knew. */
   ended(view: NodeView): void {
-    this.epochs.delete(view);
+    this.maps.delete(view);
     this.repeating.delete(view);
   }
 

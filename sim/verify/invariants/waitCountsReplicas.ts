@@ -6,10 +6,11 @@
  */
 import type { History, Operation } from '../../client/history.ts';
 import { allOf, phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { observe, observeWrite } from '../evidence/observations.ts';
 
 export class WaitCountsReplicas implements Check {
   readonly name = 'wait-counts-replicas';
@@ -49,7 +50,23 @@ export class WaitCountsReplicas implements Check {
         ? phrase('replication.waitedForNobody', waited)
         : phrase('replication.waitedForFew', { ...waited, nodes }),
       operation.completedBy,
+      [...observeWrite(write), ...this.observeWait(write, answered, had)],
     );
+  }
+
+  private observeWait(
+    { executedBy, operation }: WriteRecord,
+    count: number,
+    had: readonly NodeView[],
+  ): readonly Observation[] {
+    const { kernel } = executedBy.process;
+    const node = operation.client;
+    return [
+      ...this.views
+        .filter((view) => view !== executedBy)
+        .map((view) => observe(view, phrase(had.includes(view) ? 'seen.had' : 'seen.lacks', { node: view.name }))),
+      { at: kernel.now, node, event: kernel.cause(), what: phrase('seen.waited', { node, count }) },
+    ];
   }
 
   private hadIt(view: NodeView, { id, offset, executedBy }: WriteRecord): boolean {

@@ -8,11 +8,12 @@
 import type { CauseId, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { keptItsAof } from './alwaysNoLoss.ts';
+import { observe, observeStart, observeWrite } from '../evidence/observations.ts';
 
 export class WaitaofIsDurable implements Check {
   readonly name = 'waitaof-is-durable';
@@ -21,7 +22,7 @@ export class WaitaofIsDurable implements Check {
   private readonly ledger: Ledger;
   private readonly tree: HistoryTree;
   /** The last write that each node was counted for. */
-  private readonly owed: Map<NodeView, WriteRecord> = new Map();
+  private readonly owed: Map<NodeView, { readonly write: WriteRecord; readonly wait: Observation }> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
@@ -32,8 +33,9 @@ export class WaitaofIsDurable implements Check {
   }
 
   note(view: NodeView, note: Note, cause: CauseId): void {
-    const write = this.owed.get(view);
-    if (write === undefined) return;
+    const owed = this.owed.get(view);
+    if (owed === undefined) return;
+    const { write, wait } = owed;
     if (note.kind === 'logged' && note.state === 'stopped') this.owed.delete(view);
     if (note.kind !== 'history' || !['start', 'load', 'full-sync', 'emptied'].includes(note.reason)) return;
     this.owed.delete(view);
@@ -43,6 +45,7 @@ export class WaitaofIsDurable implements Check {
       this.violations.add(
         phrase('disk.waitedInVain', { node: view.name, place: `${write.id.slice(0, 8)}:${write.offset}` }),
         cause,
+        [...observeWrite(write), wait, observeStart(view, note, cause)],
       );
   }
 
@@ -60,7 +63,7 @@ export class WaitaofIsDurable implements Check {
     ];
     for (const view of counted)
       if (view.id !== null && this.tree.contains(view.id, view.offset, write.id, write.offset))
-        this.owed.set(view, write);
+        this.owed.set(view, { write, wait: observe(view, phrase('seen.waitedAof', { node: view.name })) });
   }
 
   /** A replica that was counted may have ended before the reply arrived. */

@@ -284,7 +284,17 @@ export class Ledger {
       acknowledgedBy: operation.acknowledgedBy,
       invokedMs: operation.invokedAt / MICROS_PER_MS,
       acknowledgedMs: (operation.completedAt ?? 0) / MICROS_PER_MS,
-      ...(write === undefined ? {} : { node: write.executedBy.name }),
+      acknowledgedEvent: operation.completedBy,
+      ...(write !== undefined && {
+        node: write.executedBy.name,
+        execution: {
+          atMs: write.executedAt / MICROS_PER_MS,
+          event: write.executedIn,
+          copies: this.views
+            .filter((view) => view !== write.executedBy && this.hasHad(view, write))
+            .map(({ name }) => name),
+        },
+      }),
       position: write === undefined ? null : `${write.id}:${write.offset}`,
       ...reportLoss(explanation),
     };
@@ -369,6 +379,16 @@ export class Ledger {
     }
     this.groups.push(members);
     return members;
+  }
+
+  /** Whether the node has ever been at a position that includes the write, also by a move of its key. */
+  private hasHad(view: NodeView, write: WriteRecord): boolean {
+    const passes = (id: Bytes | null, offset: number): boolean =>
+      id !== null && (this.tree.contains(id, offset, write.id, write.offset) || this.moves.passes(id, offset, write));
+    return (
+      passes(view.id, view.offset) ||
+      this.positions.changes(view).some(({ fromId, fromOffset }) => passes(fromId, fromOffset))
+    );
   }
 
   /** Whether the node has the write in memory now. */

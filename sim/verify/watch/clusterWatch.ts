@@ -43,6 +43,7 @@ export class ClusterWatch {
   readonly failovers: ClusterFailoverLog = new ClusterFailoverLog((node) =>
     this.views.find(({ name }) => name === node),
   );
+  readonly majority: ElectedByMajority;
   readonly redirects: RedirectsBounded = new RedirectsBounded();
   private readonly claims: SlotClaims = new SlotClaims();
   private readonly viewOf: Map<NodeView, ClusterView>;
@@ -51,6 +52,7 @@ export class ClusterWatch {
     this.viewOf = new Map([...nodes.keys()].map((node) => [node, new ClusterView(node)]));
     this.views = [...this.viewOf.values()];
     const { views } = this;
+    this.majority = new ElectedByMajority(defects);
     this.checks =
       views.length === 0
         ? []
@@ -60,7 +62,7 @@ export class ClusterWatch {
             new SlotEpochsNeverGoBack(forced),
             new OneClusterVotePerEpoch(),
             new OneElectedPerEpoch(),
-            new ElectedByMajority(defects),
+            this.majority,
             new MinorityStopsWrites({
               views,
               hindrances,

@@ -14,7 +14,7 @@ import type { StrikeReport } from '../../report.ts';
 import type { ExpandedScenario } from '../../scenario.ts';
 import { phrase } from '../../text/phrase.ts';
 import { directiveOf } from '../../topology/topology.ts';
-import { Violations } from '../check.ts';
+import { type Observation, Violations } from '../check.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 
 const CRASH_CHECK = 'no-crash';
@@ -106,10 +106,12 @@ export class ServerExits {
       crashed.add(
         exit.isHang ? phrase('exit.hung', { node, at }) : phrase('exit.crashed', { node, at, reason }),
         exit.event,
+        [observeExit(exit)],
       );
     }
     for (const exit of this.rejections)
-      if (!isTouched(exit, before(exit), scenario)) rejected.add(phrase('exit.rejected', valuesOf(exit)), exit.event);
+      if (!isTouched(exit, before(exit), scenario))
+        rejected.add(phrase('exit.rejected', valuesOf(exit)), exit.event, [observeExit(exit)]);
     return [
       { name: CRASH_CHECK, isSafety: true, ...crashed.result(this.starts, phrase('compared.starts')) },
       { name: FILES_CHECK, isSafety: true, ...rejected.result(this.restarts, phrase('compared.restarts')) },
@@ -133,6 +135,12 @@ const exitOf = (process: SimProcess, reason: string): Exit => ({
   event: process.kernel.lastId,
   reason,
   isHang: process.hungStart === process.starts,
+});
+
+const observeExit = ({ process: { name: node }, atMs, reason }: Exit): Observation => ({
+  at: Math.round(atMs * MICROS_PER_MS),
+  node,
+  what: phrase('seen.exits', { node, reason }),
 });
 
 /** Only DEBUG crashes the engine in any other way, and an application can send it. */

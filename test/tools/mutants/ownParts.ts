@@ -68,9 +68,11 @@ export const pairWriter: WorkloadFactory = () =>
 export const wholePairs = (): { readonly check: CheckFactory; readonly workload: WorkloadFactory } => {
   let violations = new Violations();
   let read = 0;
+  let now: () => number;
   return {
     // World by world: a new run begins with its checks.
-    check: () => {
+    check: (world) => {
+      ({ now } = world);
       violations = new Violations();
       read = 0;
       return {
@@ -88,7 +90,13 @@ export const wholePairs = (): { readonly check: CheckFactory; readonly workload:
             typeof value === 'string' ? value.slice(0, value.indexOf(':')) : 'nothing',
           );
           if (left !== right)
-            violations.add(`a replica showed ${left} beside ${right}, which one transaction wrote`, causeId(0));
+            violations.add(`a replica showed ${left} beside ${right}, which one transaction wrote`, causeId(0), [
+              {
+                at: now(),
+                node: 'redis-replica-1',
+                what: `redis-replica-1 has returned ${left} for pair:left and ${right} for pair:right.`,
+              },
+            ]);
         });
       }),
   };

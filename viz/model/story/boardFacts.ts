@@ -2,7 +2,7 @@
  * What the whiteboard and its story need of a run, made once: plain data, so that it can be recorded and played without
  * a worker.
  */
-import { operationText } from '../../../sim/story/operationText.ts';
+import { operationText } from '../../../sim/client/operationText.ts';
 import type { FollowedWrite } from '../mechanism/cards.ts';
 import { buildClusterElections } from '../mechanism/clusterElections.ts';
 import type { NodeContents } from '../mechanism/contents.ts';

@@ -6,7 +6,7 @@ import type { Note } from '../../../engine/core/notes.ts';
 import { type CauseRecords, recordsOfTrace } from '../../../sim/verify/causes/causeRecord.ts';
 import { becauseOf } from '../../../sim/verify/causes/explain.ts';
 import { noteDetail } from '../../../sim/verify/causes/noteDetails.ts';
-import { operationText } from '../../../sim/story/operationText.ts';
+import { operationText } from '../../../sim/client/operationText.ts';
 import { CHAIN_MAX } from '../../../sim/story/why.ts';
 import { type Phrase, type PhraseTable, inWords } from '../../../sim/text/phrase.ts';
 import type { TraceDetail, TraceRecord } from '../../../sim/trace/traceEvent.ts';

@@ -199,8 +199,11 @@ export class ClusterNode {
   private countVote(message: Buffer): void {
     const { election } = this;
     const isVote = message.length >= BUS.size && message.readUInt16BE(BUS.type) === BUS.vote;
-    if (isVote && election !== null && message.readUInt32BE(BUS.epoch) >= election.epoch)
-      election.voters.add(message.toString('latin1', BUS.sender, BUS.size));
+    if (!isVote || election === null) return;
+    const [voter, epoch] = [message.toString('latin1', BUS.sender, BUS.size), message.readUInt32BE(BUS.epoch)];
+    if (epoch < election.epoch || election.voters.has(voter)) return;
+    election.voters.add(voter);
+    this.host.voteCounted?.(bytes(voter), epoch);
   }
 
   private voted(candidate: Bytes, epoch: number): void {

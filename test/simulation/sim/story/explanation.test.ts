@@ -1,7 +1,7 @@
 /** The explanations of runs whose causes are known. `test/simulation/stories.test.ts` checks those of all scenarios. */
 import { describe, expect, test } from 'vitest';
 import { at, kill, partition } from '../../../../scenarios/authoring/plan.ts';
-import { operationText } from '../../../../sim/story/operationText.ts';
+import { operationText } from '../../../../sim/client/operationText.ts';
 import type { ExplanationStep } from '../../../../sim/story/step.ts';
 import { type RunReport, runScenario } from '../../../../sim/index.ts';
 import { resolvedScenario, withPlan } from '../../resolved.ts';

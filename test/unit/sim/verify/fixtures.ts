@@ -34,7 +34,7 @@ export const view = (name: string, state: SimProcess['state'] = 'running'): Node
       removals: [],
       successions: [],
       orders: [],
-      kernel: { now: 0 },
+      kernel: { now: 0, cause: () => 0 },
     } as unknown as SimProcess,
     6379,
   );

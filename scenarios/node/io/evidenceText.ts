@@ -1,0 +1,33 @@
+/** The evidence of violations and of a lost write, in the same sentences as the web UI. */
+import { msAsSeconds } from '../../../engine/core/units.ts';
+import type { RunReport, ViolationReport } from '../../../sim/report.ts';
+import { phrase } from '../../../sim/text/phrase.ts';
+import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
+import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
+import { paragraphs } from './accountText.ts';
+import { say, worded } from './language.ts';
+import { type Style, wrap } from './tables.ts';
+
+const TIME_WIDTH = 11;
+const TEXT_INDENT = TIME_WIDTH + 2;
+
+const section = (style: Style, title: string, { events }: ViolationReport): string => {
+  const narrow = { ...style, width: style.width - TEXT_INDENT };
+  const lines = events.map(({ atMs, text, phrase: wording }) => {
+    const time = worded(phrase('unit.seconds', { value: msAsSeconds(atMs, 3) })).padStart(TIME_WIDTH);
+    return `${time}  ${wrap(narrow, worded(wording, text)).replaceAll('\n', `\n${' '.repeat(TEXT_INDENT)}`)}`;
+  });
+  return [style.colours.bold(title), ...lines].join('\n');
+};
+
+/** The first violation that fails the run. `verbose` adds those that have an event of their own, and the first lost write. */
+export const evidenceText = (style: Style, report: RunReport, verbose: boolean): string => {
+  const further = verbose ? report.verdicts.filter(({ event }) => event !== undefined) : [];
+  const [lost] = verbose && report.outcome !== undefined ? report.ledger.lostWrites : [];
+  return paragraphs([
+    ...[...new Set([...failedVerdicts(report).slice(0, 1), ...further])].map(({ name, violation }) =>
+      violation === undefined ? '' : section(style, say`What ${name} compared`, violation),
+    ),
+    lost === undefined ? '' : section(style, say`The first lost write`, lossEvidence(lost)),
+  ]);
+};

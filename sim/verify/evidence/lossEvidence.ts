@@ -1,0 +1,40 @@
+/** The path of a lost write: its execution, its OK, where it was copied, and what became of each copy. */
+import { operationText } from '../../client/operationText.ts';
+import type { EvidenceEvent, LostWrite, ViolationReport } from '../../report.ts';
+import { type Phrase, inWords, phrase } from '../../text/phrase.ts';
+
+const eventOf = (atMs: number, node: string, event: number, what: Phrase): EvidenceEvent => ({
+  atMs,
+  node,
+  event,
+  text: inWords(what),
+  phrase: what,
+});
+
+export const lossEvidence = (write: LostWrite): ViolationReport => {
+  const { client, node: server, execution, acknowledgedMs, acknowledgedEvent = 0, chain } = write;
+  const command = operationText(write.operation);
+  const copies = execution?.copies ?? [];
+  const reply =
+    server === undefined
+      ? phrase('seen.neverExecuted', { node: client, command })
+      : phrase('seen.acknowledged', { node: client, server, command });
+  const events = [
+    eventOf(acknowledgedMs, client, acknowledgedEvent, reply),
+    ...chain.map(({ atMs, node, event, what, phrase: wording = what }) =>
+      eventOf(atMs, node, event, phrase('seen.fate', { node, what: wording })),
+    ),
+  ];
+  if (server !== undefined && execution !== undefined) {
+    const executes =
+      copies.length === 0
+        ? phrase('seen.executesAlone', { node: server, command })
+        : phrase('seen.executesCopied', { node: server, command, copies: copies.join(', ') });
+    events.unshift(eventOf(execution.atMs, server, execution.event, executes));
+  }
+  return {
+    atMs: Math.max(...events.map(({ atMs }) => atMs)),
+    nodes: [...new Set([...events.map(({ node }) => node), ...copies])],
+    events: events.sort((left, right) => left.atMs - right.atMs),
+  };
+};
