@@ -1,6 +1,5 @@
 /** The maps of a check: component against fault, and fault against fault. A cell opens its worst run. */
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
-import type { FaultCase } from '../../scenarios/check/failures.ts';
 import {
   SHOWN_VERDICTS,
   type ShownVerdict,
@@ -51,11 +50,9 @@ const describe = (row: CheckRow, speak: Speak): string =>
     seed: row.seed,
   });
 
-/** They are folded, unless they are still filling or show what the fixes change. `cells`: the faults that are to be run. */
+/** They are folded, unless they show what the fixes change. */
 export const checkMaps = (
   { report, mended, topology }: CheckDocument,
-  cells: readonly FaultCase[],
-  isRunning: boolean,
   watch: (row: CheckRow) => void,
   speak: Speak,
 ): HTMLElement => {
@@ -84,10 +81,10 @@ export const checkMaps = (
   const pairs = report.faults.filter(({ kinds }) => kinds.length === 2);
   return element(
     'details',
-    { id: 'check-maps', ...((isRunning || mended !== null) && { open: '' }) },
-    element('summary', {}, text('check.all', { count: Math.max(cells.length, report.faults.length) })),
+    { id: 'check-maps', ...(mended !== null && { open: '' }) },
+    element('summary', {}, text('check.all', { count: report.faults.length })),
     legend(speak),
-    ...singlesMap(report, mended, cell, cells, harms, speak),
+    ...singlesMap(report, mended, cell, harms, speak),
     ...(pairs.length === 0
       ? []
       : [
@@ -149,23 +146,15 @@ const singlesMap = (
   report: CheckReport,
   fixed: CheckReport | null,
   cell: (row: CheckRow) => HTMLElement,
-  cells: readonly FaultCase[],
   harms: Harms,
   speak: Speak,
 ): readonly Node[] => {
   const rows = report.faults.filter(({ kinds }) => kinds.length === 1);
-  const waiting = cells.flatMap(({ name, failures }): readonly Place[] =>
-    rows.some((row) => row.cell === name)
-      ? []
-      : failures.map(({ component, fault }) => ({ component: component.name, kinds: [component.kind], fault })),
-  );
-  const faults = [...new Set([...rows, ...waiting].map(({ fault }) => fault))].sort(
+  const faults = [...new Set(rows.map(({ fault }) => fault))].sort(
     (left, right) => FAULTS.indexOf(left) - FAULTS.indexOf(right),
   );
-  const components = [
-    ...new Map([...rows, ...waiting].map((row) => [`${row.kinds[0] ?? ''} ${row.component}`, row])).values(),
-  ];
-  const map = (shown: readonly Place[]): HTMLElement =>
+  const components = [...new Map(rows.map((row) => [`${row.kinds[0] ?? ''} ${row.component}`, row])).values()];
+  const map = (shown: readonly CheckRow[]): HTMLElement =>
     scrolled(
       element(
         'table',
@@ -198,10 +187,7 @@ const singlesMap = (
                     {},
                     element('div', {}, cell(row), ...afterFix(report, fixed, row.cell, harms, speak)),
                   );
-                const isWaiting = waiting.some(
-                  (one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault,
-                );
-                return element('td', {}, ...(isWaiting ? [element('span', { class: 'cell waiting' }, '…')] : []));
+                return element('td');
               }),
             ),
           ),
@@ -210,16 +196,11 @@ const singlesMap = (
       text('check.singles'),
     );
   // Links that nobody misses are many.
-  const idle =
-    waiting.length > 0
-      ? []
-      : components.filter(
-          ({ component, kinds }) =>
-            kinds[0] === 'links' &&
-            rows.every(
-              (row) => row.component !== component || row.kinds[0] !== 'links' || shownVerdict(row) === 'serves on',
-            ),
-        );
+  const idle = components.filter(
+    ({ component, kinds }) =>
+      kinds[0] === 'links' &&
+      rows.every((row) => row.component !== component || row.kinds[0] !== 'links' || shownVerdict(row) === 'serves on'),
+  );
   const folded = idle.length < FOLDED_MIN ? [] : idle;
   return [
     map(components.filter((row) => !folded.includes(row))),
@@ -228,8 +209,6 @@ const singlesMap = (
       : [element('details', {}, element('summary', {}, text('check.links', { count: folded.length })), map(folded))]),
   ];
 };
-
-type Place = Pick<CheckRow, 'component' | 'kinds' | 'fault'>;
 
 /** In the order of the columns. */
 const FAULTS: readonly string[] = [

@@ -60,16 +60,16 @@ export const checkView = (
       speak,
     );
   const isRunning = cells.some(({ name }) => report.faults.every((row) => row.cell !== name));
+  const isPartial = isRunning || (cells.length > 0 && report.outcome.coverage.partlyRun.length > 0);
   const folded = (title: string, ...content: readonly Node[]): HTMLElement =>
     element('details', {}, element('summary', {}, title), ...content);
   const warnings = [...report.warnings, ...report.notes];
   return [
     element('h2', {}, text('check.title', { topology: report.topology })),
-    // An answer from half of the faults would be revised while it is read.
-    ...(isRunning ? [] : [element('div', { class: 'answers' }, about('verdict', 'read', 'change', 'limits'))]),
+    // An answer from half of the runs would be revised while it is read.
+    ...(isPartial ? [] : [element('div', { class: 'answers' }, about('verdict', 'read', 'change', 'limits'))]),
     ...(rollout === null ? [] : [element('h3', {}, text('test.rollout')), ...fixView(rolloutWords(rollout), speak)]),
-    ...(isRunning ? [] : faultList(document, watch, speak)),
-    checkMaps(document, cells, isRunning, watch, speak),
+    ...(isRunning ? [] : [...faultList(document, watch, speak), checkMaps(document, watch, speak)]),
     ...(report.headroom?.measured === true
       ? [element('h3', {}, text('headroom.title')), headroomView(report.headroom.value)]
       : []),

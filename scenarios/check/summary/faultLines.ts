@@ -111,7 +111,7 @@ export const lostCell = (row: CheckRow, { outcome }: CheckReport): HarmWords => 
   if (!data.measured) return { words: said`not measured`, tone: 'warning' };
   if (data.value.extent === 'none' && outcome.coverage.partlyRun.includes(row.cell))
     return { words: said`none so far`, tone: 'neutral' };
-  return { words: lostWords(data.value), tone: lossHarm(row) > HARM.small ? 'bad' : 'neutral' };
+  return { words: lostWords(data.value), tone: data.value.extent === 'none' ? 'neutral' : 'bad' };
 };
 
 export const failCell = (row: CheckRow, topology: Topology): HarmWords => {
@@ -120,6 +120,5 @@ export const failCell = (row: CheckRow, topology: Topology): HarmWords => {
     return row.outcome.downtime.measured
       ? { words: said`no`, tone: 'neutral' }
       : { words: said`not measured`, tone: 'warning' };
-  const harm = downtimeHarm(row);
-  return { words, tone: harm === HARM.endless ? 'bad' : harm === HARM.outage ? 'warning' : 'neutral' };
+  return { words, tone: downtimeHarm(row) === HARM.endless ? 'bad' : 'warning' };
 };
