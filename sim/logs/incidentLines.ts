@@ -153,11 +153,6 @@ export const incidentTitle = ({ kind, node, successor, fromMs, outage }: Finding
   return kind === 'cluster' ? said`${when}: cluster node ${node}` : said`${when}: sentinel ${node}`;
 };
 
-export const basisPhrase = ({ basis, assumption }: LogStatement): Phrase => {
-  if (assumption !== undefined) return said`inferred if ${assumption.phrase}`;
-  return basis === 'shown' ? said`shown` : basis === 'advice' ? said`untested` : said`not in the logs`;
-};
-
 /** `a.log:3,7 b.log:12`, without the folder that all files share. */
 export const citationsText = (lines: readonly Place[], folder: string): string =>
   groupBy(lines, ({ file }) => file)

@@ -11,6 +11,7 @@ import type { Findings, Incident, LogTopic } from './incidents/finding.ts';
 import { RECORD_LENGTH_MAX } from './read/exportedRecords.ts';
 import { type LineCounts, type LogCollector } from './read/logCollector.ts';
 import { LogHistory } from './history/logHistory.ts';
+import { type LoggedRole, loggedRoles } from './history/loggedRoles.ts';
 import { clockText, dayText, givenMs } from './logTime.ts';
 import { type TimelineRow, timelineOf } from './logTimeline.ts';
 import { allIncidents } from './incidents/allIncidents.ts';
@@ -30,6 +31,8 @@ export interface NodeInLogs {
   readonly fromMs: number;
   /** The time of its last line. */
   readonly toMs: number;
+  /** Its roles, sorted by time. Absent for a sentinel. */
+  readonly roles?: readonly LoggedRole[];
 }
 
 /** What logs show. */
@@ -145,6 +148,7 @@ export const analyseLogs = (collector: LogCollector): LogAnalysis => {
     clockAheadMs: history.clocks.get(node)?.aheadMs ?? 0,
     fromMs: node.entries[0]?.ms ?? 0,
     toMs: node.entries.reduce((latest, { lastMs }) => Math.max(latest, lastMs), 0),
+    ...(!node.isSentinel && { roles: loggedRoles(history, node.name) }),
   }));
   const notes = [
     ...notesOf(collector, history, incidents.length > 0),

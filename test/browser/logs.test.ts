@@ -44,7 +44,9 @@ describeInChromium('logs', () => {
     await page.click('#logs-again');
     await page.setInputFiles('#log-files', files);
     await page.waitForSelector('.log-answer:focus');
-    expect(await page.locator('.log-lanes .failed').count()).toBe(1);
+    expect(await page.locator('.log-lanes div .failed').count()).toBe(1);
+    expect(await page.textContent('.log-lanes div .rivals')).toBe('two primaries for 24 s');
+    expect(await page.textContent('.incident summary')).toContain('redis-a was likely paused or cut off');
     expect(await labelProblemsAtAllSizes(page)).toEqual([]);
     await page.click('.incident summary:has-text("At most 256,348 bytes")');
     expect(await page.textContent('.incident details[open] pre')).toContain('redis-a.log.gz:34  Trying a partial');

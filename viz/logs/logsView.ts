@@ -6,7 +6,7 @@ import { said } from '../../engine/core/said.ts';
 import type { Incident, LogStatement } from '../../sim/logs/incidents/finding.ts';
 import {
   answerOf,
-  basisPhrase,
+  byHarm,
   eventsOf,
   incidentLines,
   incidentTitle,
@@ -18,6 +18,7 @@ import {
 import { eventPhrase } from '../../sim/logs/incidents/summary.ts';
 import type { LogReport } from '../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../sim/logs/logTime.ts';
+import { logBars } from '../model/logBars.ts';
 import type { Speak } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
@@ -26,38 +27,54 @@ import { logLanes } from './logLanes.ts';
 /** The latest are shown. */
 const INCIDENTS_MAX = 100;
 const ROWS_MAX = 2000;
+/** Further events of an incident are folded. */
+const EVENTS_MAX = 5;
 
-const statementView = (statement: LogStatement, speak: Speak): HTMLElement =>
-  element(
+/** An inference is marked as such, and opens to its assumptions. */
+const statementView = (statement: LogStatement, speak: Speak): HTMLElement => {
+  const { basis, assumption, lines } = statement;
+  const badge = assumption === undefined ? [] : [' ', element('small', {}, text('logs.inferred'))];
+  return element(
     'details',
-    { 'data-basis': statement.basis },
-    element('summary', {}, speak(eventPhrase(statement)), ' ', element('small', {}, speak(basisPhrase(statement)))),
-    element(
-      'pre',
-      {},
-      statement.lines.map(({ file, line, text: message }) => `${file}:${line}  ${message || '…'}`).join('\n'),
-    ),
+    { 'data-basis': basis },
+    element('summary', {}, speak(eventPhrase(statement)), ...badge),
+    ...(assumption === undefined
+      ? []
+      : [element('p', { class: 'quiet' }, speak(said`inferred if ${assumption.phrase}`))]),
+    element('pre', {}, lines.map(({ file, line, text: message }) => `${file}:${line}  ${message || '…'}`).join('\n')),
+  );
+};
+
+const eventsView = (events: readonly LogStatement[], speak: Speak): HTMLElement =>
+  element(
+    'dl',
+    {},
+    ...events.flatMap((one) => [
+      element('dt', {}, clockText(one.event?.atMs ?? 0)),
+      element('dd', {}, statementView(one, speak)),
+    ]),
   );
 
-const incidentView = (incident: Incident, report: LogReport, speak: Speak): HTMLElement =>
-  element(
+const incidentView = (incident: Incident, { nodes }: LogReport, speak: Speak): HTMLElement => {
+  const [main, all] = [eventsOf(incident, EVENTS_MAX), eventsOf(incident)];
+  const folded = element('summary', {}, text('logs.allEvents', { count: all.length }));
+  return element(
     'article',
     { class: 'incident' },
     element('h3', {}, speak(incidentTitle(incident))),
-    logLanes(incident, report, speak),
     element(
       'dl',
       {},
-      ...eventsOf(incident).flatMap((one) => [
-        element('dt', {}, clockText(one.event?.atMs ?? 0)),
-        element('dd', {}, statementView(one, speak)),
-      ]),
       ...incidentLines(incident).flatMap(({ title, statements }) => [
         element('dt', {}, speak(title)),
         element('dd', {}, ...statements.map((one) => statementView(one, speak))),
       ]),
     ),
+    ...logLanes(logBars(incident, nodes)),
+    eventsView(main, speak),
+    ...(main.length === all.length ? [] : [element('details', {}, folded, eventsView(all, speak))]),
   );
+};
 
 const timelineView = (rows: LogReport['timeline'], { nodes }: LogReport, speak: Speak): HTMLElement => {
   const names = nodes.map(({ name }) => name).filter((name) => rows.some(({ node }) => node === name));
@@ -101,7 +118,10 @@ export const logsView = (report: LogReport, speak: Speak): readonly HTMLElement[
         .map((line) => speak(line))
         .join(' '),
     ),
-    ...incidents.slice(-INCIDENTS_MAX).map((one) => incidentView(one, report, speak)),
+    // The answer is about the gravest incident, so that comes first.
+    ...[...new Set([...byHarm(incidents).slice(0, 1), ...incidents.slice(-INCIDENTS_MAX)])].map((one) =>
+      incidentView(one, report, speak),
+    ),
     ...(unexplained.length === 0 ? [] : [element('h3', {}, speak(said`Not explained`))]),
     ...unexplained
       .slice(0, ROWS_MAX)

@@ -47,14 +47,15 @@ export const logsKorean: Readonly<Record<string, string>> = {
   'Split the script into shorter ones.': '스크립트를 더 짧게 나누세요.',
   'Check the free disk space, permissions and memory of {0}.': '{0}의 디스크 여유 공간, 권한, 메모리를 확인하세요.',
   'The log of {0} before that time would tell a shutdown from a crash.':
-    '그 이전의 {0} 로그가 있으면 정상 종료와 크래시를 구단절 수 있습니다.',
+    '그 이전의 {0} 로그가 있으면 정상 종료와 크래시를 구분할 수 있습니다.',
   'The network failed: {0} and {1} were both running, and lost each other at the same time.':
     '네트워크 장애입니다. {0:과} {1} 모두 실행 중이었는데 동시에 서로 연결이 끊겼습니다.',
-  '{0} did not restart.': '{0:은} 재시작하지 않았습니다.',
+  '{0} was likely paused or cut off: it did not restart.':
+    '{0:은} 일시 정지됐거나 네트워크가 단절된 것으로 보입니다. 재시작하지 않았습니다.',
   'The logs cannot tell a crash from a pause or a partition. The log of {0} would narrow that down.':
-    '로그로는 크래시, 일시 정지, 단절을 구단절 수 없습니다. {0}의 로그가 있으면 좁힐 수 있습니다.',
+    '로그로는 크래시, 일시 정지, 단절을 구분할 수 없습니다. {0}의 로그가 있으면 좁힐 수 있습니다.',
   'The logs cannot tell a crash from a pause or a partition. More of the log of {0}, and the system log of its machine, would narrow that down.':
-    '로그로는 크래시, 일시 정지, 단절을 구단절 수 없습니다. {0}의 로그가 더 있고 그 서버의 시스템 로그가 있으면 좁힐 수 있습니다.',
+    '로그로는 크래시, 일시 정지, 단절을 구분할 수 없습니다. {0}의 로그가 더 있고 그 서버의 시스템 로그가 있으면 좁힐 수 있습니다.',
   Cause: '원인',
   Failover: '페일오버',
   '{0}: failover from {1} to {2}': '{0}: {1}에서 {2:으로} 페일오버',
@@ -65,8 +66,6 @@ export const logsKorean: Readonly<Record<string, string>> = {
   '{0}: cluster node {1}': '{0}: 클러스터 노드 {1}',
   '{0}: sentinel {1}': '{0}: 센티널 {1}',
   'inferred if {0}': '추론, 가정: {0}',
-  untested: '시험하지 않음',
-  'not in the logs': '로그에 없음',
   '{0} ({1} times, until {2})': '{0} ({2}까지 {1}번)',
   'a client that stays with the old primary': '이전 프라이머리에 계속 붙어 있는 클라이언트',
   '{0}: not a text file or a gzip of one; unpack archives first':

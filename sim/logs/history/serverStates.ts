@@ -37,7 +37,13 @@ const OUTAGE_MS_USUAL = 60 * MS_PER_SECOND;
 const STALE_MS = 70 * MS_PER_SECOND;
 
 /** Only a server that is ready logs these. */
-const showsReady = isKind('role', 'replicaOnline', 'resumeAccepted', 'synced', 'clusterUp');
+export const showsReady: (event: LogEvent) => boolean = isKind(
+  'role',
+  'replicaOnline',
+  'resumeAccepted',
+  'synced',
+  'clusterUp',
+);
 
 const diskReason = ({ entry }: LogEvent): Reason => (entry.name.startsWith('aof') ? 'aof' : 'snapshot');
 

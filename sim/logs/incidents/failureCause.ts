@@ -184,7 +184,7 @@ const silentCause = (
   if (same !== null && wasRunning(history, primary, sign.atMs) === true)
     return cause(
       'silent',
-      inferred('notRestarted', said`${name} did not restart.`, [], same),
+      inferred('notRestarted', said`${name} was likely paused or cut off: it did not restart.`, [], same),
       unknown(
         'silent',
         said`The logs cannot tell a pause of its process from a network partition. The system log and network metrics of its machine can.`,
