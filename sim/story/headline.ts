@@ -7,7 +7,7 @@ import { duration, extentPhrase, instant } from '../text/wording.ts';
 import { ASSERTIONS_CHECK } from '../verify/evidence/appsServed.ts';
 import type { Course } from './course.ts';
 import type { HarmName, Harms } from './harms.ts';
-import { type Outage, failedMs, isEveryone, isPartlyStuck, workOf } from './outageSteps.ts';
+import { type Outage, failedMs, isEveryone, isPartlyStuck, partValues, workOf } from './outageSteps.ts';
 import type { Draft } from './step.ts';
 import { namesPhrase, stepPhrases } from './stepWords.ts';
 
@@ -147,7 +147,7 @@ const outageClaim = (course: Course, { group, span, step }: Outage): Claim => {
   const time = duration(lengthWithin(outages, 0, course.endMs));
   const claim = phrase(outages.length > 1 ? 'account.outages' : 'account.outage', {
     failed,
-    time,
+    time: discarded.length === 0 ? time : phrase('account.parts', { time, ...partValues(group, 0, course.endMs) }),
     count: outages.length,
   });
   return { topic: 'downtime', tone: 'warning', claim };

@@ -1,11 +1,12 @@
 /** The outages of each group of clients, with the faults, the blockers and the repairs that belong to each. */
 import { worstGroup } from '../outcome/availability.ts';
+import { type DowntimePart, downtimeParts } from '../outcome/downtimeParts.ts';
 import type { ClientGroup, Span } from '../outcome/outcome.ts';
 import { downtimeSeverity, worstOf } from '../outcome/severity.ts';
-import { LATE_MS, covers, endOf, lengthWithin, without } from '../outcome/spans.ts';
+import { LATE_MS, covers, endOf } from '../outcome/spans.ts';
 import type { OutageSource, RunReport } from '../report.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import { loopPhrase } from '../text/wording.ts';
+import { duration, loopPhrase } from '../text/wording.ts';
 import { type Course, isOneOf } from './course.ts';
 import { type Draft, type StepFact, draft, justBefore, rejectionOf } from './step.ts';
 import { areNumbered, namesPhrase } from './stepWords.ts';
@@ -153,8 +154,13 @@ export const isAfterFault = (course: Course, { span, step }: Outage): boolean =>
   faultsOf(course, [step]).some((fault) => fault.step.atMs <= span.fromMs + LATE_MS);
 
 /** The time in which a group's writes failed or waited, without that in which they were acknowledged and lost. */
-export const failedMs = ({ endMs }: Course, { outages, discarded }: ClientGroup): number =>
-  lengthWithin(without(outages, discarded), 0, endMs);
+export const failedMs = ({ endMs }: Course, group: ClientGroup): number => downtimeParts(group, 0, endMs).down;
+
+/** The two parts of a group's downtime between two times, as the values of a phrase. */
+export const partValues = (group: ClientGroup, fromMs: number, toMs: number): Record<DowntimePart, Phrase> => {
+  const { down, lost } = downtimeParts(group, fromMs, toMs);
+  return { down: duration(down), lost: duration(lost) };
+};
 
 /** Whether an outage affects all clients. Those that the ledger does not track are in no group. */
 export const isEveryone = (course: Course, group: ClientGroup, span: Span): boolean => {
@@ -264,7 +270,10 @@ const addOutage = (
   );
   const error = frequentError(course.report, clients);
   const facts = error === null ? [outage] : [outage, { is: 'frequentError', clients, error } as const];
-  const how = phrase(hasDiscards ? 'story.how.discarded' : 'story.how.failed');
+  const how =
+    hasDiscards && toMs !== null
+      ? phrase('story.how.parts', partValues(group, fromMs, toMs))
+      : phrase(hasDiscards ? 'story.how.discarded' : 'story.how.failed');
   const sufferers = sufferersOf(course, group, span);
   const work = workOf(course, group);
   const values = { who, sufferers, ...work, how: error === null ? how : phrase('story.how.error', { how, error }) };

@@ -1,6 +1,7 @@
 /** How the deployment began, which servers rejected requests, and how the run ended. */
 import { groupBy } from '../groupBy.ts';
 import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
+import { ownViolations, unexpectedViolation } from '../outcome/violations.ts';
 import { type Phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { type Course, isOneOf } from './course.ts';
@@ -133,7 +134,24 @@ export const unsyncedStep = (
 ): Draft | undefined =>
   course.last(codes, course.endMs, (step) => isOneOf(step, ['loop']) || course.missing.includes(step.about[0] ?? ''));
 
-export const ending = (course: Course, { losses, anomalies: [anomaly], outages }: Results): Draft => {
+/** That of the gravest harm. It is good only if everything was measured, and no harm was found. */
+const endingTone = (course: Course, { anomalies, outages }: Results): Draft['tone'] => {
+  const { report, missing } = course;
+  if (report.ledger.lost > 0 || anomalies.length > 0 || unexpectedViolation(report) !== undefined) return 'loss';
+  if (outages.length + missing.length + ownViolations(report).length > 0 || unsyncedStep(course) !== undefined)
+    return 'outage';
+  const { data, availability } = report.outcome ?? {};
+  const isServed =
+    availability?.downtime.measured === true && availability.groups.every((group) => group.outages.length === 0);
+  return data?.measured === true && isServed ? 'good' : 'plain';
+};
+
+export const ending = (course: Course, results: Results): Draft => {
+  const {
+    losses,
+    anomalies: [anomaly],
+    outages,
+  } = results;
   const outage = outages[0]?.step;
   const { outcome, ledger } = course.report;
   const { acknowledged, lost } = ledger;
@@ -163,14 +181,7 @@ export const ending = (course: Course, { losses, anomalies: [anomaly], outages }
   // Writes that went down with a server are lost only once another one has taken its place without them.
   const sealed = harm?.causes.filter(({ atMs, code }) => atMs > harm.atMs && code !== 'back.rival') ?? [];
   return draft({ atMs: course.endMs }, code, WEIGHT.always, {
-    tone:
-      lost > 0 || anomaly !== undefined
-        ? 'loss'
-        : isDown || unsynced !== undefined
-          ? 'outage'
-          : code === 'ends'
-            ? 'good'
-            : 'plain',
+    tone: endingTone(course, results),
     values: {
       lost,
       acknowledged,

@@ -198,6 +198,7 @@ export const OUTCOME = {
   'account.writesOf': 'The writes of {who}',
   'account.failed': '{writes} failed',
   'account.failedOrLost': '{writes} failed or were lost',
+  'account.parts': '{time} (writes fail: {down}; OK, but lost: {lost})',
   'account.outage': '{failed} for {time}',
   'account.outages': '{failed} for {time} in {count} outages',
   'account.endless': '{failed} from {since} to the end of the run',

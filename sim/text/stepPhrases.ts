@@ -415,6 +415,7 @@ export const STEPS = {
   'story.and': '{names} and {last}',
   'story.how.failed': 'fail or wait for a reply',
   'story.how.discarded': 'fail, wait, or get an OK but end up lost',
+  'story.how.parts': 'fail for {down}, and are "OK, but lost" for {lost}',
   'story.how.error': '{how}; the most frequent error is {error}',
   'story.rest': 'the rest',
   'story.server': 'The server',

@@ -53,10 +53,12 @@ describeInChromium('explanations', () => {
     await openPanel(page, 'story');
     await page.waitForSelector('.remedy[data-advice=found]');
     const [, after] = /from 1,405 to (\d+)/.exec((await page.textContent('.remedy .gain')) ?? '') ?? [];
-    expect(await page.textContent('.remedy .cost')).toMatch(/^Cost: .* Downtime rises from 5.5 s to 23.0 s/);
+    expect(await page.textContent('.remedy .cost')).toMatch(
+      /^Cost: .* For C3, C4, C5, writes fail for 23.0 s instead of 5.5 s/,
+    );
     await page.getByRole('button', { name: 'Run side by side' }).click();
     await page.waitForSelector('#stages[open] .one-stage:nth-child(2) .board [data-name=n1]');
-    expect(await page.locator('#stages .pill.loss').allTextContents()).toEqual([
+    expect(await page.locator('#stages .pill.loss:first-child').allTextContents()).toEqual([
       '1,405 acknowledged writes lost',
       `${after} acknowledged writes lost`,
     ]);

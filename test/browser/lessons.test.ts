@@ -21,7 +21,7 @@ interface PageGlobals {
 /** A figure as the table shows it: `1,234`, `4.9 s`, `n2`. */
 const holds = (shown: string, { min, max, is }: Omit<LessonClaim, 'figure'>, isMs: boolean): boolean => {
   if (is !== undefined) return shown === is;
-  const value = Number(shown.replace(/[, s]/g, '')) * (isMs ? 1000 : 1);
+  const value = Number.parseFloat(shown.replaceAll(',', '')) * (shown.includes(' s') ? 1000 : 1);
   // The table rounds to a tenth of a second.
   const slack = isMs ? 50 : 0;
   return value + slack >= (min ?? 0) && (max === undefined || value - slack <= max);
@@ -92,9 +92,11 @@ describeInChromium('lessons in the browser', () => {
       const rows = await page
         .locator('.narration tbody tr')
         .evaluateAll((found) => found.map((row) => [...row.children].map((cell) => cell.textContent)));
-      expect(rows).toHaveLength(lesson.comparisons.length);
-      lesson.comparisons.forEach(({ figure, a, b }, index) => {
-        const [title, left = '', right = ''] = rows[index] ?? [];
+      const counts = rows.filter(([title]) => !/writes fail|OK, but lost/.test(title ?? ''));
+      expect(counts).toHaveLength(lesson.comparisons.filter(({ figure }) => figure !== 'unavailable').length);
+      lesson.comparisons.forEach(({ figure, a, b }) => {
+        const row = figure === 'unavailable' ? rows.find(([title]) => title?.endsWith('writes fail')) : counts.shift();
+        const [title, left = '', right = ''] = row ?? [];
         expect(holds(left, a, figure === 'unavailable'), `${title}: A shows ${left}`).toBe(true);
         expect(holds(right, b, figure === 'unavailable'), `${title}: B shows ${right}`).toBe(true);
       });

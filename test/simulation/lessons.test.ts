@@ -8,6 +8,7 @@ import { lessons } from '../../scenarios/index.ts';
 import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { findAnchors } from '../../viz/model/anchors.ts';
+import { compareDowntime } from '../../viz/model/comparison.ts';
 import { figureOf } from '../../viz/model/figures.ts';
 import { type RunView, RunStore } from '../../viz/model/runStore.ts';
 import { safetyProblems } from './resolved.ts';
@@ -55,6 +56,18 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', (_n
     expect(proof.length).toBeGreaterThan(0);
     for (const claim of proof)
       expect(claimHolds(a, claim), `${claim.figure} is ${figureOf(a, claim.figure)}`).toBe(true);
+  });
+
+  test('the first row of downtime in the table shows what is told', () => {
+    const told = lesson.comparisons.find(({ figure }) => figure === 'unavailable');
+    const [row] = compareDowntime(a.report, b.report);
+    for (const [figure, claim] of [
+      [row?.left, told?.a],
+      [row?.right, told?.b],
+    ] as const) {
+      expect(figure?.ms ?? 0).toBeGreaterThanOrEqual(claim?.min ?? 0);
+      expect(figure?.ms ?? 0).toBeLessThanOrEqual(claim?.max ?? Infinity);
+    }
   });
 
   test('A and B differ as told', () => {

@@ -5,6 +5,6 @@ import { element } from '../ui/dom.ts';
 
 /** `isFork`: the expectations of its scenario do not apply to it. */
 export const verdictPills = (report: Judged, isFork: boolean): readonly HTMLElement[] =>
-  verdictOf(report, isFork).map(({ tone, phrase }) =>
-    element('span', { class: `pill ${tone}`, title: phrased(phrase) }, phrased(phrase)),
+  verdictOf(report, isFork).map(({ tone, phrase, detail = phrase }) =>
+    element('span', { class: `pill ${tone}`, title: phrased(detail) }, phrased(phrase)),
   );

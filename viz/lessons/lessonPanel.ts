@@ -5,10 +5,12 @@
 import { lessons } from '../../scenarios/catalog/lessons/index.ts';
 import type { Lesson, LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
 import { button, element } from '../ui/dom.ts';
+import { compareDowntime } from '../model/comparison.ts';
 import type { Difference } from '../model/difference.ts';
 import { figureOf } from '../model/figures.ts';
 import type { TaskGrade } from '../model/lessonTask.ts';
 import type { RunView } from '../model/runStore.ts';
+import { downtimeCells } from '../texts/downtimeWords.ts';
 import { lessonsEnglish } from '../texts/lessonsEnglish.ts';
 import { lessonsKorean } from '../texts/lessonsKorean.ts';
 import { language, number, text, textOf } from '../texts/text.ts';
@@ -198,16 +200,20 @@ const compareBody = (state: PanelState): readonly HTMLElement[] => {
   const change = [element('h3', {}, text('lessons.change')), element('p', {}, say(lesson, 'change'))];
   if (a === null || compared === null) return [...change, element('p', { role: 'status' }, text('lessons.comparing'))];
   const { b, difference } = compared;
-  const rows = lesson.comparisons.map(({ figure }) => {
-    const [left, right] = [shown(a, figure), shown(b, figure)];
-    return element(
+  const cells = lesson.comparisons.flatMap(({ figure }) =>
+    figure === 'unavailable'
+      ? compareDowntime(a.report, b.report).map(downtimeCells)
+      : [[textOf(`figure.${figure}`), shown(a, figure), shown(b, figure)] as const],
+  );
+  const rows = cells.map(([name, left, right]) =>
+    element(
       'tr',
       left === right ? {} : { class: 'differs' },
-      element('th', { scope: 'row' }, textOf(`figure.${figure}`)),
+      element('th', { scope: 'row' }, name),
       element('td', { class: 'number' }, left),
       element('td', { class: 'number' }, right),
-    );
-  });
+    ),
+  );
   return [
     ...change,
     element(
@@ -258,8 +264,7 @@ const taskBody = ({ lesson, grade, at }: PanelState, events: PanelEvents): reado
 const shown = (run: RunView, figure: LessonFigure): string => {
   const value = figureOf(run, figure);
   if (value === null) return text('figure.nobody');
-  if (typeof value === 'string') return value;
-  return figure === 'unavailable' ? text('report.seconds', { seconds: number(value / 1000, 1) }) : number(value);
+  return typeof value === 'string' ? value : number(value);
 };
 
 const movesBar = (state: PanelState, events: PanelEvents): HTMLElement => {

@@ -1,8 +1,11 @@
 /** Two runs side by side in a few figures and verdicts: what one change did. */
 import { FIGURES } from '../../sim/outcome/figures.ts';
-import type { ClientGroup, Downtime, Measurement } from '../../sim/outcome/outcome.ts';
-import { compareSeverity, downtimeSeverity } from '../../sim/outcome/severity.ts';
+import { groupBy } from '../../sim/groupBy.ts';
+import { DOWNTIME_PARTS, type DowntimePart, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
+import type { Downtime } from '../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../sim/report.ts';
+import type { Wording } from '../../sim/text/phrase.ts';
+import { type Cohort, type Grouped, cohortsOf, membersPhrase, recoveryOf } from './cohorts.ts';
 
 export interface FigurePair {
   /** In `figures.ts`; `what`: the same in English. */
@@ -23,11 +26,19 @@ export interface VerdictPair {
   readonly right: string;
 }
 
-/** The downtime of the deployment, or of one group of clients. Null: that run has no such group. */
+/** The length of one part of downtime, up to the end of the run. `recovery` is null if it was not measured. */
+export interface PartFigure {
+  readonly ms: number;
+  readonly recovery: Downtime['recovery'] | null;
+}
+
+/** One part of the downtime of the same clients in both runs. A side is null if its run does not have them. */
 export interface DowntimePair {
-  readonly group: Pick<ClientGroup, 'kind' | 'name'> | null;
-  readonly left: Measurement<Downtime> | null;
-  readonly right: Measurement<Downtime> | null;
+  /** Null: all clients. */
+  readonly clients: Wording | null;
+  readonly part: DowntimePart;
+  readonly left: PartFigure | null;
+  readonly right: PartFigure | null;
   readonly better: FigurePair['better'];
 }
 
@@ -52,29 +63,39 @@ export const compareReports = (left: RunReport, right: RunReport): Comparison =>
   const verdicts = names
     .map((name): VerdictPair => ({ name, left: verdictOf(left, name), right: verdictOf(right, name) }))
     .filter((pair) => pair.left !== pair.right);
-  return { downtimes: downtimesOf(left, right), figures, verdicts };
+  return { downtimes: compareDowntime(left, right), figures, verdicts };
 };
 
-/** With several groups, the deployment's downtime alone could hide that others waited longer, so each has a row. */
-const downtimesOf = (left: RunReport, right: RunReport): readonly DowntimePair[] => {
-  const groupsOf = ({ outcome }: RunReport): readonly ClientGroup[] => outcome?.availability.groups ?? [];
-  const groups = [...new Map([...groupsOf(left), ...groupsOf(right)].map((one) => [one.name, one])).values()];
-  const pair = (group: ClientGroup | null): DowntimePair => {
-    const downtimeOf = (run: RunReport): DowntimePair['left'] =>
-      (group === null
-        ? run.outcome?.availability
-        : (groupsOf(run).find(({ name }) => name === group.name) ??
-          groupsOf(run).find(({ members }) => members.includes(group.name)))
-      )?.downtime ?? null;
-    const [one, other] = [downtimeOf(left), downtimeOf(right)];
-    const order =
-      one?.measured === true && other?.measured === true
-        ? compareSeverity(downtimeSeverity(one), downtimeSeverity(other))
-        : 0;
-    const better = order === 0 ? null : order < 0 ? 'left' : 'right';
-    return { group: group === null ? null : { kind: group.kind, name: group.name }, left: one, right: other, better };
-  };
-  return groups.length > 1 ? groups.map(pair) : [pair(null)];
+/** Each run groups its clients by how they fared, so clients share a row only if they fared alike in both. */
+export const compareDowntime = (left: Grouped, right: Grouped): readonly DowntimePair[] => {
+  const [before, after] = [cohortsOf(left), cohortsOf(right)];
+  const placeOf = (cohorts: readonly Cohort[], member: string): number =>
+    cohorts.findIndex((cohort) => cohort.some(({ members }) => members.includes(member)));
+  const everyone = [...new Set([...before, ...after].flat().flatMap(({ members }) => members))];
+  const rows = groupBy(everyone, (member) => `${placeOf(before, member)} ${placeOf(after, member)}`);
+  return rows.flatMap((members) => {
+    const clients = rows.length === 1 ? null : membersPhrase(placeOf(before, members[0]) < 0 ? right : left, members);
+    const pairs = DOWNTIME_PARTS.map((part): DowntimePair => {
+      const figureIn = ({ outcome }: Grouped, cohorts: readonly Cohort[]): PartFigure | null => {
+        const group = cohorts.flat().find((one) => one.members.some((member) => members.includes(member)));
+        if (group === undefined) return null;
+        const ms = downtimeParts(group, 0, outcome?.availability.endMs ?? 0)[part];
+        return { ms, recovery: ms === 0 && group.downtime.measured ? 'uninterrupted' : recoveryOf(group) };
+      };
+      const [one, other] = [figureIn(left, before), figureIn(right, after)];
+      return { clients, part, left: one, right: other, better: betterOf(rankOf(one), rankOf(other), true) };
+    });
+    return pairs.filter((pair) => pair.part === 'down' || (pair.left?.ms ?? 0) + (pair.right?.ms ?? 0) > 0);
+  });
+};
+
+/** Figures are shown to a tenth of a second. */
+const SHOWN_MS = 100;
+
+const rankOf = (figure: PartFigure | null): number | null => {
+  if (figure === null || figure.recovery === null) return null;
+  if (figure.recovery === 'never') return Infinity;
+  return figure.recovery === 'afterRepair' ? Number.MAX_VALUE : Math.round(figure.ms / SHOWN_MS);
 };
 
 const betterOf = (left: number | null, right: number | null, isBad: boolean | null): FigurePair['better'] => {

@@ -13,6 +13,7 @@ import type { Change } from '../../sim/why/change.ts';
 import { changesOf } from '../../sim/why/changes.ts';
 import type { Trial } from '../../sim/why/lab.ts';
 import { type Observation, observe } from '../../sim/why/observation.ts';
+import { type DowntimePair, compareDowntime } from './comparison.ts';
 import type { ForkChange } from './runStore.ts';
 
 /** Its texts are `remedy.CODE` and `remedy.CODE.cost`. */
@@ -54,6 +55,7 @@ export interface Remedy extends Candidate {
   readonly helps: 'loss' | 'anomaly' | 'downtime';
   readonly before: Observation;
   readonly after: Observation;
+  readonly downtimes: readonly DowntimePair[];
 }
 
 export interface Advice {
@@ -71,9 +73,9 @@ const candidateOf = ({ id, setting }: Change): Candidate | null => {
   return { code, directive: id.split('=')[0] ?? id, value: setting.value, change: { kind: 'setting', ...setting } };
 };
 
-function* observed({ scenario, seed }: Trial): Generator<number, Observation | null> {
+function* reportOf({ scenario, seed }: Trial): Generator<number, RunReport | null> {
   try {
-    return observe(yield* runInSteps(scenario, seed));
+    return yield* runInSteps(scenario, seed);
   } catch (error) {
     // This deployment does not accept the setting.
     if (error instanceof ScenarioError) return null;
@@ -87,10 +89,15 @@ export function* advise(scenario: ExpandedScenario, report: RunReport): Generato
   if (report.ledger.lost === 0 && report.explanation?.accounts?.redundancy !== undefined)
     return { remedy: null, tried: [] };
   const trials = searchCauses(scenario, report, { replay: null, only: (change) => candidateOf(change) !== null });
+  const downtimesByHash = new Map<string, readonly DowntimePair[]>();
   let step = trials.next();
   while (step.done !== true) {
     const results: (Observation | null)[] = [];
-    for (const trial of step.value) results.push(yield* observed(trial));
+    for (const trial of step.value) {
+      const run = yield* reportOf(trial);
+      if (run !== null) downtimesByHash.set(run.traceHash, compareDowntime(report, run));
+      results.push(run && observe(run));
+    }
     step = trials.next(results);
   }
   const { original, experiments, tried } = step.value;
@@ -108,6 +115,7 @@ export function* advise(scenario: ExpandedScenario, report: RunReport): Generato
           helps: harm === 'invariant' ? 'anomaly' : harm,
           before: original,
           after: result,
+          downtimes: downtimesByHash.get(result.traceHash) ?? [],
         })),
       ),
   );

@@ -4,9 +4,8 @@ import type { Difference } from '../model/difference.ts';
 import { type DowntimePair, type FigurePair, compareReports } from '../model/comparison.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
 import { figureText } from '../texts/figureTexts.ts';
-import { downtimePhrase } from '../../sim/text/wording.ts';
-import { phrase } from '../../sim/text/phrase.ts';
-import { number, phrased, text, textOf } from '../texts/text.ts';
+import { downtimeCells } from '../texts/downtimeWords.ts';
+import { number, text, textOf } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface Side {
@@ -125,17 +124,7 @@ const figureRow = (pair: FigurePair): HTMLElement => {
   return pairRow(figureText(pair), shown(pair.left), shown(pair.right), pair.better);
 };
 
-const downtimeRow = ({ group, left, right, better }: DowntimePair): HTMLElement => {
-  const shown = (downtime: DowntimePair['left']): string => {
-    if (downtime?.measured !== true) return text(downtime === null ? 'pair.nothing' : 'pair.unmeasured');
-    return downtime.value.recovery === 'never' ? text('pair.never') : phrased(downtimePhrase(downtime.value));
-  };
-  const name =
-    group === null
-      ? text('bands.downShort')
-      : text('pair.groupDowntime', { group: group.kind === 'zone' ? phrase('group.zone', group) : group.name });
-  return pairRow(name, shown(left), shown(right), better);
-};
+const downtimeRow = (pair: DowntimePair): HTMLElement => pairRow(...downtimeCells(pair), pair.better);
 
 const differenceRows = (left: Side, right: Side, difference: Difference | null): readonly HTMLElement[] => {
   if (difference === null) return [element('p', {}, text('fork.same'))];

@@ -1,9 +1,7 @@
 /** Below the story: a setting that was run and helped, with its cost; and where an incident was reported. */
 import { incidents } from '../../scenarios/catalog/incidents/index.ts';
-import { duration } from '../../sim/text/wording.ts';
 import type { Advice, Candidate, Remedy } from '../model/remedy.ts';
-import type { Phrase } from '../../sim/text/phrase.ts';
-import type { Observation } from '../../sim/why/observation.ts';
+import { downtimeChange } from '../texts/downtimeWords.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 
@@ -18,8 +16,8 @@ export interface RemedyEvents {
 /** `onRequest`: the run is so long that candidates are run only if the user asks. */
 export type AdviceState = Advice | 'searching' | 'onRequest';
 
-/** Smaller differences are no cost worth naming. */
-const COST_MS_MIN = 500;
+/** Smaller differences are not worth naming. */
+const CHANGE_MS_MIN = 500;
 const COST_SHARE_MIN = 0.02;
 
 export const remedyBox = (state: AdviceState, events: RemedyEvents): HTMLElement => {
@@ -67,19 +65,25 @@ export const remedyBox = (state: AdviceState, events: RemedyEvents): HTMLElement
 
 const settingOf = ({ directive, value }: Candidate): string => `${directive} ${value}`;
 
-const downtimeOf = ({ downtimeMs, isEndless }: Observation): Phrase =>
-  isEndless ? { code: 'remedy.endless', values: {} } : duration(downtimeMs ?? 0);
+/** The parts of downtime in which one of the runs is clearly better. The remedy's run is on the right. */
+const changes = ({ downtimes }: Remedy, side: 'left' | 'right'): readonly string[] =>
+  downtimes
+    .filter(
+      ({ better, left, right }) => better === side && Math.abs((left?.ms ?? 0) - (right?.ms ?? 0)) >= CHANGE_MS_MIN,
+    )
+    .map(downtimeChange);
 
-const gainText = ({ helps, before, after }: Remedy): string => {
+const gainText = (remedy: Remedy): string => {
+  const { helps, before, after } = remedy;
   if (helps === 'anomaly') return text('remedy.noAnomaly');
-  return helps === 'loss'
-    ? text('remedy.lessLoss', { before: before.lost, after: after.lost })
-    : text('remedy.lessDowntime', { before: downtimeOf(before), after: downtimeOf(after) });
+  const loss = helps === 'loss' ? [text('remedy.lessLoss', { before: before.lost, after: after.lost })] : [];
+  return [...loss, ...changes(remedy, 'right')].join(' ');
 };
 
-const measuredCosts = ({ before, after }: Remedy): readonly string[] => {
-  if ((after.downtimeMs ?? 0) - (before.downtimeMs ?? 0) >= COST_MS_MIN)
-    return [text('remedy.moreDowntime', { before: downtimeOf(before), after: downtimeOf(after) })];
+const measuredCosts = (remedy: Remedy): readonly string[] => {
+  const { before, after } = remedy;
+  const longer = changes(remedy, 'left');
+  if (longer.length > 0) return longer;
   const count = before.acknowledged - after.acknowledged;
   return count > before.acknowledged * COST_SHARE_MIN ? [text('remedy.fewerWrites', { count })] : [];
 };

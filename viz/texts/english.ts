@@ -235,7 +235,6 @@ export const english = {
   'figure.acknowledged': 'writes acknowledged',
   'figure.lost': 'acknowledged writes lost',
   'figure.waitedLost': 'lost despite WAIT confirmation',
-  'figure.unavailable': 'time in which some writes failed',
   'figure.failovers': 'successful failovers',
   'figure.odown': 'times marked ODOWN',
   'figure.leaders': 'leaders elected',

@@ -237,7 +237,6 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'figure.acknowledged': 'OK로 응답한 쓰기',
   'figure.lost': 'OK로 응답했지만 유실된 쓰기',
   'figure.waitedLost': 'WAIT로 확인되고도 유실',
-  'figure.unavailable': '일부 쓰기가 실패한 시간',
   'figure.failovers': '성공한 페일오버',
   'figure.odown': '객관적 다운(ODOWN) 판정 횟수',
   'figure.leaders': '선출된 리더',

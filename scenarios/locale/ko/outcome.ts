@@ -252,6 +252,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'account.writesOf': '{who}의 쓰기',
   'account.failed': '{writes:이} 실패했습니다',
   'account.failedOrLost': '{writes:이} 실패하거나 유실됐습니다',
+  'account.parts': '{time}(쓰기 실패 {down}, OK 후 유실 {lost})',
   'account.outage': '{time} 동안 {failed}',
   'account.outages': '중단 {count}번에 걸쳐 {time} 동안 {failed}',
   'account.endless': '{since}부터 실행이 끝날 때까지 {failed}',

@@ -398,6 +398,7 @@ export const stepsKorean: Readonly<Record<keyof typeof STEPS, string>> = {
   'story.and': '{names}, {last}',
   'story.how.failed': '실패하거나 응답을 기다립니다',
   'story.how.discarded': '실패하거나, 기다리거나, OK를 받고도 나중에 버려집니다',
+  'story.how.parts': '{down} 동안 실패하고, {lost} 동안 OK 후 유실됩니다',
   'story.how.error': '{how}. 가장 많이 받은 오류는 {error}입니다',
   'story.promoted.moved': '{node:이} {other:과} 처음 동기화하기 전에 승격됩니다.',
   'story.promoted.moved.why': '{other:으로} 옮겨 온 복제본은 그 동기화 전에는 그 데이터가 전혀 없습니다.',

@@ -94,7 +94,7 @@ describe('the account', () => {
 
   test('names the faults behind a downtime that begins with writes that are lost later', () => {
     expect(runOf('lag-then-kill').explanation?.account?.headline.at(-1)?.text).toBe(
-      'Writes failed or were lost for 11.5 s.',
+      'Writes failed or were lost for 11.5 s (writes fail: 4.6 s; OK, but lost: 6.9 s).',
     );
   });
 

@@ -5,6 +5,7 @@
  * Always holds: a group of clients in the run's outcome has one row, whose downtime is exactly that group's outages.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { DOWNTIME_PARTS, partSpans } from '../../../sim/outcome/downtimeParts.ts';
 import type { ClientGroup, Span } from '../../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { BoardSource } from './boardState.ts';
@@ -17,6 +18,8 @@ export interface BandSpan {
   readonly what: string;
   readonly from: number;
   readonly to: number;
+  /** Set for lost writes that are no downtime, such as the last before a crash. Their length is not a figure. */
+  readonly isUntimed?: true;
 }
 
 export interface Band {
@@ -100,28 +103,32 @@ const groupBands = (source: BandsSource, groups: readonly ClientGroup[], until: 
 };
 
 /** The outages and discarded writes of a group, and the writes that a crash destroyed, which are no downtime. */
-const serviceSpans = (
-  { board, endAt }: BoardSource,
-  { members, outages, discarded }: ClientGroup,
-): readonly BandSpan[] => {
+const serviceSpans = ({ board, endAt, report }: BandsSource, group: ClientGroup): readonly BandSpan[] => {
+  const measuredTo = Math.min(endAt, (report?.outcome?.availability.endMs ?? Infinity) * MICROS_PER_MS);
   const inMicros =
     (what: string) =>
     ({ fromMs, toMs }: Span): BandSpan => ({
       what,
-      from: fromMs * MICROS_PER_MS,
-      to: toMs === null ? endAt : toMs * MICROS_PER_MS,
+      from: Math.min(measuredTo, fromMs * MICROS_PER_MS),
+      to: Math.min(measuredTo, (toMs ?? Infinity) * MICROS_PER_MS),
     });
-  const discards = discarded.map(inMicros('lost'));
-  const own = board.told.filter(({ client }) => members.includes(client));
+  const discards = group.discarded.map(inMicros('lost'));
+  const own = board.told.filter(({ client }) => group.members.includes(client));
   const lost = own
     .flatMap((told) => toldSpans(told, endAt, 'silent').filter(({ what }) => what === 'lost'))
     .filter(({ from, to }) => !discards.some((span) => span.from <= to && from <= span.to));
+  const parts = partSpans(group);
   // Of spans that overlap, the first in this list is drawn.
-  const layers = [...discards, ...outages.map(inMicros('down')), ...lost, ...idleSpans(own, endAt)];
+  const layers: readonly BandSpan[] = [
+    ...DOWNTIME_PARTS.flatMap((part) => parts[part].map(inMicros(part))),
+    ...[...discards, ...lost].map((span): BandSpan => ({ ...span, isUntimed: true })),
+    ...idleSpans(own, endAt),
+    { what: 'silent', from: measuredTo, to: endAt },
+  ];
   const edges = [...new Set([0, endAt, ...layers.flatMap(({ from, to }) => [from, to])])].sort((a, b) => a - b);
   const spans = edges.slice(1).map((to, index): BandSpan => {
     const from = edges[index] as number;
-    return { what: layers.find((layer) => layer.from <= from && to <= layer.to)?.what ?? 'acknowledged', from, to };
+    return { what: 'acknowledged', ...layers.find((layer) => layer.from <= from && to <= layer.to), from, to };
   });
   return merged(spans, endAt, 0);
 };
@@ -190,7 +197,7 @@ const merged = (spans: readonly BandSpan[], length: number, shortShare: number =
     const found: BandSpan[] = [];
     for (const span of all) {
       const last = found.at(-1);
-      if (last !== undefined && last.what === span.what && span.from <= last.to + 1)
+      if (last?.what === span.what && last.isUntimed === span.isUntimed && span.from <= last.to + 1)
         found[found.length - 1] = { ...last, to: span.to };
       else found.push(span);
     }

@@ -2,16 +2,21 @@
 import { anomaliesOf } from '../../../sim/story/dataSteps.ts';
 import { harmPhrases, harmsOf } from '../../../sim/outcome/appFigures.ts';
 import { CONSOLES } from '../sandbox/setup.ts';
-import type { ClientGroup, Downtime, RunOutcome } from '../../../sim/outcome/outcome.ts';
-import { compareSeverity, downtimeSeverity, worstOf } from '../../../sim/outcome/severity.ts';
+import { type Cohort, cohortsOf, membersPhrase, recoveryOf } from '../cohorts.ts';
+import { DOWNTIME_PARTS, downtimeParts } from '../../../sim/outcome/downtimeParts.ts';
+import { LATE_MS } from '../../../sim/outcome/spans.ts';
+import { unexpectedViolation } from '../../../sim/outcome/violations.ts';
+import type { RunOutcome } from '../../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
-import type { Phrase } from '../../../sim/text/phrase.ts';
-import { duration, listed } from '../../../sim/text/wording.ts';
+import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
+import { duration } from '../../../sim/text/wording.ts';
 
 export interface Pill {
-  /** Red is for lost or damaged data, amber for downtime, for lost redundancy and for what was not measured. */
+  /** Red is for a failed run and lost or damaged data, amber for failed writes, lost redundancy and what was not measured. */
   readonly tone: 'good' | 'outage' | 'loss';
   readonly phrase: Phrase;
+  /** The whole failure, which is too long for a pill. */
+  readonly detail?: Wording;
 }
 
 export type Judged = Pick<
@@ -26,19 +31,28 @@ const pill = (tone: Pill['tone'], code: `verdict.${string}`, values: Phrase['val
 
 /** `isFork`: the expectations of its scenario do not apply to it. */
 export const verdictOf = (report: Judged, isFork: boolean): readonly Pill[] => {
-  const { ok, outcome, failures, failurePhrases } = report;
-  const [failure] = ok || isFork ? [] : failures;
-  const broken =
-    failure === undefined ? [] : [pill('outage', 'verdict.broken', { what: failurePhrases?.[0] ?? failure })];
+  const { ok, outcome } = report;
+  const broken = ok || isFork ? [] : [failureOf(report)];
   if (outcome === undefined) return broken;
   const damage = damageOf(report);
-  const data = [...lossOf(outcome, damage.length > 0), ...damage];
+  const untold = damage.filter(({ phrase }) => JSON.stringify(phrase) !== JSON.stringify(broken[0]?.phrase));
+  const data = [...lossOf(outcome, damage.length > 0), ...untold];
   const service = downtimeOf(outcome, report);
   const isIntact = data.length + broken.length === 0;
-  const copies = redundancyOf(outcome);
-  const tone = copies.length === 0 ? 'good' : 'outage';
-  const intact = isIntact ? [pill(tone, service.length === 0 ? 'verdict.well' : 'verdict.survived')] : [];
-  return [...intact, ...data, ...service, ...copies, ...broken];
+  const intact = isIntact ? [pill('good', service.length === 0 ? 'verdict.well' : 'verdict.survived')] : [];
+  return [...broken, ...intact, ...data, ...service, ...redundancyOf(outcome)];
+};
+
+const failureOf = (report: Judged): Pill => {
+  const { failures, failurePhrases = failures } = report;
+  const violated = unexpectedViolation(report);
+  if (violated !== undefined)
+    return { ...pill('loss', 'verdict.anomaly', { check: violated.name }), detail: violated.phrase ?? violated.detail };
+  const assertion = failurePhrases.find((one) => typeof one !== 'string' && one.code === 'failure.property');
+  return {
+    ...pill('loss', assertion === undefined ? 'verdict.broken' : 'verdict.testFailed'),
+    detail: assertion ?? failurePhrases[0] ?? '',
+  };
 };
 
 /** Without a primary, no replica can be in sync, which adds nothing. */
@@ -74,45 +88,34 @@ const damageOf = ({ verdicts, apps = [] }: Judged): readonly Pill[] => {
   ];
 };
 
-/** The worst-affected clients come first. */
-const downtimeOf = ({ availability: { downtime, groups } }: RunOutcome, { clients = [] }: Judged): readonly Pill[] => {
+/** The deployment's downtime, and then that of the most affected clients that a fault cut off. */
+const downtimeOf = ({ availability: { downtime, endMs } }: RunOutcome, report: Judged): readonly Pill[] => {
   if (!downtime.measured) return [pill('outage', 'verdict.downtimeUnknown')];
-  const stranded = groups.filter((group) => group.downtime.measured && group.downtime.value.recovery === 'never');
-  if (stranded.length === groups.length) return [pill('outage', 'verdict.down')];
-  const namesOf = ({ name, members }: ClientGroup): readonly string[] => {
-    const shown = members.filter((member) => clients.some((client) => client.name === member));
-    return shown.length === 0 ? [name] : shown;
+  const cohorts = cohortsOf(report);
+  const namesOf = (some: readonly Cohort[]): Wording =>
+    membersPhrase(
+      report,
+      some.flat().flatMap(({ members }) => members),
+    );
+  const stranded = cohorts.filter(([first]) => recoveryOf(first) === 'never');
+  if (stranded.length === cohorts.length) return [pill('outage', 'verdict.down')];
+  const pillsOf = (cohort: Cohort): readonly Pill[] => {
+    const [[first], clients, isEveryone] = [cohort, namesOf([cohort]), cohorts.length === 1];
+    if (recoveryOf(first) === 'afterRepair')
+      return [pill('outage', isEveryone ? 'verdict.untilRepaired' : 'verdict.cutOffUntilRepaired', { clients })];
+    if (recoveryOf(first) !== 'recovered') return [];
+    const parts = downtimeParts(first, 0, endMs);
+    // The header has no room for a fraction of a second next to a longer part.
+    const msMin = Math.min(LATE_MS, Math.max(1, parts.down, parts.lost));
+    return DOWNTIME_PARTS.filter((part) => parts[part] >= msMin).map((part) => {
+      const values = { part: { code: `bands.${part}`, values: {} }, time: duration(parts[part]) };
+      const own = pill(part === 'lost' ? 'loss' : 'outage', 'verdict.part', values);
+      return isEveryone ? own : pill(own.tone, 'verdict.of', { clients, what: own.phrase });
+    });
   };
-  const worst =
-    stranded.length > 0
-      ? [pill('outage', 'verdict.stranded', { clients: listed(stranded.flatMap(namesOf)) })]
-      : cutOff(groups, downtime.value, namesOf);
-  const { value } = downtime;
-  if (value.recovery === 'afterRepair') return [...worst, pill('outage', 'verdict.untilRepaired')];
-  if (value.recovery !== 'recovered') return worst;
+  const cutOff = cohorts.find(([first]) => first.isCutOff && first.downtime.measured);
   return [
-    ...worst,
-    pill('outage', worst.length === 0 ? 'verdict.outage' : 'verdict.others', { time: duration(value.totalMs) }),
-  ];
-};
-
-/** Clients that a fault cut off do not count towards the deployment's downtime, but they may have waited far longer. */
-const cutOff = (
-  groups: readonly ClientGroup[],
-  own: Downtime,
-  namesOf: (group: ClientGroup) => readonly string[],
-): readonly Pill[] => {
-  const group = worstOf(
-    groups.filter(({ isCutOff, downtime }) => isCutOff && downtime.measured),
-    ({ downtime }) => downtimeSeverity(downtime),
-  );
-  const worst = group?.downtime;
-  if (group === undefined || worst?.measured !== true) return [];
-  if (compareSeverity(downtimeSeverity(worst), downtimeSeverity({ measured: true, value: own })) <= 0) return [];
-  const clients = listed(namesOf(group));
-  return [
-    'totalMs' in worst.value
-      ? pill('outage', 'verdict.cutOff', { time: duration(worst.value.totalMs), clients })
-      : pill('outage', 'verdict.cutOffUntilRepaired', { clients }),
+    ...(stranded.length === 0 ? [] : [pill('outage', 'verdict.stranded', { clients: namesOf(stranded) })]),
+    ...cohorts.filter((cohort, index) => index === 0 || cohort === cutOff).flatMap(pillsOf),
   ];
 };

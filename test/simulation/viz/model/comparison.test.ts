@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { compareReports } from '../../../../viz/model/comparison.ts';
+import { inWords } from '../../../../sim/text/phrase.ts';
 import { played } from '../../../unit/viz/model/played.ts';
 
 describe('compareReports', () => {
@@ -27,12 +28,23 @@ describe('compareReports', () => {
     ]);
   });
 
-  test('compares downtime for each group of clients, so that no group hides behind another', () => {
-    const [left, right] = [played('sentinel/minority-primary').report, played('sentinel/primary-isolated').report];
-    expect(compareReports(report, report).downtimes).toMatchObject([{ group: null, better: null }]);
-    expect(compareReports(left, right).downtimes.slice(0, 2)).toMatchObject([
-      { group: { name: 'minority' }, left: { value: { totalMs: expect.closeTo(70_300, -3) } } },
-      { group: { name: 'majority' }, left: { value: { totalMs: expect.closeTo(5500, -3) } } },
+  test('compares the same clients, however each run groups them', () => {
+    expect(compareReports(report, report).downtimes).toMatchObject([{ clients: null, part: 'down', better: null }]);
+    const split = played('sentinel/minority-primary').report;
+    const moved = JSON.parse(JSON.stringify(split), (key, value: string[]) =>
+      key === 'members' ? value.map((name) => (name === 'C2' ? 'C3' : name === 'C3' ? 'C2' : name)) : value,
+    ) as typeof split;
+    const rows = compareReports(split, moved).downtimes.map(({ clients, part, left, right }) =>
+      [inWords(clients ?? ''), part, ...[left, right].map((one) => (Number(one?.ms) / 1000).toFixed(1))].join(' '),
+    );
+    expect(rows).toEqual([
+      'C3 down 5.5 0.1',
+      'C3 lost 0.0 70.2',
+      'C4, C5 down 5.5 5.5',
+      'C1 down 0.1 0.1',
+      'C1 lost 70.2 70.2',
+      'C2 down 0.1 5.5',
+      'C2 lost 70.2 0.0',
     ]);
   });
 

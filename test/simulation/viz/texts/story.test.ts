@@ -1,6 +1,7 @@
 /** The story that the page tells of a run: its turns in their order, its verdict, and the chains behind it. */
 import { describe, expect, test } from 'vitest';
 import { at, command, kill } from '../../../../scenarios/authoring/plan.ts';
+import { withProperty } from '../../../../sim/run/property.ts';
 import { chainOf, stepOfRecord } from '../../../../viz/model/story/chains.ts';
 import { MOMENTS_MAX } from '../../../../viz/model/story/story.ts';
 import type { StoryMoment } from '../../../../viz/model/story/storyMoment.ts';
@@ -66,8 +67,31 @@ describe('the verdict', () => {
   test('is red for a lock with two holders', () => {
     expect(pillsOf('sentinel/lock-held-twice')).toEqual([
       'loss: two clients held the lock for 3.8 s',
-      'outage: 6.2 s of downtime',
+      'outage: writes fail for 6.2 s',
     ]);
+  });
+
+  test('begins with a failed assertion', () => {
+    const [first] = verdictOf(
+      withProperty(() => 'no order', runOf('sentinel/minority-primary').report),
+      false,
+    );
+    expect([first?.tone, phrased(first?.phrase), phrased(first?.detail)]).toEqual([
+      'loss',
+      'the test failed',
+      'property: no order',
+    ]);
+  });
+
+  test('begins with an unexpected violation, which also makes the ending red', () => {
+    const scenario = {
+      ...scenarioWithFile('sentinel/certificate-expires'),
+      expects: { verdicts: { 'service-restored': 'holds' } },
+    } as const;
+    const { report, board } = finished(new RunStore().open(scenario, 1));
+    const [first] = verdictOf(report, false);
+    expect([first?.tone, board.story.at(-1)?.tone]).toEqual(['loss', 'loss']);
+    expect(phrased(first?.phrase)).toMatch(/^[a-z-]+ violated$/);
   });
 
   test('is not green while no replica is in sync', () => {
@@ -83,7 +107,10 @@ describe('the verdict', () => {
 
   test('has the downtime that the story has, for each side of a partition', () => {
     const name = 'sentinel/minority-primary';
-    expect(pillsOf(name).slice(1)).toEqual(['outage: 70.3 s of downtime for C1, C2', 'outage: 5.5 s for the others']);
+    expect(pillsOf(name).slice(1)).toEqual([
+      'outage: C3, C4, C5: writes fail for 5.5 s',
+      'loss: C1, C2: OK, but lost for 70.2 s',
+    ]);
     expect(runOf(name).board.story.map((moment) => storyWords(moment).title)).toContain(
       'Writes work again for the 3 other clients, after 5.5 s.',
     );

@@ -135,7 +135,9 @@ describe('the lessons', () => {
   );
 
   test('every figure has a name', () => {
-    for (const figure of LESSON_FIGURES) expect(textOf(`figure.${figure}`)).not.toBe('');
+    // Downtime has a row for each of its parts instead.
+    for (const figure of LESSON_FIGURES.filter((name) => name !== 'unavailable'))
+      expect(textOf(`figure.${figure}`)).not.toBe('');
   });
 });
 

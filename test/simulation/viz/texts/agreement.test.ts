@@ -1,0 +1,108 @@
+/** Header, bar, caption, table and advice give each group of clients the same figures. The bar is the reference. */
+import { expect, test } from 'vitest';
+import { scenarios } from '../../../../scenarios/index.ts';
+import { compareDowntime } from '../../../../viz/model/comparison.ts';
+import { downtimeCells, downtimeChange } from '../../../../viz/texts/downtimeWords.ts';
+import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
+import { type Band, buildBands } from '../../../../viz/model/story/bands.ts';
+import { verdictOf } from '../../../../viz/model/story/verdict.ts';
+import { storyWords } from '../../../../viz/texts/storyWords.ts';
+import { phrased, text } from '../../../../viz/texts/text.ts';
+import { scenarioWithFile } from '../../../../viz/worker/files.ts';
+import { finished } from '../../../support/finished.ts';
+import { fewerInCi } from '../../../support/tiers.ts';
+
+const IN_CI = [
+  'lessons/split-brain',
+  'lessons/one-failover',
+  'cluster/minority-partition',
+  'persistence/power-loss-everysec',
+];
+const NAMES = fewerInCi([...new Set([...IN_CI, ...scenarios.map(({ name }) => name)])], IN_CI.length);
+const PARTS = ['down', 'lost'] as const;
+const TIME = /([\d,.]+) (s|ms)\b/;
+/** Figures have one decimal of a second. */
+const ROUNDING_MS = 52;
+
+const drawnMs = ({ spans }: Band, part: string, fromMs = 0, toMs = Infinity): number =>
+  spans
+    .filter(({ what, isUntimed }) => what === part && isUntimed !== true)
+    .reduce((sum, { from, to }) => sum + Math.max(0, Math.min(to / 1000, toMs) - Math.max(from / 1000, fromMs)), 0);
+
+/** The first time after `label`; 0 if there is none. */
+const statedMs = (words: string, label = ''): number => {
+  const [, value = '0', unit] = (words.includes(label) && TIME.exec(words.slice(words.indexOf(label)))) || [];
+  return Number(value.replaceAll(',', '')) * (unit === 's' ? 1000 : 1);
+};
+
+const expectAmong = (stated: number, drawn: readonly number[], words: string): void =>
+  expect
+    .soft(Math.min(...drawn.map((ms) => Math.abs(ms - stated))), `${words} against ${drawn.join()}`)
+    .toBeLessThan(ROUNDING_MS);
+
+/** The rows of the clients that `words` names; all if it names none, or only some of them. */
+const rowsOf = (rows: readonly Band[], words: string): readonly Band[] => {
+  const named = rows.filter(({ names }) => names.some((name) => words.split(/[,:]? /).includes(name)));
+  return named.length === 0 || words.includes(' more')
+    ? rows
+    : [...named, ...rows.filter(({ zone }) => zone !== undefined)];
+};
+
+const checkHeader = ({ report }: RunView, rows: readonly Band[]): void => {
+  const pills = verdictOf(report, false).map(({ tone, phrase }) => ({ tone, words: phrased(phrase) }));
+  for (const { tone, words } of pills) {
+    if (words.startsWith('nothing lost')) expect.soft(tone, words).toBe('good');
+    if (!TIME.test(words) || words.includes('lock')) continue;
+    const part = PARTS.find((one) => words.includes(text(`bands.${one}`)));
+    expect.soft([part, tone], words).toEqual(part === 'lost' ? ['lost', 'loss'] : ['down', 'outage']);
+    expectAmong(
+      statedMs(words),
+      rowsOf(rows, words).map((row) => drawnMs(row, part ?? 'down')),
+      words,
+    );
+  }
+  if (rows.some((row) => drawnMs(row, 'down') > 0))
+    expect
+      .soft(pills.map(({ words }) => words).join())
+      .toMatch(/writes fail|but lost|never recovered|down until|downtime (?:outlasts|not)/);
+};
+
+const checkCaptions = ({ report, board: { story } }: RunView, rows: readonly Band[]): void => {
+  for (const step of report.explanation?.steps ?? []) {
+    const outage = step.facts.find((fact) => fact.is === 'outage');
+    if (step.code !== 'served' || outage === undefined) continue;
+    const { title, why } = storyWords(step);
+    const drawn = (part: string): readonly number[] => rows.map((row) => drawnMs(row, part, outage.fromMs, step.atMs));
+    expectAmong(TIME.test(why) ? statedMs(why, 'writes fail') : statedMs(title), drawn('down'), step.text);
+    expectAmong(statedMs(why, 'OK, but lost'), drawn('lost'), step.text);
+  }
+  const ending = story.at(-1);
+  for (const words of (ending?.headline ?? []).map((line) => phrased(line))) {
+    if (!/failed (?:or were lost )?for /.test(words)) continue;
+    const drawn = (part: string): readonly number[] => rows.map((row) => drawnMs(row, part));
+    expectAmong(statedMs(words, words.includes('were lost') ? '(writes fail' : 'failed for'), drawn('down'), words);
+    expectAmong(statedMs(words, 'OK, but lost'), drawn('lost'), words);
+  }
+  if (rows.some((row) => drawnMs(row, 'down') > 0)) expect.soft(ending?.tone).not.toBe('good');
+};
+
+const checkComparison = ({ report }: RunView, rows: readonly Band[]): void => {
+  for (const pair of compareDowntime(report, report)) {
+    const [heading, cell] = downtimeCells(pair);
+    if (cell === 'not measured') continue;
+    for (const words of [`${heading} ${cell}`, downtimeChange(pair)])
+      expectAmong(
+        statedMs(words, text(`bands.${pair.part}`)),
+        rowsOf(rows, words).map((row) => drawnMs(row, pair.part)),
+        words,
+      );
+  }
+};
+
+test.each(NAMES)('%s has one figure for each part of its downtime', (name) => {
+  const run = finished(new RunStore().open(scenarioWithFile(name), 1));
+  const rows = buildBands(run).filter(({ kind }) => kind === 'clients');
+  checkHeader(run, rows);
+  checkCaptions(run, rows);
+  checkComparison(run, rows);
+});

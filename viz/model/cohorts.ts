@@ -1,0 +1,61 @@
+/** Groups of clients whose downtime differs by less than a second. They are named together, with the figures of the first. */
+import { DOWNTIME_PARTS, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
+import type { ClientGroup, Downtime } from '../../sim/outcome/outcome.ts';
+import { compareSeverity, downtimeSeverity } from '../../sim/outcome/severity.ts';
+import { LATE_MS } from '../../sim/outcome/spans.ts';
+import type { RunReport } from '../../sim/report.ts';
+import type { Wording } from '../../sim/text/phrase.ts';
+import { listed } from '../../sim/text/wording.ts';
+
+export type Grouped = Pick<RunReport, 'outcome' | 'clients' | 'apps'>;
+
+export type Cohort = readonly [ClientGroup, ...ClientGroup[]];
+
+const NAMES_MAX = 3;
+
+/** Null if its downtime was not measured. */
+export const recoveryOf = ({ downtime }: ClientGroup): Downtime['recovery'] | null =>
+  downtime.measured ? downtime.value.recovery : null;
+
+/** The most affected come first, and those that are cut off last. So the first group has the deployment's downtime. */
+export const cohortsOf = ({ outcome }: Grouped): readonly Cohort[] => {
+  const { groups = [], endMs = 0 } = outcome?.availability ?? {};
+  const isLike = (one: ClientGroup, other: ClientGroup): boolean => {
+    const [own, its] = [downtimeParts(one, 0, endMs), downtimeParts(other, 0, endMs)];
+    return (
+      recoveryOf(one) === recoveryOf(other) && DOWNTIME_PARTS.every((part) => Math.abs(own[part] - its[part]) < LATE_MS)
+    );
+  };
+  const sorted = groups.toSorted(
+    (left, right) =>
+      Number(left.isCutOff) - Number(right.isCutOff) ||
+      compareSeverity(downtimeSeverity(right.downtime), downtimeSeverity(left.downtime)),
+  );
+  const cohorts: [ClientGroup, ...ClientGroup[]][] = [];
+  for (const group of sorted) {
+    const known = cohorts.find(([first]) => isLike(first, group));
+    if (known === undefined) cohorts.push([group]);
+    else known.push(group);
+  }
+  return cohorts;
+};
+
+/** The clients among these members of groups, or else the zones of the availability probes. */
+export const membersPhrase = ({ outcome, clients = [], apps = [] }: Grouped, members: readonly string[]): Wording => {
+  const names = [...clients, ...apps].map(({ name }) => name).filter((name) => members.includes(name));
+  if (names.length > 0) return listed(names, NAMES_MAX);
+  const zones = (outcome?.availability.groups ?? []).filter(
+    (group) => group.kind === 'zone' && group.members.some((member) => members.includes(member)),
+  );
+  return zones.length === 0
+    ? listed(members, NAMES_MAX)
+    : {
+        code: 'bands.probes',
+        values: {
+          name: listed(
+            zones.map(({ name }) => name),
+            NAMES_MAX,
+          ),
+        },
+      };
+};

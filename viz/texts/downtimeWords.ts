@@ -1,0 +1,25 @@
+/** A comparison of downtime in words, for tables and for advice. */
+import { duration } from '../../sim/text/wording.ts';
+import type { DowntimePair, PartFigure } from '../model/comparison.ts';
+import { phrased, text } from './text.ts';
+
+const figureWords = (figure: PartFigure | null): string => {
+  if (figure === null) return text('pair.nothing');
+  const { ms, recovery } = figure;
+  if (recovery === null) return text('pair.unmeasured');
+  const time = duration(ms);
+  return recovery === 'never' || recovery === 'afterRepair' ? text(`pair.${recovery}`, { time }) : phrased(time);
+};
+
+/** The heading of a row, and its two cells. */
+export const downtimeCells = ({ clients, part, left, right }: DowntimePair): readonly [string, string, string] => {
+  const what = text(`bands.${part}`);
+  return [clients === null ? what : text('verdict.of', { clients, what }), figureWords(left), figureWords(right)];
+};
+
+export const downtimeChange = ({ clients, part, left, right }: DowntimePair): string =>
+  text(`remedy.${part}`, {
+    clients: clients ?? text('remedy.everyone'),
+    before: figureWords(left),
+    after: figureWords(right),
+  });
