@@ -10,7 +10,7 @@ import { withoutSurplus } from '../../sim/fault/checkEntry.ts';
 import type { PlanEntry, ResolvedScenario, Timers } from '../../sim/scenario.ts';
 import { timersOf, withRecordedTimers } from '../../sim/machine/timers.ts';
 import { validateSaved } from '../../sim/validate/validateScenario.ts';
-import { ANYTHING, TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
+import { ANYTHING, FREE_TEXT, TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
 import { readAs } from '../../sim/schema/readField.ts';
 import { readingFile } from '../../sim/schema/problems.ts';
 import { text } from '../../sim/schema/parameters.ts';
@@ -20,6 +20,7 @@ import { orNull } from '../../sim/schema/field.ts';
 const SAVED_RUN_VERSION: number = 1;
 const PLANTED_MAX = 64;
 const OWN_MAX = 256;
+const TEST_STEPS_MAX = 10_000;
 
 /**
  * The user modules that a run used, as paths relative to the saved run's directory. `null` stands for a function that
@@ -50,6 +51,31 @@ export interface SavedBinary {
   readonly sha256: string;
 }
 
+/** A call of `sim` in a test of `simulate`, or the failure of that test. */
+export interface TestStep {
+  /** The machine that made the call. */
+  readonly machine: string;
+  /** The simulated times of its start and its end, in microseconds. */
+  readonly from: number;
+  readonly to: number;
+  /** What the call did, or the message of the failure. */
+  readonly text: string;
+  /** The file and the line, as `failover.test.ts:12`. It is only displayed: the file is never opened. */
+  readonly place?: string;
+  /** The code on that line, without secrets. */
+  readonly code?: string;
+}
+
+/** What a test of `simulate` did, for the timeline. */
+export interface SavedTest {
+  /** Sorted by their start. */
+  readonly steps: readonly TestStep[];
+  /** Number of earlier steps that were left out. */
+  readonly omitted: number;
+  /** Absent if the test failed only by a built-in invariant. */
+  readonly failure?: TestStep;
+}
+
 /** Optional fields of a saved run. */
 export interface SavedExtras {
   /** The user modules that the run used, which are needed to evaluate it. */
@@ -58,6 +84,8 @@ export interface SavedExtras {
   readonly failure?: FailureClass;
   /** Bugs that were injected into the engine. */
   readonly planted?: readonly string[];
+  /** The test of `simulate` that made the run. */
+  readonly test?: SavedTest;
 }
 
 /** A run that `faultline replay` can reproduce. */
@@ -84,7 +112,7 @@ export const saveRun = (
   scenario: ResolvedScenario,
   seed: number,
   traceHash: string,
-  { failure, planted = [], own = {} }: SavedExtras = {},
+  { failure, planted = [], own = {}, test }: SavedExtras = {},
 ): SavedRun => ({
   faultline: SAVED_RUN_VERSION,
   seed,
@@ -102,6 +130,7 @@ export const saveRun = (
       }),
   ...(planted.length === 0 ? {} : { planted }),
   ...(Object.keys(own).length === 0 ? {} : { own }),
+  ...(test === undefined ? {} : { test }),
   scenario,
 });
 
@@ -140,6 +169,11 @@ export const needsBinaries = (name: string): Said =>
 
 const NAMES = listOf(TEXT, OWN_MAX);
 
+const TEST_STEP = record(
+  { machine: TEXT, from: count(), to: count(), text: FREE_TEXT },
+  { place: FREE_TEXT, code: FREE_TEXT },
+);
+
 const SAVED_RUN = record(
   { faultline: count(SAVED_RUN_VERSION, SAVED_RUN_VERSION), seed: count(), traceHash: TEXT, scenario: ANYTHING },
   {
@@ -147,6 +181,7 @@ const SAVED_RUN = record(
     timers: text('', ['spread', 'aligned']),
     failure: record({ check: TEXT, cause: TEXT }, { code: TEXT }),
     planted: listOf(TEXT, PLANTED_MAX),
+    test: record({ steps: listOf(TEST_STEP, TEST_STEPS_MAX), omitted: count() }, { failure: TEST_STEP }),
     own: record(
       {},
       {

@@ -84,7 +84,7 @@ const BUILT: readonly string[] = [
   'help',
 ];
 
-const WITH_BINARIES: readonly string[] = ['run', 'replay', 'explore', 'worker', 'merge', 'shrink', 'check'];
+const WITH_BINARIES: readonly string[] = ['view', 'run', 'replay', 'explore', 'worker', 'merge', 'shrink', 'check'];
 const WITH_EXCUSES: readonly string[] = ['run', 'explore', 'shrink'];
 
 /**
@@ -139,6 +139,8 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
     .description(say`Serve the web UI on 127.0.0.1 until you press Ctrl-C`)
     .argument('[file]', say`File to open: a saved run, failure, report, trace, JSON scenario or Compose file`)
     .option('--port <port>', say`Listen on this port (default: any free port)`)
+    .option('--module <files...>', say`Load the custom invariants and workloads that the run used`)
+    .option('--property <file>', say`Load the property module that the run used`)
     .action(async (file: string | undefined, flags: ViewFlags) =>
       finish(await (await import('./view/viewCommand.ts')).viewCommand(file, flags)),
     );

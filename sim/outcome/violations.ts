@@ -19,10 +19,3 @@ export const ownViolations = ({
     ({ name, verdict, isSometimes }) => verdict === 'violated' && isSometimes !== true && !restating.includes(name),
   );
 };
-
-/** The first violated invariant that makes the run fail. */
-export const unexpectedViolation = ({
-  verdicts,
-  failures,
-}: Pick<RunReport, 'verdicts' | 'failures'>): VerdictReport | undefined =>
-  verdicts.find(({ name, verdict }) => verdict === 'violated' && failures.some((line) => line.startsWith(`${name}: `)));

@@ -31,7 +31,7 @@ import { steadyState } from './steadyState.ts';
 export interface RunOptions extends OwnParts {
   /** Receives the trace line by line. */
   readonly writeTrace?: (line: string) => void;
-  /** Receives the trace records. Cannot be combined with `writeTrace`. */
+  /** Receives the trace records. */
   readonly sink?: TraceSink;
   /** Receives every line that an application instance prints, without secrets and colour codes. */
   readonly onAppLine?: (instance: string, line: AppLine) => void;
@@ -194,15 +194,23 @@ const sinkOf = (
   seed: number,
   { sink, writeTrace, realServers }: RunOptions,
 ): TraceSink | null => {
-  if (sink !== undefined) return sink;
-  return writeTrace === undefined
-    ? null
-    : new TraceWriter(writeTrace, seed, {
-        scenario: scenario.name,
-        plan: scenario.plan,
-        timers: timersOf(scenario),
-        ...(realServers === undefined ? {} : { hasBinaries: true }),
-      });
+  if (writeTrace === undefined) return sink ?? null;
+  const writer = new TraceWriter(writeTrace, seed, {
+    scenario: scenario.name,
+    plan: scenario.plan,
+    timers: timersOf(scenario),
+    ...(realServers === undefined ? {} : { hasBinaries: true }),
+  });
+  if (sink === undefined) return writer;
+  return {
+    record: (record) => {
+      writer.record(record);
+      sink.record(record);
+    },
+    watch: (gauge) => sink.watch?.(gauge),
+    watchData: (gauge) => sink.watchData?.(gauge),
+    acknowledge: (id, offset) => sink.acknowledge?.(id, offset),
+  };
 };
 
 /** Throws `ScenarioError` for an unknown name. */

@@ -9,12 +9,12 @@ import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { CONSOLE_TIMEOUT_MS, type ConsoleAnswers, consoleProgram, newConsoleAnswers } from '../client/console.ts';
 import { unknownName } from '../text/nearest.ts';
-import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { passwordOf } from '../topology/topology.ts';
 import type { TraceSink } from '../trace/traceEvent.ts';
 import { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { plantedBugs } from './run.ts';
 
 const STEP_MS = 1;
 
@@ -24,8 +24,8 @@ export class Visit {
   private hasSettled = false;
 
   /** `sink` gets all records from the first one on. */
-  constructor(scenario: ResolvedScenario, seed: number, sink: TraceSink | null = null) {
-    this.world = new World(scenario, seed, NO_ENGINE_BUGS, sink);
+  constructor(scenario: ResolvedScenario, seed: number, sink: TraceSink | null = null, bugs: readonly string[] = []) {
+    this.world = new World(scenario, seed, plantedBugs(bugs), sink);
     this.world.start();
   }
 

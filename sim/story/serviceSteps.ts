@@ -1,7 +1,7 @@
 /** How the deployment began, which servers rejected requests, and how the run ended. */
 import { groupBy } from '../groupBy.ts';
 import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
-import { ownViolations, unexpectedViolation } from '../outcome/violations.ts';
+import { ownViolations } from '../outcome/violations.ts';
 import { type Phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { type Course, isOneOf } from './course.ts';
@@ -13,6 +13,7 @@ import { deployedAt, behindSync } from './nodeSteps.ts';
 import type { Outage } from './outageSteps.ts';
 import { type Draft, draft, justBefore } from './step.ts';
 import { behindEnd, faultsOf, stepsBehind } from './symptoms.ts';
+import { failedVerdicts } from '../verify/evidence/failedVerdicts.ts';
 
 const WEIGHT = { always: 100, unnoticed: 93, rejects: 59 } as const;
 /** The story begins this long before its first step. */
@@ -137,7 +138,7 @@ export const unsyncedStep = (
 /** That of the gravest harm. It is good only if everything was measured, and no harm was found. */
 const endingTone = (course: Course, { anomalies, outages }: Results): Draft['tone'] => {
   const { report, missing } = course;
-  if (report.ledger.lost > 0 || anomalies.length > 0 || unexpectedViolation(report) !== undefined) return 'loss';
+  if (report.ledger.lost > 0 || anomalies.length > 0 || failedVerdicts(report)[0] !== undefined) return 'loss';
   if (outages.length + missing.length + ownViolations(report).length > 0 || unsyncedStep(course) !== undefined)
     return 'outage';
   const { data, availability } = report.outcome ?? {};

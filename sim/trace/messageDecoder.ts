@@ -27,7 +27,7 @@ const BUS_SIGNATURE = 'RCmb';
 /** The signature and the length. */
 const BUS_PREFIX_BYTES = 8;
 const HELLO_CHANNEL = '__sentinel__:hello';
-const INFO_FIELDS = /^(?:role|\w+_link_status|\w+_repl_offset|\w+_priority):\w+/gm;
+const INFO_FIELDS = /^(?:role|\w+_link_status|[a-z]+_repl_offset|\w+_priority):\w+/gm;
 
 interface Direction {
   readonly frames: FrameReader;

@@ -37,6 +37,8 @@ export interface Input {
   readonly scenario: ResolvedScenario;
   /** As the user named it: what the replay command names. */
   readonly argument: string;
+  /** The test of `simulate` that a saved run records. */
+  readonly test?: SavedRun['test'];
   /** The seed that a saved run brings along. */
   readonly seed: number | null;
   /** Bugs that a saved run was made with. */
@@ -66,7 +68,7 @@ const FRESH = { seed: null, planted: [], failure: null } as const;
 
 /** Throws `ConfigError` where modules are missing that it was made with. */
 export const savedInput = (
-  { scenario, seed, planted, failure, own = {} }: SavedRun,
+  { scenario, seed, planted, failure, test, own = {} }: SavedRun,
   argument: string,
   given: OwnModules,
 ): Input => ({
@@ -75,6 +77,7 @@ export const savedInput = (
   seed,
   planted: planted ?? [],
   failure: failure ?? null,
+  ...(test === undefined ? {} : { test }),
   own: ownFor(argument, own, given),
   appFiles: (own.apps ?? []).map((file) => shownPath(join(dirname(argument), file))),
   unjudged: unjudged(own, given, seed),

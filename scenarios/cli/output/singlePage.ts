@@ -11,7 +11,6 @@ import { said } from '../../../engine/core/said.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { type LogDocument, logDocument } from '../../../sim/logs/logDocument.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
-import type { RunReport } from '../../../sim/report.ts';
 import type { CheckDocument } from '../../check/checkDocument.ts';
 import type { SavedRun } from '../../index.ts';
 
@@ -22,7 +21,7 @@ export const readSinglePage = (): string => {
   return brotliDecompressSync(readFileSync(path)).toString('utf8');
 };
 
-/** `page` as `readSinglePage` gives it. A run made with planted bugs must not come here: the page has none. */
+/** `page` as `readSinglePage` gives it. */
 export const withRun = (page: string, saved: SavedRun): string => withDocument(page, saved);
 
 /** The same with the report of a check. */
@@ -31,18 +30,9 @@ export const withCheck = (page: string, check: CheckDocument): string => withDoc
 /** The same with the report of logs. */
 export const withLogReport = (page: string, report: LogReport): string => withDocument(page, logDocument(report));
 
-/** The same with a run of real servers. The page cannot repeat it, so it gets the lines of the trace and the report. */
-export const withTrace = (
-  page: string,
-  { scenario }: SavedRun,
-  report: RunReport,
-  [header = '', ...records]: readonly string[],
-): string => {
-  const text = [JSON.stringify({ ...(JSON.parse(header) as object), run: { scenario, report } }), ...records].join(
-    '\n',
-  );
-  return withElement(page, 'application/gzip', gzipSync(text).toString('base64'));
-};
+/** The same with the text of a `PageTrace`. */
+export const withTrace = (page: string, trace: string): string =>
+  withElement(page, 'application/gzip', gzipSync(trace).toString('base64'));
 
 // No text of the run can end the element.
 const withDocument = (page: string, document: SavedRun | CheckDocument | LogDocument): string =>

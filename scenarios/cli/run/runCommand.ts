@@ -3,7 +3,7 @@
  * expectation or invariant failed. Bad input throws before anything is written.
  */
 import { dirname } from 'node:path';
-import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { Tapes } from '../../../sim/app/tapeRecorder.ts';
 import { drawnScenario } from '../../../sim/fault/expandPlan.ts';
@@ -46,9 +46,7 @@ import { describeDifference } from '../../node/runner/verify.ts';
 import { runWatched } from './watchedRun.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { openServerLogs } from './serverLogs.ts';
-
-/** An HTML report of real servers contains their trace, which must fit in one string. */
-const EMBEDDED_EVENTS_MAX = 800_000;
+import { PageTrace, tooManyEvents } from '../output/pageTrace.ts';
 
 export interface Outcome<Json = unknown> {
   readonly ok: boolean;
@@ -169,11 +167,13 @@ export const runOnce = async (
     seed,
     options,
   );
-  const page = options.html === null ? null : pageFor(input);
+  const page = options.html === null ? null : readSinglePage();
   const own = await loadOwn(input.own ?? NOTHING_OWN);
   const tapes = options.save === null && options.html === null ? null : new Tapes();
-  const lines: string[] | null = page !== null && own.parts.realServers !== undefined ? [] : null;
-  const report = await judged(own.property, timedRun(input, seed, options, own, { tapes, lines, outputs }));
+  const { realServers, workloads = [], checks = [] } = own.parts;
+  const needsTrace = realServers !== undefined || workloads.length > 0;
+  const trace = page !== null && (needsTrace || checks.length > 0) ? new PageTrace(input.scenario, seed) : null;
+  const report = await judged(own.property, timedRun(input, seed, options, own, { tapes, trace, outputs }));
   const differs = options.verify ? verifyFailures(input, seed, report.traceHash, own) : [];
   const others = [...differs, ...(input.unjudged === undefined || input.unjudged === null ? [] : [input.unjudged])];
   const required = gated(report, options.gate);
@@ -194,13 +194,12 @@ export const runOnce = async (
   if (save !== null) outputs.write(save, () => savedRunText(savedOf(input, report, dirname(save), tapes)));
   if (html !== null && page !== null) {
     outputs.write(html, () => {
-      const eventsMax = lines === null ? SHOWN_EVENTS_MAX : EMBEDDED_EVENTS_MAX;
-      if (report.events > eventsMax)
-        throw new ScenarioError(
-          said`${html}: an HTML report can show up to ${eventsMax} events, but this run has ${report.events}; shorten the run, or use fewer or slower clients`,
-        );
       const saved = savedOf(input, report, dirname(html), tapes);
-      return lines === null ? withRun(page, saved) : withTrace(page, saved, report, lines);
+      // A browser can repeat, and fork, a run whose custom invariants have found nothing.
+      if (trace !== null && (needsTrace || (!report.ok && trace.isComplete)))
+        return withTrace(page, trace.text(html, saved, report));
+      if (report.events > SHOWN_EVENTS_MAX) throw tooManyEvents(html, SHOWN_EVENTS_MAX, report.events);
+      return withRun(page, saved);
     });
   }
   if (!options.json) {
@@ -244,23 +243,15 @@ const changedInput = async (
   const { changesCalled, withChanges } = await import('../../../sim/why/changes.ts');
   const scenario = expandScenario(input.scenario, seed);
   const changes = changesCalled(scenario, ids);
-  return { input: { ...input, scenario: withChanges(scenario, changes) }, changes: changes.map(({ label }) => label) };
-};
-
-/** The page that the run will be put into. Before the run, so that nobody waits for one that cannot be shown. */
-const pageFor = ({ planted, own = NOTHING_OWN }: Input): string => {
-  if (own.workloads.length > 0)
-    throw new ConfigError(said`--html: this run uses a custom workload, which HTML reports do not support`);
-  if (planted.length > 0)
-    throw new ConfigError(
-      said`--html: this run uses injected bugs (${planted.join(', ')}), which HTML reports do not support`,
-    );
-  return readSinglePage();
+  return {
+    input: { ...input, scenario: withChanges(scenario, changes), test: undefined },
+    changes: changes.map(({ label }) => label),
+  };
 };
 
 /** As a file in `directory`. A generator's plan is saved as the list that the seed made of it. */
 const savedOf = (
-  { scenario, planted, own = NOTHING_OWN }: Input,
+  { scenario, planted, test, own = NOTHING_OWN }: Input,
   report: RunReport,
   directory: string,
   tapes: Tapes | null,
@@ -270,7 +261,7 @@ const savedOf = (
     { ...(tapes === null ? scenario : withTapes(scenario, tapes)), plan: report.plan },
     report.seed,
     report.traceHash,
-    { planted, own: namesFrom(directory, own), ...(failure === undefined ? {} : { failure }) },
+    { planted, own: namesFrom(directory, own), ...(failure === undefined ? {} : { failure }), ...(test && { test }) },
   );
 };
 
@@ -281,17 +272,13 @@ const timedRun = (
   { parts }: LoadedOwn,
   {
     tapes,
-    lines,
+    trace,
     outputs,
-  }: { readonly tapes: Tapes | null; readonly lines: string[] | null; readonly outputs: Outputs },
+  }: { readonly tapes: Tapes | null; readonly trace: PageTrace | null; readonly outputs: Outputs },
 ): RunReport => {
   const log = options.appLog === null ? null : openAppLog(options.appLog, input);
   const logs = options.serverLogs === null ? null : openServerLogs(options.serverLogs);
   const writer = options.trace === null ? null : new FileWriter(options.trace);
-  const writeTrace = (line: string): void => {
-    writer?.line(line);
-    if (lines !== null && lines.length <= EMBEDDED_EVENTS_MAX) lines.push(line);
-  };
   try {
     const started = performance.now();
     const report = runWatched(
@@ -300,7 +287,8 @@ const timedRun = (
       {
         ...parts,
         bugs: input.planted,
-        ...(writer === null && lines === null ? {} : { writeTrace }),
+        ...(writer === null ? {} : { writeTrace: (line) => writer.line(line) }),
+        ...(trace === null ? {} : { sink: trace }),
         ...(tapes === null ? {} : { tapes }),
         ...(log === null ? {} : { onAppLine: log.onAppLine }),
         ...(logs === null ? {} : { onServerLine: logs.onServerLine }),

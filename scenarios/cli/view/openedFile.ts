@@ -11,9 +11,10 @@ import { importDeployment } from '../../../sim/importers/deployment/importDeploy
 import { redactSecrets, redactTopology } from '../../../sim/importers/secrets/placeholders.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 import { isSavedRun, readSavedRun, readScenario, scenarioFor } from '../../index.ts';
-import { needsBinaries } from '../../authoring/savedRun.ts';
 import { readTextFile, readerBeside, readerIn } from '../../node/io/files.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
+import { otherBinaries, ownFor } from '../../node/runner/savedOwn.ts';
+import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
 
 export interface OpenedFile {
   /** Without its directory; the ending says what it is. */
@@ -35,18 +36,10 @@ export const readOpened = (path: string): OpenedFile => {
   if (/\.(?:ya?ml|conf)$/i.test(name)) return openedDeployment(path, name, text);
   const value = parseJson(text, path);
   if (isSavedRun(value)) {
-    const { planted = [], own: { workloads = [], binaries = [] } = {} } = readSavedRun(value, path);
-    if (binaries.length > 0) throw new ScenarioError(needsBinaries(path));
-    if (planted.length > 0) {
-      throw new ScenarioError(
-        said`${path}: uses injected bugs (${planted.join(', ')}), which the web UI does not support; use '${FAULTLINE} replay'`,
-      );
-    }
-    if (workloads.length > 0) {
-      throw new ScenarioError(
-        said`${path}: uses custom workloads (${workloads.join(', ')}), which the web UI does not support; use '${FAULTLINE} replay'`,
-      );
-    }
+    const { own = {} } = readSavedRun(value, path);
+    // Both throw, and say which flags the run needs.
+    otherBinaries(path, own, NOTHING_OWN);
+    if ((own.workloads ?? []).length > 0) ownFor(path, own, NOTHING_OWN);
     return { name, text };
   }
   if (isReport(value)) return { name, text };

@@ -5,10 +5,11 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { say } from '../../node/io/language.ts';
-import { readOpened } from './openedFile.ts';
+import { type OpenedFile, readOpened } from './openedFile.ts';
 import { servePage } from './pageServer.ts';
+import type { ReplayFlags } from './replayedFile.ts';
 
-export interface ViewFlags {
+export interface ViewFlags extends ReplayFlags {
   readonly port?: string;
 }
 
@@ -25,7 +26,7 @@ export const parsePort = (text: string): number => {
 /** Bad input throws before anything is served. */
 export const viewCommand = async (path: string | undefined, flags: ViewFlags): Promise<number> => {
   const port = parsePort(flags.port ?? '0');
-  const server = await servePage(port, path === undefined ? null : readOpened(path));
+  const server = await servePage(port, path === undefined ? null : await open(path, flags));
   const ended = interrupted();
   process.stdout.write(`${server.address}\n`);
   if (process.stdout.isTTY) process.stderr.write(`${say`Press Ctrl-C to stop`}\n`);
@@ -33,6 +34,11 @@ export const viewCommand = async (path: string | undefined, flags: ViewFlags): P
   await server.close();
   return 0;
 };
+
+const open = async (path: string, flags: ViewFlags): Promise<OpenedFile> =>
+  (flags.binary ?? flags.binaryModule ?? flags.module ?? flags.property) === undefined
+    ? readOpened(path)
+    : (await import('./replayedFile.ts')).replayOpened(path, flags);
 
 const interrupted = (): Promise<void> =>
   new Promise((resolve) => {

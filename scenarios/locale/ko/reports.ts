@@ -151,6 +151,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   '{0} datasets, one per primary': '데이터 {0}가지, 프라이머리마다 하나',
   'Expected metrics': '시나리오가 예상하는 수치',
   'What {0} compared': '{0}에서 비교한 것',
+  'The replay has other events than the saved run.': '다시 실행한 결과의 이벤트가 저장된 실행과 다릅니다.',
   'The first lost write': '처음 유실된 쓰기',
   'NOT OK': '예상과 다름',
   'trace hash {0}, {1}, {2} simulated in {3}': '트레이스 해시 {0}, {1}, 가상 시간 {2:을} {3} 만에 실행',

@@ -6,7 +6,7 @@ import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
 import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
 import { paragraphs } from './accountText.ts';
 import { say, worded } from './language.ts';
-import { type Style, wrap } from './tables.ts';
+import { type Style, styleFor, wrap } from './tables.ts';
 
 const TIME_WIDTH = 11;
 const TEXT_INDENT = TIME_WIDTH + 2;
@@ -31,3 +31,6 @@ export const evidenceText = (style: Style, report: RunReport, verbose: boolean):
     lost === undefined ? '' : section(style, say`The first lost write`, lossEvidence(lost)),
   ]);
 };
+
+/** The same for the message of an error. */
+export const quotedEvidence = (report: RunReport): string => evidenceText(styleFor({}), report, false);

@@ -13,15 +13,16 @@ import { saveRun } from '../../index.ts';
 import { ownFrames } from '../app/js/ownErrors.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import { shownPath } from '../io/files.ts';
-import { replayFile, saveUnderFreeName } from '../runner/failureFiles.ts';
+import { saveUnderFreeName } from '../runner/failureFiles.ts';
 import type { OwnModules } from '../runner/ownModules.ts';
-import { namesFrom } from '../runner/savedOwn.ts';
+import { namesFrom, ownFlags } from '../runner/savedOwn.ts';
 import { framesOf } from './callSites.ts';
 import { firstDifference } from './difference.ts';
 import { hasFakeTimers } from './intercept/time.ts';
 import { type ScriptResult, type ScriptSetup, runScript } from './runScript.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
 import { failuresOf } from '../../../sim/run/failures.ts';
+import { quotedEvidence } from '../io/evidenceText.ts';
 
 export interface FailureSetup extends ScriptSetup {
   /** The directory for the recording, or null. */
@@ -113,23 +114,22 @@ const shrinkLines = (
 };
 
 const saveLines = ({ saveTo, modules, servers }: FailureSetup, result: ScriptResult): readonly string[] => {
-  const { recording, report, failure, redact } = result;
+  const { recording, report, failure, steps, endedMicros } = result;
   if (saveTo === null || recording === null) return [];
   // A replay cannot evaluate the test's assertions, and says so, as it does for a property that is a function.
   const isOwn = failure?.isInvariant !== true;
-  const message = thrownText(redact(messageOf(failure?.error)).split('\n\n')[0]);
+  const test = steps.save(endedMicros, isOwn ? { text: messageOf(failure?.error), origin: failure?.error } : null);
+  const message = thrownText(test.failure?.text.split('\n\n')[0]);
   const [kind] = failureClasses(isOwn ? withProperty(() => message, report) : report);
   const saved = saveRun(recording, report.seed, report.traceHash, {
     own: { ...namesFrom(saveTo, modules), ...(isOwn && { property: null }) },
     planted: servers.bugs ?? [],
+    test,
     ...(kind !== undefined && { failure: kind }),
   });
   try {
     const file = shownPath(saveUnderFreeName(saveTo, saved));
-    const isReal = modules.binaries !== undefined;
-    return [
-      `Open the recording:  ${isReal ? `${replayFile(file, modules)} --html run.html` : `${FAULTLINE} view ${quoteArgument(file)}`}`,
-    ];
+    return [[`Open the recording:  ${FAULTLINE} view`, quoteArgument(file), ...ownFlags(modules)].join(' ')];
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     return [`The recording was not saved: ${error.message}`];
@@ -166,6 +166,7 @@ export const explainFailure = async (setup: FailureSetup, failed: ScriptResult):
     again === null ? [] : determinismLines(failed, again),
     // A matcher quotes the account itself, and without a fault or a command there is nothing to tell.
     messageOf(error).includes(account) || strikes.length + apps.length === 0 ? [] : [account],
+    result.failure?.isInvariant === true ? [quotedEvidence(result.report)].filter(Boolean) : [],
     FLAG_NOTES.flatMap(([flag, note]) => (account.includes(flag) ? [note] : [])),
     [`Repeat this seed:    run the test with FAULTLINE_SEED=${seed}`, ...saveLines(setup, result)],
   ];

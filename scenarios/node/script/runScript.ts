@@ -21,6 +21,7 @@ import { rejectFakeTimers } from './intercept/time.ts';
 import { Script } from './script.ts';
 import type { Simulation } from './simulation.ts';
 import { BODY_MACHINE, Tasks } from './tasks.ts';
+import { TestSteps } from './testSteps.ts';
 
 /** A healthy deployment only has to replicate the last writes, and sync them to disk. */
 const HEALTHY_SETTLING_MS = 3000;
@@ -48,6 +49,7 @@ export interface ScriptResult {
   readonly recording: ExpandedScenario | null;
   readonly randomFaults: Chaos['injected'];
   readonly sometimes: ReadonlyMap<string, boolean>;
+  readonly steps: TestSteps;
   /** Removes the secrets of the run from a text. */
   readonly redact: (text: string) => string;
 }
@@ -95,7 +97,8 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     // If a matcher fails, the failure of the test says how to reproduce it.
     return withOrigin({ ...report, replay: `FAULTLINE_SEED=${report.seed}` }, { reproduce: () => [] });
   };
-  const sim = new Script({ loop, tasks, chaos, sometimes, replay });
+  const steps = new TestSteps(() => run.nowMicros, redactor);
+  const sim = new Script({ loop, tasks, chaos, steps, sometimes, replay });
   const ended = (result: object | null): void => {
     if (result === null)
       loop.fail(
@@ -116,6 +119,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     recording,
     randomFaults: chaos.injected,
     sometimes,
+    steps,
     redact: (text) => redactor.text(text),
   };
 };

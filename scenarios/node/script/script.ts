@@ -18,6 +18,7 @@ import { NodeCalls } from './nodeCalls.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
 import type { NodeAddress, SentinelAccess, Simulation } from './simulation.ts';
 import type { Tasks } from './tasks.ts';
+import type { TestSteps } from './testSteps.ts';
 
 const POLL_MS = 50;
 const TIMEOUT_MS = 60_000;
@@ -27,10 +28,14 @@ const AWAITED_ACTIONS = new Set(['command', 'promote', 'follow', ...CLUSTER_KIND
 const BOOLEAN = fitting('true or false', (value) => typeof value === 'boolean');
 const DURATION = fitting('a number of milliseconds', (value) => Number.isFinite(value) && (value as number) >= 0);
 
+/** The step has not been validated yet. */
+const stepText = (step: Step | undefined): string => [step?.do, step?.target].join(' ').trim();
+
 export interface ScriptParts {
   readonly loop: EventLoop;
   readonly tasks: Tasks;
   readonly chaos: Chaos;
+  readonly steps: TestSteps;
   /** Receives whether each `sometimes` has been true. */
   readonly sometimes: Map<string, boolean>;
   /** Replays the run so far. */
@@ -77,12 +82,15 @@ export class Script extends Faults implements Simulation {
     return {
       ...address,
       call: <Reply>(...words: readonly unknown[]) =>
-        this.#await((caller) => this.#calls.call(caller, server, address, words) as Promise<Reply>),
+        this.#await(
+          `call ${server.name} ${String(words[0])}`,
+          (caller) => this.#calls.call(caller, server, address, words) as Promise<Reply>,
+        ),
     };
   };
 
   readonly inject = (step: Step): Promise<StrikeReport> =>
-    this.#await(async () => {
+    this.#await(stepText(step), async () => {
       const run = this.#run;
       this.#waits.mark();
       const { resolved, entry } = outside(() => run.inject(withCurrentPrimary(run, step)));
@@ -90,22 +98,22 @@ export class Script extends Faults implements Simulation {
         throw new ScenarioError(`${entry.do}: nothing matches ${JSON.stringify(entry.target ?? entry.with)} now`);
       const index = run.world.plan.length - 1;
       const report = (): StrikeReport => run.world.plan.reports()[index] as StrikeReport;
-      if (AWAITED_ACTIONS.has(entry.do)) while (report().endedMs === undefined) await this.sleep(1);
+      if (AWAITED_ACTIONS.has(entry.do)) while (report().endedMs === undefined) await this.#sleep(1);
       if (report().refused === true) throw new ScenarioError(`${entry.do} ${resolved}: ${report().outcome}`);
       return report();
     });
 
   readonly chaos: Simulation['chaos'] = (count, options = {}) =>
-    this.#await(async () => {
+    this.#await('chaos', async () => {
       const { loop, chaos } = this.#parts;
       const lengthMs = chaos.schedule(count, options) + SETTLED_MICROS / MICROS_PER_MS;
       loop.extendLimit(lengthMs + TIMEOUT_MS);
-      await this.sleep(lengthMs);
-      for (let ms = 0; ms < TIMEOUT_MS && !isHealthy(this.#run.world); ms += POLL_MS) await this.sleep(POLL_MS);
+      await this.#sleep(lengthMs);
+      for (let ms = 0; ms < TIMEOUT_MS && !isHealthy(this.#run.world); ms += POLL_MS) await this.#sleep(POLL_MS);
     });
 
   readonly spawn: Simulation['spawn'] = (machine, task) =>
-    this.#await(() => {
+    this.#await(`spawn ${machine}`, () => {
       checkArgument('sim.spawn', 'task', task, FUNCTION);
       return new Promise((resolve) => this.#parts.tasks.start(machine, task, (result) => resolve(result?.value)));
     });
@@ -113,11 +121,12 @@ export class Script extends Faults implements Simulation {
   readonly sleep: Simulation['sleep'] = (ms) =>
     new Promise((resolve) => {
       checkArgument('sim.sleep', 'ms', ms, DURATION);
-      this.#caller().timers.set(ms, resolve);
+      const end = this.#begin(`sleep ${ms}`, new Error());
+      this.#caller().timers.set(ms, () => resolve(end()));
     });
 
   readonly wait: Simulation['wait'] = (event, options = {}) =>
-    this.#await(() => {
+    this.#await(`wait ${event}`, () => {
       checkOptions('sim.wait', options, WAIT_OPTIONS);
       return this.#waits.wait(event, options);
     });
@@ -130,13 +139,18 @@ export class Script extends Faults implements Simulation {
     checkOptions('sim.until', options, { timeoutMs: integer(1) });
     const { timeoutMs = TIMEOUT_MS } = options;
     const error = new ScenarioError(`sim.until: the condition did not become true in ${timeoutMs / MS_PER_SECOND} s`);
-    const timeout = this.sleep(timeoutMs).then(() => Promise.reject(error));
+    const timeout = this.#sleep(timeoutMs).then(() => Promise.reject(error));
     // It also fires after the condition has held or thrown.
     timeout.catch(() => {});
-    for (;;) {
-      const value = await Promise.race([condition(), timeout]);
-      if (value) return value;
-      await Promise.race([this.sleep(POLL_MS), timeout]);
+    const end = this.#begin('until', error);
+    try {
+      for (;;) {
+        const value = await Promise.race([condition(), timeout]);
+        if (value) return value;
+        await Promise.race([this.#sleep(POLL_MS), timeout]);
+      }
+    } finally {
+      end();
     }
   };
 
@@ -165,6 +179,15 @@ export class Script extends Faults implements Simulation {
     return outside(this.#parts.replay);
   };
 
+  /** Unlike `sleep`, this is no step of the test. */
+  #sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => void this.#caller().timers.set(ms, resolve));
+  }
+
+  #begin(text: string, origin: Error): () => void {
+    return this.#parts.steps.begin(this.#caller().simulated.name, text, origin);
+  }
+
   #caller(): ScriptProcess {
     const caller = currentProcess();
     if (caller?.loop === this.#parts.loop && caller.loop.state !== 'ended') return caller;
@@ -175,11 +198,14 @@ export class Script extends Faults implements Simulation {
    * Settles like `work`, but not while the caller is paused, and never if it has been killed. An error gets the stack of
    * the caller, since its own often begins at a timer.
    */
-  #await<Result>(work: (caller: ScriptProcess) => Promise<Result>): Promise<Result> {
+  #await<Result>(text: string, work: (caller: ScriptProcess) => Promise<Result>): Promise<Result> {
     const origin = new Error();
     return new Promise((resolve, reject) => {
       const caller = this.#caller();
-      work(caller).then(
+      const end = this.#begin(text, origin);
+      const working = work(caller);
+      working.then(end, end);
+      working.then(
         (result) => caller.enter(() => resolve(result)),
         (error: Error) => caller.enter(() => reject(withFrames(error, framesOf(origin)))),
       );

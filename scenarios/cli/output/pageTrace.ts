@@ -1,0 +1,52 @@
+/**
+ * A run for the web UI that a browser cannot repeat, because it needs real servers or the user's modules: its trace with
+ * decoded messages, and its scenario and report in the header. `viz/model/traceFile.ts` reads it.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { passwordsOf } from '../../../sim/importers/secrets/passwordPlaces.ts';
+import type { RunReport } from '../../../sim/report.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { MessageDecoder } from '../../../sim/trace/messageDecoder.ts';
+import type { TraceRecord, TraceSink } from '../../../sim/trace/traceEvent.ts';
+import { TraceWriter } from '../../../sim/trace/traceWriter.ts';
+import type { SavedRun } from '../../index.ts';
+
+/** The trace must fit in one string. */
+const RECORDS_MAX = 1_000_000;
+
+export const tooManyEvents = (name: string, eventsMax: number, events: number): ScenarioError =>
+  new ScenarioError(
+    said`${name}: an HTML report can show up to ${eventsMax} events, but this run has ${events}; shorten the run, or use fewer or slower clients`,
+  );
+
+export class PageTrace implements TraceSink {
+  private readonly lines: string[] = [];
+  private readonly writer: TraceWriter;
+  private readonly decoder: MessageDecoder;
+  private count = 0;
+
+  constructor(scenario: ResolvedScenario, seed: number) {
+    this.decoder = new MessageDecoder(passwordsOf(scenario));
+    this.writer = new TraceWriter((line) => this.lines.push(line), seed, { scenario: scenario.name });
+  }
+
+  get isComplete(): boolean {
+    return this.count <= RECORDS_MAX;
+  }
+
+  record(record: TraceRecord): void {
+    if (++this.count > RECORDS_MAX) return;
+    const { kind, detail, payload = '' } = record;
+    if (kind !== 'segment' || detail === null) this.writer.record(record);
+    else this.writer.record({ ...record, detail: { ...detail, text: this.decoder.decode(detail, payload) } });
+  }
+
+  /** Throws `ScenarioError`, which begins with `name`, if the run is too long. */
+  text(name: string, { scenario, own, planted, test }: SavedRun, report: RunReport): string {
+    if (!this.isComplete) throw tooManyEvents(name, RECORDS_MAX, this.count);
+    const [header = '', ...records] = this.lines;
+    const about = { hasBinaries: (own?.binaries ?? []).length > 0, run: { scenario, report, planted, test } };
+    return [JSON.stringify({ ...(JSON.parse(header) as object), ...about }), ...records].join('\n');
+  }
+}

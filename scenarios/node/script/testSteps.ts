@@ -1,0 +1,111 @@
+/**
+ * Records the calls of `sim` for the timeline. Stacks are formatted and source files are read only for a failure.
+ *
+ * Always holds: no text of a saved step contains a secret of the run, or a password that the test's source spells out.
+ */
+import { readFileSync } from 'node:fs';
+import { passwordsInText } from '../../../sim/importers/secrets/findSecrets.ts';
+import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
+import { withoutAnsi } from '../../../sim/text/withoutAnsi.ts';
+import type { SavedTest, TestStep } from '../../authoring/savedRun.ts';
+import { ownFrames } from '../app/js/ownErrors.ts';
+import { BODY_MACHINE } from './tasks.ts';
+
+/** The limit is for each kind of step, so that the calls of a busy loop do not displace a fault. */
+const STEPS_OF_KIND_MAX = 50;
+const CODE_LENGTH_MAX = 200;
+const TEXT_LENGTH_MAX = 1000;
+const PLACE = /^(?:.+? \((.+):(\d+):\d+\)|(.+):(\d+):\d+)$/;
+/** `password: 'x'`, `const API_TOKEN = "x"` or `.auth('user', 'x')`. */
+const LITERAL_SECRET =
+  /(?:(?:pass(?:word|wd|phrase)?|pwd|secret|token|api_?key)['"]?(?::\s*string)?\s*(?:[:=]|\?\?|\|\|)|\.auth\((?:[^,()\n]{1,100},)?)\s*(['"`])(.{1,400}?)\1/gi;
+
+interface Call {
+  readonly number: number;
+  readonly machine: string;
+  readonly from: number;
+  to: number | null;
+  readonly text: string;
+  /** An error whose stack leads to the test's code. */
+  readonly origin: unknown;
+}
+
+export class TestSteps {
+  private readonly calls: Map<string, Call[]> = new Map();
+  private readonly files: Map<string, readonly string[]> = new Map();
+  private readonly now: () => number;
+  private readonly redactor: Redactor;
+  private count = 0;
+
+  constructor(now: () => number, redactor: Redactor) {
+    this.now = now;
+    this.redactor = redactor;
+  }
+
+  /** The first word of `text` is the kind of step. Returns the function that ends it. */
+  begin(machine: string, text: string, origin: Error): () => void {
+    const call: Call = { number: this.count++, machine, from: this.now(), to: null, text, origin };
+    const [kind = ''] = text.split(' ', 1);
+    const calls = this.calls.get(kind) ?? [];
+    if (calls.push(call) > STEPS_OF_KIND_MAX) calls.shift();
+    this.calls.set(kind, calls);
+    return () => {
+      call.to = this.now();
+    };
+  }
+
+  save(endAt: number, failure: { readonly text: string; readonly origin: unknown } | null): SavedTest {
+    const calls = [...this.calls.values()].flat().sort((left, right) => left.number - right.number);
+    const failed = failure && { ...failure, number: this.count, machine: BODY_MACHINE, from: endAt, to: endAt };
+    // All files are read first, since one may reveal that a word in another is a password.
+    for (const call of [...calls, failed]) this.sourceOf(call?.origin);
+    const stepOf = ({ machine, from, to, text, origin }: Call): TestStep => ({
+      machine,
+      from,
+      to: Math.min(endAt, to ?? endAt),
+      text: this.redact(text).slice(0, TEXT_LENGTH_MAX),
+      ...this.sourceOf(origin),
+    });
+    return { steps: calls.map(stepOf), omitted: this.count - calls.length, ...(failed && { failure: stepOf(failed) }) };
+  }
+
+  private sourceOf(origin: unknown): Pick<TestStep, 'place' | 'code'> {
+    const [frame = ''] = ownFrames(origin);
+    const [file, line] = PLACE.exec(frame)?.slice(1).filter(Boolean) ?? [];
+    if (file === undefined) return {};
+    const code = this.linesOf(file)[Number(line) - 1]?.trim() ?? '';
+    return { place: `${file}:${line}`, ...(code !== '' && { code: this.redact(code).slice(0, CODE_LENGTH_MAX) }) };
+  }
+
+  private linesOf(file: string): readonly string[] {
+    const known = this.files.get(file);
+    if (known !== undefined) return known;
+    const source = readSource(file);
+    for (const [, , secret = ''] of source.matchAll(LITERAL_SECRET)) this.redactor.add(secret);
+    for (const secret of passwordsInText(source)) this.redactor.add(secret);
+    const lines = source.split('\n');
+    this.files.set(file, lines);
+    return lines;
+  }
+
+  /** Assertion libraries cut long values off with an ellipsis, which may leave the start of a secret. */
+  private redact(text: string): string {
+    return withoutAnsi(text)
+      .replace(
+        LITERAL_SECRET,
+        (found, quote: string, secret: string) => `${found.slice(0, -secret.length - 1)}redacted${quote}`,
+      )
+      .split('…')
+      .map((part) => String(this.redactor.sentence(part)))
+      .join('…');
+  }
+}
+
+/** A source map may name a file that does not exist. The step then has its place, but no code. */
+const readSource = (file: string): string => {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return '';
+  }
+};
