@@ -1,5 +1,5 @@
 /**
- * The page: a run in the worker, seen on the whiteboard and in the lanes. The choice stands in the address, so that a
+ * The page: a run in the worker, seen in the diagram and on the timeline. The choice stands in the address, so that a
  * link shows the same run. `window.faultline` is the same for tests.
  */
 import { isCheckDocument } from '../scenarios/check/isCheckDocument.ts';
@@ -15,24 +15,25 @@ import { LessonProgress } from './lessons/lessonProgress.ts';
 import type { RunView } from './model/runStore.ts';
 import type { BoardSource } from './model/story/boardState.ts';
 import { opening } from './app/opening.ts';
-import { isQuorumAddress, openSandbox } from './ui/pages.ts';
+import { openSandbox } from './ui/pages.ts';
 import { evenPace } from './timeline/pace.ts';
 import { Session } from './app/session.ts';
 import { Stage, messageOf } from './app/stage.ts';
 import { offerStop } from './app/stopButton.ts';
 import { languageSwitch, text, translatePage } from './texts/text.ts';
-import { StoppedError, RunStoreClient } from './worker/runStoreClient.ts';
+import { RunStoreClient } from './worker/runStoreClient.ts';
 import { Testing } from './check/testing.ts';
 import { startTheme } from './app/theme.ts';
 import { prefersStillness } from './app/transport.ts';
 import { AppController } from './app/appController.ts';
 import { lessonList, lessonTitle } from './lessons/lessonList.ts';
 import { openSheet, prepareSheets, sheet } from './ui/sheet.ts';
-import { showAlert } from './ui/alert.ts';
 import { QuorumSheet } from './quorum/quorumSheet.ts';
 import { isLogDocument } from '../sim/logs/logDocument.ts';
 import { LogsSheet } from './logs/logsSheet.ts';
 import { welcome } from './app/welcome.ts';
+import { LoadingView } from './app/loadingView.ts';
+import { destinations } from './ui/destinations.ts';
 
 declare global {
   interface Window {
@@ -42,13 +43,14 @@ declare global {
 
 /** The engine is loaded while the first moments are read. */
 const ENGINE_AFTER_MS = 800;
-const SPLIT_BRAIN = 'sentinel/minority-primary';
+const SPLIT_BRAIN = 'lessons/split-brain';
 
 startTheme();
 translatePage();
 prepareSheets();
 const client = new RunStoreClient();
 offerStop(find('stop', HTMLButtonElement), client);
+client.opening = new LoadingView(find('loading', HTMLElement));
 const session = new Session(client);
 const dock = new Dock(find('dock', HTMLElement));
 const lessonRoot = element('section', { id: 'lesson', hidden: '', 'aria-label': text('lessons.title') });
@@ -62,11 +64,11 @@ const greet = (recorded: BoardSource): void => {
     welcome({
       learn: () => openSheet('lessons'),
       sandbox: openSandbox,
-      test: () => testing.ask(),
+      test: () => openSheet('test'),
       logs: () => openSheet('logs'),
-      look: () => void run(SPLIT_BRAIN, 1).then(() => void (prefersStillness() || player.play())),
-      explore: () => choice.open(),
-      quorum: () => quorum.open(),
+      look: () => void run(SPLIT_BRAIN, 1).then((isShown) => isShown && !prefersStillness() && player.play()),
+      explore: () => openSheet('explore'),
+      quorum: () => openSheet('quorum'),
     }),
   );
   stage.top.say(text('welcome.about'));
@@ -79,15 +81,15 @@ const choice = new Choice(client);
 const use = new AppController({ stage, session, choice });
 stage.listener = use;
 
-const run = async (scenario: string, seed: number): Promise<void> => {
-  stage.say(text('page.running'));
-  try {
-    stage.show(await session.open({ kind: 'named', scenario, seed }, (virtualMs) => stage.running(virtualMs)));
-    stage.say('');
-  } catch (error) {
-    stage.say(error instanceof StoppedError ? text('page.stopped') : await messageOf(error));
-  }
-};
+/** Resolves to whether the run is shown. */
+const run = (scenario: string, seed: number): Promise<boolean> =>
+  use.address.open({ kind: 'named', scenario, seed }).then(
+    () => true,
+    (error: unknown) => {
+      use.sayError(error);
+      return false;
+    },
+  );
 
 const testing = new Testing({
   open: (name, scenario, seed) => void use.openFile(name, scenario, seed),
@@ -97,7 +99,6 @@ use.testing = testing;
 const logs = new LogsSheet();
 use.logs = logs;
 const quorum = new QuorumSheet(client, (name, scenario, seed) => use.openFile(name, scenario, seed));
-use.quorum = quorum;
 
 /** A lesson that came with the link of its run: nothing of the run is to be seen before it is known what may be. */
 const teachOwn = async (): Promise<void> => {
@@ -108,7 +109,7 @@ const teachOwn = async (): Promise<void> => {
   document.body.dataset['covered'] = '';
   dock.rename('story', text('dock.lesson'));
   stage.top.title = own.title;
-  const [{ OwnLessonPlay }] = await Promise.all([import('./lessons/ownLessonPlay.ts'), use.start()]);
+  const [{ OwnLessonPlay }] = await Promise.all([import('./lessons/ownLessonPlay.ts'), use.address.start()]);
   new OwnLessonPlay(own, lessonRoot, stage, () => {
     use.editor.load(own);
     dock.show('own');
@@ -121,12 +122,11 @@ const open = async (): Promise<void> => {
     await teachOwn();
     return;
   }
-  await use.start();
   const given = await givenRun(location.href);
-  if (given === null) return testing.resume();
-  if (isCheckDocument(given.text)) await testing.show(given.text);
+  if (given === null) await Promise.all([testing.resume(), use.address.start()]);
+  else if (isCheckDocument(given.text)) await testing.show(given.text);
   else if (isLogDocument(given.text)) await logs.showDocument(given.text);
-  else await use.openFile(given.name, given.text);
+  else await use.address.start({ kind: 'text', ...given, seed: 1 });
 };
 
 const teach = (name: string, progress: LessonProgress, done: () => void): void => {
@@ -147,10 +147,11 @@ const teach = (name: string, progress: LessonProgress, done: () => void): void =
     );
 };
 
+find('home', HTMLElement).after(destinations(openSheet));
 find('tools', HTMLElement).prepend(testing.back, quorum.back);
 find('tools', HTMLElement).append(languageSwitch());
 find('controls', HTMLElement).replaceChildren(...controls(stage, (by) => void use.step(by)));
-find('source', HTMLButtonElement).addEventListener('click', () => choice.open());
+find('source', HTMLButtonElement).addEventListener('click', () => openSheet('explore'));
 choice.listen((scenario, seed) => void run(scenario, seed));
 window.faultline = {
   run: (scenario, seed) => client.ask('report', { scenario, seed }),
@@ -173,10 +174,8 @@ const welcomeAll = (): void => {
 };
 const isEmpty = !isLesson && !['scenario', 'open'].some((name) => asked.has(name)) && location.hash === '';
 if (isEmpty) welcomeAll();
-if (isQuorumAddress()) quorum.open();
-open().catch(async (error: unknown) => {
+open().catch((error: unknown) => {
   if (!isEmpty && stage.current() === null) welcomeAll();
-  stage.say(await messageOf(error));
-  showAlert(await messageOf(error));
+  use.sayError(error);
 });
 if (lessonName !== null) teach(lessonName, progress, () => lessons.fill());

@@ -7,7 +7,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { violations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
-import { choose, openPanel, showEveryLane } from '../support/pagePanels.ts';
+import { choose, openPanel, showFullTimeline } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
@@ -94,7 +94,7 @@ describeInChromium('for everybody', () => {
 
     await page.goto(`${server.address}?${RUN}&lang=${lang}`);
     await shown(page);
-    await showEveryLane(page);
+    await showFullTimeline(page);
     await openAll(page);
     await page.locator('.names .lane', { hasText: /^n1$/ }).focus();
     await page.keyboard.press('m');

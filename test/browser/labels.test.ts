@@ -119,8 +119,8 @@ describeInChromium('labels', () => {
       for (const key of ['n', 'n', 'n', 'n']) await page.keyboard.press(key);
       expect(await labelProblems(page)).toEqual([]);
       await page.keyboard.press('t');
-      await page.click('#magnify');
-      expect(await page.textContent('.bands')).toContain('5.5');
+      await page.keyboard.press('+');
+      await page.locator('.labels span', { hasText: '5.5' }).waitFor();
       expect([await page.isVisible('#whiteboard'), ...(await labelProblems(page))]).toEqual([false]);
       await choose(page, 'quorum');
       await page.waitForSelector('.quorum-grid');

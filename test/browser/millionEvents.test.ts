@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { useHashPage } from '../support/hashInPage.ts';
 import { describeInChromium } from '../support/inChromium.ts';
 import { type PageGlobals, handOverLongRun, openLongRun } from '../support/longRun.ts';
-import { showEveryLane } from '../support/pagePanels.ts';
+import { showFullTimeline } from '../support/pagePanels.ts';
 
 describeInChromium('a million events', () => {
   const { page, errors } = useHashPage();
 
   test('a run that takes long says how far it is, and can be stopped', { tags: 'nightly' }, async () => {
     await handOverLongRun(page());
-    await page().waitForFunction(() => /\d\d s/.test(document.querySelector('#status')?.textContent ?? ''));
+    await page().waitForFunction(() => /Simulated \d\d of/.test(document.querySelector('#loading')?.textContent ?? ''));
     await page().getByRole('button', { name: 'Stop', exact: true }).click();
     await page().waitForFunction(() => document.querySelector('#status')?.textContent === 'stopped');
     expect(await page().evaluate(() => (globalThis as unknown as PageGlobals).faultline.current)).toBeNull();
@@ -19,7 +19,7 @@ describeInChromium('a million events', () => {
 
   test('is opened', { tags: 'nightly' }, async () => {
     expect(await openLongRun(page())).toBeGreaterThanOrEqual(1_000_000);
-    await showEveryLane(page());
+    await showFullTimeline(page());
     expect(errors).toEqual([]);
   });
 });

@@ -188,21 +188,25 @@ describeInChromium('the timeline in the browser', () => {
   test('events go from one to the next by keys, and the list and the search go with them', async () => {
     await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
     await page.locator('h1').click();
-    const titleOf = (): Promise<string | null> =>
-      page.evaluate(() => document.querySelector('#inspector h2')?.textContent ?? null);
-    const before = await titleOf();
+    const rowShown = (): Promise<string | null> =>
+      page.evaluate(() => document.querySelector('#inspector h2')?.getAttribute('data-row') ?? null);
+    const before = await rowShown();
     await page.keyboard.press(',');
-    await page.waitForFunction((old) => (document.querySelector('#inspector h2')?.textContent ?? null) !== old, before);
-    const last = await titleOf();
-    expect(last).toMatch(/^#\d+ at 6\.2\d+ s$/);
+    await page.waitForFunction(
+      (old) => (document.querySelector('#inspector h2')?.getAttribute('data-row') ?? null) !== old,
+      before,
+    );
+    const last = await rowShown();
+    expect(await page.textContent('#inspector h2')).toMatch(/ at 6\.2\d+ s$/);
     await page.keyboard.press('e');
     await page.waitForSelector('.event[aria-selected=true]');
-    expect(`#${Number(await page.getAttribute('.event[aria-selected=true]', 'data-row')) + 1}`).toBe(
-      last?.split(' ')[0],
-    );
+    expect(await page.getAttribute('.event[aria-selected=true]', 'data-row')).toBe(last);
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await page.waitForFunction((old) => document.querySelector('#inspector h2')?.textContent !== old, last);
+    await page.waitForFunction(
+      (old) => document.querySelector('#inspector h2')?.getAttribute('data-row') !== old,
+      last,
+    );
     await page.locator('h1').click();
     await page.keyboard.press('/');
     await page.keyboard.type('kind:kill');
@@ -210,7 +214,7 @@ describeInChromium('the timeline in the browser', () => {
     await page.waitForSelector('.results li[aria-current]');
     expect(await page.textContent('.results li')).toContain('redis-main was killed');
     await page.waitForFunction(
-      (row) => document.querySelector('#inspector h2')?.textContent?.startsWith(`#${Number(row) + 1} `),
+      (row) => document.querySelector('#inspector h2')?.getAttribute('data-row') === row,
       await page.getAttribute('.results li', 'data-row'),
     );
   });

@@ -8,13 +8,12 @@ export const openPanel = async (page: Page, name: string): Promise<void> => {
   else await choose(page, name);
 };
 
-/** A choice behind "More". */
+/** A page in the header, or a choice behind "More". */
 export const choose = async (page: Page, name: string): Promise<void> => {
-  await page.locator('.more summary').click();
-  await page.locator(`.more [data-choice="${name}"]`).click();
+  if ((await page.locator(`#pages [data-choice="${name}"]`).count()) === 0) await page.locator('.more summary').click();
+  await page.locator(`#top [data-choice="${name}"]`).click();
 };
 
-/** Every lane with its marks, in the place of the bands. */
-export const showEveryLane = async (page: Page): Promise<void> => {
-  if ((await page.getAttribute('#every', 'aria-pressed')) !== 'true') await page.click('#every');
+export const showFullTimeline = async (page: Page): Promise<void> => {
+  if ((await page.getAttribute('#full', 'aria-pressed')) !== 'true') await page.click('#full');
 };

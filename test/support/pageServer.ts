@@ -22,12 +22,13 @@ export interface PageServer {
 export const servePage = async (
   more: (request: IncomingMessage, response: ServerResponse) => boolean = () => false,
   change: (html: string) => string = (html) => html,
+  root: string = PAGE_ROOT,
 ): Promise<PageServer> => {
   const server: Server = createServer((request, response) => {
     if (more(request, response)) return;
     const path = normalize(new URL(request.url ?? '/', 'http://page').pathname);
-    const file = join(PAGE_ROOT, path === '/' ? 'index.html' : path);
-    if (!file.startsWith(PAGE_ROOT) || !existsSync(file)) {
+    const file = join(root, path === '/' ? 'index.html' : path);
+    if (!file.startsWith(root) || !existsSync(file)) {
       response.writeHead(404).end();
       return;
     }

@@ -2,15 +2,24 @@
  * The address bar: it names the run that is shown, its forks and the view as soon as the page rests, and what it names
  * is opened. Whether the run is the same bytes as where the link was made, its hash tells.
  */
-import { type Link, type LinkFork, addressOf, bareAddress, hasLesson, linkIn } from './link.ts';
+import {
+  type Link,
+  type LinkFork,
+  type LinkView,
+  addressOf,
+  bareAddress,
+  hasLesson,
+  linkIn,
+  viewIn,
+  withView,
+} from './link.ts';
 import type { Forking } from './forking.ts';
 import type { ForkChange } from '../model/runStore.ts';
-import type { Branch, Session } from './session.ts';
+import type { Branch, Opened, Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
 import type { Filter } from '../panels/filters.ts';
-import { timeAt } from '../timeline/scene.ts';
-import { isQuorumAddress } from '../ui/pages.ts';
+import { currentPage, pageAddress, visit, withPage } from '../ui/pages.ts';
 
 const REST_MS = 300;
 
@@ -26,16 +35,15 @@ export interface AddressBarParts {
 export class AddressBar {
   private readonly parts: AddressBarParts;
   private rest = 0;
-  /** The address says more than is shown yet. */
-  private isOpening = false;
-  /** What the address was last set to; another one was typed or pasted. */
-  private written = '';
+  /** How many runs are being opened. Until then, the address says more than is shown. */
+  private openings = 0;
+  /** The address of what is shown, without a page over it. */
+  private written = withPage(null);
   /** The root as a saved run, for links; of a named one nothing is needed. */
   private rootText: { readonly root: Branch; readonly text: Promise<string> } | null = null;
 
   constructor(parts: AddressBarParts) {
     this.parts = parts;
-    addEventListener('hashchange', () => void this.follow());
     addEventListener('popstate', () => void this.follow());
   }
 
@@ -45,20 +53,47 @@ export class AddressBar {
     this.rest = window.setTimeout(() => void this.write(), REST_MS);
   }
 
-  /** Opens what the address names. A lesson opens itself. */
-  async start(): Promise<void> {
-    this.written = location.href;
-    if (new URL(location.href).searchParams.has('lesson')) return;
-    this.isOpening = true;
-    try {
+  /** Opens what the address names, or else the file that the page was given. A lesson opens itself. */
+  async start(given: Opened | null = null): Promise<void> {
+    const { searchParams } = new URL(location.href);
+    if (searchParams.has('lesson')) return;
+    await this.opening(async () => {
       const link = await linkIn(location.href);
       if (link !== null) await this.openLink(link);
-    } catch (error) {
-      this.parts.stage.say(await messageOf(error));
-    } finally {
-      this.isOpening = false;
+      else if (given !== null) await this.show(given).then(() => this.restore(viewIn(searchParams)));
+    });
+  }
+
+  /** Opens a run as a new entry of the browser's history. If that fails, the address is that of the former page again. */
+  async open(opened: Opened): Promise<void> {
+    const address = new URL(pageAddress(location.pathname));
+    if (opened.kind === 'named') {
+      address.searchParams.set('scenario', opened.scenario);
+      address.searchParams.set('seed', String(opened.seed));
+      if (hasLesson(location.href)) return location.assign(address);
     }
-    if (this.parts.session.current !== null) this.moved();
+    const before = location.href;
+    this.parts.stage.client.stop();
+    visit(address.href);
+    try {
+      await this.opening(() => this.show(opened));
+    } catch (error) {
+      if (this.openings === 0 && location.href === address.href) visit(before, 'replace');
+      throw error;
+    }
+  }
+
+  private async opening(work: () => Promise<void>): Promise<void> {
+    this.openings++;
+    await work().finally(() => this.openings--);
+    if (this.parts.session.current !== null) await this.write();
+  }
+
+  private async show(opened: Opened): Promise<void> {
+    const { session, stage } = this.parts;
+    stage.player.pause();
+    stage.say('');
+    stage.show(await session.open(opened));
   }
 
   /** The address of the run that is shown, at the moment that is, whatever the bar says; null: none can hold it. */
@@ -68,28 +103,55 @@ export class AddressBar {
       .catch(() => null);
   }
 
-  /** The address of what is shown; null, and an address that names no run, where none can. A lesson and the quorum table have their own. */
+  /** Writes the address of what is shown. Null if no link can hold the run: the address then has only the view. */
   async write(): Promise<string | null> {
-    if (this.isOpening || hasLesson(location.href) || isQuorumAddress()) return location.href;
+    const before = location.href;
+    const isOurs = (): boolean =>
+      this.openings === 0 && location.href === before && !hasLesson(before) && currentPage() === null;
+    if (!isOurs() || this.parts.session.current === null) return before;
     const address = await this.address();
-    history.replaceState(null, '', address ?? bareAddress(location.href));
-    this.written = location.href;
+    if (!isOurs()) return address;
+    history.replaceState(null, '', address ?? withView(bareAddress(before), this.view()));
+    this.written = withPage(null);
     return address;
   }
 
+  private view(): LinkView {
+    const { timeline, player, mode, slots, isFull } = this.parts.stage;
+    return {
+      ...(isFull && { isFull }),
+      ...(timeline.evidence && { evidence: timeline.evidence.key }),
+      ...timeline.range,
+      mode,
+      now: player.now,
+      row: timeline.selected?.row ?? null,
+      slot: slots.slot,
+      filter: this.parts.filter(),
+    };
+  }
+
+  private async restore(view: LinkView | null): Promise<void> {
+    const { stage } = this.parts;
+    const { timeline, selection, player } = stage;
+    if (view === null) return;
+    timeline.showAll();
+    stage.mode = view.mode;
+    if (view.slot !== stage.slots.slot) stage.askAbout(view.slot);
+    this.parts.refilter(view.filter);
+    if (view.evidence !== undefined) await selection.openEvidence(view.evidence);
+    stage.isFull = view.isFull === true;
+    if (view.row !== null && view.row < (stage.current()?.records ?? 0)) {
+      stage.dock.show('why');
+      await selection.openRecord(view.row, 'seek');
+    }
+    if (view.now !== null) player.seek(view.now);
+    timeline.lookAt(view.from, view.to);
+  }
+
   private async link(): Promise<Link | null> {
-    const { session, stage } = this.parts;
-    const { timeline } = stage;
-    const { current, branches, source } = session;
-    const scene = timeline.scene();
+    const { current, branches, source } = this.parts.session;
     const [root] = branches;
-    if (
-      current === null ||
-      source === null ||
-      scene === null ||
-      root === undefined ||
-      root.view.origin.kind === 'traceAlone'
-    )
+    if (current === null || source === null || root === undefined || root.view.origin.kind === 'traceAlone')
       return null;
     const forks = branches
       .slice(1)
@@ -104,16 +166,7 @@ export class AddressBar {
       forks,
       shown: branches.indexOf(current),
       traceHash: current.view.report.traceHash,
-      view: {
-        isDetailed: stage.isDetailed,
-        mode: stage.mode,
-        from: timeAt(scene, 0),
-        to: timeAt(scene, scene.width),
-        now: timeline.now,
-        row: timeline.selected,
-        slot: stage.slots.slot,
-        filter: this.parts.filter(),
-      },
+      view: this.view(),
     };
   }
 
@@ -129,38 +182,34 @@ export class AddressBar {
     return this.rootText?.text ?? Promise.resolve('');
   }
 
-  /** Somebody typed or pasted another address. */
+  /** Back, Forward, or another fragment. What is no run, such as the first screen, is loaded anew. */
   private async follow(): Promise<void> {
-    if (location.href !== this.written) await this.start();
+    const { stage } = this.parts;
+    if (this.openings > 0) stage.client.stop();
+    const isLesson = hasLesson(location.href);
+    if (currentPage() !== null || withPage(null) === this.written || (isLesson && hasLesson(this.written))) return;
+    try {
+      if (isLesson || (await linkIn(location.href)) === null) location.reload();
+      else await this.start();
+    } catch (error) {
+      stage.say(await messageOf(error));
+    }
   }
 
   private async openLink({ source, seed, isAligned = false, forks, shown, traceHash, view }: Link): Promise<void> {
     const { session, forking, stage } = this.parts;
-    const { player } = stage;
     const running = (virtualMs: number): void => stage.running(virtualMs);
-    stage.say(text('page.running'));
-    stage.show(
-      await session.open(
-        'scenario' in source
-          ? { kind: 'named', scenario: source.scenario, seed, isAligned }
-          : { kind: 'text', name: 'link', text: source.run, seed },
-        running,
-      ),
+    await this.show(
+      'scenario' in source
+        ? { kind: 'named', scenario: source.scenario, seed, isAligned }
+        : { kind: 'text', name: 'link', text: source.run, seed },
     );
     for (const { parent, change } of forks) await session.fork(change, session.branches[parent] ?? null, running);
     const branch = session.branches[shown];
     if (branch === undefined) return;
     if (shown > 0) await forking.showBranch(branch);
     stage.say('');
-    if (view !== null) {
-      stage.isDetailed = view.isDetailed;
-      stage.mode = view.mode;
-      if (view.slot !== stage.slots.slot) stage.askAbout(view.slot);
-      this.parts.refilter(view.filter);
-      forking.look(view.from, view.to);
-      if (view.row !== null && view.row < branch.view.records) await stage.explain(view.row);
-      if (view.now !== null) player.seek(view.now);
-    }
+    await this.restore(view);
     const got = branch.view.report.traceHash;
     if (traceHash !== null)
       stage.say(got === traceHash ? text('link.same') : text('link.mismatch', { wanted: traceHash, got }));

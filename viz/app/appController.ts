@@ -14,7 +14,7 @@ import { type Place, standingAt } from '../model/actions.ts';
 import { NodeConsole } from './nodeConsole.ts';
 import { type OwnLesson, ownLessonText, readOwnLessonFile } from '../model/ownLesson.ts';
 import { NONE } from '../model/recording.ts';
-import type { Origin, RecordView, RunView } from '../model/runStore.ts';
+import type { Origin, RunView } from '../model/runStore.ts';
 import type { Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { storyWords } from '../texts/storyWords.ts';
@@ -22,7 +22,7 @@ import { LANGUAGES, language, speak, text } from '../texts/text.ts';
 import type { LogsSheet } from '../logs/logsSheet.ts';
 import type { Testing } from '../check/testing.ts';
 import { StoppedError, type RunStoreClient } from '../worker/runStoreClient.ts';
-import { isOneFile, openSandbox } from '../ui/pages.ts';
+import { isOneFile } from '../ui/pages.ts';
 import { toggleTheme } from './theme.ts';
 import { EventListView } from '../panels/eventList.ts';
 import { type SaveFormat, acceptDrops, copyLink, filesPanel, saveFile } from '../panels/filesPanel.ts';
@@ -34,9 +34,8 @@ import { LessonEditor } from '../panels/lessonEditor.ts';
 import { Menu } from '../panels/menu.ts';
 import { moreMenu } from '../panels/more.ts';
 import type { Player } from '../timeline/player.ts';
-import { type Scene, timeAt, xOf } from '../timeline/scene.ts';
+import { type Scene, xOf } from '../timeline/scene.ts';
 import { SearchPanel } from '../panels/searchPanel.ts';
-import type { QuorumSheet } from '../quorum/quorumSheet.ts';
 import { clearAlert, showAlert } from '../ui/alert.ts';
 import { openSheet } from '../ui/sheet.ts';
 import type { Timeline } from '../timeline/timeline.ts';
@@ -64,15 +63,13 @@ export class AppController {
   private readonly list: EventListView;
   private readonly forking: Forking;
   private readonly console: NodeConsole;
-  private readonly address: AddressBar;
+  readonly address: AddressBar;
   private readonly sheet: HTMLDialogElement;
   private filter: Filter = NO_FILTER;
-  private opened: RecordView | null = null;
   private hit: Hit | null = null;
   /** Takes what is dropped on the page. */
   testing: Testing | null = null;
   logs: LogsSheet | null = null;
-  quorum: QuorumSheet | null = null;
 
   constructor({ stage, session, choice }: UseParts) {
     const { client, timeline, player, dock } = stage;
@@ -85,17 +82,17 @@ export class AppController {
     this.dock = dock;
     this.searching = new SearchPanel({
       search: (query) => this.session.ask((run) => client.ask('search', { run, text: query })),
-      go: (row) => void stage.openRecord(row),
+      go: (row) => void stage.selection.openRecord(row),
     });
     this.list = new EventListView({
       ask: (request) => this.session.ask((run) => client.ask('events', { run, request })),
-      go: (row) => void stage.openRecord(row),
+      go: (row) => void stage.selection.openRecord(row),
     });
     this.menu = new Menu(document.body, {
       chosen: (entries) => void this.forking.inject(entries).catch((error: unknown) => this.sayError(error)),
       record: () => {
         const row = this.hit?.row ?? null;
-        return row === null ? null : () => void stage.openRecord(row);
+        return row === null ? null : () => void stage.selection.openRecord(row);
       },
       inspect: (node, at) => {
         void stage.ask(node, at);
@@ -155,9 +152,7 @@ export class AppController {
     this.session.note(run);
     if (this.session.branches.length === 1) this.console.clear();
     clearAlert();
-    this.testing?.conceal();
     this.choice.show(this.session.source?.kind === 'named' ? run.report.scenario : null, run.report.seed);
-    this.opened = null;
     this.searching.forget();
     this.list.load(run.nodes, KIND_NAMES);
     this.forking.fillTree();
@@ -170,27 +165,17 @@ export class AppController {
 
   /** Time, window or choice have changed. */
   moved(): void {
-    this.list.seek(this.player.now, this.timeline.selected);
+    this.list.seek(this.player.now, this.timeline.selected?.row ?? null);
     this.address.moved();
-  }
-
-  recordOpened(record: RecordView): void {
-    this.opened = record;
-    this.moved();
-  }
-
-  /** Opens what the address names. */
-  start(): Promise<void> {
-    return this.address.start();
   }
 
   /** One event back or on: from the one that is open, or from the time that is shown. */
   async step(by: 1 | -1): Promise<void> {
     const run = this.session.current?.view;
     if (run === undefined) return;
-    const isOpen =
-      this.opened !== null && this.opened.row === this.timeline.selected && this.opened.at === this.player.now;
-    let row = (this.opened?.row ?? 0) + by;
+    const { selection } = this.stage;
+    const isOpen = selection.record?.at === this.player.now;
+    let row = (selection.record?.row ?? 0) + by;
     if (!isOpen) {
       const { nowPlace } = await this.session.ask((id) =>
         this.client.ask('events', {
@@ -200,7 +185,9 @@ export class AppController {
       );
       row = by < 0 ? nowPlace : nowPlace + 1;
     }
-    if (row > NONE && row < run.records) await this.stage.explain(row);
+    if (row <= NONE || row >= run.records) return;
+    this.dock.show('why');
+    await selection.openRecord(row, 'seek');
   }
 
   /** The picture, a lane's name or a key asks for the menu. `x` and `y`: in the window. */
@@ -226,12 +213,6 @@ export class AppController {
       chosen: () => dock.show(name),
     }));
     return moreMenu([
-      ...(isOneFile() ? [] : [{ name: 'sandbox', said: text('welcome.sandbox'), chosen: openSandbox }]),
-      { name: 'explore', said: text('explore.title'), chosen: () => this.choice.open() },
-      { name: 'lessons', said: text('lessons.title'), chosen: () => openSheet('lessons') },
-      { name: 'test', said: text('test.title'), chosen: () => this.testing?.ask() },
-      { name: 'logs', said: text('welcome.logs'), chosen: () => openSheet('logs') },
-      { name: 'quorum', said: text('quorum.title'), chosen: () => this.quorum?.open() },
       ...[
         { name: 'report', said: text('report.title'), chosen: () => openSheet('reports') },
         ...panels,
@@ -268,18 +249,17 @@ export class AppController {
   private openMenuByKey(): void {
     const scene = this.timeline.scene();
     if (scene === null) return;
-    const at = this.timeline.now ?? timeAt(scene, scene.width / 2);
     const focused =
       document.activeElement instanceof HTMLElement && document.activeElement.classList.contains('lane')
         ? document.activeElement.title
         : null;
-    const isOpen = focused === null && this.opened !== null && this.opened.row === this.timeline.selected;
-    const box = document.querySelector(this.stage.isDetailed ? '.stage' : '#picture')?.getBoundingClientRect();
+    const record = focused === null ? this.stage.selection.record : null;
     const hit: Hit =
-      isOpen && this.opened !== null
-        ? { row: this.opened.row, lane: this.opened.node, at: this.opened.at, text: '' }
-        : { row: null, lane: focused, at, text: '' };
-    const top = scene.layout.laneRows.get(hit.lane ?? '')?.top ?? 0;
+      record === null ? { row: null, lane: focused, at: this.player.now, text: '' } : { ...record, lane: record.node };
+    const box = document
+      .querySelector(focused !== null || this.stage.isFull ? '.stage' : '#picture')
+      ?.getBoundingClientRect();
+    const top = scene.layout.nodeRows.get(hit.lane ?? '')?.top ?? 0;
     this.openMenu(
       hit,
       (box?.left ?? 0) + Math.max(0, Math.min(scene.width, xOf(scene, hit.at))),
@@ -297,7 +277,7 @@ export class AppController {
         says: 'key.pan',
         // Some presentation remotes send arrows.
         press: (key) =>
-          stage.isDetailed
+          timeline.isZoomed
             ? timeline.pan(key === 'ArrowLeft' ? -PAN_STEP : PAN_STEP)
             : stage.transport.step(key === 'ArrowLeft' ? -1 : 1),
       },
@@ -307,7 +287,7 @@ export class AppController {
         says: 'key.zoom',
         press: (key) => timeline.zoom(key === '+' || key === '=' ? 0.5 : 2),
       },
-      { keys: ['0'], shown: '0', says: 'key.whole', press: () => timeline.look({ from: 0, to: 1 }) },
+      { keys: ['0'], shown: '0', says: 'key.whole', press: () => timeline.showWhole() },
       {
         keys: ['Home', 'End'],
         shown: 'Home End',
@@ -323,7 +303,7 @@ export class AppController {
         press: (key) => stage.transport.step(key === 'n' || key === 'PageDown' ? 1 : -1),
       },
       { keys: ['b'], shown: 'b', says: 'tool.projector', isEverywhere: true, press: () => stage.project() },
-      { keys: ['t'], shown: 't', says: 'tool.lanes', press: () => stage.transport.switchView() },
+      { keys: ['t'], shown: 't', says: 'tool.lanes', press: () => (stage.isFull = !stage.isFull) },
       { keys: ['v'], shown: 'v', says: 'key.violation', press: () => stage.jumpToViolation() },
       { keys: ['l'], shown: 'l', says: 'key.loss', press: () => this.jumpToLoss() },
       { keys: ['/'], shown: '/', says: 'key.search', press: () => this.reveal('search') },
@@ -354,10 +334,8 @@ export class AppController {
   }
 
   private jumpToLoss(): void {
-    const losses = this.session.current?.view.operations.losses ?? [];
-    const rows = losses.map(({ row, lostRow }) => (row === NONE ? lostRow : row)).filter((row) => row !== NONE);
-    if (rows.length === 0) this.stage.say(text('key.noLoss'));
-    else void this.stage.explain(Math.min(...rows));
+    if (this.stage.current()?.operations.losses.length === 0) this.stage.say(text('key.noLoss'));
+    else void this.stage.selection.openEvidence('loss-0');
   }
 
   /** A panel came into sight. */
@@ -381,10 +359,7 @@ export class AppController {
 
   private apply(filter: Filter): void {
     this.filter = filter;
-    this.timeline.hiddenFamilies = filter.hiddenFamilies;
-    this.timeline.hiddenNodes = filter.hiddenNodes;
-    this.timeline.isWordShown = (word) => !filter.hiddenWords.has(word);
-    this.timeline.refilter();
+    this.timeline.setFilter(filter);
     this.address.moved();
   }
 
@@ -442,12 +417,7 @@ export class AppController {
         openAnew(await withLesson(new URL(lesson.run, bareAddress(location.href)).href, lesson));
         return;
       }
-      this.stage.say(text('page.running'));
-      const view = await this.session.open({ kind: 'text', name, text: content, seed }, (virtualMs) =>
-        this.stage.running(virtualMs),
-      );
-      this.stage.say('');
-      this.stage.show(view);
+      await this.address.open({ kind: 'text', name, text: content, seed });
     } catch (error) {
       this.sayError(error);
     }
@@ -477,14 +447,14 @@ export class AppController {
       const { scenePng } = await import('../export/exportPng.ts');
       saveFile(`${name}.png`, await scenePng(scene));
     } else {
-      const [from, to] = [timeAt(scene, 0), timeAt(scene, scene.width)];
+      const { from, to } = this.timeline.range;
       const content = await this.session.ask((run) => this.client.ask('export', { run, format, from, to }));
       const type = format === 'shiviz' ? 'text/plain' : 'application/json';
       saveFile(format === 'shiviz' ? `${name}.shiviz.log` : `${name}.${format}.json`, new Blob([content], { type }));
     }
   }
 
-  private sayError(error: unknown): void {
+  sayError(error: unknown): void {
     void messageOf(error).then((message) => {
       this.stage.say(message);
       if (!(error instanceof StoppedError)) showAlert(message);
@@ -499,19 +469,8 @@ const openAnew = (address: string): void => {
 };
 
 /** A message is a link between two nodes; elsewhere a lane, or only a time. */
-const placeOf = ({ row, lane, at }: Hit, { slice: seen, layout, run }: Scene): Place => {
-  const slice = seen?.messages;
-  const names = [...layout.laneRows.keys()];
-  const arrow = row === null || slice?.kind !== 'arrows' ? NONE : slice.row.indexOf(row);
-  if (arrow !== NONE && slice?.kind === 'arrows') {
-    return {
-      at,
-      what: 'link',
-      node: '',
-      from: names[slice.fromLane[arrow] as number] ?? '',
-      to: names[slice.toLane[arrow] as number] ?? '',
-    };
-  }
+const placeOf = ({ arrow, lane, at }: Hit, { run }: Scene): Place => {
+  if (arrow) return { at, what: 'link', node: '', from: arrow.from, to: arrow.to };
   const kind = run.lanes.find(({ name }) => name === lane)?.kind;
   const what =
     kind === undefined || kind === 'other' ? 'time' : kind === 'client' || kind === 'probe' ? 'client' : 'server';
@@ -532,6 +491,8 @@ const noticeOf = (origin: Origin, { report: { traceHash } }: RunView): string =>
         ? text('origin.trace')
         : text('origin.traceDiffers', { number: origin.differsAt });
     case 'traceAlone':
-      return text(origin.hasBinaries === true ? 'origin.binaries' : 'origin.traceAlone');
+      return text(
+        origin.hasBinaries === true ? 'origin.binaries' : traceHash === '' ? 'origin.traceAlone' : 'origin.modules',
+      );
   }
 };

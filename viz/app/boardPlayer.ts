@@ -1,5 +1,5 @@
 /**
- * What is seen of a run at a time without asking the worker: the whiteboard with its caption, and the bands. So a
+ * What is seen of a run at a time without asking the worker: the whiteboard with its caption. So a
  * recorded run can be shown while the engine is still being loaded.
  */
 import { element, find } from '../ui/dom.ts';
@@ -8,15 +8,13 @@ import type { StoryMoment } from '../model/story/storyMoment.ts';
 import type { FollowedWrite } from '../model/mechanism/cards.ts';
 import { Caption } from '../board/caption.ts';
 import { OneStage, type Staged } from '../board/oneStage.ts';
-import { BandsView } from '../board/bandsView.ts';
 import { BoardView } from '../board/board.ts';
 
 export interface BoardPlayerEvents {
-  seek(at: number): void;
   pause(): void;
   /** A node or a client was chosen. */
   chosen(name: string): void;
-  menu(name: string | null, at: number | null, x: number, y: number): void;
+  menu(name: string | null, x: number, y: number): void;
 }
 
 /** The moment that the story is at: the last that has begun. Null: none has. */
@@ -25,7 +23,6 @@ export const momentAt = (story: readonly StoryMoment[], now: number): number =>
 
 export class BoardPlayer {
   private readonly board: BoardView;
-  private readonly bands: BandsView;
   private readonly caption = new Caption();
   private readonly both = element('div', { class: 'both' });
   private readonly pause: () => void;
@@ -34,18 +31,15 @@ export class BoardPlayer {
   private story: readonly StoryMoment[] = [];
 
   constructor(events: BoardPlayerEvents) {
-    const { chosen, pause } = events;
     const room = element('div', { id: 'whiteboard' });
     find('picture', HTMLElement).append(this.caption.root, room, this.both);
-    this.pause = pause;
-    this.board = new BoardView(room, { chosen, pause, menu: (name, x, y) => events.menu(name, null, x, y) });
-    this.bands = new BandsView(find('bands', HTMLElement), events);
+    this.pause = events.pause;
+    this.board = new BoardView(room, events);
   }
 
   show(source: BoardSource): void {
     this.story = source.board.story;
     this.board.show(source);
-    this.bands.show(source);
   }
 
   /** Shows these runs side by side; with none, the whiteboard again. */
@@ -63,15 +57,9 @@ export class BoardPlayer {
     this.board.follow(write);
   }
 
-  /** There is nothing to be seen yet. */
-  wait(said: string): void {
-    this.caption.show(undefined, said);
-  }
-
   /** `rate`: virtual seconds in one of the viewer's. */
   seek(now: number, rate: number): void {
     this.board.draw(now, rate);
-    this.bands.seek(now);
     this.caption.show(this.story[momentAt(this.story, now)]);
     for (const stage of this.compared) stage.seek(now, rate);
   }
@@ -79,6 +67,5 @@ export class BoardPlayer {
   /** Nothing behind this time may be seen, or told of; null: everything. */
   cover(from: number | null): void {
     this.board.isCovered = from !== null;
-    this.bands.cover(from);
   }
 }

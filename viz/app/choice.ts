@@ -2,8 +2,9 @@
 import type { ScenarioCards } from '../explore/scenarioCards.ts';
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
-import { openSheet, sheet } from '../ui/sheet.ts';
+import { sheet } from '../ui/sheet.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
+import { watchPage } from '../ui/pages.ts';
 
 export class Choice {
   private readonly search = element('input', {
@@ -43,20 +44,18 @@ export class Choice {
     });
     form.addEventListener('input', () => this.withCards());
     sheet('explore').append(form, this.problem);
+    watchPage('explore', (isOpen) => {
+      if (!isOpen) return;
+      this.problem.textContent = '';
+      this.search.focus();
+      this.search.select();
+      this.withCards();
+    });
   }
 
   /** `run` gets each choice that is made, with a seed that is one. */
   listen(run: (scenario: string, seed: number) => void): void {
     this.run = run;
-  }
-
-  /** `search`: what is looked for from the beginning. */
-  open(search = ''): void {
-    this.search.value = search;
-    this.problem.textContent = '';
-    openSheet('explore');
-    this.search.focus();
-    this.withCards();
   }
 
   /** The run that is seen: its card is marked. Null: it came from a file, and no card is it, whatever its name. */
@@ -93,7 +92,6 @@ export class Choice {
       this.problem.textContent = text('page.badSeed');
       return;
     }
-    sheet('explore').close();
     this.run(name, seed);
   }
 }

@@ -1,17 +1,18 @@
-/** The toolbar of the lanes, when every one is shown: from event to event, zooming, the clock. */
-import { button } from '../ui/dom.ts';
+/** The toolbar of the timeline: from event to event, zooming, the clock. */
+import { button, find } from '../ui/dom.ts';
 import type { Stage } from './stage.ts';
 import { text } from '../texts/text.ts';
 
 /** `step` goes an event back or on. */
 export const controls = (stage: Stage, step: (by: 1 | -1) => void): readonly HTMLElement[] => {
   const { timeline } = stage;
+  find('all', HTMLElement).addEventListener('click', () => timeline.showAll());
   return [
     button('◁', text('control.back'), () => step(-1)),
     button('▷', text('control.on'), () => step(1)),
     button('+', text('control.zoomIn'), () => timeline.zoom(0.5)),
     button('−', text('control.zoomOut'), () => timeline.zoom(2)),
-    button('▭', text('control.whole'), () => timeline.look({ from: 0, to: 1 })),
+    button('▭', text('control.whole'), () => timeline.showWhole()),
     stage.modes,
     stage.slots.root,
   ];

@@ -19,7 +19,7 @@ export type PanelName =
   | 'own'
   | 'legend';
 
-/** `lanes`: on a phone the bands are a panel too. */
+/** `lanes`: on a phone the timeline is a panel too. */
 const TABS: readonly PanelName[] = ['story', 'why', 'ledger', 'forks', 'node', 'lanes'];
 const FURTHER: readonly PanelName[] = ['search', 'events', 'filters', 'files', 'own', 'legend'];
 const ALL: readonly PanelName[] = [...TABS, ...FURTHER];

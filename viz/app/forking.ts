@@ -11,7 +11,6 @@ import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
 import { type Side, comparePanel } from '../panels/comparePanel.ts';
 import { changeText, forkTree, letterOf } from '../panels/forkTree.ts';
-import { timeAt } from '../timeline/scene.ts';
 import { settingForm } from '../panels/settingForm.ts';
 import type { Staged } from '../board/oneStage.ts';
 import { TwoStages } from '../panels/twoStages.ts';
@@ -111,23 +110,14 @@ export class Forking {
   async showBranch(branch: Branch, at: number | null = null): Promise<void> {
     const { session, stage } = this.parts;
     const { timeline, player } = stage;
-    const scene = timeline.scene();
-    const [from, to] = scene === null ? [0, 0] : [timeAt(scene, 0), timeAt(scene, scene.width)];
-    const now = at ?? timeline.now;
+    const { range, isZoomed } = timeline;
+    const now = at ?? player.now;
     await session.idOf(branch, (virtualMs) => stage.running(virtualMs));
     stage.say('');
     stage.show(branch.view);
-    this.look(from, to);
-    if (now !== null) player.seek(now);
-  }
-
-  /** Virtual microseconds at the edges. */
-  look(from: number, to: number): void {
-    const {
-      stage: { timeline },
-    } = this.parts;
-    const map = timeline.scene()?.map;
-    if (map !== undefined && to > from) timeline.look({ from: map.place(from), to: map.place(to) });
+    if (timeline.evidence !== null) return;
+    if (isZoomed) timeline.lookAt(range.from, range.to);
+    player.seek(now);
   }
 
   private async compare(left: Branch, right: Branch): Promise<void> {
@@ -140,7 +130,7 @@ export class Forking {
       const run = await session.idOf(branch);
       const record = row === NONE || row >= branch.view.records ? null : await client.ask('record', { run, row });
       const jump = (): void =>
-        this.start(this.showBranch(branch, record?.at ?? null).then(() => stage.openRecord(row)));
+        this.start(this.showBranch(branch, record?.at ?? null).then(() => stage.selection.openRecord(row)));
       return {
         letter: letterOf(session.branches.indexOf(branch)),
         name: changeText(branch.change),

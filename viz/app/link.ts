@@ -27,8 +27,8 @@ const NAME = /^[\w./-]{1,120}$/;
 const HASH = /^[0-9a-f]{1,64}$/;
 const MODES: readonly TimeMode[] = ['real', 'warped', 'steps'];
 const SLOT_MAX = 16_383;
-/** Value of `lanes` where the run is seen in a few bands. */
-const BANDS = 'bands';
+/** The value of `lanes` if the timeline has the full height. */
+const FULL = 'full';
 /** Names in a filter, and how long each may be. */
 export const FILTER_NAMES_MAX = 200;
 const FILTER_NAME_LENGTH_MAX = 120;
@@ -40,8 +40,10 @@ export interface LinkFork {
 }
 
 export interface LinkView {
-  /** Every lane is shown. Links from before there were bands say nothing of it, and mean that. */
-  readonly isDetailed: boolean;
+  /** Set if the timeline has the full height. */
+  readonly isFull?: true;
+  /** The key of the evidence that the timeline is fitted to. */
+  readonly evidence?: string;
   readonly mode: TimeMode;
   /** Edges of the picture, virtual microseconds. */
   readonly from: number;
@@ -82,6 +84,8 @@ const OWN: readonly string[] = [
   'row',
   'slot',
   'lanes',
+  'evidence',
+  'page',
   'hide',
   'hideWord',
   'hideNode',
@@ -135,33 +139,29 @@ export const addressOf = async (link: Link, base: string): Promise<string> => {
   }
   if (traceHash !== null) address.searchParams.set('hash', traceHash);
   if ('scenario' in source) address.searchParams.set('timers', link.isAligned === true ? 'aligned' : 'spread');
-  if (view !== null) {
-    const {
-      isDetailed,
-      mode,
-      from,
-      to,
-      now,
-      row,
-      slot,
-      filter: { hiddenFamilies, hiddenWords, hiddenNodes },
-    } = view;
-    for (const [name, value] of Object.entries({
-      mode,
-      from: Math.floor(from),
-      to: Math.ceil(to),
-      now,
-      row,
-      slot: slot === 0 ? null : slot,
-      lanes: isDetailed ? null : BANDS,
-    })) {
-      if (value !== null) address.searchParams.set(name, typeof value === 'number' ? String(Math.round(value)) : value);
-    }
-    if (hiddenFamilies.size > 0) address.searchParams.set('hide', [...hiddenFamilies].join(','));
-    for (const word of [...hiddenWords].slice(0, FILTER_NAMES_MAX)) address.searchParams.append('hideWord', word);
-    for (const node of [...hiddenNodes].slice(0, FILTER_NAMES_MAX)) address.searchParams.append('hideNode', node);
-  }
   address.hash = fragment.toString();
+  return view === null ? address.href : withView(address.href, view);
+};
+
+/** Adds a view to an address that has none. */
+export const withView = (href: string, view: LinkView): string => {
+  const address = new URL(href);
+  const { isFull, evidence = null, mode, from, to, now, row, slot, filter } = view;
+  const values = {
+    mode,
+    from: Math.floor(from),
+    to: Math.ceil(to),
+    now,
+    row,
+    slot: slot === 0 ? null : slot,
+    lanes: isFull ? FULL : null,
+    evidence,
+  };
+  for (const [name, value] of Object.entries(values))
+    if (value !== null) address.searchParams.set(name, typeof value === 'number' ? String(Math.round(value)) : value);
+  if (filter.hiddenFamilies.size > 0) address.searchParams.set('hide', [...filter.hiddenFamilies].join(','));
+  for (const word of [...filter.hiddenWords].slice(0, FILTER_NAMES_MAX)) address.searchParams.append('hideWord', word);
+  for (const node of [...filter.hiddenNodes].slice(0, FILTER_NAMES_MAX)) address.searchParams.append('hideNode', node);
   return address.href;
 };
 
@@ -198,7 +198,8 @@ export const linkIn = async (href: string): Promise<Link | null> => {
   };
 };
 
-const viewIn = (searchParams: URLSearchParams): LinkView | null => {
+/** Throws `ScenarioError`. */
+export const viewIn = (searchParams: URLSearchParams): LinkView | null => {
   const [from, to] = [
     integerIn(searchParams, 'from', Number.MAX_SAFE_INTEGER, -Number.MAX_SAFE_INTEGER),
     integerIn(searchParams, 'to', Number.MAX_SAFE_INTEGER),
@@ -206,8 +207,10 @@ const viewIn = (searchParams: URLSearchParams): LinkView | null => {
   if (from === null || to === null) return null;
   if (to <= from) throw new ScenarioError(said`link: 'to' must be after 'from'`);
   const mode = MODES.find((one) => one === searchParams.get('mode')) ?? 'real';
+  const evidence = searchParams.get('evidence');
   return {
-    isDetailed: searchParams.get('lanes') !== BANDS,
+    ...(searchParams.get('lanes') === FULL && { isFull: true }),
+    ...(evidence !== null && { evidence }),
     mode,
     from,
     to,

@@ -97,7 +97,11 @@ export class NodeConsole {
     const lostAt = Math.max(write.acknowledgedMs, ...write.chain.map(({ atMs }) => atMs)) * 1000;
     const follow = async (): Promise<void> => {
       await forking.showBranch(branch, write.acknowledgedMs * 1000);
-      stage.player.playTo(lostAt, FOLLOW_SECONDS, () => void (lostRow === NONE ? null : stage.explain(lostRow)));
+      stage.player.playTo(
+        lostAt,
+        FOLLOW_SECONDS,
+        () => void (lostRow === NONE ? null : stage.selection.explain(lostRow)),
+      );
     };
     const values = { seconds: number(lostAt / 1e6, 1), cause: phrased(write.phrase, write.cause) };
     return [

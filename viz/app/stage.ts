@@ -1,12 +1,12 @@
 /**
- * Where a run is seen: whiteboard, bands and lanes with the moment that they all show, and the panels of the dock that
+ * Where a run is seen: the diagram and the timeline with the moment that they both show, and the panels of the dock that
  * speak of it. Tools and lessons act on it, and hear of what people do there.
  */
 import type { Staged } from '../board/oneStage.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import type { Dock } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
-import type { ForkChange, RecordView, RunView } from '../model/runStore.ts';
+import type { ForkChange, RunView } from '../model/runStore.ts';
 import { showReport } from './reportView.ts';
 import { besideNode } from '../panels/menu.ts';
 import { BoardPlayer, momentAt } from './boardPlayer.ts';
@@ -17,44 +17,37 @@ import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { TopBar } from './topBar.ts';
 import { Transport } from './transport.ts';
 import type { Hit } from '../timeline/hit.ts';
-import { commandsFor, nodePanel, recordPanel } from '../panels/inspector.ts';
-import { evidencePanel } from '../panels/evidencePanel.ts';
+import { commandsFor, nodePanel } from '../panels/inspector.ts';
 import { changeText } from '../panels/forkTree.ts';
 import { ledgerPanel } from '../panels/ledgerTable.ts';
 import { Overview } from '../timeline/overview.ts';
 import { type Pace, paceOf } from '../timeline/pace.ts';
 import { Player } from '../timeline/player.ts';
-import { timeAt } from '../timeline/scene.ts';
-import { markOf } from '../ui/signs.ts';
 import { SlotField } from '../panels/slotField.ts';
 import { StoryPanel } from '../panels/storyPanel.ts';
-import { WhyPanel } from '../panels/whyPanel.ts';
 import { forkTitle } from '../texts/storyWords.ts';
-import type { TimeMode } from '../timeline/timeMap.ts';
+import { type TimeMode, timesOf } from '../timeline/timeMap.ts';
 import { Timeline } from '../timeline/timeline.ts';
+import { Selection } from './selection.ts';
+import { type RangeEvents, RangePanel } from '../panels/rangePanel.ts';
 
 export interface StageListener {
   /** There is another run now. */
   shown(run: RunView): void;
-  recordOpened(record: RecordView): void;
   /** Time, window or choice have changed. */
   moved(): void;
   /** `x` and `y`: in the window. */
   openMenu(hit: Hit, x: number, y: number): void;
 }
 
-const NOBODY: StageListener = {
-  shown: () => undefined,
-  recordOpened: () => undefined,
-  moved: () => undefined,
-  openMenu: () => undefined,
-};
+const NOBODY: StageListener = { shown: () => undefined, moved: () => undefined, openMenu: () => undefined };
 
 export class Stage {
   readonly client: RunStoreClient;
   readonly dock: Dock;
   readonly player: Player;
   readonly timeline: Timeline;
+  readonly selection: Selection;
   readonly top: TopBar = new TopBar();
   readonly transport: Transport;
   readonly storyPanel: StoryPanel;
@@ -75,70 +68,51 @@ export class Stage {
   private readonly session: Session;
   private readonly boardPlayer: BoardPlayer;
   private readonly overview: Overview;
-  private readonly inspector = element('section', {
-    id: 'inspector',
-    'aria-live': 'polite',
-    'aria-label': text('inspector.title'),
-  });
-  private readonly why = new WhyPanel(this.inspector, (at) => this.player.playTo(at, 0, () => undefined));
-  /** Calls that cannot all be right, where a check found some. */
-  private readonly evidence = element('div', { id: 'evidence' });
+  private readonly range: RangePanel;
   private readonly node = element('section', { id: 'node', 'aria-live': 'polite', 'aria-label': text('dock.node') });
   private readonly ledger = element('section', { id: 'ledger', 'aria-label': text('ledger.title') });
   private readonly report = find('report', HTMLElement);
   private readonly status = find('status', HTMLParagraphElement);
-  private readonly every = find('every', HTMLButtonElement);
+  private readonly full = find('full', HTMLButtonElement);
   private run: RunView | null = null;
 
   constructor(client: RunStoreClient, session: Session, dock: Dock) {
     this.client = client;
     this.session = session;
     this.dock = dock;
-    dock.panel('why').append(this.why.root, this.evidence);
+    this.selection = new Selection(this);
     dock.panel('node').append(this.node);
     dock.panel('ledger').append(this.ledger);
     this.player = new Player((at) => {
-      if (this.run !== null) {
-        this.timeline.now = at;
-        this.timeline.reveal(at);
-      }
       this.seen(at);
-      this.listener.moved();
+      this.moved();
     });
     this.transport = new Transport(find('transport', HTMLElement), this.player);
     this.storyPanel = new StoryPanel(find('story', HTMLElement), {
       go: (moment) => this.transport.go(moment),
-      explain: ({ row, step }) => {
-        dock.show('why');
-        this.why.explain(step);
-        if (row >= 0) void this.openRecord(row).then(() => this.why.explain(step));
-      },
+      explain: (moment) => void this.selection.explainMoment(moment),
     });
     this.boardPlayer = new BoardPlayer({
-      seek: (at) => {
-        this.player.pause();
-        this.player.seek(at);
-      },
       pause: () => this.player.pause(),
       chosen: (name) => this.offer(name),
-      menu: (lane, at, x, y) => this.listener.openMenu({ row: null, lane, at: at ?? this.player.now, text: '' }, x, y),
+      menu: (lane, x, y) => this.listener.openMenu({ row: null, lane, at: this.player.now, text: '' }, x, y),
     });
     this.modes.addEventListener('change', () => this.timeline.setMode(this.mode));
-    this.every.addEventListener('click', () => {
-      this.isDetailed = !this.isDetailed;
-      this.listener.moved();
-    });
     this.overview = new Overview(find('overview', HTMLElement), (at) => this.player.seek(at));
     this.timeline = new Timeline(find('timeline', HTMLElement), client, {
-      chosen: (hit) => void this.choose(hit),
+      chosen: ({ row, at }) => (row === null ? this.rest(at) : void this.selection.explain(row)),
+      named: (node) => void this.ask(node, this.player.now),
+      scrubbed: (at) => this.rest(at),
       menu: (hit, x, y) => this.listener.openMenu(hit, x, y),
-      moved: () => {
-        const scene = this.timeline.scene();
-        if (scene === null) return;
-        this.overview.frameAt(timeAt(scene, 0), timeAt(scene, scene.width));
-        this.listener.moved();
-      },
+      moved: () => this.moved(),
     });
+    this.range = new RangePanel(find('range', HTMLElement), {
+      wanted: () => this.rangeInView(),
+      read: (request) => session.ask((run) => client.ask('range', { run, request })),
+      go: (row) => void this.selection.openRecord(row),
+    });
+    for (const made of [this.full, this.transport.view])
+      made.addEventListener('click', () => (this.isFull = !this.isFull));
   }
 
   /** The run in the picture; null: none yet. */
@@ -146,35 +120,32 @@ export class Stage {
     return this.run;
   }
 
-  /** Every lane with its marks and messages, in place of the bands. */
-  get isDetailed(): boolean {
-    return document.body.hasAttribute('data-every');
+  /** The timeline takes the place of the diagram too, and lists messages and logs. */
+  get isFull(): boolean {
+    return document.body.hasAttribute('data-timeline');
   }
 
-  set isDetailed(isDetailed: boolean) {
-    document.body.toggleAttribute('data-every', isDetailed);
-    this.every.setAttribute('aria-pressed', String(isDetailed));
+  set isFull(isFull: boolean) {
+    document.body.toggleAttribute('data-timeline', isFull);
+    this.full.setAttribute('aria-pressed', String(isFull));
+    this.moved();
   }
 
   show(run: RunView): void {
-    const { timeline } = this;
+    if (this.timeline.evidence !== null) this.isFull = false;
     this.run = run;
     delete document.body.dataset['first'];
     this.player.isEndless = false;
+    this.timeline.show(run);
     this.play(run);
-    timeline.now = null;
-    timeline.selected = null;
-    timeline.causes = new Set();
-    timeline.effects = new Set();
-    this.showTimeline(run);
     this.slots.show(isCluster(run));
     if (this.slots.slot !== 0) void this.showBeliefs();
     this.overview.show(run);
-    this.inspector.replaceChildren(element('p', { class: 'quiet' }, text('page.clickSomething')));
-    this.why.show(run);
-    this.evidence.replaceChildren(...evidencePanel(run.report, (at) => this.player.seek(at)));
+    this.selection.reset(run);
     this.node.replaceChildren(element('p', { class: 'quiet' }, text('node.choose')));
-    this.ledger.replaceChildren(...ledgerPanel(run, (row) => void this.explain(row)));
+    this.ledger.replaceChildren(
+      ...ledgerPanel(run, (loss) => void this.selection.openEvidence(`loss-${run.operations.losses.indexOf(loss)}`)),
+    );
     this.listener.shown(run);
     const { current: branch, source } = this.session;
     const changes = changesOf(branch).map(changeText).join(' + ');
@@ -182,10 +153,13 @@ export class Stage {
       report: run.report,
       file: source?.kind === 'text' ? source.name : null,
       changes,
+      planted: run.planted,
       forkTitle: forkTitle(run.board.story, changes),
     });
     showReport(this.report, run.report, branch?.parent === null && source?.kind === 'named');
-    if (!document.body.hasAttribute('data-task')) this.showViolation(run);
+    const failure = run.evidence.find(({ isFailure }) => isFailure);
+    if (failure !== undefined && !document.body.hasAttribute('data-lesson'))
+      void this.selection.openEvidence(failure.key);
     this.onShown(run, changesOf(branch));
   }
 
@@ -195,7 +169,7 @@ export class Stage {
     this.seen(this.player.now);
   }
 
-  /** Whiteboard, bands, story and bars, from the first moment on. */
+  /** Diagram, story and bars, from the first moment on. */
   play(recorded: BoardSource, pace: Pace = paceOf(recorded.board.story, recorded.endAt)): void {
     const {
       endAt,
@@ -217,9 +191,7 @@ export class Stage {
 
   /** How far a run has come, virtual ms. */
   running(virtualMs: number): void {
-    const said = text('page.runningAt', { seconds: Math.round(virtualMs / 1000) });
-    this.say(said);
-    if (document.body.dataset['shown'] === undefined) this.boardPlayer.wait(said);
+    this.say(text('page.runningAt', { seconds: Math.round(virtualMs / 1000) }));
   }
 
   get mode(): TimeMode {
@@ -239,10 +211,9 @@ export class Stage {
 
   /** What lies behind this time is not shown at all; null: nothing is covered. */
   cover(from: number | null): void {
-    this.timeline.coveredFrom = from;
+    this.timeline.cover(from);
     this.boardPlayer.cover(from);
-    this.why.cover(from);
-    this.timeline.draw();
+    this.selection.why.cover(from);
     this.seen(this.player.now);
   }
 
@@ -255,39 +226,21 @@ export class Stage {
   }
 
   jumpToViolation(): void {
-    const first = this.run?.moments.find(({ kind }) => kind === 'violation');
+    const first = this.run?.evidence[0];
     if (first === undefined) this.say(text('page.noViolation'));
-    else void this.explain(first.row);
+    else void this.selection.openEvidence(first.key);
   }
 
-  /** Opens a record, and the panel that says why it came. */
-  async explain(row: number): Promise<void> {
-    this.dock.show('why');
-    await this.openRecord(row);
+  /** Stops at this time. */
+  rest(at: number): void {
+    this.player.pause();
+    this.player.seek(at);
   }
 
-  async openRecord(row: number, seeks: boolean = true): Promise<void> {
-    const { run, timeline } = this;
-    if (run === null) return;
-    const record = await this.client.ask('record', { run: run.id, row });
-    if (this.run !== run) return;
-    // A lesson covers what follows its question.
-    if (timeline.coveredFrom !== null && record.at >= timeline.coveredFrom) return;
-    const write = run.board.lost.find((one) => one.row === row);
+  /** If this record is the OK of a lost write, the diagram follows that write. */
+  followWrite(row: number): void {
+    const write = this.run?.board.lost.find((one) => one.row === row);
     if (write !== undefined) this.boardPlayer.follow(write);
-    timeline.selected = row;
-    timeline.causes = new Set(record.causes);
-    timeline.effects = new Set(record.effects);
-    if (seeks) {
-      this.player.pause();
-      this.player.seek(record.at);
-    }
-    this.listener.recordOpened(record);
-    this.why.explainRecord(row);
-    const sign = markOf(run.moments.find((moment) => moment.row === row)?.kind ?? 'mark');
-    this.inspector.replaceChildren(
-      ...recordPanel(record, sign === null ? null : text(sign.says), (other) => void this.openRecord(other)),
-    );
   }
 
   /** A node is asked its own commands, in its panel. */
@@ -303,8 +256,7 @@ export class Stage {
     if (run === null || lane === undefined) return;
     this.onInspected(name);
     const commands = commandsFor(lane.kind, isCluster(run));
-    this.player.pause();
-    this.player.seek(at);
+    this.rest(at);
     if (commands.length === 0) {
       panel.replaceChildren(element('p', { class: 'quiet' }, text('node.client', { node: name })));
       return;
@@ -330,21 +282,34 @@ export class Stage {
   private seen(at: number): void {
     this.boardPlayer.seek(at, this.player.rate);
     this.transport.seek(at);
+    if (this.run !== null) this.timeline.seek(at);
     const story = this.run?.board.story;
     if (story !== undefined) this.storyPanel.seek(momentAt(story, at));
   }
 
-  /** A run that failed begins where it did, with what shows it. */
-  private showViolation({ report: { ok }, moments, origin }: RunView): void {
-    const violated = moments.find(({ kind }) => kind === 'violation');
-    if (ok || violated === undefined || this.timeline.coveredFrom !== null || origin.kind === 'traceAlone') return;
-    void this.explain(violated.row);
+  /** The time, the view or the selection has changed. */
+  private moved(): void {
+    const { range, only, evidence } = this.timeline;
+    const { classList } = find('lanes', HTMLElement);
+    classList.toggle('partial', only !== null);
+    classList.toggle('fitted', evidence !== null && timesOf(evidence).length > 1);
+    this.overview.frameAt(range.from, range.to);
+    this.range.moved();
+    this.listener.moved();
   }
 
-  /** A row or a lane was clicked. */
-  private async choose({ row, lane, at }: Hit): Promise<void> {
-    if (row !== null) await this.explain(row);
-    else if (lane !== null) await this.ask(lane, at);
+  private rangeInView(): ReturnType<RangeEvents['wanted']> {
+    const scene = this.isFull ? this.timeline.scene() : null;
+    if (scene === null) return null;
+    const { layout, evidence, selected, coveredFrom } = scene;
+    const { from, to } = this.timeline.range;
+    return {
+      from,
+      to: Math.min(to, (coveredFrom ?? Infinity) - 1),
+      around: this.player.now,
+      nodes: [...layout.nodeRows.keys()],
+      marked: [selected, ...(evidence?.items.map(({ arrow }) => arrow) ?? [])].flatMap((one) => one?.row ?? []),
+    };
   }
 
   private async showBeliefs(): Promise<void> {
@@ -353,17 +318,7 @@ export class Stage {
     const beliefs = await this.client.ask('beliefs', { run: run.id, slot: this.slots.slot });
     if (this.run !== run) return;
     this.run = { ...run, beliefs };
-    this.showTimeline(this.run);
-    this.listener.moved();
-  }
-
-  private showTimeline(run: RunView): void {
-    this.timeline.show(
-      run,
-      { clients: text('lane.clients'), zone: text('lane.zone'), beliefs: text('lane.beliefs') },
-      new Map(run.names),
-      this.mode,
-    );
+    this.timeline.update(this.run);
   }
 }
 

@@ -14,6 +14,7 @@ export interface ShownRun {
   readonly file: string | null;
   /** What a fork changed, in words; empty: nothing. */
   readonly changes: string;
+  readonly planted: readonly string[];
   /** Replaces the scenario's description if something was changed. */
   readonly forkTitle?: string;
 }
@@ -25,9 +26,13 @@ export class TopBar {
   /** What a lesson is called stands in the place of what its run teaches: that would be the answer. */
   title: string | null = null;
 
-  show({ report, file, changes, forkTitle = changes }: ShownRun): void {
+  show({ report, file, changes, planted, forkTitle = changes }: ShownRun): void {
     this.say(this.title ?? (changes === '' ? sentenceOf(report, file) : forkTitle));
-    const run = text('top.source', { name: file === null || file === '' ? report.scenario : file, seed: report.seed });
+    const named = text('top.source', {
+      name: file === null || file === '' ? report.scenario : file,
+      seed: report.seed,
+    });
+    const run = planted.length === 0 ? named : text('top.planted', { run: named, bugs: planted.join(', ') });
     this.source.textContent = changes === '' ? run : text('top.changed', { run, changes });
     this.source.title = this.source.textContent;
     this.verdict.replaceChildren(...verdictPills(report, changes !== ''));

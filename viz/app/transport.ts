@@ -23,7 +23,8 @@ export class Transport {
   private readonly length = element('span', { class: 'length' });
   private readonly before = element('button', { type: 'button', class: 'moment before' });
   private readonly after = element('button', { type: 'button', class: 'moment after' });
-  private readonly view = element('button', { type: 'button', id: 'switch-view' }, text('tool.lanes'));
+  /** On a projector, it switches between the diagram and the timeline. */
+  readonly view: HTMLElement = element('button', { type: 'button', id: 'switch-view' }, text('tool.lanes'));
   private story: readonly StoryMoment[] = [];
   private place = -2;
 
@@ -41,7 +42,6 @@ export class Transport {
     this.toggle.addEventListener('click', () => this.playOrPause());
     this.before.addEventListener('click', () => this.step(-1));
     this.after.addEventListener('click', () => this.step(1));
-    this.view.addEventListener('click', () => this.switchView());
     root.prepend(
       this.toggle,
       element('div', { class: 'clock' }, this.clock, this.length),
@@ -60,11 +60,6 @@ export class Transport {
   playOrPause(): void {
     if (this.player.isPlaying) this.player.pause();
     else this.player.play();
-  }
-
-  /** A projector shows either the diagram or the timeline. */
-  switchView(): void {
-    document.body.toggleAttribute('data-timeline');
   }
 
   load(story: readonly StoryMoment[], endAt: number): void {

@@ -45,8 +45,9 @@ export const linksOf = (
     return [{ ...copy, kind: 'waits', ...(state === 'waiting' && { label: text('board.linkDown') }) }];
   });
   const routed = servers.flatMap(({ name, routes = [] }) => routes.map((server) => link(name, server, 'routes')));
+  // A line stays for a lone client, whose few messages travel along it.
   const asks = clients.flatMap(({ name, server, told }) =>
-    server === null ? [] : [link(name, server, `asks ${told ?? 'silent'}`)],
+    server === null || (told === null && clients.length > 1) ? [] : [link(name, server, `asks ${told ?? 'silent'}`)],
   );
   return [...copies, ...routed, ...asks];
 };

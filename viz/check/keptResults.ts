@@ -1,10 +1,7 @@
 /** The results of a check outlive a reload, such as a change of language: in this tab's storage, and in links. */
 import { bareAddress, pack, unpack } from '../app/link.ts';
-import { language } from '../texts/text.ts';
 
 const KEPT = 'faultline.check';
-/** The language in which the results were in view when the page was left; absent: they were not in view. */
-const IN_VIEW = 'faultline.check.inView';
 const FRAGMENT = 'check';
 
 /** The browser may forbid storage, or have too little: then the results last as long as the page. */
@@ -24,18 +21,9 @@ export const keepResults = (json: string): void => {
   });
 };
 
-export const noteInView = (isInView: boolean): void => {
-  withStorage((storage) => (isInView ? storage.setItem(IN_VIEW, language) : storage.removeItem(IN_VIEW)));
-};
-
 /** Rejects with `ScenarioError` if the results are too large for a link. */
 export const resultsAddress = async (json: string): Promise<string> =>
   `${bareAddress(location.href)}#${FRAGMENT}=${await pack(json)}`;
-
-/** A new check replaces the results that the address names. */
-export const forgetLink = (): void => {
-  if (location.hash.startsWith(`#${FRAGMENT}=`)) history.replaceState(null, '', bareAddress(location.href));
-};
 
 /**
  * Those that the address names, else those that were kept. Call it before anything else changes the address or the view.
@@ -44,11 +32,6 @@ export const forgetLink = (): void => {
 export const earlierResults = async (): Promise<{ readonly json: string; readonly isInView: boolean } | null> => {
   const linked = new URLSearchParams(location.hash.slice(1)).get(FRAGMENT);
   if (linked !== null) return { json: await unpack(linked), isInView: true };
-  const [json = null, seenIn = null] =
-    withStorage((storage) => [storage.getItem(KEPT), storage.getItem(IN_VIEW)]) ?? [];
-  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  // Following the link to the home page leads away from them.
-  return json === null
-    ? null
-    : { json, isInView: seenIn !== null && (seenIn !== language || navigation?.type === 'reload') };
+  const json = withStorage((storage) => storage.getItem(KEPT));
+  return json === null ? null : { json, isInView: false };
 };

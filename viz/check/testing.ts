@@ -10,13 +10,14 @@ import { FileEditor } from './fileEditor.ts';
 import { SizeForm } from './sizeForm.ts';
 import { hasLesson } from '../app/link.ts';
 import { showAlert } from '../ui/alert.ts';
-import { earlierResults, forgetLink, keepResults, noteInView } from './keptResults.ts';
+import { earlierResults, keepResults } from './keptResults.ts';
 import { resultsBar } from './resultsBar.ts';
 import { element, find } from '../ui/dom.ts';
 import { filesOfChoice, filesOfDrop } from './handedFiles.ts';
 import { type Speak, errorText, inEnglish, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
+import { currentPage, openPage, pageAddress, visit, watchPage, withPage } from '../ui/pages.ts';
 
 export interface TestingEvents {
   readonly open: OpenRun;
@@ -26,6 +27,7 @@ export interface TestingEvents {
 
 /** Between two drawings of a table that fills. */
 const REST_MS = 250;
+const PAGE = 'check';
 
 export class Testing {
   private readonly events: TestingEvents;
@@ -49,16 +51,13 @@ export class Testing {
 
   constructor(events: TestingEvents) {
     this.events = events;
-    this.back.addEventListener('click', () => this.reveal(true));
+    this.back.addEventListener('click', () => openPage(PAGE));
+    watchPage(PAGE, () => this.reveal());
+    watchPage('test', () => (this.problem.textContent = ''));
     sheet('test').append(this.choice());
     sheet('test').addEventListener('paste', (event) => this.editor.paste(event));
     // `resume` reports a damaged link.
     this.earlier.catch(() => undefined);
-  }
-
-  ask(): void {
-    this.problem.textContent = '';
-    openSheet('test');
   }
 
   /** Shows the document of a check that was made elsewhere. Rejects with `ScenarioError` if it is damaged. */
@@ -75,18 +74,14 @@ export class Testing {
     this.speak = await speaker(language);
     this.state = null;
     this.changed({ document, cells: [], phase: 'done', runs: 0, wanted: 0, assumed: [] });
-    this.reveal(isInView);
+    if (isInView) visit(withPage(PAGE), 'replace');
+    else this.reveal();
   }
 
   /** Brings back the results that a link names, or that this tab had before it was reloaded. */
   async resume(): Promise<void> {
     const earlier = await this.earlier;
     if (earlier !== null && !hasLesson(location.href)) await this.show(earlier.json, earlier.isInView);
-  }
-
-  /** A run takes the place of the results. */
-  conceal(): void {
-    if (!this.section.hidden) this.reveal(false);
   }
 
   async drop(transfer: DataTransfer): Promise<void> {
@@ -99,7 +94,6 @@ export class Testing {
     const [first, second] = files;
     if (first === undefined) return;
     if (second === undefined && !/\.(?:ya?ml|conf)$/i.test(first.file)) {
-      sheet('test').close();
       if (isCheckDocument(first.text)) await this.show(first.text);
       else this.events.openFile(first);
       return;
@@ -115,9 +109,7 @@ export class Testing {
       this.view = (await import('./checkView.ts')).checkView;
       this.speak = await speaker(language);
       this.checking = new Made(files, (state) => this.changed(state), this.size.sizing);
-      sheet('test').close();
-      forgetLink();
-      this.reveal(true);
+      visit(pageAddress(`?page=${PAGE}`));
       await this.checking.run();
     } catch (error) {
       const said = errorText(error, this.speak);
@@ -126,15 +118,11 @@ export class Testing {
     }
   }
 
-  private readonly open: OpenRun = (name, scenario, seed) => {
-    this.reveal(false);
-    this.events.open(name, scenario, seed);
-  };
-
-  private reveal(isShown: boolean): void {
-    this.section.hidden = !isShown;
-    this.back.hidden = isShown;
-    noteInView(isShown);
+  /** The results are in view while the address names them, and stay behind a sheet. */
+  private reveal(): void {
+    const hasResults = this.view !== null;
+    if (currentPage() === null || currentPage() === PAGE) this.section.hidden = !hasResults || currentPage() === null;
+    this.back.hidden = !hasResults || !this.section.hidden;
   }
 
   private changed(state: CheckState): void {
@@ -153,14 +141,14 @@ export class Testing {
     const top = section.scrollTop;
     const { checking } = this;
     const bar = resultsBar(state, {
-      again: () => this.ask(),
+      again: () => openSheet('test'),
       stop: () => checking?.stop(),
       fix:
         checking && (() => void checking.run(true).catch((error: unknown) => showAlert(errorText(error, this.speak)))),
     });
     section.replaceChildren(
       bar,
-      ...view(state.document, this.open, this.speak, state.cells, state.fixed?.rollout ?? null),
+      ...view(state.document, this.events.open, this.speak, state.cells, state.fixed?.rollout ?? null),
     );
     section.scrollTop = top;
   }

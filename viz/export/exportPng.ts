@@ -1,29 +1,18 @@
-/** The picture as a PNG: drawn anew by the page's own layers, with the names of the lanes beside it. */
-import { NAMES_WIDTH } from './exportSvg.ts';
-import { drawPicture } from '../timeline/picture.ts';
+/** The timeline in view as a PNG: the SVG file, rendered. */
 import type { Scene } from '../timeline/scene.ts';
+import { sceneSvg } from './exportSvg.ts';
 
 /** Rejects where the browser cannot make one. */
-export const scenePng = (scene: Scene): Promise<Blob> => {
-  const picture = document.createElement('canvas');
-  drawPicture(picture, scene);
+export const scenePng = async (scene: Scene): Promise<Blob> => {
+  const image = new Image();
+  image.src = `data:image/svg+xml,${encodeURIComponent(sceneSvg(scene, ''))}`;
+  await image.decode();
   const whole = document.createElement('canvas');
-  const ratio = picture.width / scene.width;
-  whole.width = picture.width + NAMES_WIDTH * ratio;
-  whole.height = picture.height;
+  whole.width = image.width * devicePixelRatio;
+  whole.height = image.height * devicePixelRatio;
   const context = whole.getContext('2d');
-  if (context === null) return Promise.reject(new Error('this browser does not support canvas rendering'));
-  context.fillStyle = scene.palette.ground;
-  context.fillRect(0, 0, whole.width, whole.height);
-  context.drawImage(picture, NAMES_WIDTH * ratio, 0);
-  context.scale(ratio, ratio);
-  context.textBaseline = 'middle';
-  for (const { kind, name, top, height } of scene.layout.rows) {
-    if (height < 9) continue;
-    context.fillStyle = kind === 'lane' ? scene.palette.text : scene.palette.quiet;
-    context.font = `${kind === 'heading' ? '600 ' : ''}${kind === 'belief' ? 10 : 12}px system-ui, sans-serif`;
-    context.fillText(name, 8, top + height / 2, NAMES_WIDTH - 16);
-  }
+  if (context === null) throw new Error('this browser does not support canvas rendering');
+  context.drawImage(image, 0, 0, whole.width, whole.height);
   return new Promise((resolve, reject) => {
     whole.toBlob((blob) => {
       if (blob === null) reject(new Error('this browser cannot export PNG'));

@@ -12,43 +12,16 @@ import { shuffled } from './shuffled.ts';
 import type { LessonProgress } from './lessonProgress.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
-import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { type Compared, type PanelEvents, type Place, lessonPanel } from './lessonPanel.ts';
 import { LESSON_TASKS } from '../../scenarios/catalog/lessons/tasks.ts';
+import type { Stage } from '../app/stage.ts';
 import type { Session } from '../app/session.ts';
-import type { Staged } from '../board/oneStage.ts';
 import { type TaskGrade, gradeTask, taskScenario } from '../model/lessonTask.ts';
 import { changeText } from '../panels/forkTree.ts';
 import { text } from '../texts/text.ts';
-import type { Player } from '../timeline/player.ts';
-import type { Timeline } from '../timeline/timeline.ts';
-
-/** What a lesson needs of the page around it. */
-export interface LessonStage {
-  readonly client: RunStoreClient;
-  readonly timeline: Timeline;
-  readonly player: Player;
-  /** The run in the picture: a fork of the learner's own may have taken its place. */
-  current(): RunView | null;
-  /** Puts a run into the picture. */
-  show(run: RunView): void;
-  onShown: (run: RunView, changes: readonly ForkChange[]) => void;
-  /** Shows these runs side by side; with none, the run itself again. */
-  compare(runs: readonly Staged[]): void;
-  /** `seeks`: the stage goes to its time. */
-  openRecord(row: number, seeks?: boolean): Promise<void>;
-  /** The same, and says why it came. */
-  explain(row: number): Promise<void>;
-  /** What lies behind this time is not shown at all; null: nothing is covered. */
-  cover(from: number | null): void;
-  say(message: string): void;
-}
 
 /** How long the picture takes from one step to the next. */
 const PLAY_SECONDS = 0.8;
-/** What is seen around a step: some time before, a little after. */
-const BEFORE_MICROS = 4_000_000;
-const AFTER_MICROS = 2_000_000;
 /** The introduction shows the deployment this long before the first step. */
 const INTRO_MICROS = 500_000;
 
@@ -57,7 +30,7 @@ const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: red
 export class LessonPlay {
   private readonly lesson: Lesson;
   private readonly root: HTMLElement;
-  private readonly stage: LessonStage;
+  private readonly stage: Stage;
   private readonly session: Session;
   private readonly progress: LessonProgress;
   private readonly places: readonly Place[];
@@ -74,7 +47,7 @@ export class LessonPlay {
   constructor(
     lesson: Lesson,
     root: HTMLElement,
-    stage: LessonStage,
+    stage: Stage,
     session: Session,
     progress: LessonProgress,
     finished: () => void,
@@ -106,11 +79,29 @@ export class LessonPlay {
     this.anchors = await client.ask('anchors', { run: a.id, anchors: steps.map(({ when }) => when) });
     this.a = a;
     this.stage.onShown = (run, changes) => this.judge(run, changes);
+    const at = this.readAddress();
     this.cover();
     this.show(a);
-    this.go(0);
+    this.go(at);
     listenToRemote((by) => this.step(by));
     document.body.dataset['lesson'] = 'open';
+  }
+
+  /** Returns the step that the address names. If that follows the question, the answer is revealed. */
+  private readAddress(): number {
+    const step = Number(new URLSearchParams(location.search).get('step'));
+    const at = this.places[step] === undefined ? 0 : step;
+    const kept: unknown = history.state;
+    this.answer = typeof kept === 'string' ? kept : at > this.furthest ? '' : null;
+    return at;
+  }
+
+  /** The answer stays in the browser's history, so that a shared link does not contain it. */
+  private writeAddress(): void {
+    const address = new URL(location.href);
+    if (this.at === 0) address.searchParams.delete('step');
+    else address.searchParams.set('step', String(this.at));
+    history.replaceState(this.answer, '', address);
   }
 
   /** At the question, forward submits the selected answer or reveals the right one. At either end it changes lessons. */
@@ -127,6 +118,7 @@ export class LessonPlay {
 
   private settle(answer: string): void {
     this.answer = answer;
+    this.writeAddress();
     this.cover();
     this.draw();
   }
@@ -154,28 +146,26 @@ export class LessonPlay {
     if (this.a === null || place === undefined || at > this.furthest) return;
     this.at = at;
     this.grade = null;
+    this.writeAddress();
+    if (this.stage.timeline.evidence !== null) this.stage.isFull = false;
+    this.stage.timeline.showWhole();
     this.stage.compare([]);
     document.body.toggleAttribute('data-task', place.kind === 'task');
     const report = (error: unknown): void => this.stage.say(error instanceof Error ? error.message : String(error));
     if (place.kind !== 'task') this.show(this.a);
     if (place.kind === 'step') this.playTo(place.index);
-    else if (place.kind === 'question') this.rest(this.timeOf(this.lesson.prediction.after));
+    else if (place.kind === 'question') this.stage.rest(this.timeOf(this.lesson.prediction.after));
     else if (place.kind === 'compare') this.compare().catch(report);
     else if (place.kind === 'task') this.beginTask().catch(report);
     else {
-      this.look(0, this.anchors[0]?.at ?? 0, new Set());
-      this.rest(Math.max(0, (this.anchors[0]?.at ?? 0) - INTRO_MICROS));
+      this.stage.timeline.highlight([]);
+      this.stage.rest(Math.max(0, (this.anchors[0]?.at ?? 0) - INTRO_MICROS));
     }
     this.draw();
   }
 
   private timeOf(key: string): number {
     return this.anchors[this.lesson.steps.findIndex((step) => step.key === key)]?.at ?? 0;
-  }
-
-  private rest(at: number): void {
-    this.stage.player.pause();
-    this.stage.player.seek(at);
   }
 
   private async beginTask(): Promise<void> {
@@ -187,7 +177,7 @@ export class LessonPlay {
     const run = await this.session.open({ kind: 'text', name, text: JSON.stringify(scenario), seed: lesson.seed });
     if (this.at !== at) return;
     this.stage.show(run);
-    this.rest(this.timeOf(task.from));
+    this.stage.rest(this.timeOf(task.from));
   }
 
   private judge(run: RunView, changes: readonly ForkChange[]): void {
@@ -202,23 +192,16 @@ export class LessonPlay {
     const step = this.lesson.steps[index];
     if (anchor === undefined || anchor === null || step === undefined) return;
     const { player } = this.stage;
-    const from = Math.min(player.now, anchor.at);
-    this.look(from, anchor.at, new Set([anchor.node, ...(step.about ?? [])]));
+    this.stage.timeline.highlight([anchor.node, ...(step.about ?? [])]);
     player.playTo(anchor.at, prefersStillness() ? 0 : PLAY_SECONDS, () => this.open());
-  }
-
-  /** The window holds both times and something around them. */
-  private look(from: number, to: number, about: ReadonlySet<string>): void {
-    const { timeline } = this.stage;
-    timeline.about = about;
-    timeline.lookAt(Math.max(0, Math.min(from, to - BEFORE_MICROS)), to + AFTER_MICROS);
   }
 
   private open(isAsked = false): void {
     const place = this.places[this.at];
     const anchor = place?.kind === 'step' ? this.anchors[place.index] : null;
     if (anchor === undefined || anchor === null) return;
-    void (isAsked ? this.stage.explain(anchor.row) : this.stage.openRecord(anchor.row, false));
+    if (isAsked) this.stage.dock.show('why');
+    void this.stage.selection.openRecord(anchor.row, isAsked ? 'seek' : 'stay');
   }
 
   private async compare(): Promise<void> {
@@ -236,7 +219,7 @@ export class LessonPlay {
       { letter: 'A', name: text('lessons.original'), view: a },
       { letter: 'B', name: changeText(this.lesson.change), view: this.compared.b },
     ]);
-    this.rest(a.endAt);
+    this.stage.rest(a.endAt);
     this.draw();
   }
 

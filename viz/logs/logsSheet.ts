@@ -5,6 +5,7 @@ import { language, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
 import type { LogReport } from '../../sim/logs/logReport.ts';
+import { visit, withPage } from '../ui/pages.ts';
 
 const LOG_NAME = /\.log(?:$|[-.])/;
 
@@ -40,6 +41,7 @@ export class LogsSheet {
   /** Shows the document that `explain --html` has written into the page. */
   async showDocument(json: string): Promise<void> {
     this.form.hidden = true;
+    visit(withPage('logs'), 'replace');
     await this.show((JSON.parse(json) as { readonly report: LogReport }).report);
     sheet('logs').addEventListener('close', () => openSheet('logs'));
     sheet('logs').classList.add('whole');

@@ -49,7 +49,8 @@ export const buildBeliefs = (
     close(belief, at);
     Object.assign(belief, { primary, since: at, row, isOpen: true });
   };
-  for (let row = 0; row < recording.count; row++) {
+  const count = recording.firstAt(recording.endAt + 1);
+  for (let row = 0; row < count; row++) {
     const kind = recording.rows.kind[row];
     const node = recording.nodeName(row);
     if (kind === KIND.kill || kind === KIND.exit || kind === KIND.power) {

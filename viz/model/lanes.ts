@@ -135,7 +135,8 @@ export const buildLanes = (recording: Recording, scenario: ExpandedScenario): re
     for (const key of [lane.name, `machine/${lane.machine}`]) byNode.set(key, [...(byNode.get(key) ?? []), lane]);
   }
   const lanesOf = recording.nodes.map((name) => byNode.get(name) ?? []);
-  const { rows, count } = recording;
+  const { rows } = recording;
+  const count = recording.firstAt(recording.endAt + 1);
   const events = domainEventsOf(recording);
   let next = 0;
   for (let row = 0; row < count; row++) {
@@ -208,7 +209,8 @@ const inDrawingOrder = (left: Lane, right: Lane): number =>
 
 const rank = ({ kind }: Lane): number => (kind === 'client' ? 0 : kind === 'probe' ? 1 : 2);
 
-const byText = (left: string, right: string): number => {
+/** Compares names, with their digits as numbers. */
+export const byText = (left: string, right: string): number => {
   const [a, b] = [padded(left), padded(right)];
   return a < b ? -1 : a > b ? 1 : 0;
 };

@@ -1,5 +1,5 @@
 /**
- * The messages that a filter leaves, in the order of their arrival, and the same lane by lane: made once for a filter,
+ * The messages that a filter leaves, in the order of their arrival: made once for a filter,
  * so that a window of time is found in them and never searched for.
  */
 import type { Recording } from './recording.ts';
@@ -13,9 +13,6 @@ export class MessageIndex {
   /** Their arrivals, virtual microseconds. */
   readonly at: Float64Array;
   readonly count: number;
-  /** Where the arrivals at a lane begin in `laneAt`; one more than there are lanes. */
-  readonly laneStarts: Int32Array;
-  readonly laneAt: Float64Array;
   private readonly words: Uint8Array;
   private readonly talkers: Uint8Array;
   private readonly laneOf: Int16Array;
@@ -25,14 +22,12 @@ export class MessageIndex {
     { rows, messages, messageCount }: Recording,
     words: Uint8Array,
     laneOf: Int16Array,
-    lanes: number,
     talkers: Uint8Array = ALL,
   ) {
     this.words = words;
     this.talkers = talkers;
     this.laneOf = laneOf;
     const shown = new Int32Array(messageCount);
-    const laneStarts = new Int32Array(lanes + 1);
     let count = 0;
     for (let message = 0; message < messageCount; message++) {
       const row = messages.row[message] as number;
@@ -44,36 +39,16 @@ export class MessageIndex {
         (laneOf[from] as number) >= 0 &&
         talkers[from] !== 0 &&
         talkers[to] !== 0;
-      if (!isShown) continue;
-      shown[count++] = message;
-      laneStarts[lane + 1] = (laneStarts[lane + 1] as number) + 1;
+      if (isShown) shown[count++] = message;
     }
-    for (let lane = 0; lane < lanes; lane++)
-      laneStarts[lane + 1] = (laneStarts[lane + 1] as number) + (laneStarts[lane] as number);
     this.shown = shown.slice(0, count);
     this.count = count;
-    this.at = new Float64Array(count);
-    this.laneAt = new Float64Array(count);
-    this.laneStarts = laneStarts;
-    const next = laneStarts.slice();
-    for (let place = 0; place < count; place++) {
-      const row = messages.row[shown[place] as number] as number;
-      const lane = laneOf[rows.node[row] as number] as number;
-      const at = rows.at[row] as number;
-      this.at[place] = at;
-      this.laneAt[next[lane] as number] = at;
-      next[lane] = (next[lane] as number) + 1;
-    }
+    this.at = Float64Array.from(this.shown, (message) => rows.at[messages.row[message] as number] as number);
   }
 
   /** It was made for these. */
-  isFor(words: Uint8Array, laneOf: Int16Array, lanes: number, talkers: Uint8Array = ALL): boolean {
-    return (
-      lanes + 1 === this.laneStarts.length &&
-      isSame(words, this.words) &&
-      isSame(talkers, this.talkers) &&
-      isSame(laneOf, this.laneOf)
-    );
+  isFor(words: Uint8Array, laneOf: Int16Array, talkers: Uint8Array = ALL): boolean {
+    return isSame(words, this.words) && isSame(talkers, this.talkers) && isSame(laneOf, this.laneOf);
   }
 }
 

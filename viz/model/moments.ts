@@ -2,7 +2,7 @@
  * What happened at an instant and is worth a mark on its lane: votes, epochs, promotions, down and objectively down,
  * elections, slots that change hands, processes that end by themselves, the first violation of a check.
  *
- * Always holds: moments stand in the order of their rows.
+ * Always holds: moments stand in the order of their times.
  */
 import type { ClusterNote, Note } from '../../engine/core/notes.ts';
 import type { DomainEvent } from '../../sim/events/domainEvent.ts';
@@ -45,6 +45,8 @@ export interface Moment {
   readonly label: string;
   /** The same as a code with values; nothing where Redis's words are all there is. */
   readonly phrase?: Phrase;
+  /** The node that it is about, such as the one that is suspected. */
+  readonly subject?: string;
 }
 
 /** Events that stand as marks in the server's own words. A cluster's have the code of their phrase. */
@@ -66,8 +68,10 @@ const QUOTED: Partial<
 export const buildMoments = (recording: Recording, report: RunReport): readonly Moment[] => {
   const moments: Moment[] = [];
   for (const event of domainEventsOf(recording)) {
-    const found = ofEvent(event);
-    if (found !== null) moments.push(momentAt(recording, event.event - 1, found));
+    const found = event.kind === 'role' && isAtStart(recording, event.event - 1) ? null : ofEvent(event);
+    const subject = event.kind === 'voted' ? event.candidate : 'address' in event ? (event.address ?? '') : '';
+    if (found !== null)
+      moments.push({ ...momentAt(recording, event.event - 1, found), subject: recording.withNames(subject) });
   }
   for (const [row, detail] of recording.detailed()) {
     const note = detail['note'] as Note | undefined;
@@ -80,17 +84,19 @@ export const buildMoments = (recording: Recording, report: RunReport): readonly 
       moments.push(momentAt(recording, row, { kind: 'exit', said }));
     }
   }
-  for (const { name, verdict, detail, phrase: found = detail, event } of report.verdicts) {
-    if (verdict !== 'violated' || event === undefined || event === 0) continue;
-    moments.push(
-      momentAt(recording, event - 1, {
-        kind: 'violation',
-        said: phrase('moment.violation', { check: name, detail: found }),
-      }),
-    );
+  for (const { name, verdict, detail, phrase: found = detail, event = 0, violation } of report.verdicts) {
+    if (verdict !== 'violated' || event === 0) continue;
+    const said = phrase('moment.violation', { check: name, detail: found });
+    const moment = momentAt(recording, event - 1, { kind: 'violation', said });
+    // A busy process handles a message long after its arrival.
+    moments.push(violation === undefined ? moment : { ...moment, at: Math.round(violation.atMs * 1000) });
   }
-  return moments.sort((left, right) => left.row - right.row);
+  return moments.sort((left, right) => left.at - right.at || left.row - right.row);
 };
+
+/** The role that a process starts with is no promotion or demotion. */
+const isAtStart = ({ rows }: Recording, row: number): boolean =>
+  rows.kind[(rows.parent[row] as number) - 1] === KIND.start;
 
 /** What makes a moment of a record. */
 interface Meaning {

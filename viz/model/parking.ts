@@ -31,6 +31,7 @@ const UNHEARD: TraceSink = { record: () => undefined };
 export class Parking {
   private readonly scenario: ResolvedScenario;
   private readonly seed: number;
+  private readonly bugs: readonly string[];
   private readonly recording: Recording;
   /** By their times. */
   private parked: Visit[] = [];
@@ -40,7 +41,8 @@ export class Parking {
   private near: readonly number[] = [];
   private details: Map<number, TraceDetail | null> = new Map();
 
-  constructor(scenario: ResolvedScenario, seed: number, recording: Recording) {
+  constructor(scenario: ResolvedScenario, seed: number, recording: Recording, bugs: readonly string[] = []) {
+    this.bugs = bugs;
     this.scenario = scenario;
     this.seed = seed;
     this.recording = recording;
@@ -115,7 +117,7 @@ export class Parking {
 
   /** Watched from the start: what records list as reasons is kept for a world that is. */
   private begin(sink: TraceSink): Visit {
-    const visit = new Visit(this.scenario, this.seed, sink);
+    const visit = new Visit(this.scenario, this.seed, sink, this.bugs);
     visit.attach(null);
     return visit;
   }

@@ -1,11 +1,14 @@
 /** One run for the timeline: the scenario as it was run, its recording, its report. */
+import type { SavedExtras } from '../../scenarios/authoring/savedRun.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { runInSteps } from '../../sim/run/run.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../sim/scenario.ts';
 import { Recording } from './recording.ts';
+import { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
+import { passwordsOf } from '../../sim/importers/secrets/passwordPlaces.ts';
 
-export interface Played {
+export interface Played extends SavedExtras {
   readonly scenario: ExpandedScenario;
   readonly seed: number;
   readonly recording: Recording;
@@ -16,9 +19,9 @@ export interface Played {
  * Runs in steps of a virtual second; each says how many virtual ms have passed. Throws `ScenarioError` where it cannot
  * be run.
  */
-export function* play(resolved: ResolvedScenario, seed: number): Generator<number, Played> {
+export function* play(resolved: ResolvedScenario, seed: number, extras: SavedExtras = {}): Generator<number, Played> {
   const scenario = expandScenario(resolved, seed);
-  const recording = new Recording();
-  const report = yield* runInSteps(scenario, seed, { sink: recording });
-  return { scenario, seed, recording, report };
+  const recording = new Recording(new MessageDecoder(passwordsOf(scenario)));
+  const report = yield* runInSteps(scenario, seed, { sink: recording, bugs: extras.planted ?? [] });
+  return { ...extras, scenario, seed, recording, report };
 }

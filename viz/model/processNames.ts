@@ -46,3 +46,10 @@ const clusterIds = (recording: Recording): readonly (readonly [string, string])[
   }
   return [...ids].filter(([id]) => id.length === CLUSTER_ID_LENGTH);
 };
+
+/** A sentinel says its own ID when it votes. */
+export const voterIds = (recording: Recording): readonly (readonly [string, string])[] =>
+  [...recording.detailed()].flatMap(([row, detail]) => {
+    const note = detail['note'] as Note | undefined;
+    return note?.kind === 'vote' ? [[note.voter, recording.nodeName(row)] as const] : [];
+  });

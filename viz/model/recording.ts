@@ -11,6 +11,7 @@ import { said } from '../../engine/core/said.ts';
 import { KIND, KIND_NAMES, type KindName } from '../../sim/time/kinds.ts';
 import { type Bytes, detach } from '../../engine/core/bytes.ts';
 import type { Note } from '../../engine/core/notes.ts';
+import type { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
 import { Contents } from './mechanism/contents.ts';
 import { Gauges } from './mechanism/gauges.ts';
 import type { Message } from './story/flights.ts';
@@ -51,6 +52,7 @@ const ROUTINE: ReadonlySet<string> = new Set([
   'PUBLISH __sentinel__:hello',
   'REPLCONF ACK',
 ]);
+const ADDRESS_OR_ID = /\b(?:[0-9a-f]{40}|[\w.-]{1,253}:\d{1,5})\b/g;
 export const NONE = -1;
 
 /** Messages that arrived, in the order of their arrival. */
@@ -62,6 +64,10 @@ export interface MessageColumns {
   from: Uint16Array;
   bytes: Int32Array;
   connection: Int32Array;
+  /** The index of its decoded text. */
+  text: Int32Array;
+  /** 1 if it reached its machine, but was not delivered. */
+  isDropped: Uint8Array;
 }
 
 export interface RowColumns {
@@ -98,6 +104,8 @@ export class Recording implements TraceSink {
     from: new Uint16Array(MESSAGES_FIRST),
     bytes: new Int32Array(MESSAGES_FIRST),
     connection: new Int32Array(MESSAGES_FIRST),
+    text: new Int32Array(MESSAGES_FIRST),
+    isDropped: new Uint8Array(MESSAGES_FIRST),
   };
   readonly gauges: Gauges = new Gauges();
   readonly contents: Contents = new Contents();
@@ -109,6 +117,18 @@ export class Recording implements TraceSink {
   private readonly wordIndex: Map<string, number> = new Map([['', 0]]);
   private readonly details: Map<number, TraceDetail> = new Map();
   private readonly payloads: Map<number, string> = new Map();
+  private readonly texts: string[] = [];
+  private readonly textIndex: Map<string, number> = new Map();
+  private readonly decoder: MessageDecoder | null;
+  /** The processes by their addresses and IDs, for `withNames`. */
+  names: ReadonlyMap<string, string> = new Map();
+  /** Later records, such as those of the final read, are not drawn. */
+  shownUntil: number = Infinity;
+
+  /** Without a decoder, a message has the text that its record gives it, or else its name. */
+  constructor(decoder: MessageDecoder | null = null) {
+    this.decoder = decoder;
+  }
 
   record(record: TraceRecord): void {
     const { id, at, parent, kind, node, a, b, detail, payload = '' } = record;
@@ -154,6 +174,18 @@ export class Recording implements TraceSink {
   /** The first bytes of a message; empty if they were not kept. */
   payload(message: number): string {
     return this.payloads.get(message) ?? '';
+  }
+
+  /** What a message says, with the addresses and IDs that it contains. */
+  text(message: number): string {
+    return this.texts[this.messages.text[message] as number] as string;
+  }
+
+  withNames(text: string): string {
+    return text.replace(
+      ADDRESS_OR_ID,
+      (found) => this.names.get(found) ?? (found.includes(':') ? found : found.slice(0, 8)),
+    );
   }
 
   message(index: number): Message {
@@ -208,9 +240,9 @@ export class Recording implements TraceSink {
     return low;
   }
 
-  /** Time of the last record. */
+  /** The end of the time axis. */
   get endAt(): number {
-    return this.count === 0 ? 0 : (this.rows.at[this.count - 1] as number);
+    return this.count === 0 ? 0 : Math.min(this.shownUntil, this.rows.at[this.count - 1] as number);
   }
 
   /** Gives a name its index; the same for the same name. */
@@ -241,6 +273,10 @@ export class Recording implements TraceSink {
     messages.connection[at] = detail['connection'] as number;
     this.rows.message[row] = at;
     const word = detail['message'] as string;
+    const text = this.decoder?.decode(detail, payload) ?? String(detail['text'] ?? word);
+    // A part of a payload would keep all of it in memory.
+    messages.text[at] = this.textIndex.get(text) ?? interned(detach(text as Bytes), this.texts, this.textIndex);
+    messages.isDropped[at] = Number(detail['dropped'] === true);
     if (!ROUTINE.has(word) && this.payloads.size < PAYLOADS_MAX) this.payloads.set(at, payloadKept(word, payload));
     return word;
   }

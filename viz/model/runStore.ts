@@ -6,6 +6,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
+import type { SavedExtras, SavedTest } from '../../scenarios/authoring/savedRun.ts';
 import type { CauseRecords } from '../../sim/verify/causes/causeRecord.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
@@ -32,13 +33,13 @@ import { type Moment, buildMoments } from './moments.ts';
 import { type Operations, type OperationsView, buildOperations } from './operations.ts';
 import { Parking } from './parking.ts';
 import { type Played, play } from './play.ts';
-import type { Recording } from './recording.ts';
+import { Recording } from './recording.ts';
 import { type Advice, advise } from './remedy.ts';
 import { replyText } from './replyText.ts';
 import { parseQuery, search } from './search.ts';
-import { namesOf } from './processNames.ts';
+import { namesOf, voterIds } from './processNames.ts';
 import { type Preset, presetsFor, withSetting } from './settings.ts';
-import { type Slice, type SliceRequest, sliceMessages, sliceOperations } from './slice.ts';
+import { type Arrow, type Slice, type SliceRequest, arrowAt, sliceMessages, sliceOperations } from './slice.ts';
 import type { Source } from './source.ts';
 import type { PhraseTable } from '../../engine/core/message.ts';
 import { SENTENCES } from '../texts/sentences.ts';
@@ -46,6 +47,9 @@ import { type TimerSpan, buildTimers } from './timers.ts';
 import { differenceFromFile, playedFromTrace } from './traceFile.ts';
 import { decisionsOf, describe, why } from './story/why.ts';
 import { allProcesses } from '../../sim/topology/proxies.ts';
+import { type Evidence, evidenceOfRun, recordedFailure } from './failure/evidence.ts';
+import { thrownText, withProperty } from '../../sim/run/property.ts';
+import { expandScenario } from '../../sim/fault/expandPlan.ts';
 
 /** Runs that are kept at once; the leaf that was not asked for the longest goes first. */
 export const RUNS_MAX = 12;
@@ -114,6 +118,18 @@ export interface RunView {
   readonly board: BoardFacts;
   /** How many steps at the end of the plan were added by forks. */
   readonly injected: number;
+  /** Of its violations and of a failed test. That of a lost write comes on request. */
+  readonly evidence: readonly Evidence[];
+  readonly test: SavedTest | null;
+  /** The bugs that were injected into the engine. */
+  readonly planted: readonly string[];
+}
+
+/** What is known of a run before it is computed. */
+export interface RunOutline {
+  readonly name: string;
+  readonly lengthMs: number;
+  readonly lanes: readonly Lane[];
 }
 
 /** One record, opened. */
@@ -126,8 +142,11 @@ export interface RecordView {
   /** What the trace says of it, as JSON. */
   readonly detail: string;
   readonly why: readonly string[];
-  readonly causes: readonly number[];
-  readonly effects: readonly number[];
+  /** Null unless it is a message. */
+  readonly arrow: Arrow | null;
+  /** The nearest few. */
+  readonly causes: readonly EventRow[];
+  readonly effects: readonly EventRow[];
 }
 
 interface Opened {
@@ -149,6 +168,7 @@ interface Opened {
 
 /** Matches that come as text at once. */
 const MATCHES_SHOWN = 200;
+const LINKS_SHOWN = 4;
 
 /** A run that is made in steps, each of which says how many virtual ms have passed. */
 export type Opening = Generator<number, RunView>;
@@ -159,6 +179,8 @@ export class RunStore {
   private parking: { readonly run: number; readonly worlds: Parking } | null = null;
   private opened = 0;
   private sentences: PhraseTable = SENTENCES.en;
+  /** Hears of each run that begins, except forks. */
+  onBegin: (outline: RunOutline) => void = () => undefined;
 
   /** What is said of records from now on is said so. */
   speak(sentences: PhraseTable): void {
@@ -172,9 +194,9 @@ export class RunStore {
   }
 
   /** What a file or a link holds. Throws `ScenarioError`. */
-  *openSource({ scenario, seed, traceHash, trace }: Source): Opening {
+  *openSource({ scenario, seed, traceHash, trace, extras }: Source): Opening {
     if (scenario !== null) {
-      const view = yield* this.keep(scenario, seed, null);
+      const view = yield* this.keep(scenario, seed, null, extras);
       if (trace === null) return { ...view, origin: traceHash === null ? view.origin : { kind: 'saved', traceHash } };
       return { ...view, origin: { kind: 'trace', differsAt: differenceFromFile(this.recording(view.id), trace) } };
     }
@@ -198,15 +220,20 @@ export class RunStore {
           : { ...scenario, topology: withSetting(scenario, change) };
     // A change may come from a link: what it makes is as bounded as any scenario of a stranger.
     const checked = validateScenario(source, 'fork');
-    return yield* this.keep({ ...source, plan: checked.plan }, seed, { parent, change });
+    return yield* this.keep(
+      { ...source, plan: checked.plan },
+      seed,
+      { parent, change },
+      { planted: played.planted ?? [] },
+    );
   }
 
   slice(run: number, request: SliceRequest): Slice {
     const opened = this.run(run);
     const { recording } = opened.played;
-    const { words, laneOf, lanes, talkers } = request;
-    if (opened.messages?.isFor(words, laneOf, lanes, talkers) !== true)
-      opened.messages = new MessageIndex(recording, words, laneOf, lanes, talkers);
+    const { words, laneOf, talkers } = request;
+    if (opened.messages?.isFor(words, laneOf, talkers) !== true)
+      opened.messages = new MessageIndex(recording, words, laneOf, talkers);
     return {
       messages: sliceMessages(recording, opened.messages, request),
       operations: sliceOperations(recording, opened.operations.columns, request),
@@ -222,16 +249,21 @@ export class RunStore {
     if (row < 0 || row >= recording.count) throw new RangeError(`the run has no record #${row + 1}`);
     opened.links ??= new Links(recording);
     opened.decisions ??= decisionsOf(recording);
+    const nearest = (rows: readonly number[]): readonly EventRow[] =>
+      rows.slice(0, LINKS_SHOWN).map((one) => eventRow(recording, one, this.sentences));
+    const arrow = arrowAt(recording, row);
+    const detail = arrow === null ? (recording.detail(row) ?? again()) : messageDetail(recording, row);
     return {
       row,
       at: recording.rows.at[row] as number,
       node: recording.nodeName(row),
       kind: recording.kindName(row),
       text: describe(recording, row, this.sentences),
-      detail: JSON.stringify(recording.detail(row) ?? again(), null, 1),
+      detail: JSON.stringify(detail, null, 1),
       why: why(recording, opened.decisions, row, this.sentences),
-      causes: opened.links.causes(row),
-      effects: [...lostLater(opened.operations, row), ...opened.links.effects(row)],
+      arrow,
+      causes: nearest(opened.links.causes(row)),
+      effects: nearest([...lostLater(opened.operations, row), ...opened.links.effects(row)]),
     };
   }
 
@@ -336,18 +368,27 @@ export class RunStore {
     return run;
   }
 
-  private worldsOf({ id, played: { scenario, seed, recording } }: Opened): Parking {
-    if (this.parking?.run !== id) this.parking = { run: id, worlds: new Parking(scenario, seed, recording) };
+  private worldsOf({ id, played: { scenario, seed, recording, planted } }: Opened): Parking {
+    if (this.parking?.run !== id) this.parking = { run: id, worlds: new Parking(scenario, seed, recording, planted) };
     return this.parking.worlds;
   }
 
-  private *keep(source: ResolvedScenario, seed: number, fork: Fork | null): Opening {
-    const played = yield* play(source, seed);
+  private *keep(source: ResolvedScenario, seed: number, fork: Fork | null, extras: SavedExtras = {}): Opening {
+    if (fork === null) this.onBegin(outlineOf(source, seed));
+    const played = yield* play(source, seed, extras);
     return this.add(source, played, fork, { kind: 'fresh' });
   }
 
   private add(source: ResolvedScenario, played: Played, fork: Fork | null, origin: Origin): RunView {
     const id = ++this.opened;
+    const names = namesOf(played);
+    played.recording.names = new Map([
+      ...Object.entries(played.report.addresses ?? {}),
+      ...names,
+      ...voterIds(played.recording),
+    ]);
+    const evidence = evidenceOfRun(played, fork !== null);
+    played.recording.shownUntil = axisEnd(played.report, evidence);
     const operations = buildOperations(played.recording, played.report);
     const added = fork?.change.kind === 'plan' ? fork.change.entries.length : 0;
     const injected = added + (this.runs.get(fork?.parent ?? 0)?.injected ?? 0);
@@ -366,7 +407,9 @@ export class RunStore {
       isTraceAlone: origin.kind === 'traceAlone',
     });
     this.makeRoom();
-    const { scenario, recording, report } = played;
+    const { scenario, recording, test = null, planted = [] } = played;
+    const failure = recordedFailure(played);
+    const report = withProperty(failure === null ? null : () => thrownText(failure), played.report);
     const lanes = buildLanes(recording, scenario);
     const told = {
       injected,
@@ -377,7 +420,7 @@ export class RunStore {
       operations: { losses: operations.losses, strip: operations.strip },
       timers: buildTimers(recording, scenario),
       beliefs: beliefsOf(played, 0),
-      names: namesOf(played),
+      names,
       endAt: recording.endAt,
     };
     return {
@@ -385,6 +428,9 @@ export class RunStore {
       id,
       fork,
       origin,
+      evidence,
+      test,
+      planted,
       nodes: recording.nodes,
       words: recording.words,
       records: recording.count,
@@ -404,6 +450,26 @@ export class RunStore {
   }
 }
 
+const outlineOf = (source: ResolvedScenario, seed: number): RunOutline => {
+  const scenario = expandScenario(source, seed);
+  const { name, durationMs, settlingMs } = scenario;
+  return { name, lengthMs: durationMs + settlingMs, lanes: buildLanes(new Recording(), scenario) };
+};
+
+/** The final read is left out, unless the run fails in it. */
+const axisEnd = ({ outcome }: RunReport, evidence: readonly Evidence[]): number =>
+  Math.max(
+    Math.round((outcome?.availability.endMs ?? Infinity) * 1000),
+    ...evidence.map(({ at, isFailure }) => (isFailure ? (at ?? 0) : 0)),
+  );
+
+const messageDetail = (recording: Recording, row: number): object => {
+  const message = recording.rows.message[row] as number;
+  const { connection, bytes } = recording.messages;
+  const { from, sentAt: sent } = recording.message(message);
+  return { connection: connection[message], from, sent, bytes: bytes[message], message: recording.text(message) };
+};
+
 /** What became of an acknowledged write: where it was doomed, and where its last copy went. */
 const lostLater = ({ losses }: Operations, row: number): readonly number[] => {
   const loss = losses.find((one) => one.row === row);
@@ -412,7 +478,9 @@ const lostLater = ({ losses }: Operations, row: number): readonly number[] => {
 
 const STEPS = 4096;
 
-const stepsOf = ({ rows, count }: Recording): Float64Array => {
+const stepsOf = (recording: Recording): Float64Array => {
+  const { rows } = recording;
+  const count = recording.firstAt(recording.endAt + 1);
   const steps = Math.min(STEPS, count);
   return Float64Array.from(
     { length: steps },

@@ -12,7 +12,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { PhraseTable } from '../../engine/core/message.ts';
 import { SENTENCES } from '../texts/sentences.ts';
-import type { Recording } from './recording.ts';
+import { NONE, type Recording } from './recording.ts';
 import { describe } from './story/why.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
@@ -97,7 +97,8 @@ export const matcherOf = (
 
 /** What a person may look for in a record, in lower case. */
 const textOf = (recording: Recording, row: number, sentences: PhraseTable): string => {
-  const detail = recording.detail(row);
+  const message = recording.rows.message[row] as number;
+  const detail = message === NONE ? recording.detail(row) : recording.text(message);
   const said = `${recording.kindName(row)} ${recording.word(row)} ${describe(recording, row, sentences)}`;
   return (detail === null ? said : `${said} ${JSON.stringify(detail)}`).toLowerCase();
 };

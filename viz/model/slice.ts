@@ -1,15 +1,14 @@
 /**
- * What is seen in a window of time. Messages: the arrows themselves while they can be told apart, else how many of them
- * there were, lane by lane and column by column. Operations: the gravest of each lane and column. The page never gets
- * more than it can draw.
+ * What is seen in a window of time: the messages, if they are few enough to be told apart, and the gravest operation of
+ * each lane and column. The page never gets more than it can draw.
  */
 import type { MessageIndex } from './messageIndex.ts';
 import { type OperationColumns, gravestByColumn } from './operations.ts';
 import { NONE, type Recording } from './recording.ts';
-import { firstAtLeast, nextAtLeast } from './sorted.ts';
+import { firstAtLeast } from './sorted.ts';
 
-/** Above so many arrows in one window they are counted, not drawn. */
-export const ARROWS_MAX = 3000;
+/** Above so many arrows in one window none is drawn. */
+export const ARROWS_MAX = 400;
 /** Columns of one request: more than any screen and what lies beside it. */
 export const COLUMNS_MAX = 32_768;
 /** Above so many operations in one window none comes with its text. */
@@ -27,27 +26,27 @@ export interface SliceRequest {
   readonly lanes: number;
 }
 
-export interface Arrows {
-  readonly kind: 'arrows';
-  readonly row: Int32Array;
-  readonly sentAt: Float64Array;
-  readonly at: Float64Array;
-  readonly fromLane: Int16Array;
-  readonly toLane: Int16Array;
-  readonly word: Uint16Array;
+/** A message between two nodes. Its times are in simulated microseconds. */
+export interface Arrow {
+  readonly row: number;
+  readonly sentAt: number;
+  readonly at: number;
+  readonly from: string;
+  readonly to: string;
+  /** Its name in the trace, and its decoded text. */
+  readonly word: string;
+  readonly text: string;
+  readonly isDropped: boolean;
 }
 
-export interface Density {
-  readonly kind: 'density';
-  /** Messages that arrived, `lane * columns + column`. */
-  readonly counts: Uint16Array;
-  readonly columns: number;
-  /** The largest of them. */
-  readonly countMax: number;
-  readonly messages: number;
-}
-
-export type MessageSlice = Arrows | Density;
+/** Null if the record is no message. */
+export const arrowAt = (recording: Recording, row: number): Arrow | null => {
+  const message = row < recording.count ? (recording.rows.message[row] ?? NONE) : NONE;
+  if (message === NONE) return null;
+  const { sentAt, at, from, to, word } = recording.message(message);
+  const text = recording.withNames(recording.text(message));
+  return { row, sentAt, at, from, to, word, text, isDropped: recording.messages.isDropped[message] === 1 };
+};
 
 /** One operation for each lane and column that has any: the gravest. */
 export interface OperationSlice {
@@ -67,11 +66,11 @@ export interface OperationSlice {
 }
 
 export interface Slice {
-  readonly messages: MessageSlice;
+  /** Null if there are too many. */
+  readonly messages: readonly Arrow[] | null;
   readonly operations: OperationSlice;
 }
 
-const COUNT_LIMIT = 0xffff;
 /**
  * How far behind the window's end an arrival may lie whose departure is inside it: the longest that is still looked
  * for.
@@ -82,61 +81,22 @@ const LATENCY_LOOK_MICROS = 2_000_000;
 export const sliceMessages = (
   recording: Recording,
   index: MessageIndex,
-  { edges, laneOf, lanes }: SliceRequest,
-): MessageSlice => {
-  const { rows, messages } = recording;
+  { edges }: SliceRequest,
+): Slice['messages'] => {
+  const { messages } = recording;
   const [from, to] = [edges[0] as number, edges[edges.length - 1] as number];
   const first = firstAtLeast(index.at, from, 0, index.count);
   const last = firstAtLeast(index.at, to, first, index.count);
-  if (last - first > ARROWS_MAX) return density(index, edges, lanes);
+  if (last - first > ARROWS_MAX) return null;
   // What left inside the window may arrive behind it: those arrows are drawn up to its edge.
   const seen: number[] = [];
   for (let place = first; place < index.count; place++) {
     const message = index.shown[place] as number;
     if ((messages.sentAt[message] as number) <= to) seen.push(message);
     else if ((index.at[place] as number) > to + LATENCY_LOOK_MICROS) break;
-    if (seen.length > ARROWS_MAX) return density(index, edges, lanes);
+    if (seen.length > ARROWS_MAX) return null;
   }
-  const total = seen.length;
-  const arrows: Arrows = {
-    kind: 'arrows',
-    row: new Int32Array(total),
-    sentAt: new Float64Array(total),
-    at: new Float64Array(total),
-    fromLane: new Int16Array(total),
-    toLane: new Int16Array(total),
-    word: new Uint16Array(total),
-  };
-  seen.forEach((message, place) => {
-    const row = messages.row[message] as number;
-    arrows.row[place] = row;
-    arrows.sentAt[place] = messages.sentAt[message] as number;
-    arrows.at[place] = rows.at[row] as number;
-    arrows.fromLane[place] = laneOf[messages.from[message] as number] as number;
-    arrows.toLane[place] = laneOf[rows.node[row] as number] as number;
-    arrows.word[place] = rows.word[row] as number;
-  });
-  return arrows;
-};
-
-const density = ({ laneStarts, laneAt }: MessageIndex, edges: Float64Array, lanes: number): Density => {
-  const columns = edges.length - 1;
-  const counts = new Uint16Array(lanes * columns);
-  let countMax = 0;
-  let total = 0;
-  for (let lane = 0; lane < lanes; lane++) {
-    const end = laneStarts[lane + 1] as number;
-    let from = firstAtLeast(laneAt, edges[0] as number, laneStarts[lane] as number, end);
-    for (let column = 0; column < columns && from < end; column++) {
-      const to = nextAtLeast(laneAt, edges[column + 1] as number, from, end);
-      const count = Math.min(COUNT_LIMIT, to - from);
-      counts[lane * columns + column] = count;
-      total += to - from;
-      if (count > countMax) countMax = count;
-      from = to;
-    }
-  }
-  return { kind: 'density', counts, columns, countMax, messages: total };
+  return seen.flatMap((message) => arrowAt(recording, messages.row[message] as number) ?? []);
 };
 
 export const sliceOperations = (
@@ -174,7 +134,7 @@ export const sliceOperations = (
 };
 
 /** Memory that a slice may hand over instead of copying it. */
-export const buffersOf = ({ messages, operations }: Slice): ArrayBuffer[] =>
-  [...Object.values(messages), ...Object.values(operations)].flatMap((value: unknown) =>
+export const buffersOf = ({ operations }: Slice): ArrayBuffer[] =>
+  Object.values(operations).flatMap((value: unknown) =>
     ArrayBuffer.isView(value) && value.buffer instanceof ArrayBuffer ? [value.buffer] : [],
   );

@@ -12,7 +12,7 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor } from '../../scenarios/index.ts';
-import { needsBinaries } from '../../scenarios/authoring/savedRun.ts';
+import { type SavedExtras, needsBinaries } from '../../scenarios/authoring/savedRun.ts';
 import { drawnScenario } from '../../sim/fault/expandPlan.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
@@ -34,6 +34,7 @@ export interface Source {
   /** What the run must come to, where the file says. */
   readonly traceHash: string | null;
   readonly trace: TraceFile | null;
+  readonly extras?: SavedExtras;
 }
 
 /** Throws `ScenarioError` if the input is invalid. */
@@ -49,7 +50,7 @@ export const readSource = (text: string, name: string, seed: number, readText: R
   const trace = readTraceHeader(text, name);
   if (trace !== null)
     return {
-      scenario: trace.hasBinaries ? null : planned(trace, name, readText),
+      scenario: trace.hasBinaries || trace.run !== null ? null : planned(trace, name, readText),
       seed: trace.seed,
       traceHash: null,
       trace,
@@ -75,25 +76,15 @@ const fresh = (scenario: ResolvedScenario, seed: number): Source => ({
 });
 
 const fromSavedRun = (value: unknown, name: string): Source => {
-  const {
-    scenario,
-    seed,
-    traceHash,
-    planted = [],
-    own: { workloads = [], binaries = [] } = {},
-  } = readSavedRun(value, name);
+  const { scenario, seed, traceHash, ...extras } = readSavedRun(value, name);
+  const { workloads = [], binaries = [] } = extras.own ?? {};
   if (binaries.length > 0) throw new ScenarioError(needsBinaries(name));
-  if (planted.length > 0) {
-    throw new ScenarioError(
-      said`${name}: was recorded with injected bugs (${planted.join(', ')}), which the web UI does not support; use ${FAULTLINE} replay`,
-    );
-  }
   if (workloads.length > 0) {
     throw new ScenarioError(
-      said`${name}: was recorded with custom workloads (${workloads.join(', ')}), which the web UI does not support; use ${FAULTLINE} replay`,
+      said`${name}: was recorded with custom workloads (${workloads.join(', ')}), which cannot run in a browser; use ${FAULTLINE} view FILE --module FILES`,
     );
   }
-  return { scenario, seed, traceHash, trace: null };
+  return { scenario, seed, traceHash, trace: null, extras };
 };
 
 /** Null: it is no report. */

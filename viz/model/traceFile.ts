@@ -27,8 +27,8 @@ export interface TraceFile {
   readonly text: string;
   /** Whether real servers ran, so that the page cannot repeat the run. */
   readonly hasBinaries: boolean;
-  /** The scenario and report that `run --html` adds to such a trace. */
-  readonly run: Pick<Played, 'scenario' | 'report'> | null;
+  /** What `--html` and `view` add to the trace of a run that the page cannot repeat. */
+  readonly run: Pick<Played, 'scenario' | 'report' | 'planted' | 'test'> | null;
 }
 
 const FIXED: readonly string[] = ['id', 'at', 'parent', 'kind', 'node', 'a', 'b'];
@@ -82,7 +82,7 @@ export const playedFromTrace = (file: TraceFile): Played => {
   const recording = new Recording();
   for (const record of recordsOf(file)) recording.record(record);
   if (recording.count === 0) throw new ScenarioError(said`${file.name}: the trace has no records`);
-  if (file.run !== null) return { scenario: file.run.scenario, report: file.run.report, seed: file.seed, recording };
+  if (file.run !== null) return { ...file.run, seed: file.seed, recording };
   const scenario = scenarioOf(file, recording);
   return explainedTrace({ scenario, seed: file.seed, recording, report: reportOf(file, recording) });
 };

@@ -1,53 +1,70 @@
-/**
- * Calls that cannot all be right: what clients asked and were told, as bars on one clock, so that it is seen which came
- * behind which. A click goes to the time at which one was asked.
- */
-import { operationText } from '../../sim/client/operationText.ts';
-import type { EvidenceCall, RunReport } from '../../sim/report.ts';
-import { element } from '../ui/dom.ts';
-import { number, phrased, text } from '../texts/text.ts';
+/** Evidence in sentences, numbered like its badges on the timeline, and links to the run's other findings. */
+import type { Evidence, EvidenceItem } from '../model/failure/evidence.ts';
+import type { RunView } from '../model/runStore.ts';
+import { evidenceTitle, secondsText } from '../texts/evidenceWords.ts';
+import { language, phrased, text } from '../texts/text.ts';
+import { element, linkButton } from '../ui/dom.ts';
 
-export const evidencePanel = ({ verdicts }: RunReport, seek: (at: number) => void): readonly HTMLElement[] =>
-  verdicts.flatMap(({ name, detail, phrase, evidence = [] }) =>
-    evidence.length === 0
-      ? []
-      : [
-          element(
-            'section',
-            { class: 'evidence' },
-            element('h2', {}, text('evidence.title')),
-            element('p', { class: 'quiet' }, `${name}: ${phrased(phrase, detail)}`),
-            element('ol', {}, ...calls(evidence, seek)),
-          ),
-        ],
-  );
+const titleOf = (evidence: Evidence): string =>
+  evidence.at === null
+    ? evidenceTitle(evidence)
+    : text('evidence.at', { title: evidenceTitle(evidence), time: secondsText(evidence.at, 1) });
 
-const calls = (evidence: readonly EvidenceCall[], seek: (at: number) => void): readonly HTMLElement[] => {
-  const ends = evidence.flatMap(({ invokedMs, completedMs }) => [invokedMs, completedMs ?? invokedMs]);
-  const [from, to] = [Math.min(...ends), Math.max(...ends)];
-  const share = (ms: number): number => ((ms - from) / Math.max(1, to - from)) * 100;
-  return evidence.map(({ client, process, call, invokedMs, completedMs, result }) => {
-    const end = completedMs ?? to;
+export const evidencePanel = ({ test }: RunView, evidence: Evidence, seek: (at: number) => void): HTMLElement => {
+  const { kind, lead, rule, finding, items } = evidence;
+  const line = (name: string, said: string): HTMLElement => element('p', {}, element('b', {}, `${name}: `), said);
+  const note =
+    kind === 'saved'
+      ? text('evidence.notRun')
+      : kind === 'test' && test?.omitted
+        ? text('evidence.omitted', { count: test.omitted })
+        : '';
+  const list = items.map((item, index) => {
+    const isNewMessage =
+      kind === 'violation' && items.findIndex(({ arrow }) => arrow?.row === item.arrow?.row) === index;
     const made = element(
       'button',
       { type: 'button' },
-      element('b', {}, process === 0 ? client : `${client}/${process}`),
-      ` ${operationText(call)} `,
-      element('span', { class: 'result' }, `→ ${result ?? (completedMs === null ? text('evidence.nothing') : 'OK')}`),
-      element(
-        'small',
-        {},
-        text(completedMs === null ? 'evidence.unanswered' : 'evidence.times', {
-          asked: number(invokedMs / 1000, 3),
-          answered: number(end / 1000, 3),
-        }),
-      ),
-      element('i', {
-        style: `margin-left: ${share(invokedMs)}%; width: max(4px, ${share(end) - share(invokedMs)}%)`,
-        ...(completedMs === null ? { class: 'open' } : {}),
-      }),
+      element('span', { class: 'badge' }, String(index + 1)),
+      itemText(item, isNewMessage),
     );
-    made.addEventListener('click', () => seek(invokedMs * 1000));
+    made.addEventListener('click', () => seek(item.at));
     return element('li', {}, made);
   });
+  return element(
+    'section',
+    { class: 'evidence' },
+    element('h2', { class: 'bad' }, titleOf(evidence)),
+    lead === undefined ? '' : element('p', {}, element('b', {}, phrased(lead))),
+    rule === undefined || language !== 'en' ? '' : line(text('evidence.rule'), rule),
+    kind === 'test'
+      ? element('pre', { tabindex: '0' }, phrased(finding))
+      : line(text('evidence.found'), phrased(finding)),
+    element('ol', {}, ...list),
+    note === '' ? '' : element('p', { class: 'quiet' }, note),
+  );
+};
+
+const itemText = ({ at, what, arrow, step }: EvidenceItem, hasMessage: boolean): HTMLElement => {
+  const made = element('span', {}, element('b', {}, secondsText(at, 3)), ' ', phrased(what));
+  if (step?.place !== undefined) made.append(element('small', {}, step.place), element('code', {}, step.code ?? ''));
+  if (arrow !== null && hasMessage) {
+    const times = { sent: secondsText(arrow.sentAt, 4), arrived: secondsText(arrow.at, 4) };
+    made.append(element('small', {}, text('evidence.message', { from: arrow.from, text: arrow.text, ...times })));
+  }
+  return made;
+};
+
+/** `open` gets the key of the evidence that was chosen. */
+export const findingLinks = (
+  { evidence, report }: RunView,
+  shown: Evidence | null,
+  open: (key: string) => void,
+): readonly HTMLElement[] => {
+  const count = shown?.kind === 'loss' ? 0 : report.ledger.lostWrites.length;
+  const links = [
+    ...evidence.filter(({ key }) => key !== shown?.key).map((one) => linkButton(titleOf(one), () => open(one.key))),
+    ...(count === 0 ? [] : [linkButton(text('evidence.firstLoss', { count }), () => open('loss-0'))]),
+  ];
+  return links.length === 0 ? [] : [element('h3', {}, text('evidence.others')), ...links];
 };

@@ -1,10 +1,12 @@
 /** What was clicked: a record with its causes and effects, or a node as its own commands show it at that time. */
 import { SENTINEL_COMMAND } from '../../engine/protocol/sentinelNames.ts';
+import type { EventRow } from '../model/events.ts';
 import type { LaneKind } from '../model/lanes.ts';
 import type { RecordView } from '../model/runStore.ts';
-import { element } from '../ui/dom.ts';
+import { element, linkButton } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
+import { secondsText } from '../texts/evidenceWords.ts';
 
 /** What is asked of a node when it is looked at. */
 const COMMANDS: Readonly<Record<'data' | 'cluster' | 'sentinel', readonly (readonly string[])[]>> = {
@@ -25,27 +27,27 @@ export const recordPanel = (
   sign: string | null,
   go: (row: number) => void,
 ): readonly HTMLElement[] => {
-  const link = (row: number): HTMLElement => {
-    const made = element('button', { type: 'button', class: 'link' }, `#${row + 1}`);
-    made.addEventListener('click', () => go(row));
-    return made;
-  };
-  const list = (title: string, rows: readonly number[]): HTMLElement =>
+  const link = ({ row, at, text: said }: EventRow): HTMLElement =>
     element(
-      'p',
+      'li',
       {},
-      `${title}: `,
-      ...rows.slice(0, 12).flatMap((row) => [link(row), ' ']),
-      rows.length > 12 ? text('record.inAll', { count: rows.length }) : rows.length === 0 ? text('record.none') : '',
+      `${secondsText(at, 3)} `,
+      linkButton(said, () => go(row)),
     );
+  const list = (title: string, rows: readonly EventRow[]): readonly HTMLElement[] =>
+    rows.length === 0 ? [] : [element('h3', {}, title), element('ul', { class: 'linked' }, ...rows.map(link))];
   const [first, ...chain] = record.why;
   return [
-    element('h2', {}, text('record.title', { number: record.row + 1, seconds: microsAsSeconds(record.at, 6) })),
+    element(
+      'h2',
+      { 'data-row': String(record.row) },
+      text('node.title', { node: record.node, seconds: microsAsSeconds(record.at, 6) }),
+    ),
     ...(sign === null ? [] : [element('p', { class: 'quiet' }, sign)]),
     element('p', { class: 'why' }, first ?? record.text),
     ...(chain.length === 0 ? [] : [element('ol', { class: 'chain' }, ...chain.map((line) => element('li', {}, line)))]),
-    list(text('record.causes'), record.causes),
-    list(text('record.effects'), record.effects),
+    ...list(text('record.causes'), record.causes),
+    ...list(text('record.effects'), record.effects),
     element(
       'details',
       {},

@@ -5,34 +5,29 @@
 import { operationText } from '../../sim/client/operationText.ts';
 import type { Loss } from '../model/operations.ts';
 import type { RunView } from '../model/runStore.ts';
-import { NONE } from '../model/recording.ts';
 import { summaryView } from './summary.ts';
-import { element } from '../ui/dom.ts';
+import { element, linkButton } from '../ui/dom.ts';
 import { type TextKey, number, phrased, text } from '../texts/text.ts';
 import { msAsSeconds } from '../../engine/core/units.ts';
 
 /** Of one cause. */
 const SHOWN_MAX = 100;
 
-const lossTable = (found: readonly Loss[], go: (row: number) => void): HTMLElement => {
-  const jump = (row: number, label: string): Node => {
-    if (row === NONE) return document.createTextNode('–');
-    const made = element('button', { type: 'button', class: 'link' }, label);
-    made.addEventListener('click', () => go(row));
-    return made;
-  };
-  const rows = found
-    .slice(0, SHOWN_MAX)
-    .map(({ write, row, doomedRow, lostRow }) =>
-      element(
-        'tr',
-        {},
-        element('td', {}, jump(row, text('report.seconds', { seconds: msAsSeconds(write.acknowledgedMs, 3) }))),
-        element('td', {}, `${write.client} ${operationText(write.operation)}`),
-        element('td', {}, jump(doomedRow, text('ledger.doomed'))),
-        element('td', {}, jump(lostRow, text('ledger.lost'))),
-      ),
-    );
+const lossTable = (found: readonly Loss[], go: (loss: Loss) => void): HTMLElement => {
+  const timeOf = (ms: number | undefined): string =>
+    ms === undefined ? '–' : text('report.seconds', { seconds: msAsSeconds(ms, 3) });
+  const rows = found.slice(0, SHOWN_MAX).map((loss) => {
+    const { acknowledgedMs, client, operation, chain } = loss.write;
+    // A write to a primary that has been replaced is doomed from the start.
+    const times = chain.map(({ atMs }) => Math.max(atMs, acknowledgedMs)).sort((left, right) => left - right);
+    const cells = [
+      linkButton(timeOf(acknowledgedMs), () => go(loss)),
+      `${client} ${operationText(operation)}`,
+      timeOf(times[0]),
+      timeOf(times.at(-1)),
+    ];
+    return element('tr', {}, ...cells.map((cell) => element('td', {}, cell)));
+  });
   return element(
     'table',
     {},
@@ -53,7 +48,7 @@ const lossTable = (found: readonly Loss[], go: (row: number) => void): HTMLEleme
 
 export const ledgerPanel = (
   { report: { ledger, outcome }, operations: { losses } }: RunView,
-  go: (row: number) => void,
+  go: (loss: Loss) => void,
 ): readonly HTMLElement[] => {
   // Zeros would read as a result.
   if (outcome?.data.measured === false && ledger.acknowledged === 0)

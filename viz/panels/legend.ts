@@ -29,7 +29,7 @@ export const legend = (): readonly HTMLElement[] => [
     element(
       'details',
       {},
-      element('summary', {}, text('lanes.every')),
+      element('summary', {}, text('page.timeline')),
       element('dl', {}, ...GROUPS.map(([name, title]) => group(name, title))),
     ),
   ),
@@ -56,7 +56,11 @@ const picture = (sign: Sign): Element => {
   if (sign.group === 'stage' || sign.group === 'dots') return boardIcon(sign);
   if (sign.group === 'marks') return element('b', {}, sign.drawn);
   const colour =
-    sign.group === 'spans' ? (sign.name === 'now' ? 'accent' : 'fault') : `${COLOURS[sign.group] ?? ''}-${sign.name}`;
+    sign.group === 'spans'
+      ? sign.name === 'now' || sign.name === 'timer'
+        ? 'text'
+        : 'fault'
+      : `${COLOURS[sign.group] ?? ''}-${sign.name}`;
   return element('i', { class: `swatch ${sign.drawn}`, style: `--colour: var(--${colour})` });
 };
 

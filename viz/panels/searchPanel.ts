@@ -62,6 +62,7 @@ export class SearchPanel {
 
   private async search(): Promise<void> {
     this.forget();
+    this.count.textContent = text('search.running');
     try {
       this.found = await this.events.search(this.field.value);
     } catch (error) {
@@ -115,6 +116,7 @@ export class SearchPanel {
 
 const EXAMPLES: readonly string[] = [
   'vote',
+  'FAILOVER_AUTH_ACK',
   'kind:complete failed',
   'word:sentinel +sdown',
   'word:sentinel +sdown not followed by word:odown within 5000 ms on the same node',

@@ -5,7 +5,7 @@
 import { text } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';
 import { element } from '../ui/dom.ts';
-import { isQuorumAddress, pageAddress } from '../ui/pages.ts';
+import { currentPage, pageAddress, watchPage } from '../ui/pages.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { GRID_SEED, type GridCell } from '../worker/gridCell.ts';
@@ -19,34 +19,30 @@ export class QuorumSheet {
     text('quorum.back'),
   );
   private grid: QuorumGrid | null = null;
-  /** The address to return to. */
-  private before = '';
   private readonly watch: (cell: GridCell) => Promise<void>;
 
   /** `openRun` shows a scenario, given as JSON. */
   constructor(client: RunStoreClient, openRun: (name: string, scenario: string, seed: number) => Promise<void>) {
-    this.back.addEventListener('click', () => this.open());
-    sheet('quorum').addEventListener('close', () => history.replaceState(null, '', this.before));
+    this.back.addEventListener('click', () => openSheet('quorum'));
+    watchPage('quorum', (isOpen) => isOpen && this.fill());
     this.watch = async (cell) => {
-      sheet('quorum').close();
       this.back.hidden = false;
       const scenario = await client.ask('quorumScenario', cell);
       await openRun(`${scenario.name}.json`, JSON.stringify(scenario), GRID_SEED);
     };
   }
 
-  open(): void {
+  private fill(): void {
     const fail = (error: unknown): void => showAlert(String(error));
     import('./quorumGrid.ts').then(({ QuorumGrid: Grid }) => {
       this.grid ??= new Grid(sheet('quorum'), (cell) => void this.watch(cell).catch(fail));
-      this.before = isQuorumAddress() ? pageAddress(location.pathname) : location.href;
-      if (isQuorumAddress()) this.grid.choose(new URLSearchParams(location.search));
+      if (currentPage() !== 'quorum') return;
+      this.grid.choose(new URLSearchParams(location.search));
       this.grid.onChosen = (choices) => {
         const address = new URL(pageAddress(location.pathname));
         for (const [name, value] of [['page', 'quorum'] as const, ...choices]) address.searchParams.set(name, value);
-        history.replaceState(null, '', address);
+        if (currentPage() === 'quorum') history.replaceState(null, '', address);
       };
-      openSheet('quorum');
       this.grid.draw();
     }, fail);
   }

@@ -5,6 +5,7 @@ import { errorText, speaker } from '../texts/spoken.ts';
 import { LANGUAGES, language, speak, text } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';
 import { find } from '../ui/dom.ts';
+import { destinations } from '../ui/destinations.ts';
 
 export const say = (message: string): void => {
   const status = find('status', HTMLElement);
@@ -19,6 +20,7 @@ export const attempt = (work: Promise<unknown>): void => void work.catch(showErr
 export const fillTop = (title: string, choices: readonly Choice[]): void => {
   document.title = `Faultline: ${title}`;
   find('sentence', HTMLElement).textContent = title;
+  find('home', HTMLElement).after(destinations());
   const languages = LANGUAGES.filter(([name]) => name !== language).map(([name, said]) => ({
     name,
     said,

@@ -20,7 +20,6 @@ export const english = {
   'page.asking': 'Querying {node}…',
 
   'lane.clients': 'Clients',
-  'lane.zone': 'Zone',
   'lane.beliefs': 'Seen as primary',
 
   'control.speed': 'Speed',
@@ -38,11 +37,8 @@ export const english = {
   'control.whole': 'Zoom to fit (0)',
   'control.violation': 'Go to first violation (v)',
 
-  'record.title': '#{number} at {seconds} s',
   'record.causes': 'Causes',
   'record.effects': 'Effects',
-  'record.none': 'none',
-  'record.inAll': '… {count} in total',
   'record.decoded': 'Decoded',
   'node.client': '{node} is a client and cannot be queried. Click a marker on its lane to see an operation.',
   'node.title': '{node} at {seconds} s',
@@ -103,7 +99,7 @@ export const english = {
   'legend.marks': 'Markers',
   'legend.spans': 'Spans',
   'span.fault': 'active fault',
-  'span.cut': 'partition boundary',
+  'span.cut': 'cut off by a partition',
   'span.timer': 'timeout leading to a decision',
   'span.now': 'selected time',
 

@@ -22,7 +22,6 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'page.asking': '{node}에 묻는 중…',
 
   'lane.clients': '클라이언트',
-  'lane.zone': '존',
   'lane.beliefs': '각자가 아는 프라이머리',
 
   'control.speed': '속도',
@@ -40,11 +39,8 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'control.whole': '전체 보기 (0)',
   'control.violation': '첫 위반으로 이동 (v)',
 
-  'record.title': '#{number} · {seconds}초',
   'record.causes': '원인',
   'record.effects': '결과',
-  'record.none': '없음',
-  'record.inAll': '… 모두 {count}개',
   'record.decoded': '해석한 내용',
   'node.client': '{node:은} 클라이언트라서 물어볼 명령이 없습니다. 요청은 레인의 표식으로 보입니다. 표식을 클릭하세요.',
   'node.title': '{node} · {seconds}초',
@@ -105,7 +101,7 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'legend.marks': '표식',
   'legend.spans': '구간',
   'span.fault': '장애가 이어지는 동안',
-  'span.cut': '네트워크 단절의 경계',
+  'span.cut': '네트워크 단절로 고립됨',
   'span.timer': '판정까지 가는 타임아웃',
   'span.now': '보고 있는 시각',
 

@@ -1,10 +1,11 @@
 /** What the model says of records, in English: what each is in a few words, and why it came. See `sentences.ts`. */
 export const sentencesEnglish = {
-  because: '{what}, because {cause} at {seconds} s (#{id})',
+  because: '{what}, because {cause} at {seconds} s',
   first: '{what}; this is an initial event with no cause',
   message: '{word} from {from} reached {node} after {took} ms',
   reply: 'a reply ({word}) from {from} reached {node} after {took} ms',
   emptyMessage: 'an empty segment from {from} reached {node} after {took} ms',
+  undelivered: '{word} from {from} was not delivered to {node}',
   segment: 'a segment reached {node}',
   timer: 'a timer fired on {node}',
   complete: "{node}'s {operation} completed: {outcome}",

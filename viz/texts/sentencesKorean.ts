@@ -3,11 +3,12 @@ import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
 import type { sentencesEnglish } from './sentencesEnglish.ts';
 
 export const sentencesKorean: Readonly<Record<keyof typeof sentencesEnglish, string>> = {
-  because: '{what} — 원인: {seconds}초에 {cause} (#{id})',
+  because: '{what} — 원인: {seconds}초에 {cause}',
   first: '{what} — 맨 처음에 일어난 일이라 앞선 원인이 없음',
   message: '{from}의 {word}, {took}ms 만에 {node}에 도착',
   reply: '{from}의 응답({word}), {took}ms 만에 {node}에 도착',
   emptyMessage: '{from}의 빈 세그먼트, {took}ms 만에 {node}에 도착',
+  undelivered: '{from}의 메시지가 {node}에 전달되지 않음: {word}',
   segment: '세그먼트가 {node}에 도착',
   timer: '{node}의 타이머가 만료됨',
   complete: '{node}의 {operation:이} 끝남: {outcome}',

@@ -10,9 +10,7 @@ export const storyEnglish = {
   'why.record': 'Trace record',
   'bands.down': 'writes fail',
   'bands.unserved': 'waiting or errors',
-  'bands.downShort': 'fail',
   'bands.probes': 'probes in {name}',
-  'evidence.unanswered': 'sent at {asked} s, no reply',
 
   'verdict.lost': '{count,} acknowledged {count|write|writes} lost',
   'verdict.lock': 'two clients held the lock for {time}',

@@ -12,9 +12,7 @@ export const storyKorean: Readonly<Record<keyof typeof storyEnglish, string>> = 
   'why.record': '트레이스 레코드',
   'bands.down': '쓰기 실패',
   'bands.unserved': '대기 또는 오류',
-  'bands.downShort': '실패',
   'bands.probes': '{name}의 프로브',
-  'evidence.unanswered': '{asked}초에 보냄, 응답 없음',
 
   'verdict.lost': 'OK로 응답한 쓰기 {count,}건 유실',
   'verdict.lock': '두 클라이언트가 {time} 동안 잠금을 함께 잡음',

@@ -19,6 +19,8 @@ import { courseEnglish } from './courseEnglish.ts';
 import { courseKorean } from './courseKorean.ts';
 import { storyEnglish } from './storyEnglish.ts';
 import { storyKorean } from './storyKorean.ts';
+import { timelineEnglish } from './timelineEnglish.ts';
+import { timelineKorean } from './timelineKorean.ts';
 import { useEnglish } from './useEnglish.ts';
 import { useKorean } from './useKorean.ts';
 
@@ -26,6 +28,7 @@ export type TextKey =
   | keyof typeof english
   | keyof typeof courseEnglish
   | keyof typeof useEnglish
+  | keyof typeof timelineEnglish
   | keyof typeof storyEnglish
   | keyof typeof boardEnglish;
 
@@ -36,8 +39,8 @@ export const LANGUAGES: readonly (readonly [Language, string])[] = [
 ];
 
 export const TABLES: Readonly<Record<Language, Readonly<Record<TextKey, string>>>> = {
-  en: { ...english, ...courseEnglish, ...useEnglish, ...storyEnglish, ...boardEnglish },
-  ko: { ...korean, ...courseKorean, ...useKorean, ...storyKorean, ...boardKorean },
+  en: { ...english, ...courseEnglish, ...useEnglish, ...storyEnglish, ...boardEnglish, ...timelineEnglish },
+  ko: { ...korean, ...courseKorean, ...useKorean, ...storyKorean, ...boardKorean, ...timelineKorean },
 };
 
 const REMEMBERED = 'faultline.language';

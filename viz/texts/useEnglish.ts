@@ -151,7 +151,7 @@ export const useEnglish = {
 
   'key.title': 'Shortcuts',
   'key.play': 'play / pause',
-  'key.pan': 'previous / next moment; with all lanes shown, pan',
+  'key.pan': 'previous / next moment; when zoomed in, pan',
   'key.zoom': 'zoom in / out',
   'key.whole': 'zoom to fit',
   'key.ends': 'go to start / end',

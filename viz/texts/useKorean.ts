@@ -147,7 +147,7 @@ export const useKorean: Readonly<Record<keyof typeof useEnglish, string>> = {
 
   'key.title': '단축키',
   'key.play': '재생, 멈춤',
-  'key.pan': '이전, 다음 장면(모든 레인에서는 좌우 이동)',
+  'key.pan': '이전 / 다음 장면, 확대한 상태에서는 좌우 이동',
   'key.zoom': '확대, 축소',
   'key.whole': '전체 보기',
   'key.ends': '처음으로, 끝으로',

@@ -1,91 +1,79 @@
-/** Messages: arrows while they can be told apart, else how thick they come. */
-import type { Arrows, Density } from '../model/slice.ts';
-import { MESSAGE_FAMILIES, type MessageFamily } from '../ui/palette.ts';
-import { type Scene, columnsOf, xOf } from './scene.ts';
+/** Messages as arrows from their sending to their arrival, with their decoded text where there is room. */
+import type { Arrow } from '../model/slice.ts';
+import { familyOf } from '../ui/palette.ts';
+import type { Drawing, Spot } from './drawing.ts';
+import { middleOf } from './layout.ts';
+import { type Scene, detailOf, isKnown, xOf } from './scene.ts';
 
-const HEAD = 4;
-/** Above so many arrows their heads only make a blot. */
-const HEADS_MAX = 700;
-const DENSITY_HEIGHT = 8;
+const HEAD = 7;
+/** With more arrows in view, nobody could tell which of them a label belongs to. */
+const LABELLED_MAX = 50;
+const LABEL_LENGTHS = [46, 24, 10];
+/** Where a label may stand, from the sender on. */
+const SHARES = [0.35, 0.65, 0.5, 0.2, 0.8, 0.27, 0.42, 0.58, 0.73];
+const BAR_REACH = 21;
 
-export const drawMessages = (context: CanvasRenderingContext2D, scene: Scene): void => {
-  const messages = scene.slice?.messages;
-  if (messages?.kind === 'arrows') drawArrows(context, scene, messages);
-  else if (messages?.kind === 'density') drawDensity(context, scene, messages);
+export const drawMessages = (drawing: Drawing, scene: Scene): void => {
+  const { slice, run, palette, selected, width } = scene;
+  const kinds = new Map(run.lanes.map(({ name, kind }) => [name, kind]));
+  const arrows = (detailOf(scene) === 'messages' ? (slice?.messages ?? []) : [])
+    .filter(({ row, sentAt, at }) => row !== selected?.row && xOf(scene, at) >= 0 && xOf(scene, sentAt) <= width)
+    .map((arrow) => ({ arrow, family: familyOf(arrow.word, kinds.get(arrow.from) ?? '', kinds.get(arrow.to) ?? '') }))
+    .filter(({ family }) => !scene.hiddenFamilies.has(family));
+  const weight = arrows.length > LABELLED_MAX ? 'faint' : 'plain';
+  for (const { arrow, family } of arrows) drawArrow(drawing, scene, arrow, palette.families[family], weight);
+  if (selected?.arrow) drawArrow(drawing, scene, selected.arrow, palette.text, 'strong');
 };
 
-const drawArrows = (context: CanvasRenderingContext2D, scene: Scene, arrows: Arrows): void => {
-  const count = arrows.row.length;
-  const paths = new Map<MessageFamily, Path2D>(MESSAGE_FAMILIES.map((family) => [family, new Path2D()]));
-  const lit: number[] = [];
-  for (let index = 0; index < count; index++) {
-    const row = arrows.row[index] as number;
-    if (row === scene.selected || scene.causes.has(row) || scene.effects.has(row)) lit.push(index);
-    const family = scene.family(
-      arrows.word[index] as number,
-      arrows.fromLane[index] as number,
-      arrows.toLane[index] as number,
-    );
-    if (scene.hiddenFamilies.has(family)) continue;
-    trace(paths.get(family) as Path2D, scene, arrows, index, count <= HEADS_MAX);
-  }
-  context.lineWidth = 1;
-  context.globalAlpha = count > 400 ? 0.4 : 0.75;
-  for (const [family, path] of paths) {
-    context.strokeStyle = scene.palette.families[family];
-    context.stroke(path);
-  }
-  context.globalAlpha = 1;
-  context.lineWidth = 2.5;
-  for (const index of lit) {
-    const path = new Path2D();
-    trace(path, scene, arrows, index, true);
-    context.strokeStyle = scene.palette.accent;
-    context.stroke(path);
-  }
+export const drawArrow = (
+  drawing: Drawing,
+  scene: Scene,
+  arrow: Arrow,
+  colour: string,
+  weight: 'faint' | 'plain' | 'strong',
+): void => {
+  const { row, at, from, to, text, isDropped } = arrow;
+  const [sender, receiver] = [scene.layout.nodeRows.get(from), scene.layout.nodeRows.get(to)];
+  if (sender === undefined || receiver === undefined || !isKnown(scene, at)) return;
+  const [x, y] = [xOf(scene, arrow.sentAt), middleOf(sender)];
+  // The head stops at the edge of the bar, where it can be seen.
+  const [width, height] = [xOf(scene, at) - x, middleOf(receiver) - y - 9 * Math.sign(receiver.top - sender.top)];
+  const end = isDropped ? 'm-4 -4l8 8m0 -8l-8 8' : weight === 'faint' ? '' : headOf(width, height);
+  drawing.shapes.push({
+    path: `M${x.toFixed(1)} ${y}l${width.toFixed(1)} ${height}${end}`,
+    colour,
+    width: weight === 'strong' ? 2 : 1,
+  });
+  drawing.targets.push({
+    x,
+    y,
+    width,
+    height,
+    isLine: true,
+    hit: () => ({ row, at, arrow, text: `${from} → ${to}: ${text}` }),
+  });
+  if (weight === 'faint' || text === '') return;
+  const shorten = (length: number): string =>
+    text.length > length ? `${text.slice(0, length).replace(/ \S*$/, '')} …` : text;
+  const { rows } = scene.layout;
+  const isOnBar = (share: number): number =>
+    Number(rows.some((lane) => lane.kind !== 'heading' && Math.abs(middleOf(lane) - y - share * height) < BAR_REACH));
+  const shares =
+    weight === 'strong' ? SHARES.toSorted((left, right) => isOnBar(left) - isOnBar(right)) : SHARES.slice(0, 3);
+  const middles = shares
+    .map((share): Spot => [x + share * width, y + share * height])
+    .filter(([middle]) => middle >= 0 && middle <= scene.width);
+  drawing.label(
+    [...new Set(LABEL_LENGTHS.map(shorten))],
+    { colour, ground: scene.palette.ground, kind: 'message' },
+    (length) =>
+      middles.map(([middle, down]) => [Math.max(0, Math.min(scene.width - length, middle - length / 2)), down]),
+  );
 };
 
-const trace = (path: Path2D, scene: Scene, arrows: Arrows, index: number, hasHead: boolean): void => {
-  const x0 = xOf(scene, arrows.sentAt[index] as number);
-  const x1 = xOf(scene, arrows.at[index] as number);
-  if (x1 < 0 || x0 > scene.width) return;
-  const y0 = scene.laneTops[arrows.fromLane[index] as number] as number;
-  const y1 = scene.laneTops[arrows.toLane[index] as number] as number;
-  path.moveTo(x0, y0);
-  path.lineTo(x1, y1);
-  if (!hasHead) return;
-  const length = Math.hypot(x1 - x0, y1 - y0);
-  if (length < 2 * HEAD) return;
-  const [ux, uy] = [(x1 - x0) / length, (y1 - y0) / length];
-  path.moveTo(x1 - HEAD * (ux + 0.6 * uy), y1 - HEAD * (uy - 0.6 * ux));
-  path.lineTo(x1, y1);
-  path.lineTo(x1 - HEAD * (ux - 0.6 * uy), y1 - HEAD * (uy + 0.6 * ux));
-};
-
-/** A strip at the foot of each lane: the more arrives, the higher. Neighbours of one height are one stroke. */
-const drawDensity = (context: CanvasRenderingContext2D, scene: Scene, { counts, columns, countMax }: Density): void => {
-  const { left, step } = columnsOf(scene, columns);
-  const first = Math.max(0, Math.floor(-left / step));
-  const end = Math.min(columns, Math.ceil((scene.width - left) / step));
-  context.fillStyle = scene.palette.quiet;
-  context.globalAlpha = 0.5;
-  let lane = 0;
-  for (const { top, height } of scene.layout.laneRows.values()) {
-    const row = lane++ * columns;
-    const highMax = Math.min(DENSITY_HEIGHT, height / 3);
-    const highOf = (column: number): number => {
-      const count = counts[row + column] as number;
-      return count === 0 ? 0 : Math.max(1, Math.round(Math.sqrt(count / countMax) * highMax));
-    };
-    for (let column = first; column < end;) {
-      const high = highOf(column);
-      let next = column + 1;
-      while (next < end && highOf(next) === high) next++;
-      // Whole pixels: what lies between them costs several times as much.
-      const x = Math.round(left + column * step);
-      if (high > 0) context.fillRect(x, top + height - high, Math.max(1, Math.round(left + next * step) - x), high);
-      column = next;
-    }
-  }
-  context.globalAlpha = 1;
+const headOf = (width: number, height: number): string => {
+  const angle = Math.atan2(height, width);
+  const barb = (turn: number, length: number): string =>
+    `${(length * Math.cos(angle + turn)).toFixed(1)} ${(length * Math.sin(angle + turn)).toFixed(1)}`;
+  return `m${barb(0.45, -HEAD)}l${barb(0.45, HEAD)}l${barb(-0.45, -HEAD)}`;
 };

@@ -1,124 +1,148 @@
-/** States of lanes as bars, and whom everybody believes in as thinner ones. */
-import type { LaneState } from '../model/lanes.ts';
-import type { Moment } from '../model/moments.ts';
+/** The bars of each row: the states of a server, the service that clients get, opinions, and the steps of a test. */
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { TestStep } from '../../scenarios/authoring/savedRun.ts';
+import { duration } from '../../sim/text/wording.ts';
+import type { BeliefSpan } from '../model/beliefs.ts';
+import type { LaneSpan, LaneState } from '../model/lanes.ts';
+import { NONE } from '../model/recording.ts';
 import { firstNot } from '../model/sorted.ts';
-import { text } from '../texts/text.ts';
-import type { BeliefRow, LaneRow } from './layout.ts';
-import { patternFill } from '../ui/palette.ts';
-import { type Scene, timeAt, xOf } from './scene.ts';
+import type { BandSpan } from '../model/story/bands.ts';
+import { phrased, text, textOf } from '../texts/text.ts';
 import { patternOf } from '../ui/signs.ts';
+import { type Box, type Drawing, along } from './drawing.ts';
+import { type Row, barOf, middleOf } from './layout.ts';
+import { type Scene, detailOf, extentOf, isKnown, timeAt } from './scene.ts';
 
-const LABEL_WIDTH_MIN = 60;
-const LABEL_INSET = 6;
-/** Half of a mark's width. */
-const MARK_REACH = 8;
-/** More marks than that at the beginning of a span, and its name is left out. */
-const MARKS_PASSED_MAX = 200;
+/** A single lost write takes a millisecond, and must still be seen. */
+const HARM_WIDTH_MIN = 3;
+/** A shorter outage whose bar has no room for its length tells it only under the pointer. */
+const CALLED_OUT_MICROS_MIN = 1_000_000;
+const LABELLED_WIDTH_MIN = 24;
+/** These are drawn even where they take less than a pixel. */
+const GRAVE: ReadonlySet<LaneState> = new Set<LaneState>(['dead', 'paused', 'tilt']);
 
-export const drawLanes = (context: CanvasRenderingContext2D, scene: Scene): void => {
+export const drawLanes = (drawing: Drawing, scene: Scene): void => {
+  const { palette, width, about } = scene;
   for (const row of scene.layout.rows) {
-    if (row.kind === 'lane') drawLane(context, scene, row);
-    else if (row.kind === 'belief') drawBelief(context, scene, row);
-    else drawRule(context, scene, row.top + row.height - 1);
+    if (row.kind === 'heading') continue;
+    if (row.nodes.some((node) => about.has(node)))
+      drawing.shapes.push({ x: 0, y: row.top, width, height: row.height, colour: palette.accent, opacity: 0.15 });
+    drawing.shapes.push({ x: 0, y: middleOf(row), width, height: 1, colour: palette.line });
+    for (const span of inView(scene, row.beliefs)) drawBelief(drawing, scene, row, span);
+    drawStates(drawing, scene, row);
+    const service = inView(scene, row.service).toSorted((left, right) => harmOf(left) - harmOf(right));
+    for (const span of service) drawService(drawing, scene, row, span);
+    for (const step of row.steps ?? []) drawStep(drawing, scene, row, step);
   }
+  // Arrows can be read only on pale bars.
+  if (detailOf(scene) === 'messages')
+    drawing.shapes.push({ x: 0, y: 0, width, height: scene.height, colour: palette.ground, opacity: 0.65 });
 };
 
-const drawRule = (context: CanvasRenderingContext2D, { width, palette }: Scene, y: number): void => {
-  context.fillStyle = palette.line;
-  context.fillRect(0, y, width, 1);
-};
-
-interface Span {
-  readonly from: number;
-  readonly to: number;
-}
-
-/** Of spans that follow each other, those that are seen; of many in one pixel the first, and whatever `isGrave`. */
-const seenSpans = <Seen extends Span>(
+const inView = <Span extends Pick<LaneSpan, 'from' | 'to'>>(
   scene: Scene,
-  spans: readonly Seen[],
-  isGrave: (span: Seen) => boolean,
-): readonly Seen[] => {
-  const [from, to] = [timeAt(scene, 0), timeAt(scene, scene.width)];
-  const first = firstNot(spans, (span) => span.to <= from);
-  const end = firstNot(spans, (span) => span.from < to);
-  // Few enough to be seen one by one.
-  if (end - first < scene.width / 2) return spans.slice(first, end);
-  const seen: Seen[] = [];
-  const pixel = (at: number): number => Math.floor(xOf(scene, at));
-  let drawn = -1;
-  let grave = -1;
-  for (const span of spans.slice(first, end)) {
-    const [left, right] = [pixel(span.from), pixel(span.to)];
-    const isHidden = right <= drawn && !(isGrave(span) && left > grave);
-    if (isHidden) continue;
-    seen.push(span);
-    drawn = Math.max(drawn, right);
-    if (isGrave(span)) grave = right;
-  }
-  return seen;
+  spans: readonly Span[] = [],
+): readonly Span[] => {
+  const [left, right] = [timeAt(scene, 0), timeAt(scene, scene.width)];
+  return spans.slice(
+    firstNot(spans, ({ to }) => to <= left),
+    firstNot(spans, ({ from }) => from < right),
+  );
 };
 
-/** What is seen even where it takes less than a pixel. */
-const GRAVE: ReadonlySet<LaneState> = new Set<LaneState>(['dead', 'paused', 'outage', 'tilt']);
+const boxOf = (scene: Scene, row: Row, { from, to }: Pick<LaneSpan, 'from' | 'to'>, widthMin = 1): Box | null => {
+  const extent = extentOf(scene, from, to, widthMin);
+  return extent && { ...extent, ...barOf(row) };
+};
 
-const drawLane = (context: CanvasRenderingContext2D, scene: Scene, row: LaneRow): void => {
-  const isClient = row.lane.kind === 'client' || row.lane.kind === 'probe';
-  const inset = Math.min(5, row.height / 5);
-  for (const { state, from, to } of seenSpans(scene, row.lane.spans, (span) => GRAVE.has(span.state))) {
-    const left = Math.max(0, xOf(scene, from));
-    const right = Math.min(scene.width, xOf(scene, to));
-    if (right <= left || patternOf(state) === 'none') continue;
-    context.fillStyle = patternFill(context, scene.palette, patternOf(state), scene.palette.states[state]);
-    if (isClient || patternOf(state) === 'line') {
-      const thick = state === 'outage' ? row.height / 3 : 3;
-      context.fillRect(left, row.top + row.height / 2 - thick / 2, Math.max(0.5, right - left), thick);
-    } else context.fillRect(left, row.top + inset, Math.max(1, right - left), row.height - 2 * inset);
-    const labelAt = row.height >= 24 && !isClient && state === 'primary' ? besideMarks(scene, row, left, right) : null;
-    if (labelAt !== null) {
-      context.fillStyle = scene.palette.ground;
-      context.font = '600 11px system-ui, sans-serif';
-      context.textBaseline = 'middle';
-      context.fillText(text('state.primary'), labelAt, row.top + row.height / 2);
-    }
+const drawStates = (drawing: Drawing, scene: Scene, row: Row): void => {
+  const { palette } = scene;
+  let drawnTo = 0;
+  let labelled: LaneState | null = null;
+  for (const span of inView(scene, row.states)) {
+    const { state } = span;
+    const [box, pattern] = [boxOf(scene, row, span), patternOf(state)];
+    if (box === null || pattern === 'line' || (box.x + box.width <= drawnTo && !GRAVE.has(state))) continue;
+    drawnTo = box.x + box.width;
+    drawing.shapes.push({ ...box, colour: palette.states[state], pattern });
+    drawing.targets.push({ ...box, hit: () => ({ text: `${row.name}: ${text(`state.${state}`)}` }) });
+    if (box.width < LABELLED_WIDTH_MIN || (state === labelled && pattern === 'solid' && state !== 'leader')) continue;
+    if (box.width > 3 * LABELLED_WIDTH_MIN || state !== 'replica') labelled = state;
+    const colour = state === 'primary' ? palette.onStrong : palette.text;
+    drawing.label(
+      [text(state === 'leader' ? 'lane.leader' : `state.${state}`)],
+      { colour, ground: pattern === 'solid' ? palette.states[state] : palette.ground },
+      along(box),
+    );
   }
 };
 
-/** Where the state's name can be read, behind the marks that stand at its beginning; null: nowhere. */
-const besideMarks = (scene: Scene, row: LaneRow, left: number, right: number): number | null => {
-  const { moments } = scene.run;
-  let x = left + LABEL_INSET;
-  let tries = MARKS_PASSED_MAX;
-  for (
-    let place = firstNot(moments, ({ at }) => xOf(scene, at) < left - MARK_REACH);
-    place < moments.length && tries > 0;
-    place++, tries--
-  ) {
-    const { at, node } = moments[place] as Moment;
-    const mark = xOf(scene, at);
-    if (mark > x + LABEL_WIDTH_MIN) break;
-    if (node === row.name && mark > x - MARK_REACH) x = mark + MARK_REACH + 1;
-  }
-  return tries > 0 && x + LABEL_WIDTH_MIN <= right ? x : null;
+const drawBelief = (drawing: Drawing, scene: Scene, row: Row, span: BeliefSpan): void => {
+  const box = boxOf(scene, row, span);
+  if (box === null) return;
+  const { palette, run } = scene;
+  const node = span.primary ?? '';
+  const index = run.lanes.filter(({ kind }) => kind === 'data').findIndex(({ name }) => name === node);
+  const colour = palette.owners[index % palette.owners.length] ?? palette.quiet;
+  const said = (): string => text('lane.sees', { node });
+  drawing.shapes.push(
+    { ...box, colour: palette.ground },
+    { ...box, width: Math.max(1, box.width - 1), colour, opacity: 0.2 },
+  );
+  drawing.targets.push({ ...box, hit: () => ({ text: `${row.name}: ${said()}` }) });
+  if (box.width >= LABELLED_WIDTH_MIN) drawing.label([said(), node], { colour: palette.text }, along(box));
 };
 
-const drawBelief = (context: CanvasRenderingContext2D, scene: Scene, row: BeliefRow): void => {
-  for (const { primary, from, to } of seenSpans(scene, row.belief.spans, (span) => span.primary === null)) {
-    const left = Math.max(0, xOf(scene, from));
-    const right = Math.min(scene.width, xOf(scene, to));
-    if (right <= left) continue;
-    context.fillStyle =
-      primary === null ? scene.palette.line : (scene.owners.get(scene.nameOf(primary)) ?? scene.palette.quiet);
-    context.fillRect(left, row.top + 2, Math.max(1, right - left - 1), row.height - 4);
-    if (row.height < 14 || right - left < LABEL_WIDTH_MIN) continue;
-    context.save();
-    context.beginPath();
-    context.rect(left, row.top, right - left, row.height);
-    context.clip();
-    context.fillStyle = scene.palette.ground;
-    context.font = '10px system-ui, sans-serif';
-    context.textBaseline = 'middle';
-    context.fillText(primary === null ? '–' : scene.nameOf(primary), left + 5, row.top + row.height / 2 + 0.5);
-    context.restore();
-  }
+const harmOf = ({ what }: BandSpan): number => ['down', 'lost'].indexOf(what) + 1;
+
+const drawService = (drawing: Drawing, scene: Scene, row: Row, span: BandSpan): void => {
+  const { what, from, to, isUntimed } = span;
+  const box = boxOf(scene, row, span, harmOf(span) > 0 ? HARM_WIDTH_MIN : 1);
+  if (box === null) return;
+  const { fates, raised, quiet, onStrong, onWarning, ground, text: ink } = scene.palette;
+  const looks: Readonly<Record<string, readonly [string, string]>> = {
+    acknowledged: [fates.acknowledged, onStrong],
+    lost: [fates.lost, onStrong],
+    silent: [raised, quiet],
+  };
+  const [fill, colour] = looks[what] ?? [fates.failed, onWarning];
+  const name = textOf(`bands.${what === 'failed' ? 'unserved' : what}`);
+  // The end of a span under a cover is not known.
+  const isTimed = harmOf(span) > 0 && isUntimed !== true && isKnown(scene, to);
+  const length = isTimed ? phrased(duration((to - from) / MICROS_PER_MS)) : '';
+  const said = isTimed ? `${name}, ${length}` : name;
+  drawing.shapes.push({ ...box, colour: fill });
+  drawing.targets.push({
+    ...box,
+    hit: (at) => ({ text: said, row: what === 'lost' ? nearestLoss(scene, row, at) : null }),
+  });
+  if (!isTimed || scene.measure(length) + 10 < box.width)
+    drawing.label(isTimed ? [said, length] : [said], { colour, ground: fill }, along(box));
+  else if (to - from >= CALLED_OUT_MICROS_MIN)
+    drawing.label([`← ${said}`], { colour: ink, ground }, () => [[box.x + box.width + 2, middleOf(row)]]);
+};
+
+const nearestLoss = ({ run }: Scene, { nodes }: Row, at: number): number | null =>
+  run.operations.losses
+    .filter(({ write, row }) => row !== NONE && nodes.includes(write.client))
+    .map(({ write, row }) => ({ row, distance: Math.abs(write.acknowledgedMs * MICROS_PER_MS - at) }))
+    .sort((left, right) => left.distance - right.distance)[0]?.row ?? null;
+
+const drawStep = (drawing: Drawing, scene: Scene, row: Row, step: TestStep): void => {
+  const box = boxOf(scene, row, step, HARM_WIDTH_MIN);
+  if (box === null) return;
+  const { palette, run } = scene;
+  const isFailure = step === run.test?.failure;
+  const colour = isFailure ? palette.bad : palette.accent;
+  const wordings = [step.code ?? '', isFailure ? text('evidence.fails') : step.text].filter(Boolean);
+  const y = middleOf(row);
+  drawing.shapes.push({ ...box, colour, opacity: 0.18 }, { ...box, width: HARM_WIDTH_MIN, colour });
+  drawing.targets.push({
+    ...box,
+    hit: () => ({ at: step.from, text: [step.place, step.code, step.text].filter(Boolean).join('\n') }),
+  });
+  drawing.label(wordings, { colour, ground: palette.ground }, (width) => [
+    ...along(box)(width),
+    ...[20, -20, 0].flatMap((down) => [[box.x + 4, y + down] as const, [box.x - width - 4, y + down] as const]),
+  ]);
 };

@@ -1,109 +1,150 @@
-/**
- * Where each lane lies: clients above, then zone by zone and machine by machine, then the beliefs. The page asks for a
- * height; lanes give way when there are many of them.
- */
-import type { Belief } from '../model/beliefs.ts';
-import { type Lane, isDeployed } from '../model/lanes.ts';
+/** The rows of the timeline: servers by shard, a test's steps, clients, sentinels and proxies, and opinions that change. */
+import type { TestStep } from '../../scenarios/authoring/savedRun.ts';
+import type { BeliefSpan } from '../model/beliefs.ts';
+import { type Lane, type LaneSpan, byText, isDeployed } from '../model/lanes.ts';
+import type { RunView } from '../model/runStore.ts';
+import { type BandSpan, buildBands } from '../model/story/bands.ts';
+import { text } from '../texts/text.ts';
+import { shardsOf } from './shards.ts';
 
-export interface LaneRow {
-  readonly kind: 'lane';
+export interface RowContent {
+  readonly kind: 'heading' | 'server' | 'clients' | 'belief' | 'steps';
   readonly name: string;
-  readonly lane: Lane;
+  /** The nodes whose messages and marks are drawn on it. */
+  readonly nodes: readonly string[];
+  readonly states?: readonly LaneSpan[];
+  readonly service?: readonly BandSpan[];
+  /** Whom it takes for the primary, by name. */
+  readonly beliefs?: readonly BeliefSpan[];
+  readonly steps?: readonly TestStep[];
+}
+
+export interface Row extends RowContent {
   /** Pixels from the top of the picture. */
   readonly top: number;
   readonly height: number;
 }
 
-export interface BeliefRow {
-  readonly kind: 'belief';
-  readonly name: string;
-  readonly belief: Belief;
-  readonly top: number;
-  readonly height: number;
-}
-
-export interface Heading {
-  readonly kind: 'heading';
-  readonly name: string;
-  readonly top: number;
-  readonly height: number;
-}
-
-export type Row = LaneRow | BeliefRow | Heading;
-
 export interface Layout {
   readonly rows: readonly Row[];
   readonly height: number;
-  /** Row of each lane by its name. */
-  readonly laneRows: ReadonlyMap<string, LaneRow>;
-  /** Rows of a process by its name, and of all that is on a machine by the machine's. */
-  readonly rowsOf: ReadonlyMap<string, readonly LaneRow[]>;
+  readonly nodeRows: ReadonlyMap<string, Row>;
 }
 
-const SERVER_HEIGHT = 30;
-const CLIENT_HEIGHT = 20;
-const BELIEF_HEIGHT = 16;
-const HEADING_HEIGHT = 22;
-/** With more servers than that lanes get narrower, down to `SERVER_HEIGHT_MIN`. */
-const ROOMY_SERVERS = 24;
-const SERVER_HEIGHT_MIN = 9;
+const HEADING_HEIGHT = 19;
+const ROW_HEIGHT = { min: 20, natural: 25, max: 120 } as const;
+const NAMES_LENGTH_MAX = 11;
+const BAR_HEIGHT_MAX = 22;
 
-export interface LayoutTexts {
-  readonly clients: string;
-  readonly zone: string;
-  readonly beliefs: string;
-}
-
-export const layOut = (lanes: readonly Lane[], beliefs: readonly Belief[], texts: LayoutTexts): Layout => {
-  const rows: Row[] = [];
-  let top = 0;
-  const add = (row: Row): void => {
-    rows.push(row);
-    top += row.height;
-  };
-  const heading = (name: string): void => add({ kind: 'heading', name, top, height: HEADING_HEIGHT });
-  const servers = lanes.filter(isDeployed).length;
-  const serverHeight =
-    servers <= ROOMY_SERVERS
-      ? SERVER_HEIGHT
-      : Math.max(SERVER_HEIGHT_MIN, Math.floor((SERVER_HEIGHT * ROOMY_SERVERS) / servers));
-  let group = '';
-  for (const lane of lanes) {
-    const isClient = lane.kind === 'client' || lane.kind === 'probe';
-    const name = isClient
-      ? texts.clients
-      : lane.zone === ''
-        ? texts.zone
-        : /^zone\b/i.test(lane.zone)
-          ? lane.zone
-          : `${texts.zone} ${lane.zone}`;
-    if (name !== group) heading(name);
-    group = name;
-    add({ kind: 'lane', name: lane.name, lane, top, height: isClient ? CLIENT_HEIGHT : serverHeight });
-  }
-  if (beliefs.length > 0) heading(texts.beliefs);
-  const beliefHeight = beliefs.length <= ROOMY_SERVERS ? BELIEF_HEIGHT : SERVER_HEIGHT_MIN;
-  for (const belief of beliefs) add({ kind: 'belief', name: belief.believer, belief, top, height: beliefHeight });
-  return { rows, height: top, ...byName(rows) };
+/** `only`: the nodes to show, each on a row of its own; null for all. Nothing from `until` on decides what is shown. */
+export const rowsOf = (run: RunView, only: readonly string[] | null, until: number): readonly RowContent[] => {
+  const beliefs = changingBeliefs(run, until);
+  const servers = (lanes: readonly Lane[]): readonly RowContent[] =>
+    lanes
+      .filter(({ name }) => only?.includes(name) ?? true)
+      .map(({ name, kind, spans }) => ({
+        kind: 'server',
+        name,
+        nodes: [name],
+        states: spans,
+        beliefs: kind === 'data' ? [] : (beliefs.get(name) ?? []),
+      }));
+  const ofKind = (wanted: Lane['kind']): readonly Lane[] =>
+    run.lanes.filter(({ kind }) => kind === wanted).sort((left, right) => byText(left.name, right.name));
+  const shards = shardsOf(run);
+  const sections: readonly (readonly [string, readonly RowContent[]])[] = [
+    ...shards.map(
+      (shard, index) =>
+        [
+          shards.length === 1 ? text('lane.servers') : text('lane.shard', { number: index + 1 }),
+          servers(shard),
+        ] as const,
+    ),
+    [text('lane.clients'), only === null ? clientRows(run, until) : otherRows(run, only)],
+    [text('lane.test'), stepRows(run)],
+    [text('lane.proxies'), servers(ofKind('proxy'))],
+    [text('lane.sentinels'), servers(ofKind('sentinel'))],
+    [text('lane.beliefs'), only === null ? beliefRows(run, beliefs) : []],
+  ];
+  return sections.flatMap(([name, rows]) => (rows.length === 0 ? [] : [{ kind: 'heading', name, nodes: [] }, ...rows]));
 };
 
-/** What of a layout is found by names. */
-export const byName = (rows: readonly Row[]): Pick<Layout, 'laneRows' | 'rowsOf'> => {
-  const lanes = rows.filter((row) => row.kind === 'lane');
-  const rowsOf = new Map<string, LaneRow[]>();
-  for (const row of lanes) {
-    for (const name of new Set([row.name, row.lane.machine])) {
-      const known = rowsOf.get(name);
-      if (known === undefined) rowsOf.set(name, [row]);
-      else known.push(row);
-    }
-  }
-  return { laneRows: new Map(lanes.map((row) => [row.name, row])), rowsOf };
+const listed = (names: readonly string[]): string =>
+  names.length === 1 || names.join().length <= NAMES_LENGTH_MAX ? names.join(', ') : `${names[0]} +${names.length - 1}`;
+
+/** A zone with only probes has a row if it has downtime, since the header then counts it. */
+const clientRows = (run: RunView, until: number): readonly RowContent[] => {
+  const bands = buildBands(run, until).filter(
+    ({ zone, spans }) => zone === undefined || spans.some(({ what }) => what === 'down' || what === 'lost'),
+  );
+  const rows = bands.map(({ names, spans, zone }): RowContent => ({
+    kind: 'clients',
+    name: zone === undefined ? listed(names) : text('bands.probes', { name: zone }),
+    nodes: zone === undefined ? names : [],
+    service: spans,
+  }));
+  // Clients whose service is not measured still have messages.
+  const others = run.lanes
+    .filter(({ kind, name }) => kind === 'client' && !rows.some(({ nodes }) => nodes.includes(name)))
+    .map(({ name }) => name);
+  return others.length === 0 ? rows : [...rows, { kind: 'clients', name: listed(others), nodes: others }];
 };
 
-/** Rows of any of these, from above. */
-export const rowsNamed = ({ rowsOf }: Pick<Layout, 'rowsOf'>, names: readonly string[]): readonly LaneRow[] => {
-  const [only] = names;
-  if (names.length === 1 && only !== undefined) return rowsOf.get(only) ?? [];
-  return [...new Set(names.flatMap((name) => rowsOf.get(name) ?? []))].sort((left, right) => left.top - right.top);
+const otherRows = ({ lanes }: RunView, nodes: readonly string[]): readonly RowContent[] =>
+  nodes
+    .filter((node) => !lanes.some((lane) => lane.name === node && isDeployed(lane)))
+    .map((name) => ({ kind: 'clients', name, nodes: [name] }));
+
+const stepRows = ({ test }: RunView): readonly RowContent[] => {
+  const steps = test === null ? [] : [...test.steps, ...(test.failure === undefined ? [] : [test.failure])];
+  return [...new Set(steps.map(({ machine }) => machine))].map((name) => ({
+    kind: 'steps',
+    name,
+    nodes: [],
+    steps: steps.filter(({ machine }) => machine === name),
+  }));
+};
+
+const changingBeliefs = ({ beliefs, names }: RunView, until: number): ReadonlyMap<string, readonly BeliefSpan[]> => {
+  const nameOf = new Map(names);
+  const named = beliefs.map(({ believer, spans }) => {
+    const known = spans.filter(({ from, primary }) => from < until && nameOf.has(primary ?? ''));
+    return [believer, known.map((span) => ({ ...span, primary: nameOf.get(span.primary ?? '') ?? null }))] as const;
+  });
+  return new Map(named.filter(([, spans]) => spans.some(({ primary }) => primary !== spans[0]?.primary)));
+};
+
+/** Sentinels and proxies show theirs on their own rows. Without them, those of a cluster about a slot count, or those of clients. */
+const beliefRows = (run: RunView, beliefs: ReadonlyMap<string, readonly BeliefSpan[]>): readonly RowContent[] => {
+  if (run.lanes.some(({ kind }) => kind === 'sentinel' || kind === 'proxy')) return [];
+  const ofSlot = run.beliefs.map(({ believer }) => believer).filter((name) => name.includes(' (slot '));
+  const clients = run.lanes.filter(({ kind }) => kind === 'client').map(({ name }) => name);
+  return (ofSlot.length > 0 ? ofSlot : clients)
+    .filter((name) => beliefs.has(name))
+    .sort(byText)
+    .map((name) => ({ kind: 'belief', name, nodes: [], beliefs: beliefs.get(name) ?? [] }));
+};
+
+/** The rows share `room` pixels, as far as their limits allow. Without it, they have their natural height. */
+export const layOut = (contents: readonly RowContent[], room?: number): Layout => {
+  const headings = contents.filter(({ kind }) => kind === 'heading').length;
+  const share =
+    room === undefined ? ROW_HEIGHT.natural : (room - headings * HEADING_HEIGHT) / (contents.length - headings);
+  const rowHeight = Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, Math.floor(share)));
+  let bottom = 0;
+  const rows = contents.map((content): Row => {
+    const height = content.kind === 'heading' ? HEADING_HEIGHT : rowHeight;
+    bottom += height;
+    return { ...content, top: bottom - height, height };
+  });
+  const nodeRows = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
+  return { rows, height: Math.max(bottom, room ?? 0), nodeRows };
+};
+
+export const middleOf = ({ top, height }: Row): number => top + Math.round(height / 2);
+
+/** The vertical place of a row's bars. */
+export const barOf = (row: Row): { readonly y: number; readonly height: number } => {
+  const half = Math.min(BAR_HEIGHT_MAX / 2, Math.floor(row.height / 2) - 1);
+  return { y: middleOf(row) - half, height: 2 * half };
 };

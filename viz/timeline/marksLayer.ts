@@ -1,167 +1,131 @@
-/**
- * Operations of clients by their fate, and the marks of what happened on each lane. Of many in one pixel the gravest is
- * seen.
- */
-import type { Moment } from '../model/moments.ts';
+/** What happens at an instant: the decisions of servers, the timeouts that lead to them, and the replies that clients get. */
+import { operationText } from '../../sim/client/operationText.ts';
+import type { Moment, MomentKind } from '../model/moments.ts';
 import { FATES, type Fate } from '../model/operations.ts';
-import { firstAtLeast, firstNot } from '../model/sorted.ts';
-import type { Palette } from '../ui/palette.ts';
-import { type Scene, columnsOf, timeAt, xOf } from './scene.ts';
-import { LOUD_MARKS, type Sign as Mark, markOf } from '../ui/signs.ts';
+import { firstNot } from '../model/sorted.ts';
+import { type TextKey, phrased, text } from '../texts/text.ts';
+import { LOUD_MARKS, markOf } from '../ui/signs.ts';
+import type { Drawing } from './drawing.ts';
+import { barOf, middleOf } from './layout.ts';
+import { type Scene, detailOf, extentOf, isKnown, timeAt, xOf } from './scene.ts';
 
-/** Where the operations of a lane stand, from its top, as a share of its height. */
-const FATE_HEIGHT: Readonly<Record<Fate, number>> = { acknowledged: 0.45, failed: 0.7, unknown: 0.7, lost: 1 };
-const SIGN_DISTANCE = 9;
-/** Loud marks of one kind that stand nearer than this are one. */
-const LOUD_DISTANCE = 3;
-/** Room for a sign with its outline, in CSS pixels. */
-const STAMP_SIDE = 24;
+const MARK_SIDE = 14;
+const REPLY_HEIGHT = 5;
+/** The marks that are drawn at every zoom. */
+const OF_ROLES: readonly MomentKind[] = ['promotion', 'exit', 'violation'];
 
-export const drawMarks = (context: CanvasRenderingContext2D, scene: Scene): void => {
-  drawOperations(context, scene);
-  drawMoments(context, scene);
+const CAPTIONS: Partial<Record<MomentKind, TextKey>> = {
+  sdown: 'mark.sdown',
+  odown: 'mark.odown',
+  fail: 'mark.fail',
+  election: 'mark.election',
+  vote: 'mark.vote',
+  leader: 'mark.leader',
+  promotion: 'mark.promotion',
+  demotion: 'mark.demotion',
+  sync: 'mark.sync',
+  violation: 'sign.violation',
 };
 
-/**
- * Neighbours of one fate are one stroke, so that a full lane costs no more than an empty one. The gravest come last.
- */
-const drawOperations = (context: CanvasRenderingContext2D, scene: Scene): void => {
-  if (scene.slice === null) return;
-  for (const { fate, lane, x, width } of operationStrokes(scene)) {
-    const high = lane.height * FATE_HEIGHT[fate];
-    context.fillStyle = scene.palette.fates[fate];
-    context.fillRect(x, lane.top + (lane.height - high) / 2, fate === 'lost' ? width + 1 : width, high);
+export const drawMarks = (drawing: Drawing, scene: Scene): void => {
+  const isDetailed = detailOf(scene) !== 'roles';
+  if (isDetailed) {
+    drawReplies(drawing, scene);
+    drawTimers(drawing, scene);
   }
+  if (scene.evidence === null)
+    for (const moment of seenMoments(scene).toReversed()) drawMark(drawing, scene, moment, isDetailed);
 };
 
-export interface OperationStroke {
-  readonly fate: Fate;
-  readonly lane: { readonly top: number; readonly height: number };
-  readonly x: number;
-  readonly width: number;
-}
+/** The most important first. A mark gives way to a more important one that it would cover. */
+const seenMoments = (scene: Scene): readonly Moment[] => {
+  const { moments, endAt } = scene.run;
+  const [from, to] = [timeAt(scene, 0), Math.min(endAt, timeAt(scene, scene.width))];
+  const rankOf = ({ row, kind }: Moment): number =>
+    row === scene.selected?.row || kind === 'violation' ? 0 : LOUD_MARKS.has(kind) ? 1 : kind in CAPTIONS ? 2 : 3;
+  const rankMax = { roles: 0, decisions: 2, messages: 3 }[detailOf(scene)];
+  const taken = new Map<string, number[]>();
+  return moments
+    .slice(
+      firstNot(moments, ({ at }) => at < from),
+      firstNot(moments, ({ at }) => at <= to && isKnown(scene, at)),
+    )
+    .filter((moment) => moment.kind !== 'mark' && (rankOf(moment) <= rankMax || OF_ROLES.includes(moment.kind)))
+    .sort((left, right) => rankOf(left) - rankOf(right))
+    .filter(({ node, at }) => {
+      const [x, others] = [xOf(scene, at), taken.get(node) ?? []];
+      const isFree = others.every((other) => Math.abs(other - x) >= MARK_SIDE - 3);
+      if (isFree) taken.set(node, [...others, x]);
+      return isFree;
+    });
+};
 
-/** What is drawn of the operations that are seen: from the least grave on. Whole pixels. */
-export const operationStrokes = (scene: Scene): readonly OperationStroke[] => {
-  const strokes: OperationStroke[][] = FATES.map(() => []);
-  if (scene.slice === null) return [];
-  const { starts, columns, column, fate } = scene.slice.operations;
-  const { left, step } = columnsOf(scene, columns);
-  const lastColumn = (scene.width - left) / step;
-  let lane = 0;
-  for (const row of scene.layout.laneRows.values()) {
-    const [from, to] = [starts[lane] as number, starts[lane + 1] as number];
-    lane++;
-    let place = firstAtLeast(column, Math.floor(-left / step), from, to);
-    while (place < to && (column[place] as number) < lastColumn) {
-      const known = shownFate(fate[place] as number, scene);
-      const x = Math.round(left + (column[place] as number) * step);
-      let right = Math.max(x + 1, Math.round(left + ((column[place] as number) + 1) * step));
-      place++;
-      // One that is drawn on its own is a pixel wide, however wide its column is for the moment.
-      if (step > 1.5) right = x + 1;
-      while (
-        place < to &&
-        shownFate(fate[place] as number, scene) === known &&
-        Math.round(left + (column[place] as number) * step) <= right
-      ) {
-        right = Math.max(right, Math.round(left + (column[place] as number) * step) + 1);
-        place++;
-      }
-      (strokes[known] as OperationStroke[]).push({ fate: FATES[known] as Fate, lane: row, x, width: right - x });
+const drawMark = (drawing: Drawing, scene: Scene, moment: Moment, hasCaption: boolean): void => {
+  const { row, at, kind, node, phrase, label, subject = '' } = moment;
+  const [lane, sign, caption] = [scene.layout.nodeRows.get(node), markOf(kind), CAPTIONS[kind]];
+  if (lane === undefined || sign === null) return;
+  const { palette, selected } = scene;
+  const [x, y, half] = [Math.round(xOf(scene, at)), middleOf(lane), MARK_SIDE / 2];
+  const colour =
+    kind === 'violation' || kind === 'exit' ? palette.bad : row === selected?.row ? palette.accent : palette.text;
+  const box = { x: x - half, y: y - half, width: MARK_SIDE, height: MARK_SIDE };
+  drawing.shapes.push({ glyph: sign.drawn, colour, x, y });
+  drawing.reserved.push(box);
+  drawing.targets.push({ ...box, hit: () => ({ row, at, text: `${text(sign.says)}: ${phrased(phrase, label)}` }) });
+  if (caption !== undefined && (hasCaption || kind === 'violation'))
+    drawing.label([text(caption, { subject })], { colour, ground: palette.ground }, (width) => [
+      [x + half, y],
+      [x - half - width, y],
+    ]);
+};
+
+/** A notch for each reply, at the foot of its client's bar. */
+const drawReplies = (drawing: Drawing, scene: Scene): void => {
+  const { slice, layout, palette, coveredFrom } = scene;
+  if (slice === null) return;
+  const { starts, at: times, fate: fates, row: rows, texts } = slice.operations;
+  [...layout.nodeRows].forEach(([lane, row], index) => {
+    const bar = barOf(row);
+    let lastX = -Infinity;
+    for (let place = starts[index] as number; place < (starts[index + 1] as number); place++) {
+      const at = times[place] as number;
+      const x = Math.round(xOf(scene, at));
+      if (x < 0 || x > scene.width || x - lastX < REPLY_HEIGHT || !isKnown(scene, at)) continue;
+      lastX = x;
+      const known = FATES[fates[place] as number] as Fate;
+      // Under a lesson's cover, nobody knows yet that a write is lost.
+      const fate = coveredFrom !== null && known === 'lost' ? 'acknowledged' : known;
+      const y = bar.y + bar.height - REPLY_HEIGHT;
+      const said = (): string => `${lane} ${operationText(texts[place] ?? '')}: ${text(`fate.${fate}`)}`;
+      drawing.shapes.push({ x, y, width: 1, height: REPLY_HEIGHT, colour: palette.ground });
+      drawing.targets.push({
+        x: x - 2,
+        y,
+        width: 5,
+        height: REPLY_HEIGHT,
+        hit: () => ({ row: rows[place] as number, lane, at, text: said() }),
+      });
     }
-  }
-  return strokes.flat();
+  });
 };
 
-/** That a write is lost shows only later: under a lesson's cover nobody knows it yet. */
-const shownFate = (fate: number, { coveredFrom }: Scene): number =>
-  coveredFrom !== null && FATES[fate] === 'lost' ? 0 : fate;
-
-/** A mark as it is drawn: where, and how. */
-export interface SeenMark {
-  readonly moment: Moment;
-  readonly sign: Mark;
-  readonly isLoud: boolean;
-  readonly x: number;
-  readonly y: number;
-}
-
-/** The marks that are drawn, in the order in which they are: quiet ones give way where they would cover each other. */
-export const seenMarks = (scene: Scene): readonly SeenMark[] => {
-  const { layout, run, width } = scene;
-  const from = timeAt(scene, -SIGN_DISTANCE);
-  const to = timeAt(scene, width + SIGN_DISTANCE);
-  const last = new Map<string, number>();
-  const lastLoud = new Map<string, number>();
-  const found: SeenMark[] = [];
-  const add = (moment: Moment, isLoud: boolean): void => {
-    const row = layout.laneRows.get(moment.node);
-    const sign = markOf(moment.kind);
-    if (row === undefined || sign === null || row.height < SIGN_DISTANCE) return;
-    const x = xOf(scene, moment.at);
-    const isChosen = moment.row === scene.selected;
-    const before = last.get(moment.node);
-    if (!isLoud && !isChosen && before !== undefined && Math.abs(x - before) < SIGN_DISTANCE) return;
-    const key = `${moment.kind} ${moment.node}`;
-    if (isLoud && !isChosen && x - (lastLoud.get(key) ?? -Infinity) < LOUD_DISTANCE) return;
-    lastLoud.set(key, x);
-    last.set(moment.node, x);
-    found.push({ moment, sign, isLoud, x, y: row.top + row.height / 2 });
-  };
-  const seen = run.moments.slice(
-    firstNot(run.moments, ({ at }) => at < from),
-    firstNot(run.moments, ({ at }) => at <= to),
-  );
-  for (const moment of seen) if (LOUD_MARKS.has(moment.kind)) add(moment, true);
-  for (const moment of seen) if (!LOUD_MARKS.has(moment.kind)) add(moment, false);
-  return found;
-};
-
-const drawMoments = (context: CanvasRenderingContext2D, scene: Scene): void => {
-  const { palette, selected, causes, effects } = scene;
-  for (const {
-    moment: { row, kind },
-    sign,
-    isLoud,
-    x,
-    y,
-  } of seenMarks(scene)) {
-    const isLit = row === selected || causes.has(row) || effects.has(row);
-    const colour = isLit ? palette.accent : kind === 'violation' || kind === 'exit' ? palette.bad : palette.text;
-    drawSign(context, palette, { sign: sign.drawn, isLoud, colour, x, y });
+const drawTimers = (drawing: Drawing, scene: Scene): void => {
+  for (const { node, from, to, label } of scene.run.timers) {
+    const [row, extent] = [scene.layout.nodeRows.get(node), extentOf(scene, from, to)];
+    if (row === undefined || extent === null || extent.width < MARK_SIDE) continue;
+    const y = barOf(row).y + barOf(row).height - 1;
+    drawing.shapes.push({
+      path: `M${extent.x} ${y}h${extent.width}`,
+      colour: scene.palette.text,
+      width: 2,
+      dashes: [2, 3],
+    });
+    drawing.targets.push({
+      ...extent,
+      y,
+      height: 0,
+      isLine: true,
+      hit: () => ({ text: `${text('span.timer')}: ${label}` }),
+    });
   }
-};
-
-interface Stamp {
-  readonly sign: string;
-  readonly isLoud: boolean;
-  readonly colour: string;
-  /** Its middle. */
-  readonly x: number;
-  readonly y: number;
-}
-
-/** The outline of a letter costs more than all else of a mark, so each sign is drawn once and copied from then on. */
-const drawSign = (context: CanvasRenderingContext2D, palette: Palette, { sign, isLoud, colour, x, y }: Stamp): void => {
-  const ratio = devicePixelRatio;
-  const key = `${sign} ${isLoud ? 'loud' : 'quiet'} ${colour} ${ratio}`;
-  let stamp = palette.stamps.get(key);
-  if (stamp === undefined) {
-    stamp = new OffscreenCanvas(Math.ceil(STAMP_SIDE * ratio), Math.ceil(STAMP_SIDE * ratio));
-    palette.stamps.set(key, stamp);
-    const pen = stamp.getContext('2d');
-    if (pen === null) return;
-    pen.scale(ratio, ratio);
-    pen.textAlign = 'center';
-    pen.textBaseline = 'middle';
-    pen.font = isLoud ? '700 15px system-ui, sans-serif' : '500 11px system-ui, sans-serif';
-    pen.lineWidth = 3;
-    pen.strokeStyle = palette.ground;
-    pen.strokeText(sign, STAMP_SIDE / 2, STAMP_SIDE / 2);
-    pen.fillStyle = colour;
-    pen.fillText(sign, STAMP_SIDE / 2, STAMP_SIDE / 2);
-  }
-  const whole = (place: number): number => Math.round((place - STAMP_SIDE / 2) * ratio) / ratio;
-  context.drawImage(stamp, whole(x), whole(y), stamp.width / ratio, stamp.height / ratio);
 };

@@ -7,8 +7,9 @@ import type { RunView } from '../model/runStore.ts';
 import { readPalette } from '../ui/palette.ts';
 import { type Window, xOf } from './scene.ts';
 import { type TimeMap, realTime } from './timeMap.ts';
+import { listenForScrubbing } from './gestures.ts';
 
-const HEIGHT = 34;
+const HEIGHT = 20;
 const WHOLE: Window = { from: 0, to: 1 };
 
 export class Overview {
@@ -28,16 +29,7 @@ export class Overview {
     this.frame = document.createElement('div');
     this.frame.className = 'window';
     root.replaceChildren(this.canvas, this.frame);
-    const look = (event: PointerEvent): void => {
-      if ((event.buttons & 1) === 0) return;
-      const x = event.clientX - root.getBoundingClientRect().left;
-      looked(this.map.at(x / Math.max(1, root.clientWidth)));
-    };
-    root.addEventListener('pointerdown', (event) => {
-      root.setPointerCapture(event.pointerId);
-      look(event);
-    });
-    root.addEventListener('pointermove', look);
+    listenForScrubbing(root, (share) => looked(this.map.at(share)));
     new ResizeObserver(() => {
       this.width = root.clientWidth;
       this.draw();

@@ -1,46 +1,34 @@
-/** Draws a scene on a canvas, layer by layer. */
+/** Turns a scene into shapes and labels, layer by layer. Nothing that a lesson covers is in them. */
 import { drawMessages } from './arrowsLayer.ts';
-import { drawFaultNames, drawFaults } from './faultsLayer.ts';
+import { Drawing, type Label, type Shape, type Target } from './drawing.ts';
+import { drawEvidence } from './evidenceLayer.ts';
+import { drawFaults } from './faultsLayer.ts';
 import { drawLanes } from './lanesLayer.ts';
-import { drawAbout, drawCover } from './lessonLayer.ts';
 import { drawMarks } from './marksLayer.ts';
-import { drawTimers } from './timersLayer.ts';
-import { type Scene, xOf } from './scene.ts';
+import { PRESENT_WIDTH, type Scene, xOf } from './scene.ts';
+import { type Tick, ticksOf } from './ticks.ts';
 
-export const drawPicture = (canvas: HTMLCanvasElement, scene: Scene): void => {
-  const context = canvas.getContext('2d');
-  if (context === null) return;
-  const ratio = devicePixelRatio;
-  const [wide, high] = [Math.round(scene.width * ratio), Math.round(scene.height * ratio)];
-  if (canvas.width !== wide || canvas.height !== high) {
-    canvas.width = wide;
-    canvas.height = high;
-  }
-  context.setTransform(ratio, 0, 0, ratio, 0, 0);
-  context.fillStyle = scene.palette.ground;
-  context.fillRect(0, 0, scene.width, scene.height);
-  drawLanes(context, scene);
-  drawFaults(context, scene);
-  drawMessages(context, scene);
-  drawTimers(context, scene);
-  drawMarks(context, scene);
-  drawFaultNames(context, scene);
-  drawAbout(context, scene);
-  drawNow(context, scene);
-  drawCover(context, scene);
+export interface Picture {
+  readonly shapes: readonly Shape[];
+  readonly labels: readonly Label[];
+  readonly targets: readonly Target[];
+  readonly ticks: readonly Tick[];
+}
+
+export const pictureOf = (scene: Scene): Picture => {
+  const [drawing, ticks] = [new Drawing(), ticksOf(scene)];
+  for (const { x } of ticks)
+    drawing.shapes.push({ x, y: 0, width: 1, height: scene.height, colour: scene.palette.raised });
+  for (const draw of [drawLanes, drawFaults, drawMarks, drawMessages, drawEvidence, drawCover]) draw(drawing, scene);
+  return { shapes: drawing.shapes, labels: drawing.placeLabels(scene), targets: drawing.targets, ticks };
 };
 
-/** What has not happened yet is pale. */
-const drawNow = (context: CanvasRenderingContext2D, scene: Scene): void => {
-  const { now, palette, width, height } = scene;
-  if (now === null) return;
-  const x = xOf(scene, now);
-  if (x < width) {
-    context.globalAlpha = 0.72;
-    context.fillStyle = palette.ground;
-    context.fillRect(Math.max(0, x), 0, width, height);
-    context.globalAlpha = 1;
-  }
-  context.fillStyle = palette.accent;
-  context.fillRect(x - 1, 0, 2, height);
+const drawCover = (drawing: Drawing, scene: Scene): void => {
+  const { coveredFrom, palette, width, height } = scene;
+  const x = coveredFrom === null ? width : Math.max(0, xOf(scene, coveredFrom) + PRESENT_WIDTH);
+  if (x >= width) return;
+  drawing.shapes.push(
+    { x, y: 0, width: width - x, height, colour: palette.raised },
+    { glyph: '?', x: (x + width) / 2, y: height / 2, colour: palette.quiet },
+  );
 };

@@ -3,7 +3,9 @@
  * it.
  */
 import type { Slice } from '../model/slice.ts';
-import type { RunView } from '../model/runStore.ts';
+import type { RecordView, RunView } from '../model/runStore.ts';
+import type { Evidence } from '../model/failure/evidence.ts';
+import type { Box, Paper } from './drawing.ts';
 import type { Layout } from './layout.ts';
 import type { MessageFamily, Palette } from '../ui/palette.ts';
 import type { TimeMap } from './timeMap.ts';
@@ -14,38 +16,22 @@ export interface Window {
   readonly to: number;
 }
 
-export interface Scene {
+export interface Scene extends Paper {
   readonly run: RunView;
   readonly layout: Layout;
   readonly map: TimeMap;
   readonly window: Window;
-  /** Of the drawing without the names, in CSS pixels. */
-  readonly width: number;
-  readonly height: number;
   readonly palette: Palette;
-  /** The newest slice that came; it may be of an earlier window. */
+  /** The newest slice that came; it may be of an earlier window. Its lanes are those of `layout.nodeRows`. */
   readonly slice: Slice | null;
-  /** Places of the time map that the slice's columns span. */
-  readonly sliceFrom: number;
-  readonly sliceTo: number;
-  /** Lanes by the index that slices use. */
-  readonly laneTops: Float32Array;
-  /** Family of a message by word, from-lane and to-lane: see `familyOf`. */
-  family(word: number, fromLane: number, toLane: number): MessageFamily;
   readonly hiddenFamilies: ReadonlySet<MessageFamily>;
-  /** A primary's address, or a cluster node's ID, as people know it. */
-  nameOf(primary: string): string;
-  /** Colour of each primary that somebody believes in, by its name. */
-  readonly owners: ReadonlyMap<string, string>;
-  /** The time that is shown as now, virtual microseconds; null: the whole run. */
-  readonly now: number | null;
-  /** Lanes that a lesson speaks of. */
+  /** The nodes that a lesson or a selection speaks of. */
   readonly about: ReadonlySet<string>;
   /** What lies behind this time is not shown at all; null: nothing is covered. */
   readonly coveredFrom: number | null;
-  readonly selected: number | null;
-  readonly causes: ReadonlySet<number>;
-  readonly effects: ReadonlySet<number>;
+  readonly selected: Pick<RecordView, 'row' | 'arrow'> | null;
+  /** While this is set, only its lanes and messages are drawn. */
+  readonly evidence: Evidence | null;
 }
 
 /** Pixels from the left edge for a time. */
@@ -56,11 +42,33 @@ export const xOf = ({ map, window, width }: Pick<Scene, 'map' | 'window' | 'widt
 export const timeAt = ({ map, window, width }: Pick<Scene, 'map' | 'window' | 'width'>, x: number): number =>
   map.at(window.from + (x / width) * (window.to - window.from));
 
-/** Of a slice's columns: pixels from the left edge to the first one, and from each to the next. */
-export const columnsOf = (
-  { sliceFrom, sliceTo, window, width }: Pick<Scene, 'sliceFrom' | 'sliceTo' | 'window' | 'width'>,
-  columns: number,
-): { readonly left: number; readonly step: number } => {
-  const scale = width / (window.to - window.from);
-  return { left: (sliceFrom - window.from) * scale, step: ((sliceTo - sliceFrom) * scale) / Math.max(1, columns) };
+/** `roles` and outages are always drawn, `decisions` adds elections, syncs and single replies, and `messages` arrows. */
+export type Detail = 'roles' | 'decisions' | 'messages';
+
+/** The longest time in view for each level of detail. */
+export const DECISIONS_MICROS = 15_000_000;
+const MESSAGES_MICROS = 2_000_000;
+
+export const detailOf = (scene: Pick<Scene, 'map' | 'window' | 'evidence'>): Detail => {
+  const length = scene.map.at(scene.window.to) - scene.map.at(scene.window.from);
+  if (scene.evidence !== null || length > DECISIONS_MICROS) return 'roles';
+  return length > MESSAGES_MICROS ? 'decisions' : 'messages';
+};
+
+export const isKnown = ({ coveredFrom }: Scene, at: number): boolean => coveredFrom === null || at < coveredFrom;
+
+/** The width of what has only just begun where a cover begins. */
+export const PRESENT_WIDTH = 26;
+
+/** The visible part of a span of time, in whole pixels; null if there is none. */
+export const extentOf = (scene: Scene, from: number, to: number, widthMin = 1): Pick<Box, 'x' | 'width'> | null => {
+  const { coveredFrom, run } = scene;
+  const left = xOf(scene, from);
+  const right =
+    coveredFrom !== null && to >= coveredFrom
+      ? xOf(scene, coveredFrom) + PRESENT_WIDTH
+      : xOf(scene, Math.min(to, run.endAt));
+  if (!isKnown(scene, from) || from > run.endAt || right < 0 || left > scene.width) return null;
+  const x = Math.round(Math.max(0, left));
+  return { x, width: Math.max(widthMin, Math.round(Math.min(scene.width, right)) - x) };
 };

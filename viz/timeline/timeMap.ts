@@ -2,12 +2,13 @@
  * How virtual time lies on the picture: as it is, with idle gaps shrunk, or so that every record takes the same room.
  * Each is a monotone map from virtual microseconds to a place between 0 and 1, piecewise linear, and back.
  */
+import type { Evidence } from '../model/failure/evidence.ts';
 import type { Moment } from '../model/moments.ts';
 
 export type TimeMode = 'real' | 'warped' | 'steps';
 
 export interface TimeMap {
-  readonly mode: TimeMode;
+  readonly mode: TimeMode | 'evidence';
   /** 0 at the beginning, 1 at the end; outside of these beyond them. */
   place(at: number): number;
   /** The inverse of `place`. */
@@ -55,8 +56,35 @@ export const stepOrder = (samples: Float64Array): TimeMap => {
   return piecewise('steps', breaks, places);
 };
 
+/** The distinct times of its items and of their messages, rising. */
+export const timesOf = ({ items }: Evidence): readonly number[] =>
+  [...new Set(items.flatMap(({ at, arrow }) => (arrow === null ? [at] : [arrow.sentAt, arrow.at, at])))].sort(
+    (left, right) => left - right,
+  );
+
+/** The places of `evidenceTime` that show the evidence, with a little time before and after it. */
+export const EVIDENCE_WINDOW = { from: 0.25, to: 0.75 } as const;
+const EVIDENCE_MARGIN = { micros: 500_000, place: 0.045 } as const;
+
+/**
+ * Gives each gap between two or more `times` room that grows only with its logarithm. A message of a millisecond can then
+ * be read beside a vote of ten seconds before.
+ */
+export const evidenceTime = (endAt: number, times: readonly number[]): TimeMap => {
+  let sum = 0;
+  const sums = times.map((at, index) => (sum += index === 0 ? 0 : 1 + Math.log10(at - (times[index - 1] as number))));
+  const { from, to } = EVIDENCE_WINDOW;
+  const { micros, place } = EVIDENCE_MARGIN;
+  const [first, last] = [(times[0] as number) - micros, (times.at(-1) as number) + micros];
+  return piecewise(
+    'evidence',
+    [Math.min(0, first - 1), first, ...times, last, Math.max(endAt, last + 1)],
+    [0, from, ...sums.map((each) => from + place + (each / sum) * (to - from - 2 * place)), to, 1],
+  );
+};
+
 /** Linear from break to break. */
-export const piecewise = (mode: TimeMode, breaks: readonly number[], places: readonly number[]): TimeMap => ({
+export const piecewise = (mode: TimeMap['mode'], breaks: readonly number[], places: readonly number[]): TimeMap => ({
   mode,
   place: (at) => interpolate(breaks, places, at),
   at: (place) => interpolate(places, breaks, place),

@@ -19,6 +19,13 @@ export const button = (text: string, label: string, pressed: () => void): HTMLBu
   return made;
 };
 
+/** A button that looks like a link. */
+export const linkButton = (text: string, pressed: () => void): HTMLButtonElement => {
+  const made = element('button', { type: 'button', class: 'link' }, text);
+  made.addEventListener('click', pressed);
+  return made;
+};
+
 /** Throws when the page has no such element. */
 export const find = <Kind extends HTMLElement>(id: string, kind: new () => Kind): Kind => {
   const found = document.getElementById(id);

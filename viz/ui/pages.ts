@@ -13,4 +13,37 @@ export const pageAddress = (file: string): string => {
 
 export const openSandbox = (): void => location.assign(pageAddress('./sandbox.html'));
 
-export const isQuorumAddress = (): boolean => new URLSearchParams(location.search).get('page') === 'quorum';
+/** The page that lies over the run or the first screen, such as `?page=quorum`. */
+export const currentPage = (): string | null => new URLSearchParams(location.search).get('page');
+
+/** The choices of the quorum table belong to that page. A run has a `mode` of its own. */
+const QUORUM_PAGE = 'quorum';
+
+/** This address with another page over it, or with none. */
+export const withPage = (page: string | null): string => {
+  const address = new URL(
+    page === QUORUM_PAGE || currentPage() === QUORUM_PAGE ? pageAddress(location.pathname) : location.href,
+  );
+  if (page === null) address.searchParams.delete('page');
+  else address.searchParams.set('page', page);
+  return address.href;
+};
+
+const VISITED = 'faultline-visited';
+
+/** Goes to another address of this document. */
+export const visit = (href: string, entry: 'push' | 'replace' = 'push'): void => {
+  history[`${entry}State`](null, '', href);
+  dispatchEvent(new Event(VISITED));
+};
+
+export const openPage = (page: string | null): void => {
+  if (currentPage() !== page) visit(withPage(page));
+};
+
+/** Tells `listener` whether the address names this page: now, and after each `visit`, Back and Forward. */
+export const watchPage = (page: string, listener: (isOpen: boolean) => void): void => {
+  const tell = (): void => listener(currentPage() === page);
+  for (const name of [VISITED, 'popstate']) addEventListener(name, tell);
+  tell();
+};

@@ -2,7 +2,6 @@
  * Colours and patterns: each state has both, so that nobody needs to tell colours apart. Colours stand in the style
  * sheet, once for light and once for dark; a canvas reads them here.
  */
-import type { Belief } from '../model/beliefs.ts';
 import type { LaneState } from '../model/lanes.ts';
 import { FATES, type Fate } from '../model/operations.ts';
 
@@ -30,6 +29,10 @@ export const familyOf = (word: string, fromKind: string, toKind: string): Messag
 
 export interface Palette {
   readonly ground: string;
+  readonly raised: string;
+  /** For text on a blue, green or red bar, and on an amber one. */
+  readonly onStrong: string;
+  readonly onWarning: string;
   readonly text: string;
   readonly quiet: string;
   readonly line: string;
@@ -39,11 +42,11 @@ export interface Palette {
   readonly states: Readonly<Record<LaneState, string>>;
   readonly families: Readonly<Record<MessageFamily, string>>;
   readonly fates: Readonly<Record<Fate, string>>;
-  /** For primaries in beliefs, in the order of their first appearance. */
+  /** For primaries in beliefs. */
   readonly owners: readonly string[];
   /** Patterns that were made of these colours: see `patternFill`. */
   readonly fills: Map<string, string | CanvasPattern>;
-  /** Signs as they were drawn with these colours: see `marksLayer.ts`. */
+  /** Signs as they were drawn with these colours: see `paint.ts`. */
   readonly stamps: Map<string, OffscreenCanvas>;
 }
 
@@ -64,7 +67,8 @@ const STATES: readonly LaneState[] = [
   'served',
   'outage',
 ];
-const OWNERS = 8;
+/** Red and amber have a meaning of their own. */
+const OWNERS = [1, 3, 4, 8, 6] as const;
 
 export const readPalette = (element: Element): Palette => {
   // A property's own text may be light-dark(…), which a canvas does not take: what it comes to as a colour, it does.
@@ -76,7 +80,10 @@ export const readPalette = (element: Element): Palette => {
   const table = <Name extends string>(names: readonly Name[], prefix: string): Record<Name, string> =>
     Object.fromEntries(names.map((name) => [name, colour(`${prefix}-${name}`)])) as Record<Name, string>;
   const palette: Palette = {
-    ground: colour('ground'),
+    ground: colour('panel'),
+    raised: colour('raised'),
+    onStrong: colour('on-strong'),
+    onWarning: colour('on-warning'),
     text: colour('text'),
     quiet: colour('quiet'),
     line: colour('line'),
@@ -86,7 +93,7 @@ export const readPalette = (element: Element): Palette => {
     states: table(STATES, 'state'),
     families: table(MESSAGE_FAMILIES, 'message'),
     fates: table(FATES, 'fate'),
-    owners: Array.from({ length: OWNERS }, (_, index) => colour(`owner-${index + 1}`)),
+    owners: OWNERS.map((number) => colour(`owner-${number}`)),
     fills: new Map(),
     stamps: new Map(),
   };
@@ -94,30 +101,17 @@ export const readPalette = (element: Element): Palette => {
   return palette;
 };
 
-/**
- * Primaries that somebody believes in, each with the place of its colour: in the order of first belief. An address that
- * is nobody's has none.
- */
-export const ownerPlaces = (
-  beliefs: readonly Belief[],
-  nameOf: (primary: string) => string | undefined,
-): ReadonlyMap<string, number> => {
-  const found = new Map<string, number>();
-  for (const { primary } of beliefs.flatMap(({ spans }) => spans).sort((left, right) => left.from - right.from)) {
-    const name = primary === null ? undefined : nameOf(primary);
-    if (name !== undefined && !found.has(name)) found.set(name, found.size % OWNERS);
-  }
-  return found;
+export const PATTERN_TILE = 6;
+
+const PATTERN_PATHS: Partial<Record<Pattern, string>> = {
+  stripes: 'M-1 7L7 -1',
+  bars: 'M3 0V6',
+  crosses: 'M0 0L6 6M6 0L0 6',
+  dots: 'M2 2.5h2M2 3.5h2',
 };
 
-export const ownersOf = (
-  beliefs: readonly Belief[],
-  { owners }: Palette,
-  nameOf: (primary: string) => string | undefined,
-): ReadonlyMap<string, string> =>
-  new Map([...ownerPlaces(beliefs, nameOf)].map(([name, place]) => [name, owners[place] as string]));
-
-const TILE = 6;
+/** The lines of one tile, as SVG path data; null for a plain fill. */
+export const patternPath = (pattern: Pattern = 'solid'): string | null => PATTERN_PATHS[pattern] ?? null;
 
 /** A pattern as a fill: colour on the ground. Made once for each pair and kept with the palette. */
 export const patternFill = (
@@ -126,37 +120,23 @@ export const patternFill = (
   pattern: Pattern,
   colour: string,
 ): string | CanvasPattern => {
-  if (pattern === 'solid' || pattern === 'line' || pattern === 'none') return colour;
+  const path = patternPath(pattern);
+  if (path === null) return colour;
   const key = `${pattern} ${colour}`;
-  const fill = fills.get(key) ?? newPattern(context, pattern, colour);
+  const fill = fills.get(key) ?? newPattern(context, path, colour);
   fills.set(key, fill);
   return fill;
 };
 
-const newPattern = (context: CanvasRenderingContext2D, pattern: Pattern, colour: string): string | CanvasPattern => {
-  const tile = new OffscreenCanvas(TILE, TILE);
+const newPattern = (context: CanvasRenderingContext2D, path: string, colour: string): string | CanvasPattern => {
+  const tile = new OffscreenCanvas(PATTERN_TILE, PATTERN_TILE);
   const pen = tile.getContext('2d');
   if (pen === null) return colour;
   pen.strokeStyle = colour;
   pen.fillStyle = colour;
   pen.globalAlpha = 0.35;
-  pen.fillRect(0, 0, TILE, TILE);
+  pen.fillRect(0, 0, PATTERN_TILE, PATTERN_TILE);
   pen.globalAlpha = 1;
-  pen.lineWidth = 1.5;
-  pen.beginPath();
-  if (pattern === 'stripes') {
-    pen.moveTo(-1, TILE + 1);
-    pen.lineTo(TILE + 1, -1);
-  } else if (pattern === 'bars') {
-    pen.moveTo(TILE / 2, 0);
-    pen.lineTo(TILE / 2, TILE);
-  } else if (pattern === 'crosses') {
-    pen.globalAlpha = 0.5;
-    pen.moveTo(0, 0);
-    pen.lineTo(TILE, TILE);
-    pen.moveTo(TILE, 0);
-    pen.lineTo(0, TILE);
-  } else pen.fillRect(2, 2, 2, 2);
-  pen.stroke();
+  pen.stroke(new Path2D(path));
   return context.createPattern(tile, 'repeat') ?? colour;
 };

@@ -4,6 +4,7 @@
  */
 import { element, find } from './dom.ts';
 import { text } from '../texts/text.ts';
+import { currentPage, openPage, visit, watchPage, withPage } from './pages.ts';
 
 export type SheetName = 'explore' | 'lessons' | 'test' | 'logs' | 'reports' | 'quorum';
 
@@ -26,10 +27,22 @@ export const prepareSheets = (): void => {
     made.addEventListener('click', ({ target }) => {
       if (target === made) made.close();
     });
+    made.addEventListener('close', () => {
+      if (currentPage() === name && !made.open) visit(beneath ?? withPage(null));
+    });
+    watchPage(name, (isOpen) => {
+      if (!isOpen) made.close();
+      else if (!made.open) made.showModal();
+    });
   }
 };
 
+/** The address that the last sheet was opened from. */
+let beneath: string | null = null;
+
+/** A sheet is open for as long as the address names it. */
 export const openSheet = (name: SheetName): void => {
-  const made = sheet(name);
-  if (!made.open) made.showModal();
+  if (currentPage() === name) return;
+  beneath = location.href;
+  openPage(name);
 };

@@ -68,8 +68,8 @@ const LANES: Table<LaneState, Pattern> = {
   starting: ['dots', 'state.starting'],
   dead: ['crosses', 'state.dead'],
   idle: ['none', 'state.idle'],
-  served: ['line', 'state.served'],
-  outage: ['stripes', 'state.outage'],
+  served: ['none', 'state.served'],
+  outage: ['none', 'state.outage'],
 };
 
 const WRITES: Table<Fate> = {
@@ -113,9 +113,9 @@ const MARKS: Table<Exclude<MomentKind, 'mark'>> = {
 
 /** What stands over several lanes. */
 const SPANS: Table<'fault' | 'cut' | 'timer' | 'now'> = {
-  fault: ['stripes', 'span.fault'],
+  fault: ['line', 'span.fault'],
   cut: ['cut', 'span.cut'],
-  timer: ['arc', 'span.timer'],
+  timer: ['dotted', 'span.timer'],
   now: ['line', 'span.now'],
 };
 

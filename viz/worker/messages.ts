@@ -9,11 +9,13 @@ import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.
 import type { Difference } from '../model/difference.ts';
 import type { Slice, SliceRequest } from '../model/slice.ts';
 import type { EventRequest, EventWindow, WordCount } from '../model/events.ts';
+import type { Evidence } from '../model/failure/evidence.ts';
+import type { RangeRequest, RangeView } from '../model/failure/range.ts';
 import type { Advice } from '../model/remedy.ts';
 import type { Preset } from '../model/settings.ts';
 import type { GridCell, GridResult } from './gridCell.ts';
 import type { Language } from '../texts/language.ts';
-import type { ExportFormat, ForkChange, RecordView, RunView, SearchView } from '../model/runStore.ts';
+import type { ExportFormat, ForkChange, RecordView, RunOutline, RunView, SearchView } from '../model/runStore.ts';
 
 /** What can be asked, by name: what goes in, what comes out. */
 export interface Questions {
@@ -36,6 +38,11 @@ export interface Questions {
   readonly fork: { readonly ask: { readonly parent: number; readonly change: ForkChange }; readonly answer: RunView };
   readonly slice: { readonly ask: { readonly run: number; readonly request: SliceRequest }; readonly answer: Slice };
   readonly record: { readonly ask: { readonly run: number; readonly row: number }; readonly answer: RecordView };
+  readonly loss: { readonly ask: { readonly run: number; readonly index: number }; readonly answer: Evidence | null };
+  readonly range: {
+    readonly ask: { readonly run: number; readonly request: RangeRequest };
+    readonly answer: RangeView;
+  };
   readonly console: {
     readonly ask: {
       readonly run: number;
@@ -103,4 +110,5 @@ export type Answer =
   | { readonly id: number; readonly kind: 'failure'; readonly message: string }
   /** The run was not made to its end, because the page said so. */
   | { readonly id: number; readonly kind: 'stopped' }
+  | { readonly id: number; readonly kind: 'outline'; readonly outline: RunOutline }
   | { readonly id: number; readonly kind: 'progress'; readonly virtualMs: number };

@@ -1,5 +1,6 @@
 /** The page's hold on the worker: one question, one promise. */
 import type { Answer, LongName, QuestionName, Questions, Said } from './messages.ts';
+import type { RunOutline } from '../model/runStore.ts';
 import { startWorker } from './startWorker.ts';
 import { language, text } from '../texts/text.ts';
 
@@ -8,6 +9,14 @@ interface Waiting {
   reject(error: Error): void;
   readonly onProgress: ((virtualMs: number) => void) | undefined;
   readonly isRun: boolean;
+}
+
+/** Follows a run that is being opened. Forks are not reported. */
+export interface OpeningListener {
+  begin(name: string): void;
+  outline(outline: RunOutline): void;
+  advance(virtualMs: number): void;
+  end(): void;
 }
 
 /** The person did not want the run any more. */
@@ -20,6 +29,9 @@ export class RunStoreClient {
   private worker: Worker | null = null;
   private readonly waiting: Map<number, Waiting> = new Map();
   private questions = 0;
+  /** The last question that opened a run. */
+  private openingId = -1;
+  opening: OpeningListener | null = null;
   /** Hears when the first run begins to be made, and when the last one is. */
   onRunning: (isRunning: boolean) => void = () => undefined;
 
@@ -31,6 +43,7 @@ export class RunStoreClient {
       for (const { reject } of this.waiting.values()) reject(new Error(event.message));
       this.waiting.clear();
       this.onRunning(false);
+      this.opening?.end();
     });
     worker.postMessage({ id: 0, name: 'speak', ask: { language } } satisfies Said);
     return (this.worker = worker);
@@ -48,6 +61,11 @@ export class RunStoreClient {
       const isFirst = isRun && !this.isRunning;
       this.waiting.set(id, { resolve: resolve as Waiting['resolve'], reject, onProgress, isRun });
       if (isFirst) this.onRunning(true);
+      if (isRun && name !== 'fork') {
+        const asked = ask as Questions['open' | 'openText']['ask'];
+        this.openingId = id;
+        this.opening?.begin('scenario' in asked ? asked.scenario : asked.name);
+      }
       this.running.postMessage({ id, name, ask });
     });
   }
@@ -70,11 +88,15 @@ export class RunStoreClient {
   private hear(answer: Answer): void {
     const waiting = this.waiting.get(answer.id);
     if (waiting === undefined) return;
+    const opening = answer.id === this.openingId ? this.opening : null;
+    if (answer.kind === 'outline') return opening?.outline(answer.outline);
     if (answer.kind === 'progress') {
+      opening?.advance(answer.virtualMs);
       waiting.onProgress?.(answer.virtualMs);
       return;
     }
     this.waiting.delete(answer.id);
+    opening?.end();
     if (waiting.isRun && !this.isRunning) this.onRunning(false);
     if (answer.kind === 'answer') waiting.resolve(answer.answer);
     else waiting.reject(answer.kind === 'stopped' ? new StoppedError(text('page.stopped')) : new Error(answer.message));

@@ -16,6 +16,8 @@ import { type Opening, RunStore } from '../model/runStore.ts';
 import type { Language } from '../texts/language.ts';
 import { SENTENCES } from '../texts/sentences.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
+import { evidenceOfLoss } from '../model/failure/evidence.ts';
+import { readRange } from '../model/failure/range.ts';
 
 type Files = typeof filesModule;
 
@@ -55,6 +57,8 @@ const handlers: Handlers = {
   },
   slice: ({ run, request }) => runStore.slice(run, request),
   record: ({ run, row }) => runStore.record(run, row),
+  loss: ({ run, index }) => evidenceOfLoss(runStore.played(run, false), index),
+  range: ({ run, request }) => readRange(runStore.played(run, false), request),
   console: ({ run, at, node, commands }) => runStore.ask(run, at, node, commands),
   consoleResult: ({ run, change }) => runStore.consoleResult(run, change),
   beliefs: ({ run, slot }) => runStore.beliefs(run, slot),
@@ -123,6 +127,7 @@ const turn = (): void => {
     return;
   }
   const { id, run, again } = first;
+  runStore.onBegin = (outline) => say({ id, kind: 'outline', outline });
   try {
     let step = run.next();
     while (step.done !== true && performance.now() < until) step = run.next();

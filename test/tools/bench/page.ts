@@ -1,12 +1,16 @@
 /** The web UI in Chromium: frames with a run of a million events, a second look at a node, and a fault in the sandbox. */
+import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { launchChromium } from '../../support/inChromium.ts';
 import { openLongRun } from '../../support/longRun.ts';
-import { showEveryLane } from '../../support/pagePanels.ts';
 import { servePage } from '../../support/pageServer.ts';
 import type { BenchRow } from './server.ts';
+import { release } from './release.ts';
 
 const FRAMES = 60;
+const BASELINE = '07b7139e';
+/** The browser rounds the time of a frame to 0.1 ms. */
+const SAME_SPEED = 0.99;
 
 /**
  * Frame times while a person does something: `zoom` wheel steps into the run first, then `gesture` before each frame.
@@ -21,7 +25,10 @@ interface Gesture {
 const GESTURES: readonly Gesture[] = [
   { name: 'the whole run, panned', zoom: 3, mode: 'real', gesture: 'pan' },
   { name: 'a tenth of it, panned', zoom: 10, mode: 'real', gesture: 'pan' },
-  { name: 'as many arrows as there may be, dragged', zoom: 25, mode: 'real', gesture: 'drag' },
+  { name: 'ten seconds, panned', zoom: 15, mode: 'real', gesture: 'pan' },
+  { name: 'a second, dragged', zoom: 25, mode: 'real', gesture: 'drag' },
+  { name: 'as many arrows as there may be, dragged', zoom: 37, mode: 'real', gesture: 'drag' },
+  { name: 'labelled arrows, panned', zoom: 44, mode: 'real', gesture: 'pan' },
   { name: 'milliseconds, panned', zoom: 40, mode: 'real', gesture: 'pan' },
   { name: 'from the whole run in and out again', zoom: 0, mode: 'real', gesture: 'zoom' },
   { name: 'in the order of steps, panned', zoom: 3, mode: 'steps', gesture: 'pan' },
@@ -120,15 +127,30 @@ const idleFrameMs = async (frames: number): Promise<number> => {
   return ((await new Promise<number>(requestAnimationFrame)) - began) / frames;
 };
 
-const timelineRows = async (page: Page, idleMs: number): Promise<readonly BenchRow[]> => {
+/** The median time of a frame for each gesture. `enlarge`: the button that gives the timeline the most room. */
+const gestureMs = async (page: Page, address: string, enlarge: string): Promise<readonly number[]> => {
+  await page.goto(address);
   await openLongRun(page);
-  await showEveryLane(page);
-  const rows: BenchRow[] = [];
-  for (const { name, zoom, mode, gesture } of GESTURES) {
+  await page.click(enlarge);
+  const medians: number[] = [];
+  for (const { zoom, mode, gesture } of GESTURES) {
     await page.selectOption('#mode', mode);
-    const times = await page.evaluate(frameTimes, { zoom, gesture, frames: FRAMES });
-    rows.push(row(`a frame of a million events: ${name}`, median(times), idleMs, 0.9));
+    medians.push(median(await page.evaluate(frameTimes, { zoom, gesture, frames: FRAMES })));
   }
+  return medians;
+};
+
+const timelineRows = async (page: Page, address: string): Promise<readonly BenchRow[]> => {
+  const released = await servePage(undefined, undefined, join(release(BASELINE), 'dist/page'));
+  const before = await gestureMs(page, released.address, '#every').finally(() => released.close());
+  const rows = (await gestureMs(page, address, '#full')).map((ms, index) =>
+    row(
+      `a frame of a million events, against ${BASELINE}: ${GESTURES[index]?.name}`,
+      ms,
+      before[index] as number,
+      SAME_SPEED,
+    ),
+  );
   await page.selectOption('#mode', 'real');
   const strip = await page.locator('#overview').boundingBox();
   if (strip === null) throw new Error('the page has no overview');
@@ -160,15 +182,13 @@ const sandboxRow = async (browser: Browser, address: string, idleMs: number): Pr
   return row('the sandbox shows a kill, against six frames', median(times), 6 * idleMs, 1);
 };
 
-/** Each against the frames of an idle page. */
 export const pageBench = async (progress: (line: string) => void): Promise<readonly BenchRow[]> => {
   progress('web UI: a million events, and the sandbox');
   const [server, browser] = [await servePage(), await launchChromium()];
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, locale: 'en-GB' });
     const idleMs = await page.evaluate(idleFrameMs, FRAMES);
-    await page.goto(server.address);
-    return [...(await timelineRows(page, idleMs)), await sandboxRow(browser, server.address, idleMs)];
+    return [...(await timelineRows(page, server.address)), await sandboxRow(browser, server.address, idleMs)];
   } finally {
     await browser.close();
     server.close();

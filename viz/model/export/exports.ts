@@ -19,7 +19,7 @@ export const exportText = (played: Played, format: ExportFormat, from: number, t
     case 'report':
       return `${JSON.stringify(report, null, 2)}\n`;
     case 'run':
-      return `${savedRunText(saveRun(scenario, seed, report.traceHash))}\n`;
+      return `${savedRunText(saveRun(scenario, seed, report.traceHash, played))}\n`;
     case 'perfetto':
       return perfettoText(played, {
         lanes,

@@ -1,6 +1,5 @@
 /**
- * The run in a few rows: clients by their service, nodes by their role, beliefs by whom they are about. Those that fare
- * alike share a row.
+ * The service that clients get, as rows of the timeline. Clients that fare alike share a row.
  *
  * Always holds: a group of clients in the run's outcome has one row, whose downtime is exactly that group's outages.
  */
@@ -9,12 +8,11 @@ import { DOWNTIME_PARTS, partSpans } from '../../../sim/outcome/downtimeParts.ts
 import type { ClientGroup, Span } from '../../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { BoardSource } from './boardState.ts';
-import type { LaneState } from '../lanes.ts';
 import { FATES } from '../operations.ts';
 import { HEARD_MICROS, TOLD_COLUMNS, type Told } from './told.ts';
 
 export interface BandSpan {
-  /** Of a client a fate, `down` or `silent`, of a node a state or `behind`, of a belief the name of a primary; `''`: nobody. */
+  /** A fate, `down` or `silent`. */
   readonly what: string;
   readonly from: number;
   readonly to: number;
@@ -23,7 +21,6 @@ export interface BandSpan {
 }
 
 export interface Band {
-  readonly kind: 'clients' | 'nodes' | 'beliefs';
   readonly names: readonly string[];
   readonly spans: readonly BandSpan[];
   /** Set if the row shows a zone that has only availability probes. */
@@ -35,52 +32,19 @@ export type BandsSource = BoardSource & { readonly report?: Pick<RunReport, 'out
 
 /** Changes that lie nearer than this count as one. */
 const SAME_SHARE = 1 / 60;
-/**
- * A shorter span of a node is no more than a change of its neighbours; clients that are served by turns are told so
- * only for longer.
- */
-const SHORT_SHARE = 1 / 400;
+/** Where clients are served by turns, a shorter span is not shown. */
 const SHORT_TOLD_SHARE = 1 / 90;
 
-/**
- * `until`: nothing behind this time is known yet, virtual microseconds; who will do what later must not part who is
- * alike so far. `length`: the time that is shown at once, which decides what is too short to be seen.
- */
-export const buildBands = (
-  source: BandsSource,
-  until: number = Infinity,
-  length: number = source.endAt,
-): readonly Band[] => {
-  const { lanes, board, endAt } = source;
-  const names = new Map(source.names);
+/** `until`: nothing from this time on is known yet, so it must not separate clients that have fared alike so far. */
+export const buildBands = (source: BandsSource, until: number = Infinity): readonly Band[] => {
+  const { board, endAt } = source;
   const groups = source.report?.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
   const clients = board.told
     .filter(({ client }) => isClient(source, client) && !groups.some(({ members }) => members.includes(client)))
     .map((told) => ({ name: told.client, spans: untilSilent(source, told.client, toldSpans(told, endAt)) }));
-  const nodes = lanes
-    .filter(({ kind }) => kind === 'data' || kind === 'proxy')
-    .map(({ name, spans }) => ({
-      name,
-      spans: merged(
-        spans.map(({ state, from, to }) => ({ what: roleOf(state), from, to })),
-        length,
-      ),
-    }));
-  const believers = believersOf(source).map(({ believer, spans }) => ({
-    name: believer,
-    spans: merged(
-      spans.map(({ primary, from, to }) => ({ what: primary === null ? '' : (names.get(primary) ?? ''), from, to })),
-      length,
-    ),
-  }));
-  const known = (rows: readonly Row[]): readonly Row[] =>
-    until === Infinity ? rows : rows.map(({ name, spans }) => ({ name, spans: knownSpans(spans, until) }));
-  return [
-    ...groupBands(source, groups, until),
-    ...grouped('clients', known(clients), length),
-    ...grouped('nodes', known(nodes), length),
-    ...grouped('beliefs', known(believers), length),
-  ];
+  const known =
+    until === Infinity ? clients : clients.map(({ name, spans }) => ({ name, spans: knownSpans(spans, until) }));
+  return [...groupBands(source, groups, until), ...grouped(known, endAt)];
 };
 
 const isClient = ({ lanes }: BoardSource, client: string): boolean =>
@@ -91,15 +55,13 @@ const groupBands = (source: BandsSource, groups: readonly ClientGroup[], until: 
   const bands = groups.map((group): Band => {
     const names = group.members.filter((member) => isClient(source, member));
     const spans = untilSilent(source, group.name, serviceSpans(source, group));
-    return names.length > 0
-      ? { kind: 'clients', names, spans }
-      : { kind: 'clients', names: group.members, spans, zone: group.name };
+    return names.length > 0 ? { names, spans } : { names: group.members, spans, zone: group.name };
   });
   if (until === Infinity) return bands;
   const rows = bands
     .filter(({ zone }) => zone === undefined)
     .flatMap(({ names, spans }) => names.map((name) => ({ name, spans: knownSpans(spans, until) })));
-  return grouped('clients', rows, source.endAt);
+  return grouped(rows, source.endAt);
 };
 
 /** The outages and discarded writes of a group, and the writes that a crash destroyed, which are no downtime. */
@@ -141,20 +103,6 @@ const idleSpans = (told: readonly Told[], endAt: number): readonly BandSpan[] =>
   );
 };
 
-/** Sentinels and proxies where there are any, else nodes of a cluster about a slot, else clients. */
-const believersOf = ({ lanes, beliefs }: BoardSource): BoardSource['beliefs'] => {
-  const ofKind = (kind: string): BoardSource['beliefs'] =>
-    beliefs.filter(({ believer }) => lanes.some((lane) => lane.name === believer && lane.kind === kind));
-  const sentinels = ofKind('sentinel');
-  const ofSlot = beliefs.filter(({ believer }) => believer.includes(' (slot '));
-  const deciding = [...sentinels, ...ofKind('proxy')];
-  return deciding.length > 0 ? deciding : ofSlot.length > 0 ? ofSlot : ofKind('client');
-};
-
-/** What matters of a state in a row: whoever is not a replica in step, whatever it waits for, is on its way. */
-const roleOf = (state: LaneState): string =>
-  state === 'starting' || state === 'waiting' || state === 'candidate' || state === 'syncing' ? 'behind' : state;
-
 /** Between two replies the last one holds, unless `between` is given. */
 const toldSpans = ({ strip }: Told, endAt: number, between?: string): readonly BandSpan[] => {
   const spans: BandSpan[] = [];
@@ -192,7 +140,7 @@ const untilSilent = (
  * Neighbours that say the same are one span, and what is too short to be seen goes to the one before it; losses never
  * do.
  */
-const merged = (spans: readonly BandSpan[], length: number, shortShare: number = SHORT_SHARE): readonly BandSpan[] => {
+const merged = (spans: readonly BandSpan[], length: number, shortShare: number): readonly BandSpan[] => {
   const joined = (all: readonly BandSpan[]): BandSpan[] => {
     const found: BandSpan[] = [];
     for (const span of all) {
@@ -206,12 +154,8 @@ const merged = (spans: readonly BandSpan[], length: number, shortShare: number =
   let last: BandSpan | null = null;
   return joined(
     joined(spans).map((span) => {
-      const isShort = span.to - span.from < length * shortShare && span.what !== 'lost' && span.what !== 'dead';
-      // A story stops at a demotion, where even a few milliseconds of the former role would show.
-      return (last =
-        isShort && last !== null && last.what !== 'primary' && span.from <= last.to + 1
-          ? { ...span, what: last.what }
-          : span);
+      const isShort = span.to - span.from < length * shortShare && span.what !== 'lost';
+      return (last = isShort && last !== null && span.from <= last.to + 1 ? { ...span, what: last.what } : span);
     }),
   );
 };
@@ -234,14 +178,14 @@ interface Row {
   readonly spans: readonly BandSpan[];
 }
 
-const grouped = (kind: Band['kind'], rows: readonly Row[], length: number): readonly Band[] => {
+const grouped = (rows: readonly Row[], length: number): readonly Band[] => {
   const bands: { readonly names: string[]; readonly spans: readonly BandSpan[] }[] = [];
   for (const { name, spans } of rows) {
     const known = bands.find((band) => isSame(band.spans, spans, length * SAME_SHARE));
     if (known === undefined) bands.push({ names: [name], spans });
     else known.names.push(name);
   }
-  return bands.map((band) => ({ kind, ...band }));
+  return bands;
 };
 
 const isSame = (left: readonly BandSpan[], right: readonly BandSpan[], near: number): boolean =>

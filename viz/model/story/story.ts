@@ -40,10 +40,10 @@ export const momentOf = (source: StorySource, index: number): StoryMoment => {
   if (step === undefined) throw new RangeError(`the explanation has no step ${index}`);
   const { code, values, facts, tone, about, atMs, event, causes } = step;
   const row = event > 0 ? event - 1 : rowOf(source, step);
-  // A report has the event of a violation, but not always its time.
+  // A custom invariant may report the event of a violation without its time.
   const violation =
     code === 'violated' ? source.moments.find((one) => one.kind === 'violation' && one.row === row) : undefined;
-  const at = violation !== undefined && tone !== 'loss' ? violation.at : Math.round(atMs * MICROS_PER_MS);
+  const at = Math.min(violation?.at ?? Infinity, Math.round(atMs * MICROS_PER_MS));
   const hasWhy = causes.length > 0 || code.startsWith('doomed');
   const { steps = [], account } = source.report.explanation ?? {};
   const headline = index === steps.length - 1 ? (account?.headline ?? []).map(({ phrase }) => phrase) : [];

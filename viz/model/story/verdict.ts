@@ -5,11 +5,11 @@ import { CONSOLES } from '../sandbox/setup.ts';
 import { type Cohort, cohortsOf, membersPhrase, recoveryOf } from '../cohorts.ts';
 import { DOWNTIME_PARTS, downtimeParts } from '../../../sim/outcome/downtimeParts.ts';
 import { LATE_MS } from '../../../sim/outcome/spans.ts';
-import { unexpectedViolation } from '../../../sim/outcome/violations.ts';
 import type { RunOutcome } from '../../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
+import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
 
 export interface Pill {
   /** Red is for a failed run and lost or damaged data, amber for failed writes, lost redundancy and what was not measured. */
@@ -45,7 +45,7 @@ export const verdictOf = (report: Judged, isFork: boolean): readonly Pill[] => {
 
 const failureOf = (report: Judged): Pill => {
   const { failures, failurePhrases = failures } = report;
-  const violated = unexpectedViolation(report);
+  const violated = failedVerdicts(report)[0];
   if (violated !== undefined)
     return { ...pill('loss', 'verdict.anomaly', { check: violated.name }), detail: violated.phrase ?? violated.detail };
   const assertion = failurePhrases.find((one) => typeof one !== 'string' && one.code === 'failure.property');

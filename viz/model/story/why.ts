@@ -57,7 +57,6 @@ export const why = (
           what,
           cause: describe(recording, parent, sentences),
           seconds: seconds(recording.rows.at[parent] as number),
-          id: parent + 1,
         }),
   ];
 };
@@ -132,8 +131,9 @@ const describeSegment = (recording: Recording, row: number, said: Say): string =
   if (message === NONE) return said('segment');
   const { messages } = recording;
   const from = recording.nodes[messages.from[message] as number];
-  const word = recording.word(row);
+  const word = recording.withNames(recording.text(message));
   const took = ((recording.rows.at[row] as number) - (messages.sentAt[message] as number)) / 1000;
+  if (messages.isDropped[message] === 1) return said('undelivered', { word, from });
   return said(word === '' ? 'emptyMessage' : REPLIES.includes(word) ? 'reply' : 'message', { word, from, took });
 };
 

@@ -33,7 +33,17 @@ const FILTER = {
 const FORKED: Link = {
   ...NAMED,
   shown: 2,
-  view: { isDetailed: false, mode: 'warped', from: -5, to: 1_000_000, now: 20, row: 0, slot: 866, filter: FILTER },
+  view: {
+    isFull: true,
+    evidence: 'loss-3',
+    mode: 'warped',
+    from: -5,
+    to: 1_000_000,
+    now: 20,
+    row: 0,
+    slot: 866,
+    filter: FILTER,
+  },
   forks: [
     { parent: 0, change: { kind: 'plan', entries: [{ when: { atMicros: 12 }, do: 'kill', target: 'redis-main' }] } },
     { parent: 1, change: { kind: 'setting', process: 'data', directive: 'appendfsync', value: 'always' } },

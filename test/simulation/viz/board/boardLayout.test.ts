@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
-import { electionStretch, roundTimes } from '../../../../viz/board/bandsAxis.ts';
 import { type CardBox, layOutBoard } from '../../../../viz/board/boardLayout.ts';
 import { partitionAt } from '../../../../viz/board/boardSides.ts';
 import { Routes, covers } from '../../../../viz/board/routes.ts';
@@ -46,13 +45,6 @@ test.each([...runs])('%s has room at any size', (_name, run) => {
     expect(loose).toEqual([]);
   });
   fc.assert(holds, { seed: 74, numRuns: 60 });
-});
-
-test('the magnified axis holds the election of a split brain, from the partition to the end of its downtime', () => {
-  const { board, endAt } = runs.get('sentinel/minority-primary') as RunView;
-  const stretch = electionStretch(board.story, endAt);
-  expect(stretch).toEqual({ from: expect.closeTo(14.45e6, -5) as number, to: expect.closeTo(21.05e6, -5.3) as number });
-  expect(roundTimes(stretch ?? { from: 0, to: 0 }, 4)).toEqual([16e6, 18e6, 20e6]);
 });
 
 test('names lose what all of them share, unless nothing would be left of one', () => {

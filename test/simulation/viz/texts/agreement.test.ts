@@ -101,7 +101,7 @@ const checkComparison = ({ report }: RunView, rows: readonly Band[]): void => {
 
 test.each(NAMES)('%s has one figure for each part of its downtime', (name) => {
   const run = finished(new RunStore().open(scenarioWithFile(name), 1));
-  const rows = buildBands(run).filter(({ kind }) => kind === 'clients');
+  const rows = buildBands(run);
   checkHeader(run, rows);
   checkCaptions(run, rows);
   checkComparison(run, rows);

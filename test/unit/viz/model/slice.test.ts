@@ -4,7 +4,6 @@ import { MessageIndex } from '../../../../viz/model/messageIndex.ts';
 import { FATES, buildOperations } from '../../../../viz/model/operations.ts';
 import {
   ARROWS_MAX,
-  type MessageSlice,
   type SliceRequest,
   buffersOf,
   sliceMessages,
@@ -28,13 +27,13 @@ const window = (from: number, to: number, shown: (word: string) => boolean = () 
 });
 
 describe('messages in a window', () => {
-  const slice = (request: SliceRequest): MessageSlice =>
-    sliceMessages(recording, new MessageIndex(recording, request.words, request.laneOf, request.lanes), request);
+  const slice = (request: SliceRequest) =>
+    sliceMessages(recording, new MessageIndex(recording, request.words, request.laneOf), request);
 
   test('a short one holds each arrow that is seen in it, and no other', () => {
     const [from, to] = [10_000_000, 10_100_000];
     const arrows = slice(window(from, to));
-    if (arrows.kind !== 'arrows') throw new Error('too many');
+    if (arrows === null) throw new Error('too many');
     const { messages, rows } = recording;
     const wanted = Array.from({ length: recording.messageCount }, (_, message) => message).filter((message) => {
       const row = messages.row[message] as number;
@@ -46,57 +45,39 @@ describe('messages in a window', () => {
       );
     });
     expect(wanted.length).toBeGreaterThan(10);
-    expect([...arrows.row]).toEqual(wanted.map((message) => messages.row[message]));
-    arrows.row.forEach((row, index) => {
-      expect(arrows.at[index]).toBe(rows.at[row]);
-      expect(lanes[arrows.toLane[index] as number]).toBe(recording.nodeName(row));
-    });
+    expect(arrows.map(({ row }) => row)).toEqual(wanted.map((message) => messages.row[message]));
+    for (const arrow of arrows)
+      expect(arrow).toMatchObject({ at: rows.at[arrow.row], to: recording.nodeName(arrow.row) });
   });
 
-  test('a long one holds their numbers, lane by lane and column by column', () => {
-    const request = window(0, recording.endAt + 1);
-    const density = slice(request);
-    if (density.kind !== 'density') throw new Error('too few');
-    expect(density.messages).toBeGreaterThan(ARROWS_MAX);
-    expect(Math.max(...density.counts)).toBe(density.countMax);
-    const counts = new Uint16Array(lanes.length * COLUMNS);
-    for (let message = 0; message < recording.messageCount; message++) {
-      const row = recording.messages.row[message] as number;
-      const lane = lanes.indexOf(recording.nodeName(row));
-      if (lane < 0 || !lanes.includes(recording.nodes[recording.messages.from[message] as number] as string)) continue;
-      const place = lane * COLUMNS + request.edges.findLastIndex((edge) => edge <= (recording.rows.at[row] as number));
-      counts[place] = (counts[place] as number) + 1;
-    }
-    expect(density.counts).toEqual(counts);
-    expect(density.messages).toBe(counts.reduce((sum, count) => sum + count, 0));
+  test('a long one holds none', () => {
+    expect(recording.messageCount).toBeGreaterThan(ARROWS_MAX);
+    expect(slice(window(0, recording.endAt + 1))).toBeNull();
   });
 
   test('what is filtered out is not there', () => {
-    const request = window(0, recording.endAt, (word) => word === 'PUBLISH __sentinel__:hello');
+    const request = window(0, 20_000_000, (word) => word === 'PUBLISH __sentinel__:hello');
     const arrows = slice(request);
-    if (arrows.kind !== 'arrows') throw new Error('too many');
-    expect(new Set([...arrows.row].map((row) => recording.word(row)))).toEqual(new Set(['PUBLISH __sentinel__:hello']));
+    if (arrows === null) throw new Error('too many');
+    expect(new Set(arrows.map(({ row }) => recording.word(row)))).toEqual(new Set(['PUBLISH __sentinel__:hello']));
   });
 
   test('an index is for its own filter only', () => {
     const { words, laneOf } = window(0, 1);
-    const index = new MessageIndex(recording, words, laneOf, lanes.length);
-    expect(index.isFor(words.slice(), laneOf.slice(), lanes.length)).toBe(true);
+    const index = new MessageIndex(recording, words, laneOf);
+    expect(index.isFor(words.slice(), laneOf.slice())).toBe(true);
     expect(
       index.isFor(
         words.map((shown, word) => (word === 1 ? 0 : shown)),
         laneOf,
-        lanes.length,
       ),
     ).toBe(false);
     expect(
       index.isFor(
         words,
         laneOf.map((lane) => (lane === 1 ? 0 : lane)),
-        lanes.length,
       ),
     ).toBe(false);
-    expect(index.isFor(words, laneOf, lanes.length + 1)).toBe(false);
   });
 });
 
@@ -143,12 +124,8 @@ describe('operations in a window', () => {
 
   test('a slice hands over every buffer that it has', () => {
     const request = window(0, recording.endAt);
-    const messages = sliceMessages(
-      recording,
-      new MessageIndex(recording, request.words, request.laneOf, request.lanes),
-      request,
-    );
+    const messages = sliceMessages(recording, new MessageIndex(recording, request.words, request.laneOf), request);
     const operations = sliceOperations(recording, columns, request);
-    expect(new Set(buffersOf({ messages, operations })).size).toBe(6);
+    expect(new Set(buffersOf({ messages, operations })).size).toBe(5);
   });
 });

@@ -75,15 +75,7 @@ describe('how things stand at a time', () => {
 describe('the run in a few bands', () => {
   test('who says the same all along stands in one, and losses are seen', () => {
     const bands = buildBands(split);
-    expect(bands.map(({ kind, names }) => [kind, names.length])).toEqual([
-      ['clients', 2],
-      ['clients', 3],
-      ['nodes', 1],
-      ['nodes', 3],
-      ['nodes', 1],
-      ['beliefs', 2],
-      ['beliefs', 3],
-    ]);
+    expect(bands.map(({ names }) => names.length)).toEqual([2, 3]);
     const [cut] = bands;
     expect(cut?.spans.map(({ what }) => what)).toEqual(['acknowledged', 'lost', 'down', 'acknowledged', 'silent']);
   });
@@ -91,7 +83,7 @@ describe('the run in a few bands', () => {
   test.each([split, cluster, opened('cluster/minority-partition')])(
     'the downtime in the row of each group is that of the outcome: $report.scenario',
     (run) => {
-      const rows = buildBands(run).filter(({ kind }) => kind === 'clients');
+      const rows = buildBands(run);
       const groups = run.report.outcome?.availability.groups ?? [];
       expect(rows).toHaveLength(groups.length);
       for (const [index, { members, downtime }] of groups.entries()) {
@@ -133,16 +125,8 @@ describe('the run in a few bands', () => {
     });
   });
 
-  test('whoever dies does not share a band with one that lives on, before a lesson has told more either', () => {
-    const beliefs = buildBands(cluster, seconds(22)).filter(({ kind }) => kind === 'beliefs');
-    expect(beliefs.find(({ names }) => names.includes('n1 (slot 0)'))).toMatchObject({
-      names: ['n1 (slot 0)'],
-      spans: [{ from: expect.any(Number) as number, to: seconds(20) }],
-    });
-  });
-
   test('each follows itself without a gap, to the end', () => {
-    for (const { spans } of [...buildBands(split), ...buildBands(cluster)].filter(({ kind }) => kind !== 'beliefs')) {
+    for (const { spans } of [...buildBands(split), ...buildBands(cluster)]) {
       spans.slice(1).forEach(({ from }, place) => expect(from).toBeCloseTo(spans[place]?.to ?? NaN, 0));
       expect(spans[0]?.from).toBe(0);
     }

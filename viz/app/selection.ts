@@ -1,0 +1,143 @@
+/** What is selected: a record, a step of the story, or evidence. The timeline is fitted to it, and the panel Why explains it. */
+import type { Evidence } from '../model/failure/evidence.ts';
+import type { RecordView, RunView } from '../model/runStore.ts';
+import { chainOf } from '../model/story/chains.ts';
+import type { StoryMoment } from '../model/story/storyMoment.ts';
+import { evidencePanel, findingLinks } from '../panels/evidencePanel.ts';
+import { recordPanel } from '../panels/inspector.ts';
+import { WhyPanel } from '../panels/whyPanel.ts';
+import { text } from '../texts/text.ts';
+import { DECISIONS_MICROS } from '../timeline/scene.ts';
+import { element } from '../ui/dom.ts';
+import { markOf } from '../ui/signs.ts';
+import type { Stage } from './stage.ts';
+
+/** What the view does for a record: `fit` zooms to it, `seek` only moves the clock, and `stay` does nothing. */
+export type Movement = 'fit' | 'seek' | 'stay';
+
+/** Around a message, so many times its flight is in view. */
+const FLIGHTS_BESIDE = 5;
+
+export class Selection {
+  private readonly stage: Stage;
+  private readonly inspector = element('section', {
+    id: 'inspector',
+    'aria-live': 'polite',
+    'aria-label': text('inspector.title'),
+  });
+  private readonly evidence = element('div', { id: 'evidence' });
+  private readonly findings = element('div', { id: 'findings' });
+  readonly why: WhyPanel = new WhyPanel(this.inspector, (at) => this.stage.rest(at));
+  /** The record that is open. */
+  record: RecordView | null = null;
+
+  constructor(stage: Stage) {
+    this.stage = stage;
+    stage.dock.panel('why').append(this.evidence, this.why.root, this.findings);
+  }
+
+  /** Another run is shown, with nothing selected. */
+  reset(run: RunView): void {
+    this.record = null;
+    this.inspector.replaceChildren(element('p', { class: 'quiet' }, text('page.clickSomething')));
+    this.why.show(run);
+    this.fill(run, null);
+  }
+
+  /** Does nothing if the run has no evidence with this key. */
+  async openEvidence(key: string): Promise<void> {
+    const { stage } = this;
+    const run = stage.current();
+    if (run === null || stage.timeline.coveredFrom !== null) return;
+    const index = Number(/^loss-(\d+)$/.exec(key)?.[1]);
+    const evidence =
+      run.evidence.find((one) => one.key === key) ?? (await stage.client.ask('loss', { run: run.id, index }));
+    if (evidence === null || stage.current()?.id !== run.id) return;
+    this.reset(run);
+    this.fill(run, evidence);
+    const loss = run.operations.losses[index];
+    if (loss !== undefined) {
+      stage.followWrite(loss.row);
+      this.why.explainRecord(loss.row);
+    }
+    stage.dock.show('why');
+    this.evidence.closest('.panels')?.scrollTo(0, 0);
+    if (evidence.at === null) return;
+    stage.rest(evidence.at);
+    stage.isFull = true;
+    stage.timeline.focus(evidence);
+  }
+
+  /** Opens a record and the panel that explains it. The OK of a lost write, and a violation, open their evidence. */
+  async explain(row: number): Promise<void> {
+    const run = this.stage.timeline.coveredFrom === null ? this.stage.current() : null;
+    const loss = run?.operations.losses.findIndex((one) => one.row === row) ?? -1;
+    const key = loss >= 0 ? `loss-${loss}` : run?.report.verdicts.find(({ event }) => event === row + 1)?.name;
+    this.stage.dock.show('why');
+    await (key === undefined || key === this.stage.timeline.evidence?.key
+      ? this.openRecord(row)
+      : this.openEvidence(key));
+  }
+
+  /** Fits the view to the chain of steps that led to a moment of the story. */
+  async explainMoment({ row, step, code, values, at }: StoryMoment): Promise<void> {
+    const { stage } = this;
+    const run = stage.current();
+    if (run === null) return;
+    const evidence = run.evidence.find(({ key }) => code === 'violated' && key === values['check']);
+    if (evidence !== undefined) return this.openEvidence(evidence.key);
+    stage.dock.show('why');
+    this.reset(run);
+    this.why.explain(step);
+    if (row >= 0) await this.openRecord(row, 'seek').then(() => this.why.explain(step));
+    const chain = chainOf(run, step);
+    const times = [at, ...chain.map((moment) => moment.at)];
+    const [from, to] = [Math.min(...times), Math.max(...times)];
+    const margin = Math.max(500_000, (to - from) / 8);
+    stage.timeline.fitNodes(
+      [...new Set(chain.flatMap(({ about }) => about))].filter((name) => run.nodes.includes(name)),
+    );
+    stage.timeline.lookAt(from - margin, to + margin);
+  }
+
+  async openRecord(row: number, movement: Movement = 'fit'): Promise<void> {
+    const { stage } = this;
+    const run = stage.current();
+    if (run === null) return;
+    const record = await stage.client.ask('record', { run: run.id, row });
+    // A lesson covers what follows its question.
+    if (stage.current()?.id !== run.id || record.at >= (stage.timeline.coveredFrom ?? Infinity)) return;
+    this.record = record;
+    stage.followWrite(row);
+    stage.timeline.select(record);
+    if (movement === 'fit') this.fit(record);
+    if (movement !== 'stay') stage.rest(record.at);
+    this.fill(run, null);
+    this.why.explainRecord(row);
+    const sign = markOf(run.moments.find((moment) => moment.row === row)?.kind ?? 'mark');
+    this.inspector.replaceChildren(
+      ...recordPanel(record, sign && text(sign.says), (other) => void this.openRecord(other)),
+    );
+  }
+
+  private fit({ at, node, arrow }: RecordView): void {
+    const { timeline } = this.stage;
+    timeline.fitNodes(arrow === null ? [node] : []);
+    if (arrow !== null) timeline.showRows([arrow.from, arrow.to]);
+    const { from, to } = timeline.range;
+    const margin =
+      arrow === null
+        ? Math.min((to - from) / 2, DECISIONS_MICROS / 3)
+        : FLIGHTS_BESIDE * Math.max(100, at - arrow.sentAt);
+    timeline.lookAt(at - margin, at + margin);
+  }
+
+  private fill(run: RunView, evidence: Evidence | null): void {
+    // The story's chain is about losses and downtime. Beside a violation it would read as its cause.
+    this.why.root.hidden = evidence !== null && evidence.kind !== 'loss';
+    this.evidence.replaceChildren(
+      ...(evidence === null ? [] : [evidencePanel(run, evidence, (at) => this.stage.rest(at))]),
+    );
+    this.findings.replaceChildren(...findingLinks(run, evidence, (key) => void this.openEvidence(key)));
+  }
+}

@@ -1,0 +1,169 @@
+/** The evidence of a violation, a lost write or a failed test, with the messages of the trace that belong to it. */
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import type { SavedTest, TestStep } from '../../../scenarios/authoring/savedRun.ts';
+import { operationText } from '../../../sim/client/operationText.ts';
+import type { LostWrite, VerdictReport, ViolationReport } from '../../../sim/report.ts';
+import { type Wording, phrase } from '../../../sim/text/phrase.ts';
+import { CHECKS } from '../../../sim/verify/checkRows.ts';
+import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
+import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
+import type { Played } from '../play.ts';
+import type { Recording } from '../recording.ts';
+import { type Arrow, arrowAt } from '../slice.ts';
+
+export interface EvidenceItem {
+  /** The simulated time, in microseconds. */
+  readonly at: number;
+  readonly node: string;
+  readonly what: Wording;
+  /** The message that the node was handling. */
+  readonly arrow: Arrow | null;
+  /** Set if the item is on the lane of the test's steps. */
+  readonly step?: TestStep;
+}
+
+export interface Evidence {
+  readonly kind: 'violation' | 'loss' | 'test' | 'saved';
+  /** Identifies it in an address: the name of the invariant, `test`, or `loss-` and the index of the write. */
+  readonly key: string;
+  /** Whether it makes the run fail. */
+  readonly isFailure: boolean;
+  /** What the invariant promises, in English. */
+  readonly rule?: string | undefined;
+  /** For a lost write: who got its OK. */
+  readonly lead?: Wording | undefined;
+  readonly finding: Wording;
+  /** Null if a custom invariant does not say when. */
+  readonly at: number | null;
+  readonly nodes: readonly string[];
+  /** Sorted by time. */
+  readonly items: readonly EvidenceItem[];
+}
+
+/** Of a failed test, so many of the last steps, and of its last messages, are evidence. */
+const TEST_STEPS_MAX = 5;
+const TEST_MESSAGES_MAX = 2;
+
+const microsOf = (ms: number): number => Math.round(ms * MICROS_PER_MS);
+
+const itemsOf = (recording: Recording, { events }: ViolationReport): readonly EvidenceItem[] =>
+  events.map(({ atMs, node, event, text, phrase: what = text }) => {
+    const arrow = arrowAt(recording, event - 1);
+    return { at: microsOf(atMs), node, what, arrow: arrow?.to === node ? arrow : null };
+  });
+
+const arrange = (
+  given: readonly EvidenceItem[],
+  others: readonly string[],
+): Pick<Evidence, 'at' | 'nodes' | 'items'> => {
+  const items = given.toSorted((left, right) => left.at - right.at);
+  const nodes = items.flatMap(({ node, arrow }) => (arrow === null ? [node] : [arrow.from, arrow.to]));
+  return { at: items.at(-1)?.at ?? null, nodes: [...new Set([...nodes, ...others])], items };
+};
+
+/** A custom invariant may give no more than an event. */
+const bareItems = (recording: Recording, { event = 0, detail }: VerdictReport): readonly EvidenceItem[] => {
+  const row = event - 1;
+  if (row < 0 || row >= recording.count) return [];
+  return [
+    {
+      at: recording.rows.at[row] as number,
+      node: recording.nodeName(row),
+      what: detail,
+      arrow: arrowAt(recording, row),
+    },
+  ];
+};
+
+const ofVerdict = (recording: Recording, verdict: VerdictReport, isFailure: boolean): Evidence => {
+  const { name, detail, phrase: finding = detail, violation } = verdict;
+  const items = violation === undefined ? bareItems(recording, verdict) : itemsOf(recording, violation);
+  const rule = CHECKS.find((check) => check.name === name)?.says;
+  return { kind: 'violation', key: name, isFailure, rule, finding, ...arrange(items, violation?.nodes ?? []) };
+};
+
+/** The first message after the execution that brought the command to each copy. A copy by a snapshot has none. */
+const copiesOf = (
+  recording: Recording,
+  { node, operation, execution }: LostWrite,
+  endAt: number,
+): readonly EvidenceItem[] => {
+  if (execution === undefined) return [];
+  const [executedAt, command] = [microsOf(execution.atMs), operationText(operation).toLowerCase()];
+  const [awaited, holders] = [new Set(execution.copies), new Set([node])];
+  const items: EvidenceItem[] = [];
+  for (let row = recording.firstAt(executedAt), end = recording.firstAt(endAt); row < end && awaited.size > 0; row++) {
+    const arrow = awaited.has(recording.nodeName(row)) ? arrowAt(recording, row) : null;
+    if (arrow === null || arrow.isDropped || arrow.sentAt < executedAt || !holders.has(arrow.from)) continue;
+    if (!arrow.text.toLowerCase().split('; ').includes(command)) continue;
+    awaited.delete(arrow.to);
+    holders.add(arrow.to);
+    items.push({ at: arrow.at, node: arrow.to, what: phrase('seen.copied', { node: arrow.to }), arrow });
+  }
+  return items;
+};
+
+/** Null if the ledger has no lost write with this index. */
+export const evidenceOfLoss = ({ recording, report }: Played, index: number): Evidence | null => {
+  const write = report.ledger.lostWrites[index];
+  if (write === undefined) return null;
+  const path = lossEvidence(write);
+  const items = [...itemsOf(recording, path), ...copiesOf(recording, write, microsOf(path.atMs))];
+  const lead = items.find(({ node }) => node === write.client)?.what;
+  const finding = write.phrase ?? write.cause;
+  return { kind: 'loss', key: `loss-${index}`, isFailure: false, lead, finding, ...arrange(items, path.nodes) };
+};
+
+const ofTest = ({ recording, scenario }: Played, { steps }: SavedTest, failure: TestStep): Evidence => {
+  const servers = scenario.topology.processes.filter(({ kind }) => kind === 'redis').map(({ name }) => name);
+  const machines = scenario.workload.outside?.map(({ name }) => name) ?? [];
+  const messages: EvidenceItem[] = [];
+  for (let row = recording.firstAt(failure.to + 1) - 1; row >= 0 && messages.length < TEST_MESSAGES_MAX; row--) {
+    const arrow = recording.word(row) === '' ? null : arrowAt(recording, row);
+    if (arrow === null || arrow.isDropped) continue;
+    const { at, from, to, text } = arrow;
+    if ([servers, machines].every((side) => side.includes(from) || side.includes(to)))
+      messages.unshift({ at, node: to, what: { code: 'evidence.receives', values: { from, to, text } }, arrow });
+  }
+  const itemOf = (step: TestStep): EvidenceItem => ({
+    at: step.from,
+    node: step.machine,
+    what: step.text,
+    arrow: null,
+    step,
+  });
+  // Of a loop, only the last pass is listed.
+  const distinct = [...new Map(steps.map((step) => [step.place ?? step.text, step])).values()];
+  const last = distinct.sort((left, right) => left.from - right.from).slice(-TEST_STEPS_MAX);
+  const items = [
+    ...messages,
+    ...last.map(itemOf),
+    { ...itemOf(failure), what: { code: 'evidence.fails', values: {} } },
+  ];
+  return { kind: 'test', key: 'test', isFailure: true, finding: failure.text, ...arrange(items, servers) };
+};
+
+/** The failure that the user's own code found when the run was saved. A browser does not run that code. */
+export const recordedFailure = ({ test, own, failure, report }: Played): string | null => {
+  if (test?.failure !== undefined) return test.failure.text;
+  const hasOwnCode = own?.property !== undefined || (own?.checks ?? []).length > 0;
+  if (failure === undefined || !hasOwnCode || report.verdicts.some(({ name }) => name === failure.check)) return null;
+  return `${failure.check}: ${failure.cause}`;
+};
+
+/** The failure that the run was saved for comes first, then its other failures, then the violations that were expected. */
+export const evidenceOfRun = (played: Played, isFork: boolean): readonly Evidence[] => {
+  const { recording, report, test, failure } = played;
+  // What a scenario expects of its end does not apply to a fork.
+  const failed = failedVerdicts(report).filter(({ event }) => !isFork || event !== undefined);
+  const verdicts = new Set([
+    ...failed.filter(({ name }) => name === failure?.check),
+    ...failed,
+    ...report.verdicts.filter(({ verdict, event }) => verdict === 'violated' && event !== undefined),
+  ]);
+  const violations = [...verdicts].map((verdict) => ofVerdict(recording, verdict, failed.includes(verdict)));
+  if (test?.failure !== undefined) return [ofTest(played, test, test.failure), ...violations];
+  const finding = recordedFailure(played);
+  if (finding === null) return violations;
+  return [{ kind: 'saved', key: 'test', isFailure: true, finding, ...arrange([], []) }, ...violations];
+};

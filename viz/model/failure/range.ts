@@ -1,0 +1,66 @@
+/** The messages and the log lines of some nodes in a range of time. */
+import { KIND } from '../../../sim/time/kinds.ts';
+import type { Played } from '../play.ts';
+import { NONE, type Recording } from '../recording.ts';
+import { arrowAt } from '../slice.ts';
+import { firstNot } from '../sorted.ts';
+
+export interface RangeRequest {
+  /** Simulated microseconds. If there are too many lines, those nearest to `around` are listed. */
+  readonly from: number;
+  readonly to: number;
+  readonly around: number;
+  readonly nodes: readonly string[];
+}
+
+export interface RangeLine {
+  readonly row: number;
+  readonly at: number;
+  /** The node, or both ends of a message. */
+  readonly who: string;
+  readonly text: string;
+}
+
+export interface RangeList {
+  readonly total: number;
+  readonly lines: readonly RangeLine[];
+}
+
+export type RangeView = Readonly<Record<'messages' | 'logs', RangeList>>;
+
+const LINES_MAX = 100;
+
+/** Leaves out segments without data, and the traffic of probes unless they are among the nodes. */
+export const readRange = ({ recording, scenario }: Played, { from, to, around, nodes }: RangeRequest): RangeView => {
+  const { rows } = recording;
+  const isShown = recording.nodes.map((name) => nodes.includes(name));
+  const isHidden = recording.nodes.map(
+    (name, node) => !isShown[node] && scenario.workload.probes.some((probe) => probe.name === name),
+  );
+  const [messages, logs]: [number[], number[]] = [[], []];
+  for (let row = recording.firstAt(from), end = recording.firstAt(Math.floor(to) + 1); row < end; row++) {
+    const [message, node] = [rows.message[row] as number, rows.node[row] as number];
+    if (isShown[node] && rows.kind[row] === KIND.log) logs.push(row);
+    if (message === NONE || recording.text(message) === '') continue;
+    const sender = recording.messages.from[message] as number;
+    if ((isShown[node] || isShown[sender]) && !isHidden[node] && !isHidden[sender]) messages.push(row);
+  }
+  const listOf = (all: readonly number[]): RangeList => {
+    const middle = firstNot(all, (row) => (rows.at[row] as number) <= around);
+    const first = Math.max(0, Math.min(all.length - LINES_MAX, middle - LINES_MAX / 2));
+    return { total: all.length, lines: all.slice(first, first + LINES_MAX).map((row) => lineOf(recording, row)) };
+  };
+  return { messages: listOf(messages), logs: listOf(logs) };
+};
+
+const lineOf = (recording: Recording, row: number): RangeLine => {
+  const [at, arrow] = [recording.rows.at[row] as number, arrowAt(recording, row)];
+  if (arrow !== null)
+    return { row, at, who: `${arrow.from} ${arrow.isDropped ? '✕' : '→'} ${arrow.to}`, text: arrow.text };
+  return {
+    row,
+    at,
+    who: recording.nodeName(row),
+    text: recording.withNames(String(recording.detail(row)?.['message'])),
+  };
+};

@@ -1,0 +1,78 @@
+/** Below the timeline: the decoded messages of the nodes and the time in view, and their log lines beside them. */
+import type { RangeList, RangeRequest, RangeView } from '../model/failure/range.ts';
+import { secondsText } from '../texts/evidenceWords.ts';
+import { text } from '../texts/text.ts';
+import { element } from '../ui/dom.ts';
+
+export interface RangeEvents {
+  /** What is in view now, and the records that it marks. Null if nothing is to be listed. */
+  wanted(): (RangeRequest & { readonly marked: readonly number[] }) | null;
+  read(request: RangeRequest): Promise<RangeView>;
+  go(row: number): void;
+}
+
+const REST_MS = 150;
+
+export class RangePanel {
+  private readonly root: HTMLElement;
+  private readonly events: RangeEvents;
+  private readonly title = element('summary');
+  private readonly lists = element('div', { class: 'lists' });
+  private rest = 0;
+
+  constructor(root: HTMLElement, events: RangeEvents) {
+    this.root = root;
+    this.events = events;
+    root.append(this.title, this.lists);
+  }
+
+  /** The lists follow once the view rests. */
+  moved(): void {
+    clearTimeout(this.rest);
+    this.rest = window.setTimeout(
+      () => this.fill().catch((error: unknown) => this.lists.replaceChildren(String(error))),
+      REST_MS,
+    );
+  }
+
+  private async fill(): Promise<void> {
+    const [wanted, { rest }] = [this.events.wanted(), this];
+    if (wanted === null) return;
+    const view = await this.events.read(wanted);
+    if (rest !== this.rest) return;
+    const { from, to, around, marked } = wanted;
+    const hadFocus = this.lists.contains(document.activeElement);
+    this.title.textContent = text('range.title', { from: secondsText(from, 3), to: secondsText(to, 3) });
+    this.lists.replaceChildren();
+    for (const name of ['messages', 'logs'] as const) this.addList(name, view[name], around, marked);
+    if (hadFocus) this.root.querySelector<HTMLElement>('.marked')?.focus({ preventScroll: true });
+  }
+
+  private addList(name: keyof RangeView, { total, lines }: RangeList, around: number, marked: readonly number[]): void {
+    const items = lines.map(({ row, at, who, text: said }) => {
+      const attributes = { type: 'button', class: marked.includes(row) ? 'marked' : '' };
+      const made = element(
+        'button',
+        attributes,
+        element('span', { class: 'quiet' }, secondsText(at, 4)),
+        ' ',
+        element('b', {}, who),
+        ` ${said}`,
+      );
+      made.addEventListener('click', () => this.events.go(row));
+      return element('li', {}, made);
+    });
+    const note =
+      total === 0 ? text('range.none') : total > lines.length ? text('range.some', { shown: lines.length, total }) : '';
+    const list = element('ol', {}, ...items);
+    const heading = element(
+      'p',
+      {},
+      element('b', {}, text(`range.${name}`)),
+      ' ',
+      element('span', { class: 'quiet' }, note),
+    );
+    this.lists.append(element('div', { 'data-list': name }, heading, list));
+    list.scrollTop = (items[lines.findLastIndex(({ at }) => at <= around)]?.offsetTop ?? 0) - list.clientHeight * 0.7;
+  }
+}

@@ -1,0 +1,9 @@
+/** Words that the timeline and its panels share. */
+import { microsAsSeconds } from '../../engine/core/units.ts';
+import type { Evidence } from '../model/failure/evidence.ts';
+import { text } from './text.ts';
+
+export const secondsText = (micros: number, digits: number): string =>
+  text('report.seconds', { seconds: microsAsSeconds(Math.max(0, Math.round(micros)), digits) });
+
+export const evidenceTitle = ({ kind, key }: Evidence): string => text(`evidence.${kind}`, { name: key });

@@ -1,0 +1,132 @@
+/**
+ * A picture as plain data: shapes, labels that never overlap, and the places that react to the pointer. The page and the
+ * exports render the same drawing.
+ */
+import type { Pattern } from '../ui/palette.ts';
+import type { Hit } from './hit.ts';
+
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Bar extends Box {
+  readonly colour: string;
+  readonly pattern?: Pattern;
+  readonly opacity?: number;
+}
+
+export interface Stroke {
+  /** SVG path data. */
+  readonly path: string;
+  readonly colour: string;
+  readonly width: number;
+  readonly dashes?: readonly number[];
+  readonly opacity?: number;
+}
+
+/** One character, centred on its place. */
+export interface Glyph {
+  readonly glyph: string;
+  readonly colour: string;
+  readonly x: number;
+  readonly y: number;
+}
+
+export type Shape = Bar | Stroke | Glyph;
+
+export interface LabelLook {
+  readonly colour: string;
+  readonly ground?: string;
+  /** Its class on the page. */
+  readonly kind?: 'message' | 'badge' | 'violation';
+}
+
+export interface Label extends Box, LabelLook {
+  readonly text: string;
+}
+
+/** A box, or with `isLine` its diagonal, whose height may be negative. */
+export interface Target extends Box {
+  readonly isLine?: true;
+  /** `at`: the time under the pointer. */
+  readonly hit: (at: number) => Partial<Hit>;
+}
+
+/** The left edge and the vertical middle of a label. */
+export type Spot = readonly [x: number, y: number];
+
+export const LABEL_FONT = '600 13px system-ui, sans-serif';
+export const LABEL_HEIGHT = 18;
+export const LABEL_PADDING = 4;
+const LABELS_MAX = 160;
+
+interface Wish {
+  readonly wordings: readonly string[];
+  readonly look: LabelLook;
+  readonly spots: (width: number) => readonly Spot[];
+}
+
+export interface Paper {
+  readonly width: number;
+  readonly height: number;
+  /** The width of a text in `LABEL_FONT`. */
+  readonly measure: (text: string) => number;
+}
+
+const overlaps = (one: Box, other: Box): boolean =>
+  one.y < other.y + other.height &&
+  other.y < one.y + one.height &&
+  one.x < other.x + other.width &&
+  other.x < one.x + one.width;
+
+export class Drawing {
+  readonly shapes: Shape[] = [];
+  readonly targets: Target[] = [];
+  /** Places that only a badge may cover. */
+  readonly reserved: Box[] = [];
+  private readonly wishes: Wish[] = [];
+
+  /** Asks for a label. It gets the first wording for which a spot is free. Like shapes, later labels prevail. */
+  label(wordings: Wish['wordings'], look: LabelLook, spots: Wish['spots']): void {
+    this.wishes.push({ wordings, look, spots });
+  }
+
+  placeLabels(paper: Paper): readonly Label[] {
+    const labels: Label[] = [];
+    for (const wish of this.wishes.toReversed()) {
+      const label = this.place(wish, paper, labels);
+      if (label !== null && labels.push(label) === LABELS_MAX) break;
+    }
+    return labels;
+  }
+
+  private place({ wordings, look, spots }: Wish, paper: Paper, placed: readonly Box[]): Label | null {
+    for (const text of wordings) {
+      const width = Math.max(LABEL_HEIGHT, Math.ceil(paper.measure(text)) + 2 * LABEL_PADDING);
+      for (const [x, middle] of spots(width)) {
+        const box = { x: Math.round(x), y: Math.round(middle - LABEL_HEIGHT / 2), width, height: LABEL_HEIGHT };
+        if (box.x < 0 || box.y < 0 || box.x + width > paper.width || box.y + box.height > paper.height) continue;
+        const collides = (other: Box): boolean => overlaps(box, other);
+        if (!placed.some(collides) && (look.kind === 'badge' || !this.reserved.some(collides)))
+          return { ...box, ...look, text };
+      }
+    }
+    return null;
+  }
+}
+
+const SPOTS_ALONG_MAX = 12;
+
+/** Spots inside a bar, from its left end on. */
+export const along =
+  ({ x, y, width: room, height }: Box): Wish['spots'] =>
+  (width) => {
+    const spots: Spot[] = [];
+    const step = Math.max(12, room / SPOTS_ALONG_MAX);
+    for (let left = 2; left + width <= room; left += spots.length === 1 ? 10 : step)
+      spots.push([x + left, y + height / 2]);
+    return spots;
+  };

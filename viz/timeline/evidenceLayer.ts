@@ -1,0 +1,39 @@
+/** The evidence in red: a line at the time of the failure, its messages, and a numbered badge for each item. */
+import { phrased } from '../texts/text.ts';
+import { evidenceTitle } from '../texts/evidenceWords.ts';
+import { drawArrow } from './arrowsLayer.ts';
+import type { Drawing, Spot } from './drawing.ts';
+import { middleOf } from './layout.ts';
+import { type Scene, isKnown, xOf } from './scene.ts';
+
+export const drawEvidence = (drawing: Drawing, scene: Scene): void => {
+  const { evidence, palette, layout, height } = scene;
+  const failure = evidence ?? scene.run.evidence.find(({ isFailure }) => isFailure);
+  const look = { colour: palette.onStrong, ground: palette.fates.lost };
+  if (failure !== undefined && failure.at !== null && isKnown(scene, failure.at)) {
+    const x = Math.round(xOf(scene, failure.at));
+    drawing.shapes.push({ x: x - 1, y: 0, width: 2, height, colour: palette.fates.lost });
+    drawing.label([evidenceTitle(failure)], { ...look, kind: 'violation' }, (width) => [
+      [x - width, 9],
+      [x, 9],
+      ...(x >= 0 && x <= scene.width ? [[0, 9] as const] : []),
+    ]);
+  }
+  if (evidence === null) return;
+  const arrows = new Map(evidence.items.map(({ arrow }) => [arrow?.row, arrow]));
+  for (const arrow of arrows.values()) if (arrow !== null) drawArrow(drawing, scene, arrow, palette.bad, 'strong');
+  evidence.items.forEach(({ at, node, what, step }, index) => {
+    const row =
+      step === undefined
+        ? layout.nodeRows.get(node)
+        : layout.rows.find(({ kind, name }) => kind === 'steps' && name === node);
+    const x = xOf(scene, at);
+    if (row === undefined || x < 0 || x > scene.width) return;
+    const y = middleOf(row);
+    drawing.targets.push({ x: x - 9, y: y - 9, width: 18, height: 18, hit: () => ({ at, text: phrased(what) }) });
+    // Items of one instant are lined up before the last of them.
+    drawing.label([String(index + 1)], { ...look, kind: 'badge' }, (width) =>
+      [-1, 1].flatMap((side) => Array.from({ length: 24 }, (_, shift): Spot => [x - width / 2 + side * shift * 10, y])),
+    );
+  });
+};

@@ -1,0 +1,26 @@
+/** Groups the data nodes of a run by the primary that they replicate from at first. */
+import { type Lane, byText } from '../model/lanes.ts';
+import type { RunView } from '../model/runStore.ts';
+
+/** Each shard begins with that primary. */
+export const shardsOf = ({ lanes, beliefs, names }: RunView): readonly (readonly Lane[])[] => {
+  const nameOf = new Map(names);
+  const servers = lanes.filter(({ kind }) => kind === 'data').sort((left, right) => byText(left.name, right.name));
+  const links = beliefs
+    .filter(({ believer }) => servers.some(({ name }) => name === believer))
+    .flatMap(({ believer: replica, spans }) =>
+      spans.map(({ from, primary }) => ({ from, replica, primary: nameOf.get(primary ?? '') ?? replica })),
+    )
+    .sort((left, right) => left.from - right.from);
+  const primaryOf = new Map<string, string>();
+  const rootOf = (name: string): string => (primaryOf.has(name) ? rootOf(primaryOf.get(name) as string) : name);
+  for (const { replica, primary } of links)
+    if (!primaryOf.has(replica) && rootOf(primary) !== replica) primaryOf.set(replica, primary);
+  return [...new Set(servers.map(({ name }) => rootOf(name)))]
+    .sort(byText)
+    .map((root) =>
+      servers
+        .filter(({ name }) => rootOf(name) === root)
+        .sort((left, right) => Number(right.name === root) - Number(left.name === root)),
+    );
+};

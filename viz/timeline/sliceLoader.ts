@@ -1,0 +1,70 @@
+/** Asks the worker for the messages and replies in view and beside it, one question at a time. */
+import { NONE } from '../model/recording.ts';
+import { COLUMNS_MAX, type Slice, type SliceRequest } from '../model/slice.ts';
+import type { RunStoreClient } from '../worker/runStoreClient.ts';
+import { type Scene, type Window, detailOf } from './scene.ts';
+
+export interface HiddenMessages {
+  readonly hiddenWords: ReadonlySet<string>;
+  readonly hiddenNodes: ReadonlySet<string>;
+}
+
+/** What is asked for beyond either edge, as a share of the window, so that panning shows it at once. */
+const BESIDE = 0.5;
+/** A slice serves until an edge of the window has moved by this share of its width. */
+const DRIFT_MAX = 0.1;
+const COLUMN_PIXELS = 4;
+
+export class SliceLoader {
+  slice: Slice | null = null;
+  private readonly client: RunStoreClient;
+  private readonly loaded: () => void;
+  /** The window of the last question; null if its answer is no longer wanted. */
+  private asked: Window | null = null;
+  private isAsking = false;
+
+  constructor(client: RunStoreClient, loaded: () => void) {
+    this.client = client;
+    this.loaded = loaded;
+  }
+
+  /** The run, its rows, the scale or the filter has changed. */
+  forget(): void {
+    this.slice = null;
+    this.asked = null;
+  }
+
+  update(scene: Scene, hidden: HiddenMessages): void {
+    if (this.isAsking || detailOf(scene) === 'roles' || this.covers(scene.window)) return;
+    this.isAsking = true;
+    this.asked = scene.window;
+    const done = (slice: Slice | null): void => {
+      this.isAsking = false;
+      if (this.asked !== null) this.slice = slice;
+      this.loaded();
+    };
+    this.client.ask('slice', { run: scene.run.id, request: requestOf(scene, hidden) }).then(done, () => done(null));
+  }
+
+  private covers({ from, to }: Window): boolean {
+    const { asked } = this;
+    return asked !== null && Math.max(Math.abs(asked.from - from), Math.abs(asked.to - to)) < DRIFT_MAX * (to - from);
+  }
+}
+
+export const requestOf = (
+  { run, layout, map, window, width }: Scene,
+  { hiddenWords, hiddenNodes }: HiddenMessages,
+): SliceRequest => {
+  const length = (window.to - window.from) * (1 + 2 * BESIDE);
+  const from = (window.from + window.to - length) / 2;
+  const columns = Math.min(COLUMNS_MAX, Math.ceil((width * (1 + 2 * BESIDE)) / COLUMN_PIXELS));
+  const lanes = new Map([...layout.nodeRows.keys()].map((name, index) => [name, index]));
+  return {
+    edges: Float64Array.from({ length: columns + 1 }, (_, edge) => map.at(from + (edge * length) / columns)),
+    lanes: lanes.size,
+    laneOf: Int16Array.from(run.nodes, (name) => lanes.get(name) ?? NONE),
+    words: Uint8Array.from(run.words, (word) => Number(!hiddenWords.has(word))),
+    talkers: Uint8Array.from(run.nodes, (name) => Number(!hiddenNodes.has(name))),
+  };
+};

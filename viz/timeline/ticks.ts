@@ -1,0 +1,45 @@
+/** The labelled times of the axis: round ones, or those of the evidence while the scale is fitted to it. */
+import { ticks } from 'd3';
+import { secondsText } from '../texts/evidenceWords.ts';
+import { type Scene, timeAt, xOf } from './scene.ts';
+
+export interface Tick {
+  readonly x: number;
+  readonly text: string;
+  /** The place of its text, which stays inside the picture. */
+  readonly left: number;
+  readonly width: number;
+}
+
+const TICK_DISTANCE = 120;
+const TEXT_GAP = 6;
+
+/** The fewest decimals of a second that tell these rising times apart. */
+const digitsFor = (times: readonly number[]): number => {
+  const gap = Math.min(...times.slice(1).map((at, index) => at - (times[index] as number)));
+  return Math.min(6, Math.max(0, 6 - Math.floor(Math.log10(gap) + 1e-6)));
+};
+
+export const ticksOf = (scene: Scene): readonly Tick[] => {
+  const { evidence, map, run } = scene;
+  const [from, to] = [Math.max(0, timeAt(scene, 0)), timeAt(scene, scene.width)];
+  const fitted =
+    evidence !== null && map.mode === 'evidence'
+      ? [...new Set(evidence.items.map(({ at }) => at))].filter((at) => at >= from && at <= to)
+      : [];
+  const times =
+    fitted.length > 0 ? fitted : ticks(from, Math.min(to, run.endAt), Math.max(2, scene.width / TICK_DISTANCE));
+  const digits =
+    fitted.length > 0
+      ? Math.min(4, Math.max(3, digitsFor(times)))
+      : digitsFor(times.length > 1 ? times : [0, (to - from) / 10]);
+  const found: Tick[] = [];
+  // From the right, since the last time of evidence is that of the failure.
+  for (const at of times.toReversed()) {
+    const [x, text] = [Math.round(xOf(scene, at)), secondsText(at, digits)];
+    const width = Math.ceil(scene.measure(text));
+    const left = Math.max(0, Math.min(scene.width - width, Math.round(x - width / 2)));
+    if (left + width + TEXT_GAP <= (found[0]?.left ?? Infinity)) found.unshift({ x, text, left, width });
+  }
+  return found;
+};
