@@ -58,6 +58,7 @@ export {
   SENTINEL_FIELD,
   SENTINEL_TEXT,
 } from './protocol/sentinelNames.ts';
+export { busText, splitBusMessages } from './cluster/busText.ts';
 export {
   CLIENT_TYPE_PRIMARY,
   COMMAND_SLAVEOF,

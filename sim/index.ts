@@ -40,7 +40,7 @@ export type {
   PreStop,
   RestartDelays,
 } from './topology/platform.ts';
-export { redactSecrets } from './importers/secrets/placeholders.ts';
+export { redactSecrets } from './secrets/placeholders.ts';
 export {
   type DeploymentChoice,
   type DeploymentFile,
@@ -63,7 +63,7 @@ export { type OpenOptions, idleScenario, openScenario } from './live/openScenari
 export type { Step } from './live/steps.ts';
 export type { Arrival, OutsideSpec } from './app/outside/arrivals.ts';
 export { validateScenario } from './validate/validateScenario.ts';
-export type { Check, CheckResult, FinalState } from './verify/check.ts';
+export type { Check, CheckResult, FinalState, Observation } from './verify/check.ts';
 export type { Statements } from './verify/statements.ts';
 export { Violations } from './verify/check.ts';
 export type { Operation } from './client/history.ts';

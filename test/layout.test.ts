@@ -36,6 +36,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/net',
   'sim/proxy',
   'sim/topology',
+  'sim/secrets',
   'sim/scenario.ts',
   'sim/report.ts',
   'sim/events',

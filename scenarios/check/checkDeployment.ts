@@ -14,7 +14,7 @@ import {
 } from '../../sim/importers/deployment/importDeployment.ts';
 import { type SizeChoice, applySize } from '../../sim/importers/deployment/applySize.ts';
 import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
-import { redactTopology } from '../../sim/importers/secrets/placeholders.ts';
+import { redactTopology } from '../../sim/secrets/placeholders.ts';
 import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
 import { type DecisionTools, decideFixes } from './findings/decisions.ts';
 import { formedInTime } from './largeClusters.ts';

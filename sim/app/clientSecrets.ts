@@ -8,9 +8,9 @@
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import type { ResolvedScenario } from '../scenario.ts';
-import { mapCommand } from '../importers/secrets/passwordPlaces.ts';
-import { Placeholders, isPlaceholder } from '../importers/secrets/placeholders.ts';
-import { Redactor, namesIn } from '../importers/secrets/redactor.ts';
+import { mapCommand } from '../secrets/passwordPlaces.ts';
+import { Placeholders, isPlaceholder } from '../secrets/placeholders.ts';
+import { Redactor, namesIn } from '../secrets/redactor.ts';
 import { type Topology, passwordOf } from '../topology/topology.ts';
 import { serversBehind } from '../topology/proxies.ts';
 

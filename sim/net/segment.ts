@@ -35,7 +35,8 @@ export class Segment extends SimEvent {
   }
 
   override detail(): TraceDetail {
-    const { sender } = this.flow;
+    const { sender, receiver } = this.flow;
+    const dropped = this.flow.obstacle() ?? (this.b > 0 && receiver.rejectsData() ? 'closed' : null);
     return {
       connection: this.a,
       from: sender.nodeName,
@@ -43,7 +44,7 @@ export class Segment extends SimEvent {
       bytes: this.b,
       message: messageName(this.chunk),
       ...((this.flags & FIN) !== 0 ? { fin: true } : {}),
-      ...(this.flow.obstacle() === null ? {} : { dropped: true }),
+      ...(dropped === null ? {} : { dropped }),
     };
   }
 

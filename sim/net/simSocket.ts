@@ -199,7 +199,7 @@ export class SimSocket implements Connection, Work {
   receive(chunk: Bytes, flags: number): void {
     this.lastHeardAt = this.stack.kernel.now;
     if ((flags & ACCEPT) !== 0 && this.listener !== null && !this.listener.enqueue(this)) this.retire();
-    if (this.state === CLOSED || this.error !== null) {
+    if (this.rejectsData()) {
       if (chunk.length > 0 || (flags & ACCEPT) !== 0) this.in?.answerReset();
       return;
     }
@@ -210,6 +210,11 @@ export class SimSocket implements Connection, Work {
     }
     if ((flags & FIN) !== 0) this.isFinReceived = true;
     this.wake();
+  }
+
+  /** Whether data that arrives is answered with a reset. */
+  rejectsData(): boolean {
+    return this.state === CLOSED || this.error !== null;
   }
 
   /** Called when the connection is lost. */

@@ -5,13 +5,11 @@
  * Always holds: a value is shown only once its whole frame has arrived, and is redacted before it is shortened. So no
  * part of a password appears, wherever the network splits the stream.
  */
-import { readU32 } from '../../engine/cluster/busWire.ts';
 import { ballastBytes } from '../../engine/core/ballast.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
-import { SENTINEL_COMMAND } from '../../engine/protocol/sentinelNames.ts';
-import { isPasswordParameter, mapCommand } from '../importers/secrets/passwordPlaces.ts';
-import { Redactor } from '../importers/secrets/redactor.ts';
-import { busText } from './busText.ts';
+import { SENTINEL_COMMAND, busText, splitBusMessages } from '../../engine/index.ts';
+import { isPasswordParameter, mapCommand } from '../secrets/passwordPlaces.ts';
+import { Redactor } from '../secrets/redactor.ts';
 import { commandText, decoded } from './commandText.ts';
 import { type Frame, FrameReader, NIL } from './frameReader.ts';
 import type { TraceDetail } from './traceEvent.ts';
@@ -24,10 +22,8 @@ const WORD_LENGTH_MAX = 60;
 const LINE_LENGTH_MAX = 160;
 const SECRETS_MAX = 64;
 const BUS_SIGNATURE = 'RCmb';
-/** The signature and the length. */
-const BUS_PREFIX_BYTES = 8;
 const HELLO_CHANNEL = '__sentinel__:hello';
-const INFO_FIELDS = /^(?:role|\w+_link_status|[a-z]+_repl_offset|\w+_priority):\w+/gm;
+const INFO_FIELDS = /^(?:role|cluster_state|cluster_slots_ok|\w+_link_status|[a-z]+_repl_offset|\w+_priority):\w+/gm;
 
 interface Direction {
   readonly frames: FrameReader;
@@ -73,8 +69,8 @@ export class MessageDecoder {
     this.connections.set(id, connection);
     const isRequest = connection.client === from;
     const own = isRequest ? connection.requests : connection.replies;
-    // The bytes of a dropped segment are sent again.
-    const direction = dropped === true ? { frames: own.frames.copy(), bus: own.bus } : own;
+    // These bytes are sent again.
+    const direction = dropped === 'cut' || dropped === 'down' ? { frames: own.frames.copy(), bus: own.bus } : own;
     const texts = connection.isBus
       ? this.readBus(direction, payload)
       : direction.frames.read(payload).map((frame) => this.frameText(frame, connection, isRequest));
@@ -87,16 +83,9 @@ export class MessageDecoder {
   }
 
   private readBus(direction: Direction, payload: string): string[] {
-    const texts: string[] = [];
-    let rest = direction.bus + payload;
-    while (rest.length >= BUS_PREFIX_BYTES) {
-      const length = Math.max(BUS_PREFIX_BYTES, readU32(rest as Bytes, BUS_SIGNATURE.length));
-      if (rest.length < length) break;
-      texts.push(busText(rest.slice(0, length), (words) => this.wordsText(words)));
-      rest = rest.slice(length);
-    }
+    const { messages, rest } = splitBusMessages(direction.bus + payload);
     direction.bus = rest;
-    return texts;
+    return messages.map((message) => busText(message, (words) => this.wordsText(words)));
   }
 
   private frameText({ type, words }: Frame, connection: Connection, isRequest: boolean): string {
@@ -107,7 +96,7 @@ export class MessageDecoder {
       return (type === '-' ? '-' : '') + decoded(shortened(this.redacted(first), LINE_LENGTH_MAX));
     if (second === HELLO_CHANNEL && third.includes(',')) return helloText(third);
     if (isRequest) return this.requestText(words, connection);
-    const fields = /^(?:txt:)?# /.test(first) ? first.match(INFO_FIELDS) : null;
+    const fields = /^(?:txt:)?(?:# |cluster_state:)/.test(first) ? first.match(INFO_FIELDS) : null;
     if (fields !== null) return `${fields.join(' ')} …`;
     if (!'*~>%'.includes(type) || connection.purpose === 'replication' || (first === NIL && second === undefined))
       return this.wordsText(words);

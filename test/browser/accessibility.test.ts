@@ -95,6 +95,10 @@ describeInChromium('for everybody', () => {
     await page.goto(`${server.address}?${RUN}&lang=${lang}`);
     await shown(page);
     await showFullTimeline(page);
+    await page.keyboard.press('l');
+    await page.waitForSelector('#range li');
+    expect(await violations(page)).toEqual([]);
+    await page.keyboard.press('0');
     await openAll(page);
     await page.locator('.names .lane', { hasText: /^n1$/ }).focus();
     await page.keyboard.press('m');

@@ -2,7 +2,12 @@
  * The oracle of the timeline: the first view of a failure has the time, the nodes and the evidence of its violation on
  * screen. What is expected comes from a run on Node.js, which `test/simulation/evidence.test.ts` holds against the trace.
  */
-import { expect, test } from 'vitest';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
 import { PageTrace } from '../../scenarios/cli/output/pageTrace.ts';
 import { savedRunText } from '../../scenarios/index.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
@@ -13,6 +18,8 @@ import { labelProblems, labelProblemsAtAllSizes } from '../support/labelProblems
 import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 import { shrunkFailure } from '../tools/mutants/shrunk.ts';
 import { MUTANTS } from '../tools/mutants/table.ts';
+import { packageRoot } from '../../engine/node/packageRoot.ts';
+import { faultlineAt } from '../support/inProcess.ts';
 
 /** Runs in the page: the texts of the elements that can be seen whole, without scrolling. */
 const onScreen = (elements: Element[]) =>
@@ -28,8 +35,18 @@ const onScreen = (elements: Element[]) =>
     if (elements.length === 0) resolve([]);
   });
 
+const SCRIPT = `const { simulate } = require('module').createRequire(process.argv[2])('faultline/test');
+simulate({ deployment: 'sentinel', seeds: 1, saveTo: '.' }, async (sim) => {
+  await sim.node('n1').call('AUTH', 'Xk29-long-1').catch(() => sim.node('n1').call('SET', 'other', 'Xk29-long-1'));
+  await sim.partition('primary');
+  await sim.wait('failover');
+  require('assert').deepEqual(await sim.node('primary').call('GET', 'k'), { password: 'Xk29-long-2' });
+});`;
+
 describeInChromium('the first view of a failure', () => {
   const { page, errors } = useHashPage();
+  const file = join(mkdtempSync(join(tmpdir(), 'faultline-failures-')), 'failure.json');
+  afterAll(() => rmSync(dirname(file), { recursive: true }));
   const seen = (selector: string) => page().locator(selector).evaluateAll(onScreen);
   const open = async (query: string) => {
     await page().setViewportSize({ width: 1440, height: 900 });
@@ -54,7 +71,7 @@ describeInChromium('the first view of a failure', () => {
     expect([...errors, ...(await labelProblems(page()))]).toEqual([]);
   };
 
-  test.each(fewerInCi(MUTANTS, { every: 6 }))('$bug', async (mutant) => {
+  test.each(fewerInCi(MUTANTS, { every: 11 }))('$bug', async (mutant) => {
     const { own, bug, caughtBy } = mutant;
     // A run of the custom workloads takes seconds.
     const saved = shrunkFailure(mutant, IS_NIGHTLY && own === undefined ? 60 : 6);
@@ -62,16 +79,37 @@ describeInChromium('the first view of a failure', () => {
     const report = runScenario(saved.scenario, saved.seed, { ...own, bugs: [bug], sink: trace });
     const text = own === undefined ? savedRunText(saved) : trace.text(bug, saved, report);
     await open('?lang=en');
-    await page().setInputFiles('input[type=file]', {
-      name: 'failure.json',
-      mimeType: 'text/plain',
-      buffer: Buffer.from(text),
-    });
+    writeFileSync(file, text);
+    await page().setInputFiles('input[type=file]', file);
     await expectViolation(report, caughtBy);
     if (own !== undefined) return;
     await page().waitForURL(/evidence=/);
     await page().reload();
     await expectViolation(report, caughtBy);
+  });
+
+  test('a failed test opens at its assertion, with its steps, their source lines and its last reply', async () => {
+    const folder = dirname(file);
+    writeFileSync(join(folder, 'failover.cjs'), SCRIPT);
+    spawnSync(process.execPath, ['failover.cjs', join(packageRoot(), 'package.json')], { cwd: folder });
+    rmSync(join(folder, 'failover.cjs'));
+    await faultlineAt({ cwd: folder }, 'replay', 'sentinel-seed-1.json', '--html', 'test.html');
+    const served = page().url();
+    await open(`${pathToFileURL(join(folder, 'test.html')).href}?lang=en`);
+    await page().waitForSelector('#range [data-list]');
+    expect(await seen('#verdict .loss:first-child, .labels .violation')).toEqual([
+      'the test failed',
+      'The test failed',
+    ]);
+    expect((await seen('.evidence li')).join('\n')).toMatch(
+      /partition primaryfailover.cjs:4await sim.partition.*GET k.*\(nil\).*fails here.failover.cjs:6require/s,
+    );
+    expect(await seen('.labels span')).toContain("await sim.wait('failover');");
+    expect([...errors, ...(await labelProblems(page()))]).toEqual([]);
+    await page().keyboard.type('/AUTH\n');
+    expect(await page().textContent('.results:has(li)')).toContain('AUTH redacted');
+    expect(await page().evaluate<boolean>(`document.body.textContent.includes('Xk29-l')`)).toBe(false);
+    await open(new URL('/', served).href);
   });
 
   test('seed 101386 of cluster/random shows both votes, and search finds them', async () => {

@@ -95,6 +95,7 @@ describeInChromium('navigation', () => {
     ]);
     await page().goBack();
     await sees('#check');
+    await page().waitForFunction(`sessionStorage.getItem('faultline.check') !== null`, null, { timeout: 0 });
     await page().reload();
     await sees('#check');
   });

@@ -37,6 +37,10 @@ const cases = Object.entries(generations).flatMap(([file, links]) =>
   links.map((kept, index) => [`${file} ${index + 1}`, kept] as const),
 );
 
+/** `isDetailed` chose between two timelines. */
+const withoutLayout = (link: object) =>
+  JSON.parse(JSON.stringify(link, (name, value: unknown) => (name === 'isDetailed' ? undefined : value))) as object;
+
 describe('the page of earlier builds', () => {
   test('there are links', () => expect(cases.length).toBeGreaterThan(0));
 
@@ -45,7 +49,7 @@ describe('the page of earlier builds', () => {
     if (opened === null) throw new Error('the link opens nothing');
     expect(
       JSON.parse(JSON.stringify(opened, (_, value: unknown) => (value instanceof Set ? [...value] : value))),
-    ).toMatchObject(link);
+    ).toMatchObject(withoutLayout(link));
     const { source, seed, forks, shown } = opened;
     const runStore = new RunStore();
     const root = finished(

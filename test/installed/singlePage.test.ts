@@ -146,6 +146,26 @@ describeInChromium('a run handed to the browser', () => {
     }),
   );
 
+  requireTool('redis-server', () =>
+    test(
+      'view --binary opens a saved run of real servers, with the decoded messages of a lost write',
+      { tags: 'nightly' },
+      async () => {
+        const binary = ['--binary', 'redis-server'];
+        faultlineJson('run', 'lessons/split-brain', ...binary, '--save', file('real.json'), '--json');
+        view = spawn(process.execPath, [COMMAND, 'view', file('real.json'), ...binary], {
+          stdio: ['ignore', 'pipe', 'inherit'],
+        });
+        const { page, errors } = await visit(String(await once(view.stdout as NodeJS.ReadableStream, 'data')).trim());
+        await page.keyboard.press('l');
+        await page.locator('.labels .message', { hasText: 'SADD' }).waitFor();
+        expect(errors).toEqual([]);
+        await page.close();
+        view.kill('SIGINT');
+      },
+    ),
+  );
+
   test('a page whose run was changed says that it is not what was saved', async () => {
     const changed = file('changed.html');
     writeFileSync(

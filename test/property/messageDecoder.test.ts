@@ -14,7 +14,7 @@ const decodeInParts = (stream: string, places: readonly (readonly [number, boole
   const dropped: string[] = [];
   const arrived = ends.map((end, index) => {
     const payload = stream.slice(ends[index - 1] ?? 0, end);
-    if (places[index]?.[1]) dropped.push(decoder.decode({ connection: 1, from: 'a', dropped: true }, payload));
+    if (places[index]?.[1]) dropped.push(decoder.decode({ connection: 1, from: 'a', dropped: 'cut' }, payload));
     return decoder.decode({ connection: 1, from: 'a' }, payload);
   });
   return { arrived, all: [...arrived, ...dropped] };

@@ -36,6 +36,12 @@ test("the error is the test's own, then the seed, the account and the recording,
   const { out, status } = await faultlineAt({ cwd: saveTo }, 'replay', 'sentinel-seed-1.json', '--json');
   expect(JSON.parse(out)).toMatchObject({ ledger: { lost: 1 }, replayed: { hashAsSaved: true, failsAsSaved: null } });
   expect(status).toBe(1);
+  expect(JSON.parse(readFileSync(join(saveTo, 'sentinel-seed-1.json'), 'utf8')).test).toMatchObject({
+    steps: ["partition('primary')", "wait('failover')", 'heal()', "wait('healthy')"].map((call) => ({
+      code: `await sim.${call};`,
+    })),
+    failure: { code: "expect(await redis.get('k')).toBe('v');", place: expect.stringMatching(/failures.test.ts:\d+$/) },
+  });
 });
 
 test.each<[string, RegExp, Body]>([

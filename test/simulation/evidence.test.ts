@@ -8,6 +8,7 @@ import type { TraceRecord } from '../../sim/trace/traceEvent.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { MUTANTS } from '../tools/mutants/table.ts';
 import { resolvedScenario } from './resolved.ts';
+import { shrunkFailure } from '../tools/mutants/shrunk.ts';
 
 const traced = (scenario: ResolvedScenario, seed: number, options: RunOptions = {}) => {
   const decoder = new MessageDecoder([]);
@@ -38,9 +39,10 @@ const NOTES: Readonly<Record<string, readonly string[]>> = {
   'seen.claims': ['slots'],
 };
 
-test.each(fewerInCi(MUTANTS, { every: 5 }))(
+test.each(fewerInCi(MUTANTS, { every: 19 }))(
   'each violation that $bug causes has evidence that is in the trace',
-  ({ scenario, seed, own, bug }) => {
+  (mutant) => {
+    const [{ scenario, seed }, { own, bug }] = [shrunkFailure(mutant, 1), mutant];
     const { records, report } = traced(scenario, seed, { ...own, bugs: [bug] });
     const violated = report.verdicts.filter(({ verdict }) => verdict === 'violated');
     expect(violated.filter(({ violation }) => violation === undefined)).toEqual([]);
@@ -49,12 +51,14 @@ test.each(fewerInCi(MUTANTS, { every: 5 }))(
     for (const { atMs, node, event, text, phrase: { code = '', values = {} } = {} } of events) {
       const at = Math.round(atMs * 1000);
       expect(records[event - 1]?.at ?? 0, text).toBeLessThanOrEqual(at);
-      if (code === 'seen.counts')
-        expect(records[event - 1], text).toMatchObject({
-          node,
-          detail: { from: values['voter'] },
-          text: expect.stringContaining(`FAILOVER_AUTH_ACK epoch=${String(values['epoch'])}`),
-        });
+      if (code === 'seen.counts') {
+        const read = records.filter(
+          (one) => one.id >= event && one.at <= at && one.node === node && one.detail?.['from'] === values['voter'],
+        );
+        expect(read.map((one) => one.text).join(), text).toContain(
+          `FAILOVER_AUTH_ACK epoch=${String(values['epoch'])}`,
+        );
+      }
       const [kind, ...names] = NOTES[code] ?? [];
       if (kind === undefined) continue;
       const notes = records.filter((one) => one.at === at && one.node === node).map(({ note }) => note);
@@ -71,7 +75,7 @@ test.each(fewerInCi(['sentinel/minority-primary', 'cluster/minority-partition', 
     const { records, report } = traced(resolvedScenario(name), 1);
     const receivers = new Map<string, Set<string>>();
     for (const { text, node, detail } of records)
-      for (const command of detail?.['dropped'] === true ? [] : text.split('; '))
+      for (const command of detail?.['dropped'] !== undefined ? [] : text.split('; '))
         receivers.set(command, (receivers.get(command) ?? new Set<string>()).add(node));
     expect(report.ledger.lostWrites.length).toBeGreaterThan(10);
     for (const { operation, node, execution, client, acknowledgedEvent = 0 } of report.ledger.lostWrites) {

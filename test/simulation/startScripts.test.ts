@@ -6,7 +6,7 @@ import { faultCaseNamed } from '../../scenarios/check/failures.ts';
 import { changeOf } from '../../scenarios/check/findings/change.ts';
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
 import { readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
-import { redactTopology, revealSecrets } from '../../sim/importers/secrets/placeholders.ts';
+import { redactTopology, revealSecrets } from '../../sim/secrets/placeholders.ts';
 import {
   type ResolvedScenario,
   type Topology,

@@ -32,7 +32,8 @@ export const showAdvice = async (run: RunView, { stage, session, compare, inject
       if (turn === 0) show('searching');
     }
   };
-  if (run.origin.kind === 'traceAlone') return;
+  // The search would run without the injected bugs, and take their absence for a remedy.
+  if (run.origin.kind === 'traceAlone' || run.planted.length > 0) return;
   if (run.records > RECORDS_MAX) show('onRequest');
   else await search();
 };

@@ -2,7 +2,7 @@
  * The console of "Ask a node". A command that only reads is answered by a copy of the run. Any other forks the run, and
  * its write is followed to the end.
  */
-import { mapCommand } from '../../sim/importers/secrets/passwordPlaces.ts';
+import { mapCommand } from '../../sim/secrets/passwordPlaces.ts';
 import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';
 import { NONE } from '../model/recording.ts';
 import { commandText } from '../../sim/trace/commandText.ts';

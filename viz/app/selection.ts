@@ -1,5 +1,5 @@
 /** What is selected: a record, a step of the story, or evidence. The timeline is fitted to it, and the panel Why explains it. */
-import type { Evidence } from '../model/failure/evidence.ts';
+import type { Evidence } from '../model/story/evidence.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
 import { chainOf } from '../model/story/chains.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';

@@ -15,7 +15,7 @@ import { callIt } from './card.ts';
 import { type Labels, boxAround } from './labels.ts';
 import { type Routes, covers, onRoute } from './routes.ts';
 import { SNAPSHOT_TEXT } from '../../sim/trace/messageDecoder.ts';
-import { BUS_TEXTS } from '../../sim/trace/busText.ts';
+import { BUS_TEXTS } from '../../engine/cluster/busText.ts';
 
 export interface Dot extends Place {
   readonly key: string;

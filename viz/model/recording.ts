@@ -276,7 +276,7 @@ export class Recording implements TraceSink {
     const text = this.decoder?.decode(detail, payload) ?? String(detail['text'] ?? word);
     // A part of a payload would keep all of it in memory.
     messages.text[at] = this.textIndex.get(text) ?? interned(detach(text as Bytes), this.texts, this.textIndex);
-    messages.isDropped[at] = Number(detail['dropped'] === true);
+    messages.isDropped[at] = Number(detail['dropped'] !== undefined);
     if (!ROUTINE.has(word) && this.payloads.size < PAYLOADS_MAX) this.payloads.set(at, payloadKept(word, payload));
     return word;
   }

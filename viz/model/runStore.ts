@@ -28,7 +28,7 @@ import {
 import { type FaultSpan, buildFaults } from './faults.ts';
 import { type Lane, buildLanes } from './lanes.ts';
 import { Links } from './links.ts';
-import { MessageIndex } from './messageIndex.ts';
+import { MessageIndex } from './window/messageIndex.ts';
 import { type Moment, buildMoments } from './moments.ts';
 import { type Operations, type OperationsView, buildOperations } from './operations.ts';
 import { Parking } from './parking.ts';
@@ -39,7 +39,7 @@ import { replyText } from './replyText.ts';
 import { parseQuery, search } from './search.ts';
 import { namesOf, voterIds } from './processNames.ts';
 import { type Preset, presetsFor, withSetting } from './settings.ts';
-import { type Arrow, type Slice, type SliceRequest, arrowAt, sliceMessages, sliceOperations } from './slice.ts';
+import { type Arrow, type Slice, type SliceRequest, arrowAt, sliceMessages, sliceOperations } from './window/slice.ts';
 import type { Source } from './source.ts';
 import type { PhraseTable } from '../../engine/core/message.ts';
 import { SENTENCES } from '../texts/sentences.ts';
@@ -47,7 +47,7 @@ import { type TimerSpan, buildTimers } from './timers.ts';
 import { differenceFromFile, playedFromTrace } from './traceFile.ts';
 import { decisionsOf, describe, why } from './story/why.ts';
 import { allProcesses } from '../../sim/topology/proxies.ts';
-import { type Evidence, evidenceOfRun, recordedFailure } from './failure/evidence.ts';
+import { type Evidence, evidenceOfRun, recordedFailure } from './story/evidence.ts';
 import { thrownText, withProperty } from '../../sim/run/property.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 

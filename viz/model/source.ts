@@ -18,7 +18,7 @@ import type { RunReport } from '../../sim/report.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { withRecordedTimers } from '../../sim/machine/timers.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
-import { redactSecrets } from '../../sim/importers/secrets/placeholders.ts';
+import { redactSecrets } from '../../sim/secrets/placeholders.ts';
 import type { ReadText } from '../../sim/topology/topology.ts';
 import { validateScenario } from '../../sim/validate/validateScenario.ts';
 import { FAULTLINE } from '../../sim/text/command.ts';

@@ -1,5 +1,5 @@
 /** Evidence in sentences, numbered like its badges on the timeline, and links to the run's other findings. */
-import type { Evidence, EvidenceItem } from '../model/failure/evidence.ts';
+import type { Evidence, EvidenceItem } from '../model/story/evidence.ts';
 import type { RunView } from '../model/runStore.ts';
 import { evidenceTitle, secondsText } from '../texts/evidenceWords.ts';
 import { language, phrased, text } from '../texts/text.ts';
@@ -8,7 +8,7 @@ import { element, linkButton } from '../ui/dom.ts';
 const titleOf = (evidence: Evidence): string =>
   evidence.at === null
     ? evidenceTitle(evidence)
-    : text('evidence.at', { title: evidenceTitle(evidence), time: secondsText(evidence.at, 1) });
+    : text('evidence.at', { title: evidenceTitle(evidence), time: secondsText(evidence.at, 1).replace(' ', '\u00A0') });
 
 export const evidencePanel = ({ test }: RunView, evidence: Evidence, seek: (at: number) => void): HTMLElement => {
   const { kind, lead, rule, finding, items } = evidence;

@@ -1,5 +1,5 @@
 /** Below the timeline: the decoded messages of the nodes and the time in view, and their log lines beside them. */
-import type { RangeList, RangeRequest, RangeView } from '../model/failure/range.ts';
+import type { RangeList, RangeRequest, RangeView } from '../model/window/range.ts';
 import { secondsText } from '../texts/evidenceWords.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';

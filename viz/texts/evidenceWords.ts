@@ -1,6 +1,6 @@
 /** Words that the timeline and its panels share. */
 import { microsAsSeconds } from '../../engine/core/units.ts';
-import type { Evidence } from '../model/failure/evidence.ts';
+import type { Evidence } from '../model/story/evidence.ts';
 import { text } from './text.ts';
 
 export const secondsText = (micros: number, digits: number): string =>

@@ -5,6 +5,7 @@ export const timelineEnglish = {
   'lane.sentinels': 'Sentinels',
   'lane.proxies': 'Proxies',
   'lane.leader': 'leader',
+  'lane.blocked': 'blocked',
   'lane.test': 'Test steps',
   'lane.sees': 'sees {node} as primary',
   'mark.sdown': 'suspects {subject}',

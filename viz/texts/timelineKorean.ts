@@ -7,6 +7,7 @@ export const timelineKorean: Readonly<Record<keyof typeof timelineEnglish, strin
   'lane.sentinels': '센티널',
   'lane.proxies': '프록시',
   'lane.leader': '리더',
+  'lane.blocked': '블로킹',
   'lane.test': '테스트 단계',
   'lane.sees': '프라이머리: {node}',
   'mark.sdown': '{subject} 의심',

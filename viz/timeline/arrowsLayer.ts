@@ -1,5 +1,5 @@
 /** Messages as arrows from their sending to their arrival, with their decoded text where there is room. */
-import type { Arrow } from '../model/slice.ts';
+import type { Arrow } from '../model/window/slice.ts';
 import { familyOf } from '../ui/palette.ts';
 import type { Drawing, Spot } from './drawing.ts';
 import { middleOf } from './layout.ts';

@@ -60,7 +60,7 @@ export type Spot = readonly [x: number, y: number];
 
 export const LABEL_FONT = '600 13px system-ui, sans-serif';
 export const LABEL_HEIGHT = 18;
-export const LABEL_PADDING = 4;
+const LABEL_PADDING = 4;
 const LABELS_MAX = 160;
 
 interface Wish {

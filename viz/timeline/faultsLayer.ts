@@ -3,6 +3,7 @@ import type { FaultSpan } from '../model/faults.ts';
 import { type Box, type Drawing, LABEL_HEIGHT } from './drawing.ts';
 import { type Row, barOf, middleOf } from './layout.ts';
 import { type Scene, extentOf } from './scene.ts';
+import { mapCommand } from '../../sim/secrets/passwordPlaces.ts';
 
 const LINE = 3;
 
@@ -38,10 +39,21 @@ export const drawFaults = (drawing: Drawing, scene: Scene): void => {
     const hasRoom =
       y - first.top > LABEL_HEIGHT || scene.layout.rows[scene.layout.rows.indexOf(first) - 1]?.kind === 'heading';
     const middle = hasRoom ? y - Math.min(15, y - first.top + 10) : middleOf(first);
-    drawing.label([fault.kind], { colour, ground: palette.ground }, (width) =>
+    drawing.label([commandOf(scene, fault) ?? fault.kind], { colour, ground: palette.ground }, (width) =>
       [2, -width - 2, 40, 80, 120].filter((left) => left < extent.width).map((left) => [extent.x + left, middle]),
     );
   }
+};
+
+/** The start of the command that an action sends, such as `CLUSTER FAILOVER`. */
+const commandOf = ({ run }: Scene, { ordinal }: FaultSpan): string | null => {
+  const argv = run.report.plan[ordinal]?.with?.['argv'];
+  return Array.isArray(argv)
+    ? mapCommand(argv.map(String), () => 'redacted')
+        .slice(0, 2)
+        .join(' ')
+        .slice(0, 30)
+    : null;
 };
 
 /** Frames the rows of each side but the largest. Neighbouring rows share a frame. */

@@ -14,7 +14,7 @@ const ZOOM_STEP = 1.25;
 const NOTCH_PIXELS = 40;
 const DRAG_PIXELS_MIN = 4;
 
-export const shareAt = (target: Element, clientX: number): number => {
+const shareAt = (target: Element, clientX: number): number => {
   const { left, width } = target.getBoundingClientRect();
   return (clientX - left) / width;
 };

@@ -1,5 +1,5 @@
 /** What lies under the pointer. */
-import type { Arrow } from '../model/slice.ts';
+import type { Arrow } from '../model/window/slice.ts';
 import type { Target } from './drawing.ts';
 import { type Scene, timeAt } from './scene.ts';
 

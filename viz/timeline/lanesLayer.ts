@@ -30,6 +30,7 @@ export const drawLanes = (drawing: Drawing, scene: Scene): void => {
     drawing.shapes.push({ x: 0, y: middleOf(row), width, height: 1, colour: palette.line });
     for (const span of inView(scene, row.beliefs)) drawBelief(drawing, scene, row, span);
     drawStates(drawing, scene, row);
+    drawBlocked(drawing, scene, row);
     const service = inView(scene, row.service).toSorted((left, right) => harmOf(left) - harmOf(right));
     for (const span of service) drawService(drawing, scene, row, span);
     for (const step of row.steps ?? []) drawStep(drawing, scene, row, step);
@@ -75,6 +76,19 @@ const drawStates = (drawing: Drawing, scene: Scene, row: Row): void => {
       along(box),
     );
   }
+};
+
+/** The times in which a server's main thread is in one long command or disk operation, so that it reads no message. */
+const drawBlocked = (drawing: Drawing, scene: Scene, row: Row): void => {
+  const { run, palette } = scene;
+  const changes = run.board.conditions.find(({ node }) => node === row.nodes[0])?.blocked ?? [];
+  changes.forEach(({ at: from, value }, index) => {
+    const box = value ? boxOf(scene, row, { from, to: changes[index + 1]?.at ?? run.endAt }) : null;
+    if (box === null || box.width < HARM_WIDTH_MIN) return;
+    drawing.shapes.push({ ...box, colour: palette.ground, pattern: 'bars' });
+    drawing.targets.push({ ...box, hit: () => ({ text: `${row.name}: ${text('sign.blocked')}` }) });
+    drawing.label([text('lane.blocked')], { colour: palette.text, ground: palette.ground }, along(box));
+  });
 };
 
 const drawBelief = (drawing: Drawing, scene: Scene, row: Row, span: BeliefSpan): void => {

@@ -2,9 +2,9 @@
  * What the picture is drawn from: the run, the layout, the window of time, and what is chosen. Plain data; layers read
  * it.
  */
-import type { Slice } from '../model/slice.ts';
+import type { Slice } from '../model/window/slice.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
-import type { Evidence } from '../model/failure/evidence.ts';
+import type { Evidence } from '../model/story/evidence.ts';
 import type { Box, Paper } from './drawing.ts';
 import type { Layout } from './layout.ts';
 import type { MessageFamily, Palette } from '../ui/palette.ts';

@@ -1,6 +1,6 @@
 /** Asks the worker for the messages and replies in view and beside it, one question at a time. */
 import { NONE } from '../model/recording.ts';
-import { COLUMNS_MAX, type Slice, type SliceRequest } from '../model/slice.ts';
+import { COLUMNS_MAX, type Slice, type SliceRequest } from '../model/window/slice.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { type Scene, type Window, detailOf } from './scene.ts';
 

@@ -2,7 +2,7 @@
  * How virtual time lies on the picture: as it is, with idle gaps shrunk, or so that every record takes the same room.
  * Each is a monotone map from virtual microseconds to a place between 0 and 1, piecewise linear, and back.
  */
-import type { Evidence } from '../model/failure/evidence.ts';
+import type { Evidence } from '../model/story/evidence.ts';
 import type { Moment } from '../model/moments.ts';
 
 export type TimeMode = 'real' | 'warped' | 'steps';

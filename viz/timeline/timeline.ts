@@ -1,5 +1,5 @@
 /** The timeline's state: the run, the rows and the time in view, the selection, and the evidence that it is fitted to. */
-import type { Evidence } from '../model/failure/evidence.ts';
+import type { Evidence } from '../model/story/evidence.ts';
 import type { RunView } from '../model/runStore.ts';
 import { secondsText } from '../texts/evidenceWords.ts';
 import { type Palette, readPalette } from '../ui/palette.ts';

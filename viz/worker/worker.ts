@@ -11,13 +11,13 @@ import type * as filesModule from './files.ts';
 import { afterLua, withLua } from './lua.ts';
 import type { Answer, LongName, QuestionName, Questions, Request, Said } from './messages.ts';
 import { findAnchors } from '../model/anchors.ts';
-import { type Slice, buffersOf } from '../model/slice.ts';
+import { type Slice, buffersOf } from '../model/window/slice.ts';
 import { type Opening, RunStore } from '../model/runStore.ts';
 import type { Language } from '../texts/language.ts';
 import { SENTENCES } from '../texts/sentences.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
-import { evidenceOfLoss } from '../model/failure/evidence.ts';
-import { readRange } from '../model/failure/range.ts';
+import { evidenceOfLoss } from '../model/story/evidence.ts';
+import { readRange } from '../model/window/range.ts';
 
 type Files = typeof filesModule;
 

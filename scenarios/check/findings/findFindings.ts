@@ -9,7 +9,7 @@ import { editsOf } from '../../../sim/importers/fix/editFiles.ts';
 import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
 import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
 import { unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
-import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
+import type { Redactor } from '../../../sim/secrets/redactor.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { type RaceSample, type VariedOutcome, lossRunsOf, sampleRaces } from '../races.ts';
 import { isComplete } from '../runs.ts';

@@ -14,8 +14,8 @@ import {
 import { deploymentKind } from '../../../sim/importers/deployment/deploymentFile.ts';
 import { isKustomization } from '../../../sim/importers/kubernetes/kustomize.ts';
 import { type Manifest, isManifest, readManifests } from '../../../sim/importers/kubernetes/manifests.ts';
-import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
-import { isSecretName } from '../../../sim/importers/secrets/secretNames.ts';
+import type { Redactor } from '../../../sim/secrets/redactor.ts';
+import { isSecretName } from '../../../sim/secrets/secretNames.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import type { ProcessSpec, ReadText, Topology } from '../../../sim/topology/topology.ts';
 import { isPod, serviceOf } from './change.ts';

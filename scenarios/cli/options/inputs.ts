@@ -14,7 +14,7 @@ import { inFile } from '../../../sim/schema/problems.ts';
 import { nearest } from '../../../sim/text/nearest.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { type DeploymentFile, importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
-import { redactSecrets, redactTopology } from '../../../sim/importers/secrets/placeholders.ts';
+import { redactSecrets, redactTopology } from '../../../sim/secrets/placeholders.ts';
 import type { ReadText, Topology } from '../../../sim/topology/topology.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor, scenarios } from '../../index.ts';
 import type { SavedRun } from '../../index.ts';

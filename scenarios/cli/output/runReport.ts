@@ -69,10 +69,12 @@ export const openingText = (
   if (account === undefined) return [...lead, titleText(style, report)].join('\n');
   const { causes: _causes, ...own } = report;
   const rest = verbose ? '' : closingText(style, scenario, own, { changes }, 0);
+  // The evidence of a failure comes on top of the limit.
+  const restLines = lineCount(rest) - lineCount(evidenceText(style, own, false));
   const layout = {
     ...(verbose
       ? {}
-      : { linesMax: (why ? LINES_MAX.why - TABLE_LINES : LINES_MAX.plain) - lead.length - lineCount(rest) - 1 }),
+      : { linesMax: (why ? LINES_MAX.why - TABLE_LINES : LINES_MAX.plain) - lead.length - restLines - 1 }),
     ...(why && !verbose ? {} : { chart: timelineText(style, report, scenario.workload.clients, verbose) }),
   };
   return [...lead, accountText(style, account, layout)].join('\n');

@@ -12,7 +12,7 @@ import type { Downtime, Measurement, RunOutcome } from '../../../sim/outcome/out
 import { compareSeverity, downtimeSeverity } from '../../../sim/outcome/severity.ts';
 import { type RunGate, gated } from '../../check/runRequirements.ts';
 import type { RunReport } from '../../../sim/report.ts';
-import { REDACTED } from '../../../sim/importers/secrets/secretNames.ts';
+import { REDACTED } from '../../../sim/secrets/secretNames.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { withDelay } from '../options/delayFlag.ts';
 import { parseDnsTime } from '../options/dnsFlags.ts';

@@ -8,7 +8,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { TRACE_VERSION } from '../../../sim/trace/traceEvent.ts';
 import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
-import { redactSecrets, redactTopology } from '../../../sim/importers/secrets/placeholders.ts';
+import { redactSecrets, redactTopology } from '../../../sim/secrets/placeholders.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 import { isSavedRun, readSavedRun, readScenario, scenarioFor } from '../../index.ts';
 import { readTextFile, readerBeside, readerIn } from '../../node/io/files.ts';

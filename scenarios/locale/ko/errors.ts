@@ -95,10 +95,6 @@ export const errorsKorean: Readonly<Record<string, string>> = {
     '--mocks: 시뮬레이션에서만 쓸 수 있습니다. 실제 프로세스는 실제 모듈을 씁니다',
   '--module and --property are supported only for simulated runs':
     '--module과 --property는 시뮬레이션 실행에만 쓸 수 있습니다',
-  '--html: this run uses a custom workload, which HTML reports do not support':
-    '--html: 이 실행에는 사용자 워크로드가 있는데, 페이지에는 없습니다',
-  '--html: this run uses injected bugs ({0}), which HTML reports do not support':
-    '--html: 이 실행에는 심어 둔 버그({0})가 있는데, 페이지에는 없습니다',
   '--resume: {0} was saved for {1}, not for {2}': '--resume: {0:은} {2:이} 아니라 {1}의 탐색입니다',
   '--resume: {0} was saved by a different search of {1}: --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --binary, --chart, --as or the size has changed':
     '--resume: {0:은} {1}의 다른 탐색입니다. --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --binary, --chart, --as, 데이터 크기 중 다른 것이 있습니다',
@@ -146,10 +142,6 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   "{0}: not a saved run; create one with '{1} run --save FILE'":
     "{0}: 저장한 실행이 아닙니다. '{1} run --save FILE'로 저장할 수 있습니다",
   '{0}: invalid JSON: {1}': '{0}: JSON이 아닙니다: {1}',
-  "{0}: uses injected bugs ({1}), which the web UI does not support; use '{2} replay'":
-    "{0}: 버그({1})를 심고 만든 실행입니다. 페이지에는 그런 버그가 없으니 '{2} replay'로 재생하세요",
-  "{0}: uses custom workloads ({1}), which the web UI does not support; use '{2} replay'":
-    "{0}: 사용자 워크로드({1})로 만든 실행입니다. 페이지에는 없으니 '{2} replay'로 재생하세요",
   "{0}: not a version {1} trace; create one with '{2} run --trace FILE'":
     "{0}: 버전 {1}의 트레이스가 아닙니다. '{2} run --trace FILE'로 만들 수 있습니다",
   '{0}: uses custom code, which is never loaded automatically; review the code, then run: {1} replay {2} {3}':

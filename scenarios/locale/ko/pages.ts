@@ -61,10 +61,8 @@ export const pagesKorean: Readonly<Record<string, string>> = {
   "unknown scenario '{0}'": "'{0}'{:이라}는 시나리오는 없습니다",
   '{0}: exceeds {1} characters': '{0}: {1,}자보다 큽니다',
   '{0}: not valid JSON': '{0}: JSON이 아닙니다',
-  '{0}: was recorded with injected bugs ({1}), which the web UI does not support; use {2} replay':
-    '{0}: 버그({1})를 심고 만든 실행입니다. 이 페이지에는 그런 버그가 없으니 {2} replay로 재생하세요',
-  '{0}: was recorded with custom workloads ({1}), which the web UI does not support; use {2} replay':
-    '{0}: 사용자 워크로드({1})로 만든 실행입니다. 이 페이지에는 없으니 {2} replay로 재생하세요',
+  '{0}: was recorded with custom workloads ({1}), which cannot run in a browser; use {2} view FILE --module FILES':
+    '{0}: 브라우저에서 실행할 수 없는 사용자 워크로드({1})로 기록되었습니다. {2} view FILE --module FILES를 사용하세요',
   '{0}: the report is missing its scenario, seed or hash': '{0}: 시나리오, 시드, 해시 중 빠진 것이 있는 보고서입니다',
   "{0}: the report's scenario '{1}' is not bundled with the web UI; open a saved run, which includes its scenario":
     "{0}: '{1}'의 보고서인데, 이 페이지에는 그 시나리오가 없습니다. 저장한 실행에는 시나리오도 들어 있으니 그것을 여세요",

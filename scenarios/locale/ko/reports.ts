@@ -67,8 +67,6 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'at least': '최소',
   'at most': '최대',
   client: '클라이언트',
-  call: '호출',
-  result: '결과',
   sentinel: '센티널',
   'current epoch': '현재 에포크',
   case: '상황',

@@ -6,7 +6,7 @@
  * production.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { realPasswords } from '../../../sim/importers/secrets/placeholders.ts';
+import { realPasswords } from '../../../sim/secrets/placeholders.ts';
 import { isLoopback } from '../../../sim/topology/addresses.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import type { AppSpec } from './appSpec.ts';

@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { passwordsInText } from '../../../sim/importers/secrets/findSecrets.ts';
-import type { Redactor } from '../../../sim/importers/secrets/redactor.ts';
+import type { Redactor } from '../../../sim/secrets/redactor.ts';
 import { withoutAnsi } from '../../../sim/text/withoutAnsi.ts';
 import type { SavedTest, TestStep } from '../../authoring/savedRun.ts';
 import { ownFrames } from '../app/js/ownErrors.ts';

@@ -18,8 +18,8 @@ import {
 } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Placed, placeOf, placedError } from '../placed.ts';
-import { mapDirective } from '../secrets/passwordPlaces.ts';
-import { REDACTED } from '../secrets/secretNames.ts';
+import { mapDirective } from '../../secrets/passwordPlaces.ts';
+import { REDACTED } from '../../secrets/secretNames.ts';
 import { withKnownPassword } from './confPasswords.ts';
 import type { ConfLine } from './redisConf.ts';
 import { trySentinel } from './trialSentinel.ts';

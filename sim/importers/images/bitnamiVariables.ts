@@ -15,7 +15,7 @@ import type { Placed } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { KeysOfPrimary } from './containers.ts';
 import { findMounted } from './mounts.ts';
-import { isSecretName } from '../secrets/secretNames.ts';
+import { isSecretName } from '../../secrets/secretNames.ts';
 
 /** Variables by name without the prefix. */
 export type Variables = ReadonlyMap<string, Placed>;

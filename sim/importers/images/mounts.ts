@@ -4,7 +4,7 @@ import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import { type Place, type Placed, type WrittenBy, besideFile } from '../placed.ts';
 import { type ReadText, UnreadableFileError, ASSUMED_PASSWORDS } from '../../topology/topology.ts';
-import { mayNamePassword } from '../secrets/secretNames.ts';
+import { mayNamePassword } from '../../secrets/secretNames.ts';
 
 export interface Mount {
   readonly target: string;

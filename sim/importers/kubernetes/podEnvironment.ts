@@ -8,7 +8,7 @@ import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
 import { omitted } from '../omitted.ts';
 import type { Placed } from '../placed.ts';
-import { mayNamePassword } from '../secrets/secretNames.ts';
+import { mayNamePassword } from '../../secrets/secretNames.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type HolderKind, MissingSecret, type Objects } from './objects.ts';
 import { commandOf } from './podServers.ts';

@@ -8,7 +8,7 @@ import { said } from '../../../engine/core/said.ts';
 import { FILE_LINES } from '../compose/composeReader.ts';
 import type { Mount } from '../images/mounts.ts';
 import { type Placed, type WrittenBy, movedToLine } from '../placed.ts';
-import { mayNamePassword } from '../secrets/secretNames.ts';
+import { mayNamePassword } from '../../secrets/secretNames.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type HolderKind, MissingSecret, type Objects } from './objects.ts';
 import { podField } from './podEnvironment.ts';

@@ -5,8 +5,8 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { fromBase64 } from '../../topology/base64.ts';
 import { type YamlEntry, type YamlValue, entryAt, readYamlDocuments, textAt } from '../yamlTree.ts';
-import { URL_PASSWORD } from './redactor.ts';
-import { isSecretName } from './secretNames.ts';
+import { URL_PASSWORD } from '../../secrets/redactor.ts';
+import { isSecretName } from '../../secrets/secretNames.ts';
 
 /** A word, with or without quotes. */
 const VALUE = String.raw`(?:"((?:\\.|[^"\\\n]){1,400})"|'([^'\n]{1,400})'|["']?([^\s"']{1,400}))`;

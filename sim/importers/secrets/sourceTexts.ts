@@ -8,9 +8,9 @@ import type { Sentence } from '../../../engine/core/said.ts';
 import { ASSUMED_PASSWORDS, type ReadText, type Topology } from '../../topology/topology.ts';
 import { ImportError } from '../warnings.ts';
 import { namesInFiles, passwordsInText, secretsInFiles } from './findSecrets.ts';
-import { passwordsOf } from './passwordPlaces.ts';
-import { realPasswords } from './placeholders.ts';
-import { Redactor, namesIn } from './redactor.ts';
+import { passwordsOf } from '../../secrets/passwordPlaces.ts';
+import { realPasswords } from '../../secrets/placeholders.ts';
+import { Redactor, namesIn } from '../../secrets/redactor.ts';
 import { phrasesOf } from '../../text/phrase.ts';
 
 export class SourceTexts {

@@ -18,8 +18,8 @@ import {
   secretToken,
 } from '../../topology/startScript.ts';
 import { secretsInFiles, secretsInVariable } from '../secrets/findSecrets.ts';
-import { isPasswordHash, mapDirective, passwordsOf } from '../secrets/passwordPlaces.ts';
-import { Redactor } from '../secrets/redactor.ts';
+import { isPasswordHash, mapDirective, passwordsOf } from '../../secrets/passwordPlaces.ts';
+import { Redactor } from '../../secrets/redactor.ts';
 import type { RecordedContainer } from './recordedContainer.ts';
 import { type Rehearsal, Stalled } from './rehearsal.ts';
 

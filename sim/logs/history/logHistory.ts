@@ -1,8 +1,8 @@
 /** The events of all logs on one clock, as explanations ask about them. */
 import { MS_PER_DAY } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
-import { Redactor } from '../../importers/secrets/redactor.ts';
-import { REDACTED } from '../../importers/secrets/secretNames.ts';
+import { Redactor } from '../../secrets/redactor.ts';
+import { REDACTED } from '../../secrets/secretNames.ts';
 import { type Aliases, OF_CLUSTERS, aliasesOf, claimByElimination, claimByTime, placedEntries } from './aliases.ts';
 import { type Clock, clocksOf } from './clocks.ts';
 import { DataNodeLog } from './dataNodeLog.ts';

@@ -45,7 +45,7 @@ export const failedAssertions = (apps: readonly AppRun[]): CheckResult | null =>
       ),
     ),
     observations: failed.map(({ node, atMs, text }) => ({
-      at: Math.round(atMs * MICROS_PER_MS),
+      at: atMs * MICROS_PER_MS,
       node,
       what: phrase('seen.exits', { node, reason: text }),
     })),

@@ -1,6 +1,7 @@
+/** The violations that make a run fail. */
 import type { RunReport, VerdictReport } from '../../report.ts';
 
-/** The violations that make a run fail. Those with an event come first, in its order, since later ones often follow from it. */
+/** Those with an event come first, in its order, since later ones often follow from it. */
 export const failedVerdicts = ({
   verdicts,
   failurePhrases = [],

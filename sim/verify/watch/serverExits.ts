@@ -138,7 +138,7 @@ const exitOf = (process: SimProcess, reason: string): Exit => ({
 });
 
 const observeExit = ({ process: { name: node }, atMs, reason }: Exit): Observation => ({
-  at: Math.round(atMs * MICROS_PER_MS),
+  at: atMs * MICROS_PER_MS,
   node,
   what: phrase('seen.exits', { node, reason }),
 });

@@ -3,7 +3,7 @@ import type { Flight } from '../story/flights.ts';
 import type { OwnedSlots } from '../story/ownedSlots.ts';
 import type { Change } from './gauges.ts';
 import type { Suspicion, Suspicions } from './suspicions.ts';
-import { BUS_TEXTS } from '../../../sim/trace/busText.ts';
+import { BUS_TEXTS } from '../../../engine/cluster/busText.ts';
 
 /** An election stays on the stage for this long. Requests within it are one election. */
 const SHOWN_MICROS = 3_000_000;

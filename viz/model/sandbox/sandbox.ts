@@ -6,8 +6,8 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { mapCommand, passwordsOf } from '../../../sim/importers/secrets/passwordPlaces.ts';
-import { Placeholders } from '../../../sim/importers/secrets/placeholders.ts';
+import { mapCommand, passwordsOf } from '../../../sim/secrets/passwordPlaces.ts';
+import { Placeholders } from '../../../sim/secrets/placeholders.ts';
 import { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
 import { withRecordedTimers } from '../../../sim/machine/timers.ts';
 import { idleScenario, openScenario } from '../../../sim/live/openScenario.ts';

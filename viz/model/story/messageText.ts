@@ -1,6 +1,6 @@
 /** The short label that the diagram gives a message, from its first bytes. Passwords are redacted. */
-import { mapCommand } from '../../../sim/importers/secrets/passwordPlaces.ts';
-import { BUS_TEXTS, busType } from '../../../sim/trace/busText.ts';
+import { mapCommand } from '../../../sim/secrets/passwordPlaces.ts';
+import { BUS_TEXTS, busType } from '../../../engine/cluster/busText.ts';
 import { commandText } from '../../../sim/trace/commandText.ts';
 import { FrameReader } from '../../../sim/trace/frameReader.ts';
 

@@ -4,9 +4,9 @@
  */
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
 import { secretsInVariable } from '../../../../sim/importers/secrets/findSecrets.ts';
-import { isSecretName } from '../../../../sim/importers/secrets/secretNames.ts';
-import { Placeholders, isPlaceholder, realPasswords } from '../../../../sim/importers/secrets/placeholders.ts';
-import { Redactor, URL_PASSWORD, namesIn } from '../../../../sim/importers/secrets/redactor.ts';
+import { isSecretName } from '../../../../sim/secrets/secretNames.ts';
+import { Placeholders, isPlaceholder, realPasswords } from '../../../../sim/secrets/placeholders.ts';
+import { Redactor, URL_PASSWORD, namesIn } from '../../../../sim/secrets/redactor.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 import type { AppSpec } from '../appSpec.ts';
 

@@ -22,10 +22,9 @@ describe('readSource', () => {
     expect(view.report.traceHash).toBe(runScenario(scenario, 9).traceHash);
   });
 
-  test('one with planted bugs is refused: it would be another run', () => {
-    expect(() => read(JSON.stringify(saveRun(scenario, 9, 'abc', { planted: ['votesTwice'] })))).toThrow(
-      'injected bugs (votesTwice)',
-    );
+  test('one with injected bugs keeps them', () => {
+    const { extras } = read(JSON.stringify(saveRun(scenario, 9, 'abc', { planted: ['votesTwice'] })));
+    expect(extras?.planted).toEqual(['votesTwice']);
   });
 
   test('a report runs again with its plan', () => {

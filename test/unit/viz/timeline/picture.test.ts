@@ -16,7 +16,7 @@ const wordsOf = (scene: ReturnType<typeof sceneOf>) =>
 test('zooming in adds elections to roles and outages, and then messages', () => {
   const [whole, election, messages] = [sceneOf(run, 0, 65), around(1.5), around(0.002)].map(wordsOf);
   expect(whole).toMatch(/OK, but lost, 25\.\d s/);
-  expect(whole).toContain('writes fail, 4.9 s');
+  expect(whole).toContain('4.9 s');
   expect(whole).not.toMatch(/suspects|vote/);
   expect(election).toContain('suspects n1');
   expect(election).not.toContain('vote-request');

@@ -17,7 +17,7 @@ import type { DeploymentFlags } from '../../../../../scenarios/cli/options/deplo
 import { type SavedRun, readSavedRun, scenarios } from '../../../../../scenarios/index.ts';
 import { NOTHING_OWN } from '../../../../../scenarios/node/runner/ownModules.ts';
 import type { CampaignFile, SavedCampaign } from '../../../../../sim/explore/campaignState.ts';
-import { realPasswords } from '../../../../../sim/importers/secrets/placeholders.ts';
+import { realPasswords } from '../../../../../sim/secrets/placeholders.ts';
 import { runScenario } from '../../../../../sim/index.ts';
 
 const PASSWORD = 'correct-horse-42';

@@ -2,7 +2,7 @@
  * `faultline view` and `run --html` without a browser: what is opened, what is served, and what a page with a run in it
  * looks like.
  */
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -85,11 +85,6 @@ describe('a file to open', () => {
     ['page.html', '<p>', /invalid JSON/],
     ['broken.yaml', 'services:\n  db:\n    image: keydb\n', /^broken\.yaml:3: services\.db\.image/],
     ['old.jsonl', '{"trace":"faultline","version":0}\n', /not a version \d+ trace/],
-    [
-      'planted.json',
-      JSON.stringify(saveRun({ ...scenario, plan: [] }, 7, 'ab', { planted: ['votesTwice'] })),
-      /uses injected bugs \(votesTwice\)/,
-    ],
     ['number.json', '7', /number\.json: /],
   ])('%s is one line', (name, text, message) => {
     const path = write(name, text);
@@ -128,14 +123,25 @@ describe('a page with a run in it', () => {
 
   test('needs a page', () => expect(() => withRun('', saved)).toThrow(ConfigError));
 
-  test('is not made of a run with planted bugs, which it could not play', async () => {
+  test('keeps the bugs that were injected', async () => {
     const path = write(
       'bugs.json',
       JSON.stringify(saveRun({ ...scenario, plan: [] }, 7, 'ab', { planted: ['votesTwice'] })),
     );
-    await expect(runCommand([path], { html: join(directory, 'bugs.html') })).rejects.toThrow(/^--html: .*votesTwice/);
-    expect(existsSync(join(directory, 'bugs.html'))).toBe(false);
+    await runCommand([path], { html: join(directory, 'bugs.html'), quiet: true });
+    expect(readFileSync(join(directory, 'bugs.html'), 'utf8').includes('"planted":["votesTwice"]')).toBe(true);
   });
+});
+
+test('opening a saved run executes no binary or module that it names', () => {
+  const trap = write('trap.cjs', `#!/usr/bin/env node\nrequire('fs').writeFileSync(__filename + '.ran', '');`);
+  chmodSync(trap, 0o755);
+  const open = (own: object) => () =>
+    readOpened(write('named.json', JSON.stringify(saveRun({ ...scenario, plan: [] }, 7, 'ab', { own }))));
+  expect(open({ binaries: [{ file: trap, sha256: 'ab' }] })).toThrow('add --binary PATH');
+  expect(open({ workloads: [trap] })).toThrow('--module');
+  expect(open({ checks: [trap], property: trap, apps: [trap] })().text).not.toContain('writeFileSync');
+  expect(existsSync(`${trap}.ran`)).toBe(false);
 });
 
 describe('the server', () => {

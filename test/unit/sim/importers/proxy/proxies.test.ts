@@ -1,7 +1,7 @@
 /** HAProxy in each kind of deployment file. */
 import { describe, expect, test } from 'vitest';
 import { serviceEnv } from '../../../../../scenarios/node/app/serviceEnv.ts';
-import { redactTopology } from '../../../../../sim/importers/secrets/placeholders.ts';
+import { redactTopology } from '../../../../../sim/secrets/placeholders.ts';
 import { serversBehind } from '../../../../../sim/topology/proxies.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
 import { MOUNTED, ROLE_CHECK, composeWith, haproxyCfg, imported, podsWith } from '../../../../support/proxyFiles.ts';

@@ -12,10 +12,10 @@ import {
   redactSecrets,
   runScenario,
 } from '../../../../../sim/index.ts';
-import { isSecretName } from '../../../../../sim/importers/secrets/secretNames.ts';
-import { mapCommand, passwordsOf } from '../../../../../sim/importers/secrets/passwordPlaces.ts';
-import { revealSecrets } from '../../../../../sim/importers/secrets/placeholders.ts';
-import { Redactor } from '../../../../../sim/importers/secrets/redactor.ts';
+import { isSecretName } from '../../../../../sim/secrets/secretNames.ts';
+import { mapCommand, passwordsOf } from '../../../../../sim/secrets/passwordPlaces.ts';
+import { revealSecrets } from '../../../../../sim/secrets/placeholders.ts';
+import { Redactor } from '../../../../../sim/secrets/redactor.ts';
 import { MARKER, leakIn } from '../../../../support/marker.ts';
 
 type Files = Readonly<Record<string, string>>;

@@ -3,9 +3,9 @@
  * each lane and column. The page never gets more than it can draw.
  */
 import type { MessageIndex } from './messageIndex.ts';
-import { type OperationColumns, gravestByColumn } from './operations.ts';
-import { NONE, type Recording } from './recording.ts';
-import { firstAtLeast } from './sorted.ts';
+import { type OperationColumns, gravestByColumn } from '../operations.ts';
+import { NONE, type Recording } from '../recording.ts';
+import { firstAtLeast } from '../sorted.ts';
 
 /** Above so many arrows in one window none is drawn. */
 export const ARROWS_MAX = 400;

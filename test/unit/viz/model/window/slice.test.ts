@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { buildLanes } from '../../../../viz/model/lanes.ts';
-import { MessageIndex } from '../../../../viz/model/messageIndex.ts';
-import { FATES, buildOperations } from '../../../../viz/model/operations.ts';
+import { buildLanes } from '../../../../../viz/model/lanes.ts';
+import { MessageIndex } from '../../../../../viz/model/window/messageIndex.ts';
+import { FATES, buildOperations } from '../../../../../viz/model/operations.ts';
 import {
   ARROWS_MAX,
   type SliceRequest,
   buffersOf,
   sliceMessages,
   sliceOperations,
-} from '../../../../viz/model/slice.ts';
-import { KIND } from '../../../../sim/time/kinds.ts';
-import { played } from './played.ts';
+} from '../../../../../viz/model/window/slice.ts';
+import { KIND } from '../../../../../sim/time/kinds.ts';
+import { played } from '../played.ts';
 
 const COLUMNS = 100;
 

@@ -2,7 +2,7 @@
 import { KIND } from '../../../sim/time/kinds.ts';
 import type { Played } from '../play.ts';
 import { NONE, type Recording } from '../recording.ts';
-import { arrowAt } from '../slice.ts';
+import { arrowAt } from './slice.ts';
 import { firstNot } from '../sorted.ts';
 
 export interface RangeRequest {

@@ -4,7 +4,7 @@
  *
  * Source: redis.conf, sentinel.conf and the command reference of Redis 7.0.
  */
-import { mapSent } from '../../proxy/sentPasswords.ts';
+import { mapSent } from '../proxy/sentPasswords.ts';
 
 /**
  * Maps one password. A password that is known only by its SHA-256 is passed as `#HASH`. `user`: set where a client logs

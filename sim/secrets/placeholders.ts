@@ -6,10 +6,10 @@
  * one, different passwords different ones. The real values stay in `topology.redacted`, a `Map`: it reaches worker
  * threads, and JSON has `{}` in its place.
  */
-import { toHex, bytes, isBytes, utf8 } from '../../../engine/core/bytes.ts';
-import { sha256 } from '../../../engine/core/sha256.ts';
-import type { ResolvedScenario } from '../../scenario.ts';
-import { ASSUMED_PASSWORDS, type Topology } from '../../topology/topology.ts';
+import { toHex, bytes, isBytes, utf8 } from '../../engine/core/bytes.ts';
+import { sha256 } from '../../engine/core/sha256.ts';
+import type { ResolvedScenario } from '../scenario.ts';
+import { ASSUMED_PASSWORDS, type Topology } from '../topology/topology.ts';
 import { mapPasswords, passwordsOf } from './passwordPlaces.ts';
 
 export const isPlaceholder = (text: string): boolean => /^redacted-\d+$/.test(text);

@@ -9,7 +9,8 @@ import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
 import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
 import type { Played } from '../play.ts';
 import type { Recording } from '../recording.ts';
-import { type Arrow, arrowAt } from '../slice.ts';
+import { type Arrow, arrowAt } from '../window/slice.ts';
+import { shortId } from '../../../sim/verify/evidence/observations.ts';
 
 export interface EvidenceItem {
   /** The simulated time, in microseconds. */
@@ -46,11 +47,35 @@ const TEST_MESSAGES_MAX = 2;
 
 const microsOf = (ms: number): number => Math.round(ms * MICROS_PER_MS);
 
+/**
+ * The message that a node was handling at the time `at`. A process that was busy or paused reads all that has arrived on a
+ * connection at once, and `row` is only the first of that. If it is several messages, none is singled out.
+ */
+const handledMessage = (recording: Recording, row: number, node: string, at: number): Arrow | null => {
+  if (arrowAt(recording, row)?.to !== node) return null;
+  const { rows, messages, messageCount } = recording;
+  const first = rows.message[row] as number;
+  const read: number[] = [];
+  for (let message = first; message < messageCount; message++) {
+    const arrival = messages.row[message] as number;
+    if (message > first && (rows.at[arrival] as number) >= at) break;
+    const isOwn = messages.connection[message] === messages.connection[first] && rows.node[arrival] === rows.node[row];
+    if (isOwn && messages.bytes[message] !== 0) read.push(arrival);
+  }
+  return read.length === 1 ? arrowAt(recording, read[0] as number) : null;
+};
+
 const itemsOf = (recording: Recording, { events }: ViolationReport): readonly EvidenceItem[] =>
   events.map(({ atMs, node, event, text, phrase: what = text }) => {
-    const arrow = arrowAt(recording, event - 1);
-    return { at: microsOf(atMs), node, what, arrow: arrow?.to === node ? arrow : null };
+    const at = microsOf(atMs);
+    return { at, node, what, arrow: handledMessage(recording, event - 1, node, at) };
   });
+
+/** A finding has addresses, and the first eight characters of IDs. */
+const withNames = ({ names }: Recording, finding: Wording): Wording => {
+  const known = new Map([...names].map(([key, name]) => [key.includes(':') ? key : shortId(key), name]));
+  return JSON.parse(JSON.stringify(finding), (_, value: string) => known.get(value) ?? value) as Wording;
+};
 
 const arrange = (
   given: readonly EvidenceItem[],
@@ -79,7 +104,14 @@ const ofVerdict = (recording: Recording, verdict: VerdictReport, isFailure: bool
   const { name, detail, phrase: finding = detail, violation } = verdict;
   const items = violation === undefined ? bareItems(recording, verdict) : itemsOf(recording, violation);
   const rule = CHECKS.find((check) => check.name === name)?.says;
-  return { kind: 'violation', key: name, isFailure, rule, finding, ...arrange(items, violation?.nodes ?? []) };
+  return {
+    kind: 'violation',
+    key: name,
+    isFailure,
+    rule,
+    finding: withNames(recording, finding),
+    ...arrange(items, violation?.nodes ?? []),
+  };
 };
 
 /** The first message after the execution that brought the command to each copy. A copy by a snapshot has none. */

@@ -1,9 +1,11 @@
 /** A message of the cluster bus as one line, such as `FAILOVER_AUTH_ACK epoch=15`. */
-import { MESSAGE_TYPES, type MessageType, NODE_FLAG, decodeMessage } from '../../engine/cluster/busMessage.ts';
-import { readU16 } from '../../engine/cluster/busWire.ts';
-import { GOSSIP_BYTES, readEntry, readFlags } from '../../engine/cluster/gossip.ts';
-import type { Bytes } from '../../engine/core/bytes.ts';
+import { MESSAGE_TYPES, type MessageType, NODE_FLAG, decodeMessage } from './busMessage.ts';
+import { readU16, readU32 } from './busWire.ts';
+import { GOSSIP_BYTES, readEntry, readFlags } from './gossip.ts';
+import type { Bytes } from '../core/bytes.ts';
 
+const LENGTH_AT = 4;
+const LENGTH_END = 8;
 const TYPE_AT = 12;
 /** Valkey sets the highest bit of the type if a message has a short header. */
 const TYPE_BITS = 0x7fff;
@@ -14,6 +16,19 @@ export const BUS_TEXTS = {
   'auth-ack': 'FAILOVER_AUTH_ACK',
   fail: 'FAIL',
 } as const;
+
+/** Returns the whole messages at the start of `stream`, of any type and version, and what follows them. */
+export const splitBusMessages = (stream: string): { readonly messages: readonly string[]; readonly rest: string } => {
+  const messages: string[] = [];
+  let rest = stream;
+  while (rest.length >= LENGTH_END) {
+    const length = Math.max(LENGTH_END, readU32(rest as Bytes, LENGTH_AT));
+    if (rest.length < length) break;
+    messages.push(rest.slice(0, length));
+    rest = rest.slice(length);
+  }
+  return { messages, rest };
+};
 
 /** Needs only the first 14 bytes. */
 export const busType = (message: string): string => {

@@ -7,11 +7,11 @@
  *   word-like     shorter                                              as a whole word, and its encodings as whole words
  *   weak          common, a name in the deployment, or very short      after `requirepass`, `password=`, `AUTH` and the like
  */
-import { bytes, isBytes, toHex, utf8 } from '../../../engine/core/bytes.ts';
-import type { Phrase } from '../../../engine/core/message.ts';
-import { type Sentence, Said } from '../../../engine/core/said.ts';
-import { toBase64 } from '../../topology/base64.ts';
-import type { Topology } from '../../topology/topology.ts';
+import { bytes, isBytes, toHex, utf8 } from '../../engine/core/bytes.ts';
+import type { Phrase } from '../../engine/core/message.ts';
+import { type Sentence, Said } from '../../engine/core/said.ts';
+import { toBase64 } from '../topology/base64.ts';
+import type { Topology } from '../topology/topology.ts';
 import { isPlaceholder } from './placeholders.ts';
 import { REDACTED } from './secretNames.ts';
 

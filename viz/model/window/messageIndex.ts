@@ -2,7 +2,7 @@
  * The messages that a filter leaves, in the order of their arrival: made once for a filter,
  * so that a window of time is found in them and never searched for.
  */
-import type { Recording } from './recording.ts';
+import type { Recording } from '../recording.ts';
 
 /** Without a word for a node it talks. */
 const ALL: Uint8Array = new Uint8Array(0);
