@@ -45,6 +45,10 @@ export interface CauseStep {
   readonly ruleId?: LossRule;
   /** The primary that evicted the key. */
   readonly by?: string;
+  /** For an `unexplained` copy that the disk should have kept: when the node started without it. */
+  readonly restartedMs?: number;
+  /** For such a copy: the setting `appendfsync`, and whether the server had reported the write as fsynced. */
+  readonly aof?: { readonly policy: string; readonly isSynced: boolean };
 }
 
 /** An acknowledged write that was lost, and why. */

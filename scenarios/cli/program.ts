@@ -223,7 +223,7 @@ const addReplay = (program: Command, finish: (status: number) => void): void => 
     .argument('<file>', say`File written by \`faultline run --save\`, \`explore\` or \`shrink\``)
     .option('--module <files...>', say`Load the custom invariants and workloads that the run used`)
     .option('--property <file>', say`Load the property module that the run used`)
-    .option('--html <file>', say`Write an HTML report of the table, or of the run with --show`)
+    .option('--html <file>', say`Write a self-contained HTML report of the run`)
     .option(...APP_LOG())
     .option(...SERVER_LOGS())
     .option(...WHY())

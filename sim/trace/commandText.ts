@@ -13,9 +13,11 @@ export const decoded = (word: string): string =>
     }
   });
 
+/** Printable ASCII without spaces, quotes and backslashes, as most words are. */
+const PLAIN = /^[!#-&(-[\]-~]+$/;
+
+const quoted = (word: string): string => (/^[^\s"'\\\p{C}]+$/u.test(word) ? word : JSON.stringify(word));
+
 /** A command as it would be typed. */
 export const commandText = (argv: readonly string[]): string =>
-  argv
-    .map((word) => decoded(word))
-    .map((word) => (/^[^\s"'\\\p{C}]+$/u.test(word) ? word : JSON.stringify(word)))
-    .join(' ');
+  argv.map((word) => (PLAIN.test(word) ? word : quoted(decoded(word)))).join(' ');

@@ -63,7 +63,8 @@ describeInChromium('the ways in', () => {
       await page.waitForSelector('.board .server');
       expect(await page.locator('#whiteboard [data-name]').count()).toBe(3);
       expect(await page.locator('#welcome .way').count()).toBe(4);
-      for (let stop = 0; stop < 4; stop++) await page.keyboard.press('Tab');
+      await page.focus('#tools select');
+      await page.keyboard.press('Tab');
       expect(await page.getAttribute(':focus', 'data-way')).toBe('learn');
       await press('PageDown', '.moment.after:disabled');
       expect(await page.textContent('.caption .title')).toBe('x is gone.');
@@ -243,9 +244,9 @@ describeInChromium('the ways in', () => {
 
   test('a file that cannot be opened gets an alert', async () => {
     await page.goto(server.address);
-    const saved = saveRun(resolvedScenario('lessons/one-write'), 1, 'abc', { planted: ['votesTwice'] });
+    const saved = saveRun(resolvedScenario('lessons/one-write'), 1, 'abc', { own: { workloads: ['mine.mjs'] } });
     await handOver('failure.json', JSON.stringify(saved));
-    expect(await page.textContent('#alert p')).toContain('npx --no -- faultline replay');
+    expect(await page.textContent('#alert p')).toContain('npx --no -- faultline view FILE --module');
     await page.click('#alert button');
     expect(await page.locator('#alert').count()).toBe(0);
   });

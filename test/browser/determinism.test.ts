@@ -56,7 +56,12 @@ describeInChromium('in the browser', () => {
     await page().keyboard.press('Enter');
     await page().waitForSelector('#report code', { state: 'attached' });
     expect(await page().textContent('#report')).toContain(hashOnNode(MAIN_JOB, 7));
-    expect(await page().locator('#timeline .names .lane').count()).toBe(7);
+    expect(await page().locator('#timeline .names .lane').allTextContents()).toEqual([
+      'redis-main',
+      'redis-replica-1',
+      'redis-replica-2',
+      'C1, C2, C3',
+    ]);
     expect(await page().evaluate(() => document.documentElement.scrollWidth <= window.innerWidth)).toBe(true);
     expect(errors).toEqual([]);
   });

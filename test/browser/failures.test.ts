@@ -102,7 +102,7 @@ describeInChromium('the first view of a failure', () => {
       'The test failed',
     ]);
     expect((await seen('.evidence li')).join('\n')).toMatch(
-      /partition primaryfailover.cjs:4await sim.partition.*GET k.*\(nil\).*fails here.failover.cjs:6require/s,
+      /partitionfailover.cjs:4await sim.partition.*GET k.*\(nil\).*fails here.failover.cjs:6require/s,
     );
     expect(await seen('.labels span')).toContain("await sim.wait('failover');");
     expect([...errors, ...(await labelProblems(page()))]).toEqual([]);

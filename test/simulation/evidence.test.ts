@@ -35,6 +35,7 @@ const NOTES: Readonly<Record<string, readonly string[]>> = {
   'seen.digestAfter': ['stream'],
   'seen.forks': ['history'],
   'seen.continues': ['history'],
+  'seen.restartsWithout': ['history'],
   'seen.loads': ['history'],
   'seen.claims': ['slots'],
 };
@@ -68,6 +69,19 @@ test.each(fewerInCi(MUTANTS, { every: 19 }))(
     }
   },
 );
+
+test.each([
+  [
+    'incrementNotLoaded',
+    /OK from.*appendfsync \w+, and has (not )?reported.*(killed|power|exited).*starts again, without the write\.$/,
+  ],
+  ['syncLost', /OK from.*lost power.*starts/],
+])('the evidence of %s has the end of the process and the start that lacks the write', (bug, sentences) => {
+  const { scenario, seed, caughtBy } = MUTANTS.find((one) => one.bug === bug) ?? expect.fail();
+  const { violation } =
+    runScenario(scenario, seed, { bugs: [bug] }).verdicts.find(({ name }) => name === caughtBy) ?? {};
+  expect(violation?.events.map(({ text }) => text).join(' ')).toMatch(sentences);
+});
 
 test.each(fewerInCi(['sentinel/minority-primary', 'cluster/minority-partition', 'lessons/split-brain'], 1))(
   'the lost writes of %s were copied to just the servers that received their commands',

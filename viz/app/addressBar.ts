@@ -86,6 +86,7 @@ export class AddressBar {
   private async opening(work: () => Promise<void>): Promise<void> {
     this.openings++;
     await work().finally(() => this.openings--);
+    this.written = withPage(null);
     if (this.parts.session.current !== null) await this.write();
   }
 
@@ -187,7 +188,8 @@ export class AddressBar {
     const { stage } = this.parts;
     if (this.openings > 0) stage.client.stop();
     const isLesson = hasLesson(location.href);
-    if (currentPage() !== null || withPage(null) === this.written || (isLesson && hasLesson(this.written))) return;
+    const hidesRun = currentPage() === 'check' || currentPage() === 'quorum';
+    if (hidesRun || withPage(null) === this.written || (isLesson && hasLesson(this.written))) return;
     try {
       if (isLesson || (await linkIn(location.href)) === null) location.reload();
       else await this.start();

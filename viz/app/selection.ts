@@ -132,11 +132,16 @@ export class Selection {
     timeline.lookAt(at - margin, at + margin);
   }
 
+  private goTo(evidence: Evidence, at: number): void {
+    this.stage.rest(at);
+    this.stage.timeline.focus(evidence);
+  }
+
   private fill(run: RunView, evidence: Evidence | null): void {
     // The story's chain is about losses and downtime. Beside a violation it would read as its cause.
     this.why.root.hidden = evidence !== null && evidence.kind !== 'loss';
     this.evidence.replaceChildren(
-      ...(evidence === null ? [] : [evidencePanel(run, evidence, (at) => this.stage.rest(at))]),
+      ...(evidence === null ? [] : [evidencePanel(run, evidence, (at) => this.goTo(evidence, at))]),
     );
     this.findings.replaceChildren(...findingLinks(run, evidence, (key) => void this.openEvidence(key)));
   }

@@ -4,6 +4,7 @@ import type { RunView } from '../model/runStore.ts';
 import { evidenceTitle, secondsText } from '../texts/evidenceWords.ts';
 import { language, phrased, text } from '../texts/text.ts';
 import { element, linkButton } from '../ui/dom.ts';
+import { operationText } from '../../sim/client/operationText.ts';
 
 const titleOf = (evidence: Evidence): string =>
   evidence.at === null
@@ -39,11 +40,16 @@ export const evidencePanel = ({ test }: RunView, evidence: Evidence, seek: (at: 
     rule === undefined || language !== 'en' ? '' : line(text('evidence.rule'), rule),
     kind === 'test'
       ? element('pre', { tabindex: '0' }, phrased(finding))
-      : line(text('evidence.found'), phrased(finding)),
+      : line(text('evidence.found'), findingText(finding)),
     element('ol', {}, ...list),
     note === '' ? '' : element('p', { class: 'quiet' }, note),
   );
 };
+
+const findingText = (finding: Evidence['finding']): string =>
+  typeof finding !== 'string' && finding.code === 'found.more'
+    ? text('evidence.more', finding.values)
+    : phrased(finding);
 
 const itemText = ({ at, what, arrow, step }: EvidenceItem, hasMessage: boolean): HTMLElement => {
   const made = element('span', {}, element('b', {}, secondsText(at, 3)), ' ', phrased(what));
@@ -62,9 +68,10 @@ export const findingLinks = (
   open: (key: string) => void,
 ): readonly HTMLElement[] => {
   const count = shown?.kind === 'loss' ? 0 : report.ledger.lostWrites.length;
+  const command = operationText(report.ledger.lostWrites[0]?.operation ?? '');
   const links = [
     ...evidence.filter(({ key }) => key !== shown?.key).map((one) => linkButton(titleOf(one), () => open(one.key))),
-    ...(count === 0 ? [] : [linkButton(text('evidence.firstLoss', { count }), () => open('loss-0'))]),
+    ...(count === 0 ? [] : [linkButton(text('evidence.firstLoss', { count, command }), () => open('loss-0'))]),
   ];
   return links.length === 0 ? [] : [element('h3', {}, text('evidence.others')), ...links];
 };

@@ -39,7 +39,8 @@ export const ticksOf = (scene: Scene): readonly Tick[] => {
     const [x, text] = [Math.round(xOf(scene, at)), secondsText(at, digits)];
     const width = Math.ceil(scene.measure(text));
     const left = Math.max(0, Math.min(scene.width - width, Math.round(x - width / 2)));
-    if (left + width + TEXT_GAP <= (found[0]?.left ?? Infinity)) found.unshift({ x, text, left, width });
+    if (text !== found[0]?.text && left + width + TEXT_GAP <= (found[0]?.left ?? Infinity))
+      found.unshift({ x, text, left, width });
   }
   return found;
 };

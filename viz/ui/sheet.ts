@@ -12,6 +12,7 @@ export const sheet = (name: SheetName): HTMLDialogElement => find(name, HTMLDial
 
 /** Gives each its title and its way out. */
 export const prepareSheets = (): void => {
+  addEventListener('popstate', () => (beneath = null));
   for (const [name, title] of [
     ['explore', 'explore.title'],
     ['lessons', 'lessons.title'],

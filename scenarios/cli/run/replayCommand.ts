@@ -14,7 +14,7 @@ import {
 import type { SavedRun } from '../../index.ts';
 import { type Input, checkInput, loadSavedRun, savedInput } from '../options/inputs.ts';
 import { isEnglish, say, worded } from '../../node/io/language.ts';
-import { Outputs } from '../../node/io/outputs.ts';
+import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { type RunFlags, parseRunFlags } from '../options/options.ts';
 import { NOTHING_OWN, ownModules } from '../../node/runner/ownModules.ts';
 import { placedMessage } from '../../node/app/js/ownErrors.ts';
@@ -32,6 +32,7 @@ export const replayCommand = async (path: string, flags: RunFlags): Promise<numb
   await checkInput(input);
   // A changed run is not the saved one, so there is nothing to compare.
   if (flags.change !== undefined) return runInputs([input], parseRunFlags(flags));
+  checkOutput('--html', flags.html ?? null);
   const outputs = new Outputs();
   const outcome = await runAgain(input, saved, flags, outputs);
   if (outcome === null) return outputs.finish(1);

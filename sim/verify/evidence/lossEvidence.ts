@@ -1,6 +1,6 @@
 /** The path of a lost write: its execution, its OK, where it was copied, and what became of each copy. */
 import { operationText } from '../../client/operationText.ts';
-import type { EvidenceEvent, LostWrite, ViolationReport } from '../../report.ts';
+import type { CauseStep, EvidenceEvent, LostWrite, ViolationReport } from '../../report.ts';
 import { type Phrase, inWords, phrase } from '../../text/phrase.ts';
 
 const eventOf = (atMs: number, node: string, event: number, what: Phrase): EvidenceEvent => ({
@@ -11,6 +11,29 @@ const eventOf = (atMs: number, node: string, event: number, what: Phrase): Evide
   phrase: what,
 });
 
+const fateOf = ({
+  atMs,
+  node,
+  event,
+  what,
+  phrase: wording,
+  aof,
+  restartedMs,
+}: CauseStep): readonly EvidenceEvent[] => [
+  ...(aof === undefined
+    ? []
+    : [
+        eventOf(
+          atMs,
+          node,
+          0,
+          phrase(aof.isSynced ? 'seen.reportsSynced' : 'seen.reportsUnsynced', { node, policy: aof.policy }),
+        ),
+      ]),
+  eventOf(atMs, node, event, phrase('seen.fate', { node, what: wording ?? what })),
+  ...(restartedMs === undefined ? [] : [eventOf(restartedMs, node, 0, phrase('seen.restartsWithout', { node }))]),
+];
+
 export const lossEvidence = (write: LostWrite): ViolationReport => {
   const { client, node: server, execution, acknowledgedMs, acknowledgedEvent = 0, chain } = write;
   const command = operationText(write.operation);
@@ -19,12 +42,7 @@ export const lossEvidence = (write: LostWrite): ViolationReport => {
     server === undefined
       ? phrase('seen.neverExecuted', { node: client, command })
       : phrase('seen.acknowledged', { node: client, server, command });
-  const events = [
-    eventOf(acknowledgedMs, client, acknowledgedEvent, reply),
-    ...chain.map(({ atMs, node, event, what, phrase: wording = what }) =>
-      eventOf(atMs, node, event, phrase('seen.fate', { node, what: wording })),
-    ),
-  ];
+  const events = [eventOf(acknowledgedMs, client, acknowledgedEvent, reply), ...chain.flatMap(fateOf)];
   if (server !== undefined && execution !== undefined) {
     const executes =
       copies.length === 0

@@ -4,8 +4,9 @@
  */
 import type { Bytes, CauseId, HistoryNote, LoggedNote, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';
+import type { ProcessEnd } from '../../machine/simProcess.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, Violations } from '../check.ts';
+import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -20,6 +21,8 @@ interface Owing {
   syncedOffset: number;
   /** The last write that this node acknowledged as durable since its start. */
   owed: WriteRecord | null;
+  /** How the process ended. */
+  end?: Observation;
 }
 
 /**
@@ -77,6 +80,12 @@ export class AlwaysNoLoss implements Check {
     }
   }
 
+  ended(view: NodeView, { kind }: ProcessEnd): void {
+    const promise = this.promises.get(view);
+    if (promise !== undefined)
+      promise.end ??= observe(view, phrase('seen.fate', { node: view.name, what: phrase(`step.${kind}`) }));
+  }
+
   finish(): CheckResult {
     return this.violations.result(this.compared, phrase('compared.disk'));
   }
@@ -118,7 +127,7 @@ export class AlwaysNoLoss implements Check {
       this.violations.add(
         phrase('disk.cameBackWithout', { node: view.name, place: `${owed.id.slice(0, 8)}:${owed.offset}` }),
         cause,
-        [...observeWrite(owed), observeStart(view, note, cause)],
+        [...observeWrite(owed), ...(promise.end === undefined ? [] : [promise.end]), observeStart(view, note, cause)],
       );
     }
   }

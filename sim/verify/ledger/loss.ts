@@ -4,7 +4,7 @@
  */
 import { type Bytes, type Micros, micros } from '../../../engine/index.ts';
 import { endedByPlatform } from '../../machine/simProcess.ts';
-import type { CopyFate } from '../../report.ts';
+import type { CauseStep, CopyFate } from '../../report.ts';
 import type { LossRule } from '../../text/lossPhrases.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
@@ -37,6 +37,7 @@ export interface LossStep {
   readonly what: Phrase;
   readonly rule: LossRule | null;
   readonly by?: string;
+  readonly disk?: Pick<CauseStep, 'restartedMs' | 'aof'>;
 }
 
 export class Loss {

@@ -126,7 +126,7 @@ export const reportLoss = ({
   permitted,
   cause: inWords(cause),
   phrase: cause,
-  chain: chain.map(({ node, event, at, fate, what, rule, by }) => ({
+  chain: chain.map(({ node, event, at, fate, what, rule, by, disk }) => ({
     node,
     event,
     atMs: at / MICROS_PER_MS,
@@ -136,5 +136,6 @@ export const reportLoss = ({
     ...(rule === null ? {} : { rulePhrase: phrase(rule), ruleId: rule }),
     fate,
     ...(by === undefined ? {} : { by }),
+    ...disk,
   })),
 });

@@ -8,6 +8,7 @@ import type { NodeView } from '../views/nodeView.ts';
 import type { KeyEdge } from './keyMoves.ts';
 import { type Loss, type LossStep, endStep, stepOf } from './loss.ts';
 import type { AofPosition, Ended, PositionChange } from './positionLog.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export interface LostCopy extends LossStep {
   /** For a `moved` copy: where it arrived. */
@@ -222,11 +223,13 @@ class CopySearch {
       .some(({ what }) => what.kind === 'history' && what.reason === 'full-sync');
   }
 
+  private startAfter(end: PositionChange): PositionChange | undefined {
+    return this.loss.changesOf(this.holder).find(({ event, what }) => event > end.event && what.kind === 'history');
+  }
+
   /** Whether one of these times is between the end of the process and its next start; `orAtStart`: inclusive. */
   private isBeforeStart(times: readonly number[], end: PositionChange, orAtStart = false): boolean {
-    const next = this.loss
-      .changesOf(this.holder)
-      .find(({ event, what }) => event > end.event && what.kind === 'history');
+    const next = this.startAfter(end);
     return times.some((at) => at >= end.at && (next === undefined || at < next.at || (orAtStart && at === next.at)));
   }
 
@@ -274,7 +277,13 @@ class CopySearch {
   }
 
   private diedBy(rule: LossRule | null, end: PositionChange, what: Phrase): LostCopy {
-    return this.is(rule === null ? 'unexplained' : 'died', end, what, rule);
+    if (rule !== null) return this.is('died', end, what, rule);
+    const [start, aof] = [this.startAfter(end), end.what.kind === 'ended' ? end.what.aof : null];
+    const disk = {
+      ...(start && { restartedMs: start.at / MICROS_PER_MS }),
+      ...(aof && { aof: { policy: aof.policy, isSynced: aof.synced !== null && this.has(aof.synced) } }),
+    };
+    return { ...this.is('unexplained', end, what, null), disk };
   }
 }
 

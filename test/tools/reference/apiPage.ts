@@ -13,7 +13,7 @@ const ENGINE = 'faultline/engine';
 /** The sections of the main entry point. An export is in the first one that matches the path of its source. */
 const PURPOSES: readonly (readonly [heading: string, source: RegExp])[] = [
   ['Tests', /^scenarios\/api\/(?:explore|runScenario|app|up|libraryCheck)\.ts/],
-  ['Deployments and topologies', /^scenarios\/(?:api|authoring\/topologies)|^sim\/(?:topology|importers)/],
+  ['Deployments and topologies', /^scenarios\/(?:api|authoring\/topologies)|^sim\/(?:topology|secrets|importers)/],
   ['Plans, faults and clients', /^scenarios\/authoring\/(?:plan|chaos)|^sim\/fault/],
   ['Scenarios and saved runs', /^scenarios\/|^sim\/(?:scenario|validate)/],
   ['Custom invariants and workloads', /^sim\/(?:run\/(?:own|property)|check\/check|client)/],
