@@ -101,7 +101,9 @@ describeInChromium('navigation', () => {
   });
 
   test('opened from disk, the page says that it needs a server', async () => {
+    const isSaid = () => page().getByText('Faultline needs a server').isVisible();
+    expect(await isSaid()).toBe(false);
     await page().goto(pathToFileURL(join(packageRoot(), 'dist/page/index.html')).href);
-    expect(await page().textContent('h1')).toBe('Faultline needs a server');
+    expect(await isSaid()).toBe(true);
   });
 });

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { COMMAND, faultlineJson } from '../support/programs.ts';
 import { requireTool } from '../support/requireTool.ts';
@@ -156,12 +156,13 @@ describeInChromium('a run handed to the browser', () => {
         view = spawn(process.execPath, [COMMAND, 'view', file('real.json'), ...binary], {
           stdio: ['ignore', 'pipe', 'inherit'],
         });
+        onTestFinished(() => void view?.kill('SIGKILL'));
         const { page, errors } = await visit(String(await once(view.stdout as NodeJS.ReadableStream, 'data')).trim());
+        await page.setViewportSize({ width: 1440, height: 900 });
         await page.keyboard.press('l');
         await page.locator('.labels .message', { hasText: 'SADD' }).waitFor();
         expect(errors).toEqual([]);
         await page.close();
-        view.kill('SIGINT');
       },
     ),
   );

@@ -58,5 +58,10 @@ test('a lost write leads to what doomed it, and to where its last copy went', ()
     },
   } = finished(runStore.open(resolvedScenario('replication/primary-power-loss'), 1));
   if (loss === undefined) throw new Error('no writes were lost');
-  expect(runStore.record(id, loss.row).effects.slice(0, 2)).toEqual([loss.doomedRow, loss.lostRow]);
+  expect(
+    runStore
+      .record(id, loss.row)
+      .effects.slice(0, 2)
+      .map(({ row }) => row),
+  ).toEqual([loss.doomedRow, loss.lostRow]);
 });
