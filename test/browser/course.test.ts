@@ -72,7 +72,7 @@ describeInChromium('the ways in', () => {
       expect(await page.locator('[data-name=n2] .datum').allTextContents()).toEqual(['a = 1']);
       expect(parseFloat((await page.textContent('#clock')) ?? '') - 15).toBeLessThan(20);
       await page.click('[data-way=look]');
-      await page.waitForSelector('#source:has-text("sentinel/minority-primary")');
+      await page.waitForSelector('#source:has-text("lessons/split-brain")');
     },
   );
 

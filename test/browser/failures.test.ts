@@ -91,7 +91,10 @@ describeInChromium('the first view of a failure', () => {
   test('a failed test opens at its assertion, with its steps, their source lines and its last reply', async () => {
     const folder = dirname(file);
     writeFileSync(join(folder, 'failover.cjs'), SCRIPT);
-    spawnSync(process.execPath, ['failover.cjs', join(packageRoot(), 'package.json')], { cwd: folder });
+    spawnSync(process.execPath, ['failover.cjs', join(packageRoot(), 'package.json')], {
+      cwd: folder,
+      env: { ...process.env, REDIS_PASSWORD: 'Xk29-long-1' },
+    });
     rmSync(join(folder, 'failover.cjs'));
     await faultlineAt({ cwd: folder }, 'replay', 'sentinel-seed-1.json', '--html', 'test.html');
     const served = page().url();

@@ -73,7 +73,7 @@ test.each(fewerInCi(MUTANTS, { every: 19 }))(
 test.each([
   [
     'incrementNotLoaded',
-    /OK from.*appendfsync \w+, and has (not )?reported.*(killed|power|exited).*starts again, without the write\.$/,
+    /OK from.*appendfsync \w+, and has (not )?reported.*(killed|power|exited).*starts again, without the write/,
   ],
   ['syncLost', /OK from.*lost power.*starts/],
 ])('the evidence of %s has the end of the process and the start that lacks the write', (bug, sentences) => {

@@ -6,7 +6,8 @@ export const clearAlert = (): void => document.getElementById('alert')?.remove()
 
 export const showAlert = (message: string): void => {
   clearAlert();
-  document.body.append(
+  // Behind a modal sheet, it could not be read or closed.
+  (document.querySelector('dialog.sheet[open]') ?? document.body).append(
     element(
       'div',
       { id: 'alert', role: 'alert' },
