@@ -37,7 +37,7 @@ export const timelineKorean: Readonly<Record<keyof typeof timelineEnglish, strin
   'evidence.fails': '여기서 테스트가 실패합니다.',
   'evidence.message': '{from}의 메시지: {text}, 전송 {sent}, 도착 {arrived}',
   'evidence.others': '이 실행의 다른 결과',
-  'evidence.firstLoss': '유실된 쓰기 {count,}건 중 첫 번째: {command}',
+  'evidence.firstLoss': '처음 유실된 쓰기: {command}',
   'evidence.omitted': '앞선 단계 {count,}개는 저장되지 않았습니다.',
   'range.messages': '메시지',
   'range.logs': '서버 로그',
@@ -54,7 +54,7 @@ export const timelineKorean: Readonly<Record<keyof typeof timelineEnglish, strin
   'nav.lessons': '배우기',
   'nav.explore': '시나리오',
   'nav.sandbox': '샌드박스',
-  'nav.test': '점검',
+  'nav.test': '검사',
   'nav.logs': '로그',
   'nav.quorum': '쿼럼',
 };

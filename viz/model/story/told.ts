@@ -1,6 +1,6 @@
 /**
  * What each client was told, over the whole run: the gravest answer in each of equal parts of it. The whiteboard writes
- * it below the client, and the bands draw it.
+ * it below the client, and the timeline draws it.
  */
 import { type OperationColumns, gravestByColumn } from '../operations.ts';
 import type { Recording } from '../recording.ts';
