@@ -287,7 +287,7 @@ const commands = (): void => {
     expect((await faultline('replay', saved, '--binary', serverOf('redis-7.4'))).out).toMatch(
       /saved with redis-server \(SHA-256 \w+\), but replayed with/,
     );
-    expect((await faultline('view', saved)).errors).toContain('real servers cannot run in the web UI');
+    expect((await faultline('view', saved)).errors).toContain('add --binary PATH');
   });
 
   test('--why runs its experiments on it', { tags: 'nightly' }, async () => {

@@ -61,8 +61,8 @@ describe('the installed package', () => {
 
   test.each([
     ['dist/lib/licenses.md', 'bullmq commander fengari ioredis seedrandom sprintf-js yaml'],
-    ['dist/page/licenses.md', 'd3-scale diff fengari seedrandom sprintf-js yaml'],
-    ['dist/single/index.html.br', 'd3-scale diff fengari seedrandom sprintf-js yaml'],
+    ['dist/page/licenses.md', 'd3-array diff fengari seedrandom sprintf-js yaml'],
+    ['dist/single/index.html.br', 'd3-array diff fengari seedrandom sprintf-js yaml'],
   ])('has the licences of the bundled packages in %s', (file, names) => {
     const content = readFileSync(join(FROM_TARBALL, file));
     const sections = String(file.endsWith('.br') ? brotliDecompressSync(content) : content).split(/^## /m);
