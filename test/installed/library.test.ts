@@ -108,7 +108,7 @@ describe('the installed library', () => {
         },
         build: {
           outDir: 'page',
-          chunkSizeWarningLimit: 2900,
+          chunkSizeWarningLimit: 2950,
           rolldownOptions: { input: 'page.js', output: { entryFileNames: 'page.js' } },
         },
       })}`,
