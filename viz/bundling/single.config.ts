@@ -68,6 +68,18 @@ const withInlineWorker = (): Plugin => ({
   },
 });
 
+/**
+ * Without code splitting, the bundler keeps every package that d3 re-exports. The page uses only d3-array, and an import
+ * from another part of d3 fails the build.
+ */
+const withoutUnusedD3 = (): Plugin => ({
+  name: 'without-unused-d3',
+  enforce: 'pre',
+  async resolveId(source, importer) {
+    return source === 'd3' ? this.resolve('d3-array', (await this.resolve(source, importer))?.id) : null;
+  },
+});
+
 const { collect, emit } = notices();
 
 const config: UserConfig = {
@@ -88,7 +100,7 @@ const config: UserConfig = {
     plugins: () => [withoutNode(), luaOnDemand(), collect()],
     rolldownOptions: { output: { codeSplitting: false }, checks: { pluginTimings: false } },
   },
-  plugins: [withoutNode(), luaOnDemand(), withInlineWorker(), emit(), intoOneFile()],
+  plugins: [withoutNode(), luaOnDemand(), withInlineWorker(), withoutUnusedD3(), emit(), intoOneFile()],
 };
 
 export default config;
