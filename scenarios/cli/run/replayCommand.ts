@@ -12,24 +12,19 @@ import {
   sameFailure,
 } from '../../../sim/explore/failureClass.ts';
 import type { SavedRun } from '../../index.ts';
-import { type Input, checkInput, loadSavedRun, savedInput } from '../options/inputs.ts';
+import type { Input } from '../options/inputs.ts';
+import { loadReplay } from '../options/replayInput.ts';
 import { isEnglish, say, worded } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { type RunFlags, parseRunFlags } from '../options/options.ts';
-import { NOTHING_OWN, ownModules } from '../../node/runner/ownModules.ts';
+import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
 import { placedMessage } from '../../node/app/js/ownErrors.ts';
 import { type Outcome, runInputs, runOnce } from './runCommand.ts';
 import { runnerFor } from '../../node/runner/runWith.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
-import { binariesOf } from '../options/binaryFlags.ts';
-import { otherBinaries } from '../../node/runner/savedOwn.ts';
 
 export const replayCommand = async (path: string, flags: RunFlags): Promise<number> => {
-  const saved = loadSavedRun(path);
-  const given = { ...(await ownModules(flags.module ?? [], flags.property ?? null)), ...binariesOf(flags) };
-  const binaries = otherBinaries(path, saved.own ?? {}, given);
-  const input = savedInput(saved, path, given);
-  await checkInput(input);
+  const { saved, input, otherServers: binaries } = await loadReplay(path, flags);
   // A changed run is not the saved one, so there is nothing to compare.
   if (flags.change !== undefined) return runInputs([input], parseRunFlags(flags));
   checkOutput('--html', flags.html ?? null);

@@ -1,26 +1,15 @@
 /** Replays a saved run that needs real servers or modules, for `faultline view`. Only the command line names them. */
 import { basename } from 'node:path';
 import { say, worded } from '../../node/io/language.ts';
-import { loadOwn, ownModules } from '../../node/runner/ownModules.ts';
-import { otherBinaries } from '../../node/runner/savedOwn.ts';
-import { type BinaryFlags, binariesOf } from '../options/binaryFlags.ts';
-import { checkInput, loadSavedRun, savedInput } from '../options/inputs.ts';
+import { loadOwn } from '../../node/runner/ownModules.ts';
+import { type ReplayFlags, loadReplay } from '../options/replayInput.ts';
 import { PageTrace } from '../output/pageTrace.ts';
 import { runWatched } from '../run/watchedRun.ts';
 import type { OpenedFile } from './openedFile.ts';
 import { judged } from '../../node/runner/judged.ts';
 
-export interface ReplayFlags extends BinaryFlags {
-  readonly module?: readonly string[];
-  readonly property?: string;
-}
-
 export const replayOpened = async (path: string, flags: ReplayFlags): Promise<OpenedFile> => {
-  const saved = loadSavedRun(path);
-  const given = { ...(await ownModules(flags.module ?? [], flags.property ?? null)), ...binariesOf(flags) };
-  const otherServers = otherBinaries(path, saved.own ?? {}, given);
-  const input = savedInput(saved, path, given);
-  await checkInput(input);
+  const { saved, given, input, otherServers } = await loadReplay(path, flags);
   const { parts, property } = await loadOwn(input.own ?? given);
   const trace = new PageTrace(input.scenario, saved.seed);
   const options = { ...parts, bugs: input.planted, sink: trace };

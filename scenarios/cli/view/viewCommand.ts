@@ -7,7 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { say } from '../../node/io/language.ts';
 import { type OpenedFile, readOpened } from './openedFile.ts';
 import { servePage } from './pageServer.ts';
-import type { ReplayFlags } from './replayedFile.ts';
+import type { ReplayFlags } from '../options/replayInput.ts';
 
 export interface ViewFlags extends ReplayFlags {
   readonly port?: string;
