@@ -76,13 +76,22 @@ export class Backlog {
   /** Drops old blocks. `neededFrom`: the first position that some connected replica has not been sent yet. */
   trim(bytesMax: number, neededFrom: number): void {
     const { blocks } = this;
-    const mayBegin = (start: number | undefined): boolean =>
-      start !== undefined && start <= neededFrom && this.end - start > bytesMax;
-    let dropped = 0;
-    while (mayBegin(blocks[dropped + 1])) dropped++;
+    const dropped = this.spareBlocks(bytesMax, neededFrom);
     if (dropped === 0) return;
     if (dropped === 1) blocks.shift();
     else blocks.splice(0, dropped);
     this.chunks.dropBefore(blocks[0] as number);
+  }
+
+  startIfTrimmed(bytesMax: number, neededFrom: number): number {
+    return this.blocks[this.spareBlocks(bytesMax, neededFrom)] ?? this.start;
+  }
+
+  private spareBlocks(bytesMax: number, neededFrom: number): number {
+    const mayBegin = (start: number | undefined): boolean =>
+      start !== undefined && start <= neededFrom && this.end - start > bytesMax;
+    let spare = 0;
+    while (mayBegin(this.blocks[spare + 1])) spare++;
+    return spare;
   }
 }

@@ -108,12 +108,23 @@ export class PrimarySide {
   /** Call this before you read the backlog: replicas that needed old blocks may be gone or up to date by now. */
   trimBacklog(): void {
     const { history, settings } = this.services;
-    if (history.backlog === null) return;
+    history.backlog?.trim(settings.number('repl-backlog-size'), this.neededFrom);
+  }
+
+  /** As INFO reports it, but without trimming the backlog. */
+  get position(): { readonly id: Bytes; readonly offset: number; readonly backlogFrom: number | null } {
+    const { history, settings } = this.services;
+    const start = history.backlog?.startIfTrimmed(settings.number('repl-backlog-size'), this.neededFrom);
+    return { id: history.id, offset: history.offset, backlogFrom: start === undefined ? null : start + 1 };
+  }
+
+  /** The first position that some replica has not been sent yet. */
+  private get neededFrom(): number {
     let { neededFrom } = this.fullSync.awaited;
     for (const link of this.links.values()) {
-      if (hasStream(link)) neededFrom = Math.min(neededFrom, history.offset - link.client.outputBytes);
+      if (hasStream(link)) neededFrom = Math.min(neededFrom, this.services.history.offset - link.client.outputBytes);
     }
-    history.backlog.trim(settings.number('repl-backlog-size'), neededFrom);
+    return neededFrom;
   }
 
   /** REPLCONF. `ACK` is not answered. */

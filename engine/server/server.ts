@@ -19,7 +19,7 @@ import { Failover } from '../replication/failover.ts';
 import { PrimarySide } from '../replication/primarySide.ts';
 import { ReplicaSide } from '../replication/replicaSide.ts';
 import { NO_BUGS, type PlantedBugs, type ReplicationServices } from '../replication/services.ts';
-import { type VersionName, versionOf } from '../versions.ts';
+import { versionOf } from '../versions.ts';
 import { Config } from './config/config.ts';
 import type { Directive } from './config/configFile.ts';
 import { Eviction } from './memory/eviction.ts';
@@ -44,63 +44,20 @@ import { followKeyEvents, followKeyspaceSettings } from './config/keyspaceSettin
 import { Listening } from './clients/listening.ts';
 import { followDirectory, followTitle, logStart, startAccess } from './startup.ts';
 import { Migrations } from './cluster/migrate.ts';
-import type { ClusterBugs } from '../cluster/clusterState.ts';
 import type { SlotMigrations } from '../cluster/migration/slotMigrations.ts';
 import { keySlot } from '../cluster/slots.ts';
-import type { CreateScriptEngine } from '../scripting/scriptEngine.ts';
 import { ClusterMode } from './cluster/clusterMode.ts';
 import { slotMigrationsOf } from './cluster/slotMigrationServices.ts';
-import { type MachineFigures, Pace } from './observe/machineInfo.ts';
+import { Pace } from './observe/machineInfo.ts';
 import { MemoryUse } from './memory/memoryUse.ts';
 import { Networking } from './clients/networking.ts';
 import { Observation } from './observe/observation.ts';
 import { Pause } from './clients/pause.ts';
 import { Tracking } from './clients/tracking.ts';
 import { TurnEnd } from './turnEnd.ts';
+import type { ServerOptions } from './serverOptions.ts';
 import { Watches } from './clients/transactions.ts';
-
-export interface ServerOptions {
-  /** Maintain a digest of the dataset for instrumentation events. The simulation requires this. */
-  readonly keepsDigest?: boolean;
-  /** False: the digest covers only which keys expire, not when. Default: true. */
-  readonly hasExactExpiry?: boolean;
-  /** When its timer first fires, in ms after it is ready. Default: after one period. */
-  readonly firstTickMs?: number | undefined;
-  /**
-   * The path of the configuration file in the host's file system, for INFO and CONFIG REWRITE. Empty if there is none.
-   */
-  readonly configFile?: Bytes;
-  /** The absolute path of the data directory, for CONFIG. Default: the configured directory. */
-  readonly dataDirectory?: Bytes;
-  /** Creates the Lua engine. If omitted, scripting is unavailable. */
-  readonly scripting?: CreateScriptEngine;
-  /** Documentation for COMMAND DOCS, one line of JSON per command. Default: none. */
-  readonly commandDocs?: readonly string[];
-  /** Returns process metrics for INFO. Omit it if there is no real machine. */
-  readonly machine?: () => MachineFigures;
-  /** Called when the sockets are open. */
-  readonly listens?: () => void;
-  /** Called when the sockets are open, and whenever the process title may have changed. */
-  readonly titled?: (config: Config) => void;
-  /** Called before a graceful exit, after everything has been saved. */
-  readonly leaves?: () => void;
-  /**
-   * If set, an unexpected error fails only the request that caused it, provided that the request changed nothing.
-   * Otherwise, and in the simulation, the error is thrown to the code that runs the host.
-   */
-  readonly outlivesErrors?: boolean;
-  /**
-   * Set if nothing consumes instrumentation events. Writes are then not recorded while there is neither a replication
-   * backlog nor an AOF.
-   */
-  readonly ignoresNotes?: boolean;
-  /** Bugs injected for testing. */
-  readonly bugs?: PlantedBugs;
-  /** Cluster bugs injected for testing. */
-  readonly clusterBugs?: ClusterBugs;
-  /** The version to run as. Default: Redis 7.0. */
-  readonly version?: VersionName;
-}
+import { type ServerStatus, statusOf } from './observe/status.ts';
 
 const RUN_ID_LENGTH = 40;
 const ENTROPY_BYTES = 12;
@@ -481,11 +438,15 @@ class Server implements DataServerHandle {
   }
 
   dataDigest(): number {
-    return this.keyspace.digestLo;
+    return this.state.loading ? 0 : this.keyspace.digestLo;
   }
 
   preview(onlyExpiring: boolean): DataPreview {
-    return previewOf(this.keyspace, onlyExpiring);
+    return this.state.loading ? { count: 0, keys: [] } : previewOf(this.keyspace, onlyExpiring);
+  }
+
+  status(): ServerStatus {
+    return statusOf(this.config, this.primarySide, this.clusterMode?.cluster.state);
   }
 
   logLevel(): LogLevel {

@@ -1,5 +1,6 @@
 /** How the surrounding process controls a server or sentinel that it has started. */
 import type { DataPreview } from '../keyspace/preview.ts';
+import type { ServerStatus } from './observe/status.ts';
 import type { LogLevel } from '../host.ts';
 
 /** A running server or sentinel. */
@@ -29,6 +30,8 @@ export interface DataServerHandle extends ServerHandle {
   migratingSlots?(): readonly number[];
   /** Returns a number that changes with the data. */
   dataDigest?(): number;
-  /** Returns some keys and their values, without any effect on the server. */
+  /** Returns some keys and their values, without any effect on the server. While it loads, it has none. */
   preview?(onlyExpiring: boolean): DataPreview;
+  /** Returns its replication and cluster state, without any effect on the server. */
+  status?(): ServerStatus;
 }

@@ -74,6 +74,11 @@ export class DataDirectory {
     return [...this.files.keys()];
   }
 
+  /** Returns the path and size of each file, including the declared data that it stands for. */
+  sizes(): readonly (readonly [path: string, bytes: number])[] {
+    return [...this.files].map(([path, { size, ballastBytes }]) => [path, size + ballastBytes]);
+  }
+
   makeDirectory(path: Bytes): void {
     const name = plain(path);
     if (this.files.has(name)) throw fileError('exists', path);

@@ -103,6 +103,11 @@ export class Disk {
     return directory;
   }
 
+  /** Returns the path and size of each file of a data directory, without creating it. */
+  sizesIn(name: string): readonly (readonly [path: string, bytes: number])[] {
+    return this.directories.get(name)?.sizes() ?? [];
+  }
+
   /** Deletes the data directory with the given name and all its contents. */
   erase(name: string): void {
     this.directories.delete(name);

@@ -201,6 +201,8 @@ export class SimProcess {
       name: this.name,
       digest: () => this.server?.dataDigest?.() ?? null,
       read: (onlyExpiring) => this.server?.preview?.(onlyExpiring) ?? null,
+      status: () => this.server?.status?.() ?? null,
+      files: () => this.machine.disk.sizesIn(this.directoryName),
     });
   }
 

@@ -5,6 +5,7 @@
  * or changing its meaning needs a new version; new fields and new kinds do not.
  */
 import type { DataPreview } from '../../engine/index.ts';
+import type { ServerStatus } from '../../engine/server/observe/status.ts';
 import type { KindName } from '../time/kinds.ts';
 
 /** A run with more cannot be shown in a browser, whose memory it would not leave. */
@@ -47,13 +48,16 @@ export interface Gauge {
   readonly read: () => string;
 }
 
-/** The data of the process `name`. Both functions return `null` unless the engine runs a data server in it. */
+/** The data of the process `name`. The first three functions return `null` unless the engine runs a data server in it. */
 export interface DataGauge {
   readonly kind: 'data';
   readonly name: string;
   /** A number that changes with the data. */
   readonly digest: () => number | null;
   readonly read: (onlyExpiring: boolean) => DataPreview | null;
+  readonly status?: () => ServerStatus | null;
+  /** The path and size of each file in its data directory. */
+  readonly files?: () => readonly (readonly [path: string, bytes: number])[];
 }
 
 /** Receives every trace record, in ID order. Must not modify the simulation. */

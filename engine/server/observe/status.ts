@@ -1,0 +1,55 @@
+/** What INFO and CLUSTER NODES would say of a server, for pictures. Reading it changes nothing. */
+import type { ClusterState } from '../../cluster/clusterState.ts';
+import type { PrimarySide } from '../../replication/primarySide.ts';
+import type { Config } from '../config/config.ts';
+
+/** A server's position in its replication stream. */
+export interface ReplicationStatus {
+  readonly id: string;
+  readonly offset: number;
+  /** The offset of the first byte in its backlog, or `null` if it has none. */
+  readonly backlogFrom: number | null;
+}
+
+/** One node's view of its cluster. */
+export interface ClusterStatus {
+  /** If not, it replies CLUSTERDOWN. */
+  readonly isOk: boolean;
+  /** It knows no other node. */
+  readonly isAlone: boolean;
+  readonly busPort: number;
+  /** The nodes that it has marked PFAIL, and FAIL. */
+  readonly suspected: readonly string[];
+  readonly failed: readonly string[];
+  /** The slots that it is sending, and receiving. */
+  readonly migrating: readonly number[];
+  readonly importing: readonly number[];
+}
+
+/** The state of a data server, apart from its keys. */
+export interface ServerStatus {
+  readonly replication: ReplicationStatus;
+  readonly cluster: ClusterStatus | null;
+  /** `dbfilename` and `appendfilename`. */
+  readonly fileNames: { readonly rdb: string; readonly aof: string };
+}
+
+export const statusOf = (
+  config: Config,
+  primarySide: PrimarySide,
+  cluster: ClusterState | undefined,
+): ServerStatus => ({
+  replication: primarySide.position,
+  cluster: cluster === undefined ? null : clusterStatus(cluster),
+  fileNames: { rdb: config.text('dbfilename'), aof: config.text('appendfilename') },
+});
+
+const clusterStatus = ({ isOk, nodes, myself, migratingTo, importingFrom }: ClusterState): ClusterStatus => {
+  const [suspected, failed]: [string[], string[]] = [[], []];
+  for (const { name, isPfail, isFail } of nodes.values()) {
+    if (isPfail) suspected.push(name);
+    if (isFail) failed.push(name);
+  }
+  const [migrating, importing] = [[...migratingTo.keys()], [...importingFrom.keys()]];
+  return { isOk, isAlone: nodes.size === 1, busPort: myself.busPort, suspected, failed, migrating, importing };
+};
